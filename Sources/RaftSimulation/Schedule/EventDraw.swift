@@ -90,4 +90,15 @@ enum EventDraw: UInt64 {
   case leaseChallenge = 82
   case leaseResponseDelay = 83
   case isLeaseClockAhead = 84
+
+  // Choices for committing directly, unseen by the leader.
+  case isDirectChallenged = 85
+  case directProposer = 86
+  case isLeaderAhead = 87
+  case isDirectCommitRead = 88
+  case isDirectCommitAcknowledged = 89
+  case memberChangeDelays = 90
+  case isDirectMixed = 91
+  /// Whether a node runs without direct commits. The node ID is added to the raw value.
+  case lacksDirect = 200
 }

@@ -20,7 +20,7 @@ extension RandomSchedule {
       if happens(.isDuellingLeaderRestarted, 700) { add(.restart(leader)) }
     }
     guard let rival = rival(of: leader) else { return nil }
-    elect(rival)
+    electByMinimalQuorum(rival)
     guard leads(rival) else { return failure == nil ? .tick(nil) : nil }
     coverage[.duel] += 1
     commitWithMinimalQuorum(.put(node: rival, key: "k", value: nextValue()), with: rival)
@@ -54,7 +54,7 @@ extension RandomSchedule {
   }
 
   /// Starts a campaign at `rival`, and delivers its vote requests to one voter at a time until `rival` wins.
-  private mutating func elect(_ rival: NodeID) {
+  mutating func electByMinimalQuorum(_ rival: NodeID) {
     add(.campaign(rival))
     persistAll(of: rival)
     let voters = liveNodesLaggingFirst(.votingOrder).filter { $0 != rival }
@@ -72,7 +72,7 @@ extension RandomSchedule {
   private static let rounds = 2
 
   /// Delivers the in-flight messages on a link, optionally of one kind only. If `writes` is true, also completes the receiver's writes.
-  private mutating func deliverAll(_ kind: MessageKind?, from sender: NodeID, to receiver: NodeID, writes: Bool = true) {
+  mutating func deliverAll(_ kind: MessageKind?, from sender: NodeID, to receiver: NodeID, writes: Bool = true) {
     let items = cluster.network.messages.filter { item in
       item.message.from == sender && item.message.to == receiver && (kind == nil || item.message.kind == kind)
     }
@@ -81,7 +81,7 @@ extension RandomSchedule {
   }
 
   /// Returns the live nodes in random order, starting with those that have no entry at the last committed index.
-  private func liveNodesLaggingFirst(_ draw: EventDraw) -> [NodeID] {
+  func liveNodesLaggingFirst(_ draw: EventDraw) -> [NodeID] {
     let index = cluster.commits.lastIndex
     let ranks = cluster.nodes.filter { $0.isAlive }.map { node in
       let drawn = randomness.draw(.target, subject: draw.rawValue << 8 + node.id.value, ordinal: ordinal, below: 1 << 16)
@@ -96,7 +96,7 @@ extension RandomSchedule {
   }
 
   /// Picks a node to campaign against the leader, usually one that lacks the last committed entry.
-  private func rival(of leader: NodeID) -> NodeID? {
+  func rival(of leader: NodeID) -> NodeID? {
     let others = liveNodesLaggingFirst(.rivalOrder).filter { $0 != leader }
     return others.isEmpty ? nil : happens(.isRivalLeastUpToDate, 800) ? others[0] : any(others, .anyRival)
   }
@@ -107,5 +107,5 @@ extension RandomSchedule {
 
   private func leads(_ node: NodeID) -> Bool { cluster.running(node)?.replica.role == .leader }
 
-  private func knownCommit(of node: NodeID) -> LogIndex { cluster.running(node)?.replica.log.knownCommit ?? 0 }
+  func knownCommit(of node: NodeID) -> LogIndex { cluster.running(node)?.replica.log.knownCommit ?? 0 }
 }

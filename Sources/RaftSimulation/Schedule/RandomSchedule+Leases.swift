@@ -77,7 +77,7 @@ extension RandomSchedule {
   }
 
   /// Completes all writes and delivers all deliverable messages, `delays` times over.
-  private mutating func deliverMessages(delays: Int) {
+  mutating func deliverMessages(delays: Int) {
     for _ in 0..<delays {
       for node in cluster.nodes { persistAll(of: node.id) }
       for item in cluster.network.messages where cluster.network.status(of: item) == .inFlight { add(.deliver(item.number)) }

@@ -55,6 +55,7 @@ public struct RandomSchedule: Sendable {
 
   /// Runs `eventCount` random events, then removes all faults and lets the cluster settle. Stops at the first failure.
   public mutating func run(eventCount: Int) {
+    if cluster.settings.options[.direct] { mixDirectSettings() }
     while inputs.count < eventCount && failure == nil { apply(nextInput()) }
     if failure == nil { endFaults() }
     if failure == nil { settle() }

@@ -12,6 +12,7 @@ extension ClusterModel {
     }
     if new.knownCommit != old.knownCommit || new.log != old.log { checkCommittedValues(column, old, new, &state) }
     if new.role == .leader { noteLeader(column, isNew: old.role != .leader, new, &state) }
+    if new.role == .leader && checksDirectCommits { noteRelease(by: column, &state) }
     if new.log != old.log { checkLogMatching(column, state) }
     checkRejections(column, state)
   }
@@ -42,21 +43,25 @@ extension ClusterModel {
     while index <= new.knownCommit {
       defer { index += 1 }
       guard let entry = log.entry(at: index) else { continue }
-      let code = code(entry)
-      if state.committed[index] == 0 {
-        state.committed[index] = code
-        state.committedTerms[index] = UInt8(new.term)
-        checkLaterLeaders(index, code, new.term, state)
-      } else if state.committed[index] == code {
-        state.committedTerms[index] = min(state.committedTerms[index], UInt8(new.term))
-      } else {
-        let before = state.committed[index]
-        reportViolation(
-          .oneValue,
-          "\(nodeName(NodeID(column + 1))) commits \(Content.phrase(ofCode: code)) at index \(index), "
-            + "where \(Content.phrase(ofCode: before)) was already committed"
-        )
-      }
+      noteCommitted(entry, by: nodeName(NodeID(column + 1)), inTerm: new.term, &state)
+    }
+  }
+
+  mutating func noteCommitted(_ entry: Entry, by name: @autoclosure () -> String, inTerm term: Int, _ state: inout SystemState) {
+    let index = Int(entry.index)
+    let code: UInt32 = code(entry)
+    let before: UInt32 = state.committed[index]
+    if before == 0 {
+      state.committed[index] = code
+      state.committedTerms[index] = UInt8(term)
+      checkLaterLeaders(index, code, term, state)
+    } else if before == code {
+      state.committedTerms[index] = min(state.committedTerms[index], UInt8(term))
+    } else {
+      reportViolation(
+        .oneValue,
+        "\(name()) commits \(Content.phrase(ofCode: code)) at index \(index), where \(Content.phrase(ofCode: before)) was already committed"
+      )
     }
   }
 

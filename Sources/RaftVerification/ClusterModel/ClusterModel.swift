@@ -9,6 +9,9 @@ struct ClusterModel<Steps: StepGranularity>: Sendable {
   /// The safety properties to check.
   let properties: [ExplorationViolation.Property]
   var table: NodeTable
+  let checksDirectCommits: Bool
+  /// The memoized conclusions of proposers.
+  var directCommits: [DirectWitness: Int] = [:]
   /// The violation caused by the last step, if any.
   private(set) var violation: ExplorationViolation?
   /// Whether to explore every way of breaking a tie between competing values, rather than only the way that the Raft core implements.
@@ -34,6 +37,7 @@ struct ClusterModel<Steps: StepGranularity>: Sendable {
     self.bounds = bounds
     self.prefix = prefix
     broken = mutants.broken
+    checksDirectCommits = !bounds.isClassic && bounds.options.including(mutants.broken)[.direct]
     self.properties = ExplorationViolation.Property.allCases.filter(properties.contains)
     // Symmetry reduction over values is only implemented for exactly two competing values per index.
     let areAlike = bounds.valuesPerIndex == 2 && !prefix.contains { $0.step.value ?? 0 >= 2 }
@@ -86,7 +90,14 @@ extension ClusterModel {
       state.nodes[column] = outcome.node
       observe(column, before, &state)
     }
-    for position in outcome.messages { Steps.send(table.sent[Int(position)], &state, &self) }
+    for position in outcome.messages {
+      let message: MessageID = table.sent[Int(position)]
+      if checksDirectCommits {
+        noteTestimony(in: message, &state)
+        if table.envelope(message).to > NodeID(bounds.nodeCount) { continue }
+      }
+      Steps.send(message, &state, &self)
+    }
   }
 
   /// Crashes and restarts a node, which loses its volatile state and all pending writes. To cover a crash that loses only some writes, the
@@ -141,9 +152,10 @@ extension ClusterModel: SearchModel {
       takenTies.removeAll(keepingCapacity: true)
     }
     execute(action.step, &next)
+    if checksDirectCommits { normalizeTestimonies(&next) }
     Steps.normalize(&next, self)
     let isSame = next.nodes == state.nodes && next.grants == state.grants && next.inFlight == state.inFlight
-    if isSame && violation == nil { return nil }
+    if isSame && next.testimonies == state.testimonies && violation == nil { return nil }
     if !bounds.triesEveryOrder { next.asleep = Steps.asleep(in: next, after: action.step, from: state, self) }
     return next
   }

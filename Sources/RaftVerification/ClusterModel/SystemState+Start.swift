@@ -1,6 +1,15 @@
 import Raft
 import RaftSimulation
 
+extension ExplorationBounds {
+  /// The initial membership. A leader releases entries only to members, so the clients are learners when direct commits are checked.
+  func members(withClients: Bool) -> ConfState {
+    let ids: [NodeID] = (1...nodeCount).map(NodeID.init)
+    let clients: [NodeID] = withClients ? Content.clients(nodeCount: nodeCount).ids : []
+    return ConfState(voters: Array(ids.prefix(voterCount)), learners: ids.dropFirst(voterCount) + clients)
+  }
+}
+
 extension SystemState {
   /// Returns the initial states. They differ in which nodes have a slow disk and in which node, if any, is slow to apply entries.
   static func starts(_ model: inout ClusterModel<some StepGranularity>) -> [SystemState] {
@@ -33,8 +42,7 @@ extension SystemState {
   ///   - slowApplication: The zero-based position of the node that is slow to apply committed entries.
   init<Steps>(startingWith model: inout ClusterModel<Steps>, slowDisks: UInt8 = 0, slowApplication: Int? = nil) {
     let ids = (1...model.bounds.nodeCount).map(NodeID.init)
-    let members = ConfState(
-      voters: Array(ids.prefix(model.bounds.voterCount)), learners: Array(ids.dropFirst(model.bounds.voterCount)))
+    let members: ConfState = model.bounds.members(withClients: model.checksDirectCommits)
     let options: OptionalSettings = model.bounds.options.including(model.broken).filter { !$0.needsTimeouts }
     var nodes = ids.map { id in
       var config = Config(id: id, electionTicks: 1_000_000)
@@ -51,6 +59,7 @@ extension SystemState {
       }
     }
     Self.elect(&nodes)
+    if model.checksDirectCommits { nodes[0].replica.assumeAskers(Content.clients(nodeCount: ids.count)) }
     for (column, node) in nodes.enumerated() {
       let state = NodeState(
         raft: node, isDiskSlow: slowDisks >> UInt8(column) & 1 == 1, isApplicationSlow: column == slowApplication)
@@ -74,6 +83,7 @@ extension SystemState {
     while !inFlight.isEmpty {
       let message = inFlight.removeFirst()
       let receiver = Int(message.to) - 1
+      guard receiver < nodes.count else { continue }
       try? nodes[receiver].step(message)
       inFlight += drainReadys(of: &nodes[receiver])
     }

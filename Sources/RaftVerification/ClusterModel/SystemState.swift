@@ -48,6 +48,8 @@ package struct SystemState: Sendable {
   var inFlight: [MessageID] = []
   /// The fast votes sent so far. Only tracked for the mutant that counts votes from older terms.
   var votes: [MessageID] = []
+  /// What proposers may still count toward a direct commit, in canonical order.
+  var testimonies: [Testimony] = []
   /// The sleep set for partial-order reduction: a bitmask of the positions in `inFlight` whose messages need not be delivered next, because
   /// another delivery order reaches the same states. The set depends on the path to this state, so it is ignored when states are compared.
   var asleep: UInt64 = 0

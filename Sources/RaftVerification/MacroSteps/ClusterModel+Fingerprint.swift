@@ -26,6 +26,7 @@ extension ClusterModel where Steps == MacroSteps {
     for term in 1...Int(state.termLast) where state.logs[term] > 0 { values.formUnion(table.logValues[Int(state.logs[term]) - 1]) }
     for grant in state.grants { values.formUnion(table.messageValues[Int(grant.message)]) }
     for vote in state.votes { values.formUnion(table.messageValues[Int(vote)]) }
+    for testimony in state.testimonies { values.note(code: testimony.code) }
     for index in 1...ExplorationBounds.numberMax { values.note(code: state.committed[index]) }
     return values
   }
@@ -68,6 +69,11 @@ extension ClusterModel where Steps == MacroSteps {
       fingerprint.combine(UInt64(grant.term))
       fingerprint.combine(table.messageFingerprints[Int(grant.message) * table.swapCount + exchange])
       columns[Int(grant.voter) - 1].add(fingerprint)
+    }
+    for testimony in state.testimonies {
+      var fingerprint = Fingerprint(9)
+      fingerprint.combine(testimony.anonymous(ValueSwap(number: exchange)))
+      columns[Int(testimony.node) - 1].add(fingerprint)
     }
     if bounds.keepsRequests { addIncarnations(columns, state) }
     for vote in state.votes {

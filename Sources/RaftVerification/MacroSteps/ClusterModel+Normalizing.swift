@@ -7,7 +7,8 @@ extension ClusterModel where Steps == MacroSteps {
     for term in 1...Int(state.termLast) {
       let isElecting = state.electing >> UInt8(term) & 1 == 1
       if !isElecting { state.requests[term] = 0 }
-      if state.logs[term] != 0 && !hasReceiver(term, state) {
+      let isWitnessed: Bool = state.testimonies.contains { Int($0.term) == term }
+      if state.logs[term] != 0 && !isWitnessed && !hasReceiver(term, state) {
         state.logs[term] = 0
         state.commits[term] = 0
         state.fasts[term] = 0

@@ -7,14 +7,14 @@ extension Mutant {
   /// - Parameter bounds: The features that the search covers: membership changes, reads, slow disks and the fast track.
   public func missingSearchFeature(bounds: ExplorationBounds = ExplorationBounds()) -> String? {
     switch rules {
-    case [.barrierMissing]: bounds.change != nil ? nil : "configuration changes"
+    case [.barrierMissing], [.releasesWhileClosed], [.countsWithLaggingConfiguration]: bounds.change != nil ? nil : "configuration changes"
     case [.campaignWithUnappliedConfChange], [.commitIndexStoredLate], [.confChangesInSlots]:
       bounds.change == nil ? "configuration changes" : "several configuration changes in a row"
-    case [.readsBeforeNoop]: bounds.hasReads ? nil : "reads"
+    case [.readsBeforeNoop], [.readsIgnoreRelease]: bounds.hasReads ? nil : "reads"
     case [.incarnationForgotten]: "restarts that lose clients' proposals"
     case [.memberWithFastPathOff]: "members with different settings"
-    case [.voteRequestBeforeDurable]: bounds.hasSlowDisks ? nil : "writes that wait for a slow disk"
-    case [.proposalsNeverExpire], [.expiredProposalHandedOver]: "proposers that wait for two election timeouts"
+    case [.voteRequestBeforeDurable], [.leaderAppendAcknowledges]: bounds.hasSlowDisks ? nil : "writes that wait for a slow disk"
+    case [.proposalsNeverExpire], [.expiredProposalHandedOver], [.votesNeverExpire]: "proposers that wait for two election timeouts"
     case [.campaignDespitePromise], [.leaseStartsAtResponse], [.restartForgetsPromise], [.transferKeepsLease]: "leases that expire"
     case [.mergesAcrossTerms]: "several messages handled in one Ready batch"
     default: nil

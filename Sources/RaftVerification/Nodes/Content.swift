@@ -12,6 +12,9 @@ enum Content {
     ContentID(node: NodeID(nodeCount + 1 + value), incarnation: 1, sequence: UInt64(index))
   }
 
+  /// The nodes that propose the competing values.
+  static func clients(nodeCount: Int) -> NodeIDSet { NodeIDSet((0..<3).map { value($0, index: 0, nodeCount: nodeCount).node }) }
+
   /// Returns the sequence number to assign to a node's proposer so that the next content ID it generates encodes `term` and `lastIndex`.
   static func sequence(term: Term, lastIndex: LogIndex) -> UInt64 { term.value * termStride + lastIndex }
 

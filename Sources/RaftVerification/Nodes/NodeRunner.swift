@@ -23,6 +23,7 @@ struct NodeRunner {
 
   /// Applies a stimulus and processes all the work that results from it.
   mutating func execute(_ stimulus: Stimulus, table: NodeTable) {
+    defer { if raft.replica.config.commitsDirectly { raft.replica.assumeAskers(Content.clients(nodeCount: nodeCount)) } }
     switch stimulus {
     case .proposal(let index, let value): step(proposal(index, value))
     case .proposalBeforeCrash(let index, let value):
@@ -92,7 +93,8 @@ struct NodeRunner {
       return step(Message(kind: .propose, to: raft.replica.id, entries: [Entry(data: Content.data(value, index))]))
     }
     step(proposal(index, value))
-    if raft.replica.log.lastIndex < LogIndex(index) || !raft.replica.config.appendsEagerly { decide() }
+    let isEager: Bool = raft.replica.config.appendsEagerly || raft.replica.config.commitsDirectly
+    if raft.replica.log.lastIndex < LogIndex(index) || !isEager { decide() }
   }
 
   private mutating func step(_ message: Message) {
@@ -132,7 +134,8 @@ struct NodeRunner {
 
   /// Whether the search needs to track a message.
   func matters(_ message: Message) -> Bool {
-    if message.to > NodeID(nodeCount) { return false }
+    // The leader's acknowledgement reaches no other node of the search, so it is tracked by its copy.
+    if message.to > NodeID(nodeCount) { return message.isCopy && message.kind == .appendResponse }
     if granularity == .singleMessages { return message.to != raft.replica.id }
     if message.reject { return false }
     switch message.kind {
@@ -144,7 +147,10 @@ struct NodeRunner {
   private func proposal(_ index: Int, _ value: Int) -> Message {
     let content = Content.value(value, index: index, nodeCount: nodeCount)
     let entry = Entry(index: LogIndex(index), content: content, data: Content.data(value, index))
-    return Message(kind: .fastProposal, to: raft.replica.id, from: content.node, index: LogIndex(index), entries: [entry], fastPath: true)
+    var message = Message(
+      kind: .fastProposal, to: raft.replica.id, from: content.node, index: entry.index, entries: [entry], fastPath: true)
+    message.wantsDirectCommit = raft.replica.config.commitsDirectly
+    return message
   }
 
   private mutating func decide() {

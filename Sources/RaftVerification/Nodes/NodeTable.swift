@@ -17,6 +17,8 @@ struct NodeTable: Sendable {
   /// The full node states, including their disks.
   private(set) var states: [NodeState] = []
   private(set) var rejectionEffects: [RejectionEffects] = []
+  /// The index that each node state has released for direct commits, or 0.
+  private(set) var releases: [LogIndex] = []
   /// The fingerprint of each node state, including node IDs.
   private(set) var exactFingerprints: [Fingerprint] = []
   /// The fingerprints of the node states with node IDs erased, so that symmetric states compare equal.
@@ -185,6 +187,7 @@ extension NodeTable {
     summaries.append(summary)
     states.append(node)
     rejectionEffects.append(RejectionEffects(of: node, nodeCount: nodeCount, broken: broken))
+    releases.append(node.raft.replica.leadership?.direct.released ?? 0)
     exactFingerprints.append(exact)
     stateIDs[exact] = id
     return id

@@ -26,9 +26,17 @@ struct MessageScenarioWriter {
     for value in 0..<ClusterSettings.valueCount(of: schedule) { propose(value) }
     for (position, step) in schedule.enumerated() {
       if !execute(step.step, isNeededAgain: schedule[(position + 1)...].contains { Self.needs($0.step, same: step.step) }) { return false }
+      if run.settings.options[.direct] { informClients() }
       if !run.cluster.violations.isEmpty { return true }
     }
     return false
+  }
+
+  /// Delivers the appends and copies from which the proposing learners commit directly.
+  private mutating func informClients() {
+    for item in run.cluster.network.messages where item.message.to > NodeID(nodeCount) && run.cluster.violations.isEmpty {
+      if item.message.isCopy || item.message.kind == .append { run.apply(.deliver(item.number)) }
+    }
   }
 
   private mutating func perform(_ command: Command) -> Bool { (try? run.perform(command)) != nil }

@@ -16,6 +16,15 @@ extension ScenarioWriter {
     }
   }
 
+  /// Lets the client nodes commit directly, before the leader hears the same evidence. That is the moment at which a read can be stale.
+  mutating func informClients(above last: NodeID) {
+    let before: LogIndex = run.cluster.commits.lastIndex
+    replicateToClients(above: last)
+    deliverAll { message, _ in message.isCopy }
+    guard replay.property == .linearizable, run.cluster.commits.lastIndex > before, let leader: NodeID = run.cluster.leader else { return }
+    _ = read(at: leader)
+  }
+
   /// Reads at the leader and at its followers. Reading only at the leader could hide a stale read index, because the leader may already
   /// have applied later entries.
   mutating func read(at leader: NodeID) -> Bool {

@@ -188,8 +188,10 @@ extension ScenarioWriter {
   }
 
   private mutating func deliverImmediateMessages() {
-    flushFastDisks()
-    while run.deliverPendingResponses(nodeCount: nodeCount) { flushFastDisks() }
+    repeat {
+      flushFastDisks()
+      if run.settings.options[.direct] { informClients(above: NodeID(nodeCount)) }
+    } while run.deliverPendingResponses(nodeCount: nodeCount)
     if replay.property == .linearizable { replicateToClients(above: NodeID(nodeCount)) }
   }
 

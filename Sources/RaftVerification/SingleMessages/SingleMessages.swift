@@ -66,6 +66,11 @@ enum SingleMessages: StepGranularity {
     var sum = Fingerprint()
     for id in state.inFlight { sum.add(table.exactMessageFingerprints[Int(id)]) }
     fingerprint.combine(sum)
+    for testimony in state.testimonies {
+      let term = Int(testimony.term)
+      fingerprint.combine(testimony.anonymous(.none))
+      fingerprint.combine(UInt64(testimony.node) << 16 | UInt64(state.commits[term]) << 8 | UInt64(state.fasts[term]))
+    }
     for term in 1...Int(state.termLast) where state.logs[term] > 0 {
       fingerprint.combine(UInt64(term) << 8 | UInt64(state.owners[term]))
       fingerprint.combine(table.logFingerprints[(Int(state.logs[term]) - 1) * table.swapCount])

@@ -3,25 +3,21 @@ import RaftSession
 import RaftSimulation
 
 /// Runs the same random faults and proposals with and without the fast track, in simulated time. Whenever classic Raft commits a proposal,
-/// the fast-track cluster must also commit it, or report its outcome as unknown, at most one election timeout later.
-///
-/// The faults are injected before the compared proposals and are not healed during the comparison. These cases are not compared:
-/// - The clusters have different leaders, so the same faults have different effects.
-/// - The proposer cannot learn what is committed. A fast proposal may leave its index only after its proposer has learned that another
-///   value took that index (rule L1), whereas a classic proposal needs no reply.
-/// - The fast-track cluster forwards the proposal to a former leader that knows no successor yet. Classic Raft drops such a proposal too,
-///   but the two clusters do not finish an election at the same moment.
-/// - The proposer is about to hear of a new leader to which its link is cut. It would hand a lost proposal to that leader (rule E4),
-///   whereas classic Raft forwarded the proposal earlier, through the former leader.
+/// the fast-track cluster must also commit it, at most one election timeout later. Faults are not healed during the comparison.
+/// ``ComparisonSkip`` lists the cases that are not compared.
 ///
 /// With `boundsProposals` (rules E4, E5), some trials have a distant proposer or a steadily busy leader, and a proposer counts as informed
 /// if it can ask any node that follows the leader. The number of no-ops is bounded, and some trials end by checking that abandoned
 /// proposals don't return.
+///
+/// With direct commits too (rule E7), some trials limit the uncommitted log, and some inject faults while the proposals are in flight.
 public struct DifferentialTrial: Sendable {
   /// The first problem found, if any.
   public private(set) var failure: ScheduleFailure?
   /// The number of proposals compared between the two clusters. Only proposals that classic Raft committed are compared.
   public private(set) var comparedCount: Int = 0
+  /// The reason for each proposal that was not compared.
+  public private(set) var skipped: [ComparisonSkip] = []
 
   private var classic: TimedCluster
   private var fast: TimedCluster
@@ -37,6 +33,9 @@ public struct DifferentialTrial: Sendable {
     var settings: ClusterSettings = ClusterSettings(nodeCount: nodeCount, seed: seed, fastPath: false)
     // Without pre-vote and CheckQuorum, a partitioned node would depose the leader, and most trials could not be compared.
     (settings.preVote, settings.checkQuorum) = (true, true)
+    if options[.direct] && options[.boundProposals] && randomness.happens(.differential, subject: 1, ordinal: 2, permille: 300) {
+      settings.limits.uncommittedBytesMax = 1 + Int(randomness.draw(.differential, subject: 1, ordinal: 3, below: 20))
+    }
     classic = TimedCluster(settings)
     (settings.fastPath, settings.options, settings.mutants) = (true, options, mutants)
     settings.yieldsUnderContention = randomness.happens(.differential, subject: 1, ordinal: 0, permille: 500)
@@ -50,6 +49,8 @@ public struct DifferentialTrial: Sendable {
     for _ in 0..<draw(below: 6) { disturb(around: client) }
     if isBounded && draw(below: 4) == 0 { cutFromLeader(client) }
     if isBounded && draw(below: 4) == 0 { keepLeaderBusy() }
+    // The client's proposal then loses its index.
+    if guardsEndings && draw(below: 2) == 0 { propose(at: classic.cluster.leader ?? 1) }
     compare(proposers: [client] + (0..<draw(below: 3)).map { _ in anyNode() })
     guard isBounded, failure == nil else { return }
     if draw(below: 4) == 0 { abandonProposals() }
@@ -58,6 +59,8 @@ public struct DifferentialTrial: Sendable {
   }
 
   private var isBounded: Bool { fast.cluster.settings.options[.boundProposals] }
+  private var guardsEndings: Bool { isBounded && fast.cluster.settings.options[.direct] }
+  private var isLogLimited: Bool { fast.cluster.settings.limits.uncommittedBytesMax > 0 }
 
   /// The election timeout in microseconds.
   private var timeout: UInt64 { UInt64(fast.cluster.settings.electionTicks) * fast.cluster.settings.tickMicroseconds }
@@ -69,27 +72,80 @@ public struct DifferentialTrial: Sendable {
     return run.journalText(title: title)
   }
 
+  private struct Proposal {
+    let node: NodeID
+    let value: String
+    /// What already ruled out a comparison when the proposal was made.
+    let skip: ComparisonSkip?
+  }
+
   private mutating func compare(proposers: [NodeID]) {
-    let leader: NodeID? = classic.cluster.leader
     let terms: [Term] = [classic.leaderTerm, fast.leaderTerm]
-    var compared: [String] = []
-    for node in proposers {
-      let believed: NodeID? = classic.cluster.running(node)?.replica.leader
-      let isComparable: Bool =
-        leader.map { learnsOfCommits(node, from: $0) && !isAboutToLoseRoute(from: node, to: $0) } == true
-        && leader == fast.cluster.leader && believed == fast.cluster.running(node)?.replica.leader
-      let value: String = propose(at: node)
-      if isComparable && (fast.isOnFastTrack(value) || fast.canForward(from: node)) { compared.append(value) }
-    }
-    let values: [String] = compared
-    classic.play(for: timeout) { run in values.allSatisfy { run.resolvedAt[$0] != nil } }
-    let deadlines: [(value: String, time: UInt64)] = values.compactMap { value in classic.resolvedAt[value].map { (value, $0 + timeout) } }
-    // Keep running until the proposers know the outcomes of their proposals, so that the outcomes are checked too.
-    fast.play(for: 2 * timeout) { run in !run.hasPendingProposals && deadlines.allSatisfy { run.resolvedAt[$0.value] != nil } }
+    let formerLeader: NodeID = fast.cluster.leader ?? 1
+    let proposals: [Proposal] = proposers.map { proposeForComparison(at: $0) }
+    let isTransferred: Bool = guardsEndings && disturbInFlight(sparing: proposers)
+    // A transfer that fails blocks the leader for an election timeout.
+    let allowance: UInt64 = isTransferred ? 2 * timeout : timeout
+    playUntilResolved(proposals.filter { $0.skip == nil }.map { $0.value }, allowance: allowance)
     failure = fast.failure ?? classic.failure
-    guard failure == nil, terms == [classic.leaderTerm, fast.leaderTerm] else { return }
-    comparedCount = deadlines.count
-    failure = deadlines.first { fast.resolvedAt[$0.value] ?? .max > $0.time }.map { .stalled(value: $0.value) }
+    let isTermKept: Bool = terms == [classic.leaderTerm, fast.leaderTerm]
+    for proposal in proposals where failure == nil {
+      let classicTime: UInt64? = classic.committedAt[proposal.value]
+      guard proposal.skip == nil, let deadline: UInt64 = classicTime.map({ $0 + allowance }) else {
+        skipped.append(proposal.skip ?? .classicLost)
+        continue
+      }
+      if let time: UInt64 = fast.committedAt[proposal.value], time <= deadline {
+        comparedCount += 1
+      } else if !isTermKept && !isTransferred {
+        skipped.append(.leadersDiffer)
+      } else if let skip: ComparisonSkip = excuse(for: proposal, deadline: deadline, transferredFrom: isTransferred ? formerLeader : nil) {
+        skipped.append(skip)
+      } else {
+        failure = .stalled(value: proposal.value)
+      }
+    }
+  }
+
+  private mutating func proposeForComparison(at node: NodeID) -> Proposal {
+    let skip: ComparisonSkip? = obstacle(for: node)
+    let value: String = propose(at: node)
+    let isRouted: Bool = fast.isOnFastTrack(value) || fast.canForward(from: node)
+    return Proposal(node: node, value: value, skip: skip ?? (isRouted ? nil : .classicInBoth))
+  }
+
+  private func obstacle(for node: NodeID) -> ComparisonSkip? {
+    guard let leader: NodeID = classic.cluster.leader, leader == fast.cluster.leader else { return .leadersDiffer }
+    guard classic.cluster.running(node)?.replica.leader == fast.cluster.running(node)?.replica.leader else { return .leadersDiffer }
+    guard learnsOfCommits(node, from: leader) else { return .uninformed }
+    return isAboutToLoseRoute(from: node, to: leader) ? .noRoute : nil
+  }
+
+  private mutating func playUntilResolved(_ values: [String], allowance: UInt64) {
+    classic.play(for: timeout) { run in values.allSatisfy { run.committedAt[$0] != nil } }
+    let expected: [String] = values.filter { classic.committedAt[$0] != nil }
+    // Keep running until the proposers know the outcomes of their proposals, so that the outcomes are checked too.
+    fast.play(for: timeout + allowance) { run in !run.hasPendingProposals && expected.allSatisfy { run.committedAt[$0] != nil } }
+  }
+
+  /// Returns the documented limit that explains why the fast track did not commit a proposal in time, if there is one.
+  private func excuse(for proposal: Proposal, deadline: UInt64, transferredFrom former: NodeID?) -> ComparisonSkip? {
+    let unknown: (index: LogIndex, time: UInt64)? = fast.unknown[proposal.value]
+    if !guardsEndings { return unknown.flatMap { $0.time <= deadline ? .unknownWithoutDirect : nil } }
+    guard let leader: NodeID = fast.cluster.leader else { return .leadersDiffer }
+    if !fast.isOnFastTrack(proposal.value) && (isLogLimited || former != nil) { return .classicInBoth }
+    if let unknown, isHiddenByCompaction(unknown.index, from: proposal.node, leader: leader) { return .compacted }
+    guard let former else { return nil }
+    guard learnsOfCommits(proposal.node, from: leader) else { return .uninformed }
+    let hasRoute: Bool = [proposal.node, former].allSatisfy { reaches($0, leader) && reaches(leader, $0) }
+    return hasRoute ? nil : .noRoute
+  }
+
+  /// Whether the proposer does not hold the entry at `index`, and a node that it would have to ask has compacted it.
+  private func isHiddenByCompaction(_ index: LogIndex, from node: NodeID, leader: NodeID) -> Bool {
+    guard fast.cluster.running(node)?.replica.log.entry(at: index) == nil else { return false }
+    let informants: [NodeID] = reaches(leader, node) ? [leader] : nodes
+    return informants.contains { informant in fast.cluster.running(informant).map { $0.replica.log.firstIndex > index } == true }
   }
 
   private func reaches(_ from: NodeID, _ to: NodeID) -> Bool { !fast.cluster.network.isCut(Link(from: from, to: to)) }
@@ -112,12 +168,24 @@ public struct DifferentialTrial: Sendable {
       }
   }
 
-  /// Isolates a follower with two proposals in flight, and has the leader take the first one's index. Once every proposal has expired and
-  /// every self-approved entry is stale, heals the network and sometimes transfers leadership. The log must then get no further value.
+  /// Blocks the acknowledgements, and has the leader append a value that leaves no room for another.
+  private mutating func fillUncommittedLog() {
+    let leader: NodeID = fast.cluster.leader ?? 1
+    fast.apply(.block(nodes.filter { $0 != leader }.map { Link(from: $0, to: leader) }, .appendResponse))
+    fast.apply(.propose(node: leader, value: String(repeating: "f", count: fast.cluster.settings.limits.uncommittedBytesMax)))
+    fast.playOn(for: fast.cluster.settings.tickMicroseconds)
+  }
+
+  /// Strands two proposals of a follower, by isolating it or by filling the leader's log. Once every proposal has expired and every
+  /// self-approved entry is stale, heals the network and sometimes transfers leadership. The log must then get no further value.
   private mutating func abandonProposals() {
     let node: NodeID = follower()
     fast.loadInterval = nil
-    fast.apply(.cut(nodes.filter { $0 != node }.flatMap { Link.both(node, $0) }))
+    if isLogLimited {
+      fillUncommittedLog()
+    } else {
+      fast.apply(.cut(nodes.filter { $0 != node }.flatMap { Link.both(node, $0) }))
+    }
     for proposer in [node, node, fast.cluster.leader ?? 1] {
       valueCount += 1
       fast.apply(.propose(node: proposer, value: "v\(valueCount)"))
@@ -170,6 +238,33 @@ extension DifferentialTrial {
       propose(at: node)
       wait(milliseconds: draw(below: 100))
     }
+  }
+
+  /// Injects up to two faults while the compared proposals are in flight.
+  ///
+  /// - Returns: Whether one of them is a leadership transfer.
+  private mutating func disturbInFlight(sparing proposers: [NodeID]) -> Bool {
+    var isTransferred: Bool = false
+    for _ in 0..<draw(below: 3) {
+      wait(milliseconds: draw(below: 50))
+      switch draw(below: 5) {
+      case 0, 1:
+        if !isTransferred { apply(.transfer(to: anyNode())) }
+        isTransferred = true
+      case 2, 3: for node in nodes where draw(below: 4) > 0 { apply(.compact(node, nil)) }
+      default: restartBystander(sparing: isTransferred ? nodes : proposers)
+      }
+    }
+    return isTransferred
+  }
+
+  /// Restarts a node that neither proposes nor is anyone's leader.
+  private mutating func restartBystander(sparing proposers: [NodeID]) {
+    let node: NodeID = anyNode()
+    let isFollowed: Bool = nodes.contains { fast.cluster.running($0)?.replica.leader == node }
+    guard !proposers.contains(node), !isFollowed, fast.cluster.running(node) != nil else { return }
+    apply(.crash(node, .now))
+    apply(.restart(node))
   }
 
   /// Puts 20 to 80 ms between a node and all others.

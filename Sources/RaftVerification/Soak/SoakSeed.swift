@@ -9,6 +9,8 @@ public struct SoakSeed: Sendable {
   public let eventCount: Int
   /// Counts of the notable events in the run.
   public let coverage: Coverage
+  /// The number of indexes that a proposer committed before the leader did (rule E6).
+  public var directCommitCount: Int { schedule.cluster.commits.records.count { $0.isDirect } }
   /// The failure, or nil if the run passed.
   public let failure: ScheduleFailure?
 

@@ -1,11 +1,13 @@
 import Raft
 import RaftSimulation
 
-/// A cluster that runs in simulated time. For each proposal, it records when the proposal committed or its outcome was reported as unknown.
+/// A cluster that runs in simulated time. For each proposal, it records when it committed, and whether its outcome was reported as unknown.
 struct TimedCluster: Sendable {
   private(set) var cluster: Cluster
   private(set) var inputs: [Input] = []
-  private(set) var resolvedAt: [String: UInt64] = [:]
+  private(set) var committedAt: [String: UInt64] = [:]
+  /// For each proposal that was reported as unknown, its index and the time of the report.
+  private(set) var unknown: [String: (index: LogIndex, time: UInt64)] = [:]
   private(set) var failure: ScheduleFailure?
   /// The number of empty entries that leaders appended at the indexes of fast proposals, or below them.
   private(set) var noopCount: Int = 0
@@ -35,13 +37,16 @@ struct TimedCluster: Sendable {
     inputs.append(input)
     let commitCount: Int = cluster.commits.records.count
     let record: EventRecord = cluster.apply(input)
-    var resolved: [String] = cluster.commits.records.dropFirst(commitCount).map { $0.tag }
+    for commit in cluster.commits.records.dropFirst(commitCount) where committedAt[commit.tag] == nil {
+      committedAt[commit.tag] = cluster.time
+    }
     for case .decision(let node, let decision) in record.facts {
       if case .fastProposed(_, let content, attempt: 1) = decision, case .propose(_, let value) = input { values[content] = value }
-      if case .proposalSettled(.unknown(let content, _)) = decision, let value: String = values[content] { resolved.append(value) }
+      if case .proposalSettled(.unknown(let content, let index)) = decision, let value: String = values[content] {
+        unknown[value] = (index, cluster.time)
+      }
       noteAppend(decision, by: node)
     }
-    for value in resolved where resolvedAt[value] == nil { resolvedAt[value] = cluster.time }
     if failure == nil { failure = record.violations.first.map { .violation($0) } ?? cluster.wrongOutcome(in: record) }
   }
 

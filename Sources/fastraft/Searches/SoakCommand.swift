@@ -16,9 +16,11 @@ struct Soak: ParsableCommand {
       and saved as a scenario file that you can open with fastraft.
 
       With --tuned, or both --eager and --avoid-stalls, each seed also runs the same faults with and without the fast track. If classic \
-      Raft commits a proposal, the fast track must also commit it, or report its outcome as unknown, at most one election timeout later. \
+      Raft commits a proposal, the fast track must also commit it, at most one election timeout later. The summary counts the \
+      proposals that cannot be compared, by reason. \
       With --tuned, this includes busy leaders, distant proposers, and proposers whose link from the leader is cut. There may then be at \
-      most two no-ops for each proposal, and an idle cluster's log must stop growing.
+      most two no-ops for each proposal, and an idle cluster's log must stop growing. With --direct too, faults also hit proposals \
+      in flight, the uncommitted log can be full, and some seeds have the setting on only some nodes.
 
       Several machines can share the work with --shard: parallel fastraft soak --seeds 100000 --shard {}/8 ::: 1 2 3 4 5 6 7 8
 

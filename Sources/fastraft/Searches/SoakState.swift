@@ -9,6 +9,8 @@ struct SoakTotals {
   var eventCount = 0
   /// The number of proposals whose outcome on the fast track was checked against a classic Raft cluster.
   var comparedCount: Int = 0
+  var skipped: [ComparisonSkip: Int] = [:]
+  var directCommitCount: Int = 0
   var seconds = 0.0
   var coverage = Coverage()
   /// The result of the lowest-numbered seed that failed, if any.
@@ -26,8 +28,14 @@ struct SoakTotals {
   }
 
   private var verdict: [String] {
-    let compared: [String] = comparedCount > 0 ? ["\(comparedCount) proposals compared with classic Raft"] : []
-    return compared + [failed == nil ? "no violation" : "FAILED"]
+    var lines: [String] = []
+    if directCommitCount > 0 { lines.append("\(directCommitCount) indexes committed by their proposer before the leader") }
+    if comparedCount > 0 { lines.append("\(comparedCount) proposals compared with classic Raft") }
+    if !skipped.isEmpty {
+      lines.append("\(skipped.values.reduce(0, +)) not compared, because:")
+      lines += Self.list(ComparisonSkip.allCases.compactMap { reason in skipped[reason].map { ($0, reason.rawValue) } })
+    }
+    return lines + [failed == nil ? "no violation" : "FAILED"]
   }
 
   /// Formats one line per count and name, with the counts right-aligned.
@@ -96,6 +104,8 @@ final class SoakState: Sendable {
       shared.totals.seedsDone += 1
       shared.totals.eventCount += result.eventCount
       shared.totals.comparedCount += result.differential?.comparedCount ?? 0
+      for reason in result.differential?.skipped ?? [] { shared.totals.skipped[reason, default: 0] += 1 }
+      shared.totals.directCommitCount += result.directCommitCount
       shared.totals.seconds = seconds
       shared.totals.coverage.add(result.coverage)
       if result.failure != nil && result.seed < shared.totals.failed?.seed ?? .max { shared.totals.failed = result }

@@ -13,6 +13,7 @@ enum NotInNodeFingerprint {
     "raft.replica.promiseTicks": "the search does not support timed leases",
     "raft.replica.stateBeforeStep": "follows from the state; only the checks after the next step read it",
     "raft.replica.decisions": "history; no node reads it",
+    "raft.replica.directSteps": "history; no node reads it", "raft.replica.directCommit": "history; no node reads it",
     "raft.replica.logger": listener, "raft.replica.traceLogger": listener, "raft.replica.recorder": listener,
     "raft.replica.isRecorded": listener,
     // The log and the self-approved entries.
@@ -29,6 +30,7 @@ enum NotInNodeFingerprint {
 
     "raft.replica.proposer.inFlight": clients, "raft.replica.proposer.firstIndex": clients, "raft.replica.proposer.lastIndex": clients,
     "raft.replica.proposer.taken": clients, "raft.replica.proposer.contention": clients, "raft.replica.proposer.lost": clients,
+    "raft.replica.direct": clients,
     "raft.replica.proposer.sequence": "set by the search before each step that may need a name",
   ]
 

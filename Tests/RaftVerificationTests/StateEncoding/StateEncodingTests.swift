@@ -46,6 +46,14 @@ struct StateEncodingTests {
     return try #require(run.cluster.running(1)?.replica.leadership)
   }
 
+  /// The states of a proposer that has some copies, and of a leader that holds a read for it.
+  private static func directStates() throws -> [Any] {
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 tuned direct checkquorum lease-reads"))
+    for line in ["campaign 1", "settle", "propose 2 x", "deliver 2>1", "deliver all 1>2", "read 1 k"] { try run.perform(line: line) }
+    let append = try #require(run.cluster.network.messages.first { $0.message.release != nil }).message
+    return [try #require(run.cluster.running(1)?.replica.leadership), try #require(run.cluster.running(2)?.replica.direct), append]
+  }
+
   /// A `ContentionDetector` that is waiting for forwarded proposals. Sampled states rarely contain one.
   private static var passedProposals: ContentionDetector {
     var watch = ContentionDetector()
@@ -78,6 +86,7 @@ struct StateEncodingTests {
     var values = FoundValues(skipping: NotEncoded.always.keys)
     for value in rareValues { values.search(value) }
     values.search(try leaseholder())
+    for state in try directStates() { values.search(state) }
     for cluster in try intermediateStates() { values.search(cluster) }
     for cluster in randomStates { values.search(cluster) }
     return values

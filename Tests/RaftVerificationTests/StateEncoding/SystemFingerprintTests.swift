@@ -18,7 +18,7 @@ import Testing
       "requests": "a request is determined by its candidate's log; those of earlier incarnations are among the messages in flight"
     ],
     .singleMessages: [
-      "requests": unused, "commits": unused, "fasts": unused, "origins": unused, "electing": unused, "grants": unused, "votes": unused,
+      "requests": unused, "origins": unused, "electing": unused, "grants": unused, "votes": unused,
     ],
   ]
 
@@ -46,7 +46,11 @@ import Testing
     let mutants = Mutant.all.filter { [$0].broken == [.votesOfOlderTermsCount] }
     let withOldVotes = try unnoticed(by: Explorer(bounds: bounds, mutants: mutants, granularity: granularity))
     bounds.hasSlowDisks = true
+    var direct = bounds
+    direct.options = [.direct]
+    let withDirect = try unnoticed(by: Explorer(bounds: direct, granularity: granularity))
     let excepted = Set(Self.always.keys).union(try #require(Self.reasons[granularity]).keys)
-    #expect(try unnoticed(by: Explorer(bounds: bounds, granularity: granularity)).intersection(withOldVotes) == excepted)
+    #expect(
+      try unnoticed(by: Explorer(bounds: bounds, granularity: granularity)).intersection(withOldVotes).intersection(withDirect) == excepted)
   }
 }

@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-extension ClusterModel where Steps == MacroSteps {
+extension ClusterModel {
   /// Requests a read index from a leader and checks that it is not stale. Reads do not affect later steps, so this produces no new state.
   ///
   /// The read is answered immediately. That is the worst case: terms only increase, so any node that could confirm the leader's authority

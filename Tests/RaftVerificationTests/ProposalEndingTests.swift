@@ -1,0 +1,58 @@
+import Raft
+import RaftSession
+import RaftSimulation
+import RaftVerification
+import Testing
+
+/// Each story also runs with `tuned` alone, which must replay as it did in 0.4.
+@Suite("A bounded proposal ends neither early nor late (E7)") struct ProposalEndingTests {
+  private func run(_ settings: String, _ lines: String) throws -> Cluster {
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 \(settings)"))
+    for line in "campaign 1; settle; \(lines)".split(separator: "; ") { try run.perform(line: String(line)) }
+    #expect(run.cluster.violations.isEmpty)
+    return run.cluster
+  }
+
+  private func commitCount(_ settings: String, _ lines: String) throws -> Int {
+    try run(settings, lines).commits.records.count { $0.tag == "x" }
+  }
+
+  @Test("An expired write is not applied when a full log has room again") func expired() throws {
+    let wait = String(repeating: "tick; deliver all; deliver all; ", count: 35)
+    let lines = "block 2>1 3>1 MsgAppResp; propose 1 aaaaaaaaaaaaaaaaaaaaaaaaa; step 10; propose 2 x; \(wait)heal; settle"
+    #expect(try commitCount("tuned direct uncommitted=20", lines) == 0)
+    #expect(try commitCount("tuned uncommitted=20", lines) == 1)
+  }
+
+  @Test(
+    "A proposal that lost its index commits despite a transfer or a compaction",
+    arguments: [
+      "deliver all; transfer 3", "deliver all; crash 3; transfer 3",
+      "deliver 1>3; deliver 3>1; compact 1; deliver 2>1 MsgFastProp; deliver 1>2 MsgFastVote",
+      "deliver 1>3; deliver 3>1; deliver 1>3; compact 1; compact 3; drop all",
+    ])
+  func loser(faults: String) throws {
+    let lines = "propose 1 a; propose 2 x; \(faults); settle"
+    #expect(try commitCount("tuned direct", lines) == 1)
+    #expect(try commitCount("tuned", lines) == 0)
+  }
+
+  @Test("A winner whose index is compacted does not commit twice") func winner() throws {
+    let lines = "propose 2 x; deliver 2>1; deliver 1>3; deliver 3>1; deliver 1>3; compact 1; compact 3; drop all; settle"
+    #expect(try commitCount("tuned direct", lines) == 1)
+    #expect(try commitCount("tuned direct break=compactedProposalCalledLost", lines) == 2)
+  }
+
+  @Test(
+    "The comparison with classic Raft catches each mutant",
+    arguments: [("votesNeverExpire", "should have expired"), ("handoversNotHeld", "no outcome"), ("compactionEndsProposal", "no outcome")])
+  func mutants(name: String, failure: String) throws {
+    let mutant = try #require(Mutant.named(name))
+    let options = OptionalSettings.tuned.including([mutant].broken)
+    let seed = try #require(
+      (UInt64(1)...2000).first {
+        DifferentialTrial(seed: $0, nodeCount: 3, options: options, mutants: [mutant]).failure?.description.contains(failure) == true
+      })
+    #expect(DifferentialTrial(seed: seed, nodeCount: 3, options: options).failure == nil)
+  }
+}
