@@ -43,6 +43,13 @@ import Testing
     #expect(try commitCount("tuned direct break=compactedProposalCalledLost", lines) == 2)
   }
 
+  @Test("A copy from a later term does not make a proposer forget its former leader") func laterTerm() throws {
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 prevote checkquorum tuned direct"))
+    let lines = "campaign 1; settle; cut 3>2; transfer 3; play until committed 2 no-op at 1; propose 2 x; propose 2 y; play 500"
+    for line in lines.split(separator: "; ") { try run.perform(line: String(line)) }
+    #expect(run.cluster.commits.records.count { $0.tag == "x" } == 1)
+  }
+
   @Test(
     "The comparison with classic Raft catches each mutant",
     arguments: [("votesNeverExpire", "should have expired"), ("handoversNotHeld", "no outcome"), ("compactionEndsProposal", "no outcome")])

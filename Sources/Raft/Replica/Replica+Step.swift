@@ -7,6 +7,8 @@ extension Replica {
     if let haltReason { throw .halted(haltReason) }
     trace(receiving: message)
     if message.term > term {
+      // Rule E6.2: a copy's term would make a proposer forget the only leader to which it can hand a proposal.
+      if message.isCopy { return }
       if refusesDuringLease(message) { return }
       adoptHigherTerm(of: message)
     } else if message.term < term && message.term != 0 && !broken.acceptsOlderTerm(of: message.kind) {
