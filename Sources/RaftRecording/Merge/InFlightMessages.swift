@@ -26,8 +26,9 @@ struct InFlightMessages: Sendable {
 
   init(comparesPayloads: Bool, isBounded: Bool) { (self.comparesPayloads, self.isBounded) = (comparesPayloads, isBounded) }
 
-  /// Returns a fingerprint that identifies the message.
+  /// Returns a fingerprint that identifies the message, also in the recording of an older node, which drops the fields it does not know.
   func key(of message: Message) -> UInt64 {
+    let message: Message = message.withoutDirectCommits
     var encoder = StateEncoder()
     encoder.encode(comparesPayloads ? message : Self.withoutPayloads(message))
     return encoder.fingerprint.high

@@ -118,7 +118,10 @@ extension Cluster {
 
   /// Records the arrival of a message. If the sender's recording shows it being sent, also removes it from the simulated network.
   private mutating func arrive(_ message: Message, at id: NodeID) {
-    let isSame: (InFlightMessage) -> Bool = { $0.message.from == message.from && $0.message.to == id && $0.message == message }
+    let isSame: (InFlightMessage) -> Bool = { item in
+      guard item.message.from == message.from, item.message.to == id else { return false }
+      return item.message == message || item.message.withoutDirectCommits == message
+    }
     if !network.messages.contains(where: isSame), let sender: Int = position(of: message.from), isFollowingRecording(sender) {
       // A response may have to wait for a disk write at the sender. The receiver can record the response's arrival before the sender
       // records that this write finished. Complete the write now, so that the response is sent.
