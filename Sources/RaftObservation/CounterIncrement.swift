@@ -1,6 +1,6 @@
 import Raft
 
-/// The metrics counter that a `Decision` increments, and the amount to add.
+/// The metrics counter that a `Decision` or a `DirectStep` increments, and the amount to add.
 struct CounterIncrement {
   /// Identifies a counter by its name and an optional dimension.
   struct Metric: Hashable {
@@ -14,6 +14,8 @@ struct CounterIncrement {
   /// The one counter that is fed by a `Ready`, not by a decision.
   static let handovers = Metric(name: "handovers", label: nil, value: "")
 
+  static let directCommits: String = "direct_commits"
+
   /// Every counter.
   static var allMetrics: [Metric] {
     let reasons: [ClassicReason] = [
@@ -21,9 +23,10 @@ struct CounterIncrement {
     ]
     let causes: [DecisionCause] = [.overdue(ticks: 0), .classicFollows, .fastTrackClosed, .askedAlone]
     let kinds: [String] = ["vote", "append", "slot", "conf_change", "transfer", "snapshot", "message"]
-    var metrics: [Metric] = ["elections", "leaderships", "eager_appends"].map { Metric(name: $0, label: nil, value: "") }
+    var metrics: [Metric] = ["elections", "leaderships", "eager_appends", "held_reads"].map { Metric(name: $0, label: nil, value: "") }
     metrics.append(handovers)
     metrics += ["fast", "classic"].map { Metric(name: "commits", label: "track", value: $0) }
+    metrics += ["acknowledgements", "votes"].map { Metric(name: directCommits, label: "evidence", value: $0) }
     metrics += reasons.map { Metric(name: "classic_proposals", label: "reason", value: caseName($0)) }
     metrics += causes.map { Metric(name: "fall_backs", label: "cause", value: caseName($0)) }
     return metrics + kinds.map { Metric(name: "refusals", label: "kind", value: $0) }
@@ -51,6 +54,16 @@ struct CounterIncrement {
     case .transferRefused: self.init("refusals", "kind", "transfer")
     case .snapshotWithheld: self.init("refusals", "kind", "snapshot")
     case .messageIgnored: self.init("refusals", "kind", "message")
+    default: return nil
+    }
+  }
+
+  /// Returns nil if the step is not counted.
+  init?(_ step: DirectStep) {
+    switch step {
+    case .committedByAcknowledgements(let from, let to, _): self.init(Self.directCommits, "evidence", "acknowledgements", amount: to - from)
+    case .committedByVotes: self.init(Self.directCommits, "evidence", "votes")
+    case .readHeld: self.init("held_reads")
     default: return nil
     }
   }

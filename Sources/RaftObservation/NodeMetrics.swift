@@ -4,7 +4,7 @@ import Raft
 /// Reports a node's activity to swift-metrics. Update it after each `Ready`.
 ///
 /// ```swift
-/// metrics.count(node.takeDecisions())                       // with `Config.recordsDecisions`
+/// metrics.takeDecisions(from: &node)                        // with `Config.recordsDecisions`
 /// metrics.count(handovers: ready.fastHandovers)
 /// metrics.measure(node.basicStatus, node.fastStatus)
 /// ```
@@ -14,6 +14,8 @@ import Raft
 /// | `raft_elections_total` | Elections started by this node |
 /// | `raft_leaderships_total` | Terms in which it was the leader |
 /// | `raft_commits_total`, `track` = `fast` or `classic` | Entries committed as leader; an entry may count on both tracks |
+/// | `raft_direct_commits_total`, `evidence` = `acknowledgements` or `votes` | Entries that it committed directly as a follower |
+/// | `raft_held_reads_total` | Read requests that it held as leader, because a follower might have committed an entry directly |
 /// | `raft_classic_proposals_total`, `reason` | Proposals that could not use the fast track |
 /// | `raft_fall_backs_total`, `cause` | Indexes decided without a quorum of votes, other than eager appends |
 /// | `raft_eager_appends_total` | Indexes that the leader decided at once; they can still commit on the fast track |
@@ -28,6 +30,8 @@ public struct NodeMetrics: Sendable {
   private let factory: any MetricsFactory
   private let gauges: [Gauge: Meter]
   private var counters: [CounterIncrement.Metric: Counter] = [:]
+  /// The sum of `raft_direct_commits_total`. A metrics backend cannot be read.
+  package private(set) var directCommitCount: UInt64 = 0
 
   private enum Gauge: String, CaseIterable {
     case term
@@ -53,7 +57,20 @@ public struct NodeMetrics: Sendable {
     for metric in CounterIncrement.allMetrics { _ = counter(for: metric) }
   }
 
-  /// Updates the counters from recorded decisions.
+  /// Takes a node's recorded decisions, counts them along with its direct commits and held reads, and returns them.
+  @discardableResult
+  public mutating func takeDecisions(from node: inout RawNode<some Storage>) -> [Decision] {
+    for recorded in node.replica.directSteps {
+      guard let increment = CounterIncrement(recorded.step) else { continue }
+      counter(for: increment.metric).increment(by: increment.amount)
+      if increment.metric.name == CounterIncrement.directCommits { directCommitCount += increment.amount }
+    }
+    let decisions: [Decision] = node.takeDecisions()
+    count(decisions)
+    return decisions
+  }
+
+  /// Updates the counters from recorded decisions. These do not include direct commits; see ``takeDecisions(from:)``.
   public mutating func count(_ decisions: [Decision]) {
     for decision in decisions {
       if let count = CounterIncrement(decision) { counter(for: count.metric).increment(by: count.amount) }

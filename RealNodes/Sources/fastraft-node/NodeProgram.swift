@@ -34,7 +34,7 @@ import RaftServer
   @Option(help: "Without TLS: also accept this name in the Host header, for example behind a proxy. Repeatable.")
   var allowHost: [String] = []
   @Flag(help: "Use classic Raft without the fast track. This is fixed for the life of the cluster.") var classic: Bool = false
-  @Flag(help: "Always try the fast track, for demonstrations. By default a node measures both tracks and uses the faster one.")
+  @Flag(help: "Always try the fast track and direct commits, for demonstrations. By default a node measures whether they pay.")
   var fast: Bool = false
   @Option(help: "Choose what to record for replay with fastraft open: all data, hashes in place of keys and values, or nothing.")
   var record: RecordingMode = .all

@@ -97,17 +97,11 @@ import Testing
       let leader = try await servers.leader()
       let follower = leader % 3 + 1
       try await servers.retryUntilOK(follower, "keys/old", put: value)
-      let token = try String(contentsOf: servers.data(of: leader).appending(path: "token"), encoding: .utf8).dropLast()
-      func order(_ line: String) async throws {
-        let reply = await RawHTTP.request(
-          "POST", port: servers.port + 300 + leader, "/orders", body: line, headers: ["Authorization: Bearer \(token)"])
-        try #require(reply?.status == 200)
-      }
-      try await order("block \(leader)>\(follower) MsgApp")
+      try await servers.inject("block \(leader)>\(follower) MsgApp", at: leader)
       #expect(try await servers.request("DELETE", leader, "keys/old").status == 200)
       let write = Task { try await servers.request("PUT", follower, "keys/new", value).status }
       try await Task.sleep(for: .milliseconds(300))
-      try await order("heal")
+      try await servers.inject("heal", at: leader)
       #expect(try await write.value == 200)
     } catch { Issue.record("\(error)\n\(await servers.logs())") }
     await servers.end()
@@ -119,7 +113,7 @@ import Testing
       func names(after prefix: String) -> [Substring] {
         text.split(separator: "\n").filter { $0.hasPrefix(prefix) }.map { $0.split(separator: " ")[2] }
       }
-      #expect(names(after: "# HELP") == names(after: "# TYPE") && names(after: "# TYPE").count == 19)
+      #expect(names(after: "# HELP") == names(after: "# TYPE") && names(after: "# TYPE").count == 21)
       #expect(text.contains("raft_refusals_total{node=\"1\",kind=\"vote\"} 0\n"))
       let count = try #require(text.firstMatch(of: #/raft_sync_duration_seconds_count\{node="1"\} ([1-9]\d*)/#)).1
       #expect(text.contains("raft_sync_duration_seconds_bucket{node=\"1\",le=\"+Inf\"} \(count)\n"))

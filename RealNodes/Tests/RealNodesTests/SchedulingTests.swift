@@ -36,13 +36,37 @@ import Testing
     #expect(choices == [false, false, false, true])
   }
 
+  @Test("Discarded samples do not influence the choice") func discardedSamples() {
+    var chooser = TrackChooser()
+    _ = propose(20, fast: 2, classic: 1, &chooser)
+    chooser.discardSamples()
+    #expect(propose(20, fast: 20, classic: 30, &chooser) == 17)
+  }
+
+  @Test("One short round trip shows that the leader is near, and only many long ones that it is far") func distance() {
+    var distance = LeaderDistance()
+    #expect(distance.isFar)
+    for _ in 1...3 {
+      distance.record(roundTrip: .microseconds(300))
+      for _ in 1...100 { distance.record(roundTrip: .milliseconds(20)) }
+      #expect(!distance.isFar)
+    }
+    for _ in 1...100 { distance.record(roundTrip: .milliseconds(20)) }
+    #expect(distance.isFar)
+  }
+
   @Test("A follower measures both tracks, unless the fast track is forced", .timeLimit(.minutes(2)), arguments: [false, true])
   func measurement(isForced: Bool) async throws {
     let servers = try ServerNodes { ($0.tick, $0.forcesFastTrack, $0.raft.electionTicks) = (.milliseconds(50), isForced, 20) }
     let follower = try await servers.startCluster().follower
     let node = try #require(await servers.nodes[follower])
-    for _ in 1...30 { _ = try await node.propose([1]) }
-    #expect(await node.track.reason.hasPrefix(isForced ? "the fast track is forced" : "fast takes"))
+    // The measurement starts again if the node finds that the leader is near.
+    var reasons: [String] = []
+    for _ in 1...40 {
+      _ = try await node.propose([1])
+      reasons.append(await node.track.reason)
+    }
+    #expect(reasons.contains { $0.hasPrefix(isForced ? "the fast track is forced" : "fast takes") })
     try await servers.end()
   }
 

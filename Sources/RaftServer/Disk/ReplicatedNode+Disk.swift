@@ -62,9 +62,10 @@
     ///
     /// Raft allows a leader to commit with only its followers' acknowledgements. However, followers treat the leader's commit index as
     /// proof that the entries are on the leader's disk (see ``Watermark``). If the leader crashed before writing them, the followers would
-    /// conclude that it had lost data.
+    /// conclude that it had lost data. A copy for a proposer need not wait, because a direct commit does not advance that commit index.
     func delayUntilWritten(_ message: Message) -> Bool {
-      let isEarly: Bool = message.kind == .appendResponse && !message.reject && writes.isBusy && message.index > disk.summary.lastIndex
+      let isCountedByLeader: Bool = message.kind == .appendResponse && !message.reject && !message.isCopy
+      let isEarly: Bool = isCountedByLeader && writes.isBusy && message.index > disk.summary.lastIndex
       guard isEarly || unsavedPeers.contains(message.from) else { return false }
       delayedMessages.hold(message, until: now + 10 * config.raft.electionTicks)
       return true

@@ -13,7 +13,7 @@
           startSnapshotIfDue()
         }
         startWriteIfDue()
-        if config.raft.recordsDecisions { metrics.count(node.takeDecisions()) }
+        if config.raft.recordsDecisions { metrics.takeDecisions(from: &node) }
         if let reason: String = node.haltReason { throw RaftError.halted(reason) }
       } catch { fail(error) }
     }
@@ -77,6 +77,7 @@
     }
 
     private func process(_ ready: Ready) throws {
+      measureRoundTrip(ofAppended: ready.entries)
       send(ready.messages.filter { !$0.to.isLocalThread })
       // Update the in-memory copy of the log before writing to disk. This is safe because Raft doesn't read an entry from that copy until
       // the disk has acknowledged the write.
@@ -102,7 +103,7 @@
         let leader: String = soft.leader?.description ?? "unknown"
         logger.info("\(soft.role), leader \(leader)", metadata: ["raft.leader": "\(leader)"])
         reads.retry(requestedBy: now)
-        (chooser, latencySamples) = (TrackChooser(), [])
+        resetTrackChoice()
       }
     }
 

@@ -54,6 +54,8 @@
     var transfers: SnapshotTransfers = SnapshotTransfers()
     var chooser: TrackChooser = TrackChooser()
     var latencySamples: [LatencySample] = []
+    var leaderDistance: LeaderDistance = LeaderDistance()
+    var roundTripSample: RoundTripSample?
     var metrics: NodeMetrics
     let syncTimer: Metrics.Timer
     var identity: StorageIdentity
@@ -216,7 +218,8 @@
       scheduleWork()
       for _ in 0..<2 * config.raft.electionTicks where failure == nil {
         let isHandedOver: Bool = !isTransferring || node.basicStatus.softState.leader.map { $0 != config.raft.id } == true
-        if isHandedOver && proposals.isEmpty && heldProposals.isEmpty { break }
+        let holdsProposals: Bool = !heldProposals.isEmpty || !node.replica.direct.heldHandovers.isEmpty
+        if isHandedOver && proposals.isEmpty && !holdsProposals { break }
         try? await awaitTick()
       }
       phase = .ended

@@ -34,17 +34,18 @@
     /// The highest version of the state machine that this program supports. See ``StateMachine/upgrade(to:)``. A node refuses to start with a
     /// lower version than it has run with before.
     public var stateMachineVersion: UInt16 = 0
-    /// Whether a follower always tries the fast track, for demonstrations. Otherwise it measures both tracks and uses the faster one. See
-    /// ``ReplicatedNode/track``.
+    /// Whether a follower always tries the fast track and asks for direct commits, for demonstrations. Otherwise it measures whether they
+    /// pay. See ``ReplicatedNode/track``.
     public var forcesFastTrack: Bool = false
 
-    /// Creates the default settings. They enable the fast track with its extensions, pre-vote, and the recording of decisions for metrics.
-    /// They also make a leader step down when it loses its quorum or is removed.
+    /// Creates the default settings. They enable the fast track with its extensions, direct commits, pre-vote, and the recording of
+    /// decisions for metrics. They also make a leader step down when it loses its quorum or is removed.
     public init(id: NodeID, members: [NodeID: String]) {
       raft = Config(id: id)
       raft.enableFastPath = true
       // A tuned node can still interoperate with nodes of every release. Don't enable a setting here if it would break that compatibility.
       raft.tune()
+      raft.commitsDirectly = true
       raft.checkQuorum = true
       raft.preVote = true
       raft.stepDownOnRemoval = true

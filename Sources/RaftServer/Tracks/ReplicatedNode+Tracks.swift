@@ -14,7 +14,17 @@
     public var track: TrackChoice {
       if !config.raft.enableFastPath { return TrackChoice(isFast: false, reason: "the fast track is off") }
       if node.basicStatus.softState.role == .leader { return TrackChoice(isFast: false, reason: "a leader appends its own proposals") }
-      return config.forcesFastTrack ? TrackChoice(isFast: true, reason: "the fast track is forced") : chooser.choice
+      var choice: TrackChoice = config.forcesFastTrack ? TrackChoice(isFast: true, reason: "the fast track is forced") : chooser.choice
+      choice.isDirect = asksForDirectCommits
+      return choice
+    }
+
+    /// Discards the measurements, which hold only for one leader.
+    func resetTrackChoice() {
+      chooser = TrackChooser()
+      latencySamples = []
+      leaderDistance = LeaderDistance()
+      roundTripSample = nil
     }
 
     /// Reports the current ``track`` to the node's observers, such as `fastraft attach`.
@@ -28,10 +38,13 @@
       guard config.raft.enableFastPath, !config.forcesFastTrack, node.basicStatus.softState.role != .leader else {
         return try node.propose(batch: payloads)
       }
+      updateDirectCommits()
       let isFast: Bool = chooser.choose(waitingCount: waitingCount, byteCount: payloads.reduce(0) { $0 + $1.count }, at: now)
       if node.fastProposalsSuspended == isFast { node.fastProposalsSuspended = !isFast }
       let receipts: [ProposalReceipt] = try node.propose(batch: payloads)
-      if chooser.wantsSample, let request: RequestID = RequestID(prefixOf: payloads[0]) {
+      guard let request: RequestID = RequestID(prefixOf: payloads[0]) else { return receipts }
+      startRoundTrip(of: request)
+      if chooser.wantsSample {
         let wentFast: Bool = if case .fast = receipts[0] { true } else { false }
         // Keep only the most recent pending samples. An older sample may never complete, because its proposal may have been lost.
         latencySamples = latencySamples.suffix(15) + [LatencySample(request: request.number, isFast: wentFast, start: .now)]

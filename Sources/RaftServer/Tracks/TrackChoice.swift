@@ -5,5 +5,7 @@
     public let isFast: Bool
     /// The reason in one sentence.
     public let reason: String
+    /// Whether proposals ask for direct commits, which work on both tracks.
+    public internal(set) var isDirect: Bool = false
   }
 #endif

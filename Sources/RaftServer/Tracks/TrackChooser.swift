@@ -57,6 +57,13 @@
       prefersFast = prefersFast ? fastLatency <= classicLatency : fastLatency * 10 < classicLatency * 9
     }
 
+    /// Starts measuring both tracks again.
+    mutating func discardSamples() {
+      fast = []
+      classic = []
+      prefersFast = false
+    }
+
     private var isFast: Bool { basis == .measured ? prefersFast : basis == .warmingUp && fast.count < Self.sampleCountMin }
 
     var choice: TrackChoice {

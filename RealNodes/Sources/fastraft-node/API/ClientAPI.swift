@@ -18,6 +18,8 @@ struct ClientAPI {
     var storeVersion: UInt16
     var track: String
     var trackReason: String
+    var asksForDirectCommits: Bool
+    var directCommits: UInt64
     var problem: String?
   }
 
@@ -105,7 +107,7 @@ struct ClientAPI {
       voters: members.voters.map(\.value), learners: members.learners.map(\.value),
       addresses: Dictionary(uniqueKeysWithValues: await node.addresses.map { ("\($0.key)", $0.value) }),
       storeVersion: await node.readLocally { $0.version }, track: track.isFast ? "fast" : "classic", trackReason: track.reason,
-      problem: await node.problem)
+      asksForDirectCommits: track.isDirect, directCommits: await node.directCommitCount, problem: await node.problem)
   }
 
   private func exposition() async -> Response {

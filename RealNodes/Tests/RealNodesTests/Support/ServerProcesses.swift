@@ -27,7 +27,10 @@ actor ServerProcesses {
     var leader: Int
     var voters: [Int]
     var learners: [Int]
+    var appliedIndex: Int?
     var storeVersion: Int?
+    var asksForDirectCommits: Bool?
+    var directCommits: Int?
     var problem: String?
   }
 
@@ -151,6 +154,14 @@ actor ServerProcesses {
 
   nonisolated func status(of node: Int) async throws -> Status {
     try JSONDecoder().decode(Status.self, from: Data(try await retryUntilOK(node, "status").utf8))
+  }
+
+  /// Sends a fault command to a node that runs with `--allow-faults`.
+  nonisolated func inject(_ command: String, at node: Int) async throws {
+    let token = try String(contentsOf: data(of: node).appending(path: "token"), encoding: .utf8).dropLast()
+    let reply = await RawHTTP.request(
+      "POST", port: port + 300 + node, "/orders", body: command, headers: ["Authorization: Bearer \(token)"])
+    try #require(reply?.status == 200)
   }
 
   /// Waits until the nodes serve reads, and returns the leader.
