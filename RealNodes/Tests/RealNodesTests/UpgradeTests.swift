@@ -1,4 +1,5 @@
 import Foundation
+import RaftRecording
 import Testing
 
 @Suite("Upgrading from earlier releases", .serialized, .timeLimit(.minutes(3))) struct UpgradeTests {
@@ -92,9 +93,9 @@ import Testing
       try await servers.retryUntilOK(1, "keys/large", put: String(repeating: "v", count: 600_000))
       for executable in [nil, Self.previous] {
         for node in 1...3 {
-          let (other, known) = (node % 3 + 1, servers.log(of: node).count)
+          let known = servers.log(of: node).count
           try await servers.stop(node)
-          for number in 1...8 { try await servers.retryUntilOK(other, "keys/\(number)", put: String(repeating: "\(node)", count: 300_000)) }
+          try await writeUntilCompacted(without: node, servers)
           try await servers.start(node, executable: executable)
           try await servers.retryUntilOK(node, "keys/last", put: "\(node)")
           #expect(servers.log(of: node).dropFirst(known).contains("fetching a snapshot"))
@@ -107,6 +108,55 @@ import Testing
           try await servers.retryUntilOK(node, "leader/\(node)", put: "")
         }
       }
+    }
+  }
+
+  /// Writes until both running nodes have compacted an entry that the stopped node lacks. Snapshots are saved in the background, so no
+  /// number of writes ensures that.
+  private func writeUntilCompacted(without stopped: Int, _ servers: ServerProcesses) async throws {
+    let running = (1...3).filter { $0 != stopped }
+    let value = String(repeating: "\(stopped)", count: 300_000)
+    for number in 1...8 { try await servers.retryUntilOK(running[0], "keys/\(number)", put: value) }
+    let missed = try #require(try await servers.status(of: running[0]).appliedIndex)
+    try await eventually("the running nodes compact index \(missed)") {
+      try await servers.retryUntilOK(running[0], "keys/1", put: value)
+      return running.allSatisfy { node in
+        let line = servers.log(of: node).split(separator: "\n").last { $0.contains("saved a snapshot") }
+        let index = line?.firstMatch(of: #/raft\.index=(\d+)/#).flatMap { Int($0.1) }
+        return index ?? 0 >= missed
+      }
+    }
+  }
+
+  @Test(
+    "Upgraded nodes commit directly beside older ones, every node reads their writes, and the recordings agree",
+    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.3 or 0.4"))
+  func directCommits() async throws {
+    try await ServerProcesses.with { servers in
+      await servers.use(["--fast", "--allow-faults"])
+      for node in 1...3 { try await servers.start(node, executable: Self.previous) }
+      try await servers.leader()
+      for upgraded in 1...3 {
+        try await servers.stop(upgraded)
+        try await servers.start(upgraded)
+        try await servers.leader()
+        for node in 1...3 { try await servers.inject("latency \(node)>\(node % 3 + 1) \(node)>\((node + 1) % 3 + 1) 10", at: node) }
+        for leader in 1...3 {
+          try await servers.retryUntilOK(leader, "leader/\(leader)", put: "")
+          for number in 0..<12 {
+            let writer = number / 4 + 1
+            let path = "keys/\(upgraded)-\(leader)-\(number)"
+            try await servers.retryUntilOK(writer, path, put: "value")
+            #expect(await servers.ask((writer + number % 2) % 3 + 1, path) == "value")
+          }
+        }
+        // A direct commit needs an upgraded proposer and an upgraded leader.
+        let count = try #require(try await servers.status(of: upgraded).directCommits)
+        #expect((count > 0) == (upgraded > 1))
+      }
+      for node in 1...3 { await servers.kill(node) }
+      let report = try MergeReport(checking: [servers.directory.path])
+      #expect(report.agrees && report.matchedCount > 500, "\(report.lines)")
     }
   }
 
