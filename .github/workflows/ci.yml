@@ -59,13 +59,14 @@ jobs:
     container:
       image: swift:6.3-bookworm
       options: --init
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/test-upgrades
+      - run: .ci/test-chaos
 
   packages:
     runs-on: ubuntu-24.04

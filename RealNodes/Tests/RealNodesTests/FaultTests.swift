@@ -83,9 +83,10 @@ import Testing
   func chaos() async throws {
     let directory = FileManager.default.temporaryDirectory.appending(path: "chaos-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: directory) }
-    let result = try await Shell.run([fastraft.path, "chaos", "--time", "85", "--port", "\(PortBlock.take())", "--data", directory.path])
+    let result = try await Shell.run([fastraft.path, "chaos", "--time", "95", "--port", "\(PortBlock.take())", "--data", directory.path])
     #expect(result.status == 0 && result.output.contains("linearizable") && result.output.contains("arrived as sent"), "\(result.output)")
     #expect(result.output.hasSuffix("all checks passed\n") && !result.output.contains("unknown"), "\(result.output)")
+    #expect(result.output.contains(#/[1-9]\d+ of them right after a write/#), "\(result.output)")
     let clients = try await Shell.run([fastraft.path, "open", "--check", directory.appending(path: "clients.log").path])
     #expect(clients.status == 0 && clients.output.contains("no violation found"), "\(clients.output)")
     #expect(!result.output.contains(" 0 × "), "every kind of fault is drawn: \(result.output)")

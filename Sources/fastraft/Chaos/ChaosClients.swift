@@ -2,7 +2,9 @@ import RaftSimulation
 
 /// Concurrent clients that write and read at all nodes, and record when each request starts and ends.
 ///
-/// They share a few keys at a time, so that requests conflict but each key's history stays short enough to check.
+/// They share a few keys at a time, so that requests conflict but each key's history stays short enough to check. Half of the
+/// acknowledged writes are followed at once by a read at another node, because a follower can answer a write before the leader knows of
+/// its commit.
 struct ChaosClients {
   private struct Request {
     var operation: ClientOperation
@@ -10,6 +12,7 @@ struct ChaosClients {
     var node: Int
     var exchange: HTTPExchange
     var retryCount: Int = 0
+    var isFollowUp: Bool = false
   }
 
   /// An event at a node, such as a crash, timed by the clients' logical clock.
@@ -39,6 +42,10 @@ struct ChaosClients {
   /// The operations on each percent-encoded key. Reads are included only if they were answered.
   private(set) var history: [String: [ClientOperation]] = [:]
   private(set) var marks: [NodeEvent] = []
+  /// How many of the reads that followed a write at once were answered with a value.
+  private(set) var followUpCount: Int = 0
+  /// Each follow-up replaces a later random read, so that the rate of requests stays the same.
+  private var readsToSkip: Int = 0
   private let nodes: [HostAddress]
   private let randomness: Randomness
   private let concurrencyMax: Int
@@ -64,11 +71,16 @@ struct ChaosClients {
     requestCount += 1
     clock += 1
     let draw: Int = Int(randomness.draw(.target, ordinal: UInt64(requestCount), below: UInt64(4 * nodes.count)))
+    let isWrite: Bool = draw / 2 % 2 == 0
+    if !isWrite && readsToSkip > 0 {
+      readsToSkip -= 1
+      return
+    }
     var number: Int = requestCount / Self.requestsPerKey + draw % 2
     while pending.count(where: { $0.operation.key == Self.key(number) }) >= Self.concurrencyPerKeyMax { number += 1 }
     let value: String = "\(Self.valuePrefixes[requestCount % Self.valuePrefixes.count])v\(requestCount)"
     let operation: ClientOperation = ClientOperation(
-      key: Self.key(number), action: draw / 2 % 2 == 0 ? .write(value) : .read(nil), invoked: clock, answered: nil)
+      key: Self.key(number), action: isWrite ? .write(value) : .read(nil), invoked: clock, answered: nil)
     pending.append(
       Request(operation: operation, number: requestCount, node: draw / 4, exchange: send(operation, requestCount, to: draw / 4)))
   }
@@ -84,13 +96,15 @@ struct ChaosClients {
 
   /// Collects the responses that have arrived.
   mutating func poll() {
-    let requests: [Request] = pending
+    var requests: ArraySlice<Request> = pending[...]
     pending = []
-    for var request in requests {
+    while var request: Request = requests.popFirst() {
       if let outcome: HTTPExchange.Outcome = request.exchange.poll() {
         let isRetried: Bool = request.operation.action.isWrite && request.number % 2 == 0 && request.retryCount < Self.retryCountMax
         guard isRetried, !outcome.isOK else {
           record(request.operation, outcome)
+          if outcome.isOK && request.isFollowUp { followUpCount += 1 }
+          if outcome.isOK, let read: Request = followUp(after: request) { requests.append(read) }
           continue
         }
         request.retryCount += 1
@@ -99,6 +113,17 @@ struct ChaosClients {
       }
       pending.append(request)
     }
+  }
+
+  /// Returns the read at another node that follows an acknowledged request, if there is one.
+  private mutating func followUp(after request: Request) -> Request? {
+    let draw: Int = Int(randomness.draw(.target, subject: 3, ordinal: UInt64(request.number), below: UInt64(2 * (nodes.count - 1))))
+    guard request.operation.action.isWrite, draw % 2 == 0 else { return nil }
+    clock += 1
+    readsToSkip += 1
+    let node: Int = (request.node + 1 + draw / 2) % nodes.count
+    let read = ClientOperation(key: request.operation.key, action: .read(nil), invoked: clock, answered: nil)
+    return Request(operation: read, number: request.number, node: node, exchange: send(read, request.number, to: node), isFollowUp: true)
   }
 
   private mutating func record(_ operation: ClientOperation, _ outcome: HTTPExchange.Outcome) {

@@ -65,8 +65,8 @@ struct ChaosCommand: ParsableCommand {
 
   /// Runs the nodes under faults, checks their final state, and returns the clients with their histories.
   private func runCluster(_ program: String) throws -> ChaosClients {
-    // Keep the log short, so that nodes that were down need snapshots. Force the fast track, because on a single machine the nodes would
-    // find it slower than the classic track and stop using it.
+    // Keep the log short, so that nodes that were down need snapshots. Force the fast track and direct commits, because on a single
+    // machine the nodes would find that they do not pay.
     let options: [String] = ["--nodes", "\(nodes)", "--port", "\(port)", "--data=\(data)", "--allow-faults", "--log-bytes", "16384"]
     let cluster: ServedCluster = try ServedCluster(program: program, options: options + [classic ? "--classic" : "--fast"])
     defer { cluster.end() }
@@ -102,6 +102,7 @@ struct ChaosCommand: ParsableCommand {
     try print(acknowledgedCount, "writes acknowledged")
     try print(writes.count - acknowledgedCount, "writes that got no response")
     try print(operations.count - writes.count, "reads answered")
+    try print(chaos.clients.followUpCount, "of them right after a write at another node")
     try print(chaos.counter.successCount, "conditional writes applied")
     try print(chaos.counter.conflictCount, "conditional writes rejected")
     if acknowledgedCount == 0 { throw Failure.failed("no write was acknowledged") }

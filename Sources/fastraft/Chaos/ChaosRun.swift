@@ -31,7 +31,7 @@ struct ChaosRun {
   /// The latest term in which a leader was seen.
   var leaderTerm: UInt64 = 0
 
-  /// Injects each kind of fault in turn until `duration` has passed. On average, two out of three faults target the leader.
+  /// Injects each kind of fault in turn until `duration` has passed. Most faults target the leader.
   mutating func run(for duration: Duration) throws {
     let (end, nodes): (ContinuousClock.Instant, [NodeID]) = (.now + duration, Array(1...NodeID(addresses.count)))
     var round: Int = 0
@@ -40,7 +40,8 @@ struct ChaosRun {
       let draw: Int = Int(Randomness(seed: seed).draw(.target, subject: 1, ordinal: UInt64(round), below: UInt64(3 * nodes.count)))
       try work()
       let leader: NodeID? = findLeader(asking: draw / 3)
-      let node: NodeID = (draw % 3 == 0 ? nil : leader) ?? nodes[draw / 3]
+      let targetsLeader: Bool = fault.targetsLeader || draw % 3 != 0
+      let node: NodeID = (targetsLeader ? leader : nil) ?? nodes[draw / 3]
       let plan: (start: [FaultCommand], end: [FaultCommand]) = fault.commands(at: node, of: nodes)
       for command in plan.start { try send(command) }
       switch fault {
