@@ -79,6 +79,18 @@ extension ScreenDriver {
     #expect(driver.application.cursor == start && driver.shows("S1 leads."))
   }
 
+  @Test("A page starts without the losses and the reads of the page before") func leftovers() throws {
+    let first = "put 1 k v\nsettle\nread 1 k\nsettle\ntick\ndrop all\nshow cluster stores losses\n| {v|read 1 k}"
+    let second = "read 1 k\nsettle\nshow cluster stores\n| {v|read 1 k}"
+    let driver = try ScreenDriver(lessonText: "\(Self.story)\n\(first)\n\(second)", isAnimated: true)
+    driver.type("GH")
+    #expect(driver.shows("k: v"))
+    driver.type("\n")
+    #expect(!driver.shows("k: v") && !driver.shows("×"))
+    driver.wait(20_000)
+    #expect(driver.shows("k: v"))
+  }
+
   @Test("Space pauses a movement, l and h step through it, and Enter skips to its end") func pausing() throws {
     let driver = try story(isAnimated: true)
     let start = driver.application.cursor

@@ -1,3 +1,4 @@
+import RaftLessons
 import RaftSimulation
 
 /// What the pictures show on a lesson's stage. They leave out every detail that the page does not talk about.
@@ -11,6 +12,15 @@ struct StageLook: Hashable, Sendable {
   var isLesson: Bool = true
   /// Messages that are in flight, but belong to a later page.
   var hiddenMessages: Set<MessageNumber> = []
+  /// False at the start and the end of a page, where the loss belongs to the previous page or is only the last of several.
+  var showsLatestLoss: Bool = true
+  var readouts: PageReadouts?
+  var linkMarks: [LinkMark] = []
+  var namesFollowers: Bool = false
+  /// The event after which the page starts. Older messages are left out while they are blocked.
+  var firstEvent: Int?
+  /// The stores leave out the reads that were answered up to this event.
+  var lastHiddenReadEvent: Int = 0
 
   /// Presenter mode on a small screen.
   static let presenting = StageLook(showsTimers: true, showsTerms: true, showsSelection: true, isLesson: false)

@@ -21,11 +21,26 @@ extension LessonReader {
   func look(at place: Bookmark, hasSelected: Bool) -> StageLook {
     let isReadersTurn = phase(at: place) == .away || attempt != nil
     let asksForNode = question(at: place)?.isAnsweredByNode == true
-    return StageLook(
+    var look = StageLook(
       showsTimers: stop.details.contains(.timers), showsTerms: stop.details.contains(.terms) || isReadersTurn,
-      showsProgress: stop.details.contains(.progress), showsSelection: isReadersTurn || asksForNode || hasSelected,
-      hiddenMessages: isReadersTurn ? [] : stop.hiddenMessages)
+      showsProgress: stop.details.contains(.progress), showsSelection: isReadersTurn || asksForNode || hasSelected)
+    if phase(at: place) != .away { look.readouts = stop.readouts }
+    if isReadersTurn {
+      look.showsLatestLoss = place.event != stop.event
+      return look
+    }
+    look.namesFollowers = stop.details.contains(.roles)
+    look.firstEvent = stop.firstEvent
+    look.hiddenMessages = stop.hiddenMessages
+    look.linkMarks = stop.linkMarks.filter { $0.event <= place.event }
+    let isUnderWay = stop.firstEvent < place.event && place.event < stop.event
+    look.showsLatestLoss = isUnderWay && !stop.details.contains(.losses)
+    if !stop.showsEarlierReads { look.lastHiddenReadEvent = stop.firstEvent }
+    return look
   }
+
+  /// An experiment needs room to act on the cluster.
+  func widensLogs(at place: Bookmark) -> Bool { stop.details.contains(.wide) && phase(at: place) != .away }
 
   /// What the page points at, once its picture has come to rest.
   func highlights(at place: Bookmark) -> Set<Highlight> {

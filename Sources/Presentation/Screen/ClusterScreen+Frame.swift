@@ -73,7 +73,8 @@ extension ClusterScreen {
     guard isOnStage, var reader = lesson else { return false }
     let card = hostShowsLessonCard ? nil : lessonCard(context)
     let drawing = card.map { LessonCardDrawing($0, screenWidth: canvas.bounds.width, glyphs: canvas.glyphs) }
-    let page = ScreenLayout.Page(pictures: reader.pictures(at: bookmark), nodeCount: context.cluster.nodes.count, cardRows: drawing?.height)
+    var page = ScreenLayout.Page(pictures: reader.pictures(at: bookmark), nodeCount: context.cluster.nodes.count, cardRows: drawing?.height)
+    page.widensLogs = reader.widensLogs(at: bookmark)
     guard let layout = ScreenLayout(size: canvas.buffer.size, page) else { return false }
     context.ui.layout = layout
     drawPanes(layout, context, on: &canvas)

@@ -8,6 +8,7 @@ extension ScreenLayout {
     var nodeCount: Int
     /// The height of the card, or nil if the host shows the card, the header and the footer itself.
     var cardRows: Int?
+    var widensLogs: Bool = false
 
     /// The height of the logs or the stores: a row per node, a header and the frame.
     var tableRows: Int { nodeCount + 3 }
@@ -17,6 +18,8 @@ extension ScreenLayout {
   private static let sideBySideWidthMin: Int = 70
   private static let stageWidthMin: Int = 40
   private static let clusterRowsMin: Int = 9
+  /// A stacked cluster gives up this many more rows before the text scrolls or the second picture is left out.
+  private static let squeezedRows: Int = 2
   /// The height of a framed tally: the least that is of use, and what it gets on a large screen.
   private static let tallyRowsMin: Int = 6
   private static let tallyRowsWanted: Int = 10
@@ -51,7 +54,7 @@ extension ScreenLayout {
     if size.width < Self.sideBySideWidthMin {
       stack(page.pictures, in: free, tableRows: page.tableRows)
     } else {
-      place(page.pictures, in: free, tableRows: page.tableRows)
+      place(page.pictures, in: free, tableRows: page.tableRows, hasNarrowLead: page.widensLogs && page.pictures.first == .cluster)
     }
   }
 
@@ -61,7 +64,7 @@ extension ScreenLayout {
     let isRoomy = free.height + barRows >= roomyHeight
     let usualRows = (isStacked ? usualCardRows.narrow : usualCardRows.wide) + (isRoomy ? questionRows : 0)
     let stacksTwo = isStacked && page.pictures.count > 1
-    let pictureRows = stacksTwo ? clusterRowsMin + page.tableRows : max(clusterRowsMin, page.tableRows)
+    let pictureRows = stacksTwo ? clusterRowsMin - squeezedRows + page.tableRows : max(clusterRowsMin, page.tableRows)
     let spareRows = max(free.height - pictureRows, cardRowsMin)
     let card = free.takeBottom(min(max(cardRows, usualRows), spareRows))
     if isRoomy && card.height < spareRows { _ = free.takeBottom(1) }
@@ -71,10 +74,14 @@ extension ScreenLayout {
   /// The width of the stage's first picture.
   static func leadWidth(of width: Int) -> Int { width * 14 / 25 }
 
+  /// At 80 columns, this leaves room for the twelve indexes of the Raft paper's Figure 7.
+  private static func narrowLeadWidth(of width: Int) -> Int { width / 3 }
+
   /// Puts the first picture on the left, and the others above one another on the right.
-  mutating func place(_ pictures: [Pane], in area: Rect, tableRows: Int) {
+  mutating func place(_ pictures: [Pane], in area: Rect, tableRows: Int, hasNarrowLead: Bool = false) {
     guard let lead = pictures.first else { return }
-    var side = area.columns(pictures.count == 1 ? area.width : Self.leadWidth(of: area.width))
+    let leadWidth = hasNarrowLead ? Self.narrowLeadWidth(of: area.width) : Self.leadWidth(of: area.width)
+    var side = area.columns(pictures.count == 1 ? area.width : leadWidth)
     self[lead] = area.columns(0, count: area.width - side.width)
     guard pictures.count > 1 else { return }
     if pictures.count > 2 {
@@ -101,7 +108,7 @@ extension ScreenLayout {
     for pane in pictures.dropFirst() {
       let rows = pane == .votes ? max(min(spareRows, tableRows), Self.tallyRowsMin) : tableRows
       // The second picture is what the text is about, so it may squeeze the first by a row or two.
-      let allowance = lower.isEmpty ? 2 : 0
+      let allowance = lower.isEmpty ? Self.squeezedRows : 0
       if rows <= spareRows + allowance {
         lower.append((pane, rows))
         spareRows -= rows

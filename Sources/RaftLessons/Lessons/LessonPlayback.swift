@@ -157,7 +157,27 @@ extension LessonPlayback {
     stop.pictures = LessonPicture.allCases.filter { completed.pictures.contains($0) }
     stop.details = completed.details
     stop.hiddenMessages = waves.hiddenMessages(at: stop, in: run)
+    annotate(&stop)
     stops.append(stop)
+  }
+
+  /// Adds what the stage writes on the picture of the cluster, and hides the reads and losses of other pages.
+  private func annotate(_ stop: inout LessonStop) {
+    let records = stop.exercise == nil ? run.records(ofEventsAfter: stop.firstEvent) : []
+    let readouts = scene.readouts.isEmpty ? LessonReadout.defaults(for: stop, records: records, settings: run.settings) : scene.readouts
+    if !readouts.isEmpty { stop.readouts = PageReadouts(readouts, of: stop, in: run) }
+    // Once an election is won, the tally moves on to the leader's first entry, which a page without logs is not about.
+    let isWon = records.contains { $0.milestones.contains(.election) }
+    if isWon && readouts.contains(.ballots) && stop.pictures == [.cluster, .votes] { stop.pictures = [.cluster] }
+    if readouts.contains(.latency) { stop.linkMarks = LinkMark.latencies(in: run.cluster) }
+    let answersRead = run.cluster.readAnswers.contains { $0.event > stop.firstEvent }
+    stop.showsEarlierReads = stop.question == nil && !answersRead && (records.isEmpty || stop.citesRead)
+    if stop.details.contains(.losses) {
+      stop.linkMarks += LinkMark.losses(in: records)
+    } else {
+      let leftovers = records.flatMap { $0.lostMessages }.filter { $0.sentByEvent <= stop.firstEvent }
+      stop.hiddenMessages.formUnion(leftovers.map { $0.number })
+    }
   }
 
   private mutating func perform(_ step: Scenario.Step) throws(ScenarioFailure) {

@@ -1,4 +1,5 @@
 import Raft
+import RaftExplanation
 import RaftSession
 import RaftSimulation
 import TextFormats
@@ -13,12 +14,22 @@ public enum LessonDetail: String, Hashable, Sendable, CaseIterable {
   case timers, terms
   /// The leader's next and match index for each follower.
   case progress
+  /// The word "follower", which small nodes otherwise leave out.
+  case roles
+  /// A mark that stays on each link whose messages the page drops.
+  case losses
+  /// More of the logs, beside a narrow cluster.
+  case wide
 }
 
 /// Pictures and details: those of a `show` line, or those that a page's contents call for.
 struct LessonScene: Hashable, Sendable {
   var pictures: Set<LessonPicture> = []
   var details: Set<LessonDetail> = []
+  var readouts: [LessonReadout] = []
+
+  /// Logs this long do not fit beside a cluster of the usual width.
+  private static let indexCountForWideLogs: LogIndex = 10
 
   /// Parses the arguments of a `show` line, such as `cluster stores timers`.
   static func parse(_ text: String) throws(CommandSyntaxError) -> LessonScene {
@@ -30,8 +41,10 @@ struct LessonScene: Hashable, Sendable {
         scene.pictures.insert(picture)
       } else if let detail = LessonDetail.allCases.first(where: { reader.take($0.rawValue) }) {
         scene.details.insert(detail)
+      } else if let readout = LessonReadout.allCases.first(where: { reader.take($0.rawValue) }) {
+        if !scene.readouts.contains(readout) { scene.readouts.append(readout) }
       } else {
-        throw reader.unexpected("cluster, logs, stores, votes, messages, events, timers, terms or progress")
+        throw reader.unexpected("cluster, logs, stores, votes, messages, events, or a detail such as timers, terms or ballots")
       }
     } while !reader.isAtEnd
     return scene
@@ -49,14 +62,18 @@ struct LessonScene: Hashable, Sendable {
   func completed(for stop: LessonStop, in run: Run) -> LessonScene {
     var topics = LessonScene()
     for query in stop.queries { topics.add(query) }
+    var details = details
+    if stop.paragraphs.flatMap({ $0.spans }).contains(where: { $0.claim != nil && $0.text == "follower" }) { details.insert(.roles) }
     if !pictures.isDisjoint(with: [.cluster, .logs, .stores]) {
       return LessonScene(pictures: pictures, details: details.union(topics.details))
     }
-    topics.addWords(of: stop.prose)
+    topics.addWords(of: stop)
     for event in stop.firstEvent..<stop.event { topics.add(verb: run.input(of: event + 1)?.verbName ?? "") }
     for verb in stop.exercise?.task.allowed ?? [] { topics.add(verb: verb) }
     var scene = LessonScene(pictures: pictures.union([.cluster]), details: details.union(topics.details))
     if pictures.isDisjoint(with: [.messages, .events]), let picture = topics.secondPicture(for: stop) { scene.pictures.insert(picture) }
+    if scene.pictures.contains(.logs) && run.indexLast >= Self.indexCountForWideLogs { scene.details.insert(.wide) }
+    if stop.words.contains("lost") { scene.details.insert(.losses) }
     return scene
   }
 
@@ -92,11 +109,11 @@ struct LessonScene: Hashable, Sendable {
     }
   }
 
-  private mutating func addWords(of prose: String) {
+  private mutating func addWords(of stop: LessonStop) {
     // Lessons quote their values.
-    if prose.contains(text: "‘") { pictures.insert(.logs) }
-    for word in prose.lowercased().split(whereSeparator: { !$0.isLetter }) {
-      switch String(word) {
+    if stop.prose.contains(text: "‘") { pictures.insert(.logs) }
+    for word in stop.words {
+      switch word {
       case "term", "terms": details.insert(.terms)
       case "timer", "timers", "timeout", "timeouts": details.insert(.timers)
       case "log", "logs", "entry", "entries", "index", "commit", "commits", "committed": pictures.insert(.logs)

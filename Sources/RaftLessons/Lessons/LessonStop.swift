@@ -28,8 +28,13 @@ public struct LessonStop: Hashable, Sendable {
   /// The pictures on the stage, in the order of ``LessonPicture/allCases``.
   public var pictures: [LessonPicture] = []
   public var details: Set<LessonDetail> = []
-  /// The messages in flight at ``event`` that the text has not spoken of yet. The stage leaves them out.
+  /// The messages in flight at ``event`` that the text has not spoken of yet, and those of earlier pages that never arrive. The stage
+  /// leaves them out.
   public var hiddenMessages: Set<MessageNumber> = []
+  public var readouts: PageReadouts?
+  public var linkMarks: [LinkMark] = []
+  /// Whether the stores show reads that were answered before the page. Without them, a new read stands out even if its answer is the same.
+  public var showsEarlierReads: Bool = false
 }
 
 extension LessonStop {
@@ -43,6 +48,11 @@ extension LessonStop {
 
   /// The text and the question.
   var prose: String { (paragraphs.map { $0.text } + [question?.text ?? ""]).joined(separator: " ") }
+
+  /// The words of the prose, in lower case.
+  var words: Set<String> { Set(prose.lowercased().split(whereSeparator: { !$0.isLetter }).map { String($0) }) }
+
+  var citesRead: Bool { queries.contains { if case .read = $0 { true } else { false } } }
 
   var pointsAtEntries: Bool { highlights.contains { if case .cell = $0 { true } else { false } } }
 }

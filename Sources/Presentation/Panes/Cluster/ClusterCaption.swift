@@ -23,8 +23,8 @@ struct ClusterCaption {
   func entries(width: Int) -> [StyledText] {
     var entries = Self.warning(hiddenCount: tokens.hiddenCount)
     if let sentence = wave?.text(width: width) { return entries + [StyledText(sentence, .text)] + tokenSymbols }
-    if look.isOnStage { entries += paperNames }
     entries += tokenSymbols
+    if look.isOnStage { entries += paperNames }
     if look.showsTimers && view.nodes.contains(where: { $0.timer != nil }) { entries.append(key("━━", .text, "ticks to election")) }
     if look.selectedNode != nil && !look.isOnStage { entries.append(key("▸", .dim, "selected")) }
     return entries

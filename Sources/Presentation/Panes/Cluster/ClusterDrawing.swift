@@ -1,6 +1,7 @@
 import ClusterView
 import Raft
 import RaftExplanation
+import RaftLessons
 import RaftSession
 import RaftSimulation
 import TerminalUI
@@ -18,20 +19,23 @@ struct ClusterDrawing {
   ///
   /// - Parameter places: Where the tokens were in the last frame. On return, where they are now.
   func drawPane(title: String = "Cluster", in rect: Rect, places: inout TokenPlaces, on canvas: inout Canvas) {
-    let room = rect.inset()
+    let readouts = ReadoutLayout(run.flatMap { look.stage?.readouts?.lines(in: $0) } ?? [], in: rect.inset(), glyphs: canvas.glyphs)
+    let room = readouts.picture
     guard let layout = ClusterLayout(view, look, at: moment, in: room, after: places, glyphs: canvas.glyphs) else {
       let messageCount = view.messages.count { $0.status != .blocked && $0.status != .lost && !look.hiddenMessages.contains($0.number) }
       drawFrame(title, ClusterCaption.warning(hiddenCount: messageCount), in: rect, on: &canvas)
-      return drawList(in: room, on: &canvas)
+      return drawList(in: rect.inset(), on: &canvas)
     }
     places = layout.tokens.places
     let caption = ClusterCaption(view, look, layout.tokens)
-    drawFrame(title + caption.titleSuffix, caption.entries(width: rect.width - Canvas.legendMargin), in: rect, on: &canvas)
+    let legend = readouts.overflow + caption.entries(width: rect.width - Canvas.legendMargin)
+    drawFrame(title + caption.titleSuffix, legend, in: rect, on: &canvas)
+    for (row, line) in readouts.rows.enumerated() { canvas.buffer.write(line, row: row, aligned: .center, in: readouts.area) }
     for dot in layout.trails { canvas.put(dot.symbol, dot.style, column: dot.point.x - room.x, in: room.row(dot.point.y - room.y)) }
     drawSides(layout.geometry.slots.sides, on: &canvas)
     drawPointers(at: layout.tokens.items, on: &canvas)
     drawNodes(layout.geometry, on: &canvas)
-    for cut in layout.cuts { canvas.buffer.write(cut.text, row: 0, in: cut.rect) }
+    for label in layout.labels { canvas.buffer.write(label.text, row: 0, in: label.rect) }
     for item in layout.tokens.items { draw(item, on: &canvas) }
   }
 

@@ -4,11 +4,6 @@ import TerminalUI
 
 /// The place of everything in the picture of a cluster.
 struct ClusterLayout {
-  struct Label {
-    var text: StyledText
-    var rect: Rect
-  }
-
   struct Dot {
     var point: Point
     var symbol: String
@@ -16,27 +11,25 @@ struct ClusterLayout {
   }
 
   let geometry: ClusterGeometry
-  /// A label near the middle of each link that is cut.
-  let cuts: [Label]
+  let labels: [LinkLabels.Label]
   let tokens: TokenLayout
 
   /// With more tokens than this, their trails would cross too often to be of use.
   private static let trailCountMax: Int = 12
-  private static let cutLabelCountMax: Int = 6
 
   /// Returns nil if the nodes don't fit in `room`.
   init?(_ view: ClusterView, _ look: ClusterLook, at moment: PictureMoment, in room: Rect, after places: TokenPlaces, glyphs: GlyphSet) {
     guard let geometry = ClusterGeometry(view, look, in: room, glyphs: glyphs) else { return nil }
     self.geometry = geometry
-    cuts = Self.cutLabels(view, geometry, in: room, glyphs)
+    labels = LinkLabels(view, look, geometry, in: room, glyphs: glyphs).labels
     let motion = TokenMotion(moment, eventTime: view.time, slots: geometry.slots, after: places)
-    tokens = TokenLayout(view, look, geometry, motion, in: room, avoiding: cuts.map { $0.rect }, glyphs: glyphs)
+    tokens = TokenLayout(view, look, geometry, motion, in: room, avoiding: labels.map { $0.rect }, glyphs: glyphs)
   }
 
   /// Dim dots for the way ahead of each token, and then bright ones for the way behind it.
   var trails: [Dot] {
     guard tokens.items.count <= Self.trailCountMax else { return [] }
-    var ahead: [Dot] = []
+    var ahead = labels.flatMap { $0.trail }.map { Dot(point: $0, symbol: "·", style: Style(.dim)) }
     var behind: [Dot] = []
     for item in tokens.items {
       let message = item.token.message
@@ -53,19 +46,5 @@ struct ClusterLayout {
       }
     }
     return ahead + behind
-  }
-
-  private static func cutLabels(_ view: ClusterView, _ geometry: ClusterGeometry, in room: Rect, _ glyphs: GlyphSet) -> [Label] {
-    var labels: [Label] = []
-    for cut in view.network.cuts.prefix(cutLabelCountMax) {
-      guard let lane = TokenLane(NodeLink(from: cut.from, to: cut.to), geometry, in: room) else { continue }
-      let text = glyphs.show(StyledText("\(cut.text(in: view)) cut", .linkCut, .reverse))
-      let stops = lane.stops(width: text.columns)
-      let middle = stops.count / 2
-      let candidates: [Rect] = stops[middle...] + stops[..<middle].reversed()
-      let free = candidates.first { stop in labels.allSatisfy { $0.rect.intersection(stop).isEmpty } }
-      if let free { labels.append(Label(text: text, rect: free)) }
-    }
-    return labels
   }
 }

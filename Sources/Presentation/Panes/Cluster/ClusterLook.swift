@@ -8,7 +8,6 @@ struct ClusterLook {
   var selectedMessage: Int?
   var highlights: Set<Highlight> = []
   var stage: StageLook?
-  var showsLostMessages: Bool = true
 
   var isOnStage: Bool { stage != nil }
   var showsTerms: Bool { stage?.showsTerms ?? true }
@@ -21,7 +20,8 @@ struct ClusterLook {
   func tokens(of view: ClusterView) -> [MessageToken] {
     var view = view
     if !hiddenMessages.isEmpty { view.messages.removeAll { hiddenMessages.contains($0.number) } }
-    if !showsLostMessages { view.lostMessages = [] }
+    if let start = stage?.firstEvent { view.messages.removeAll { $0.status == .blocked && $0.sentIn <= start && !pointsAt($0) } }
+    view.lostMessages.removeAll { stage?.showsLatestLoss == false || hiddenMessages.contains($0.number) }
     var tokens = view.tokens
     guard selectedMessage != nil || !highlights.isEmpty else { return tokens }
     let preferred = view.messages.filter { $0.number == selectedMessage } + view.messages.filter(pointsAt)
@@ -36,8 +36,6 @@ extension ClusterLook {
   init(_ ui: RenderContext.UIState) {
     self.init(selectedNode: ui.selectedNode, highlights: ui.highlights, stage: ui.stage)
     guard let stage else { return }
-    // A page at rest would show only the last of its losses, or one from an earlier page.
-    showsLostMessages = ui.isPlaying || stage.showsSelection
     if stage.showsSelection && stage.isLesson { selectedMessage = ui.selectedMessage }
     if !stage.showsSelection || selectedMessage != nil { selectedNode = nil }
   }

@@ -67,7 +67,8 @@ struct NodeDrawing {
   /// - Parameter timerWidth: 0 for no timer.
   func label(width: Int, timerWidth: Int, _ glyphs: GlyphSet) -> StyledText {
     let name = (isSelected ? glyphs.pointer : " ") + glyphs.show(node.name)
-    let roles = node.role == .follower ? [""] : node.role.words.map { " " + $0 }
+    let followerRoles = look.stage?.namesFollowers == true ? [" follower", ""] : [""]
+    let roles = node.role == .follower ? followerRoles : node.role.words.map { " " + $0 }
     let term = look.showsTerms ? " t\(node.termText)" : ""
     let full = roles.map { name + $0 + term + " " }
     if timerWidth > 0, let timer = node.timerBar(width: timerWidth, emptyRole: .dim),

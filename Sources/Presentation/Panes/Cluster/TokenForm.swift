@@ -23,7 +23,7 @@ enum TokenForm: CaseIterable, Comparable, Sendable {
 
   func text(of token: MessageToken, on lane: TokenLane, _ look: ClusterLook, _ glyphs: GlyphSet) -> StyledText {
     let message = token.message
-    let namesHeartbeat = look.isOnStage && self <= .name
+    let namesHeartbeat = look.isOnStage && self <= .word
     if message.isRoutine && !namesHeartbeat { return StyledText(glyphs.show("●"), .message) }
     var arrow = message.status == .held ? "■" : lane.arrow
     if showsOthers(of: token) { arrow += lane.arrow }

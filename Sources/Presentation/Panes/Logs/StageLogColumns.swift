@@ -12,7 +12,7 @@ struct StageLogColumns {
     var valueLength: Int = 24
     /// Whether a no-op is written as ``StageLogColumns/noOpMark``.
     var abbreviatesNoOp: Bool = false
-    /// If set, an entry is only the number of its term in a block this wide, as in the Raft paper's figures.
+    /// If set, an entry is only its term, in a block this wide, as in the Raft paper's figures.
     var figureWidth: Int?
   }
 
@@ -24,6 +24,8 @@ struct StageLogColumns {
     /// One block per node.
     var blocks: [LogBlock]
     var isPointedAt: Bool = false
+    /// What follows the index in the header of a fast cluster: the track that committed a client's value there.
+    var track = StyledText()
   }
 
   private(set) var columns: [Column] = []
@@ -36,6 +38,8 @@ struct StageLogColumns {
 
   static let noOp: String = "no-op"
   static let noOpMark: String = "-"
+  /// The width of a term with its mark, such as `t4≠`.
+  static let markedFigureWidth: Int = 3
   private static let paddedWidthMin: Int = 10
   private static let shortValueLength: Int = 12
   private static let shortestValueLength: Int = 7
@@ -66,7 +70,7 @@ struct StageLogColumns {
   }
 
   private mutating func fitFigure() {
-    for figureWidth in [3, 2, 1] where spareWidth < 0 { reform { $0.figureWidth = figureWidth } }
+    for figureWidth in [Self.markedFigureWidth, 2, 1] where spareWidth < 0 { reform { $0.figureWidth = figureWidth } }
   }
 
   private mutating func fitValues(needsTerms: Bool) {
@@ -135,12 +139,30 @@ struct StageLogColumns {
       column.blocks.append(block)
       column.width = max(column.width, block.width(latestTerm: view.term))
     }
+    column.track = track(of: column)
+    let isSubject = column.isPointedAt || position == view.columns.count - 1
+    if isSubject { column.width = max(column.width, "\(index)".count + column.track.columns) }
     return column
   }
 
+  private func track(of column: Column) -> StyledText {
+    let hasValue = column.blocks.contains { $0.cell.hasEntry && $0.cell.value != Self.noOp }
+    guard let track = view.columns[column.position].track, hasValue, view.fastTrack != .unsupported else { return StyledText() }
+    return track == .fast ? StyledText(" FAST", .committedFast) : StyledText(" classic", .committedClassic)
+  }
+
+  private func mark(of cell: LogCell) -> String {
+    switch cell.state {
+    case .committed: glyphs.tick
+    case .conflict: glyphs.show("≠")
+    default: ""
+    }
+  }
+
   private func block(_ cell: LogCell, at index: LogIndex, _ form: Form, _ labels: ValueLabels) -> LogBlock {
-    if form.figureWidth != nil, let term = cell.term, !cell.isViolation {
-      return LogBlock(cell: cell, label: "\(term)", isPadded: false, showsTerm: false, glyphs: glyphs, showsMarks: false)
+    if let figureWidth = form.figureWidth, let term = cell.term, !cell.isViolation {
+      let label = ["t\(term)" + mark(of: cell), "t\(term)"].first { $0.columns <= figureWidth } ?? "\(term)"
+      return LogBlock(cell: cell, label: label, isPadded: false, showsTerm: false, glyphs: glyphs, showsMarks: false)
     }
     if let term = cell.bareTerm(at: index) {
       return LogBlock(cell: cell, label: "t\(term)", isPadded: form.isPadded, showsTerm: false, glyphs: glyphs)

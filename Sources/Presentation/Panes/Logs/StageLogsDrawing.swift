@@ -52,13 +52,9 @@ struct StageLogsDrawing {
     if let last = indexes.last, last < view.lastIndex { canvas.put("→", Style(.warning), column: layout.end, in: row) }
   }
 
-  /// The index, and in a fast cluster the track that committed a client's value there.
   private func title(of column: StageLogColumns.Column) -> StyledText {
-    let header = view.columns[column.position]
-    let number = StyledText("\(header.index)", .dim)
-    let hasValue = column.blocks.contains { $0.cell.hasEntry && $0.cell.value != StageLogColumns.noOp }
-    guard let track = header.track, hasValue, view.fastTrack != .unsupported else { return number }
-    let title = number + (track == .fast ? StyledText(" FAST", .committedFast) : StyledText(" classic", .committedClassic))
+    let number = StyledText("\(view.columns[column.position].index)", .dim)
+    let title = number + column.track
     return title.columns <= column.width ? title : number
   }
 
@@ -98,9 +94,10 @@ struct StageLogsDrawing {
     }
     add("!! unsafe", Style(.error, .bold)) { $0.cell.isViolation }
     if blocks.contains(where: { !$0.showsMarks }) {
-      keys.append(StyledText("boxes show terms", .dim))
-      add("conflict", LogBlock.unmarkedConflictStyle) { $0.cell.state == .conflict }
-      add("committed", Style(.text, .reverse)) { $0.cell.state == .committed }
+      keys.append(StyledText("terms only", .dim))
+      let hasMarks = columns.contains { $0.form.figureWidth == StageLogColumns.markedFigureWidth }
+      add(hasMarks ? "≠ conflict" : "conflict", LogBlock.unmarkedConflictStyle) { $0.cell.state == .conflict }
+      add(hasMarks ? "\(glyphs.tick) committed" : "committed", Style(.text, .reverse)) { $0.cell.state == .committed }
       return keys
     }
     add("\(StageLogColumns.noOpMark) no-op", Style(.dim)) { $0.cell.value == StageLogColumns.noOp && $0.label != $0.cell.value }

@@ -18,7 +18,8 @@ struct StoresPane: Component, Hashable {
     let rows = NodeRows(context.cluster.nodes, in: rect.inset())
     rows.drawNames(highlights: context.ui.highlights, on: &canvas)
 
-    let table = StoresTable(cluster, width: rows.contentWidth, glyphs: canvas.glyphs)
+    let lastHiddenEvent = context.ui.stage?.lastHiddenReadEvent ?? 0
+    let table = StoresTable(cluster, hidingAnswersUpTo: lastHiddenEvent, width: rows.contentWidth, glyphs: canvas.glyphs)
     var x = rows.nameWidth
     for column in table.columns {
       canvas.write(StyledText(column.title, .dim), row: 0, column: x, in: rows.header)

@@ -38,14 +38,14 @@ struct StoresTable {
   /// No pane is wide enough for more keys than this.
   private static let keyCountMax: Int = 24
 
-  init(_ cluster: Cluster, width: Int, glyphs: GlyphSet) {
+  init(_ cluster: Cluster, hidingAnswersUpTo lastHiddenEvent: Int, width: Int, glyphs: GlyphSet) {
     let keys = Set(cluster.nodes.flatMap { $0.application.pairs }.map { $0.key }).sorted()
     var keyCount = min(keys.count, Self.keyCountMax)
     var onlyReadKey: String?
     for density in Self.densities {
       gap = density.gap
-      onlyReadKey = density.namesReadKey ? nil : Self.latestReadKey(in: cluster)
-      let builder = Builder(cluster: cluster, density: density, onlyReadKey: onlyReadKey, glyphs: glyphs)
+      onlyReadKey = density.namesReadKey ? nil : Self.latestReadKey(in: cluster, after: lastHiddenEvent)
+      let builder = Builder(cluster: cluster, density: density, onlyReadKey: onlyReadKey, lastHiddenEvent: lastHiddenEvent, glyphs: glyphs)
       columns = builder.columns(keys: Array(keys.prefix(keyCount)))
       if totalWidth <= width { break }
     }
@@ -62,9 +62,9 @@ struct StoresTable {
 
   var totalWidth: Int { columns.reduce(-gap) { $0 + $1.width + gap } }
 
-  private static func latestReadKey(in cluster: Cluster) -> String? {
+  private static func latestReadKey(in cluster: Cluster, after event: Int) -> String? {
     var reads = cluster.nodes.flatMap { $0.reads }
-    if let answer = cluster.readAnswers.last { reads.append(answer.request) }
+    if let answer = cluster.readAnswers.last, answer.event > event { reads.append(answer.request) }
     return reads.max { $0.number < $1.number }?.key
   }
 
@@ -73,6 +73,7 @@ struct StoresTable {
     let density: Density
     /// Without room to name each read's key, only the reads of one key are shown.
     let onlyReadKey: String?
+    let lastHiddenEvent: Int
     let glyphs: GlyphSet
 
     static let staleStyle = Style(.conflict, [.bold, .underline])
@@ -117,7 +118,7 @@ struct StoresTable {
       if let pending = node.reads.last(where: isShown), pending.number > lastAnswered {
         return prefix(for: pending) + StyledText("waiting…", .warning)
       }
-      guard let answer else { return StyledText() }
+      guard let answer, answer.event > lastHiddenEvent else { return StyledText() }
       guard let value = answer.value else { return prefix(for: answer.request) + StyledText("no value", .dim) }
       return prefix(for: answer.request) + StyledText(ValueLabels.label(of: value, length: density.textLength), .text, .bold)
     }

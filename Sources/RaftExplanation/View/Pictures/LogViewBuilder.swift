@@ -66,7 +66,9 @@ struct LogViewBuilder {
     case .leader: replica.term < latestLeader?.term ?? 0 ? .staleLeader : .leader
     case .candidate: .candidate
     case .preCandidate: .preCandidate
-    case .follower: replica.isLearner ? .learner : members.standing(of: node.id) == .none ? .nonMember : .follower
+    // A new learner's log does not say yet that it is one.
+    case .follower where replica.isLearner || members.standing(of: node.id) == .learner: .learner
+    case .follower: members.standing(of: node.id) == .none ? .nonMember : .follower
     }
   }
 

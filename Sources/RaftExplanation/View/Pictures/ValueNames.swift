@@ -1,6 +1,7 @@
 import ClusterView
 import Raft
 import RaftSimulation
+import TextFormats
 
 /// Abbreviates values for display, so that a value has the same label in every pane.
 struct ValueNames {
@@ -63,7 +64,14 @@ struct ValueNames {
 
 extension EntryValue {
   /// The value as the panes show it. If the user proposed the text `no-op`, it is quoted to distinguish it from a real no-op.
-  var displayText: String { self == .noop ? "no-op" : tag == "no-op" ? "\"no-op\"" : tag }
+  var displayText: String {
+    switch self {
+    case .noop: "no-op"
+    // The tag's `lS4` looks like a number.
+    case .membership(let changes): changes.replacing(text: "lS", with: "learner S")
+    default: tag == "no-op" ? "\"no-op\"" : tag
+    }
+  }
 }
 
 extension Entry {

@@ -1,0 +1,59 @@
+import ClusterView
+import Raft
+import RaftLessons
+import RaftSimulation
+import TerminalUI
+
+/// Places a label near the middle of each link that is cut, or that a lesson's page marks.
+struct LinkLabels {
+  struct Label {
+    var text: StyledText
+    var rect: Rect
+    /// The dots that show which link the label belongs to.
+    var trail: [Point]
+  }
+
+  private enum Trail {
+    case omitted, fromSender, wholeLink
+  }
+
+  private(set) var labels: [Label] = []
+  private let geometry: ClusterGeometry
+  private let room: Rect
+  private let glyphs: GlyphSet
+
+  private static let cutCountMax: Int = 6
+
+  init(_ view: ClusterView, _ look: ClusterLook, _ geometry: ClusterGeometry, in room: Rect, glyphs: GlyphSet) {
+    self.geometry = geometry
+    self.room = room
+    self.glyphs = glyphs
+    for cut in view.network.cuts.prefix(Self.cutCountMax) {
+      add(StyledText("\(cut.text(in: view)) cut", .linkCut, .reverse), on: NodeLink(from: cut.from, to: cut.to), trail: .omitted)
+    }
+    for mark in look.stage?.linkMarks ?? [] {
+      let link = NodeLink(from: mark.link.from, to: mark.link.to)
+      switch mark.kind {
+      case .loss: add(StyledText("× lost", .linkCut, .bold), on: link, trail: .fromSender)
+      // Messages need the links more.
+      case .latency(let text): if look.tokens(of: view).isEmpty { add(StyledText(text, .milestone, .bold), on: link, trail: .wholeLink) }
+      }
+    }
+  }
+
+  private mutating func add(_ words: StyledText, on link: NodeLink, trail: Trail) {
+    guard let lane = TokenLane(link, geometry, in: room) else { return }
+    let text = glyphs.show(words)
+    let stops = lane.stops(width: text.columns)
+    let middle = stops.count / 2
+    let candidates: [Rect] = stops[middle...] + stops[..<middle].reversed()
+    guard let rect = candidates.first(where: { stop in labels.allSatisfy { $0.rect.intersection(stop).isEmpty } }) else { return }
+    let points: [Point] =
+      switch trail {
+      case .omitted: []
+      case .fromSender: lane.spacedPoints.filter { lane.distance(of: $0) < lane.distance(of: rect) }
+      case .wholeLink: lane.spacedPoints
+      }
+    labels.append(Label(text: text, rect: rect, trail: points))
+  }
+}

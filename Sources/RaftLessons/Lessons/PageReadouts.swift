@@ -1,0 +1,191 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TextFormats
+
+/// Writes a page's readouts for any moment of its movement. They are about the election and the request that the page ends on.
+public struct PageReadouts: Hashable, Sendable {
+  private let readouts: [LessonReadout]
+  private let highlights: Set<Highlight>
+  private let queries: [LessonQuery]
+  /// Nil in an exercise, which follows the reader's latest election.
+  private let electionTerm: Term?
+  /// The event of the latest request from a client.
+  private let requestEvent: Int?
+  private let requestTime: UInt64
+
+  private static let microsecondsPerMillisecond: UInt64 = 1000
+
+  /// - Parameter run: The lesson's run, with its cursor at the stop.
+  init(_ readouts: [LessonReadout], of stop: LessonStop, in run: Run) {
+    self.readouts = readouts
+    highlights = stop.highlights
+    queries = stop.queries
+    electionTerm = stop.exercise == nil ? run.cluster.elections.elections.last?.term : nil
+    let event = (1..<stop.event + 1).last { run.input(of: $0)?.clientAction != nil }
+    requestEvent = event
+    requestTime = event.flatMap { run.record(of: $0)?.time } ?? 0
+  }
+
+  /// One line for each readout, at the run's cursor. A line is empty while there is nothing to say.
+  public func lines(in run: Run) -> [String] { readouts.map { line($0, in: run) ?? "" } }
+
+  private func line(_ readout: LessonReadout, in run: Run) -> String? {
+    let cluster = run.cluster
+    switch readout {
+    case .contents: return Self.contents(of: cluster.network.messages.filter { highlights.contains(.message($0.number)) })
+    case .reports: return reports(in: run)
+    case .ballots: return ballots(in: cluster.elections.elections)
+    case .lease: return Self.lease(in: cluster)
+    case .promises: return Self.promises(in: cluster)
+    case .commits: return commitIndexes(in: run)
+    case .elapsed: return request(in: run).map { _ in "Time since the request: \(Self.milliseconds(cluster.time - requestTime))" }
+    case .delays: return request(in: run) == nil ? nil : delays(in: run)
+    case .latency: return Self.latency(in: cluster)
+    case .members: return Self.members(run.membership)
+    case .quorums: return Self.quorums(run.membership, isFast: run.settings.fastPath)
+    case .snapshots: return Self.snapshots(in: cluster)
+    case .checks: return "Failed safety checks: " + ((try? run.answer(.broken)) ?? "")
+    case .rules: return Self.list("Broken on purpose: ", run.settings.mutants.map { $0.title })
+    case .client: return request(in: run)?.clientAction.map { "A client " + $0 }
+    }
+  }
+
+  /// Nil until the movement has reached the request.
+  private func request(in run: Run) -> Input? {
+    guard let requestEvent, requestEvent <= run.cursor else { return nil }
+    return run.input(of: requestEvent)
+  }
+
+  private func delays(in run: Run) -> String? {
+    guard let commit = run.newestProposalCommit else {
+      let request = run.cluster.requests.last?.id
+      let current = run.cluster.network.messages.filter { $0.request == request }.map { $0.delay }.max()
+      return current.map { "Message delays so far: \($0 - 1)" }
+    }
+    let isEverywhere = queries.contains(.delays(isEverywhere: true))
+    let outcome = isEverywhere ? "Known to all" : "Committed"
+    return run.delays(of: commit, isEverywhere: isEverywhere).map { "\(outcome) after \(Self.count($0, "message delay"))" }
+  }
+
+  /// How many of the winner's voters report the value that the page cites.
+  private func reports(in run: Run) -> String? {
+    guard let election = run.cluster.elections.elections.last, election.term == electionTerm, !election.isRunning else { return nil }
+    for case .reports(let index, let tag) in queries {
+      guard let count = try? run.answer(.reports(index, tag)) else { continue }
+      return "\(EntryValue.quoted(tag: tag)) is reported by \(count) of \(election.grants.count) voters"
+    }
+    return nil
+  }
+
+  /// The commit indexes of the node that the page cites, or else of the leader.
+  private func commitIndexes(in run: Run) -> String? {
+    var selector = NodeSelector.leader
+    for case .commitIndexes(let cited) in queries { selector = cited }
+    guard let node = try? run.node(selector), let log = node.raft?.replica.log else { return nil }
+    guard run.settings.fastPath else { return "\(nodeName(node.id))'s commit index: \(log.committed)" }
+    return "\(nodeName(node.id))'s commit indexes: fast \(log.knownCommit), classic \(log.committed)"
+  }
+
+  /// Describes the first message, and names all the senders of the same report.
+  private static func contents(of messages: [InFlightMessage]) -> String? {
+    guard let message = messages.first?.message else { return nil }
+    switch message.kind {
+    case .append: return "Preceding entry: index \(message.index), term \(message.logTerm)"
+    case .vote, .preVote: return "\(nodeName(message.from))'s last entry: index \(message.index), term \(message.logTerm)"
+    case .readIndexResponse: return "Read index: \(message.index)"
+    case .voteResponse:
+      func report(_ vote: Message) -> String { list("", vote.entries.map { EntryValue($0).quoted }) ?? "nothing" }
+      let senders = messages.filter { $0.message.kind == .voteResponse && report($0.message) == report(message) }.map { $0.sender }
+      return "Reported by \(nodeNames(Set(senders).sorted())): \(report(message))"
+    default: return nil
+    }
+  }
+
+  private func ballots(in history: [Election]) -> String? {
+    let term = electionTerm ?? history.last?.term
+    let elections = history.filter { $0.term == term }
+    var parts = elections.map { "for \(nodeName($0.candidate)): \(Self.names($0.grants))" }
+    let refusals = elections.flatMap { $0.answers }.filter { !$0.isGrant }.map { $0.voter }
+    if elections.count == 1 && !refusals.isEmpty { parts.append("against: \(Self.names(refusals))") }
+    return Self.list("Votes ", parts, separator: "; ")
+  }
+
+  /// The lease of the oldest leader, which is the one that could serve a stale read.
+  private static func lease(in cluster: Cluster) -> String? {
+    let leaders = cluster.nodes.filter { $0.raft?.role == .leader }
+    guard let leader = leaders.min(by: { $0.currentTerm < $1.currentTerm }) else { return nil }
+    let ticks = cluster.leaseTicksLeft(at: leader.id)
+    return nodeName(leader.id) + (ticks == 0 ? " has no lease" : "'s lease: \(count(ticks, "tick")) left")
+  }
+
+  private static func promises(in cluster: Cluster) -> String {
+    let bound = cluster.nodes.compactMap { $0.raft?.replica }.filter { $0.role == .follower && $0.voteBlockingTicks > 0 }
+    guard let ticks = bound.map({ $0.voteBlockingTicks }).min() else { return "The followers are free to vote" }
+    return "\(nodeNames(bound.map { $0.id })) will not vote for \(count(ticks, "tick"))"
+  }
+
+  private static func latency(in cluster: Cluster) -> String? {
+    guard let leader = cluster.leader else { return nil }
+    let links = cluster.leaderLinks
+    let parts = Set(links.map { cluster.latency(on: $0) }).sorted().map { latency in
+      names(links.filter { cluster.latency(on: $0) == latency }.map { $0.to }) + ": " + milliseconds(latency)
+    }
+    return list("\(nodeName(leader)) to ", parts, separator: "; to ")
+  }
+
+  private static func members(_ members: MembershipView) -> String {
+    if members.isJoint { return "Old: \(names(members.votersOutgoing)); new: \(names(members.voters))" }
+    let learners = members.learners.isEmpty ? "" : "; learners: \(names(members.learners))"
+    return "Voters: \(names(members.voters))" + learners
+  }
+
+  private static func quorums(_ members: MembershipView, isFast: Bool) -> String {
+    let majority = "\(members.classicQuorum) of \(members.voters.count)"
+    if members.isJoint { return "Needed: \(members.classicQuorumOutgoing) of \(members.votersOutgoing.count) old and \(majority) new" }
+    return isFast
+      ? "Quorums: classic \(majority), fast \(members.fastQuorum) of \(members.voters.count)" : "A majority is \(majority) voters"
+  }
+
+  private static func snapshots(in cluster: Cluster) -> String? {
+    let snapshots = cluster.nodes.map { $0.disk.snapshot() }.filter { $0.index > 0 }
+    guard let newest = snapshots.max(by: { $0.index < $1.index }) else { return nil }
+    return "Snapshot: index \(newest.index), term \(newest.term), voters \(names(newest.confState.voters))"
+  }
+
+  private static func list(_ heading: String, _ parts: [String], separator: String = ", ") -> String? {
+    parts.isEmpty ? nil : heading + parts.joined(separator: separator)
+  }
+
+  private static func names(_ nodes: [NodeID]) -> String { list("", Set(nodes).sorted().map(nodeName), separator: " ") ?? "none" }
+
+  private static func count(_ number: Int, _ unit: String) -> String { number == 1 ? "1 \(unit)" : "\(number) \(unit)s" }
+
+  static func milliseconds(_ microseconds: UInt64) -> String { "\(microseconds / microsecondsPerMillisecond) ms" }
+}
+
+extension Cluster {
+  var leaderLinks: [Link] {
+    guard let leader else { return [] }
+    return nodes.filter { $0.id != leader }.map { Link(from: leader, to: $0.id) }
+  }
+
+  func latency(on link: Link) -> UInt64 { network.ownLatencyMicroseconds(on: link) ?? settings.latencyMicroseconds }
+
+  /// For how many ticks a leader that hears nothing more would still answer reads by itself. Trying that on a copy of the node covers both
+  /// kinds of lease without repeating their rules.
+  fileprivate func leaseTicksLeft(at leader: NodeID) -> Int {
+    guard var node = running(leader)?.raw else { return 0 }
+    // A leader checks its quorum once per election timeout, and the second check finds the silence.
+    let ticksMax = 2 * settings.electionTicks
+    for ticks in 0..<ticksMax {
+      var reader = node
+      _ = reader.readIndex(context: [0])
+      if reader.ready().readStates.isEmpty { return ticks }
+      node.tick()
+    }
+    return ticksMax
+  }
+}
