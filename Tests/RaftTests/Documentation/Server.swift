@@ -75,7 +75,9 @@ struct Notebook {
     appliedIndex = entry.index
     if let change = try entry.confChange() {
       // Every node skips an invalid change, such as removing the last voter.
-      do { members = try node.applyConfChange(change) } catch RaftError.invalidConfChange {}
+      do { members = try node.applyConfChange(change) } catch {
+        guard case RaftError.invalidConfChange = error else { throw error }
+      }
     } else if !entry.data.isEmpty {
       lines.append(String(decoding: entry.data, as: UTF8.self))
     }

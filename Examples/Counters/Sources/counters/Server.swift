@@ -100,7 +100,9 @@ extension Server {
   private func apply(_ entry: Entry) async throws {
     if let change = try entry.confChange() {
       // Every node skips an invalid change, such as removing the last voter.
-      do { machine.members = try await node.applyConfChange(change) } catch RaftError.invalidConfChange {}
+      do { machine.members = try await node.applyConfChange(change) } catch {
+        guard case RaftError.invalidConfChange = error else { throw error }
+      }
     } else if !entry.data.isEmpty {
       machine.counters.apply(try JSONDecoder().decode(Increment.self, from: Data(entry.data)))
     }
@@ -129,7 +131,7 @@ extension Server {
       drafts.keep(try machine.snapshotData(), at: machine.appliedIndex, members: machine.members)
     }
     guard let snapshot = try drafts.publish(in: log) else { return }
-    try await node.withStorage { [options] in try $0.keep(snapshot, leadingEntries: options.trailingEntries) }
+    try await node.withStorage { [options] in try $0.keep(snapshot, leadingEntries: options.leadingEntries) }
     try options.reached(.compacted, id)
   }
 }
@@ -167,7 +169,12 @@ extension Server {
   func setVoter(_ member: NodeID, _ isVoter: Bool) async throws {
     let change = ConfChange(kind: isVoter ? .addNode : .removeNode, node: member)
     while try await read().members.voters.contains(member) != isVoter {
-      do { try await node.proposeConfChange(.v1(change)) } catch RaftError.confChangeRefused {}
+      do { try await node.proposeConfChange(.v1(change)) } catch {
+        switch error {
+        case RaftError.confChangeRefused, RaftError.proposalDropped: break
+        default: throw error
+        }
+      }
       try await Task.sleep(for: .milliseconds(50))
     }
   }

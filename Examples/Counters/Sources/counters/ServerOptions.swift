@@ -13,7 +13,7 @@ struct ServerOptions {
   var isDurable: Bool = false
   /// These are small so that a short run takes snapshots. Use thousands in production.
   var entriesPerSnapshot: LogIndex = 10
-  var trailingEntries: Int = 4
+  var leadingEntries: Int = 4
   /// Called after each step. Only the tests set it.
   var reached: @Sendable (Step, NodeID) throws -> Void = { _, _ in }
 }
