@@ -7,10 +7,10 @@ extension Mutant {
       rule: "E6.2", .leaderAppendAcknowledges, nodes: 3, "a proposer counts the leader's append as the leader's acknowledgement",
       "the leader crashes before its write, and a committed entry is lost"),
     Mutant(
-      rule: "E6.3", .votesCountAsAcknowledgements, nodes: 5, "a proposer counts votes toward the classic quorum",
+      rule: "E6.3", .votesCountAsAcknowledgements, nodes: 3, "a proposer counts votes toward the classic quorum",
       "too few nodes hold the entry for the next leader to recover it"),
     Mutant(
-      rule: "E6.3", .directCommitOutOfOrder, nodes: 4, "a proposer commits an index by votes before the earlier ones",
+      rule: "E6.3", .directCommitOutOfOrder, nodes: 3, "a proposer commits an index by votes before the earlier ones",
       "the next leader lacks an earlier entry that the proposer has applied"),
     Mutant(
       rule: "E6.3", .votesCommitWithoutEntry, nodes: 4, "a proposer commits an index by votes without the leader's entry",

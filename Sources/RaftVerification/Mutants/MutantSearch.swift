@@ -15,7 +15,8 @@ public struct MutantSearch: Hashable, Sendable {
 
   /// Creates a search for the mutant that disables exactly `rules`. That mutant must exist.
   init(
-    _ rules: BrokenRule..., nodes: Int, indexes: Int, log: Int, terms: Int, crashes: Int = 0, compactions: Int = 0, joining: Bool = false,
+    _ rules: BrokenRule..., nodes: Int, indexes: Int, log: Int, terms: Int, crashes: Int = 0, compactions: Int = 0,
+    change: PlannedChange? = nil,
     stepsKnown: Int? = nil, slowDisks: Bool = false, classic: Bool = false, reads: Bool = false, behind prefix: [ScheduleStep] = []
   ) {
     guard let mutant = Mutant.all.first(where: { $0.rules == rules }) else { preconditionFailure("there is no mutant \(rules)") }
@@ -24,7 +25,7 @@ public struct MutantSearch: Hashable, Sendable {
     self.prefix = prefix
     var bounds = ExplorationBounds(
       nodeCount: nodes, userIndexMax: indexes, indexMax: log, termMax: terms, crashesMax: crashes, compactionsMax: compactions,
-      change: joining ? .promote : nil)
+      change: change)
     bounds.hasSlowDisks = slowDisks
     bounds.isClassic = classic
     bounds.hasReads = reads
@@ -37,7 +38,7 @@ public struct MutantSearch: Hashable, Sendable {
 
 extension MutantSearch {
   /// All predefined searches. If a mutant has several, its scenario is generated from the first.
-  public static let all: [MutantSearch] = unsafe + safe
+  public static let all: [MutantSearch] = unsafe + direct + safe
 
   private static let unsafe = [
     MutantSearch(.halfIsClassicQuorum, nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 6),
@@ -65,7 +66,7 @@ extension MutantSearch {
       behind: compactedByOldLeader),
     MutantSearch(.slotsAboveConflictDropped, nodes: 3, indexes: 3, log: 4, terms: 3, stepsKnown: 17),
     MutantSearch(.slotsAboveConflictDropped, nodes: 4, indexes: 3, log: 4, terms: 3, stepsKnown: 20, behind: twoFastCommits),
-    MutantSearch(.barrierMissing, nodes: 4, indexes: 3, log: 4, terms: 3, joining: true, stepsKnown: 14),
+    MutantSearch(.barrierMissing, nodes: 4, indexes: 3, log: 4, terms: 3, change: .promote, stepsKnown: 14),
     MutantSearch(.fastCommitRaisesCommit, nodes: 3, indexes: 2, log: 4, terms: 3, stepsKnown: 8),
     MutantSearch(.appendShortcutReadsFast, nodes: 3, indexes: 2, log: 4, terms: 3, stepsKnown: 8),
     MutantSearch(.snapshotShortcutReadsApplied, nodes: 3, indexes: 2, log: 4, terms: 3, compactions: 1, stepsKnown: 9),
@@ -77,6 +78,27 @@ extension MutantSearch {
     MutantSearch(.voteRequestBeforeDurable, nodes: 3, indexes: 2, log: 4, terms: 2, crashes: 1, slowDisks: true),
     MutantSearch(.voteRequestBeforeDurable, nodes: 3, indexes: 2, log: 4, terms: 2, crashes: 1, slowDisks: true, classic: true),
   ]
+
+  private static let direct: [MutantSearch] = [
+    MutantSearch(.readsIgnoreRelease, nodes: 3, indexes: 2, log: 4, terms: 2, reads: true),
+    MutantSearch(.votesCountAsAcknowledgements, nodes: 3, indexes: 2, log: 4, terms: 2),
+    MutantSearch(.leaderAppendAcknowledges, nodes: 3, indexes: 2, log: 4, terms: 2, crashes: 1, slowDisks: true),
+    MutantSearch(.directCommitOutOfOrder, nodes: 3, indexes: 3, log: 4, terms: 2),
+    MutantSearch(.votesCommitWithoutEntry, nodes: 4, indexes: 2, log: 4, terms: 2),
+    MutantSearch(.releasesWhileClosed, nodes: 4, indexes: 3, log: 4, terms: 2, change: .promote, behind: proposedBehindChange),
+    MutantSearch(.countsWithLaggingConfiguration, nodes: 3, indexes: 6, log: 7, terms: 2, change: .joint, behind: grownToThree),
+  ]
+
+  /// Opening steps in which the leader appends a value right after a membership change, and the joining node votes for it.
+  private static let proposedBehindChange: [ScheduleStep] = [
+    .change(leader: 1), .propose(1, index: 3, value: 0), .propose(4, index: 3, value: 0),
+  ].map { ScheduleStep($0) }
+
+  /// Opening steps in which one voter becomes three, through a joint configuration. Each change and each barrier is committed in turn.
+  private static let grownToThree: [ScheduleStep] = [
+    .change(leader: 1), .replicate(term: 1, behind: 1, through: 3, to: 2), .change(leader: 1),
+    .replicate(term: 1, behind: 3, through: 4, to: 2), .replicate(term: 1, behind: 4, through: 5, to: 2),
+  ].map { ScheduleStep($0) }
 
   /// Opening steps for four nodes: x is committed on the fast track at indexes 2 and 3. All three followers hold x at index 2, and two of
   /// them hold x at index 3.

@@ -9,9 +9,10 @@ extension ScenarioWriter {
 
   /// Delivers all appends addressed to the client nodes, and then delivers their responses. The client nodes are the learners whose IDs are
   /// greater than `last`.
-  mutating func replicateToClients(above last: NodeID) {
+  mutating func replicateToClients(above last: NodeID, termMax: Term? = nil) {
     deliverAll { message, cluster in
-      (message.kind == .append && message.to > last)
+      if let termMax, message.term > termMax { return false }
+      return (message.kind == .append && message.to > last)
         || (message.kind == .appendResponse && message.from > last && cluster.node(message.to)?.raft?.replica.term == message.term)
     }
   }
@@ -19,7 +20,11 @@ extension ScenarioWriter {
   /// Lets the client nodes commit directly, before the leader hears the same evidence. That is the moment at which a read can be stale.
   mutating func informClients(above last: NodeID) {
     let before: LogIndex = run.cluster.commits.lastIndex
-    replicateToClients(above: last)
+    // A client forgets its evidence in a new term, so it stays behind while the schedule still replicates an earlier one.
+    let pendingTerms: [Term] = schedule[position...].compactMap {
+      if case .replicate(let term, _, _, _) = $0.step { Term(term) } else { nil }
+    }
+    replicateToClients(above: last, termMax: pendingTerms.min())
     deliverAll { message, _ in message.isCopy }
     guard replay.property == .linearizable, run.cluster.commits.lastIndex > before, let leader: NodeID = run.cluster.leader else { return }
     _ = read(at: leader)

@@ -89,6 +89,7 @@ public struct DifferentialTrial: Sendable {
     playUntilResolved(proposals.filter { $0.skip == nil }.map { $0.value }, allowance: allowance)
     failure = fast.failure ?? classic.failure
     let isTermKept: Bool = terms == [classic.leaderTerm, fast.leaderTerm]
+    let hasElectionFailed: Bool = fast.leaderTerm > terms[1] + 1
     for proposal in proposals where failure == nil {
       let classicTime: UInt64? = classic.committedAt[proposal.value]
       guard proposal.skip == nil, let deadline: UInt64 = classicTime.map({ $0 + allowance }) else {
@@ -99,6 +100,8 @@ public struct DifferentialTrial: Sendable {
         comparedCount += 1
       } else if !isTermKept && !isTransferred {
         skipped.append(.leadersDiffer)
+      } else if hasElectionFailed {
+        skipped.append(.failedTransfer)
       } else if let skip: ComparisonSkip = excuse(for: proposal, deadline: deadline, transferredFrom: isTransferred ? formerLeader : nil) {
         skipped.append(skip)
       } else {
