@@ -65,7 +65,7 @@ struct RecordReader: StateArchive {
     var lengths = lengths()
     entry = value() ?? Entry()
     check(entry.position)
-    entry.changePayload { padHashedPayload(&$0, &lengths) }
+    if hashesPayloads { entry.changePayload { padHashedPayload(&$0, &lengths) } }
   }
 
   mutating func serialize(_ message: inout Message) { message = self.message() }

@@ -40,7 +40,8 @@ package struct RecordingHeader: Sendable {
     if behaviourVersion > RecordingFormat.behaviourVersion { throw .otherBehaviour(behaviourVersion) }
     var rest = reader.rest(hashesPayloads: hashesPayloads)
     rest.serialize(&config)
-    if hashesPayloads && config.votesByContentID { config.hasRedactedPayloads = true }
+    let usesDigests: Bool = config.votesByContentID || config.commitsDirectly
+    if hashesPayloads && usesDigests { config.hasRedactedPayloads = true }
     if rest.problem == nil {
       do { node = try RawNode(config: config, from: &rest) } catch { rest.refuse("\(error)") }
       // Discard the `Decision` records produced while constructing this `RawNode`. The recorded node never made those decisions.
