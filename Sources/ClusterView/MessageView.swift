@@ -39,6 +39,8 @@ public struct MessageView: Hashable, Sendable {
     /// The one word that stands for the message where there is little room, such as `x` or `ack`.
     public var word: String
     public var isRefusal: Bool = false
+    /// Whether this is a copy of an acknowledgement or a vote, for a proposer that counts for itself.
+    public var isCopy: Bool = false
     /// Whether `value` names entries. An append without entries only announces the commit index.
     public var hasEntries: Bool = false
 

@@ -6,7 +6,7 @@ public struct VoteTally: Hashable, Sendable {
   /// The state of one voter's vote.
   public enum Mark: Hashable, Sendable {
     case counted
-    /// The leader's or candidate's own vote, for which no message is sent.
+    /// The vote of the node that counts, for which no message is sent.
     case own
     case inFlight
     case refused
@@ -61,7 +61,7 @@ public struct VoteTally: Hashable, Sendable {
 
   public enum Outcome: Hashable, Sendable {
     case open
-    /// A quorum was reached. The string names the result: `FAST`, `classic`, `elected`, `kept` or `confirmed`.
+    /// A quorum was reached. The string names the result: `FAST`, `classic`, `direct`, `elected`, `kept` or `confirmed`.
     case reached(String)
     case failed(String)
   }

@@ -8,7 +8,9 @@ import Testing
 
 /// A random run with faults, for one of the cluster configurations whose explanations are checked.
 struct RandomRun {
-  enum Kind: CaseIterable { case classic, fast, joint, slowDisks, reads, options, removals, given, limits, timedLeases }
+  enum Kind: CaseIterable {
+    case classic, fast, joint, slowDisks, reads, options, removals, given, limits, timedLeases, direct, tunedDirect
+  }
 
   let kind: Kind
   private(set) var run: Run
@@ -38,6 +40,12 @@ struct RandomRun {
         "fast tuned slow-disks leads-when-removed", "classic bootstrap slow-disks", "fast tuned checkquorum lease-reads learners=1",
       ]
       let parsed = Self.settings("cluster nodes=\(3 + seed % 3) seed=\(seed) \(optional[Int(seed) % optional.count])")
+      #expect(parsed != nil)
+      settings = parsed ?? settings
+    case .direct, .tunedDirect:
+      let extras = ["", "slow-disks", "uncommitted=20", "checkquorum timed-leases", "learners=1", "yields", "prevote"]
+      let words = "\(kind == .direct ? "fast" : "tuned") direct \(extras[Int(seed) % extras.count])"
+      let parsed = Self.settings("cluster nodes=\(3 + seed % 3) seed=\(seed) \(words)")
       #expect(parsed != nil)
       settings = parsed ?? settings
     case .joint: settings.learnerCount = 1
@@ -92,6 +100,7 @@ struct RandomRun {
     case .reads where event % 7 == 3, .timedLeases where event % 7 == 3, .limits where event % 14 == 3:
       return event % 21 == 3 ? .put(node: node, key: "k", value: "\(event)") : .read(node: node, key: "k")
     case _ where event % 23 == 9: break
+    case .direct, .tunedDirect: return directCommitInput(event, seed, at: node)
     case .joint, .slowDisks, .removals, .given, .limits: return event % 2 == 0 ? run.nextStepInput() : nil
     default: return nil
     }
@@ -105,6 +114,17 @@ struct RandomRun {
     case 5, 6: .compact(node, nil)
     default: .transfer(to: node)
     }
+  }
+
+  /// Keeps writes and reads going, and in some runs turns the setting off at one node or changes the membership.
+  private func directCommitInput(_ event: Int, _ seed: UInt64, at node: NodeID) -> Input? {
+    let restart: [Input] = [.configure(node, NodeSetting(.direct, 0)), .crash(node, .now), .restart(node)]
+    if seed % 5 == 3 && (42...44).contains(event) { return restart[event - 42] }
+    if seed % 5 == 4 && event == 60 { return .member(MemberChange(kind: .remove, node: node)) }
+    if event % 17 == 0 { return .put(node: NodeID(2 + event % 2), key: "k", value: "\(event)") }
+    if event % 34 == 1 { return .propose(node: node, value: "c\(event)") }
+    if event % 17 == 4 { return .read(node: node, key: "k") }
+    return event % 3 == 0 ? nil : run.nextStepInput()
   }
 
   /// One "why not" question of each kind that applies to the cluster.

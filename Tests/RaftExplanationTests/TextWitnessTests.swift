@@ -8,13 +8,18 @@ import Testing
 /// Set `FASTRAFT_SEEDS=1000` to run 1000 seeds for each cluster configuration.
 @Suite("Rendered text is checked independently against the cluster's state") struct TextWitnessTests {
   enum Kind: CaseIterable {
-    case classic, fast, fastSlowDisks, joint, slowDisks, leases
+    case classic, fast, fastSlowDisks, joint, slowDisks, leases, direct, tunedDirect
 
     func settings(seed: UInt64) -> ClusterSettings {
       var settings = ClusterSettings(nodeCount: 3 + Int(seed % 3), seed: seed, fastPath: self == .fast || self == .fastSlowDisks)
       settings.learnerCount = self == .joint ? 1 : 0
       settings.hasSlowDisks = self == .slowDisks || self == .fastSlowDisks
       if self == .leases { (settings.preVote, settings.checkQuorum, settings.readsByLease) = (seed % 2 == 0, true, true) }
+      if self == .tunedDirect { settings.options = .tuned }
+      if self == .direct || self == .tunedDirect {
+        settings.fastPath = true
+        settings.options[.direct] = true
+      }
       return settings
     }
   }

@@ -5,7 +5,8 @@ extension Explainer {
   /// Summarizes a message's contents, without its kind, sender or receiver.
   func text(of message: Message) -> String {
     switch message.kind {
-    case .append: "\(valuesAt(message.entries)), \(commitIndexes(message))"
+    case .append: "\(valuesAt(message.entries)), \(commitIndexes(message))\(release(in: message))"
+    case .appendResponse where message.isCopy: "a copy of the acknowledgement of index \(message.index)"
     case .appendResponse:
       message.reject
         ? "rejected at index \(message.index), with a hint to retry from \(logPosition(EntryPosition(term: message.logTerm, index: message.rejectHint)))"
@@ -31,11 +32,19 @@ extension Explainer {
     "commit index \(message.commit)" + (message.fastCommit > message.commit ? ", fast commit index \(message.fastCommit)" : "")
   }
 
+  private func release(in append: Message) -> String {
+    append.release.map { ", released to \(nodeNames($0.waiting.ids))" } ?? ""
+  }
+
   private func fastVote(_ message: Message) -> String {
     let values: String = valuesAt(message.entries.map { ($0.index, value(of: $0).phrase) })
+    if message.isCopy { return "a copy of the vote for \(values)" }
     guard message.reject else { return "\(values), term \(message.term)" }
     if message.rejectHint == 0 { return "a request for the payload of \(values)" }
-    let what: String = message.entries.isEmpty ? " for index \(message.index)" : ", because the leader has already put \(values)"
+    // An entry without a term stands for a value that the leader has compacted (rule E7.3).
+    let isUnnamed = message.entries.first.map { $0.content.isNone && $0.term == 0 } == true
+    let winner = isUnnamed ? "another value at index \(message.index)" : values
+    let what: String = message.entries.isEmpty ? " for index \(message.index)" : ", because the leader has already put \(winner)"
     return "a rejection\(what), with a hint to try index \(message.rejectHint)"
   }
 

@@ -41,6 +41,10 @@ struct Explainer: Sendable {
 
   func track(ofCommitAt index: LogIndex) -> CommitTrack? { commits[index]?.track }
 
+  func isCommittedDirectly(_ index: LogIndex, before event: Int) -> Bool {
+    commits[index]?.directCommits.contains { $0.event < event } == true
+  }
+
   func name(of effect: Effect, at index: LogIndex) -> String {
     switch effect {
     // The entry had no effect on the application, so it is a no-op or a membership change. Don't simply name the value that first committed
@@ -87,4 +91,9 @@ struct Explainer: Sendable {
     return (state.votersOutgoing.isEmpty ? "voters " : "a joint configuration: new voters ") + nodeNames(state.voters)
       + groups.filter { !$0.nodes.isEmpty }.map { ", and \($0.name) \(nodeNames($0.nodes))" }.joined()
   }
+}
+
+extension ClusterSettings {
+  /// Whether a leader may append a fast proposal before it has any votes (rules E1, E6).
+  var mayAppendEagerly: Bool { options[.eager] || options[.direct] }
 }

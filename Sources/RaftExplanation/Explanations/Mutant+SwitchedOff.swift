@@ -53,7 +53,7 @@ extension ClusterSettings {
     return mutants.filter { mutant in
       guard !fastPath else { return true }
       if !mutant.rules.isEmpty && mutant.rules.allSatisfy(fastOnly.contains) { return false }
-      return mutant.switchedOff.isEmpty || !mutant.switchedOff.allSatisfy([Rule.r2, .r3, .r4, .r5, .r9, .r12].contains)
+      return mutant.switchedOff.isEmpty || !mutant.switchedOff.allSatisfy([Rule.r2, .r3, .r4, .r5, .r9, .r12, .e6, .e7].contains)
     }
   }
 }

@@ -136,6 +136,14 @@ extension QuorumCount {
     zip(halves, outgoing == nil ? ["voter"] : ["new voter", "old voter"]).map { half($0, $1) }.joined(separator: separator)
   }
 
+  /// The count so far, such as `2 of the 3 needed`.
+  var progress: String {
+    words { half, voter in
+      let relation = half.agreeing.count > half.needed ? ", more than" : " of"
+      return "\(half.agreeing.count)\(relation) the \(half.needed) needed" + (outgoing == nil ? "" : " from the \(voter)s")
+    }
+  }
+
   /// Compares the count with the quorum size, as in `2 ≥ 2`. A joint configuration has one comparison per half, such as
   /// `1 < 2 (old voters)`.
   var comparisons: [String] {
@@ -176,6 +184,24 @@ extension VoteRefusal {
     case .staleTerm: "it is already in a higher term"
     }
   }
+}
+
+extension ProposalRefusal {
+  /// Why a node can neither append nor forward a proposal.
+  var phrase: String {
+    switch self {
+    case .noLeader: "it does not know of a leader"
+    case .forwardingDisabled: "it does not forward proposals"
+    case .removed: "it has been removed from the cluster"
+    case .transferUnderWay(let successor): "it is transferring leadership to \(nodeName(successor))"
+    case .uncommittedTailFull: "its uncommitted entries have reached their limit"
+    }
+  }
+}
+
+extension CommitTrack {
+  /// The kind of reply that commits an entry on this track.
+  var reply: String { self == .fast ? "vote" : "acknowledgement" }
 }
 
 extension ClassicReason {

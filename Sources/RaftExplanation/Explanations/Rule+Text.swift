@@ -116,6 +116,15 @@ extension Rule {
         "E5", "fresh proposals",
         "a node votes only for proposals that it received recently and in its term, and a new leader recovers only what a majority reports."
       )
+    case .e6:
+      Text(
+        "E6", "direct commit",
+        "a proposer counts copies of the replies itself, and commits an entry that the leader has released. Reads wait for released entries."
+      )
+    case .e7:
+      Text(
+        "E7", "proposal lifetime",
+        "until it expires, a proposal survives a transfer, a full log or one node's compaction. The leader's old votes expire too.")
     case .majority:
       Text(
         "majority", "Raft paper §5.2", "elections and commits need more than half of the voters, so any two quorums share a voter.",

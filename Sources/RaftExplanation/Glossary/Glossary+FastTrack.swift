@@ -104,6 +104,11 @@ extension Glossary {
         + "a fast commit, so the node must still be able to report it.",
       related: ["hint"], rules: [.r7]),
     Entry(
+      "direct commit", aliases: ["direct commits"],
+      "With the setting `direct`, voters copy their acknowledgements and votes to the proposer. Once the leader has released the entry, "
+        + "the proposer counts them and commits without waiting for the leader's commit index.",
+      related: ["fast commit index"], rules: [.e6]),
+    Entry(
       "up to date",
       "Voters compare two logs by their last leader-approved entries. The higher term wins. If the terms are equal, the higher "
         + "index wins. Self-approved entries do not count.",

@@ -90,8 +90,9 @@ extension Glossary {
       related: ["fast commit index"], rules: [.r15]),
     Entry(
       "fast commit index", aliases: ["fast frontier"],
-      "The highest index whose value a node knows to be committed on the fast track. It is separate from the commit index, "
-        + "because a fast commit makes an entry's value final, but not its term.", related: ["commit index"], rules: [.r15]),
+      "The highest index whose value a node knows to be committed on the fast track, or by a direct commit. It is separate from "
+        + "the commit index, because a fast commit makes an entry's value final, but not its term.", related: ["commit index"],
+      rules: [.r15]),
     Entry(
       "applied", aliases: ["apply"],
       "An entry is applied when the state machine has executed it. Each node applies committed entries in log order.",

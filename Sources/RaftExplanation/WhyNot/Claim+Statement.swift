@@ -54,6 +54,8 @@ extension Claim {
     case .appendLost(let node, let leader, let index, let loss):
       Statement(
         "appendLost", ["node": .node(node), "leader": .node(leader), "index": .number(index), "event": loss.map { .count($0.event) }])
+    case .proposalEnded(let ending): ending.statement
+    case .direct(let node, let index, let claim): claim.statement.adding("node", .node(node)).adding("index", .number(index))
     case .proposalLost: Statement("proposalLost")
     case .proposalStranded(_, let node, let index): Statement("proposalStranded", ["node": .node(node), "index": .number(index)])
     case .noLeaderToFollow(let node): Statement("noLeaderToFollow", ["node": .node(node)])
@@ -104,6 +106,8 @@ extension Claim {
     case .readAwaitsNoop(let read, let leader, let noop):
       Statement("readAwaitsNoop", ["read": .count(read), "leader": .node(leader), "noop": .number(noop)])
     case .readAwaitsQuorum(let read, let leader): Statement("readAwaitsQuorum", ["read": .count(read), "leader": .node(leader)])
+    case .readHeld(let read, let leader, let index):
+      Statement("readAwaitsCommit", ["read": .count(read), "leader": .node(leader), "index": .number(index)])
     case .fastPathOff: Statement("fastPathOff")
     case .fastProposalsOff: Statement("fastProposalsOff")
     case .fastTrack(let leader, _): Statement("fastTrack", ["leader": .node(leader)])
@@ -141,5 +145,35 @@ extension Claim {
         .adding("voters", .nodes(voters)).adding("commands", .text(commands.joined(separator: "\n")))
     case .remedy: Statement("remedy")
     }
+  }
+}
+
+extension DirectClaim {
+  fileprivate var statement: Statement {
+    switch self {
+    case .committed(_, let event): Statement("committedDirectly", ["event": .count(event)])
+    case .unaware: Statement("proposerUnaware")
+    case .count(let track, let count): Statement(track == .fast ? "directVotes" : "directAcknowledgements").adding(count)
+    case .copyMissing(let voter): Statement("copyMissing", ["voter": .node(voter)])
+    case .sendsNoCopies(let voter): Statement("sendsNoCopies", ["voter": .node(voter)])
+    case .blocked(.settingOff(let node)): Statement("directCommitsOff", ["at": .node(node)])
+    case .blocked(.notReleased(let leader)): Statement("notReleased", ["leader": .node(leader)])
+    case .blocked(.releaseNotReceived): Statement("releaseNotReceived")
+    case .blocked(.unappliedChange): Statement("countAwaitsChange")
+    case .blocked(.earlierIndex(let index)): Statement("votesAwaitEarlierIndex", ["earlier": .number(index)])
+    }
+  }
+}
+
+extension ProposalEnding {
+  fileprivate var statement: Statement {
+    let word =
+      switch cause {
+      case .expiry, .heldTooLong: "expiry"
+      case .compaction: "compaction"
+      case .handoverDropped: "handoverDropped"
+      }
+    return Statement("proposalEnded", ["node": .node(node), "value": .value(request.value), "event": .count(event), "cause": .text(word)])
+      .adding("isPreventable", .flag(isPreventable))
   }
 }

@@ -15,6 +15,11 @@ extension SimulatedNode {
   /// The fast proposals whose outcome the node is waiting for.
   var proposedEntries: [Entry] { raft?.replica.proposer.pending.map { $0.entry } ?? [] }
 
+  /// Whether the node is running with direct commits.
+  var commitsDirectly: Bool { raft?.replica.config.commitsDirectly == true }
+  /// The values of the handovers that the node can neither append nor forward yet (rule E7.2).
+  var heldEntries: [Entry] { raft?.replica.direct.heldHandovers.flatMap { $0.entries } ?? [] }
+
   func logEntries(from first: LogIndex) -> [Entry] {
     let start: LogIndex = max(first, firstLogIndex)
     return start > lastLogIndex ? [] : (start...lastLogIndex).compactMap(logEntry)
@@ -103,7 +108,7 @@ extension Cluster {
     return nodes.contains { node in
       let conflicting: [Entry] = conflictingEntries(of: node, with: leader)
       let held: [Entry] = node.logEntries(from: commits.lastIndex + 1).filter { !conflicting.contains($0) } + node.slotEntries
-      return (held + node.proposedEntries).contains(where: matches)
+      return (held + node.proposedEntries + node.heldEntries).contains(where: matches)
     }
   }
 
@@ -126,7 +131,10 @@ extension Cluster {
   /// Whether too few voters are left for a fast quorum, because the others are down or have voted for different values.
   func isFastQuorumOutOfReach(at index: LogIndex, of leader: NodeID) -> Bool {
     let voted: [NodeID] = tally(at: index, of: leader)?.candidates.flatMap { $0.voters } ?? []
-    let voting: [NodeID] = network.messages.filter { $0.message.kind == .fastVote && $0.message.carries(index: index) }.map { $0.sender }
+    let voting: [NodeID] = network.messages.filter {
+      $0.message.kind == .fastVote && !$0.message.isCopy && $0.message.carries(index: index)
+    }
+    .map { $0.sender }
     return Quorum.fastVotes(index: index).counts(at: leader, in: self).allSatisfy { count in
       count.voters.count {
         $0 == leader || count.counted.contains($0) || !voted.contains($0) && (running($0) != nil || voting.contains($0))
@@ -176,13 +184,18 @@ extension Cluster {
     replica(of: leader)?.leadership?.readOnly.pending.first { $0.request.carries(read) }?.number
   }
 
+  /// The released index for whose commit the leader holds a read (rule E6.4).
+  func index(holding read: ReadRequest, at leader: NodeID) -> LogIndex? {
+    replica(of: leader)?.leadership?.direct.heldReads.first { $0.request.carries(read) }?.index
+  }
+
   func isPostponed(_ read: ReadRequest, at leader: NodeID) -> Bool {
     replica(of: leader).map { $0.role == .leader && $0.postponedReads.contains { $0.carries(read) } } ?? false
   }
 
   /// The leader that has queued the read. That node may be a deposed leader that has not stepped down yet.
   func leader(queuing read: ReadRequest) -> NodeID? {
-    nodes.map { $0.id }.first { isPostponed(read, at: $0) || round(confirming: read, at: $0) != nil }
+    nodes.map { $0.id }.first { isPostponed(read, at: $0) || round(confirming: read, at: $0) != nil || index(holding: read, at: $0) != nil }
   }
 
   func canWrite(_ id: NodeID) -> Bool { node(id)?.isWriting == true }
@@ -204,11 +217,17 @@ extension Cluster {
   }
 
   func applying(_ inputs: [Input]) -> Cluster { inputs.reduce(into: self) { state, input in _ = state.apply(input) } }
-}
 
-extension Replica {
-  /// The number of fast votes that this leader waits for before it chooses a value. An eager leader waits for none (rule E1).
-  var votesToChoose: Int { config.appendsEagerly ? 0 : decisionQuorum(voters: tracker.voterNodes.count) }
+  /// The number of fast votes that a leader waits for before it chooses a value. It waits for none if it is eager (rule E1), or if the
+  /// proposer asks for a direct commit (rule E6).
+  func votesToChoose(at index: LogIndex, of leader: Replica) -> Int {
+    func asks(_ node: SimulatedNode) -> Bool {
+      guard node.id != leader.id, node.commitsDirectly, node.raft?.replica.direct.isSuspended == false else { return false }
+      return node.proposedEntries.contains { $0.index == index }
+    }
+    let isEager = leader.config.appendsEagerly || leader.config.commitsDirectly && nodes.contains(where: asks)
+    return isEager ? 0 : leader.decisionQuorum(voters: leader.tracker.voterNodes.count)
+  }
 }
 
 extension Entry {

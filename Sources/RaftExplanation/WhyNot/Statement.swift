@@ -26,6 +26,10 @@ public struct Statement: Hashable, Sendable {
     return statement
   }
 
+  func adding(_ count: QuorumCount) -> Statement {
+    adding("nodes", .nodes(count.agreeing)).adding("needed", .count(count.incoming.needed))
+  }
+
   func saying(_ text: String) -> Statement {
     var statement: Statement = self
     statement.text = text

@@ -181,6 +181,9 @@ extension WhyNot.Need {
     case .count(_, let count), .after(_, .count(_, let count)):
       self.init(what: count.title, nodes: count.counted, needed: count.needed, text: text)
     case .undecided(_, _, let voted, let needed): self.init(what: "votes", nodes: voted, needed: needed, text: text)
+    case .direct(_, _, .count(let track, let count)):
+      self.init(what: "\(track.reply)s at the proposer", nodes: count.agreeing, needed: count.incoming.needed, text: text)
+    case .direct: self.init(what: "a direct commit", text: text)
     case .progress, .windowFull: self.init(what: "progress", text: text)
     case .needsSnapshot: self.init(what: "a snapshot", text: text)
     case .fastTrack, .fastQuorumLost: self.init(what: "the fast track", text: text)

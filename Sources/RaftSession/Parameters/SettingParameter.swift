@@ -2,7 +2,9 @@ import RaftSimulation
 
 /// Parses a `SETTING=VALUE` override for one node, such as `prevote=on` or `inflight=2`.
 package struct SettingParameter: InputParameter {
-  package var usage: String { "prevote=on|off checkquorum=on|off inflight=MESSAGES inflight-bytes=BYTES uncommitted=BYTES, one of them" }
+  package var usage: String {
+    "prevote=on|off checkquorum=on|off direct=on|off inflight=MESSAGES inflight-bytes=BYTES uncommitted=BYTES, one of them"
+  }
   package var words: [WordKind] {
     [.words(NodeSetting.Name.allCases.flatMap { name in [1, 0].map { NodeSetting(name, $0) }.filter { $0.isSwitch }.map { $0.text } })]
   }

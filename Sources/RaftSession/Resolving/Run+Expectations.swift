@@ -126,6 +126,9 @@ extension Run {
     }
     let place = isEverywhere ? "everywhere" : "at the leader"
     let found = delays(of: record, isEverywhere: isEverywhere)
+    if record.isDirect && record.delaysAtNodes.count == 1 {
+      return .fails("only \(nodeName(record.committedBy)), which committed it directly, knows that \(record.tag) is committed")
+    }
     guard let found else { return .fails("no unbroken chain of messages led from the proposal to the commit \(place)") }
     return .when(found == count, "\(record.tag) was committed \(place) after \(counted(found, "message delay"))")
   }

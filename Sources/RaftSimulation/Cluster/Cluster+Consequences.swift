@@ -43,6 +43,8 @@ extension Cluster {
     }
     guard draft.facts.count == before.factCount else { return }
     switch message.kind {
+    case _ where message.isCopy:
+      if let reason = inspect(position, { UncountedCopy(message, at: $0.replica) }) { draft.add(.unneeded(id, .copy(reason))) }
     case .appendResponse where leadsOn && message.reject:
       if let progress = before.progress { draft.add(.unneeded(id, .refusal(index: message.index, by: message.from, progress: progress))) }
     case .voteResponse, .preVoteResponse: draft.add(.unneeded(id, .answer(role: before.summary.role, term: before.summary.term)))

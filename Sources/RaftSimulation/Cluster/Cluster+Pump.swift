@@ -188,9 +188,12 @@ extension Cluster {
 
   /// Moves the node's recorded decisions into the current event.
   mutating func collectDecisions(at position: Int) {
-    guard settings.recordsDecisions, let decisions = inspect(position, { $0.takeDecisions() }), !decisions.isEmpty else { return }
+    guard settings.recordsDecisions, var steps = inspect(position, { $0.replica.directSteps[...] }),
+      let decisions = inspect(position, { $0.takeDecisions() })
+    else { return }
     let id = nodes[position].id
-    for decision in decisions {
+    for (count, decision) in decisions.enumerated() {
+      while steps.first?.decisionCount == count { draft.add(.direct(id, DirectFact(steps.removeFirst().step))) }
       if let summary = nodes[position].observed.summary, summary.explains(decision, isBroken: !settings.mutants.isEmpty) {
         draft.add(.was(id, summary))
       }
@@ -203,5 +206,6 @@ extension Cluster {
       draft.add(.decision(id, decision))
       if let kind = decision.milestone { draft.mark(kind) }
     }
+    for recorded in steps { draft.add(.direct(id, DirectFact(recorded.step))) }
   }
 }

@@ -18,14 +18,15 @@ public struct CommitHistory: Sendable {
     guard let record = self[index] else { return nil }
     var most = 0
     for node in nodes {
-      guard let delays = record.delaysAtNodes.first(where: { $0.node == node })?.delays else { return nil }
+      guard let delays = record.delays(at: node) else { return nil }
       most = max(most, delays)
     }
     return most
   }
 
-  /// For each index that was first committed in the event, records the votes or acknowledgements that the leader counted.
+  /// Records the votes or acknowledgements behind each first commit and each direct commit in the event.
   mutating func noteCounts(of event: EventRecord, voters: (NodeID) -> [NodeID]) {
+    for case .direct(let node, let fact) in event.facts { note(fact.step, at: node, event) }
     guard records.last?.event == event.number else { return }
     for fact in event.facts {
       switch fact {
@@ -35,6 +36,13 @@ public struct CommitHistory: Sendable {
       default: break
       }
     }
+  }
+
+  private mutating func note(_ step: DirectStep, at node: NodeID, _ event: EventRecord) {
+    guard let commit = step.commit else { return }
+    note(commit.count, commit.indexes, commit.track, event)
+    let direct = CommitRecord.DirectCommit(node: node, track: commit.track, count: commit.count, event: event.number)
+    for position in commit.indexes.compactMap({ position(of: $0) }) { records[position].directCommits.append(direct) }
   }
 
   private mutating func note(_ count: QuorumCount, _ indexes: ClosedRange<LogIndex>, _ track: CommitTrack, _ event: EventRecord) {

@@ -11,8 +11,8 @@ public struct CommitRecord: Hashable, Sendable {
   public var isDirect: Bool = false
   /// The number of the event in which the index was first committed.
   public var event: Int
-  /// The votes or acknowledgements that the leader counted, separately for each half of a joint configuration. Nil if the node learned of
-  /// the commit from another node.
+  /// The votes or acknowledgements that ``committedBy`` counted, separately for each half of a joint configuration. Nil if the node
+  /// learned of the commit from another node.
   public var count: QuorumCount?
   /// The client request that proposed the value, if any.
   public var request: RequestID?
@@ -22,6 +22,17 @@ public struct CommitRecord: Hashable, Sendable {
   /// The number of message delays from the proposal until each node learned of the commit.
   public var delaysAtNodes: [NodeDelay] = []
 
+  /// The proposers that committed the index on their own count, before or after the leader did (rule E6).
+  public var directCommits: [DirectCommit] = []
+
+  public struct DirectCommit: Hashable, Sendable {
+    public var node: NodeID
+    /// Fast if the node counted votes, and classic if it counted acknowledgements.
+    public var track: CommitTrack
+    public var count: QuorumCount
+    public var event: Int
+  }
+
   /// How long a node took to learn of a commit.
   public struct NodeDelay: Hashable, Sendable {
     public var node: NodeID
@@ -29,6 +40,11 @@ public struct CommitRecord: Hashable, Sendable {
     /// message unrelated to the proposal.
     public var delays: Int?
   }
+
+  /// The number of message delays from the proposal until the first node knew of the commit.
+  public var delaysToCommit: Int? { isDirect ? delays(at: committedBy) : delaysAtLeader }
+
+  public func delays(at node: NodeID) -> Int? { delaysAtNodes.first { $0.node == node }?.delays }
 
   public var value: EntryValue { EntryValue(entry) }
 

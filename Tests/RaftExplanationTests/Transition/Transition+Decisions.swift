@@ -225,7 +225,9 @@ extension Transition {
   private func decides(_ leader: Replica, _ cause: DecisionCause, votes: Int) -> Bool {
     switch cause {
     case .quorum(let quorum): votes >= quorum && ever(leader.id) { $0.decisionQuorum(voters: $0.tracker.voterNodes.count) == quorum }
-    case .overdue(0): leader.config.appendsEagerly || leader.config.avoidsStalls || leader.config.boundsProposals
+    case .overdue(0):
+      leader.config.appendsEagerly || leader.config.avoidsStalls || leader.config.boundsProposals
+        || ever(leader.id) { $0.leadership?.direct.askers.isEmpty == false }
     case .overdue(let ticks): ticks >= leader.config.fastDecisionTicks && message == nil
     case .classicFollows: now(leader.id) { $0.log.lastIndex > leader.log.lastIndex + 1 || $0.config.uncommittedEntriesSizeMax > 0 }
     case .askedAlone: message?.kind == .fastProposal && message?.context.isEmpty == false

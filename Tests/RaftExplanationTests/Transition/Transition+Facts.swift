@@ -12,6 +12,7 @@ extension Transition {
     }
     switch fact {
     case .decision(let node, let decision): return holds(decision, of: node)
+    case .direct(let node, let fact): return holds(fact.step, of: node)
     case .requested(let request, let value):
       return after.requests.last.map { $0.id == request && $0.value == value && $0.event == record.number } == true
     case .readAsked(let read): return input == .read(node: read.node, key: read.key) && read.number == after.readCount
@@ -177,6 +178,7 @@ extension Transition {
       return role != .candidate || message.kind == .preVoteResponse || message.hintPartCount > 1
         || node.campaignVote(of: message.from) != nil
     case .acknowledgement(_, let term, _): return node.term == term && now(node.id) { $0.role != .leader }
+    case .copy(let reason): return message?.isCopy == true && isUncounted(by: node, reason)
     case .membership: return after.pendingChange(at: node.id).map { $0.config.voters == node.tracker.config.voters } != false
     case .entries(let commit): return node.log.committed == commit && message.map { $0.snapshot?.index ?? $0.index <= commit } == true
     case .refusal(let index, let follower, let progress):

@@ -35,6 +35,11 @@ extension Transition {
     case .lostIndex(let index, let content):
       after.commits[index].map { $0.entry.content != content } == true
         && now(id) { $0.proposer.pending.contains { $0.entry.content == content && $0.lostAt == index } }
+    case .heldRead(let index):
+      was(id) { $0.log.knownCommit < index && $0.leadership?.direct.released ?? 0 >= index } && now(id) { $0.log.knownCommit >= index }
+    case .outlastsCompaction(let index):
+      message.flatMap { after.node($0.from) }?.firstLogIndex ?? 0 > index
+        && after.node(id)?.proposedEntries.contains { $0.index == index } == true
     case .backsOff: now(id) { $0.proposer.pending.contains { $0.lostAt != nil && $0.ticks > 0 } }
     case .withholdsStaleVote(let index):
       was(id) { !$0.isFresh(at: index) }

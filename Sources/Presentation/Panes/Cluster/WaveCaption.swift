@@ -57,6 +57,7 @@ struct WaveCaption {
     }
     let isLeading: Bool = view.nodes.contains { $0.id == wave[0].from && [.leader, .staleLeader].contains($0.role) }
     if content.isForeign { return says("send", content.verb) }
+    if content.isCopy { return says("send", "\(receiver) a copy of the \(content.word)") }
     return switch content.kind {
     case .fastProposal: says("propose", content.value)
     case .fastVote where !content.isRefusal: areVoters ? says("vote", "for \(content.value)") : says("report", content.value)

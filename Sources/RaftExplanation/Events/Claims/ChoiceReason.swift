@@ -30,6 +30,10 @@ enum ChoiceReason: Hashable, Sendable {
   case transferring(to: NodeID)
   /// The leader cannot store a proposal, because it has a stale self-approved entry at that index.
   case decidesOverStaleEntry(index: LogIndex)
+  /// The leader had been holding the read for this released index.
+  case heldRead(index: LogIndex)
+  /// A rejection did not say which value won the index, and the proposer keeps waiting (rule E7.3).
+  case outlastsCompaction(index: LogIndex)
 
   // MARK: Putting off or dropping a proposal
 
@@ -62,6 +66,8 @@ enum ChoiceReason: Hashable, Sendable {
     case .transferring(let successor): Statement("waitsForTransfer", ["node": node, "to": .node(successor)])
     case .decidesOverStaleEntry(let index): Statement("decidesOverStaleEntry", ["node": node, "index": .number(index)])
     case .lostIndex(let index, _): Statement("proposalLostIndex", ["node": node, "index": .number(index)])
+    case .heldRead(let index): Statement("readResumed", ["node": node, "index": .number(index)])
+    case .outlastsCompaction(let index): Statement("waitsDespiteCompaction", ["node": node, "index": .number(index)])
     case .backsOff: Statement("backsOff", ["node": node])
     case .withholdsStaleVote(let index): Statement("withholdsStaleVote", ["node": node, "index": .number(index)])
     case .forgetsProposals(let contents): Statement("forgetsProposals", ["node": node, "count": .count(contents.count)])

@@ -86,6 +86,7 @@ struct EventAnalysis {
     case .decision(let node, .slotFilled), .decision(let node, .slotTaken): return nonVoter(node)
     case .delivered(let item) where item.message.kind == .append: return formerLeader(item.message.from, orReplaced: true)
     case .lost(let item, .cutOff): return [.afterwards(.fault(fault: fault(stopping: item)))]
+    case .decision(let node, .readIndexed(let index, _)): return heldRead(for: index, at: node)
     case .denied(let node, .leads): return replaced(node)
     case .persisted(let node, _, _) where context.lyingDisks.contains(node): return [.lyingDisk(node: node)]
     case .decision(_, .entriesCut(let leader, _, _)), .decision(_, .slotReplaced(_, _, let leader)),
@@ -137,6 +138,9 @@ struct EventAnalysis {
   private func remarks(on fact: Fact) -> [EventClaim] {
     switch fact {
     case .ticked: return sent
+    case .direct(let node, let fact): return obstacle(after: fact.step, at: node)
+    case .decision(_, .committedFast(let index, _, _, _, _, _)), .decision(_, .committedClassic(_, let index, _)):
+      return earlierDirectCommit(of: index)
     case .decision(let node, .fastProposed(let index, let content, _)) where !run.settings.isRecorded:
       return prospects(of: content, at: index, proposer: node).map { .afterwards($0) }
     case .delivered(let item):

@@ -20,7 +20,8 @@ struct ReasonFinder {
     case .decision(let node, let decision): return claims(node, reasons(for: decision, at: node))
     case .forwarded(let node, _, .proposal) where isRequest: return claims(node, reasonsToForward(at: node))
     case .delivered(let item) where item.message.kind == .fastVote && item.message.reject:
-      return claims(item.message.to, postponedProposals(of: item.message.to))
+      return claims(item.message.to, postponedProposals(of: item.message.to) + compactedIndex(in: item.message))
+    case .direct(let node, let fact) where fact.step.commit != nil: return claims(node, postponedProposals(of: node))
     case .crashed(let node, .now):
       let contents = before.replica(of: node)?.proposer.pending.map { $0.entry.content } ?? []
       return contents.isEmpty ? [] : claims(node, [.forgetsProposals(contents: contents)])
@@ -98,6 +99,12 @@ struct ReasonFinder {
       }
     }
     return [lack] + (ways.isEmpty ? [.payloadNotInFlight(index: index, content: content)] : Array(ways.suffix(2)))
+  }
+
+  private func compactedIndex(in rejection: Message) -> [ChoiceReason] {
+    guard rejection.entries.isEmpty, rejection.index <= rejection.fastCommit, let node = after.replica(of: rejection.to) else { return [] }
+    let isOpen = node.proposer.pending.contains { $0.entry.index == rejection.index }
+    return isOpen && node.guardsProposalEndings ? [.outlastsCompaction(index: rejection.index)] : []
   }
 
   /// The proposals that lost their indexes in this event and were not sent again.

@@ -61,8 +61,12 @@ extension EventWording {
       return line(node, text, .refused, .r7)
     case .entriesCut(let leader, let positions, let contents): return entriesCut(node, leader, positions, contents)
     case .committedClassic(let from, let to, let count): return committedClassic(node, from + 1, to, count)
-    case .frontiersLearned(let leader, let commit, let fast):
-      let ahead: String = fast > commit ? ", and up to index \(fast) on the fast track" : ""
+    case .frontiersLearned(let leader, let commit, var fast):
+      // The fast commit index may come from the node's own count, and need not stand for a fast quorum.
+      if explainer.isCommittedDirectly(fast, before: event) { fast = min(fast, message?.fastCommit ?? 0) }
+      let isAcknowledged = explainer.isCommittedDirectly(fast, before: event) && explainer.track(ofCommitAt: fast) == .classic
+      let way = isAcknowledged ? "by its fast commit index" : "on the fast track"
+      let ahead: String = fast > commit ? ", and up to index \(fast) \(way)" : ""
       let known: LogIndex = max(commit, fast)
       let reported: LogIndex = max(known, message?.commit ?? 0, message?.fastCommit ?? 0)
       let limit: String = ", so \(name) stops at index \(known)"
@@ -166,6 +170,7 @@ extension EventWording {
       return line(node, text, .refused, rule).because("Two concurrent changes could produce quorums that do not overlap.")
     case .readIndexed(let index, let from):
       let text: String = "assigns read index \(index) to \(from == node ? "its own" : from == noNode ? "a" : "\(nodeName(from))'s") read"
+      if let held = claims.details.first { return line(node, text, .read, .e6).because(sentence(held) + ".") }
       let isByLease: Bool = settings.readMethod != .quorum && message?.kind != .heartbeatResponse
       if isByLease { return line(node, "\(text), relying on its lease", .read, settings.readMethod.rule) }
       return line(node, text, .read, .readIndex)
@@ -223,16 +228,24 @@ extension EventWording {
       .inGeneral("Every leader has all entries that were committed before its election.")
   }
 
-  private func committedClassic(_ node: NodeID, _ first: LogIndex, _ last: LogIndex, _ count: QuorumCount) -> Line {
-    let values: String = valuesAt(
+  func committedValues(_ node: NodeID, _ first: LogIndex, _ last: LogIndex) -> String {
+    valuesAt(
       stride(from: first, through: last, by: 1).map { index in
         for case .committedConflictingValue(node, index, let value) in facts { return (index, value.phrase) }
         return (index, explainer.committedValue(at: index))
       })
-    let holders: String = count.words(joinedBy: ", and ") { half, voter in
+  }
+
+  static func acknowledgers(_ count: QuorumCount, areSeveral: Bool) -> String {
+    count.words(joinedBy: ", and ") { half, voter in
       "\(half.agreeing.count) of \(counted(half.voters.count, voter)) \(half.agreeing.count == 1 ? "has" : "have") "
-        + "acknowledged \(first < last ? "them" : "it") (\(half.needed) needed)"
+        + "acknowledged \(areSeveral ? "them" : "it") (\(half.needed) needed)"
     }
+  }
+
+  private func committedClassic(_ node: NodeID, _ first: LogIndex, _ last: LogIndex, _ count: QuorumCount) -> Line {
+    let values = committedValues(node, first, last)
+    let holders = Self.acknowledgers(count, areSeveral: first < last)
     let verdict: String = count.missing("acknowledgement").map { "A correct node would wait for \($0)." } ?? "That is a quorum."
     let isNew: Bool = claims.details.isEmpty
     let text: String =

@@ -15,6 +15,7 @@ extension EventWording {
     func noun(_ links: [Link]) -> String { Set(links.flatMap { [$0.from, $0.to] }).count == 2 ? "link" : "links" }
     switch fact {
     case .decision(let node, let decision): return line(for: decision, of: node)
+    case .direct(let node, let fact): return line(for: fact.step, of: node)
     case .recorded(let node, let fact): return line(for: fact, of: node)
 
     // MARK: Requests

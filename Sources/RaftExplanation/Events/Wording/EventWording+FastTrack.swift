@@ -103,7 +103,11 @@ extension EventWording {
       + "\(counted(toCommit, "matching vote")) for a fast commit."
     var math: [String] = ["\(votes) of \(toChoose) to choose", "\(share) of \(toCommit) for a fast commit"]
     var rule: Rule? = .r4
-    if settings.options[.eager] { (needs, math, rule) = ("A fast commit needs \(counted(toCommit, "matching vote")).", [math[1]], .r5) }
+    if settings.mayAppendEagerly {
+      needs = "A fast commit needs \(counted(toCommit, "matching vote"))."
+      math = [math[1]]
+      rule = .r5
+    }
     var progress: String = share > toCommit ? " (\(share) votes, \(toCommit) needed)" : " (\(share) of the \(toCommit) needed)"
     // The leader counts for whichever value it chooses, even if it voted for another.
     if share + voters - votes + 1 < toCommit { progress = ", but too many have voted otherwise for it to commit on the fast track" }
@@ -146,6 +150,8 @@ extension EventWording {
           "Choosing only puts the value in the leader's log. A commit takes a fast quorum of votes or a majority of acknowledgements."
         )
       case .eager where votes == 0 && ownSlot.isNone: (" immediately, to fill the gap below a later proposal", .l3, noGaps)
+      case .eager where !settings.options[.eager] && !ownSlot.isNone && releases(index):
+        (" without waiting for a quorum of votes", .e6, "A proposer that counts for itself needs the leader's entry as early as possible.")
       case .eager:
         (
           " without waiting for a quorum of votes", settings.options[.eager] && !ownSlot.isNone ? .e1 : nil,
@@ -154,7 +160,8 @@ extension EventWording {
       case .overdue(let ticks):
         // With these settings, the leader may have been waiting for the proposal itself.
         (
-          " after waiting \(counted(ticks, "tick"))\(settings.options[.eager] || settings.options[.votesByID] ? "" : " for a quorum")", .l3,
+          " after waiting \(counted(ticks, "tick"))\(settings.mayAppendEagerly || settings.options[.votesByID] ? "" : " for a quorum")",
+          .l3,
           ""
         )
       case .classicFollows: (" now, because a classic entry has to follow it", .l3, noGaps)

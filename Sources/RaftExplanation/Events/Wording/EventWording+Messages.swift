@@ -30,6 +30,7 @@ extension EventWording {
     let (from, to): (String, String) = (nodeName(message.from), nodeName(message.to))
     for case .decision(message.to, .messageIgnored(message.kind, _, _)) in facts { return "" }
     return switch message.kind {
+    case _ where message.isCopy: "\(from) sent this copy because \(to) is a proposer that asked to count for itself."
     case .transferLeader: "\(nodeName(item.sender)) forwards the request to make \(from) the leader, because only the leader can do that."
     case _ where item.forwardedBy != nil:
       "\(nodeName(item.sender)) is not the leader, so it forwards the request from the client at \(from)."
@@ -60,6 +61,7 @@ extension EventWording {
       isReported ? "Snapshots are large, so the transport reports the failure to \(sender)." : "\(sender) is not notified."
     let remedy: String =
       switch item.message.kind {
+      case _ where item.message.isCopy: "Copies are not resent. A proposer that gets too few learns of the commit from the leader."
       case .timeoutNow:
         "The message is not resent. If \(receiver) does not take over within an election timeout, a leader abandons the transfer."
       case .transferLeader, .propose: "The message is not resent, so the client has to retry."
@@ -107,6 +109,7 @@ extension EventWording {
     case .acknowledgement(_, let term, let hasLed):
       let text: String = "ignores the reply: it is \(hasLed ? "no longer" : "not") the leader of term \(term)"
       return line(node, text, .refused, hasLed ? nil : .terms)
+    case .copy(let reason): return ignoredCopy(node, reason)
     case .membership:
       return line(node, "already has that configuration: the change goes through the log but has no effect", .membership)
     case .entries(let commit):

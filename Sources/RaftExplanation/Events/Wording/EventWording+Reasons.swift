@@ -37,6 +37,10 @@ extension EventWording {
       "\(name) cannot store the proposal and wait, because it has a stale self-approved entry at index \(index) that it must not overwrite"
     case .lostIndex(let index, let content):
       "\(name)'s proposal \(explainer.quoted(content)) has lost index \(index) to another value, and waits for a retry"
+    case .heldRead(let index): "\(name) had been holding the read, and now knows that index \(index) is committed"
+    case .outlastsCompaction(let index):
+      "The sender has compacted index \(index), and cannot say which value won it. \(name) keeps its proposal open, because another "
+        + "node may still know"
     case .backsOff: "The wait is a random number of ticks, so that competing proposers are unlikely to collide again"
     case .withholdsStaleVote(let index):
       "\(name) casts no vote at index \(index), because its entry is stale: it has not received that proposal recently and in this term"

@@ -163,13 +163,16 @@ struct EventWording {
   private func receipt(of number: MessageNumber, _ fact: Fact) -> String? {
     for case .delivered(let item) in facts where item.number == number { return nil }
     switch fact {
-    case .decision(let node, .fastVoteCounted), .decision(let node, .pollCounted), .progressed(let node, _, _, _):
+    case .decision(let node, .fastVoteCounted), .decision(let node, .pollCounted), .progressed(let node, _, _, _), .direct(let node, _):
       return "\(nodeName(node)) learned that \(cause(fact))"
     default: return nil
     }
   }
 
   private func cause(_ fact: Fact) -> String {
+    if let copy = fact.directStep?.copy {
+      return "\(nodeName(copy.voter)) \(copy.track == .fast ? "voted at" : "acknowledged") index \(copy.index)"
+    }
     switch fact {
     case .decision(_, .fastVoteCounted(let index, let voter, let content, _, _, _)):
       return "\(nodeName(voter)) voted for \(explainer.quoted(content)) at index \(index)"

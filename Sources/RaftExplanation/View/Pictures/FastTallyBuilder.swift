@@ -65,7 +65,7 @@ struct FastTallyBuilder {
     let isOpen: Bool = leader.fastTrackClosedReason == nil
     let hasFastQuorum: Bool = record.candidates.first?.voters.count ?? 0 >= record.fastQuorum
     let canChoose: Bool = record.voteCount >= record.classicQuorum
-    if isOpen && leader.votesToChoose > 0 && (canChoose || decided == nil) {
+    if isOpen && cluster.votesToChoose(at: record.index, of: leader) > 0 && (canChoose || decided == nil) {
       tally.thresholds = [
         VoteTally.Threshold(record.voteCount, of: record.classicQuorum, "vote", to: "choose a value", isReached: canChoose)
       ]

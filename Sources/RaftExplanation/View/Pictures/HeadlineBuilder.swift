@@ -16,6 +16,9 @@ struct HeadlineBuilder {
       return Headline(.violation, "Safety violation: \(violation.checker).", violation.explanation + ".")
     }
     if let elected = first(election) { return elected }
+    for case .direct(let node, let fact) in record.facts.reversed() {
+      if let headline = directCommit(fact.step, at: node) { return headline }
+    }
     if let commit = cluster.commits.last(madeIn: record.number) { return headline(for: commit) }
     // A crash that follows a request is the news, so look at the last fact first.
     for fact in record.facts.reversed() {
@@ -48,6 +51,16 @@ struct HeadlineBuilder {
     if commit.delaysAtNodes.count == 1 && view.nodes.count > 1 { sentences.append("Only \(name) knows about the commit.") }
     let track: String = cluster.settings.fastPath ? " on the \(isFast ? "fast" : "classic") track" : " at index \(commit.index)"
     return Headline(.commit, "\(name) commits \(value)\(track).", sentences.joined(separator: " "))
+  }
+
+  private func directCommit(_ step: DirectStep, at node: NodeID) -> Headline? {
+    guard let direct = step.commit, let commit = cluster.commits[direct.indexes.upperBound] else { return nil }
+    let half = direct.count.incoming
+    let quorum = direct.track == .fast ? "a fast quorum" : "a majority"
+    var sentences = ["It has counted \(counted(half.agreeing.count, direct.track.reply)); \(quorum) is \(half.needed)."]
+    if let delays = commit.delays(at: node) { sentences.append("That took \(counted(delays, "message delay")).") }
+    if commit.delaysAtNodes.count == 1 { sentences.append("Only \(nodeName(node)) knows about the commit.") }
+    return Headline(.commit, "\(nodeName(node)) commits \(label(commit.value)) directly.", sentences.joined(separator: " "))
   }
 
   /// The count is a lower bound, because other nodes may have stored the value without the leader knowing yet.

@@ -43,7 +43,8 @@ private struct InspectorViewBuilder {
     let hasApplication: Bool = !isDown || settings.isApplicationDurable
     rows.append(.field("vote", state.voteOrNoNode.ifAny.map(nodeName) ?? "none"))
     if !isDown { rows.append(.field("leader", replica?.leader.ifAny.map(nodeName) ?? "unknown")) }
-    rows.append(.field("commit index", fast.map { commitText(state.commit, $0.fast) } ?? "\(state.commit)"))
+    let isDirect = replica.map { $0.log.fast > 0 && $0.log.fast == $0.directCommit.index } == true
+    rows.append(.field("commit index", fast.map { commitText(state.commit, $0.fast, isDirect: isDirect) } ?? "\(state.commit)"))
     if hasApplication { rows.append(.field("applied", "\(node.application.appliedIndex)")) }
     rows += [
       .field(
@@ -79,7 +80,11 @@ private struct InspectorViewBuilder {
     let message: Message = item.item.message
     var rows: [InspectorView.Row] = [.field("content", item.text)]
     if message.term > 0 { rows.append(.field("term", "\(message.term)")) }
-    if message.index > 0 { rows.append(.field("index", "\(message.index)" + (message.logTerm > 0 ? ", term \(message.logTerm)" : ""))) }
+    if message.kind == .propose && message.handoverTicks > 0 {
+      rows.append(.field("expires after", counted(Int(clamping: message.handoverTicks), "tick")))
+    } else if message.index > 0 {
+      rows.append(.field("index", "\(message.index)" + (message.logTerm > 0 ? ", term \(message.logTerm)" : "")))
+    }
     if !message.entries.isEmpty { rows.append(.field("entry indexes", message.entries.map { "\($0.index)" }.joined(separator: " "))) }
     if message.commit > 0 || message.fastCommit > 0 {
       rows.append(.field("commit index", commitText(message.commit, message.fastCommit)))
@@ -126,5 +131,7 @@ private struct InspectorViewBuilder {
 
   private func fastOnly(_ text: String) -> String { isFast ? text : "" }
 
-  private func commitText(_ commit: LogIndex, _ fast: LogIndex) -> String { "\(commit)" + fastOnly(" (fast track: \(fast))") }
+  private func commitText(_ commit: LogIndex, _ fast: LogIndex, isDirect: Bool = false) -> String {
+    "\(commit)" + fastOnly(" (\(isDirect ? "direct" : "fast track"): \(fast))")
+  }
 }

@@ -25,7 +25,7 @@ struct LogViewBuilder {
       var column: LogColumn = LogColumn(index: index)
       guard let commit = cluster.commits[index] else { return column }
       column.track = commit.track == .fast ? .fast : .classic
-      column.delays = commit.delaysAtLeader
+      column.delays = commit.delaysToCommit
       return column
     }
   }

@@ -135,6 +135,7 @@ public struct MessageHistory: Hashable, Sendable {
       Note(kind: .other, node: node, text: "\(nodeName(node)) drops the request")
     case .diskFailed(let fault):
       Note(kind: .other, node: fault.node, text: "\(nodeName(fault.node))'s disk \(fault.kind == .wiped ? "is wiped" : "loses writes")")
+    case .direct(let node, let fact): note(for: fact.step, at: node, in: run.cluster)
     case .decision(let node, let decision): note(for: decision, at: node)
     default: nil
     }
@@ -161,9 +162,20 @@ public struct MessageHistory: Hashable, Sendable {
     }
   }
 
+  private static func note(for step: DirectStep, at node: NodeID, in cluster: Cluster) -> Note? {
+    let name = nodeName(node)
+    if case .readHeld = step { return Note(kind: .other, node: node, text: "\(name) holds the read") }
+    if case .handoverHeld = step { return Note(kind: .other, node: node, text: "\(name) holds the handover") }
+    guard let index = step.commit?.indexes.upperBound, let commit = cluster.commits[index] else { return nil }
+    let delays = commit.delays(at: node).map { ", " + counted($0, "delay") } ?? ""
+    return Note(kind: .commit, node: node, text: "\(name) commits ", value: commit.value.displayText, suffix: " directly" + delays)
+  }
+
   /// Returns one note for each entry that an event committed, or a single note if it committed more than three.
   private static func notes(for commits: [CommitRecord]) -> [Note] {
     guard let first = commits.first, let last = commits.last else { return [] }
+    // A direct commit has its own note.
+    if last.isDirect { return [] }
     let text: String = "\(nodeName(last.committedBy)) commits "
     if commits.count > 3 { return [Note(kind: .commit, node: last.committedBy, text: text + "indexes \(first.index)-\(last.index)")] }
     return commits.map { commit in

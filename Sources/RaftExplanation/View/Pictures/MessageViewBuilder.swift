@@ -14,6 +14,7 @@ struct MessageViewBuilder {
     let reject: Bool
     let hasHint: Bool
     let isForRead: Bool
+    let isCopy: Bool
     let entries: [Entry]
 
     init(_ message: Message) {
@@ -21,6 +22,7 @@ struct MessageViewBuilder {
       index = message.kind == .snapshot ? message.snapshot?.index ?? 0 : message.index
       (commit, fastCommit) = (message.commit, message.fastCommit)
       (hasHint, isForRead) = (message.rejectHint != 0, !message.context.isEmpty)
+      isCopy = message.isCopy
     }
   }
 
@@ -107,6 +109,8 @@ struct MessageViewBuilder {
     }
     (content.isRefusal, content.hasEntries) = (message.reject, !entries.isEmpty)
     content.word = Self.word(of: message, value: content.value) ?? content.verb
+    content.isCopy = message.isCopy
+    if message.isCopy { content.verb += " copy" }
     return content
   }
 

@@ -11,6 +11,8 @@ struct TallyViewBuilder {
 
   private static let recentCommitCount: Int = 12
 
+  private var direct: DirectTallyBuilder { DirectTallyBuilder(cluster: cluster, values: values) }
+
   var tallies: [VoteTally] {
     let builder: QuorumTallyBuilder = QuorumTallyBuilder(cluster: cluster, values: values)
     let elections: [VoteTally] = builder.elections
@@ -21,8 +23,9 @@ struct TallyViewBuilder {
     }
     let room: Int = min(countMax - fast.count, Self.recentCommitCount)
     // Votes for a value that has lost its index matter less than the entry that took it.
-    let pending: [VoteTally] =
+    let atLeader: [VoteTally] =
       fast.filter { !$0.hasLoser } + builder.reads + builder.entries + fast.filter { $0.hasLoser }
+    let pending = direct.open + atLeader
     let reports: ReportTallyBuilder = ReportTallyBuilder(cluster: cluster, values: values)
     let recovered: (event: Int, isCommitted: Bool, tallies: [VoteTally]) = reports.decided
     // List the recovery tallies near the top until the new leader has committed the recovered values.
@@ -40,7 +43,8 @@ struct TallyViewBuilder {
     var index: LogIndex = cluster.commits.lastIndex
     let end: Int = found.count + commitCount
     while cluster.commits.lastIndex - index < LogIndex(Self.recentCommitCount), found.count < end, let commit = cluster.commits[index] {
-      if let tally = tally(commit) { found.append((commit.event, tally)) }
+      if !commit.isDirect, let tally = tally(commit) { found.append((commit.event, tally)) }
+      if let first = commit.directCommits.first { found.append((first.event, direct.tally(of: first, commit))) }
       index -= 1
     }
     return found.sorted { $0.event > $1.event }.map { $0.tally }
@@ -53,7 +57,7 @@ struct TallyViewBuilder {
     tally.options = [VoteTally.Option(label: values.label(commit.entry), marks: count.marks(at: commit.committedBy))]
     if isFast {
       let classic: Int = QuorumSize.classic(voters: count.incoming.voters.count)
-      if !cluster.settings.options[.eager] {
+      if !cluster.settings.mayAppendEagerly {
         tally.thresholds = [VoteTally.Threshold(count.agreeing.count, of: classic, "vote", to: "choose a value", isReached: true)]
       }
       tally.thresholds += count.thresholds("vote", "equal votes", to: "commit fast")

@@ -96,6 +96,8 @@ extension Claim {
         && !cluster.network.messages.contains {
           $0.link == Link(from: leader, to: id) && Quorum.acknowledgements(index: index).concerns($0.message)
         }
+    case .proposalEnded(let ending): return ending.holds(in: cluster)
+    case .direct(let node, let index, let claim): return claim.holds(of: node, at: index, in: cluster)
     case .proposalLost(let request):
       return cluster.requests.last == request && !cluster.isAlive(request)
         && !cluster.nodes.contains {
@@ -186,6 +188,9 @@ extension Claim {
     case .readAwaitsQuorum(let number, let leader):
       return cluster.pendingRead(number).flatMap { cluster.round(confirming: $0, at: leader) } != nil
 
+    case .readHeld(let number, let leader, let index):
+      return cluster.pendingRead(number).flatMap { cluster.index(holding: $0, at: leader) } == index
+        && cluster.running(leader).map { $0.knownCommit < index } == true
     case .fastPathOff: return !cluster.settings.fastPath
     case .fastProposalsOff: return !cluster.fastProposalsOn
     case .fastTrack(let leader, let closure):
@@ -196,7 +201,7 @@ extension Claim {
     case .undecided(let leader, let index, let voted, let needed):
       guard let replica = cluster.replica(of: leader), replica.log.lastIndex < index else { return false }
       return (cluster.tally(at: index, of: leader)?.candidates.flatMap { $0.voters } ?? []).sorted() == voted
-        && replica.votesToChoose == needed
+        && cluster.votesToChoose(at: index, of: replica) == needed
     case .fastVoted(let node, let leader, let index, let value):
       return cluster.tally(at: index, of: leader)?.candidates.contains {
         Explainer(cluster).value(of: $0.entry) == value && $0.voters.contains(node)

@@ -63,6 +63,8 @@ indirect enum Claim: Hashable, Sendable {
   /// The leader has sent the entry, but the node lacks it. `loss` comes from the run's history.
   case appendLost(node: NodeID, leader: NodeID, index: LogIndex, loss: EntryLoss? = nil)
   case proposalLost(request: Request)
+  case proposalEnded(ProposalEnding)
+  case direct(node: NodeID, index: LogIndex, claim: DirectClaim)
   case proposalStranded(request: Request, node: NodeID, index: LogIndex)
 
   // MARK: Followers that lag
@@ -107,6 +109,7 @@ indirect enum Claim: Hashable, Sendable {
   case readAwaitsApply(read: Int, node: NodeID, index: LogIndex, applied: LogIndex)
   case readAwaitsNoop(read: Int, leader: NodeID, noop: LogIndex)
   case readAwaitsQuorum(read: Int, leader: NodeID)
+  case readHeld(read: Int, leader: NodeID, index: LogIndex)
 
   // MARK: The fast track
 

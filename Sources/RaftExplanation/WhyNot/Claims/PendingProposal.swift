@@ -10,6 +10,8 @@ struct PendingProposal: Hashable, Sendable {
     case message(InFlightMessage)
     /// The node proposed the value on the fast track and is waiting for the outcome.
     case proposer
+    /// The node holds the handover of the value (rule E7.2).
+    case held
     /// The value is in the log of a node other than the leader.
     case log
     /// The node has self-approved the value, and no proposer is waiting for it.
@@ -30,6 +32,7 @@ struct PendingProposal: Hashable, Sendable {
     case .leaderLog: cluster.actingLeader == node && holder.logEntry(at: entry.index) == entry
     case .message(let item): cluster.network.message(item.number) == item && item.message.entries.contains(entry)
     case .proposer: holder.proposedEntries.contains(entry)
+    case .held: holder.heldEntries.contains(entry)
     case .log: holder.logEntry(at: entry.index) == entry
     case .slot: holder.slotEntries.contains(entry) && !cluster.nodes.contains { $0.proposedEntries.contains { $0.data == entry.data } }
     }
@@ -51,6 +54,7 @@ extension Cluster {
     }
     if let leader = actingLeader.flatMap(node) { add(leader.logEntries(from: commits.lastIndex + 1), at: leader.id, .leaderLog) }
     for item in network.messages where item.message.kind == .propose { add(item.message.entries, at: item.sender, .message(item)) }
+    for node in nodes { add(node.heldEntries, at: node.id, .held) }
     for node in nodes { add(node.proposedEntries, at: node.id, .proposer) }
     for node in nodes { add(node.logEntries(from: node.knownCommit + 1), at: node.id, .log) }
     // Running nodes come first, so that a value is not reported as held up by a crash while another node has it.

@@ -44,7 +44,7 @@ enum Quorum: Hashable, Sendable {
 
   /// Whether a message is one of the requests or replies that are exchanged to reach this quorum.
   func concerns(_ message: Message) -> Bool {
-    guard requests.contains(message.kind) || replies.contains(message.kind) else { return false }
+    guard !message.isCopy, requests.contains(message.kind) || replies.contains(message.kind) else { return false }
     return switch self {
     case .acknowledgements(let index), .fastVotes(let index):
       message.kind == .appendResponse ? !message.reject && message.index >= index : message.carries(index: index)

@@ -135,6 +135,8 @@ struct Wording {
     case .pending(let proposal): (nil, "\(proposal.value.phrase) \(Self.place(of: proposal))")
     case .appendLost(let node, let leader, let index, let loss):
       (node, "is missing \(entry) \(index), " + (loss.map(Self.cause) ?? "although \(nodeName(leader)) has sent it"))
+    case .proposalEnded(let ending): Self.phrase(ending)
+    case .direct(let node, let index, let claim): Self.phrase(claim, of: node, at: index)
     case .proposalLost(let request): (nil, "\(request.value.phrase), proposed in event \(request.event), is in no log or message")
     case .proposalStranded(let request, let node, let index):
       (
@@ -211,6 +213,8 @@ struct Wording {
     case .readAwaitsNoop(_, let leader, let noop): (leader, "cannot serve reads until its no-op at index \(noop) is committed")
     case .readAwaitsQuorum(_, let leader): (leader, "needs a quorum to confirm that it is still the leader")
 
+    case .readHeld(_, let leader, let index):
+      (leader, "holds the read until it knows that index \(index) is committed, because that entry's proposer may commit it first")
     case .fastPathOff: (nil, "this cluster runs classic Raft and has no fast track")
     case .fastProposalsOff: (nil, "fast proposals are switched off (fix: \(commands([.fastProposals(true)])))")
     // A leader reports `.notLeader` only if it runs without the fast track (mutant M25).
@@ -299,6 +303,7 @@ extension Wording {
     case .message: "has been forwarded by \(node)"
     case .proposer where !proposal.hasIndex: "has lost its index to another value, and is waiting at \(node) for another attempt"
     case .proposer: "is waiting at \(node), which proposed it for index \(index)"
+    case .held: "has lost its index, and \(node) holds its handover until it can append or forward it"
     case .log: "is at index \(index) in \(node)'s log"
     case .slot: "is self-approved at index \(index) on \(node), but no node is proposing it"
     }
@@ -335,6 +340,7 @@ extension Wording {
     let message: Message = item.message
     let content: String? =
       switch message.kind {
+      case _ where message.isCopy: explainer.text(of: message)
       case .append, .fastProposal: valuesAt(message.entries)
       case .propose: list(message.entries.map { EntryValue($0).phrase })
       case .fastVote where message.reject: message.rejectHint == 0 ? "a request for the value" : "a refusal"

@@ -12,6 +12,12 @@ struct CommitQuestion: Question {
   private static let proposalCountMax: Int = 3
 
   func investigate() -> Findings {
+    var findings = investigateLeader()
+    if findings.status != .impossible { addDirectCommits(to: &findings) }
+    return findings
+  }
+
+  private func investigateLeader() -> Findings {
     let goal: Goal = Goal(subject: .commit(index: index, content: content), expected: content == nil ? expected : nil)
     if let record = cluster.commits[index] { return committed(record, Goal(subject: goal.subject)) }
     var findings: Findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)])
@@ -69,6 +75,7 @@ struct CommitQuestion: Question {
   func summary(of proposal: PendingProposal) -> [Claim] {
     let (node, start): (NodeID, [Claim]) = (proposal.node, [.pending(proposal: proposal)])
     if case .message(let item) = proposal.place { return start + claims(about: item) }
+    if proposal.place == .held { return start + obstacles(toHandoverAt: node) }
     let down: [Claim] = facts(.fault(fault: .down(node)))
     let winner: [Claim] =
       cluster.commits[index].map { [.committed(index: index, value: $0.value, track: $0.track, by: $0.committedBy, event: $0.event)] } ?? []
@@ -164,7 +171,7 @@ struct CommitQuestion: Question {
     let voters: [NodeID] = replica.tracker.voterNodes
     let voted: [NodeID] = (cluster.tally(at: index, of: leader)?.candidates.flatMap { $0.voters } ?? []).sorted()
     findings.summary += missingPayload(at: leader)
-    findings.needs.append(.undecided(leader: leader, index: index, voted: voted, needed: replica.votesToChoose))
+    findings.needs.append(.undecided(leader: leader, index: index, voted: voted, needed: cluster.votesToChoose(at: index, of: replica)))
     addRows(for: voters, .fastVotes(index: index), at: leader, to: &findings)
     // A node stores only the first proposal that it receives.
     for voter in voters where !voted.contains(voter) && cluster.node(voter)?.entry(at: index) == nil {
@@ -270,9 +277,10 @@ struct CommitQuestion: Question {
         return ([raft.replica.log.lastIndex, raft.knownCommit] + matches).map { min($0, last) } + votes
       }
     }
-    guard leaders.count > 1 else { return steps }
-    // The steps are grouped by leader. Sort them so that disk writes come first, followed by messages in delivery order.
+    let copies = copySteps(in: state)
+    guard leaders.count > 1 || !copies.isEmpty else { return steps }
+    // The steps are grouped by receiver. Sort them so that disk writes come first, followed by messages in delivery order.
     let order: [MessageNumber?] = state.network.messages.map { $0.number }
-    return steps.sorted { order.firstIndex(of: $0.message) ?? -1 < order.firstIndex(of: $1.message) ?? -1 }
+    return (steps + copies).sorted { order.firstIndex(of: $0.message) ?? -1 < order.firstIndex(of: $1.message) ?? -1 }
   }
 }

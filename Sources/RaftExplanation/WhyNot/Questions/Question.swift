@@ -43,7 +43,10 @@ extension Question {
     // An open fast track may still commit nothing.
     let isStalled = findings.status == .pending || (findings.goal.subject == .fastTrack && findings.status == .happened)
     if isStalled && !cluster.isTooBusyToSearch && !cluster.settings.isRecorded { addCauses(to: &findings) }
-    if case .commit(let index, _) = findings.goal.subject { findings.fates = fates(at: index) }
+    if case .commit(let index, _) = findings.goal.subject {
+      findings.fates = fates(at: index)
+      addEnding(at: index, in: run, to: &findings)
+    }
     // The quorum counts in the answer assume that all rules are enabled, so mention a disabled rule that makes a difference.
     for mutant in cluster.settings.activeMutants where findings.status != .happened {
       if case .lag = findings.goal.subject, !Assumptions(.r7, .r11, .r12, .terms, .flowControl).areBroken(by: mutant) { continue }
@@ -202,8 +205,10 @@ extension Run {
       || !cluster.pendingProposals.isEmpty || cluster.requests.last.map(cluster.isAlive) == false
     let isLagging: Bool = cluster.leader.map { $0 != node } == true && !Goal(subject: .lag(node)).isDecided(in: cluster)
     let read: ReadRequest? = cluster.node(node)?.reads.first ?? cluster.nodes.flatMap { $0.reads }.min { $0.number < $1.number }
+    // A proposer may still be counting for an index that the leader has committed.
+    let index = isProposed ? next : DirectWait.oldest(in: cluster).first?.index
     return [
-      isProposed ? .commit(index: next, content: nil) : nil, isLagging ? .lag(node) : nil, .elect(node), read.map { .read($0.number) },
+      index.map { .commit(index: $0, content: nil) }, isLagging ? .lag(node) : nil, .elect(node), read.map { .read($0.number) },
       settings.fastPath ? .fastTrack : nil,
     ].compactMap { $0 }
   }

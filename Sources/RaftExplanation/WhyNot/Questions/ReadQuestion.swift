@@ -48,8 +48,10 @@ struct ReadQuestion: Question {
     }
     if let item = cluster.network.messages.first(where: { $0.message.carries(read) }) { return start + claims(about: item) }
     if let leader = cluster.leader(queuing: read) {
+      let held = facts(cluster.index(holding: read, at: leader).map { .readHeld(read: number, leader: leader, index: $0) })
       return start
         + facts(.readAwaitsQuorum(read: number, leader: leader), .readAwaitsNoop(read: number, leader: leader, noop: noop(of: leader)))
+        + held
         + lostLeadership(of: leader)
     }
     let link: [Fault] =
@@ -76,8 +78,10 @@ struct ReadQuestion: Question {
   private func addQueued(_ read: ReadRequest, at leader: NodeID, to findings: inout Findings) {
     guard let round = cluster.round(confirming: read, at: leader) else {
       findings.rule = cluster.settings.fastPath ? .r16 : .noop
+      let released = cluster.index(holding: read, at: leader)
+      if released != nil { findings.rule = .e6 }
       findings.search = findings.goal.search(in: cluster) { CandidateSteps.replication(in: $0, at: leader) }
-      return addQuorum(.acknowledgements(index: noop(of: leader)), at: leader, to: &findings)
+      return addQuorum(.acknowledgements(index: released ?? noop(of: leader)), at: leader, to: &findings)
     }
     findings.rule = .readIndex
     findings.search = findings.goal.search(in: cluster) { state in

@@ -1,0 +1,80 @@
+import Raft
+import RaftSimulation
+
+/// The event-log lines for rules E6 and E7.
+extension EventWording {
+  func line(for step: DirectStep, of node: NodeID) -> Line {
+    let name = nodeName(node)
+    switch step {
+    case .released(let index, let proposer):
+      return line(node, "releases index \(index), so that \(nodeName(proposer)) may commit it directly", .neutral, .e6)
+        .because("\(nodeName(proposer)) asked to count for itself. The appends tell the voters to copy their acknowledgements to it.")
+        .inGeneral("A leader releases entries only while the fast track is open, so that no membership change is under way.")
+    case .acknowledgementCounted(let index, let voter, let count):
+      return copyCounted(node, voter, "acknowledgement of index \(index)", count, .leaderApproved)
+    case .voteCounted(let index, let voter, let count):
+      return copyCounted(node, voter, "vote for its proposal at index \(index)", count, .selfApproved)
+    case .committedByAcknowledgements(let from, let to, let count):
+      let text = "commits \(committedValues(node, from + 1, to)) directly: \(Self.acknowledgers(count, areSeveral: from + 1 < to))"
+      return line(node, text, .classicCommit, .e6)
+        .because("The leader has released index \(to), and \(name) has counted acknowledgements from \(nodeNames(count.agreeing)).")
+        .inGeneral("An entry of the leader's term is committed once a majority has it on disk, whichever node finds that out.")
+        .comparing(count.comparisons)
+    case .committedByVotes(let index, let count):
+      let votes = "\(count.agreeing.count) of \(count.incoming.voters.count) votes (\(count.incoming.needed) needed)"
+      return line(node, "commits \(committedValues(node, index, index)) directly, on the fast track: it has \(votes)", .fastCommit, .e6)
+        .because("\(name) has counted votes from \(nodeNames(count.agreeing)). A leader's acknowledgement counts as its vote.")
+        .inGeneral(
+          "The leader has appended and released this value, and all earlier indexes are committed, so every later leader keeps it."
+        )
+        .comparing(count.comparisons)
+    case .readHeld(let index, let from):
+      return line(node, "holds \(whose(from, at: node)) read until it knows that index \(index) is committed", .read, .e6)
+        .because(
+          "\(name) has released index \(index), so the proposer may already have answered its client, and the read must include that write. "
+            + "But as far as \(name) knows, the entry can still be lost.")
+    case .votesExpired(let index):
+      return line(node, "discards the votes for index \(index), which it could not decide for an election timeout", .refused, .e7)
+        .because("Old votes could commit a write long after its proposer gave up. A proposal that is still open gets new votes.")
+    case .handoverHeld(let proposer, let reason):
+      return line(node, "holds \(whose(proposer, at: node)) handover: \(reason.phrase)", .refused, .e7)
+        .because(
+          "The value lost its index on the fast track, and is not sent again. \(name) keeps it in memory until it can append or "
+            + "forward it, or the proposal expires.")
+    case .handoverResumed(let proposer):
+      return line(node, "stops holding \(whose(proposer, at: node)) handover, which continues on the classic track", .neutral, .e7)
+        .because("A node appends or forwards a held handover as soon as it can.")
+    case .handoverExpired(let proposer):
+      return line(node, "drops \(whose(proposer, at: node)) handover, because the proposal has expired", .refused, .e7)
+        .because("A proposal lasts two election timeouts, so that a write is not applied long after its client gave up.")
+    }
+  }
+
+  private func copyCounted(_ node: NodeID, _ voter: NodeID, _ reply: String, _ count: QuorumCount, _ kind: LineKind) -> Line {
+    let verb = count.agreeing.contains(voter) ? "counts" : "notes"
+    let reason =
+      voter == node
+      ? "A proposer counts itself once its own write is done. That takes no message."
+      : "\(nodeName(node)) counts for itself, so that it need not wait for the leader's commit index."
+    return line(node, "\(verb) \(whose(voter, at: node)) \(reply) (\(count.progress) for a direct commit)", kind, .e6)
+      .because(reason)
+      .comparing(count.comparisons)
+  }
+
+  func ignoredCopy(_ node: NodeID, _ reason: UncountedCopy) -> Line {
+    let cause =
+      switch reason {
+      case .alreadyCommitted: "it already knows that index \(message?.index ?? 0) is committed"
+      case .settingOff: "it runs without direct commits"
+      case .laterTerm: "it has not reached term \(message?.term ?? 0) yet"
+      case .notFollower: "only a follower commits directly"
+      case .nothingNew: "it adds nothing to the count"
+      }
+    return line(node, "ignores the copy: \(cause)", .neutral, .e6)
+  }
+
+  /// Whether the leader releases the index in this event.
+  func releases(_ index: LogIndex) -> Bool {
+    facts.contains { if case .released(index, _)? = $0.directStep { true } else { false } }
+  }
+}

@@ -1,0 +1,58 @@
+import ClusterView
+import Raft
+import RaftSimulation
+
+/// Builds the tallies that proposers keep for direct commits (rule E6).
+struct DirectTallyBuilder {
+  let cluster: Cluster
+  let values: ValueNames
+
+  /// The tallies for each proposer's oldest entry. A proposer from an earlier term is left out, because it may wait forever.
+  var open: [VoteTally] {
+    let waits = DirectWait.oldest(in: cluster).filter { $0.proposer.term == cluster.latestLeader?.term }
+    return waits.flatMap { wait in wait.tracks.compactMap { tally(of: wait, on: $0) } }
+  }
+
+  func tally(of direct: CommitRecord.DirectCommit, _ commit: CommitRecord) -> VoteTally {
+    var tally = emptyTally(at: commit.index, of: direct.node, direct.track, direct.count)
+    tally.options = [VoteTally.Option(label: values.label(commit.entry), marks: direct.count.marks(at: direct.node))]
+    tally.outcome = .reached("direct")
+    return tally
+  }
+
+  private func tally(of wait: DirectWait, on track: CommitTrack) -> VoteTally? {
+    guard let count = wait.count(on: track), let entry = wait.entry else { return nil }
+    let id = wait.proposer.id
+    let arriving = cluster.network.messages.filter {
+      wait.isCounted($0.message, on: track) && cluster.network.linkStatus(of: $0) == .inFlight
+    }
+    let marks = count.marks(at: id) { voter in
+      if arriving.contains(where: { $0.sender == voter }) { return .inFlight }
+      return cluster.isUnreachable(voter, from: id) ? .unreachable : .missing
+    }
+    var tally = emptyTally(at: wait.index, of: id, track, count)
+    var option = VoteTally.Option(label: values.label(Explainer(cluster).value(of: entry).displayText), marks: marks)
+    if track == .fast { option.rivalRank = values.rivalRank(of: entry.content, at: wait.index) }
+    tally.options = [option]
+    // It is normal for the append to be outstanding while copies are too.
+    if let obstacle = wait.obstacle, obstacle != .releaseNotReceived || count.isReached { tally.note = Self.note(for: obstacle) }
+    return tally
+  }
+
+  private func emptyTally(at index: LogIndex, of node: NodeID, _ track: CommitTrack, _ count: QuorumCount) -> VoteTally {
+    var tally = VoteTally(title: "index \(index) at \(nodeName(node))", purpose: track == .fast ? .fastTrack : .replication)
+    let noun = track == .fast ? "vote" : "ack"
+    tally.thresholds = count.thresholds(noun, noun + "s", to: "commit directly")
+    return tally
+  }
+
+  private static func note(for obstacle: DirectWait.Obstacle) -> String {
+    switch obstacle {
+    case .settingOff(let node): "\(nodeName(node)) runs without direct commits"
+    case .notReleased: "the leader has not released this index"
+    case .releaseNotReceived: "waits for the leader's append"
+    case .unappliedChange: "has to apply a membership change first"
+    case .earlierIndex(let index): "waits to learn that index \(index) is committed"
+    }
+  }
+}
