@@ -43,7 +43,10 @@ import UserFiles
       case .recovery:
         driver.type("p")
         driver.press(.enter)
-        driver.type("8lKjjtLR")
+        driver.type("7lK")
+        for line in ["drop all", "campaign 5", "deliver all MsgVote", "deliver all MsgVoteResp"] { driver.command(line) }
+        driver.type("R")
+        #expect(driver.application.run.cluster.elections.elections.last?.recoveries.count == 1)
       case .messages:
         driver.command("propose 1 x")
         driver.command("settle")
