@@ -21,6 +21,7 @@ enum LessonReadout: String, Hashable, Sendable, CaseIterable {
     let countsVotes = records.contains { $0.delivered?.message.kind == .voteResponse }
     if countsVotes && !words.isDisjoint(with: electionWords) { wanted.insert(.ballots) }
     if settings.readMethod != .quorum && words.contains("lease") { wanted.insert(.lease) }
+    if stop.prose.contains(text: "commit index") { wanted.insert(.commits) }
     if words.contains("client") && records.contains(where: { $0.input.clientAction != nil }) { wanted.insert(.client) }
     if !settings.mutants.isEmpty {
       // A broken rule may change the quorums.
