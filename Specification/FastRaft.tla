@@ -16,10 +16,13 @@
 (* adopts any value that a majority of them report. Most of the rules      *)
 (* below keep these hints accurate.                                        *)
 (*                                                                         *)
+(* With direct commits (E6), a proposer counts acknowledgements and votes  *)
+(* itself, so it may know of a commit before the leader does.              *)
+(*                                                                         *)
 (* In each step, one server handles a message or acts on its own. The step *)
 (* ends with a disk write, and its messages are sent only after that (R11, *)
 (* R18). A crash between steps therefore loses nothing that another server *)
-(* has seen.                                                               *)
+(* has seen. The one exception is DecideAndCrash.                          *)
 (*                                                                         *)
 (* Features that do not affect safety are omitted: clocks, retransmission  *)
 (* (L1-L7), pre-vote and flow control. Voters join and leave one at a      *)
@@ -32,12 +35,13 @@ CONSTANTS
   Founder,       \* The initial voters.
   FastPath,      \* R17. The servers that use the fast track: all or none. With none, this is classic Raft.
   Bounded,       \* E5. The servers that vote only for fresh proposals, and recover only what a majority reports. Any subset is safe.
+  Direct,        \* E6. The servers that release indexes as leaders, and commit them directly as followers. Any subset is safe.
   Proposal(_),   \* The values that may be proposed at an index. Each value targets one index at a time (L1).
   IsChange(_),   \* Whether a value is a membership change. A change is represented by the server that joins or leaves.
   None,          \* No entry, or no vote.
   TermMax,       \* The highest term to explore.
   IndexMax,      \* The highest index that a log can reach.
-  Event,         \* The optional events to enable: "compact", "restart".
+  Event,         \* The optional events to enable: "compact", "restart", "crash".
   Late,          \* Followers that only learn of commits from appends. All others learn immediately.
   Busy,          \* Servers whose state machine has stopped applying entries.
   Broken         \* The names of the mutants to enable. Each disables a rule.
@@ -58,10 +62,11 @@ VARIABLES
   votes,         \* votes[l][n][k]: the value that leader l has received as n's vote at index k.
   barrier,       \* A leader's fast track is closed until this index is committed (R14).
   (* Messages and history. *)
-  sent,          \* The log and commit indexes of each term's leader. Any part may be delivered at any time, repeatedly, or never.
-  chosen         \* Every value applied by any server. A history variable, used only by the properties.
+  sent,          \* The log, commit indexes and released index of each term's leader. Any part may arrive at any time, repeatedly, or never.
+  copies,        \* E6. copies[t][n]: the acknowledgement and votes that n has copied to proposers in term t. They outlive the term's leader.
+  chosen         \* Every value that any server has taken for committed. A history variable, used only by the properties.
 
-vars == <<term, vote, log, slots, commit, compacted, voters, applied, role, fast, stale, votes, barrier, sent, chosen>>
+vars == <<term, vote, log, slots, commit, compacted, voters, applied, role, fast, stale, votes, barrier, sent, copies, chosen>>
 
 Without(mutant) == mutant \in Broken
 
@@ -77,7 +82,8 @@ Noop(t) == t                            \* The empty entry that the leader of te
 Empty == 0                              \* A proposal's content ID with an empty payload. Only a mutant appends it.
 NoSlots == [k \in Index |-> None]
 NoVotes == [n \in Server |-> NoSlots]
-Unsent == [log |-> <<>>, commit |-> 0, fast |-> 0]
+Unsent == [log |-> <<>>, commit |-> 0, fast |-> 0, released |-> 0]
+NoCopies == [n \in Server |-> [acknowledged |-> 0, votes |-> NoSlots]]
 
 Follower == [is |-> "follower"]
 Candidate == [is |-> "candidate", grants |-> [n \in Server |-> None]]
@@ -160,7 +166,8 @@ Recoveries(c, Q, k) ==
 (* This all happens atomically to reduce the state space. That is sound    *)
 (* while the voters stay the same, because a server that learns later can  *)
 (* only do less. During a membership change, a stale configuration is      *)
-(* dangerous, which `Late` and `Busy` model.                               *)
+(* dangerous, which `Late` and `Busy` model. So is a leader that learns    *)
+(* later than a proposer, so released entries commit in separate steps.    *)
 (*                                                                         *)
 (* Primed variables refer to the state after the step.                     *)
 (***************************************************************************)
@@ -203,14 +210,31 @@ Matching(n) ==
   ELSE IF n \in Late THEN 0
   ELSE Highest({0} \cup {role[l].match[n] : l \in {m \in Server : Leads(m) /\ term[m] = term[n]}})
 
+\* E6.2. The copies that n has sent in term t. They cover only what is on its disk. The leader's acknowledgement is also its vote.
+\* Copies for indexes that the leader has committed are dropped, because its appends say as much.
+Copied(t, n) ==
+  LET old == copies[t][n]
+      sends == term'[n] = t /\ LastTerm(n)' = t
+      acknowledged == IF sends THEN Len(log'[n]) ELSE old.acknowledged
+      Held(k) == IF Leads(n)' THEN (IF k <= Len(log'[n]) THEN log'[n][k].value ELSE None)
+                 ELSE IF k \in stale'[n] THEN None
+                 ELSE slots'[n][k]
+  IN [acknowledged |-> IF acknowledged <= sent'[t].fast THEN 0 ELSE acknowledged,
+      votes |-> [k \in Index |-> IF k <= sent'[t].fast THEN None ELSE IF sends /\ old.votes[k] = None THEN Held(k) ELSE old.votes[k]]]
+
 \* Applies the consequences of a step. `commits` and `fasts` are the classic and fast commit indexes that each server learned in the step.
-Follow(commits, fasts) ==
+\* `sending` is `sent` with any index that the step released, and any entry that it sent without writing.
+FollowSending(commits, fasts, sending) ==
   /\ sent' = [t \in Term |->
        IF \E l \in Server : Leads(l)' /\ term'[l] = t
        THEN LET l == CHOOSE l \in Server : Leads(l)' /\ term'[l] = t
                 committed == ClassicCommit(l)
-            IN [log |-> log'[l], commit |-> committed, fast |-> FastCommit(l, committed)]
-       ELSE IF \A n \in Server : term'[n] > t THEN Unsent ELSE sent[t]]
+            IN IF sending[t].released > fasts[l]
+               THEN [sending[t] EXCEPT !.log = log'[l], !.commit = commits[l], !.fast = fasts[l]]
+               ELSE [log |-> log'[l], commit |-> committed, fast |-> FastCommit(l, committed), released |-> 0]
+       ELSE IF \A n \in Server : term'[n] > t THEN Unsent ELSE sending[t]]
+  /\ copies' = IF Direct = {} THEN copies
+               ELSE [t \in Term |-> IF sent'[t] = Unsent THEN NoCopies ELSE [n \in Server |-> Copied(t, n)]]
   \* R15. A follower advances its classic and fast commit indexes only as far as its log is known to match the leader's.
   /\ commit' = [n \in Server |-> Max(commits[n], Min(sent'[term'[n]].commit, Matching(n)'))]
   /\ fast' = [n \in Server |->
@@ -225,8 +249,10 @@ Follow(commits, fasts) ==
   /\ votes' = [l \in Server |->
        IF Leads(l)' \/ Without("M7") THEN [n \in Server |-> [k \in Index |-> IF k <= fast'[l] THEN None ELSE Vote(l, n, k)]] ELSE NoVotes]
   /\ chosen' = chosen \cup UNION {
-       {r \in {[index |-> k, value |-> log'[n][k].value, term |-> term'[n]] : k \in applied[n] + 1..applied'[n]} :
+       {r \in {[index |-> k, value |-> log'[n][k].value, term |-> term'[n]] : k \in applied[n] + 1..Min(fast'[n], Len(log'[n]))} :
          ~\E s \in chosen : s.index = r.index /\ s.value = r.value /\ s.term <= r.term} : n \in Server}
+
+Follow(commits, fasts) == FollowSending(commits, fasts, sent)
 
 \* E5. A slot goes stale when the term changes, and a demoted entry is stale from the start. So is a slot that was read from
 \* disk. The timeout is omitted, because a vote is counted in the step that fills the slot.
@@ -251,6 +277,11 @@ Insert(n, k, value) ==
   /\ UNCHANGED <<term, vote, log, compacted, role>>
   /\ Follow(commit, fast)
 
+\* E6.1. The leader releases the index that it is appending, and with it all earlier ones, if the fast track is open. The model releases
+\* every such entry to every follower. It resets the released index once the leader has committed it.
+Releasing(l) ==
+  IF l \in Direct /\ (LeaderGate(l, commit[l]) \/ Without("releasesWhileClosed")) THEN [sent EXCEPT ![term[l]].released = Last(l) + 1] ELSE sent
+
 \* R4. The leader decides the next index, once per term. It should wait for a classic quorum of votes and choose the most popular value,
 \* since only that one can be fast-committed. But it may choose any value at any time, such as a proposal that only it received. Classic
 \* proposals are modeled that way, and so are E1, where the leader appends a proposal as soon as it arrives, and E5, where it
@@ -264,7 +295,17 @@ Decide(l, value) ==
   /\ log' = [log EXCEPT ![l] = Append(@, [term |-> term[l], value |-> value])]
   /\ slots' = [slots EXCEPT ![l][Last(l) + 1] = None]
   /\ UNCHANGED <<term, vote, compacted, role>>
-  /\ FollowUp
+  /\ Age({})
+  /\ \E sending \in {Releasing(l)} : FollowSending(commit, fast, sending)
+
+\* R11. A leader may send an entry before writing it. Here it crashes in between, so only its followers can get the entry.
+DecideAndCrash(l, value) ==
+  /\ "crash" \in Event /\ Leads(l) /\ ~IsChange(value)
+  /\ role' = [role EXCEPT ![l] = Follower]
+  /\ UNCHANGED <<term, vote, log, slots, compacted>>
+  /\ Age({l})
+  /\ \E sending \in {[Releasing(l) EXCEPT ![term[l]].log = Append(@, [term |-> term[l], value |-> value])]} :
+       FollowSending(commit, [fast EXCEPT ![l] = commit[l]], sending)
 
 \* Not part of the protocol. In this mutant of E2, the leader appends a value that it knows only from a vote by content ID.
 DecideWithoutPayload(l) ==
@@ -279,6 +320,46 @@ DecideAgain(l, k, value) ==
   /\ role' = [role EXCEPT ![l].match = [n \in Server |-> Min(@[n], k - 1)]]
   /\ UNCHANGED <<term, vote, slots, compacted>>
   /\ FollowUp
+
+-----------------------------------------------------------------------------
+(* Steps: direct commits *)
+
+\* The acknowledgements and votes reach a leader that has released an index.
+Count(l) ==
+  /\ Leads(l) /\ sent[term[l]].released > fast[l]
+  /\ UNCHANGED <<term, vote, log, slots, compacted, role, stale>>
+  /\ \E committed \in {ClassicCommit(l)} : \E known \in {FastCommit(l, committed)} :
+       Follow([commit EXCEPT ![l] = committed], [fast EXCEPT ![l] = known])
+
+\* E6.3. The servers whose copies tell n that they voted for `value` at index k, and those that acknowledged that index.
+VotersFor(n, k, value) == {v \in Server : copies[term[n]][v].votes[k] = value}
+Acknowledgers(n, k) ==
+  {v \in Server : \/ copies[term[n]][v].acknowledged >= k
+                  \/ Without("leaderAppendAcknowledges") /\ term[v] = term[n] /\ vote[v] = v
+                  \/ Without("votesCountAsAcknowledgements") /\ v \in VotersFor(n, k, log[n][k].value)}
+
+\* E6.3. A follower may count for a released index if it has the leader's entry there, and the leader's configuration.
+MayCount(n, k) ==
+  /\ k <= Min(sent[term[n]].released, Last(n)) /\ log[n][k].term = term[n]
+  /\ (\A i \in applied[n] + 1..k : ~IsChange(log[n][i].value)) \/ Without("countsWithLaggingConfiguration")
+
+\* E6.3. Acknowledgements commit as in R6, and votes as in R5. The two are never added together.
+HasDirectQuorum(n, k) ==
+  \/ MayCount(n, k) /\ ClassicQuorum(Acknowledgers(n, k), voters[n])
+  \/ /\ k = fast[n] + 1 \/ Without("directCommitOutOfOrder")
+     /\ \/ MayCount(n, k) /\ FastQuorum(VotersFor(n, k, log[n][k].value), voters[n])
+        \/ Without("votesCommitWithoutEntry") /\ \E value \in Proposal(k) : FastQuorum(VotersFor(n, k, value), voters[n])
+
+\* E6.3. A follower commits index k without the leader. Only its fast commit index advances (R15).
+CommitDirectly(n, k) ==
+  /\ n \in Direct /\ role[n] = Follower /\ k > fast[n]
+  /\ HasDirectQuorum(n, k) = TRUE
+  /\ UNCHANGED <<term, vote, log, slots, compacted, role, stale>>
+  /\ Follow(commit, [fast EXCEPT ![n] = k])
+
+\* R16, E6.4. The index of a read that reaches leader l. A client may already have been told that a released entry is committed.
+\* The leader answers once it has committed this index.
+ReadIndex(l) == IF Without("readsIgnoreRelease") THEN fast[l] ELSE Max(fast[l], sent[term[l]].released)
 
 -----------------------------------------------------------------------------
 (* Steps: elections *)
@@ -410,13 +491,16 @@ Init ==
     /\ stale = [n \in Server |-> {}]
     /\ votes = [n \in Server |-> NoVotes]
     /\ barrier = [n \in Server |-> 0]
-    /\ sent = [t \in Term |-> IF t = 1 THEN [log |-> first, commit |-> 1, fast |-> 1] ELSE Unsent]
+    /\ sent = [t \in Term |-> IF t = 1 THEN [log |-> first, commit |-> 1, fast |-> 1, released |-> 0] ELSE Unsent]
+    /\ copies = [t \in Term |-> NoCopies]
     /\ chosen = {[index |-> 1, value |-> Noop(1), term |-> 1]}
 
 Next ==
   \E n \in Server :
     \/ \E k \in Index : \E value \in Proposal(k) \ Server : Insert(n, k, value)
-    \/ \E value \in Proposal(Last(n) + 1) : Decide(n, value)
+    \/ \E value \in Proposal(Last(n) + 1) : Decide(n, value) \/ DecideAndCrash(n, value)
+    \/ Count(n)
+    \/ \E k \in Index : CommitDirectly(n, k)
     \/ DecideWithoutPayload(n)
     \/ \E k \in Index : \E value \in Proposal(k) : DecideAgain(n, k, value)
     \/ Campaign(n)
@@ -465,12 +549,12 @@ ReportsBind ==
 \* R17. With the fast track off, no fast-track state is ever used.
 ClassicRaft == FastPath = {} => slots = NoVotes /\ votes = [l \in Server |-> NoVotes] /\ fast = commit
 
-\* R16. Once a leader's no-op is committed and a classic quorum has confirmed its leadership, it knows of every commit and may serve reads.
+\* R16. Once a leader's no-op is committed and a classic quorum has confirmed its leadership, its read index covers every commit.
 ReadsSeeAll ==
   \A l \in Server :
     /\ Leads(l)
     /\ IF Without("M23") THEN log[l][commit[l]].term = term[l] ELSE \E k \in 1..commit[l] : log[l][k].value = Noop(term[l])
     /\ ClassicQuorum({n \in Server : term[n] <= term[l]}, voters[l])
-    => \A r \in chosen : r.index <= fast[l]
+    => \A r \in chosen : r.index <= ReadIndex(l)
 
 =============================================================================

@@ -64,6 +64,17 @@ Schedule ==
          <<"decide", a, d>>, <<"accept", b, 1, 2>>, <<"accept", d, 1, 2>>>>
     [] Prefix = "joined, barrier" -> <<
          <<"decide", a, d>>, <<"accept", b, 1, 2>>, <<"decide", a, x3>>, <<"accept", b, 1, 3>>, <<"accept", c, 1, 3>>, <<"accept", d, 1, 3>>>>
+    [] Prefix = "left, barrier" -> <<
+         <<"decide", a, d>>, <<"accept", b, 1, 2>>, <<"accept", c, 1, 2>>, <<"decide", a, x3>>, <<"accept", b, 1, 3>>, <<"accept", c, 1, 3>>,
+         <<"accept", d, 1, 3>>, <<"insert", b, 4, x2>>, <<"insert", d, 4, x2>>, <<"campaign", c>>>>
+    [] Prefix = "joined, votes" -> <<
+         <<"decide", a, d>>, <<"accept", b, 1, 2>>, <<"accept", d, 1, 2>>, <<"insert", c, 3, x3>>, <<"insert", d, 3, x3>>, <<"campaign", b>>,
+         <<"answer", c, b>>>>
+    [] Prefix = "three votes" -> <<
+         <<"insert", b, 2, x2>>, <<"insert", c, 2, x2>>, <<"insert", d, 2, x2>>, <<"campaign", d>>, <<"answer", c, d>>>>
+    [] Prefix = "second index" -> <<
+         <<"insert", b, 3, x3>>, <<"insert", c, 3, x3>>, <<"insert", d, 3, x3>>, <<"decide", a, x2>>, <<"decide", a, x3>>, <<"campaign", e>>,
+         <<"answer", c, e>>, <<"answer", d, e>>>>
     [] Prefix = "two changes" -> <<
          <<"decide", a, x2>>, <<"decide", a, x3>>, <<"decide", a, d>>, <<"campaign", b>>, <<"answer", c, b>>, <<"win", b, {b, c}>>,
          <<"accept", c, 2, 2>>, <<"decide", b, a>>, <<"accept", c, 2, 3>>, <<"campaign", c>>, <<"answer", a, c>>, <<"win", c, {a, c}>>>>

@@ -38,12 +38,15 @@ Range(f) == {f[i] : i \in DOMAIN f}
 IsChange(value) == "change" \in DOMAIN value
 MergesMessages == "merges" \in DOMAIN Traces[trace][1]
 IsBounded == "bounded" \in DOMAIN Traces[trace][1]
+IsCopy(message) == "copy" \in DOMAIN message
+Released(message) == IF "released" \in DOMAIN message THEN message.released ELSE 0
+EndOf(append) == append.index + Len(append.entries)
 Each(field) == [s \in Server |-> node[s][field]]
 Nothing(k) == {}
 
 F == INSTANCE FastRaft WITH
-  Founder <- {}, FastPath <- Server, Bounded <- {}, Proposal <- Nothing, TermMax <- 0, Event <- {},
-  Late <- {}, Busy <- {}, Broken <- {}, stale <- [s \in Server |-> {}],
+  Founder <- {}, FastPath <- Server, Bounded <- {}, Direct <- {}, Proposal <- Nothing, TermMax <- 0, Event <- {},
+  Late <- {}, Busy <- {}, Broken <- {}, copies <- <<>>, stale <- [s \in Server |-> {}],
   term <- Each("term"), vote <- Each("vote"), log <- Each("log"), slots <- Each("slots"), commit <- Each("commit"),
   compacted <- Each("compacted"), voters <- [s \in Server |-> node[s].conf[1]], applied <- Each("applied"), role <- Each("role"),
   fast <- Each("fast"), votes <- Each("votes"), barrier <- Each("barrier"), sent <- led, chosen <- Range(chosen)
@@ -69,6 +72,7 @@ Blank(disk) == disk @@ [
   got |-> NoMessage,               \* The last message received.
   announced |-> {},                \* <<server, term>> for each server that announced support for votes by content ID (E2).
   proposed |-> {},                 \* <<term, index, value>> for each fast proposal received, with the receiver's term (E5).
+  evidence |-> {},                 \* The copies received, and the appends that carried a release (E6).
   held |-> {},                     \* Messages waiting for the next write.
   writes |-> <<>>,                 \* Pending writes, each with the messages that depend on it.
   disk |-> disk]
@@ -112,7 +116,7 @@ Becomes(state) == \E s \in {state} :
   /\ node' = [node EXCEPT ![n] = [s EXCEPT !.compacted = e.state.compacted]]
 
 Only(s) == Becomes(s) /\ UNCHANGED <<network, led, chosen>>
-SendAtOnce == Becomes(me) /\ network' = network \cup {m} /\ UNCHANGED <<led, chosen>>
+SendAtOnce(s) == Becomes(s) /\ network' = network \cup {m} /\ UNCHANGED <<led, chosen>>
 SendAfterWrite(s) == Only([s EXCEPT !.held = @ \cup {m}])
 
 -----------------------------------------------------------------------------
@@ -189,13 +193,14 @@ Persist ==
 \* A merged message may contain only information from the messages that it combines. A merged append starts where one of them starts. It
 \* ends where one of them ends, and has that message's commit indexes. Merging acknowledgements keeps only the highest, so it needs no rule.
 IsMerged ==
-  LET parts == {p \in network : p.type = m.type /\ p.from = m.from /\ p.to = m.to /\ p.term = m.term /\ ~p.reject} IN
+  LET parts == {p \in network : p.type = m.type /\ p.from = m.from /\ p.to = m.to /\ p.term = m.term /\ ~p.reject /\ IsCopy(p) = IsCopy(m)} IN
   /\ MergesMessages /\ ~m.reject /\ m.type \in {"MsgApp", "MsgFastProp", "MsgFastVote"}
   /\ \A x \in Range(m.entries) : \E p \in parts : x \in Range(p.entries)
   /\ m.type = "MsgApp" =>
        /\ Follows(m.entries, m.index)
        /\ \E p \in parts : p.index = m.index /\ p.logTerm = m.logTerm
-       /\ \E p \in parts : p.index + Len(p.entries) = m.index + Len(m.entries) /\ p.commit = m.commit /\ p.frontier = m.frontier
+       /\ \E p \in parts : EndOf(p) = EndOf(m) /\ p.commit = m.commit /\ p.frontier = m.frontier
+       /\ \E p \in parts : Released(p) = Released(m)
 
 \* Only responses from the current term count.
 Receive ==
@@ -208,6 +213,7 @@ Receive ==
                [] counts /\ Leads /\ m.type = "MsgHeartbeatResp" -> [s EXCEPT !.role.confirmed[m.from] = F!Max(@, m.round)]
                [] counts /\ me.role.is = "candidate" /\ m.type = "MsgVoteResp" -> [s EXCEPT !.role.parts = @ \cup {m}]
                [] IsBounded /\ m.type = "MsgFastProp" -> [s EXCEPT !.proposed = @ \cup {<<me.term>> \o p : p \in Pairs(m.entries)}]
+               [] ~m.reject /\ (IsCopy(m) \/ Released(m) > 0) -> [s EXCEPT !.evidence = @ \cup {m}]
                [] OTHER -> s)
 
 -----------------------------------------------------------------------------
@@ -250,8 +256,11 @@ BecomeLeader ==
      /\ Demand(Q \subseteq Voters /\ Quorum(Q), "R1: a classic quorum elects, in each half of a joint configuration")
      /\ Demand(HasFastPath /\ n \in Voters => n \in Q, "R10: the candidate is among those who report")
      /\ Demand(me.term \notin DOMAIN led, "a term has one leader")
-     /\ Becomes([me EXCEPT !.votes = {}, !.barrier = 0,
-          !.role = F!Leader @@ [grants |-> grants, noop |-> 0, reads |-> <<>>, answered |-> 0, confirmed |-> [s \in Server |-> 0]]])
+     /\ Becomes([me EXCEPT !.votes = {}, !.barrier = 0, !.role = F!Leader @@ [
+          grants |-> grants, noop |-> 0, reads |-> <<>>, answered |-> 0, confirmed |-> [s \in Server |-> 0],
+          leased |-> <<>>,         \* The indexes of the unanswered reads that need no quorum.
+          releasable |-> {},       \* The indexes that were appended while the fast track was open (E6.1).
+          released |-> 0]])        \* The highest index that an append has released.
      /\ led' = (me.term :> me.log) @@ led
      /\ UNCHANGED <<network, chosen>>
 
@@ -265,8 +274,10 @@ Binding == F!Binding(n, DOMAIN me.role.grants, Last + 1)
 Appends(s) ==
   LET entries == e.prop.entries
       log == me.log \o AsLog(entries)
+      isOpen == /\ HasFastPath /\ IsNoopCommitted /\ me.commit >= me.barrier
+                /\ me.conf[2] = {} /\ ~HasPendingChange(Last) /\ \A x \in Range(entries) : ~IsChange(x.value)
   IN /\ Demand(Follows(entries, Last) /\ \A x \in Range(entries) : x.term = me.term, "R4, R10: a leader appends, and with its own term")
-     /\ Becomes([s EXCEPT !.log = log, !.slots = SlotsAbove(Len(log))])
+     /\ Becomes([s EXCEPT !.log = log, !.slots = SlotsAbove(Len(log)), !.role.releasable = IF isOpen THEN @ \cup {Len(log)} ELSE @])
      /\ led' = [led EXCEPT ![me.term] = log]
      /\ UNCHANGED <<network, chosen>>
 
@@ -301,14 +312,15 @@ Decide ==
   /\ Replicate
 
 SendToFollower ==
-  LET end == m.index + Len(m.entries) IN
+  LET end == EndOf(m) IN
   /\ Demand(m.commit <= me.commit /\ m.frontier \in m.commit..me.fast, "a leader announces only committed indexes")
   /\ Demand(Has(m.index, m.logTerm) /\ end <= Last /\ Follows(m.entries, m.index) /\ AsLog(m.entries) = SubSeq(me.log, m.index + 1, end),
             "a leader sends a part of its log")
   /\ Demand(m.type = "MsgHeartbeat" /\ m.frontier > 0 => m.frontier <= me.role.match[m.to], "R15: a heartbeat commits only what is known to match")
   /\ Demand(m.type = "MsgSnap" => end <= me.commit, "R12: a snapshot reaches up to the commit index only")
   /\ Demand(m.round <= Len(me.role.reads), "a heartbeat confirms only reads that came before it")
-  /\ SendAtOnce
+  /\ Demand(Released(m) = 0 \/ Released(m) \in me.role.releasable, "E6.1: a leader releases an index only while the fast track is open")
+  /\ SendAtOnce([me EXCEPT !.role.released = F!Max(@, Released(m))])
 
 Commit ==
   LET k == e.state.commit IN
@@ -329,26 +341,32 @@ FastCommit ==
 
 ReadsNeedNoQuorum == me.conf = <<{n}, {}>> \/ Traces[trace][1].leases
 \* A leader whose timed lease has ended asks a quorum instead. When a lease ends is not checked here.
-IsAnsweredAtOnce == ReadsNeedNoQuorum /\ at < Len(Traces[trace]) /\ Traces[trace][at + 1].name = "AnswerRead"
+AsksQuorum ==
+  LET next == Traces[trace][at + 1] IN
+  at < Len(Traces[trace]) /\ next.nid = n /\ next.name = "SendAppendEntriesRequest" /\ next.msg.round > Len(me.role.reads)
 
+\* E6.4. A read may also wait for an index whose release has not been sent yet.
 Read ==
+  LET k == e.prop.index IN
   /\ Demand(IsNoopCommitted, "R16: reads wait until the no-op is committed")
-  /\ Demand(e.prop.index = me.fast, "R16: a read sees all that is committed on either track")
-  /\ Only(IF IsAnsweredAtOnce THEN me ELSE [me EXCEPT !.role.reads = Append(@, me.fast)])
+  /\ Demand(k = me.fast \/ (k > me.fast /\ k \in me.role.releasable), "R16: a read sees all that is committed on either track")
+  /\ Demand(k >= me.role.released, "E6.4: a read sees all that is released")
+  /\ Only(IF ReadsNeedNoQuorum /\ ~AsksQuorum THEN [me EXCEPT !.role.leased = Append(@, k)] ELSE [me EXCEPT !.role.reads = Append(@, k)])
 
 \* Raft thesis, section 6.4. Reads are answered in the order in which they arrived.
 AnswerRead ==
   LET round == me.role.answered + 1 IN
-  IF ReadsNeedNoQuorum /\ Traces[trace][at - 1].name = "Read" THEN Demand(e.prop.index = me.fast, "a read keeps its index") /\ Only(me) ELSE
-  /\ Demand(round \in DOMAIN me.role.reads /\ e.prop.index = me.role.reads[round], "a read keeps its index")
-  /\ Demand(Quorum({n} \cup {s \in Server : me.role.confirmed[s] >= round}), "a read waits until a classic quorum has confirmed the leader")
-  /\ Only([me EXCEPT !.role.answered = round])
+  /\ Demand(e.prop.index <= me.fast, "E6.4: a read waits until its index is committed")
+  /\ IF me.role.leased # <<>> /\ Head(me.role.leased) = e.prop.index THEN Only([me EXCEPT !.role.leased = Tail(@)]) ELSE
+     /\ Demand(round \in DOMAIN me.role.reads /\ e.prop.index = me.role.reads[round], "a read keeps its index")
+     /\ Demand(Quorum({n} \cup {s \in Server : me.role.confirmed[s] >= round}), "a read waits until a classic quorum has confirmed the leader")
+     /\ Only([me EXCEPT !.role.answered = round])
 
 -----------------------------------------------------------------------------
 (* Follower steps *)
 
 \* The last index of the most recently received append or snapshot, and whether the log already contains it.
-GotEnd == me.got.index + Len(me.got.entries)
+GotEnd == EndOf(me.got)
 HasGot == Has(me.got.index, me.got.logTerm) /\ \A x \in Range(me.got.entries) : Has(x.index, x.term)
 
 \* R7. If an append truncates the log, the removed entries above the append's last index move into slots.
@@ -373,8 +391,25 @@ Learn ==
   /\ Demand((Got("MsgApp") \/ Got("MsgSnap") \/ Got("MsgHeartbeat")) /\ HasGot, "R15: a follower learns of commits from its leader")
   /\ Only([me EXCEPT !.commit = F!Max(@, Learned(me.got.commit)), !.fast = F!Max(@, Learned(me.got.frontier))])
 
+\* E6.3. A follower counts the copies of its term. Its own are among them, so it counts itself only after its write. So does the leader,
+\* whose acknowledgement is also its vote.
+CommitDirectly ==
+  LET k == e.state.frontier
+      Received(type) == {p \in me.evidence : p.type = type /\ p.term = me.term}
+      WasAccepted(p) == Has(EndOf(p), me.term) /\ me.commit >= F!Min(p.commit, EndOf(p))
+      releases == {p \in Received("MsgApp") : k <= F!Min(p.released, EndOf(p)) /\ WasAccepted(p)}
+      acknowledgers == {p.from : p \in {q \in Received("MsgAppResp") : q.index >= k}}
+      IsForEntry(p) == \E x \in Range(p.entries) : x.index = k /\ Names(x.value, me.log[k].value)
+      holders == {p.from : p \in {q \in Received("MsgFastVote") : IsForEntry(q)}} \cup (acknowledgers \cap {p.from : p \in releases})
+  IN /\ Demand(k > me.fast /\ Has(k, me.term), "E6.3: a follower commits only an entry that it has from the leader of its term")
+     /\ Demand(releases # {}, "E6.1: a follower commits only an index that an accepted append has released")
+     /\ Demand(~HasPendingChange(k), "E6.3: a follower counts only after applying all earlier membership changes")
+     /\ Demand(Quorum(acknowledgers) \/ F!FastQuorum(holders, me.conf[1]), "E6.3: a classic quorum has acknowledged, or a fast quorum has voted")
+     /\ Demand(Quorum(acknowledgers) \/ k = me.fast + 1, "E6.3: commits by votes go in order")
+     /\ Only([me EXCEPT !.fast = k])
+
 Acknowledge ==
-  IF m.type = "MsgHeartbeatResp" THEN Demand(Got("MsgHeartbeat") /\ m.round = me.got.round, "a heartbeat gets its own answer") /\ SendAtOnce ELSE
+  IF m.type = "MsgHeartbeatResp" THEN Demand(Got("MsgHeartbeat") /\ m.round = me.got.round, "a heartbeat gets its own answer") /\ SendAtOnce(me) ELSE
   /\ Demand(m.reject \/ m.index <= me.commit \/ (me.term \in DOMAIN led /\ Has(m.index, TermAt(led[me.term], m.index))),
             "R15: what is acknowledged is in the log, with the term that it has at the leader")
   /\ SendAfterWrite(me)
@@ -389,7 +424,7 @@ FastPropose ==
   /\ Demand(IsBounded => \A p \in network \cup me.held : p.type = m.type /\ p.from = n =>
                            \A x \in Range(m.entries), y \in Range(p.entries) : x.value = y.value => x.index = y.index,
             "E4: a proposal targets only one index")
-  /\ IF me.disk.incarnation = me.incarnation THEN SendAtOnce ELSE SendAfterWrite(me)
+  /\ IF me.disk.incarnation = me.incarnation THEN SendAtOnce(me) ELSE SendAfterWrite(me)
 
 Insert ==
   LET x == e.prop.entries[1] IN
@@ -399,15 +434,24 @@ Insert ==
   /\ Demand(F!MayBeKept(x.value), "R13: no change of the voters enters a slot")
   /\ Only([me EXCEPT !.slots[x.index] = x.value])
 
+\* E6.2. A proposer that asks for copies accepts them by content ID.
+IsRequestedCopy == IsCopy(m) /\ me.got.type = "MsgFastProp" /\ me.got.from = m.to /\ "direct" \in DOMAIN me.got
+
+\* E7.3. In the rejection of a proposal for a compacted index, an entry without a content ID stands for "another value".
+ReportsLoss == m.reject /\ m.index <= e.state.compacted /\ \E x \in Range(m.entries) : x.value.node = Nobody
+
 Vote ==
   /\ Demand(m.reject \/ F!VoterGate(n), "R2: only a server whose last entry has its term votes")
   /\ Demand(m.reject \/ \A x \in Range(m.entries) : x.index > Last /\ Names(x.value, me.slots[x.index]), "R2: a server votes for what it holds")
   /\ Demand(IsBounded /\ ~m.reject => \A x \in Range(m.entries) : IsFresh(x.index, me.slots[x.index]),
             "E5: a server votes only for proposals that it received in its term")
-  /\ Demand(m.to = n \/ (m.reject /\ m.index > Last) \/ <<m.to, m.term>> \in me.announced \/ \A x \in Range(m.entries) : ~IsByID(x.value),
+  /\ Demand(m.to = n \/ (m.reject /\ m.index > Last) \/ <<m.to, m.term>> \in me.announced \/ IsRequestedCopy
+              \/ \A x \in Range(m.entries) : ~IsByID(x.value),
             "E2: payloads are omitted only for a server that has announced that it accepts this")
   /\ Demand(m.reject => m.frontier <= F!KnownCommitted(n), "E3: a rejection reports only committed indexes")
-  /\ Demand(m.reject /\ m.index <= m.frontier =>
+  /\ Demand(ReportsLoss => me.got.type = "MsgFastProp" /\ <<m.index, me.log[m.index].value>> \notin Pairs(me.got.entries),
+            "E7.3: a proposal is reported as lost only if another value is committed at its index")
+  /\ Demand(m.reject /\ m.index <= m.frontier /\ ~ReportsLoss =>
               IF m.entries = <<>> THEN m.index <= e.state.compacted
               ELSE \A x \in Range(m.entries) : x.index = m.index /\ Names(x.value, me.log[m.index].value),
             "E3: a rejection carries the committed entry, unless it was compacted")
@@ -440,7 +484,7 @@ Step ==
     [] e.name = "Decide" -> AtLeader(Decide)
     [] e.name = "Recover" -> AtLeader(Recover)
     [] e.name = "Commit" -> AtLeader(Commit)
-    [] e.name = "FastCommit" -> AtLeader(FastCommit)
+    [] e.name = "FastCommit" -> IF Leads THEN FastCommit ELSE CommitDirectly
     [] e.name = "Read" -> AtLeader(Read)
     [] e.name = "AnswerRead" -> AtLeader(AnswerRead)
     [] e.name = "Insert" -> Insert

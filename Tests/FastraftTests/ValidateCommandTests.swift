@@ -62,6 +62,28 @@ struct ValidateCommandTests {
     ("Commit", "Commit", "Whatever", "no such event"),
   ]
 
+  /// For each unsafe mutant of direct commits, commands that make it break its rule.
+  private static let directMutants: [(name: String, cluster: String, commands: String, rule: String)] = [
+    ("leaderAppendAcknowledges", "nodes=3", "propose 2 x;settle", "E6.3: a classic quorum"),
+    ("votesCountAsAcknowledgements", "nodes=5", "cut 4>2 5>2;propose 2 x;settle", "E6.3: a classic quorum"),
+    (
+      "directCommitOutOfOrder", "nodes=5", "block 3>all 4>all 5>all ack;propose 1 a;step 5;propose 2 x;step 30",
+      "E6.3: commits by votes go in order"
+    ),
+    ("votesCommitWithoutEntry", "nodes=4", "block 1>2 append;propose 2 x;step 20", "E6.3: a follower commits only an entry"),
+    ("releasesWhileClosed", "nodes=3", "fast off;add 4;propose 2 x;settle", "E6.1: a leader releases"),
+    (
+      "countsWithLaggingConfiguration", "nodes=3 slow-disks", "apply 2 off;add 4;step 100;propose 2 x;step 60",
+      "E6.3: a follower counts only"
+    ),
+    ("readsIgnoreRelease", "nodes=3", "put 2 k v;step 2;read 1 k;settle", "E6.4: a read sees"),
+    ("readsIgnoreRelease", "nodes=3 timed-leases", "tick;settle;put 2 k v;step 2;read 1 k;settle", "E6.4: a read sees"),
+    (
+      "compactedProposalCalledLost", "nodes=3 tuned", "cut 1>2 3>2;propose 2 x;step 20;compact 1;block 1>2 MsgSnap;tick 3 at 2;step 4",
+      "E7.3"
+    ),
+  ]
+
   private func traces(_ arguments: [String]) throws -> Invocation.Result {
     try Fastraft.run(["validate"] + arguments, environment: checker ?? [:])
   }
@@ -77,16 +99,17 @@ struct ValidateCommandTests {
     let files = try TemporaryFiles()
     let clusters = [
       "", "slow-disks learners=1", "bootstrap", "classic bootstrap prevote checkquorum", "classic slow-disks volatile",
-      "eager avoid-stalls votes-by-id merge-messages", "votes-by-id merge-messages", "tuned",
+      "eager avoid-stalls votes-by-id merge-messages", "votes-by-id merge-messages", "tuned", "direct", "tuned direct slow-disks",
     ]
     for cluster in clusters {
       try files.write(try trace("nodes=3 \(cluster)", Self.story.replacing("drop all\n", with: "")), to: "a\(cluster)")
     }
     let result = try traces(clusters.map { files.file("a\($0)").path })
-    #expect(result.status == 0 && result.output.hasPrefix("TLC accepts 8 traces"), "\(result.output)\(result.errors)")
+    #expect(result.status == 0 && result.output.hasPrefix("TLC accepts 10 traces"), "\(result.output)\(result.errors)")
   }
 
-  @Test("accepts random schedules", arguments: [[], ["--classic"], ["--tuned"]]) func random(track: [String]) throws {
+  @Test("accepts random schedules", arguments: [[], ["--classic"], ["--tuned"], ["--tuned", "--direct"]])
+  func random(track: [String]) throws {
     let result = try traces(["--seeds", "3"] + track)
     #expect(result.status == 0 && result.output.contains("TLC accepts 3 traces"), "\(result.output)\(result.errors)")
   }
@@ -110,7 +133,6 @@ struct ValidateCommandTests {
   }
 
   @Test("checks votes by content ID and merged messages") func optionalSettings() throws {
-    let files = try TemporaryFiles()
     // Both proposals are lost, and are retransmitted in one message.
     let story = "campaign 1\nsettle\npropose 2 x\npropose 2 y\ndrop all\nsettle\n"
     let whole = try trace("nodes=3 votes-by-id merge-messages", story)
@@ -124,11 +146,36 @@ struct ValidateCommandTests {
         "E2: a leader decides only"
       ),
     ]
-    for (number, one) in cases.enumerated() { try files.write(one.0, to: "\(number)") }
+    try expectVerdicts(cases)
+  }
+
+  @Test("checks direct commits, held reads and losses at compacted indexes") func directCommits() throws {
+    func direct(_ cluster: String, _ commands: String) throws -> String {
+      try trace("\(cluster) direct", "campaign 1;settle;\(commands)".replacing(";", with: "\n"))
+    }
+    let byVotes: String = try direct("nodes=5", "block 3>2 4>2 5>2 ack;put 2 k v;step 4;read 1 k;settle")
+    var cases: [(trace: String, rule: String)] = [
+      (byVotes, ""),
+      (byVotes.replacing(#""released""#, with: #""other""#), "E6.1: a follower commits only"),
+      (byVotes.replacing(#","direct":true"#, with: ""), "E2: payloads are omitted only"),
+      (byVotes.replacing(#""name":"Read""#, with: #""name":"AnswerRead""#), "E6.4: a read waits"),
+      (try direct("nodes=3 tuned", "cut 1>2 3>2;propose 1 a;step 6;compact 1;propose 2 x;step 4"), ""),
+    ]
+    for mutant in Self.directMutants {
+      cases.append((try direct(mutant.cluster, mutant.commands), ""))
+      cases.append((try direct("\(mutant.cluster) break=\(mutant.name)", mutant.commands), mutant.rule))
+    }
+    try expectVerdicts(cases)
+  }
+
+  /// Validates the traces in one run of TLC. Each must be rejected for its rule, or accepted if the rule is empty.
+  private func expectVerdicts(_ cases: [(trace: String, rule: String)]) throws {
+    let files = try TemporaryFiles()
+    for (number, one) in cases.enumerated() { try files.write(one.trace, to: "\(number)") }
     let lines = try traces(cases.indices.map { files.file("\($0)").path }).output.split(separator: "\n")
     for (number, one) in cases.enumerated() {
       let line = lines.first { $0.hasPrefix(files.file("\(number)").path + ":") }
-      #expect(one.1.isEmpty ? line == nil : line?.contains(one.1) == true, "\(number): \(line ?? "accepted")")
+      #expect(one.rule.isEmpty ? line == nil : line?.contains(one.rule) == true, "\(number): \(line ?? "accepted")")
     }
   }
 

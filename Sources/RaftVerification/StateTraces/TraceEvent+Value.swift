@@ -15,10 +15,18 @@ extension TraceEvent {
     switch detail {
     case .none, .progress, .changes, .voters: nil
     case .entries(let entries): StateTraceValue(["entries": StateTraceValue(entries)])
-    case .index(let index): StateTraceValue([name == .start ? "applied" : name == .fastCommit ? "barrier" : "index": .number(index)])
+    case .index(let index): StateTraceValue([indexKey: .number(index)])
     case .grants(let voters): StateTraceValue(["grants": StateTraceValue(voters)])
     case .work(let committed, let isWritten): StateTraceValue(["entries": StateTraceValue(committed), "written": .truth(isWritten)])
     case .disk(let state, let holdings): StateTraceValue(["disk": StateTraceValue(state, holdings)])
+    }
+  }
+
+  private var indexKey: String {
+    switch name {
+    case .start: "applied"
+    case .fastCommit: role == .leader ? "barrier" : "released"
+    default: "index"
     }
   }
 }
@@ -51,6 +59,8 @@ extension StateTraceValue {
       "entries": StateTraceValue(message.entries), "part": .number(UInt64(message.hintPart) + 1),
       "parts": .number(UInt64(max(message.hintPartCount, 1))), "round": .number(ReadOnlyRequests.number(in: message.context) ?? 0),
       "acceptsVotesByID": message.acceptsVotesByID ? .truth(true) : nil,
+      "direct": message.wantsDirectCommit ? .truth(true) : nil, "copy": message.isCopy ? .truth(true) : nil,
+      "released": message.release.map { .number($0.index) },
     ])
   }
 

@@ -14,7 +14,7 @@ struct StateTraceTotals {
     if verdict == .accepted { acceptedCount += 1 } else { refusedCount += 1 }
     switch verdict {
     case .accepted:
-      for case .word(let name)? in trace.lines.map({ $0["name"] }) { eventCounts[name, default: 0] += 1 }
+      for name in trace.lines.compactMap(Self.kind) { eventCounts[name, default: 0] += 1 }
       return nil
     case .unreadable(let line): return "\(line): cannot be evaluated; expected the fields that fastraft run --trace-form full writes"
     case .refused(let line, let rule):
@@ -23,6 +23,12 @@ struct StateTraceTotals {
       else { return "\(min(line, trace.lines.count)): \(rule)" }
       return "\(line): \(name) at S\(node) is refused: \(rule)"
     }
+  }
+
+  private static func kind(of line: StateTraceValue) -> String? {
+    guard case .word(let name)? = line["name"] else { return nil }
+    let isDirectCommit: Bool = name == "FastCommit" && line["role"] == .word("StateFollower")
+    return isDirectCommit ? "\(name) (direct)" : name
   }
 
   var eventLines: [String] { eventCounts.sorted { $0.key < $1.key }.map { "\($0.value)".padded(toColumns: 9, .right) + "  \($0.key)" } }
