@@ -2,6 +2,7 @@ import ArgumentParser
 import NcursesTerminal
 import Platform
 import Presentation
+import RaftLessons
 import RaftSession
 import RaftSimulation
 import TerminalUI
@@ -25,9 +26,13 @@ struct Show: ParsableCommand {
   func validate() throws {
     if file != nil && options.describesCluster {
       throw ValidationError(
-        "--nodes, --seed, --classic and --tuned apply only to a new cluster; "
+        "--nodes, --seed, --classic, --tuned, --direct and --network apply only to a new cluster; "
           + "expected a scenario to set them in its first line (cluster nodes=5 seed=7 fast)"
       )
+    }
+    try SiteNetwork.validate(sites: options.sites, file: options.network)
+    if options.network != nil && options.nodes != nil {
+      throw ValidationError("--nodes cannot be combined with --network; expected --sites to choose the nodes")
     }
     if options.plain && options.audience.isGiven {
       throw ValidationError("--present and --autoplay cannot be used with --plain")

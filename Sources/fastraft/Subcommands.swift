@@ -47,7 +47,7 @@ struct Subcommands: ParsableCommand {
   }
 
   private static func isOptionValue(at position: Int, in arguments: [String]) -> Bool {
-    position > 0 && ["--nodes", "--seed", "--theme", "--color", "--names"].contains(arguments[position - 1])
+    position > 0 && ["--nodes", "--seed", "--theme", "--color", "--names", "--network", "--sites"].contains(arguments[position - 1])
   }
 
   /// Rewrites arguments that are almost valid into a form that the parser accepts. It handles a pasted share token or link, a lesson name

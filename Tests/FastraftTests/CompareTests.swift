@@ -26,6 +26,31 @@ import Testing
     }
   }
 
+  @Test("--direct adds two modes") func direct() throws {
+    let output = try Fastraft.run(small + ["--direct"]).output
+    #expect(output.contains(/classic +fast +eager +tuned +acks +direct\n/))
+  }
+
+  @Test("A table of round trips gives the best leader and each site's wait") func sites() throws {
+    let files = try TemporaryFiles()
+    let table = "\u{FEFF}\tOslo\tNew York\tLima\r\nOslo\t\t90\t210\r\nNew York\t\t\t110\r\n"
+    try files.write(Array(#require(table.data(using: .utf16LittleEndian))), to: "rtt.txt")
+    let arguments = ["--network", "rtt.txt", "--sites", "oslo,new york,lima"]
+    let text = try Fastraft.run(["compare"] + arguments, in: files.directory).output
+    #expect(text.hasPrefix("The best leader is New York.") && text.contains("save 47% on average: 100 ms instead of 190 ms"))
+    #expect(text.contains(/Lima +classic +={20,} +200 ms/))
+
+    let json = try Fastraft.run(["compare", "--json"] + arguments, in: files.directory).output
+    let document = try #require(try JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any])
+    let waits = (document["sites"] as? [[String: Any]])?.map { ($0["milliseconds"] as? [String: Double])?["direct"] }
+    #expect(document["bestLeader"] as? String == "New York" && waits == [90, 90, 110])
+
+    let plain = try Fastraft.run(arguments + ["--plain", "--direct"], in: files.directory)
+    #expect(plain.status == 0 && plain.output.contains("1 for, 0 against, 2 needed"))
+    let unknown = try Fastraft.run(["--network", "rtt.txt", "--sites", "Olso,New York,Lima"], in: files.directory)
+    #expect(unknown.status == 2 && unknown.errors == "fastraft: rtt.txt: unknown site \"Olso\"; did you mean \"Oslo\"?\n")
+  }
+
   @Test("Every proposal commits when only a bare majority is alive") func degraded() throws {
     let result = try Fastraft.run(["compare", "--degraded", "--seeds", "1"])
     #expect(result.status == 0)
@@ -37,6 +62,9 @@ import Testing
     arguments: [
       (["--network", "moon"], "--network moon: expected one of datacenter regions far"),
       (["--loss", "1,x"], "--loss 1,x: expected percentages from 0 to 50, such as 0,1,5,10"),
+      (["--sites", "a,b,c"], "--sites: expected --network too, with a file of round trips"),
+      (["--network", "f.csv", "--sites", "a,b"], "--sites a,b: expected 3 to 9 names, separated by commas"),
+      (["--network", "f.csv", "--loss", "5"], "--loss does not apply to a file; expected a built-in network"),
       (["--seeds", "0"], "--seeds 0: expected a number from 1 to 1000"),
     ])
   func badArguments(arguments: [String], error: String) throws {

@@ -10,7 +10,7 @@ import Testing
     let driver = try ScreenDriver()
     driver.type(keys)
     let picture = driver.picture(100, 30)
-    #expect(picture.contains("CLASSIC by 37 ms: contention") && picture.contains("overall, classic leads by"), "\(picture)")
+    #expect(picture.contains("CLASSIC by 36 ms: contention") && picture.contains("overall, classic leads by"), "\(picture)")
   }
 
   @Test("A lost race is not blamed on the leader's proposing, which both lanes share") func leaderProposes() throws {

@@ -138,6 +138,6 @@ import Testing
   @Test("one long wait leaves the race's other bars and its logs readable") func longWait() {
     let driver = ScreenDriver.opening()
     driver.type("Fp\nLLKp\nL")
-    #expect(driver.shows("3 committed") && driver.shows("waited") && driver.picture(120, 36).matches(of: /x( t1)? ?✓/).count >= 8)
+    #expect(driver.shows("4 answered") && driver.shows("waited") && driver.picture(120, 36).matches(of: /x( t1)? ?✓/).count >= 8)
   }
 }

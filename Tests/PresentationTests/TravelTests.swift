@@ -220,7 +220,7 @@ import Testing
     let text = driver.picture(80, 24)
     #expect(text.contains("Fast track") && text.contains("Classic Raft"))
     #expect(text.contains("commits: fast 3/3, classic 3/3   overall, classic leads by"))
-    #expect(text.contains("the last 2 of 3") && text.contains("CLASSIC by 47 ms") && driver.shows("FAST by 11 ms"))
+    #expect(text.contains("the last 2 of 3") && text.contains("CLASSIC by 47 ms") && driver.shows("FAST by 10 ms"))
     // Switch the comparison of the two tracks from milliseconds to message delays, then rerun it from the start.
     driver.type("a")
     #expect(driver.picture(80, 24).contains("Message delays until") && driver.shows("FAST by 1 delay"))

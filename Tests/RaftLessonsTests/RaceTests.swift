@@ -20,14 +20,14 @@ import Testing
     script.settle()
     try script.perform(.propose(.id(NodeID(5)), "y"))
     script.settle()
-    #expect(script.race.rows.map { $0.marginMilliseconds?.signum() } == [1, 1])
+    #expect(script.race.rows.map { $0.marginMicroseconds?.signum() } == [1, 1])
     script.change { $0.network = .regions }
     #expect(script.isFinished)
-    #expect(script.race.rows.map { $0.marginMilliseconds?.signum() } == [-1, 1])
+    #expect(script.race.rows.map { $0.marginMicroseconds?.signum() } == [-1, 1])
     script.change { $0.appendsEagerly = true }
-    #expect(script.race.rows.map { $0.marginMilliseconds?.signum() } == [0, 1])
+    #expect(script.race.rows.map { $0.marginMicroseconds?.signum() } == [0, 1])
     script.change { $0 = RaceOptions(for: run.settings) }
-    #expect(script.race.rows.map { $0.marginMilliseconds?.signum() } == [1, 1])
+    #expect(script.race.rows.map { $0.marginMicroseconds?.signum() } == [1, 1])
   }
 
   @Test("A follower's proposal commits one message delay earlier on the fast track, at the leader and everywhere") func uncontended() throws
@@ -48,9 +48,37 @@ import Testing
     #expect(row.fast.fallBacks.isEmpty)
     #expect(try #require(row.fast.microseconds) < #require(row.classic.microseconds))
     #expect(
-      row.text == "x (S3): fast lane committed at index 2 (fast track) after 2 message delays; "
-        + "classic lane committed at index 2 (classic track) after 3 message delays; fast leads by 1 message delay")
+      row.text == "x (S3): fast lane committed at index 2 (fast track) and answered after 3 message delays; "
+        + "classic lane committed at index 2 (classic track) and answered after 4 message delays; fast leads by 1 message delay")
     #expect(race.standing.text == "the fast lane committed 1 of 1, the classic lane 1; fast leads by 1 message delay over 1 proposal")
+  }
+
+  @Test("Direct commits answer after two delays, even before the leader commits") func direct() throws {
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 jitter=0 tick=1s round-trips=20ms,200ms,200ms"))
+    for line in ["campaign 1", "settle", "propose 2 x", "settle"] { try run.perform(line: line) }
+    var script = RepeatableRace(replaying: run)
+    script.settle()
+    script.change { $0.commitsDirectly = true }
+    let row = try #require(script.race.rows.first)
+    #expect(row.fastProgress.delays == 2 && row.fastProgress.delaysAtLeader == 3 && row.classicProgress.delays == 4)
+    #expect(row.fastProgress.microseconds == 20_000 && row.fastProgress.microsecondsAtLeader == 30_000)
+    #expect(row.verdict == "The fast track wins by 20 ms.")
+  }
+
+  @Test("An answer by votes is no fallback, even if the leader committed on acknowledgements") func answeredByVotes() throws {
+    let trips = "70ms,70ms,120ms,155ms,100ms,200ms,200ms,140ms,260ms,115ms"
+    var race = Race(settings: try ScenarioSettings.parse("cluster direct jitter=0 tick=2s round-trips=\(trips)"))
+    for line in ["campaign 1", "settle", "propose 2 x", "settle"] { try race.perform(line: line) }
+    let result = try #require(race.rows.first).fast
+    #expect(result.track == .classic && result.microsecondsAtProposer == 120_000 && result.fallBacks.isEmpty)
+  }
+
+  @Test("A commit is no answer while the proposer is down") func crashedProposer() throws {
+    var race = try race("campaign 1\nsettle\npropose 3 x\ncrash 3\nsettle")
+    let row = try #require(race.rows.first)
+    #expect(row.fast.isCommitted && !row.fast.isAnswered && row.waitText == "both lanes are waiting for the proposer to restart")
+    for line in ["restart 3", "settle"] { try race.perform(line: line) }
+    #expect(race.rows.first?.verdict == "No winner: both lanes waited for the proposer to restart.")
   }
 
   @Test("The leader's own proposal gains nothing, and the row says why") func leaderProposes() throws {
@@ -180,10 +208,10 @@ import Testing
     for line in ["campaign 1", "settle", "crash 1", "propose 2 x", "settle", "propose 2 y", "settle"] { try race.perform(line: line) }
     let row = try #require(race.rows.first)
     #expect(row.classicProgress.retryCount > 0)
-    #expect(row.leader == nil && row.marginMilliseconds == nil)
+    #expect(row.leader == nil && row.marginMicroseconds == nil)
     #expect(row.verdict == "No winner: both lanes waited for an election.")
     #expect(race.rows.map(\.tag) == ["x", "y"])
-    #expect(race.rows.last?.marginMilliseconds != nil)
+    #expect(race.rows.last?.marginMicroseconds != nil)
     for run in [race.fast, race.classic] {
       let tags = run.cluster.commits.records.map(\.tag).filter { $0 == "x" || $0 == "y" }
       #expect(tags == ["x", "y"])
@@ -192,17 +220,17 @@ import Testing
 
   @Test("A difference within the jitter is a tie") func tie() throws {
     var row = try #require(try race("campaign 1\nsettle\npropose 3 x\nsettle").rows.first)
-    row.fast.microseconds = 26_000
-    row.classic.microseconds = 30_000
+    row.fast.microsecondsAtProposer = 26_000
+    row.classic.microsecondsAtProposer = 30_000
     #expect(row.verdict == "It is a tie.")
-    row.classic.microseconds = 33_000
+    row.classic.microsecondsAtProposer = 33_000
     #expect(row.verdict == "The fast track wins by 7 ms.")
-    // If both tracks take two message delays, each of the two messages can add jitter.
-    // A difference of up to twice the jitter is then a tie.
-    row.classic.delaysToCommit = 2
+    // If both tracks take three message delays, each of the three messages can add jitter.
+    // A difference of up to three times the jitter is then a tie.
+    row.classic.delaysAtProposer = 3
     #expect(row.verdict == "It is a tie.")
-    row.classic.microseconds = 17_000
-    #expect(row.verdict == "Classic Raft wins by 9 ms.")
+    row.classic.microsecondsAtProposer = 13_000
+    #expect(row.verdict == "Classic Raft wins by 13 ms.")
   }
 
   @Test("Commands that name messages are refused, with what is accepted") func refuses() throws {

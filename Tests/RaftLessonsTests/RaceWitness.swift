@@ -18,6 +18,8 @@ struct RaceWitness {
     var microseconds: UInt64?
     var known: [NodeID: Int?] = [:]
     var delaysEverywhere: Int?
+    var delaysAtProposer: Int?
+    var microsecondsAtProposer: UInt64?
   }
 
   private typealias Path = (request: RequestID?, delay: Int)
@@ -114,7 +116,11 @@ struct RaceWitness {
       fates[request]?.delays = delays
       fates[request]?.microseconds = record.time - fate.proposedAt
     }
-    if fates[request]?.index == index && fate.known[node] == nil { fates[request]?.known[node] = .some(delays) }
+    guard fates[request]?.index == index && fate.known[node] == nil else { return }
+    fates[request]?.known[node] = .some(delays)
+    guard node == request.client else { return }
+    fates[request]?.delaysAtProposer = delays
+    fates[request]?.microsecondsAtProposer = record.time - fate.proposedAt
   }
 
   /// Returns a description of what is wrong with a displayed result, if anything.
@@ -133,6 +139,9 @@ struct RaceWitness {
     if result.delaysToCommit != fate.delays { return "its path to the commit is \(fate.delays.map(String.init) ?? "none")" }
     if result.delaysEverywhere != fate.delaysEverywhere { return "everywhere after \(fate.delaysEverywhere.map(String.init) ?? "none")" }
     if result.microseconds != fate.microseconds { return "it took \(fate.microseconds ?? 0) µs" }
+    if result.microsecondsAtProposer != fate.microsecondsAtProposer || result.delaysAtProposer != fate.delaysAtProposer {
+      return "it was answered after \(fate.microsecondsAtProposer ?? 0) µs and \(fate.delaysAtProposer ?? 0) delays"
+    }
     for fallBack in result.fallBacks {
       let isGrounded =
         switch fallBack.kind {

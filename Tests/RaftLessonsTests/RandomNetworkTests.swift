@@ -10,7 +10,7 @@ import Testing
       let plan = NetworkPlan.random(seed: seed, nodeCount: nodeCount)
       for row in TrackComparison.measure(plan.followers.map(TrackWorkload.node), plan: plan, lossPermille: 0, seeds: 1...1, rounds: 3) {
         let classic = try #require(row[.classic].millisecondsAtProposer)
-        for mode in TrackMode.allCases {
+        for mode in TrackMode.indirect {
           let own = try #require(row[mode].millisecondsAtProposer)
           #expect(row[mode].committedCount == 3)
           ratios[mode, default: []] += [own.mean / classic.mean, own.p99 / classic.p99]

@@ -6,6 +6,7 @@ import RaftExport
 import RaftLessons
 import RaftRecording
 import RaftSession
+import RaftSimulation
 import RaftTraces
 import RaftTranscripts
 import RaftVerification
@@ -13,7 +14,7 @@ import UserFiles
 
 /// A parser of untrusted input. For any bytes, it must either return a value or throw an error.
 enum FuzzTarget: String, CaseIterable {
-  case scenario, lesson, transcript, token, theme, configuration, trace, message, order, events, homework
+  case scenario, lesson, transcript, token, theme, configuration, trace, message, order, events, homework, network
 
   /// Parses the bytes and uses the result as the program would.
   func take(_ bytes: [UInt8]) {
@@ -34,10 +35,20 @@ enum FuzzTarget: String, CaseIterable {
     case .theme: _ = try? ThemeLibrary.read(text, file: "input.toml")
     case .configuration: _ = try? Configuration.read(text, file: "input.toml")
     case .trace: Self.takeTrace(text)
+    case .network: Self.takeNetwork(text)
     case .order:
       if let order = FaultCommand(text) { precondition(FaultCommand("\(order)") == order, "the fault command does not round-trip") }
     case .message, .token, .events, .homework: break
     }
+  }
+
+  /// Reads a table of round trips. Its first sites must form a cluster that answers writes and can be saved.
+  private static func takeNetwork(_ text: String) {
+    guard let table = try? RoundTripTable(text), let found = try? table.network(of: Array(table.siteNames.prefix(3))) else { return }
+    precondition((try? SiteComparison.measure(.direct, on: found.network, leader: 0)) != nil, "a write is not answered")
+    var settings = ClusterSettings()
+    found.network.apply(to: &settings, leader: 0)
+    precondition((try? Scenario.parse(settings.line, file: "input"))?.settings == settings, "the cluster line does not round-trip")
   }
 
   /// Uses the input in two ways: as a scenario, from which it generates a state trace, and as a state trace for the model checker.

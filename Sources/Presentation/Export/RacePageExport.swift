@@ -31,6 +31,8 @@ public enum RacePageExport {
     let proposals: String = names.render { rows.jsonArray(json(of:)) }
     let data: String = JSONText.object([
       ("start", "\(start)"), ("end", "\(end)"), ("proposals", proposals), ("axis", axis.json), ("lanes", lanes),
+      ("precision", "\(RacePrecision(race.fast.settings).rawValue)"), ("sites", race.fast.settings.siteNames.jsonArray { $0.json }),
+      ("isDirect", "\(race.fast.settings.options[.direct])"),
     ])
     return WebPage.race.text(title: title, data: data)
   }
@@ -45,6 +47,9 @@ public enum RacePageExport {
   }
 
   private static func json(of result: ProposalResult) -> String {
-    JSONText.object([("time", result.microseconds.jsonOrNull { "\($0)" }), ("delays", result.delaysToCommit.jsonOrNull { "\($0)" })])
+    JSONText.object([
+      ("time", result.microsecondsAtProposer.jsonOrNull { "\($0)" }), ("delays", result.delaysAtProposer.jsonOrNull { "\($0)" }),
+      ("leaderTime", result.microseconds.jsonOrNull { "\($0)" }),
+    ])
   }
 }

@@ -31,7 +31,7 @@ struct RaceDrawing {
     drawStatus(in: whole.row(0))
     guard whole.size.holds(Self.sizeMin) else { return }
     var free: Rect = whole.rows(1, count: whole.height - 3)
-    drawOptions(in: free.takeTop(1))
+    RaceOptionsLine(mode).draw(in: free.takeTop(1), on: &canvas)
     let headline = wording.headline
     if mode.isPresented && free.height >= Self.heightForBanner {
       headline.draw(in: free.takeTop(3), on: &canvas)
@@ -58,7 +58,8 @@ struct RaceDrawing {
     guard !rect.isEmpty else { return }
     let halves: [Rect] = rect.splitColumns([.share(1), .share(1)], gap: 1)
     let last: RaceRow? = mode.race.rows.last
-    for (lane, (title, run)) in [("Fast track", mode.race.fast), ("Classic Raft", mode.race.classic)].enumerated() {
+    let fastTitle = mode.script.options.commitsDirectly ? "Fast track, direct commits" : "Fast track"
+    for (lane, (title, run)) in [(fastTitle, mode.race.fast), ("Classic Raft", mode.race.classic)].enumerated() {
       switch view {
       case .clusters:
         let history: MessageHistory = run.messageHistory(from: run.cursor - Self.rivalEventCount)
@@ -66,41 +67,26 @@ struct RaceDrawing {
         let moment = PictureMoment(event: run.cursor, time: mode.shownTime ?? mode.race.time, isPlaying: mode.play.isPlaying)
         ClusterDrawing(view: cluster, look: ClusterLook(selectedNode: mode.selectedNode), moment: moment, run: run)
           .drawPane(title: title, in: halves[lane], places: &places[lane], on: &canvas)
-      case .messages: drawDiagram(title, run, from: (lane == 0 ? last?.fast : last?.classic)?.proposedByEvent, in: halves[lane])
+      case .messages: drawDiagram(title, run, from: lane == 0 ? last?.fast : last?.classic, in: halves[lane])
       case .logs: drawLogs(title, run, in: halves[lane])
       }
     }
   }
 
-  /// Draws the race's settings, such as the loss rate, each with the key that changes it.
-  private mutating func drawOptions(in rect: Rect) {
-    let options: RaceOptions = mode.script.options
-    let items: [(action: Action, name: String, value: String)] = [
-      (.nextNetwork, "network", options.network?.title ?? "unchanged"), (.rowDown, "proposer", nodeName(mode.selectedNode)),
-      (.loseMore, "loss", "\(options.lossPermille / 10)%"), (.eagerAppend, "eager append", options.appendsEagerly ? "on" : "off"),
-    ]
-    var column: Int = 1
-    for item in items {
-      let keys: [Action] = item.action == .rowDown ? [.rowDown, .rowUp] : [item.action]
-      let text: StyledText =
-        StyledText(keys.map(canvas.keys.name).joined(separator: " "), .text, .bold) + StyledText(" \(item.name): ", .dim)
-        + StyledText(item.value)
-      canvas.write(text, row: 0, column: column, in: rect)
-      if let key = canvas.keys.keys(of: item.action).first { canvas.hit(rect.columns(column, count: text.columns), .key(key)) }
-      column += text.columns + (rect.width >= 90 ? 4 : 2)
-    }
-  }
-
   /// Draws a cluster's messages since the last proposal.
-  private mutating func drawDiagram(_ title: String, _ run: Run, from proposal: Int?, in place: Rect) {
+  private mutating func drawDiagram(_ title: String, _ run: Run, from proposal: ProposalResult?, in place: Rect) {
     let room: Rect = Panel(title).draw(in: place, glyphs: glyphs, on: &canvas.buffer)
-    let history: MessageHistory? = proposal.map { run.messageHistory(from: max($0, run.cursor - Self.eventCountMax)) }
+    let history: MessageHistory? = proposal.map { run.messageHistory(from: max($0.proposedByEvent, run.cursor - Self.eventCountMax)) }
     var view: ClusterView = run.clusterView(indexes: 1...1, history: history, tallyCount: 0)
     // Hide the messages that were delivered after the proposal committed, so that they don't scroll the proposal out of view.
+    // Keep the one that told the proposer.
     if let end = view.sequence.lastIndex(where: { $0.note?.kind == .commit }),
       !view.sequence[end...].contains(where: { $0.note?.kind.isOpening == true })
     {
-      view.sequence = view.sequence[...end] + view.sequence[(end + 1)...].filter { $0.isPending }
+      let later = view.sequence[(end + 1)...].filter { row in
+        row.isPending || row.group?.messages.contains { $0.endedIn == proposal?.answeredByEvent } == true
+      }
+      view.sequence = view.sequence[...end] + later
     }
     SequenceDrawing(view: view).draw(in: room, framedBy: place, on: &canvas)
   }
@@ -134,15 +120,14 @@ struct RaceDrawing {
     let rows = mode.race.rows
     let width = frame.inset(columns: 2).width
     var lines: [StyledText] = []
-    var title: String = mode.unit == .time ? "Time until the leader commits" : "Message delays until the leader commits"
+    var title: String = mode.unit == .time ? "Time until the client is answered" : "Message delays until the client is answered"
     if rows.isEmpty {
       lines = [StyledText(wording.invitation(keys: canvas.keys))]
     } else {
       if !overallResultFitsInStatus && rows.count > 1 {
         lines = glyphs.show(StyledText(wording.overallResultText, .title, .bold)).wrapped(toColumns: width)
       }
-      let bars: RaceBars = RaceBars(
-        rows: rows, unit: mode.unit, hasEqualDelays: mode.race.fast.settings.latencyMatrix.isEmpty, glyphs: glyphs)
+      let bars = RaceBars(rows: rows, unit: mode.unit, settings: mode.race.fast.settings, glyphs: glyphs)
       let pairs: [[StyledText]] = bars.pairs(width: width, height: frame.height - 2 - lines.count)
       lines += pairs.joined()
       if pairs.count < rows.count { title += ": the last \(pairs.count) of \(rows.count)" }
@@ -151,7 +136,12 @@ struct RaceDrawing {
     for (row, line) in lines.enumerated() { canvas.write(line, row: row, in: room) }
     let traffic: (fast: RaceTraffic, classic: RaceTraffic) = mode.race.traffic
     let unit: String = "\(canvas.keys.name(of: .changeLook)) \(mode.unit == .time ? "for delays" : "for time")"
-    let notes: [String] = ["total sent: fast \(traffic.fast.text); classic \(traffic.classic.text)", unit]
+    let mark = "\(RaceBar.mark) leader commits"
+    var sent = "total sent: fast \(traffic.fast.text); classic \(traffic.classic.text)"
+    if "\(mark)  \(sent)".columns > frame.width - Canvas.legendMargin {
+      sent = "messages: fast \(traffic.fast.messageCount), classic \(traffic.classic.messageCount)"
+    }
+    let notes: [String] = [mark, sent, unit]
     canvas.writeLegend(notes.map { StyledText($0, .dim) }, below: frame)
   }
 }

@@ -28,6 +28,8 @@ struct RaceMode: Component {
     KeyHintSpec(.loseMore, label: "loss", help: "Rerun the race with more message loss.", place: .help),
     KeyHintSpec(
       .eagerAppend, label: "eager", help: "Toggle eager append (appending before votes arrive) and rerun the race.", place: .help),
+    KeyHintSpec(
+      .directCommits, label: "direct", help: "Toggle direct commits (the proposer counts for itself) and rerun the race.", place: .help),
     KeyHintSpec(.crash, label: "crash", help: "Crash the selected node in both clusters."),
     KeyHintSpec(.restart, label: "restart", help: "Restart the selected node."),
     KeyHintSpec(.campaign, label: "elect", help: "Start an election at the selected node."), KeyHintSpec.rows("proposer", place: .help),
@@ -44,6 +46,7 @@ struct RaceMode: Component {
     KeyBinding(onTop: [.character("n")], .nextNetwork, "In race mode: rerun with different network latencies."),
     KeyBinding(
       onTop: [.character("f")], .eagerAppend, "In race mode: toggle eager append (the leader appends without waiting for votes)."),
+    KeyBinding(onTop: [.character("D")], .directCommits, "In race mode: toggle direct commits (the proposer counts for itself)."),
   ]
   static let openingKey = OpeningKey(
     [.character("F")], .race, .cluster, "race", "Race the fast track against classic Raft with the same seed, network and proposals."
@@ -189,6 +192,11 @@ struct RaceMode: Component {
     case .nextNetwork:
       script.change { $0.network = Self.next(after: $0.network, in: Self.networks) }
       notice = "race restarted: " + (script.options.network?.title ?? "same network as your run")
+    case .directCommits:
+      script.change { $0.commitsDirectly.toggle() }
+      notice = "race restarted: the proposer " + (script.options.commitsDirectly ? "counts for itself" : "waits for the leader's commit")
+    case .eagerAppend where script.options.commitsDirectly:
+      notice = "direct commits always append eagerly; \(context.keys.name(of: .directCommits)) turns them off"
     case .eagerAppend:
       script.change { $0.appendsEagerly.toggle() }
       notice = "race restarted: the leader " + (script.options.appendsEagerly ? "appends a proposal at once" : "waits for votes first")

@@ -12,8 +12,8 @@ struct RaceWording {
   /// A sentence that compares how many message delays (network hops) the latest proposal took on the fast and classic tracks. Fewer hops
   /// don't always mean less time.
   var explanation: String {
-    guard !hasLeaderChanged, let row = mode.race.rows.last, !row.hasWaited, let fast = row.fast.delaysToCommit,
-      let classic = row.classic.delaysToCommit, mode.race.rows.count(where: { $0.proposedAt == row.proposedAt }) == 1
+    guard !hasLeaderChanged, let row = mode.race.rows.last, !row.hasWaited, let fast = row.fast.delaysAtProposer,
+      let classic = row.classic.delaysAtProposer, mode.race.rows.count(where: { $0.proposedAt == row.proposedAt }) == 1
     else { return "" }
     let scope: String = mode.race.rows.count > 1 ? " for the last proposal" : ""
     return fast == classic
@@ -40,16 +40,16 @@ struct RaceWording {
     return Banner(text: "\(track == .fast ? "The fast track" : "Classic Raft") wins by \(lead.amount)\(scope)", role: lead.role)
   }
 
-  /// Whether the leader has crashed or changed since the last proposal committed.
+  /// Whether the leader has crashed or changed since the last proposal was answered.
   private var hasLeaderChanged: Bool {
-    guard let row = mode.race.rows.last, row.classic.isCommitted, let taken = row.fast.microseconds else { return false }
+    guard let row = mode.race.rows.last, row.classic.isAnswered, let taken = row.fast.microsecondsAtProposer else { return false }
     let run = mode.race.fast
     let elected = run.milestones.last { $0.kind == .election }.flatMap {
       $0.event > row.fast.proposedByEvent ? run.record(of: $0.event) : nil
     }
     let electedAt = elected?.time ?? 0
-    let committedAt = row.proposedAt + taken
-    return run.leaderID == nil || electedAt > committedAt
+    let answeredAt = row.proposedAt + taken
+    return run.leaderID == nil || electedAt > answeredAt
   }
 
   /// The overall result of the race, in milliseconds or message delays to match the bars.
@@ -74,7 +74,8 @@ struct RaceWording {
   func invitation(keys: KeyMap) -> String {
     let start = "Press \(keys.name(of: .playPause)) or \(keys.name(of: .forward)) to start."
     if mode.script.hasPendingSteps { return start + " Both clusters will replay your run with their own timing." }
-    let proposer = nodeName(mode.selectedNode)
+    let site = mode.race.fast.settings.siteName(of: mode.selectedNode)
+    let proposer = nodeName(mode.selectedNode) + (site.map { " (\($0))" } ?? "")
     let clusters = [mode.race.fast.cluster, mode.race.classic.cluster]
     if clusters.allSatisfy({ $0.running(mode.selectedNode) == nil }) {
       return "\(proposer) is down. Press \(keys.name(of: .restart)) to restart it."

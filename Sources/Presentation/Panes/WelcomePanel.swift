@@ -1,3 +1,5 @@
+import RaftSession
+import RaftSimulation
 import TerminalUI
 
 /// The introduction shown at startup. It replaces the lower panes until a key is pressed.
@@ -15,7 +17,8 @@ enum WelcomePanel {
     return choices.first { key == .character($0.key) }?.command
   }
 
-  static func draw(in rect: Rect, on canvas: inout Canvas) {
+  static func draw(in rect: Rect, _ context: RenderContext, on canvas: inout Canvas) {
+    let offersRace = context.source.run.map { $0.settings.fastPath && !$0.settings.siteNames.isEmpty } == true
     let keys: KeyMap = canvas.keys
     canvas.hit(rect, .nothing)
     let inside: Rect = Panel(StyledText("Welcome", .title, .bold), isFocused: true).draw(
@@ -27,7 +30,11 @@ enum WelcomePanel {
     }
     let steps: String = "type a value, press Enter, then press \(keys.name(of: .forward)) to step"
     let play: String = "Try it yourself: " + (width < widthMax ? "propose a value" : steps)
-    options.append((keys.name(of: .propose), play, keys.keys(of: .propose).first))
+    if offersRace {
+      options.insert((keys.name(of: .race), "Race both tracks on your network", keys.keys(of: .race).first), at: 0)
+    } else {
+      options.append((keys.name(of: .propose), play, keys.keys(of: .propose).first))
+    }
     for (number, option) in options.enumerated() {
       if inside.height >= 9 || (number == 0 && inside.height >= 6) { lines.append((StyledText(), nil)) }
       lines.append((StyledText(" \(option.name) ", .leader, [.bold, .reverse]) + StyledText("  " + option.text), option.key))

@@ -62,7 +62,7 @@ extension ClusterScreen {
       canvas.drawSizeNotice(in: layout.notice)
       return context
     }
-    if focus.showsWelcome { WelcomePanel.draw(in: layout.lower, on: &canvas) } else { drawLines(layout, context, on: &canvas) }
+    if focus.showsWelcome { WelcomePanel.draw(in: layout.lower, context, on: &canvas) } else { drawLines(layout, context, on: &canvas) }
     let line = (notice ?? standingNotice).map { StyledText(" " + $0.text, $0.role) } ?? trace?.sourceLine.map { StyledText(" " + $0, .dim) }
     if let line { canvas.write(line, row: 0, in: layout.notice) }
     return context

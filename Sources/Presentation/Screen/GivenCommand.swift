@@ -27,6 +27,11 @@ enum GivenCommand {
     if let reason = copy.obstacle { return .problem("Cannot start from here: \(reason).") }
 
     var settings = source.run?.settings ?? ClusterSettings(fastPath: view.fastTrack != .unsupported)
+    let keepsNumbers = voters.map { Int($0.id) } == Array(1...settings.nodeCount)
+    if !keepsNumbers {
+      settings.siteNames = []
+      settings.latencyMatrix = []
+    }
     settings.nodeCount = voters.count
     settings.learnerCount = learners.count
     settings.dropsWhenDown = true

@@ -1,30 +1,34 @@
 
 // The race page.
-const milliseconds = (time) => `${Math.floor(time / 1000)} ms`;
-const longest = data.proposals.reduce((most, { at, fast, classic }) => Math.max(most, fast.time ?? data.end - at, classic.time ?? data.end - at), 1);
+const milliseconds = (time) => `${((time - (time % data.precision)) / 1000).toFixed(data.precision < 1000 ? 2 : 0)} ms`;
+const extent = (at, { time, leaderTime }) => Math.max(time ?? data.end - at, leaderTime ?? 0);
+const longest = data.proposals.reduce((most, { at, fast, classic }) => Math.max(most, extent(at, fast), extent(at, classic)), 1);
+const sites = new Map(data.sites.map((site, position) => [`S${position + 1}`, ` (${site})`]));
 let now = data.end;
 let animation = null;
 
 // Give the diagrams of both clusters the same width, so that they are drawn at the same scale.
 const width = Math.max(...data.lanes.map((lane) => lane.diagram.width));
 const lanes = data.lanes.map((lane, position) => {
-  show(document.querySelectorAll("h2 small")[position], lane.traffic);
+  show(document.querySelectorAll("h2 small")[position], (position === 0 && data.isDirect ? "direct commits, " : "") + lane.traffic);
   return { ...lane, draw: drawTimeDiagram(document.querySelectorAll(".lane")[position], { ...lane.diagram, width }) };
 });
 
 function drawProposal(proposal) {
   const passed = Math.max(0, now - proposal.at);
-  const isCommitted = ({ time }) => time !== null && passed >= time;
+  const isAnswered = ({ time }) => time !== null && passed >= time;
   const bars = [["fast", "self"], ["classic", "leader"]].map(([track, ink]) => {
-    const { time, delays } = proposal[track];
+    const { time, delays, leaderTime } = proposal[track];
     const bar = html("i", { class: ink });
     bar.style.width = `${(100 * Math.min(passed, time ?? passed)) / longest}%`;
+    const mark = leaderTime !== null && passed >= leaderTime && span("commit-mark", "▲");
+    if (mark) mark.style.left = `${(100 * leaderTime) / longest}%`;
     const count = delays === null ? "" : `, ${delays} ${delays === 1 ? "delay" : "delays"}`;
-    const result = isCommitted(proposal[track]) ? span("committed bold", `${milliseconds(time)}${count} ✓`) : span("quiet", `${milliseconds(passed)} …`);
-    return [span(`${ink} bold`, `${track} `), html("div", {}, bar), result];
+    const result = isAnswered(proposal[track]) ? span("committed bold", `${milliseconds(time)}${count} ✓`) : span("quiet", `${milliseconds(passed)} …`);
+    return [span(`${ink} bold`, `${track} `), html("div", {}, bar, mark), result];
   });
-  const verdict = isCommitted(proposal.fast) && isCommitted(proposal.classic) && [span("bold", `${proposal.verdict} `), proposal.reasons.join(" ")];
-  return html("div", { class: "proposal" }, html("b", {}, `‘${proposal.value}’ at ${proposal.node}`), bars, html("p", {}, verdict));
+  const verdict = isAnswered(proposal.fast) && isAnswered(proposal.classic) && [span("bold", `${proposal.verdict} `), proposal.reasons.join(" ")];
+  return html("div", { class: "proposal" }, html("b", {}, `‘${proposal.value}’ at ${proposal.node}${sites.get(proposal.node) ?? ""}`), bars, html("p", {}, verdict));
 }
 
 function go(time) {

@@ -30,6 +30,7 @@ public struct Race: Sendable {
     fastLane = RaceLane(settings: settings, lossPermille: lossPermille)
     settings.fastPath = false
     settings.options[.eager] = false
+    settings.options[.direct] = false
     settings.mutants = []
     classicLane = RaceLane(settings: settings, lossPermille: lossPermille)
   }
@@ -176,7 +177,8 @@ extension Race {
       return RaceRow(
         request: first.request, tag: first.tag, proposedAt: first.proposedAt, fast: fastLane.result(of: submission),
         classic: classicLane.result(of: other), fastProgress: fastLane.progress(of: submission),
-        classicProgress: classicLane.progress(of: other), jitterMicroseconds: fast.settings.jitterMicroseconds)
+        classicProgress: classicLane.progress(of: other), jitterMicroseconds: fast.settings.jitterMicroseconds,
+        precision: RacePrecision(fast.settings))
     }
   }
 

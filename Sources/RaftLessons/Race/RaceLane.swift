@@ -22,6 +22,8 @@ struct RaceLane: Sendable {
     var attemptTerm: Term?
     var ticksSinceAttempt: Int = 0
     var sawElection: Bool = false
+    var sawProposerDown: Bool = false
+    var isAnswered: Bool = false
     /// The position in `lane.proposals` of the first attempt that committed.
     var committedAttempt: Int?
   }
@@ -82,12 +84,14 @@ struct RaceLane: Sendable {
   }
 
   private mutating func updateSubmissions(afterTick: Bool) {
-    for position in submissions.indices where submissions[position].committedAttempt == nil {
+    for position in submissions.indices where !submissions[position].isAnswered {
       var submission: Submission = submissions[position]
       let term: Term? = leaderTerm
       if afterTick { submission.ticksSinceAttempt += 1 }
       if term == nil || term != submission.firstTerm { submission.sawElection = true }
-      submission.committedAttempt = submission.attempts.first { lane.proposals[$0].result.isCommitted }
+      if cluster.running(submission.node) == nil { submission.sawProposerDown = true }
+      submission.committedAttempt = submission.committedAttempt ?? submission.attempts.first { lane.proposals[$0].result.isCommitted }
+      submission.isAnswered = submission.committedAttempt.map { lane.proposals[$0].result.isAnswered } == true
       submissions[position] = submission
     }
   }
@@ -176,27 +180,38 @@ extension RaceLane {
     let elapsed: UInt64 = cluster.time - min(first.proposedAt, cluster.time)
     let wait: RaceWait? = wait(of: submission, outcome)
     return RaceProgress(
-      isCommitted: outcome.isCommitted, delays: outcome.isCommitted ? outcome.delaysToCommit : inFlight.map { max($0 - 1, 0) },
-      microseconds: outcome.microseconds ?? elapsed, retryCount: submission.attempts.count - 1, wait: wait,
-      isWaiting: wait == .link || wait == .election && !outcome.isCommitted && leaderTerm == nil)
+      isAnswered: outcome.isAnswered, delays: outcome.isAnswered ? outcome.delaysAtProposer : inFlight.map { max($0 - 1, 0) },
+      microseconds: outcome.microsecondsAtProposer ?? elapsed, delaysAtLeader: outcome.delaysToCommit,
+      microsecondsAtLeader: outcome.microseconds, retryCount: submission.attempts.count - 1, wait: wait,
+      isWaiting: !outcome.isAnswered && isOngoing(wait, at: submission.node))
+  }
+
+  private func isOngoing(_ wait: RaceWait?, at proposer: NodeID) -> Bool {
+    switch wait {
+    case .link: true
+    case .election: leaderTerm == nil
+    case .restart: cluster.running(proposer) == nil
+    case .retry, nil: false
+    }
   }
 
   private func wait(of submission: Submission, _ result: ProposalResult) -> RaceWait? {
+    if submission.sawProposerDown { return .restart }
     if submission.sawElection {
       let isCutOff: Bool =
         cluster.leader.flatMap(cluster.running).map {
           cluster.network.isCut(Link(from: submission.node, to: $0.replica.id)) && !isAppended(submission, at: $0)
         } == true
-      return isCutOff && !result.isCommitted ? .link : .election
+      return isCutOff && !result.isAnswered ? .link : .election
     }
     if submission.attempts.count > 1 { return .retry }
     // Backing off and waiting for votes are inherent costs of the fast track. Don't report them as a `RaceWait`, because that would exclude
     // the proposal from the race's score.
     let ownCosts: [FallBack.Kind] = [.lostIndex, .splitVote, .decidedAlone]
     if result.fallBacks.contains(where: { ownCosts.contains($0.kind) }) { return nil }
-    // `delaysToCommit` is nil if a tick or another request triggered the commit. If such a proposal also took at least one tick to commit,
+    // `delaysAtProposer` is nil if a tick or another request triggered the answer. If such a proposal also took at least one tick,
     // assume that a message was retransmitted.
-    guard let microseconds = result.microseconds, result.delaysToCommit == nil else { return nil }
+    guard let microseconds = result.microsecondsAtProposer, result.delaysAtProposer == nil else { return nil }
     return microseconds >= cluster.settings.tickMicroseconds ? .retry : nil
   }
 }

@@ -8,13 +8,20 @@ public struct RaceOptions: Hashable, Sendable {
   public var lossPermille: Int = 0
   /// Whether the leader of the fast-track cluster appends a proposal as soon as it arrives, without waiting for votes.
   public var appendsEagerly: Bool
+  /// Whether a proposer in the fast-track cluster counts acknowledgements and votes itself (rule E6).
+  public var commitsDirectly: Bool
 
-  public init(for settings: ClusterSettings) { appendsEagerly = settings.options[.eager] }
+  public init(for settings: ClusterSettings) {
+    appendsEagerly = settings.options[.eager]
+    commitsDirectly = settings.options[.direct]
+  }
 
   func applied(to settings: ClusterSettings) -> ClusterSettings {
     var settings: ClusterSettings = settings
     settings.options[.eager] = appendsEagerly
+    settings.options[.direct] = commitsDirectly
     guard let network else { return settings }
+    settings.siteNames = []
     // Place the last node at the network plan's last location, which is the remote one. The other nodes share the remaining locations.
     let last: Int = network.microseconds.count - 1
     let sites: [Int] = (0..<settings.nodeCount).map { $0 == settings.nodeCount - 1 ? last : $0 % last }

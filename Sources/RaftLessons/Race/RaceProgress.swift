@@ -1,11 +1,16 @@
 /// The progress of a proposal in one of the two clusters of a race.
 public struct RaceProgress: Hashable, Sendable {
-  public var isCommitted: Bool
-  /// The number of message delays (network hops) from the proposal until its commit, or until now if it is uncommitted. Nil if the client
-  /// had to retry, if a tick or another request triggered the commit, or if none of the uncommitted proposal's messages is in flight.
+  /// Whether the proposer knows of the commit, and so has answered its client.
+  public var isAnswered: Bool
+  /// The number of message delays (network hops) from the proposal until its answer, or until now. Nil if the client had to retry, if a
+  /// tick or another request triggered the answer, or if none of the unanswered proposal's messages is in flight.
   public var delays: Int?
-  /// The time from the proposal until its commit, or until now if it is uncommitted.
+  /// The time from the proposal until its answer, or until now.
   public var microseconds: UInt64
+  /// The message delays until the leader committed. After a direct commit, there may be more of them than ``delays``.
+  public var delaysAtLeader: Int?
+  /// The time until the leader committed.
+  public var microsecondsAtLeader: UInt64?
   /// The number of times the client has retried.
   public var retryCount: Int
   /// What the proposal had to wait for, if anything.
@@ -17,19 +22,22 @@ public struct RaceProgress: Hashable, Sendable {
   var waitText: String? { wait == .retry && retryCount == 0 ? "at least one tick" : wait?.text }
 }
 
-/// The reason that a commit was delayed: an election or a retry. Such a delay depends on timers and chance, not on which track was used.
+/// The reason that an answer was delayed. Such a delay depends on timers and chance, not on which track was used.
 public enum RaceWait: Hashable, Sendable {
   case election
   /// A client retry or a node's retransmission.
   case retry
   /// A new leader was elected on the other side of a cut link.
   case link
+  /// The proposer crashed before it could answer.
+  case restart
 
   var text: String {
     switch self {
     case .election: "an election"
     case .retry: "a retry"
     case .link: "a link to the new leader"
+    case .restart: "the proposer to restart"
     }
   }
 }

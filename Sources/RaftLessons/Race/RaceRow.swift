@@ -16,6 +16,7 @@ public struct RaceRow: Hashable, Sendable {
   public var classicProgress: RaceProgress
   /// The most that jitter can add to one message's latency.
   public var jitterMicroseconds: UInt64
+  public var precision: RacePrecision
 
   /// Whether the proposal waited for an election or a retry in either cluster. Such a proposal has no winner.
   public var hasWaited: Bool { fastProgress.wait != nil || classicProgress.wait != nil }
@@ -33,53 +34,48 @@ public struct RaceRow: Hashable, Sendable {
     return parts.isEmpty ? nil : parts.joined(separator: " and ")
   }
 
-  /// How many milliseconds sooner the fast-track cluster committed: negative if it was slower, and 0 if jitter can explain the difference.
-  /// Nil if either cluster waited for an election or a retry, or has not committed.
-  public var marginMilliseconds: Int? {
-    guard !hasWaited, let microseconds = microsecondsAhead, let milliseconds = millisecondsAhead else { return nil }
-    // A difference that jitter can explain is a tie. If both commits took the same number of message delays, allow for jitter in each of
+  /// How much sooner the fast-track cluster answered: negative if it was slower, and 0 if jitter can explain the difference. Each time is
+  /// rounded first, so that the numbers on the screen add up. Nil if either cluster waited for an election or a retry, or has not answered.
+  public var marginMicroseconds: Int64? {
+    guard !hasWaited, let one = fast.microsecondsAtProposer, let other = classic.microsecondsAtProposer else { return nil }
+    // A difference that jitter can explain is a tie. If both answers took the same number of message delays, allow for jitter in each of
     // those delays. Otherwise, allow for jitter in only one.
-    let messageCount: Int = delaysAhead == 0 ? max(fast.delaysToCommit ?? 1, 1) : 1
-    return microseconds.magnitude <= jitterMicroseconds * UInt64(messageCount) ? 0 : milliseconds
+    let messageCount: Int = delaysAhead == 0 ? max(fast.delaysAtProposer ?? 1, 1) : 1
+    let isTie = max(one, other) - min(one, other) <= jitterMicroseconds * UInt64(messageCount)
+    return isTie ? 0 : precision.roundedDown(other) - precision.roundedDown(one)
   }
 
-  /// The outcome as a sentence, or nil until both clusters have committed the proposal.
+  /// The outcome as a sentence, or nil until both clusters have answered the proposal.
   public var verdict: String? {
-    guard fast.isCommitted && classic.isCommitted else { return nil }
+    guard fast.isAnswered && classic.isAnswered else { return nil }
     if let waitText { return "No winner: \(waitText)." }
-    guard let margin = marginMilliseconds, margin != 0 else { return "It is a tie." }
-    return "\(margin > 0 ? "The fast track" : "Classic Raft") wins by \(abs(margin)) ms."
+    guard let margin = marginMicroseconds, margin != 0 else { return "It is a tie." }
+    return "\(margin > 0 ? "The fast track" : "Classic Raft") wins by \(precision.text(margin.magnitude))."
   }
 
-  /// How much sooner the fast-track cluster committed. Negative if it was slower, and nil until both clusters have committed.
+  /// How much sooner the fast-track cluster answered. Negative if it was slower, and nil until both clusters have answered.
   public var microsecondsAhead: Int64? {
-    guard let one = fast.microseconds, let other = classic.microseconds else { return nil }
+    guard let one = fast.microsecondsAtProposer, let other = classic.microsecondsAtProposer else { return nil }
     return Int64(other) - Int64(one)
-  }
-
-  /// ``microsecondsAhead`` in whole milliseconds. Each time is rounded down before subtracting, so that the numbers on the screen add up.
-  public var millisecondsAhead: Int? {
-    guard let one = fast.microseconds, let other = classic.microseconds else { return nil }
-    return Int(clamping: Int64(other / 1000) - Int64(one / 1000))
   }
 
   /// The number of message delays that the fast track saved, negative if it needed more. Nil if either cluster waited for an election or a
   /// retry, or has no delay count.
   public var delaysAhead: Int? {
-    guard !hasWaited, let one = fast.delaysToCommit, let other = classic.delaysToCommit else { return nil }
+    guard !hasWaited, let one = fast.delaysAtProposer, let other = classic.delaysAtProposer else { return nil }
     return other - one
   }
 
-  /// The track that committed this proposal sooner. The comparison uses message delays if both clusters have a delay count, and elapsed
+  /// The track that answered this proposal sooner. The comparison uses message delays if both clusters have a delay count, and elapsed
   /// time otherwise. Nil for a tie, or if either cluster waited for an election or a retry.
   public var leader: CommitTrack? {
     if hasWaited { return nil }
-    switch (fast.isCommitted, classic.isCommitted) {
+    switch (fast.isAnswered, classic.isAnswered) {
     case (true, false): return .fast
     case (false, true): return .classic
     case (false, false): return nil
     case (true, true):
-      let difference: Int = delaysAhead ?? marginMilliseconds ?? 0
+      let difference: Int = delaysAhead ?? Int(clamping: marginMicroseconds ?? 0)
       return difference == 0 ? nil : difference > 0 ? .fast : .classic
     }
   }
@@ -106,7 +102,7 @@ public struct RaceScore: Hashable, Sendable {
   public var comparedCount: Int
   /// The total number of message delays that the fast track saved on the proposals counted in ``comparedCount``.
   public var delaysAhead: Int
-  /// The total time that the fast track saved on the proposals that both clusters committed. Negative if it was slower.
+  /// The total time that the fast track saved on the proposals that both clusters answered. Negative if it was slower.
   public var microsecondsAhead: Int64
   /// The number of proposals that fell back to the classic track.
   public var fallBackCount: Int

@@ -91,6 +91,10 @@ extension Lane {
     guard fastProposals.contains(record.entry.content) else {
       return FallBack(kind: .notOpenToProposer, text: "the value was not proposed on the fast track", event: record.event)
     }
+    if record.isDirect {
+      let text = "\(nodeName(record.committedBy)) had a majority of acknowledgements before a fast quorum of votes"
+      return FallBack(kind: .acknowledgedFirst, text: text, event: record.event)
+    }
     let voters = cluster.running(record.committedBy)?.replica.tracker.config.voters.incoming.voters.ids ?? []
     let quorum = QuorumSize.fast(voters: voters.count)
     let votes = votes[record.index] ?? []

@@ -4,10 +4,21 @@ import RaftSimulation
 /// Runs a series of proposals in order to measure their latency.
 extension Lane where Backend == Cluster {
   /// Creates a cluster and elects S1. No messages are lost during the election.
-  init(ledByFirst settings: ClusterSettings, lossPermille: Int) {
+  init(ledByFirst settings: ClusterSettings, mode: TrackMode, lossPermille: Int) {
     self.init(Cluster(settings: settings), lossPermille: lossPermille)
     apply(.campaign(1))
     run(isLossy: false) { $0.cluster.isSettled }
+    if mode == .acks { apply(.fastProposals(false)) }
+    meter.forgetTraffic()
+  }
+
+  /// Runs until no message is in flight.
+  mutating func deliverAll() { run { $0.cluster.network.nextDeliverable == nil } }
+
+  /// Runs until the next tick's heartbeats have been answered, and resets the traffic counters.
+  mutating func finishNextHeartbeat() {
+    run(ticksMax: 1) { _ in false }
+    deliverAll()
     meter.forgetTraffic()
   }
 

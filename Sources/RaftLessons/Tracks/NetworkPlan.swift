@@ -55,14 +55,12 @@ public struct NetworkPlan: Hashable, Sendable {
 
   /// Returns the settings of a cluster on this network.
   func settings(seed: UInt64, mode: TrackMode) -> ClusterSettings {
-    var settings = ClusterSettings(nodeCount: microseconds.count, seed: seed, fastPath: mode != .classic)
-    settings.options = mode == .tuned ? .tuned : []
-    if mode == .eager { settings.options[.eager] = true }
+    var settings = mode.settings
+    settings.nodeCount = microseconds.count
+    settings.seed = seed
     settings.latencyMatrix = microseconds
     settings.jitterMicroseconds = jitterMicroseconds
     settings.tickMicroseconds = tickMicroseconds
-    settings.recordsDecisions = false
-    settings.yieldsUnderContention = true
     return settings
   }
 }

@@ -64,7 +64,7 @@ struct ProposalMeter: Sendable {
     proposals[position].result.track = record.track
     proposals[position].result.committedByEvent = record.event
     proposals[position].result.delaysToCommit = record.delaysAtLeader
-    proposals[position].result.microseconds = time - proposals[position].proposedAt
+    if !record.isDirect { proposals[position].result.microseconds = time - proposals[position].proposedAt }
     return (position, record)
   }
 
@@ -72,18 +72,27 @@ struct ProposalMeter: Sendable {
   private mutating func noteKnowledge(_ cluster: Cluster) {
     let live = cluster.nodes.filter { $0.isAlive }
     let known = live.map { $0.observed.knownCommit }.min() ?? 0
+    let knownToLeader = cluster.leader.flatMap { cluster.node($0)?.observed.knownCommit } ?? 0
     for position in proposals.indices {
-      guard let index = proposals[position].result.index, proposals[position].result.delaysEverywhere == nil else { continue }
+      var result = proposals[position].result
+      guard let index = result.index, result.delaysEverywhere == nil || !result.isAnswered else { continue }
       let proposer = proposals[position].request.client
       let elapsed = cluster.time - proposals[position].proposedAt
-      if proposals[position].result.microsecondsAtProposer == nil, cluster.node(proposer)?.observed.knownCommit ?? 0 >= index {
-        proposals[position].result.microsecondsAtProposer = elapsed
-        proposals[position].result.delaysAtProposer = cluster.commits.delays(of: index, at: [proposer])
+      if result.microseconds == nil && knownToLeader >= index {
+        result.microseconds = elapsed
+        result.delaysToCommit = cluster.commits[index]?.delaysAtLeader
       }
-      if known >= index && proposals[position].result.microsecondsEverywhere == nil {
-        proposals[position].result.microsecondsEverywhere = elapsed
+      if !result.isAnswered, cluster.node(proposer)?.observed.knownCommit ?? 0 >= index {
+        result.answeredByEvent = cluster.eventCount
+        result.microsecondsAtProposer = elapsed
+        result.delaysAtProposer = cluster.commits.delays(of: index, at: [proposer])
+        // Whether the leader had acknowledgements first is irrelevant if the proposer's own count of votes answered the client.
+        let isByVotes = cluster.running(proposer).map { $0.replica.directCommit }.map { $0.acknowledged < index && index <= $0.index }
+        if isByVotes == true { result.fallBacks.removeAll { $0.kind == .acknowledgedFirst || $0.kind == .missingVotes } }
       }
-      proposals[position].result.delaysEverywhere = cluster.commits.delays(of: index, at: live.map { $0.id })
+      if known >= index && result.microsecondsEverywhere == nil { result.microsecondsEverywhere = elapsed }
+      result.delaysEverywhere = result.delaysEverywhere ?? cluster.commits.delays(of: index, at: live.map { $0.id })
+      proposals[position].result = result
     }
   }
 }

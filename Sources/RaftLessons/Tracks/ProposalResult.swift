@@ -10,8 +10,10 @@ public struct ProposalResult: Hashable, Sendable {
   public var index: LogIndex?
   /// The track that committed the value.
   public var track: CommitTrack?
-  /// The event in which the leader committed the value.
+  /// The event in which the first node committed the value.
   public var committedByEvent: Int?
+  /// The event in which the proposer learned of the commit, and so could answer its client.
+  public var answeredByEvent: Int?
   /// The number of message delays until the leader committed the value. Nil if a tick or another request triggered the commit.
   public var delaysToCommit: Int?
   /// The number of message delays until the proposer learned of the commit. Nil if the proposer learned of it only because of a tick or
@@ -30,12 +32,14 @@ public struct ProposalResult: Hashable, Sendable {
   public var fallBacks: [FallBack] = []
 
   public var isCommitted: Bool { index != nil }
+  public var isAnswered: Bool { answeredByEvent != nil }
 
   /// A one-line description.
   public var text: String {
     guard let index, let track else { return "has not committed yet" + reasons }
-    let delays = delaysToCommit.map { counted($0, "message delay") } ?? "an unknown number of message delays"
-    return "committed at index \(index) (\(track == .fast ? "fast" : "classic") track) after \(delays)" + reasons
+    let delays = delaysAtProposer.map { counted($0, "message delay") } ?? "an unknown number of message delays"
+    let answer = isAnswered ? "answered after \(delays)" : "has not answered yet"
+    return "committed at index \(index) (\(track == .fast ? "fast" : "classic") track) and \(answer)" + reasons
   }
 
   private var reasons: String { fallBacks.isEmpty ? "" : " (" + fallBacks.map { $0.text }.joined(separator: "; ") + ")" }

@@ -24,7 +24,8 @@ public struct TrackComparison: Hashable, Sendable {
 
   /// Measures several workloads. If two workloads have a group of proposers in common, that group is simulated only once.
   public static func measure(
-    _ workloads: [TrackWorkload], plan: NetworkPlan, lossPermille: Int, seeds: ClosedRange<UInt64>, rounds: Int
+    _ workloads: [TrackWorkload], plan: NetworkPlan, lossPermille: Int, seeds: ClosedRange<UInt64>, rounds: Int,
+    modes: [TrackMode] = TrackMode.indirect
   ) -> [TrackComparison] {
     var measured: [TrackMode: [[NodeID]: [ProposalMeter]]] = [:]
     func meters(of group: [NodeID], mode: TrackMode, isBusy: Bool) -> [ProposalMeter] {
@@ -32,7 +33,7 @@ public struct TrackComparison: Hashable, Sendable {
       let meters: [ProposalMeter] = seeds.map { seed in
         var settings: ClusterSettings = plan.settings(seed: seed, mode: mode)
         settings.startsUncontended = isBusy
-        var lane: Lane<Cluster> = Lane(ledByFirst: settings, lossPermille: lossPermille)
+        var lane: Lane<Cluster> = Lane(ledByFirst: settings, mode: mode, lossPermille: lossPermille)
         if isBusy { lane.keepLeaderBusy() }
         for _ in 0..<(isBusy ? 1 : rounds) { lane.propose(at: group) }
         return lane.meter
@@ -45,7 +46,7 @@ public struct TrackComparison: Hashable, Sendable {
       func pooled(_ mode: TrackMode) -> [ProposalMeter] { groups.flatMap { meters(of: $0, mode: mode, isBusy: workload == .busy) } }
       let classic: [ProposalMeter] = pooled(.classic)
       var figures: [TrackMode: TrackFigures] = [.classic: TrackFigures(classic)]
-      for mode in TrackMode.allCases where mode != .classic { figures[mode] = TrackFigures(pooled(mode), classic: classic) }
+      for mode in modes where mode != .classic { figures[mode] = TrackFigures(pooled(mode), classic: classic) }
       return TrackComparison(plan: plan, workload: workload, lossPermille: lossPermille, figures: figures)
     }
   }
@@ -68,20 +69,20 @@ public struct DegradedComparison: Hashable, Sendable {
   public let figures: [TrackMode: TrackFigures]
 
   /// Measures the latency of one follower's proposals, with a latency of 10 ms between any two nodes.
-  public init(nodeCount: Int, downCount: Int, window: Int, seeds: ClosedRange<UInt64>) {
+  public init(nodeCount: Int, downCount: Int, window: Int, seeds: ClosedRange<UInt64>, modes: [TrackMode] = TrackMode.indirect) {
     self.nodeCount = nodeCount
     self.downCount = downCount
     self.window = window
     let plan: NetworkPlan = NetworkPlan(
       name: "even", title: "even", microseconds: NetworkPlan.even(nodeCount, 10_000), jitterMicroseconds: 2_000, tickMicroseconds: 100_000)
     var figures: [TrackMode: TrackFigures] = [:]
-    for mode in TrackMode.allCases {
+    for mode in modes {
       let meters: [ProposalMeter] = seeds.map { seed in
         var settings: ClusterSettings = plan.settings(seed: seed, mode: mode)
         // With `yieldsUnderContention`, a node forwards its first proposals to the leader instead of using the fast track. This measurement
         // makes only one batch of proposals, so turn the setting off.
         settings.yieldsUnderContention = false
-        var lane: Lane<Cluster> = Lane(ledByFirst: settings, lossPermille: 0)
+        var lane: Lane<Cluster> = Lane(ledByFirst: settings, mode: mode, lossPermille: 0)
         lane.crash((0..<downCount).map { NodeID(nodeCount - $0) })
         lane.propose(at: [2], count: window)
         return lane.meter

@@ -1,5 +1,7 @@
+import RaftSimulation
+
 /// The protocols that are compared.
-public enum TrackMode: String, Hashable, Sendable, CaseIterable {
+public enum TrackMode: String, Hashable, Sendable {
   /// Raft without the fast track.
   case classic
   /// Fast Raft as published: the leader waits for a classic quorum of votes before it appends.
@@ -8,4 +10,25 @@ public enum TrackMode: String, Hashable, Sendable, CaseIterable {
   case eager
   /// Fast Raft with the optional settings of `Config.tune()`.
   case tuned
+  /// Tuned, with direct commits (rule E6) but without fast proposals, so that the proposer counts only acknowledgements.
+  case acks
+  /// Tuned, with direct commits by acknowledgements or by votes.
+  case direct
+
+  /// The modes in which the proposer learns of its commit from the leader.
+  public static let indirect: [TrackMode] = [.classic, .fast, .eager, .tuned]
+
+  /// The settings of a cluster that is measured in this mode, apart from its network.
+  var settings: ClusterSettings {
+    var settings = ClusterSettings(fastPath: self != .classic)
+    switch self {
+    case .classic, .fast: break
+    case .eager: settings.options[.eager] = true
+    case .tuned, .acks, .direct: settings.options = .tuned
+    }
+    settings.options[.direct] = !Self.indirect.contains(self)
+    settings.recordsDecisions = false
+    settings.yieldsUnderContention = true
+    return settings
+  }
 }

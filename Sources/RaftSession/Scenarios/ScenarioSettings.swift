@@ -75,6 +75,8 @@ package enum ScenarioSettings {
       "uncommitted", 0...1 << 30, { $0.limits.uncommittedBytesMax }, { $0.limits.uncommittedBytesMax = $1 }, units: bytes,
       "The maximum size of a leader's uncommitted entries, in bytes; 0 is unlimited."),
     .mutants,
+    .sites,
+    .roundTrips,
   ]
 
   private static let ticks: [String] = ["ticks"]
@@ -91,7 +93,9 @@ package enum ScenarioSettings {
 
   /// Parses cluster settings from the tokens of a whole line, including the leading `cluster`.
   static func parse(_ words: [Token]) throws(CommandSyntaxError) -> ClusterSettings {
-    var reader: TokenReader = TokenReader(words.dropFirst().map { Token($0.text) })
+    // Quotes matter only around the names of sites.
+    let hasSites = words.contains { $0.keyword?.contains(text: ClusterOption.sites.name) == true }
+    var reader = TokenReader(words.dropFirst().map { hasSites ? $0 : Token($0.text) })
     reader.split(at: "=,;:")
     var settings: ClusterSettings = ClusterSettings()
     var seen: Set<String> = []
@@ -131,6 +135,10 @@ package enum ScenarioSettings {
     let ids: [NodeID] = settings.recordedIDs
     if !ids.isEmpty && (!settings.isRecorded || ids.count != settings.nodeCount || ids != Set(ids).sorted()) {
       throw CommandSyntaxError("ids conflicts with the other settings", expected: "recorded, and one ID for each node in ascending order")
+    }
+    for (name, count) in [("sites", settings.siteNames.count), ("round-trips", settings.latencyMatrix.count)] {
+      if count == 0 || count == settings.nodeCount { continue }
+      throw CommandSyntaxError("\(name) describes \(counted(count, "node")), not \(settings.nodeCount)", expected: "nodes=\(count)")
     }
     if settings.bootstrap && settings.learnerCount > 0 {
       throw CommandSyntaxError("bootstrap cannot create learners", expected: "no learners setting; add them later with: learner NODE")
@@ -226,6 +234,35 @@ extension ClusterOption {
       repeat { settings.recordedIDs.append(try reader.nodeID()) } while reader.keyword.flatMap({ UInt64($0) }) != nil
     },
     text: { $0.recordedIDs.isEmpty ? nil : "ids=" + $0.recordedIDs.map { "\($0)" }.joined(separator: ",") })
+
+  fileprivate static let sites = ClusterOption(
+    name: "sites", usage: "sites=\"NAME\",…", help: "The name of each voter's site, in quotes.",
+    read: { reader, settings throws(CommandSyntaxError) in
+      while !reader.isAtEnd && reader.keyword == nil { settings.siteNames.append(try reader.text("a site")) }
+      if settings.siteNames.isEmpty { throw reader.unexpected("a name in double quotes for each node") }
+    },
+    text: { $0.siteNames.isEmpty ? nil : "sites=" + $0.siteNames.map(alwaysQuoted).joined(separator: ",") })
+
+  fileprivate static let roundTrips = ClusterOption(
+    name: "round-trips", usage: "round-trips=MICROSECONDS,…",
+    help: "The round trips between the voters, in the order 1-2, 1-3, 2-3, 1-4 and so on. They replace `latency`.",
+    read: { reader, settings throws(CommandSyntaxError) in
+      var matrix: [[UInt64]] = [[0]]
+      repeat {
+        var row: [UInt64] = []
+        for peer in matrix.indices {
+          let expected = "the round trip between S\(peer + 1) and S\(matrix.count + 1), such as 80ms"
+          row.append(try reader.duration(expected, unit: 1, in: 0...60_000_000) / 2)
+          matrix[peer].append(row[peer])
+        }
+        matrix.append(row + [0])
+      } while reader.keyword?.unicodeScalars.first.map(ScalarScanner.isDigit) == true
+      settings.latencyMatrix = matrix
+    },
+    text: { settings in
+      let latencies: [UInt64] = settings.latencyMatrix.enumerated().flatMap { $1.prefix($0) }
+      return latencies.isEmpty ? nil : "round-trips=" + latencies.map { "\(2 * $0)" }.joined(separator: ",")
+    })
 
   fileprivate static let mutants: ClusterOption = ClusterOption(
     name: "break", usage: "break=RULE,…", help: "Switches safety rules off, such as `M8`.",

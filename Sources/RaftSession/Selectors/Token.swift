@@ -146,13 +146,17 @@ extension Token {
 
 /// Quotes and escapes a value if necessary, so that the tokenizer reads it back unchanged and without a warning.
 func quoted(_ value: String) -> String {
-  func needsCode(_ scalar: Unicode.Scalar) -> Bool {
-    scalar.value < 0x20 || (0x7F...0x9F).contains(scalar.value) || SourceText.isRareLineBreak(scalar) || SourceText.isInvisible(scalar)
-  }
   let needsQuotes: Bool =
     value.isEmpty || Token.warning(forBare: value) != nil
     || value.unicodeScalars.contains { SourceText.isSpace($0) || needsCode($0) || "\"\\#|".unicodeScalars.contains($0) }
-  guard needsQuotes else { return value }
+  return needsQuotes ? alwaysQuoted(value) : value
+}
+
+private func needsCode(_ scalar: Unicode.Scalar) -> Bool {
+  scalar.value < 0x20 || (0x7F...0x9F).contains(scalar.value) || SourceText.isRareLineBreak(scalar) || SourceText.isInvisible(scalar)
+}
+
+func alwaysQuoted(_ value: String) -> String {
   var result: String = "\""
   for scalar in value.unicodeScalars {
     switch scalar {

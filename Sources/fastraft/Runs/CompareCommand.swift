@@ -10,7 +10,12 @@ struct Compare: ParsableCommand {
     commandName: "compare",
     abstract: "Compare classic Raft with the fast track and its variants, using the same seeds, networks and loss rates.",
     discussion: """
-      Simulates five nodes with S1 as the leader. First each follower proposes on its own, then the leader does, and then all followers \
+      With --network FILE, finds the best leader among your sites, and shows how long a write at each site waits in each mode. The file \
+      has round trips in milliseconds, as a matrix (CSV, tabs or Markdown) or as lines such as "Paris Tokyo 218". Nothing is random in \
+      that simulation, so --seeds and --rounds have no effect.
+
+      Otherwise, simulates five nodes with S1 as the leader. \
+      First each follower proposes on its own, then the leader does, and then all followers \
       propose at once. The row "follower" pools the results of the four followers. In the row "busy", one client writes back to back at \
       the leader, and each follower makes one proposal per seed that collides with those writes.
 
@@ -22,7 +27,8 @@ struct Compare: ParsableCommand {
       reported in simulated milliseconds and in message delays. Clients retry after an election timeout. Messages and bytes are per \
       proposal and exclude heartbeats. Byte counts assume etcd/raft's encoding plus the fast-track fields.
 
-      The same seeds give the same output. Exit status: 0 success; 1 a proposal was not committed; 64 a bad argument.
+      The same seeds give the same output. Exit status: 0 success; 1 a proposal was not committed; 2 the file is unusable; \
+      64 a bad argument.
       """)
 
   @Option(
@@ -33,17 +39,26 @@ struct Compare: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("The number of proposal rounds per seed.", valueName: "count"))
   var rounds = 40
 
-  @Option(name: .long, help: ArgumentHelp("The message loss rates to test, as percentages separated by commas.", valueName: "percents"))
-  var loss = "0,1,5,10"
+  @Option(
+    name: .long,
+    help: ArgumentHelp("The message loss rates to test, as percentages separated by commas. (default: 0,1,5,10)", valueName: "percents"))
+  var loss: String?
 
   @Option(
     name: .long,
     help: ArgumentHelp(
       """
-      Simulate only this network: datacenter (all nodes close together), regions (five regions around the world) or far (one distant \
-      node). (default: all)
-      """, valueName: "network"))
+      A file of round trips, or one of the built-in networks: datacenter (all nodes close together), regions (five regions around the \
+      world) or far (one distant node). (default: all three)
+      """, valueName: "network"), completion: .file())
   var network: String?
+
+  @Option(name: .long, help: SiteNetwork.sitesHelp)
+  var sites: String?
+
+  @Flag(
+    name: .long, help: "Add direct commits: by acknowledgements only (\"acks\"), and by votes too (\"direct\"). A file always has them.")
+  var direct: Bool = false
 
   @Flag(name: .long, help: "Measure clusters in which only a bare majority of the nodes is up.")
   var degraded = false
@@ -54,39 +69,60 @@ struct Compare: ParsableCommand {
   mutating func validate() throws {
     if !(1...1000).contains(seeds) { throw ValidationError("--seeds \(seeds): expected a number from 1 to 1000") }
     if !(1...1000).contains(rounds) { throw ValidationError("--rounds \(rounds): expected a number from 1 to 1000") }
-    if losses == nil { throw ValidationError("--loss \(loss): expected percentages from 0 to 50, such as 0,1,5,10") }
-    network = try network.map { try Keyword.choice($0, in: NetworkPlan.all.map(\.name), option: "--network") }
+    if let loss, losses == nil { throw ValidationError("--loss \(loss): expected percentages from 0 to 50, such as 0,1,5,10") }
+    try SiteNetwork.validate(sites: sites, file: network)
+    if networkFile == nil {
+      network = try network.map { try Keyword.choice($0, in: NetworkPlan.all.map(\.name), option: "--network") }
+    } else if degraded || (loss != nil && losses != [0]) {
+      throw ValidationError("\(degraded ? "--degraded" : "--loss") does not apply to a file; expected a built-in network")
+    }
+  }
+
+  /// The value of `--network`, unless it is meant as the name of a built-in network.
+  private var networkFile: String? {
+    guard let network, sites == nil else { return network }
+    if Keyword.match(network, in: NetworkPlan.all.map(\.name)) != nil { return nil }
+    let isPath = network.contains(text: ".") || network.contains(text: "/")
+    return isPath || TextFile.exists(network) ? network : nil
   }
 
   private var losses: [Int]? {
-    let percents = loss.split(separator: ",", omittingEmptySubsequences: false).map { Int($0) }
+    let percents = (loss ?? "0,1,5,10").split(separator: ",", omittingEmptySubsequences: false).map { Int($0) }
     let valid = percents.compactMap { $0 }.filter { (0...50).contains($0) }
     return valid.count == percents.count && !valid.isEmpty ? valid : nil
   }
 
   func run() throws {
+    if let networkFile { return try compareSites(SiteNetwork.load(networkFile, sites: sites)) }
+    let modes: [TrackMode] = TrackMode.indirect + (direct ? [.acks, .direct] : [])
     let range = 1...UInt64(seeds)
     let figures: [TrackFigures]
     if degraded {
       let rows = DegradedComparison.clusters.flatMap { cluster in
         DegradedComparison.windows.map {
-          DegradedComparison(nodeCount: cluster.nodeCount, downCount: cluster.downCount, window: $0, seeds: range)
+          DegradedComparison(nodeCount: cluster.nodeCount, downCount: cluster.downCount, window: $0, seeds: range, modes: modes)
         }
       }
-      try CompareReport.write(rows, json: json)
+      try CompareReport(modes: modes).write(rows, json: json)
       figures = rows.flatMap(\.figures.values)
     } else {
       let plans = NetworkPlan.all.filter { network == nil || $0.name == network }
       let rows: [TrackComparison] = plans.flatMap { plan -> [TrackComparison] in
         let workloads: [TrackWorkload] = [.follower, .leader, .contended] + plan.followers.map(TrackWorkload.node) + [.busy]
         let byLoss: [[TrackComparison]] = (losses ?? []).map {
-          TrackComparison.measure(workloads, plan: plan, lossPermille: $0 * 10, seeds: range, rounds: rounds)
+          TrackComparison.measure(workloads, plan: plan, lossPermille: $0 * 10, seeds: range, rounds: rounds, modes: modes)
         }
         return workloads.indices.flatMap { position in byLoss.map { $0[position] } }
       }
-      try CompareReport.write(rows, json: json)
+      try CompareReport(modes: modes).write(rows, json: json)
       figures = rows.flatMap(\.figures.values)
     }
     if figures.contains(where: { $0.committedCount < $0.proposalCount }) { throw ExitCode(1) }
+  }
+
+  private func compareSites(_ network: SiteNetwork) throws {
+    let report: SiteReport
+    do { report = SiteReport(try SiteComparison(network)) } catch { throw Failure.failed(error.description) }
+    try json ? report.writeJSON() : report.write()
   }
 }

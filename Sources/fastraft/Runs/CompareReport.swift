@@ -1,10 +1,9 @@
-import Platform
 import RaftExplanation
 import RaftLessons
 import RaftSimulation
 
 /// Prints the results of `fastraft compare` as tables and charts, or as JSON.
-enum CompareReport {
+struct CompareReport {
   /// One element of the JSON output.
   private struct Row: Encodable {
     var network: String?
@@ -17,16 +16,20 @@ enum CompareReport {
     var classic: TrackFigures
     var eager: TrackFigures
     var tuned: TrackFigures
+    var acks: TrackFigures?
+    var direct: TrackFigures?
   }
 
+  let modes: [TrackMode]
+
   /// Prints the results for each network.
-  static func write(_ rows: [TrackComparison], json: Bool) throws {
+  func write(_ rows: [TrackComparison], json: Bool) throws {
     if json {
-      return try write(
-        rows.map {
+      return try ReportFormat.write(
+        json: rows.map {
           Row(
             network: $0.plan.name, proposers: $0.workload.name, lossPercent: Double($0.lossPermille) / 10, fast: $0[.fast],
-            classic: $0[.classic], eager: $0[.eager], tuned: $0[.tuned])
+            classic: $0[.classic], eager: $0[.eager], tuned: $0[.tuned], acks: $0.figures[.acks], direct: $0.figures[.direct])
         })
     }
     for plan in NetworkPlan.all where rows.contains(where: { $0.plan == plan }) {
@@ -35,117 +38,92 @@ enum CompareReport {
       try Output.line("\(plan.title): milliseconds and message delays, median/99th percentile")
       var table = [["proposer", "loss", "track", "leader", "proposer", "everywhere", "delays", "fast", "msgs", "bytes", "worst", "ratio"]]
       for row in summary {
-        for mode in TrackMode.allCases {
+        for mode in modes {
           let condition: [String] = mode == .classic ? [row.workload.name, loss(row)] : ["", ""]
           table.append(condition + [mode.rawValue] + cells(row[mode]))
         }
       }
-      try writeTable(table)
+      try ReportFormat.writeTable(table)
       try writeFollowers(single, pooled: summary.filter { $0.workload == .follower })
       try writeChart(summary)
     }
   }
 
-  private static func isOneNode(_ row: TrackComparison) -> Bool {
+  private func isOneNode(_ row: TrackComparison) -> Bool {
     if case .node = row.workload { true } else { false }
   }
 
-  private static func loss(_ row: TrackComparison) -> String { "\(row.lossPermille / 10)%" }
+  private func loss(_ row: TrackComparison) -> String { "\(row.lossPermille / 10)%" }
 
   /// Prints the mean latency of each follower and of all of them together.
-  private static func writeFollowers(_ single: [TrackComparison], pooled: [TrackComparison]) throws {
+  private func writeFollowers(_ single: [TrackComparison], pooled: [TrackComparison]) throws {
     try Output.line("one follower proposing at a time: mean milliseconds until it learns of the commit")
-    var table: [[String]] = [["loss", "proposer"] + TrackMode.allCases.map(\.rawValue)]
+    var table: [[String]] = [["loss", "proposer"] + modes.map(\.rawValue)]
     for all in pooled {
       for row in single.filter({ $0.lossPermille == all.lossPermille }) + [all] {
-        let means: [String] = TrackMode.allCases.map { mode in row[mode].millisecondsAtProposer.map { number($0.mean) } ?? "-" }
+        let means: [String] = modes.map { mode in row[mode].millisecondsAtProposer.map { ReportFormat.number($0.mean) } ?? "-" }
         table.append([loss(row), isOneNode(row) ? row.workload.name : "mean"] + means)
       }
     }
-    try writeTable(table)
+    try ReportFormat.writeTable(table)
   }
 
   /// Prints the results for clusters in which only a bare majority of nodes is up.
-  static func write(_ rows: [DegradedComparison], json: Bool) throws {
+  func write(_ rows: [DegradedComparison], json: Bool) throws {
     if json {
-      return try write(
-        rows.map {
+      return try ReportFormat.write(
+        json: rows.map {
           Row(
             nodes: $0.nodeCount, down: $0.downCount, window: $0.window, fast: $0[.fast], classic: $0[.classic], eager: $0[.eager],
-            tuned: $0[.tuned])
+            tuned: $0[.tuned], acks: $0.figures[.acks], direct: $0.figures[.direct])
         })
     }
     try Output.line(
       "only a bare majority up, 10 ms between nodes: milliseconds until a follower learns of its commit, median/99th percentile")
     var table: [[String]] = [
-      ["nodes", "down", "window", "committed"] + TrackMode.allCases.map(\.rawValue) + ["fast extra", "eager extra"]
+      ["nodes", "down", "window", "committed"] + modes.map(\.rawValue) + ["fast extra", "eager extra"]
     ]
     for row in rows {
-      let committed: String = TrackMode.allCases.map { "\(row[$0].committedCount)/\(row[$0].proposalCount)" }.joined(separator: " ")
-      let latencies: [String] = TrackMode.allCases.map { pair(row[$0].millisecondsAtProposer) }
+      let committed: String = modes.map { "\(row[$0].committedCount)/\(row[$0].proposalCount)" }.joined(separator: " ")
+      let latencies: [String] = modes.map { pair(row[$0].millisecondsAtProposer) }
       let extras: [String] = [TrackMode.fast, .eager].map { mode in
-        row.extraMilliseconds(mode).map { ($0 > 0 ? "+" : "") + number($0) } ?? "-"
+        row.extraMilliseconds(mode).map { ($0 > 0 ? "+" : "") + ReportFormat.number($0) } ?? "-"
       }
       table.append(["\(row.nodeCount)", "\(row.downCount)", "\(row.window)", committed] + latencies + extras)
     }
-    try writeTable(table)
+    try ReportFormat.writeTable(table)
   }
 
-  private static func write(_ rows: [Row]) throws {
-    let encoder = JSONEncoder()
-    encoder.outputFormatting = [.prettyPrinted, .sortedKeys]
-    try Output.document(String(decoding: try encoder.encode(rows), as: UTF8.self) + "\n")
-  }
-
-  private static func cells(_ figures: TrackFigures) -> [String] {
+  private func cells(_ figures: TrackFigures) -> [String] {
     [
       pair(figures.millisecondsAtLeader), pair(figures.millisecondsAtProposer), pair(figures.millisecondsEverywhere),
-      [figures.delaysAtLeader, figures.delaysAtProposer, figures.delaysEverywhere].map { $0.map { number($0.median) } ?? "-" }
+      [figures.delaysAtLeader, figures.delaysAtProposer, figures.delaysEverywhere].map { $0.map { ReportFormat.number($0.median) } ?? "-" }
         .joined(separator: " "),
-      "\(Int((figures.fastShare * 100).rounded()))%", number(figures.messagesPerEntry), "\(Int(figures.bytesPerEntry.rounded()))",
-      figures.worstProposer?.node ?? "-", figures.worstProposer.map { hundredths($0.ratio) } ?? "-",
+      "\(Int((figures.fastShare * 100).rounded()))%", ReportFormat.number(figures.messagesPerEntry),
+      "\(Int(figures.bytesPerEntry.rounded()))",
+      figures.worstProposer?.node ?? "-", figures.worstProposer.map { ReportFormat.hundredths($0.ratio) } ?? "-",
     ]
   }
 
-  private static func hundredths(_ value: Double) -> String {
-    let count: Int = Int((value * 100).rounded())
-    return "\(count / 100).\(count % 100 / 10)\(count % 10)"
-  }
-
-  private static func pair(_ spread: TrackFigures.Spread?) -> String {
-    spread.map { "\(number($0.median))/\(number($0.p99))" } ?? "-"
-  }
-
-  /// Formats a number with one decimal place if it is below 100, and as an integer otherwise.
-  private static func number(_ value: Double) -> String {
-    abs(value) >= 100 ? "\(Int(value.rounded()))" : "\((value * 10).rounded() / 10)"
-  }
-
-  private static func writeTable(_ rows: [[String]]) throws {
-    let widths = rows[0].indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
-    for row in rows {
-      let cells = zip(row, widths).map { cell, width in cell + String(repeating: " ", count: width - cell.count) }
-      var line = cells.joined(separator: "  ")
-      while line.last == " " { line.removeLast() }
-      try Output.line(line)
-    }
-    try Output.line("")
+  private func pair(_ spread: TrackFigures.Spread?) -> String {
+    spread.map { "\(ReportFormat.number($0.median))/\(ReportFormat.number($0.p99))" } ?? "-"
   }
 
   /// Draws a bar chart of the proposer's median latency.
-  private static func writeChart(_ rows: [TrackComparison]) throws {
+  private func writeChart(_ rows: [TrackComparison]) throws {
     let width: Double = 50
-    let marks: [TrackMode: String] = [.classic: "=", .fast: "#", .eager: "*", .tuned: "+"]
     let longest: Double = rows.flatMap(\.figures.values).compactMap(\.millisecondsAtProposer?.median).max() ?? 0
     try Output.line("median time until the proposer learns of the commit:")
     var table: [[String]] = []
     for row in rows {
-      for mode in TrackMode.allCases {
+      for mode in modes {
         let value: Double = row[mode].millisecondsAtProposer?.median ?? 0
-        let bar: String = String(repeating: marks[mode] ?? "#", count: max(1, Int((value / max(longest, 0.001) * width).rounded())))
-        table.append([mode == .classic ? "\(row.workload.name) \(loss(row))" : "", mode.rawValue, "\(bar) \(number(value)) ms"])
+        let bar: String = String(repeating: mode.barMark, count: max(1, Int((value / max(longest, 0.001) * width).rounded())))
+        table.append([
+          mode == .classic ? "\(row.workload.name) \(loss(row))" : "", mode.rawValue, "\(bar) \(ReportFormat.number(value)) ms",
+        ])
       }
     }
-    try writeTable(table)
+    try ReportFormat.writeTable(table)
   }
 }

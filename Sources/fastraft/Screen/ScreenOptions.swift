@@ -1,5 +1,6 @@
 import ArgumentParser
 import Raft
+import RaftLessons
 import RaftSimulation
 import UserFiles
 
@@ -22,6 +23,17 @@ struct ScreenOptions: ParsableArguments {
   @Flag(name: .long, help: "Use the fast track with the optional settings of real nodes, instead of the paper's rules.")
   var tuned: Bool = false
 
+  @Flag(name: .long, help: "Use direct commits: a proposer counts acknowledgements and votes itself.")
+  var direct: Bool = false
+
+  @Option(
+    name: .long, help: ArgumentHelp("A table of round trips in milliseconds. Each of its sites gets a node.", valueName: "file"),
+    completion: .file())
+  var network: String?
+
+  @Option(name: .long, help: SiteNetwork.sitesHelp)
+  var sites: String?
+
   @Flag(
     name: .long,
     help: """
@@ -34,17 +46,23 @@ struct ScreenOptions: ParsableArguments {
   @OptionGroup var audience: PresentationOptions
 
   /// Whether any option for a new cluster was given.
-  var describesCluster: Bool { nodes != nil || seed != nil || classic || tuned }
+  var describesCluster: Bool { nodes != nil || seed != nil || classic || tuned || direct || network != nil }
 
   func validate() throws {
     if tuned && classic { throw ValidationError("--tuned cannot be combined with --classic") }
+    if direct && classic { throw ValidationError("--direct cannot be combined with --classic") }
   }
 
   /// Returns the settings for a new cluster. Options that were not given are taken from the configuration file.
-  func settings(_ configuration: Configuration) -> ClusterSettings {
+  func settings(_ configuration: Configuration) throws -> ClusterSettings {
     var settings: ClusterSettings = ClusterSettings(
       nodeCount: nodes ?? configuration.nodes ?? 5, seed: seed ?? configuration.seed.map(UInt64.init) ?? 1, fastPath: !classic)
     if tuned { settings.options = .tuned }
+    settings.options[.direct] = direct
+    if let network {
+      let comparison = try SiteComparison(SiteNetwork.load(network, sites: sites), modes: [.classic])
+      comparison.network.apply(to: &settings, leader: comparison.bestLeader(.classic))
+    }
     return settings
   }
 

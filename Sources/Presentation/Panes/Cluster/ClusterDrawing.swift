@@ -32,6 +32,7 @@ struct ClusterDrawing {
     drawFrame(title + caption.titleSuffix, legend, in: rect, on: &canvas)
     for (row, line) in readouts.rows.enumerated() { canvas.buffer.write(line, row: row, aligned: .center, in: readouts.area) }
     for dot in layout.trails { canvas.put(dot.symbol, dot.style, column: dot.point.x - room.x, in: room.row(dot.point.y - room.y)) }
+    if let run { SiteLabels.draw(run.settings, layout.geometry, in: room, on: &canvas) }
     drawSides(layout.geometry.slots.sides, on: &canvas)
     drawPointers(at: layout.tokens.items, on: &canvas)
     drawNodes(layout.geometry, on: &canvas)

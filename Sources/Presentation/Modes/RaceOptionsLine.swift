@@ -1,0 +1,54 @@
+import Raft
+import RaftLessons
+import RaftSession
+import RaftSimulation
+import TerminalUI
+
+/// Draws the race's settings, such as the loss rate, each with the key that changes it.
+struct RaceOptionsLine {
+  private struct Item {
+    let actions: [Action]
+    /// The label in a wide, a narrow and a very narrow line.
+    let labels: [String]
+    let value: String
+  }
+
+  /// The gap between items, for each length of their labels.
+  private static let gaps: [Int] = [4, 2, 2]
+
+  private let items: [Item]
+
+  init(_ mode: RaceMode) {
+    let options = mode.script.options
+    let ownNetwork = mode.race.fast.settings.siteNames.isEmpty ? "unchanged" : "your sites"
+    let isEager = options.appendsEagerly || options.commitsDirectly
+    items = [
+      Item(actions: [.nextNetwork], labels: ["network: ", "network: ", ""], value: options.network?.title ?? ownNetwork),
+      Item(actions: [.rowDown, .rowUp], labels: ["proposer: ", "from ", "from "], value: nodeName(mode.selectedNode)),
+      Item(actions: [.loseMore], labels: ["loss: ", "loss: ", "loss: "], value: "\(options.lossPermille / 10)%"),
+      Item(actions: [.eagerAppend], labels: ["eager append: ", "eager: ", "eager: "], value: isEager ? "on" : "off"),
+      Item(actions: [.directCommits], labels: ["direct commits: ", "direct: ", "direct: "], value: options.commitsDirectly ? "on" : "off"),
+    ]
+  }
+
+  func draw(in rect: Rect, on canvas: inout Canvas) {
+    let keys = canvas.keys
+    let form = Self.gaps.indices.first { width(form: $0, keys) < rect.width } ?? Self.gaps.count - 1
+    var column = 1
+    for item in items {
+      let text = text(item, form: form, keys)
+      canvas.write(text, row: 0, column: column, in: rect)
+      if let key = keys.keys(of: item.actions[0]).first { canvas.hit(rect.columns(column, count: text.columns), .key(key)) }
+      column += text.columns + Self.gaps[form]
+    }
+  }
+
+  private func width(form: Int, _ keys: KeyMap) -> Int {
+    items.reduce(Self.gaps[form] * (items.count - 1)) { $0 + text($1, form: form, keys).columns }
+  }
+
+  private func text(_ item: Item, form: Int, _ keys: KeyMap) -> StyledText {
+    let names = item.actions.map { keys.name(of: $0) }.joined(separator: " ")
+    return StyledText(names, .text, .bold) + StyledText(" " + item.labels[form], .dim) + StyledText(item.value)
+  }
+}

@@ -1,0 +1,116 @@
+import RaftSimulation
+
+/// Reads a table that has a row and a column for each site.
+struct MatrixReader {
+  /// Which cells the rows omit altogether, as they must if spaces separate the cells.
+  private enum Shape: CaseIterable {
+    case lowerTriangle, lowerWithDiagonal, upperTriangle, upperWithDiagonal, withoutDiagonal
+
+    func columns(ofRow own: Int, count: Int) -> [Range<Int>] {
+      switch self {
+      case .lowerTriangle: [0..<own]
+      case .lowerWithDiagonal: [0..<own + 1]
+      case .upperTriangle: [own + 1..<count]
+      case .upperWithDiagonal: [own..<count]
+      case .withoutDiagonal: [0..<own, own + 1..<count]
+      }
+    }
+  }
+
+  private struct Row {
+    let site: SiteName
+    let values: [TableCell]
+    let line: Int
+  }
+
+  /// A longer round trip within one site means that the row is shifted.
+  private static let diagonalMicrosecondsMax: Double = 25_000
+
+  private let rows: [Row]
+  private let headings: [TableCell]
+  private let columnSites: [SiteName?]
+  private let columnOfSite: [SiteName: Int]
+  /// The columns of the sites that also have a row, in ascending order.
+  private let requiredColumns: [Int]
+  private let unit: TimeUnit?
+  private let headerLine: Int
+
+  init(_ block: TableBlock) {
+    let labelColumn = Self.labelColumn(of: block)
+    rows = block.rows.compactMap { row in
+      row[labelColumn].name.map { Row(site: $0, values: Array(row.cells[(labelColumn + 1)...]), line: row.line) }
+    }
+    let sites = Set(rows.map { $0.site })
+    let corner = block.header[labelColumn]
+    let lacksCorner = corner.name.map(sites.contains) == true
+    let cells = block.header.cells.dropFirst(lacksCorner ? labelColumn : labelColumn + 1)
+    headings = cells.reversed().drop { $0.isBlank }.reversed()
+    columnSites = Self.sites(of: headings, among: sites)
+    let positions = columnSites.enumerated().compactMap { column, site in site.map { ($0, column) } }
+    columnOfSite = Dictionary(positions, uniquingKeysWith: min)
+    requiredColumns = positions.filter { sites.contains($0.0) }.map { $0.1 }
+    unit = (lacksCorner ? nil : TimeUnit(heading: corner.text)) ?? block.unit
+    headerLine = block.header.line
+  }
+
+  /// The column that names the rows. Other columns may number or group them.
+  private static func labelColumn(of block: TableBlock) -> Int {
+    let headings = Set(block.header.names)
+    let matching = block.rows.flatMap { row in row.labelColumns.filter { row[$0].name.map(headings.contains) == true } }
+    return matching.min() ?? block.rows.first?.labelColumns.first ?? 0
+  }
+
+  /// The headings may abbreviate the rows' names, as `eu-west-3` does `EU (Paris) eu-west-3`.
+  private static func sites(of headings: [TableCell], among sites: Set<SiteName>) -> [SiteName?] {
+    var owners: [SiteName: Set<SiteName>] = [:]
+    for site in sites {
+      for part in site.parts { owners[part, default: []].insert(site) }
+    }
+    let isAbbreviated = sites.isDisjoint(with: headings.compactMap { $0.name })
+    return headings.map { heading in
+      guard isAbbreviated, let name = heading.name, let found = owners[name], found.count == 1 else { return heading.name }
+      return found.first
+    }
+  }
+
+  var measurements: [RoundTrip] {
+    let shape = Shape.allCases.first { shape in rows.allSatisfy { columns(of: $0, in: shape) != nil } }
+    return rows.flatMap { row in
+      if let shape, let columns = columns(of: row, in: shape) { return measurements(in: row, columns: columns, flaw: nil) }
+      return measurements(in: row, columns: Array(headings.indices.prefix(row.values.count)), flaw: lengthFlaw(of: row))
+    }
+  }
+
+  /// The column of each of the row's values, or nil if the row does not have that shape.
+  private func columns(of row: Row, in shape: Shape) -> [Int]? {
+    guard let own = columnOfSite[row.site] else { return row.values.count == headings.count ? Array(headings.indices) : nil }
+    let ranges = shape.columns(ofRow: own, count: headings.count)
+    return ranges.reduce(0) { $0 + $1.count } == row.values.count ? Array(ranges.joined()) : nil
+  }
+
+  private func lengthFlaw(of row: Row) -> String? {
+    let lastRequired = requiredColumns.last { $0 != columnOfSite[row.site] } ?? 0
+    let isShort = row.values.count <= lastRequired
+    let isLong = row.values.dropFirst(headings.count).contains { $0.number != nil }
+    // A decimal comma without quotes also pushes an empty cell beyond the last column.
+    let isShifted = row.values.count > headings.count && rows.first?.values.count == headings.count && row.values.last?.isBlank == true
+    guard isShort || isLong || isShifted else { return nil }
+    return "the row of \(row.site.quoted) has \(counted(row.values.count, "value")), but line \(headerLine) names "
+      + counted(headings.count, "column")
+  }
+
+  private func measurements(in row: Row, columns: [Int], flaw: String?) -> [RoundTrip] {
+    var trips: [RoundTrip] = zip(columns, row.values).compactMap { column, cell in
+      guard let site = columnSites[column] else { return nil }
+      return RoundTrip(from: row.site, to: site, cell: cell, unit: headings[column].unit ?? unit, line: row.line, headerLine: headerLine)
+    }
+    let flaw = flaw ?? trips.first { $0.from == $0.to }.flatMap(Self.diagonalFlaw)
+    for position in trips.indices { trips[position].flaw = flaw }
+    return trips
+  }
+
+  private static func diagonalFlaw(_ trip: RoundTrip) -> String? {
+    guard let microseconds = try? trip.microseconds(decimalMarks: []), microseconds > diagonalMicrosecondsMax else { return nil }
+    return trip.problem("check that the row lines up with the names on line \(trip.headerLine)").message
+  }
+}

@@ -1,0 +1,61 @@
+import Raft
+import RaftSimulation
+
+/// How long a lone write at each site waits for its answer, in each mode and with each site as the leader. Every write is simulated.
+public struct SiteComparison: Sendable {
+  /// The results of one mode with one leader.
+  public struct Outcome: Sendable {
+    /// The wait at each site, in the order of the network's names.
+    public let microseconds: [UInt64]
+    /// The mean number of messages for a write at a follower, excluding heartbeats.
+    public let messagesPerWrite: Double
+
+    public var meanMicroseconds: Double { Double(microseconds.reduce(0, +)) / Double(microseconds.count) }
+  }
+
+  public struct UnansweredWrite: Error, CustomStringConvertible {
+    public let description: String
+  }
+
+  /// Eager append is left out, because a lone write takes as long with it as with the tuned settings.
+  public static let modes: [TrackMode] = [.classic, .fast, .tuned, .acks, .direct]
+
+  public let network: SiteNetwork
+  private var outcomes: [TrackMode: [Outcome]] = [:]
+
+  /// - Parameter modes: The modes to measure. The others must not be asked for.
+  public init(_ network: SiteNetwork, modes: [TrackMode] = Self.modes) throws(UnansweredWrite) {
+    self.network = network
+    for mode in modes {
+      for leader in network.names.indices { outcomes[mode, default: []].append(try Self.measure(mode, on: network, leader: leader)) }
+    }
+  }
+
+  public subscript(mode: TrackMode, leader leader: Int) -> Outcome { outcomes[mode, default: []][leader] }
+
+  /// The first of the sites that, as the leader, give the lowest mean wait over all sites.
+  public func bestLeader(_ mode: TrackMode) -> Int {
+    network.names.indices.min { self[mode, leader: $0].meanMicroseconds < self[mode, leader: $1].meanMicroseconds } ?? 0
+  }
+
+  public static func measure(_ mode: TrackMode, on network: SiteNetwork, leader: Int) throws(UnansweredWrite) -> Outcome {
+    var settings = mode.settings
+    settings.startsUncontended = true
+    network.apply(to: &settings, leader: leader)
+    var idle = Lane(ledByFirst: settings, mode: mode, lossPermille: 0)
+    idle.finishNextHeartbeat()
+    var waits = [UInt64](repeating: 0, count: network.names.count)
+    var messageCount = 0
+    for (position, site) in network.order(ledBy: leader).enumerated() {
+      var lane = idle
+      lane.propose(at: [NodeID(position + 1)])
+      lane.deliverAll()
+      guard let wait = lane.proposals.first?.result.microsecondsAtProposer else {
+        throw UnansweredWrite(description: "a write at \(network.names[site]) was not answered in the mode \(mode.rawValue)")
+      }
+      waits[site] = wait
+      if site != leader { messageCount += lane.meter.messageCount }
+    }
+    return Outcome(microseconds: waits, messagesPerWrite: Double(messageCount) / Double(waits.count - 1))
+  }
+}

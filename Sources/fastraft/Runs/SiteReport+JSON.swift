@@ -1,0 +1,40 @@
+import RaftLessons
+
+extension SiteReport {
+  private struct Document: Encodable {
+    let bestLeader: String
+    let bestLeaderByMode: [String: String]
+    let messagesPerWrite: [String: Double]
+    let sites: [Site]
+  }
+
+  private struct Site: Encodable {
+    let name: String
+    let milliseconds: [String: Double]
+    let ratio: [String: Double]
+    let roundTrips: [String: Double]
+    let waitsAsLeader: [String: [String: Double]]
+  }
+
+  func writeJSON() throws {
+    let document = Document(
+      bestLeader: names[leader], bestLeaderByMode: byMode { names[comparison.bestLeader($0)] },
+      messagesPerWrite: byMode { comparison[$0, leader: leader].messagesPerWrite }, sites: names.indices.map(site))
+    try ReportFormat.write(json: document)
+  }
+
+  private func site(_ site: Int) -> Site {
+    Site(
+      name: names[site], milliseconds: byMode { wait(at: site, $0) / 1000 }, ratio: byMode { ratio(at: site, $0) },
+      roundTrips: millisecondsBySite(comparison.network.microseconds[site].map { 2 * $0 }),
+      waitsAsLeader: byMode { millisecondsBySite(comparison[$0, leader: site].microseconds) })
+  }
+
+  private func byMode<Value>(_ value: (TrackMode) -> Value) -> [String: Value] {
+    Dictionary(uniqueKeysWithValues: SiteComparison.modes.map { ($0.rawValue, value($0)) })
+  }
+
+  private func millisecondsBySite(_ microseconds: [UInt64]) -> [String: Double] {
+    Dictionary(zip(names, microseconds.map { Double($0) / 1000 })) { first, _ in first }
+  }
+}

@@ -1,0 +1,101 @@
+import RaftLessons
+
+/// Prints the results of `fastraft compare --network FILE`.
+///
+/// The bars use classic Raft's best leader, so that a badly placed leader cannot inflate the gain.
+struct SiteReport {
+  private static let barWidth: Double = 36
+  /// Shorter times get two decimal places.
+  private static let shortMilliseconds: Double = 10
+
+  let comparison: SiteComparison
+  let leader: Int
+
+  init(_ comparison: SiteComparison) {
+    self.comparison = comparison
+    leader = comparison.bestLeader(.classic)
+  }
+
+  var names: [String] { comparison.network.names }
+  private var followers: [Int] { names.indices.filter { $0 != leader } }
+
+  func wait(at site: Int, _ mode: TrackMode) -> Double { Double(comparison[mode, leader: leader].microseconds[site]) }
+
+  func ratio(at site: Int, _ mode: TrackMode) -> Double { wait(at: site, mode) / wait(at: site, .classic) }
+
+  func write() throws {
+    for line in answer + [""] { try Output.line(line) }
+    try Output.line("Time until a write is answered, and its ratio to classic Raft:")
+    try ReportFormat.writeTable(bars)
+    try ReportFormat.writeTable(legend)
+    try Output.line("Mean wait over all sites, for each choice of leader:")
+    try ReportFormat.writeTable(leaders)
+    try Output.line("Simulated with one write at a time, and no jitter, loss or disk time.")
+  }
+
+  private var answer: [String] {
+    let classic = followers.map { wait(at: $0, .classic) }.reduce(0, +) / Double(followers.count)
+    let direct = followers.map { wait(at: $0, .direct) }.reduce(0, +) / Double(followers.count)
+    let percent = Int((100 * (1 - direct / classic)).rounded())
+    var lines = [
+      "The best leader is \(names[leader]). A write there takes \(time(wait(at: leader, .classic))).",
+      "At the other sites, direct commits save \(percent)% on average: \(time(direct)) instead of \(time(classic)).",
+    ]
+    let other = comparison.bestLeader(.direct)
+    let otherMean = time(comparison[.direct, leader: other].meanMicroseconds)
+    let ownMean = time(comparison[.direct, leader: leader].meanMicroseconds)
+    if otherMean != ownMean {
+      lines[0] = "The best leader for classic Raft is \(names[leader]). A write there takes \(time(wait(at: leader, .classic)))."
+      lines.append("With direct commits, \(names[other]) is a better leader still: \(otherMean) over all sites, not \(ownMean).")
+    }
+    return lines
+  }
+
+  private var bars: [[String]] {
+    let longest = Double(SiteComparison.modes.flatMap { comparison[$0, leader: leader].microseconds }.max() ?? 1)
+    var rows: [[String]] = []
+    for site in [leader] + followers {
+      var labels = site == leader ? [names[site], "(leader)"][...] : [names[site]][...]
+      rows.append(["", "", "", "", ""])
+      for mode in SiteComparison.modes {
+        let width = Int((wait(at: site, mode) / longest * Self.barWidth).rounded())
+        let bar = String(repeating: mode.barMark, count: max(width, 1))
+        rows.append([
+          labels.popFirst() ?? "", mode.rawValue, bar, time(wait(at: site, mode)), ReportFormat.hundredths(ratio(at: site, mode)),
+        ])
+      }
+    }
+    return rows
+  }
+
+  private var legend: [[String]] {
+    let rows = SiteComparison.modes.map { [$0.rawValue, ReportFormat.number(comparison[$0, leader: leader].messagesPerWrite), $0.summary] }
+    return [["mode", "messages", "meaning"]] + rows
+  }
+
+  private var leaders: [[String]] {
+    let order = names.indices.sorted {
+      comparison[.classic, leader: $0].meanMicroseconds < comparison[.classic, leader: $1].meanMicroseconds
+    }
+    let rows = order.map { site in [names[site]] + SiteComparison.modes.map { time(comparison[$0, leader: site].meanMicroseconds) } }
+    return [["leader"] + SiteComparison.modes.map(\.rawValue)] + rows
+  }
+
+  private func time(_ microseconds: Double) -> String {
+    let milliseconds = microseconds / 1000
+    return (milliseconds < Self.shortMilliseconds ? ReportFormat.hundredths(milliseconds) : ReportFormat.number(milliseconds)) + " ms"
+  }
+}
+
+extension TrackMode {
+  fileprivate var summary: String {
+    switch self {
+    case .classic: "classic Raft"
+    case .fast: "Fast Raft as published"
+    case .eager: "Fast Raft with eager append"
+    case .tuned: "Fast Raft with the tuned settings"
+    case .acks: "direct commits by acknowledgements, as when several sites write"
+    case .direct: "direct commits by acknowledgements or votes, whichever is first"
+    }
+  }
+}
