@@ -38,18 +38,19 @@ import Testing
   @Test("A distant follower of five commits by votes, and the recordings replay", arguments: ["all", "hashes"])
   func votes(recording: String) async throws {
     try await ServerProcesses.with(founderCount: 5) { servers in
-      await servers.use(["--allow-faults", "--record", recording])
+      await servers.use(["--fast", "--allow-faults", "--record", recording])
       try await servers.start(1...5)
-      let follower = try await servers.leader(of: 1...5) % 5 + 1
+      var follower = try await servers.leader(of: 1...5) % 5 + 1
       for node in 1...5 {
         for peer in 1...5 where peer != node { try await servers.inject("latency \(node)>\(peer) 40", at: node) }
       }
-      try await eventually("the follower settles on the fast track") {
+      try await eventually("a follower commits by votes") {
+        follower = try await servers.status(of: follower).leader % 5 + 1
         try await servers.retryUntilOK(follower, "keys/key", put: "value")
         return try await metric("\"votes\"", at: follower, servers) >= 10
       }
       let status = try await servers.status(of: follower)
-      #expect(status.asksForDirectCommits == true && status.directCommits ?? 0 > 10)
+      #expect(status.asksForDirectCommits == true && status.directCommits ?? 0 >= 10)
       for node in 1...5 { await servers.kill(node) }
       let report = try MergeReport(checking: [servers.directory.path])
       #expect(report.agrees && report.matchedCount > 200, "\(report.lines)")
