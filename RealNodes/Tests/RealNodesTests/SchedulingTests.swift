@@ -55,6 +55,15 @@ import Testing
     #expect(distance.isFar)
   }
 
+  @Test("Under load, direct commits need a more distant leader") func distanceUnderLoad() {
+    var distance = LeaderDistance()
+    distance.record(roundTrip: .milliseconds(3))
+    distance.record(roundTrip: .milliseconds(20), isUnderLoad: true)
+    #expect(distance.isFar)
+    distance.record(roundTrip: .milliseconds(3), isUnderLoad: true)
+    #expect(!distance.isFar)
+  }
+
   @Test("A follower measures both tracks, unless the fast track is forced", .timeLimit(.minutes(2)), arguments: [false, true])
   func measurement(isForced: Bool) async throws {
     let servers = try ServerNodes { ($0.tick, $0.forcesFastTrack, $0.raft.electionTicks) = (.milliseconds(50), isForced, 20) }

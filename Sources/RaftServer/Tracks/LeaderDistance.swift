@@ -6,6 +6,8 @@
   struct LeaderDistance {
     /// A shorter round trip shows that the leader is near.
     private static let farRoundTripMin: Duration = .milliseconds(1)
+    /// The same while proposals are queueing. Every round trip then includes waits for a processor, and the copies cost throughput.
+    private static let farRoundTripMinUnderLoad: Duration = .milliseconds(5)
     /// A near leader counts as far again after this many long round trips in a row.
     private static let longCountMin: Int = 128
 
@@ -13,6 +15,9 @@
 
     var isFar: Bool { longCount >= Self.longCountMin }
 
-    mutating func record(roundTrip: Duration) { longCount = roundTrip < Self.farRoundTripMin ? 0 : longCount + 1 }
+    mutating func record(roundTrip: Duration, isUnderLoad: Bool = false) {
+      let threshold: Duration = isUnderLoad ? Self.farRoundTripMinUnderLoad : Self.farRoundTripMin
+      longCount = roundTrip < threshold ? 0 : longCount + 1
+    }
   }
 #endif

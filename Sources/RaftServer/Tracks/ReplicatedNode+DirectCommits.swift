@@ -34,7 +34,7 @@
     func measureRoundTrip(ofAppended entries: [Entry]) {
       guard let sample: RoundTripSample = roundTripSample else { return }
       guard entries.contains(where: { RequestID(prefixOf: $0.data) == sample.request }) else { return }
-      leaderDistance.record(roundTrip: .now - sample.start)
+      leaderDistance.record(roundTrip: .now - sample.start, isUnderLoad: chooser.isUnderLoad)
       roundTripSample = nil
     }
   }

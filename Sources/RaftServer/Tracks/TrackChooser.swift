@@ -27,6 +27,9 @@
     /// Whether to measure the latest proposal's latency. False if that latency would not be comparable with the other measurements.
     var wantsSample: Bool { basis == .warmingUp || basis == .measured }
 
+    /// Whether proposals have been queueing recently.
+    var isUnderLoad: Bool { basis == .queue }
+
     /// Returns whether the next batch should use the fast track.
     ///
     /// - Parameters:
