@@ -131,7 +131,7 @@ struct ApplyOrderCheck {
     if isSnapshot || progress.isSnapshot {
       // Some services reject a snapshot that is older than their state, or an entry that a snapshot covers.
       let endsTest = history.nearest(.apply, from: line, direction: 1) == nil && replay.end - position < Self.finalEvents
-      certainty = findings.certainty(ofDelay: endsTest ? .lasting : .temporary)
+      certainty = findings.certainty(of: endsTest ? .lasting : .temporary)
     }
     findings.add(isSnapshot ? .snapshotForward : .applyInOrder, certainty, at: position, node: node, index: index) {
       let what = isSnapshot ? "a snapshot up to index \(index)" : "entry \(index)"

@@ -24,8 +24,8 @@ public struct Finding: Hashable, Sendable {
 /// Collects findings, keeping only the earliest for each combination of rule and certainty. Later findings are usually consequences of the
 /// earliest one.
 struct Findings {
-  /// What became of a step that departs from Figure 2 without endangering safety by itself.
-  enum Delay {
+  /// How much a step set the cluster back, if it departs from Figure 2 without endangering safety by itself.
+  enum Setback {
     /// The cluster never got past it.
     case lasting
     /// The cluster got past it.
@@ -45,10 +45,10 @@ struct Findings {
     isComplete = replay.isComplete
   }
 
-  /// Many programs that pass their tests take steps that delay progress. So one is a violation only if it may be why the run went wrong.
-  func certainty(ofDelay delay: Delay) -> Finding.Certainty {
+  /// Many programs that pass their tests have setbacks. So one is a violation only if it may be why the run went wrong.
+  func certainty(of setback: Setback) -> Finding.Certainty {
     guard isComplete, result != .passed else { return .warning }
-    switch delay {
+    switch setback {
     case .lasting: return .violation
     case .temporary: return result == .unknown && !isUnsafe ? .violation : .warning
     case .excusable: return .warning

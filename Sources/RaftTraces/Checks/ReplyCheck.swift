@@ -129,8 +129,8 @@ struct ReplyCheck {
   private func reportIgnoredTerm(_ exchange: Exchange, _ findings: inout Findings) {
     let own: Int = replay[exchange.node][exchange.replyLine].term ?? 0
     let hasCaughtUp: Bool = replay.state(of: exchange.node, before: replay.end).term.mayBeAtLeast(exchange.term)
-    let delay: Findings.Delay = isAccepted(exchange) || !hasCaughtUp ? .lasting : .temporary
-    findings.add(.adoptTerm, findings.certainty(ofDelay: delay), at: exchange.reply.position, node: exchange.node) {
+    let setback: Findings.Setback = isAccepted(exchange) || !hasCaughtUp ? .lasting : .temporary
+    findings.add(.adoptTerm, findings.certainty(of: setback), at: exchange.reply.position, node: exchange.node) {
       "\(replay.subject(exchange.node)) answered \(name(exchange.request)) in term \(exchange.term), but stayed in term \(own)."
     }
   }
@@ -157,7 +157,7 @@ struct ReplyCheck {
     let append = exchange.request
     let log = replay[exchange.node][exchange.requestLine].log
     // An empty append does harm only if the follower commits, or the leader counts the reply. Other checks find that.
-    let certainty = append.details.entryCount == 0 ? findings.certainty(ofDelay: .temporary) : .violation
+    let certainty = append.details.entryCount == 0 ? findings.certainty(of: .temporary) : .violation
     findings.add(.matchPrevious, certainty, at: exchange.reply.position, node: exchange.node, index: index) {
       let own = replay.logs.term(at: index, in: log).map { "its own is from term \($0)" } ?? "it has no entry there"
       let term = append.details.prevTerm.map { " of term \($0)" } ?? ""
@@ -180,7 +180,7 @@ struct ReplyCheck {
     // A follower may store only some of the entries, if its reply says so.
     let log = history[settled].log
     let hasStoredSome = log.tip != history[exchange.requestLine].log.tip && replay.logs.log(log, lacks: end)
-    let certainty = findings.certainty(ofDelay: hasStoredSome ? .excusable : .temporary)
+    let certainty = findings.certainty(of: hasStoredSome ? .excusable : .temporary)
     findings.add(.storeEntries, certainty, at: exchange.reply.position, node: exchange.node, index: end) {
       let own = replay.logs.entry(at: end, in: log).map { "has \(replay.describe($0))" } ?? "has no entry"
       let duty = replay.logs.log(log, lacks: end) ? "store a new entry" : "replace a conflicting entry"

@@ -45,7 +45,7 @@ struct RetryCheck {
     }
     let lastTerm = replay.state(of: leader, before: replay.end).term
     for case let attempt? in attempts {
-      report(attempt, leader, delay: lastTerm.mayBe(attempt.term) ? .lasting : .excusable, &findings)
+      report(attempt, leader, setback: lastTerm.mayBe(attempt.term) ? .lasting : .excusable, &findings)
     }
   }
 
@@ -60,7 +60,7 @@ struct RetryCheck {
   /// Starts a new attempt for a new term or a lower index. Otherwise, the first append after a rejection counts as a repeat.
   private func record(append: TraceMessage, in attempt: inout Attempt?, _ findings: inout Findings) {
     guard let index = append.details.prevIndex, let term = append.details.term else { return }
-    if let old = attempt, old.term < term { report(old, append.from, delay: .excusable, &findings) }
+    if let old = attempt, old.term < term { report(old, append.from, setback: .excusable, &findings) }
     guard var current = attempt, current.term >= term, current.index <= index else {
       attempt = Attempt(term: term, index: index, pending: append.position)
       return
@@ -85,12 +85,12 @@ struct RetryCheck {
   }
 
   /// Reports an attempt with many repeats. The follower is at fault if its log matched the append, and otherwise the leader is.
-  private func report(_ attempt: Attempt, _ leader: Node, delay: Findings.Delay, _ findings: inout Findings) {
+  private func report(_ attempt: Attempt, _ leader: Node, setback: Findings.Setback, _ findings: inout Findings) {
     guard let position = attempt.firstRepeat, let rejection = attempt.rejection else { return }
     let isBurst = replay.milliseconds(from: position, to: attempt.lastRepeat).isBelow(Self.burstMilliseconds)
     guard attempt.repeats >= (isBurst ? Self.burstRepeatsMin : Self.repeatsMin) else { return }
     let follower = rejection.from
-    let certainty = findings.certainty(ofDelay: delay)
+    let certainty = findings.certainty(of: setback)
     let followerLog = replay.state(of: follower, before: rejection.position).log
     if let append = replay.messages.request(of: rejection), replay.log(followerLog, matches: append) == true {
       return findings.add(.matchPrevious, certainty, at: rejection.position, node: follower, index: append.details.prevIndex) {

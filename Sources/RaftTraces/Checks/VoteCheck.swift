@@ -19,6 +19,9 @@ struct VoteCheck {
     let term: Int
   }
 
+  /// How far before a vote to look for its request. A node may receive a whole batch of messages before it handles the first.
+  private static let linesFromRequestToVoteMax: Int = 64
+
   private let replay: Replay
   private let elections: Elections
   private let origins: VoteOrigins
@@ -223,7 +226,7 @@ struct VoteCheck {
   /// The line at which the node received the request that led to a vote, if that was shortly before.
   private func requestLine(of ballot: Ballot, term: Int, _ node: Node) -> Int? {
     var line = ballot.line
-    while let earlier = replay[node].nearest(.receive, from: line, direction: -1), earlier > ballot.line - TraceLimits.nodes {
+    while let earlier = replay[node].nearest(.receive, from: line, direction: -1), earlier > ballot.line - Self.linesFromRequestToVoteMax {
       line = earlier
       guard let request = replay.message(node, at: line), request.kind == .vote else { continue }
       if request.from == ballot.candidate && request.details.term.mayBe(term) { return line }

@@ -36,7 +36,7 @@ struct VoteReplyCheck {
     guard linesInTerm.allSatisfy({ history[$0].role.mayBe(.follower) }) else { return }
     // A node that has already voted for this candidate may refuse a repeated request.
     guard vote == .nobody || bringsNewTerm(exchange) else { return }
-    let certainty = findings.certainty(ofDelay: delay(causedBy: exchange, heard: heard))
+    let certainty = findings.certainty(of: setback(causedBy: exchange, heard: heard))
     findings.add(.grantVote, certainty, at: exchange.reply.position, node: exchange.node) {
       var logs = "their logs are equally up to date"
       if own != theirs { logs = "the candidate's log, which \(theirs.text), is more up to date than its own, which \(own.text)" }
@@ -59,14 +59,14 @@ struct VoteReplyCheck {
   private func checkVoteIsCurrent(_ exchange: Exchange, votedFor other: Node, _ findings: inout Findings) {
     let node = exchange.node
     guard let kept = origins.lineKeepingVote(of: node, in: exchange.term) else { return }
-    let certainty = findings.certainty(ofDelay: isStuck(after: exchange) ? .lasting : .temporary)
+    let certainty = findings.certainty(of: isStuck(after: exchange) ? .lasting : .temporary)
     findings.add(.clearVote, certainty, at: replay[node].lines[kept].position, node: node) {
       "\(replay.subject(node)) entered term \(exchange.term) and kept its vote for \(replay.name(other, seenBy: node)) from an earlier "
         + "term. It then refused to vote for \(replay.name(exchange.request.from)) (\(replay.place(exchange.reply.position)))."
     }
   }
 
-  private func delay(causedBy refusal: Exchange, heard: Int?) -> Findings.Delay {
+  private func setback(causedBy refusal: Exchange, heard: Int?) -> Findings.Setback {
     if let heard {
       let sinceLeader = replay.milliseconds(from: replay[refusal.node].lines[heard].position, to: refusal.reply.position)
       if sinceLeader.isBelow(Self.leaseMilliseconds) { return .excusable }
