@@ -337,6 +337,14 @@ func (n *traceNode) printChanges() {
 		return
 	}
 	now, old := n.raft.traceState(), n.state
+	log := reflect.ValueOf(now.Log)
+	if now.HasPlaceholder && log.IsValid() && log.Len() > 0 {
+		log = log.Slice(1, log.Len())
+		// Entries begin at index 1, so a commit index of -1 says the same as 0.
+		if now.Commit == -1 {
+			now.Commit = 0
+		}
+	}
 	var events []traceFields
 	if !n.hasPrinted || now.Role != old.Role || now.Term != old.Term || now.Vote != old.Vote || now.Commit != old.Commit {
 		events = append(events, traceFields{"event": "state", "role": now.Role, "term": now.Term, "vote": now.Vote, "commit": now.Commit})
@@ -348,10 +356,7 @@ func (n *traceNode) printChanges() {
 			events = append(events, traceFields{"event": "snapshot", "index": now.SnapshotIndex, "term": now.SnapshotTerm})
 		}
 	}
-	if log := reflect.ValueOf(now.Log); log.IsValid() {
-		if now.HasPlaceholder && log.Len() > 0 {
-			log = log.Slice(1, log.Len())
-		}
+	if log.IsValid() {
 		if kept := n.countKept(log); hasMoved || kept < len(n.terms) || kept < log.Len() {
 			events = append(events, traceFields{"event": "log", "from": now.SnapshotIndex + kept + 1, "entries": n.replace(log, kept)})
 		}
@@ -516,6 +521,11 @@ func (n *traceNode) printSend(event traceFields, message interface{}) {
 			continue
 		case traceName(lower) != "" && event[traceName(lower)] == nil:
 			name = traceName(lower)
+		case lower == "ok" && field.Kind() == reflect.Bool && !traceField(value, "success", "granted").IsValid():
+			name = "success"
+			if event["type"] == "RequestVoteReply" {
+				name = "granted"
+			}
 		case event[lower] != nil || lower == "node" || lower == "event" || lower == "time" || lower == "index":
 			name = "rpc" + name
 		}

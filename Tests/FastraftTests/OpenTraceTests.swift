@@ -86,7 +86,7 @@ struct OpenTraceTests {
       type Entry struct { Term int; Command interface{} }
       type ApplyMsg struct { CommandValid bool; Command interface{}; CommandIndex int }
       type Args struct { Term, PrevLogIndex int; Entries []Entry }
-      type Reply struct { Term int; Success bool }
+      type Reply struct { Term int; OK bool }
       type Raft struct { mu TracedMutex; peers []*TracedEnd; role string; term, commit int; log []Entry; applyCh chan ApplyMsg }
       type End struct { ch chan int; to int }
 
@@ -95,14 +95,17 @@ struct OpenTraceTests {
 
       func (e *End) Call(_ string, args, reply interface{}) bool { nodes[e.to].TracedCall(args.([]byte), reply.(*[]byte)); return true }
 
-      func (rf *Raft) traceState() TraceState { return TraceState{Role: rf.role, Term: rf.term, Vote: -1, Commit: rf.commit, Log: rf.log} }
+      func (rf *Raft) traceState() TraceState {
+        log := append([]Entry{{}}, rf.log...)
+        return TraceState{Role: rf.role, Term: rf.term, Vote: -1, Commit: rf.commit, Log: log, HasPlaceholder: true}
+      }
 
       func (rf *Raft) change(body func()) { rf.mu.Lock(); body(); rf.mu.Unlock() }
 
       func (rf *Raft) AppendEntries(args *Args, reply *Reply) { rf.change(func() { rf.log = args.Entries; *reply = Reply{1, true} }) }
 
       func Make(me int, applyCh chan ApplyMsg) *Raft {
-        rf := &Raft{role: "follower", term: 1, applyCh: applyCh}
+        rf := &Raft{role: "follower", term: 1, commit: -1, applyCh: applyCh}
         defer rf.trace([]*End{{network, 0}, {network, 1}}, me, &applyCh)()
         return rf
       }
