@@ -40,6 +40,29 @@ struct DiagnosisTests {
     #expect(TraceReport(runs).json(problems: []).ranges(of: #""main":true"#).count == 1)
   }
 
+  /// Node 0 has committed three commands, and applied the first.
+  private static let committed = "@ 0; \(leading(entries: 3)); \(replicate(3, to: 1)); 0 state commit:3; 0 apply index:1"
+
+  @Test(
+    "An entry that is stuck explains a missing agreement, although another rule was broken",
+    arguments: [("failed to reach agreement", TraceRule.keepApplying), ("something else", .onlyLeaderAppends)])
+  func obstacle(complaint: String, rule: TraceRule) throws {
+    let script: Script = "\(Self.committed); 1>2 A term:1; 2>1 AR term:1 success:true; @ 900; 1 note; \(Self.failure(complaint))"
+    #expect(try script.runs().first?.mainFinding?.rule == rule)
+  }
+
+  @Test("Skipping a command that no node applies is wrong only if the test says so") func skippedCommand() throws {
+    try Script("\(Self.committed); !0 apply index:3; \(Self.failure("server 0 apply out of order 3"))").expect(["apply-in-order"])
+    try Script("\(Self.committed); 0 apply index:3; \(Self.failure("something else"))").expect([])
+  }
+
+  @Test("An old snapshot explains the gap that follows it") func oldSnapshot() throws {
+    let applies = "0 apply index:2; 0 apply index:1 snapshot:true; 0 apply index:3"
+    let script: Script = "\(Self.committed); \(applies); \(Self.failure("server 0 apply out of order 3"))"
+    let main = try #require(try script.runs().first?.mainFinding)
+    #expect(main.rule == .snapshotForward && main.certainty == .warning)
+  }
+
   @Test("Following causes always ends") func acyclic() {
     var rules = Set(TraceRule.allCases)
     for _ in TraceRule.allCases { rules = Set(rules.flatMap(\.causes)) }

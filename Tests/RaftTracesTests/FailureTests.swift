@@ -65,6 +65,10 @@ struct FailureTests {
             + "0 state commit:\($0); 0 apply index:\($0); 1 state commit:\($0); 1 apply index:\($0)"
         } + "; \(noAgreement)", "catch-up", "at most 1 entry per append"
     ),
+    (
+      "\(leading(entries: 2)); " + times(4) { _ in "0>1 A term:1 prevIndex:1 entries:1; 1>0 AR term:1" } + "; \(noAgreement)", "catch-up",
+      "do not say whether it accepts"
+    ),
     ("\(restarted); panic: index out of range [-1]", "index-range", "its lastApplied may still be 0"),
     (
       "\(leading()); 0>1 A term:1 prevIndex:0 entries:0; panic: index out of range [0] with length 0", "index-range",
@@ -102,6 +106,8 @@ struct FailureTests {
       "\(leading(entries: 2)); \(replicate(1, to: 1)); 0>1 A term:1 prevIndex:1 entries:1; panic: index out of range [1]", "index-range",
       "holds entry 1, and it is handling a request for index 1"
     ),
+    ("\(leading(entries: 1)); panic: index out of range [2] with length 2", "index-range", "nextIndex or matchIndex beyond the log"),
+    ("\(leading(entries: 1)); panic: index out of range [-1]", "index-range", "matchIndex that lies before the log"),
   ].map { (Script(stringLiteral: $0), $1, $2) }
 
   @Test("A hint says what went wrong", arguments: hints)
@@ -119,6 +125,8 @@ struct FailureTests {
     // The program leaves its no-op out of the numbering, and has applied everything.
     "@ 0; \(leading()); 0 log from:1 entries:[{term:1},{term:1,value:7}]; 0>1 A term:1 prevIndex:0 entries:2; "
       + "1 log from:1 entries:[{term:1},{term:1,value:7}]; 1>0 AR term:1 success:true; 0 state commit:2; 0 apply index:1 value:7; @ 900; 1 note; \(noAgreement)",
+    // The slice is not the leader's log.
+    "\(leading(entries: 1)); panic: index out of range [7] with length 7",
     // The test is waiting in its own code.
     "\(leading()); \(timeout(waitingIn: "raft.(*config).one", at: "raft/config.go:560"))",
     "\(restarted); 1 state commit:2; 1 apply index:2; panic: index out of range [-1]",
@@ -141,10 +149,11 @@ struct FailureTests {
     #expect(try script.runs().map { $0.failure?.text } == [nil, "config.go:9: one(1) failed to reach agreement"])
   }
 
-  @Test("A panic is located in the program, not in a library") func panic() throws {
+  @Test("A panic is located in the program, not in a library", arguments: ["panic: x", "fatal error: x"])
+  func panic(headline: String) throws {
     let frames = Self.stack("goroutine 5 [running]:", ("panic", "runtime/panic.go:860"), ("raft.(*Raft).apply", "raft/raft.go:343"))
-    let script: Script = "start; panic: x; \(frames)"
-    #expect(try script.runs().first?.failure?.text == "panic: x (at raft.go:343)")
+    let script: Script = "start; \(headline); \(frames)"
+    #expect(try script.runs().first?.failure?.text == "\(headline) (at raft.go:343)")
   }
 
   @Test("A candidate that votes for itself in a later step is in the summary") func lateVote() throws {
@@ -159,6 +168,11 @@ struct FailureTests {
 
   @Test("Only a leader sends heartbeats, even those that have nothing but a term") func bareHeartbeat() throws {
     try Script("\(leading()); !1>2 A term:1; 2>1 AR term:1 success:true").expect(["only-leader-appends"])
+  }
+
+  @Test("An append is no vote request, even if its name has that word") func appendNamedVote() throws {
+    try Script("\(leading()); !1 send id:99 to:2 type:\"AppendEntriesVote\" term:1; 2 receive id:99; 2>1 AR term:1 success:true")
+      .expect(["only-leader-appends"])
   }
 
   @Test("A follower that stays in an old term does not make its leader look incomplete") func staleFollower() throws {

@@ -11,7 +11,7 @@ struct ApplyOrderCheck {
     /// Whether the node may have restarted without saying so, or been given a snapshot, since its last apply.
     var mayHaveRestarted: Bool = false
     var mayHaveSnapshot: Bool = false
-    /// The first index that the node skipped although another node applies it, and the line at which it did.
+    /// The first index that the node skipped although it must be applied, and the line at which it did.
     var skip: (index: Int, line: Int)?
   }
 
@@ -95,22 +95,33 @@ struct ApplyOrderCheck {
     return index > next && state.commit.mayBeBelow(index)
   }
 
-  /// The first entry that the node jumps over although another node applies it, unless a snapshot may cover it.
+  /// The first entry that the node jumps over although it must be applied, unless a snapshot may cover it.
   private func skippedIndex(before index: Int, _ node: Node, _ line: Int, _ progress: Progress) -> Int? {
     let history = replay[node]
     guard let last = progress.index, index > last + 1, !history.reported.contains(.gap) else { return nil }
-    if printsSnapshotApplies { return firstApplied(after: last, before: index) }
+    if printsSnapshotApplies { return firstRequired(after: last, before: index, in: history[line].log) }
     if progress.mayHaveSnapshot || progress.mayHaveRestarted { return nil }
     let showsSnapshots = history.reported.contains(.receive) || replay.reported.contains(.snapshot)
     let showsRestarts = replay.reported.contains(.restart) || history.reported.contains(.commit)
     guard showsSnapshots, showsRestarts else { return nil }
     let endOfStep = history.window(from: line, isInOrder: false, isComplete: true).lines.upperBound
-    return firstApplied(after: max(last, history[endOfStep].log.snapshotIndex), before: index)
+    return firstRequired(after: max(last, history[endOfStep].log.snapshotIndex), before: index, in: history[line].log)
+  }
+
+  /// The first index between two others that must be applied. A test that notices a gap may end before another node gets there.
+  private func firstRequired(after low: Int, before high: Int, in log: NodeLog) -> Int? {
+    if let index = firstApplied(after: low, before: high) { return index }
+    guard replay.events.failure(mentions: ["outoforder"]) else { return nil }
+    return indexes(after: low, before: high).first { replay.logs.entry(at: $0, in: log)?.value != nil }
   }
 
   /// The first index between two others that some node applies.
   private func firstApplied(after low: Int, before high: Int) -> Int? {
-    stride(from: low + 1, to: high, by: 1).prefix(Self.examinedEntriesMax).first(where: applied.contains)
+    indexes(after: low, before: high).first(where: applied.contains)
+  }
+
+  private func indexes(after low: Int, before high: Int) -> [Int] {
+    Array(stride(from: low + 1, to: high, by: 1).prefix(Self.examinedEntriesMax))
   }
 
   /// Reports an entry that is applied again or too late, and a snapshot that is older than what the node has applied.
@@ -150,8 +161,9 @@ struct ApplyOrderCheck {
 
   private func reportSkip(_ progress: Progress, _ node: Node, _ findings: inout Findings) {
     guard let (index, line) = progress.skip else { return }
+    let reason = applied.contains(index) ? "which other nodes apply" : "which holds a command"
     findings.add(.applyInOrder, at: replay[node].lines[line].position, node: node, index: index) {
-      "\(replay.subject(node)) applied entry \(replay[node][line].applied ?? 0) and skipped entry \(index), which other nodes apply."
+      "\(replay.subject(node)) applied entry \(replay[node][line].applied ?? 0) and skipped entry \(index), \(reason)."
     }
   }
 

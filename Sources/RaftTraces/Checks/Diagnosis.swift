@@ -22,6 +22,10 @@ struct Diagnosis {
     .appliedValues, .applyInOrder, .linearizable, .lowerNextIndex, .committedEntries, .leaderCompleteness, .logMatching,
   ]
 
+  /// Hints about an entry that is still stuck when the test ends. They explain a missing agreement better than a violation that left
+  /// no visible damage.
+  private static let obstacles: [TraceRule] = [.keepApplying, .catchUp]
+
   /// Breaking these rules cannot fail a test, except by breaking another.
   private static let indirectRules: [TraceRule] = [.oneVote, .durableVote, .upToDateVote, .commitOwnTerm]
 
@@ -49,16 +53,28 @@ struct Diagnosis {
     for rule in (complaint?.rules ?? []) + Self.visibleRules {
       if let symptom = (violations + hints).first(where: { $0.rule == rule }) { return symptom }
     }
+    let isStuck = replay.events.failure(mentions: ["agreement"])
+    if isStuck, let obstacle = hints.first(where: { Self.obstacles.contains($0.rule) }) { return obstacle }
     return violations.first { !Self.indirectRules.contains($0.rule) } ?? hints.first
   }
 
   /// The earliest finding that can have led directly to another.
   private func cause(of symptom: Finding) -> Finding? {
     findings.first { finding in
-      guard symptom.rule.causes.contains(finding.rule) else { return false }
-      let isHarmfulWarning = finding.certainty == .warning && Self.harmfulWarnings.contains(finding.rule)
-      guard finding.certainty == .violation || isHarmfulWarning else { return false }
+      guard symptom.rule.causes.contains(finding.rule), isSerious(finding, for: symptom) else { return false }
+      // An obstacle lasts until the end, so its cause may show only after it began.
+      if Self.obstacles.contains(symptom.rule) { return finding.step <= replay.end }
       return finding.step <= symptom.step || isReply(finding, toRequestCausing: symptom)
+    }
+  }
+
+  private func isSerious(_ finding: Finding, for symptom: Finding) -> Bool {
+    switch finding.certainty {
+    case .violation, .hint: return true
+    case .suspicion: return false
+    case .warning:
+      let upsetsOwnApplies = symptom.rule == .applyInOrder && finding.node == symptom.node
+      return upsetsOwnApplies || Self.harmfulWarnings.contains(finding.rule)
     }
   }
 
@@ -89,6 +105,8 @@ extension TraceRule {
     case .applyInOrder: return [.snapshotForward]
     case .linearizable: return [.appliedValues, .applyInOrder, .committedEntries, .leaderCompleteness]
     case .lowerNextIndex, .indexRange: return lostEntries + wrongAcceptance + [.commitWithinLog, .leaderCompleteness]
+    case .catchUp: return wrongAcceptance + [.describeLog, .durableLog, .snapshotForward]
+    case .keepApplying: return [.applyIndex]
     default: return []
     }
   }

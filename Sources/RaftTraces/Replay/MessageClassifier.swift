@@ -12,8 +12,8 @@ struct MessageClassifier {
   }
 
   private static let families: [(word: String, kind: MessageKind)] = [
-    ("prevote", .preVote), ("fastprop", .fastProposal), ("fastvote", .fastVote), ("vote", .vote), ("snap", .snapshot),
-    ("heartbeat", .heartbeat), ("append", .append), ("msgapp", .append),
+    ("prevote", .preVote), ("fastprop", .fastProposal), ("fastvote", .fastVote), ("snap", .snapshot), ("heartbeat", .heartbeat),
+    ("append", .append), ("msgapp", .append), ("vote", .vote),
   ]
   private static let replyWords: [String] = ["reply", "resp", "result", "rsp", "answer", "grant", "reject", "success", "fail"]
   private static let replies: [MessageKind: MessageKind] = [

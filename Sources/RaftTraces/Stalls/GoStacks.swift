@@ -29,12 +29,12 @@ struct GoStacks {
   private var goroutines: [Goroutine] = []
   private let isTimeout: Bool
 
-  /// Returns nil unless the run's test ended in a panic.
+  /// Returns nil unless the run's test ended in a panic or a fatal error.
   init?(_ events: RunEvents) {
     guard let failure = events.result.failure else { return nil }
     let source = events.source
     let headline = source.text(of: source.events[Int(failure)].line)
-    guard headline.includes("panic: ") else { return nil }
+    guard headline.includes("panic: ") || headline.includes("fatal error: ") else { return nil }
     isTimeout = headline.includes("timed out")
     let linesMax = isTimeout ? Self.timeoutLinesMax : Self.panicLinesMax
     // A frame takes two lines: the call, and then its location after a tab.

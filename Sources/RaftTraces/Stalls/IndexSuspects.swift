@@ -43,6 +43,19 @@ struct IndexSuspects {
     return lastIndex == 0 ? Suspect(position: position, node: node, text: logExtent) : nil
   }
 
+  /// A trace does not show nextIndex and matchIndex, so they are suspects if the panic's index fits a leader's log.
+  var leaderProgress: Suspect? {
+    guard state.role == .leader, let badIndex = BadIndex(replay.events) else { return nil }
+    switch badIndex {
+    case .negative:
+      return suspect("and as leader it may be using a nextIndex or matchIndex that lies before the log")
+    case .beyond(let length):
+      let placeholderCount = length - (lastIndex - snapshotIndex)
+      guard placeholderCount == 0 || placeholderCount == 1 else { return nil }
+      return suspect("and as leader it may have raised a nextIndex or matchIndex beyond the log")
+    }
+  }
+
   private var requestOutsideLog: Suspect? {
     for (received, request) in unansweredRequests {
       let details = request.details

@@ -52,12 +52,18 @@ struct PanicHints {
   private func indexOutOfRange() -> Hint? {
     var suspects = stall.runningNodes.flatMap { IndexSuspects(of: $0, stall)?.all ?? [] }
     suspects.sort { $0.position > $1.position }
-    if suspects.isEmpty, let node = lastActiveNode, let suspect = IndexSuspects(of: node, stall)?.offByOne { suspects = [suspect] }
+    if suspects.isEmpty, let suspect = weakSuspect { suspects = [suspect] }
     guard let latest = suspects.first, latest.position >= 0 else { return nil }
     let list = suspects.prefix(Self.suspectsShown).map { $0.text }.joined(separator: "; ")
     return Hint(.indexRange, at: latest.position, node: latest.node) {
       "The program stopped on an index that is out of range. At that moment, \(list)."
     }
+  }
+
+  /// What the last node to act may have got wrong, although the trace shows no index outside its log.
+  private var weakSuspect: IndexSuspects.Suspect? {
+    guard let node = lastActiveNode, let suspects = IndexSuspects(of: node, stall) else { return nil }
+    return suspects.offByOne ?? suspects.leaderProgress
   }
 
   private var lastActiveNode: Node? { replay.allNodes.max { stall.lastPosition(of: $0) < stall.lastPosition(of: $1) } }

@@ -144,6 +144,7 @@ struct ReplicationHints {
     if idle.allSatisfy({ $0.request.kind == .heartbeat || $0.request.details.entryCount == 0 }) {
       return "The leader sends it only empty appends, so its nextIndex may be too high."
     }
+    guard last.isAccepted else { return "Its replies do not say whether it accepts the appends." }
     return "It accepts appends that end at index \(last.request.details.endIndex ?? 0), so the leader may not advance its nextIndex."
   }
 
