@@ -193,6 +193,9 @@ END
 BEGIN("delays-and-time.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/delays-and-time.lesson"
 END
+BEGIN("direct-commits.lesson")
+#embed "../RaftLessons/Lessons/BuiltIn/direct-commits.lesson"
+END
 BEGIN("elect-a-leader.lesson")
 #embed "../RaftLessons/Lessons/BuiltIn/elect-a-leader.lesson"
 END

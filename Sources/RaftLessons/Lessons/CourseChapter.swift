@@ -61,6 +61,7 @@ public struct CourseChapter: Hashable, Sendable {
         BuiltInLesson("quorum-arithmetic"),
         BuiltInLesson("two-halves"),
         BuiltInLesson("delays-and-time"),
+        BuiltInLesson("direct-commits"),
       ]),
     CourseChapter(
       title: "Recovery in Fast Raft",

@@ -45,6 +45,8 @@ public enum LessonQuery: Hashable, Sendable {
   case timer(NodeSelector)
   /// `delays [everywhere]`: the message delays until the leader (or every live node) knew that the newest proposal was committed
   case delays(isEverywhere: Bool)
+  /// `delays at NODE`: the same for one node, such as the proposer
+  case delaysAt(NodeSelector)
   /// `messages [KIND] [INDEX] [from NODE] [to NODE]`: the number of matching messages in flight
   case messages(MessagePattern)
   /// `quorum classic|fast [of COUNT]`: the quorum size for the current voters, or for `COUNT` voters
@@ -97,7 +99,10 @@ extension LessonQuery {
 
   private static func read(from reader: inout TokenReader) throws(CommandSyntaxError) -> LessonQuery {
     if reader.take("leader") { return .leader }
-    if reader.take("delays") { return .delays(isEverywhere: reader.take("everywhere")) }
+    if reader.take("delays") {
+      if reader.take("at") { return .delaysAt(try reader.node()) }
+      return .delays(isEverywhere: reader.take("everywhere"))
+    }
     if reader.take("voters") { return .voters }
     if reader.take("members") {
       for kind in MemberKind.allCases where reader.take(kind.rawValue) { return .members(kind) }

@@ -40,7 +40,7 @@ enum LessonReadout: String, Hashable, Sendable, CaseIterable {
     case .reports: self = .reports
     case .grants: self = .ballots
     case .commitIndexes: self = .commits
-    case .delays: self = .delays
+    case .delays, .delaysAt: self = .delays
     case .members: self = .members
     case .quorum(_, voters: nil): self = .quorums
     case .broken: self = .checks

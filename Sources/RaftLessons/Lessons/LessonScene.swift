@@ -94,7 +94,7 @@ struct LessonScene: Hashable, Sendable {
       pictures.insert(.logs)
     case .value, .read: pictures.insert(.stores)
     case .log, .slot, .held, .holders, .committed, .track, .aware, .index, .commit, .applied, .commitIndexes, .compacted, .delays, .votes,
-      .reports, .recovered:
+      .delaysAt, .reports, .recovered:
       pictures.insert(.logs)
     case .leader, .role, .state, .messages, .quorum, .voters, .members, .grants, .majority, .fastTrack, .broken: break
     }

@@ -65,6 +65,10 @@ public struct PageReadouts: Hashable, Sendable {
       let current = run.cluster.network.messages.filter { $0.request == request }.map { $0.delay }.max()
       return current.map { "Message delays so far: \($0 - 1)" }
     }
+    for case .delaysAt(let selector) in queries {
+      guard let node = try? run.node(selector).id else { continue }
+      return commit.delays(at: node).map { "Known to \(nodeName(node)) after \(Self.count($0, "message delay"))" }
+    }
     let isEverywhere = queries.contains(.delays(isEverywhere: true))
     let outcome = isEverywhere ? "Known to all" : "Committed"
     return run.delays(of: commit, isEverywhere: isEverywhere).map { "\(outcome) after \(Self.count($0, "message delay"))" }

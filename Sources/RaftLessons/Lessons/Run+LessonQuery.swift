@@ -26,6 +26,9 @@ extension Run {
     case .slot(let node, let index): return try self.node(node).slotValue(at: index) ?? "nothing"
     case .held(let node, let index): return Self.held(try self.node(node), index) ?? "nothing"
     case .messages(let pattern): return "\(try messages(matching: pattern).count)"
+    case .delaysAt(let node):
+      let id = try known(node)
+      return newestProposalCommit?.delays(at: id).map { "\($0)" } ?? "unknown"
     case .voters: return "\(membership.voters.count)"
     case .members(let kind): return nodeNames(membership[kind])
     case .quorum(let track, let voters): return quorum(track, voters: voters)
