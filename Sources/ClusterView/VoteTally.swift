@@ -74,6 +74,8 @@ public struct VoteTally: Hashable, Sendable {
   public var outcome: Outcome = .open
   /// An explanation of the numbers, such as why an entry has enough copies but is not committed.
   public var note: String?
+  /// The proposer that keeps this tally for a direct commit. Nil if a leader or a candidate keeps it.
+  public var proposer: NodeID?
 
   public init(title: String, purpose: MessageView.Purpose) {
     self.title = title

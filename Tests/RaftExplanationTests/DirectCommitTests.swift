@@ -75,7 +75,7 @@ import Testing
   @Test func theVotesPaneLeadsWithTheProposersTally() throws {
     var story = try story("nodes=5 direct", Self.appended + "; drop 5>3")
     let open = try #require(story.run.tallies.first)
-    #expect(open.title == "index 2 at S3" && open.thresholds.map(\.text) == ["needs 3 acks to commit directly"])
+    #expect(open.title == "index 2" && open.proposer == 3 && open.thresholds.map(\.text) == ["needs 3 acks to commit directly"])
     #expect(open.options[0].marks == [1: .counted, 2: .inFlight, 3: .own, 4: .inFlight, 5: .missing])
     try story.perform("deliver all to 1\ndeliver 4>3")
     let outcomes = story.run.tallies.prefix(2).map(\.outcome)

@@ -113,7 +113,8 @@ struct VotesDrawing {
   /// The first tally and those that compete with it, such as the tallies of the candidates in one term.
   private var contest: [VoteTally] {
     guard let first = view.tallies.first else { return [] }
-    return [first] + view.tallies.dropFirst().filter { $0.title == first.title && $0.purpose == first.purpose }
+    return [first]
+      + view.tallies.dropFirst().filter { $0.title == first.title && $0.purpose == first.purpose && $0.proposer == first.proposer }
   }
 
   /// Formats only the first contest, with a bar for each threshold, to be read from the back of a room.

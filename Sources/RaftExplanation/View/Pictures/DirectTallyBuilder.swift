@@ -35,24 +35,30 @@ struct DirectTallyBuilder {
     if track == .fast { option.rivalRank = values.rivalRank(of: entry.content, at: wait.index) }
     tally.options = [option]
     // It is normal for the append to be outstanding while copies are too.
-    if let obstacle = wait.obstacle, obstacle != .releaseNotReceived || count.isReached { tally.note = Self.note(for: obstacle) }
+    if let obstacle = wait.obstacle, obstacle != .releaseNotReceived || count.isReached {
+      tally.note = Self.counter(id) + "; " + Self.note(for: obstacle)
+    }
     return tally
   }
 
   private func emptyTally(at index: LogIndex, of node: NodeID, _ track: CommitTrack, _ count: QuorumCount) -> VoteTally {
-    var tally = VoteTally(title: "index \(index) at \(nodeName(node))", purpose: track == .fast ? .fastTrack : .replication)
+    var tally = VoteTally(title: "index \(index)", purpose: track == .fast ? .fastTrack : .replication)
     let noun = track == .fast ? "vote" : "ack"
     tally.thresholds = count.thresholds(noun, noun + "s", to: "commit directly")
+    tally.proposer = node
+    tally.note = Self.counter(node)
     return tally
   }
+
+  private static func counter(_ node: NodeID) -> String { "counted by \(nodeName(node)), the proposer" }
 
   private static func note(for obstacle: DirectWait.Obstacle) -> String {
     switch obstacle {
     case .settingOff(let node): "\(nodeName(node)) runs without direct commits"
     case .notReleased: "the leader has not released this index"
-    case .releaseNotReceived: "waits for the leader's append"
-    case .unappliedChange: "has to apply a membership change first"
-    case .earlierIndex(let index): "waits to learn that index \(index) is committed"
+    case .releaseNotReceived: "it waits for the leader's append"
+    case .unappliedChange: "it has to apply a membership change first"
+    case .earlierIndex(let index): "it waits to learn that index \(index) is committed"
     }
   }
 }
