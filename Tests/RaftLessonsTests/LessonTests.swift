@@ -17,7 +17,7 @@ import Testing
   }
 
   @Test("Lessons on classic Raft come first, and each has a summary, a question and claims") func catalogue() throws {
-    #expect(BuiltInLesson.all.count == 27)
+    #expect(BuiltInLesson.all.count == 28)
     #expect(Self.names.first == "tour")
     let isFast = try BuiltInLesson.all.dropFirst().map { try $0.lesson().settings.fastPath }
     #expect(isFast == isFast.sorted { !$0 && $1 }, "lessons on Raft itself come first")
