@@ -43,6 +43,12 @@ import Testing
     #expect(try commitCount("tuned direct break=compactedProposalCalledLost", lines) == 2)
   }
 
+  @Test("Held handovers enter a nearly full log one at a time") func batch() throws {
+    var options = OptionalSettings.tuned
+    options[.direct] = true
+    #expect(DifferentialTrial(seed: 41_087_930, nodeCount: 5, options: options).failure == nil)
+  }
+
   @Test("A copy from a later term does not make a proposer forget its former leader") func laterTerm() throws {
     var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 prevote checkquorum tuned direct"))
     let lines = "campaign 1; settle; cut 3>2; transfer 3; play until committed 2 no-op at 1; propose 2 x; propose 2 y; play 500"

@@ -26,11 +26,16 @@ extension Replica {
     return mayPassOn && direct.heldHandovers.count < config.fastProposalsMax
   }
 
-  mutating func submitOrHold(_ handover: consuming Message) {
+  mutating func submitOrHold(_ handover: Message) {
     guard let reason: ProposalRefusal = submit(handover: handover) else { return }
     record(direct: .handoverHeld(proposer: handover.from, reason: reason))
-    handover.handoverTicks = min(handover.handoverTicks, UInt64(proposalLifetime))
-    direct.heldHandovers.append(handover)
+    // Each entry waits by itself, because a busy leader may never have room for all of them at once.
+    for entry in handover.entries {
+      var part: Message = handover
+      part.entries = [entry]
+      part.handoverTicks = min(handover.handoverTicks, UInt64(proposalLifetime))
+      direct.heldHandovers.append(part)
+    }
   }
 
   mutating func submitHeldHandovers() {

@@ -133,11 +133,11 @@ public struct DifferentialTrial: Sendable {
 
   /// Returns the documented limit that explains why the fast track did not commit a proposal in time, if there is one.
   private func excuse(for proposal: Proposal, deadline: UInt64, transferredFrom former: NodeID?) -> ComparisonSkip? {
-    let unknown: (index: LogIndex, time: UInt64)? = fast.unknown[proposal.value]
+    let unknown: TimedCluster.UnknownOutcome? = fast.unknown[proposal.value]
     if !guardsEndings { return unknown.flatMap { $0.time <= deadline ? .unknownWithoutDirect : nil } }
     guard let leader: NodeID = fast.cluster.leader else { return .leadersDiffer }
     if !fast.isOnFastTrack(proposal.value) && (isLogLimited || former != nil) { return .classicInBoth }
-    if let unknown, isHiddenByCompaction(unknown.index, from: proposal.node, leader: leader) { return .compacted }
+    if let unknown, isHiddenByCompaction(unknown, leader: leader) { return .compacted }
     guard let former else { return nil }
     guard learnsOfCommits(proposal.node, from: leader) else { return .uninformed }
     let hasRoute: Bool = [proposal.node, former].allSatisfy { reaches($0, leader) && reaches(leader, $0) }
@@ -145,7 +145,10 @@ public struct DifferentialTrial: Sendable {
   }
 
   /// Whether the proposer does not hold the entry at `index`, and a node that it would have to ask has compacted it.
-  private func isHiddenByCompaction(_ index: LogIndex, from node: NodeID, leader: NodeID) -> Bool {
+  private func isHiddenByCompaction(_ outcome: TimedCluster.UnknownOutcome, leader: NodeID) -> Bool {
+    let node: NodeID = outcome.content.node
+    let index: LogIndex = outcome.index
+    if reaches(leader, node) && reaches(node, leader) && fast.leaderCanRuleOut(outcome) { return false }
     guard fast.cluster.running(node)?.replica.log.entry(at: index) == nil else { return false }
     let informants: [NodeID] = reaches(leader, node) ? [leader] : nodes
     return informants.contains { informant in fast.cluster.running(informant).map { $0.replica.log.firstIndex > index } == true }

@@ -3,11 +3,16 @@ import RaftSimulation
 
 /// A cluster that runs in simulated time. For each proposal, it records when it committed, and whether its outcome was reported as unknown.
 struct TimedCluster: Sendable {
+  struct UnknownOutcome: Sendable {
+    let content: ContentID
+    let index: LogIndex
+    let time: UInt64
+  }
+
   private(set) var cluster: Cluster
   private(set) var inputs: [Input] = []
   private(set) var committedAt: [String: UInt64] = [:]
-  /// For each proposal that was reported as unknown, its index and the time of the report.
-  private(set) var unknown: [String: (index: LogIndex, time: UInt64)] = [:]
+  private(set) var unknown: [String: UnknownOutcome] = [:]
   private(set) var failure: ScheduleFailure?
   /// The number of empty entries that leaders appended at the indexes of fast proposals, or below them.
   private(set) var noopCount: Int = 0
@@ -28,6 +33,15 @@ struct TimedCluster: Sendable {
 
   func isOnFastTrack(_ value: String) -> Bool { values.values.contains(value) }
 
+  /// Whether the leader filled the proposal's index itself, and no later proposal of that node has committed (rule E7.3).
+  func leaderCanRuleOut(_ outcome: UnknownOutcome) -> Bool {
+    guard let noop: LogIndex = cluster.leader.flatMap({ cluster.running($0)?.replica.leadership?.fast.noop }) else { return false }
+    let hasLaterCommit: Bool = cluster.commits.records.contains {
+      $0.entry.content.node == outcome.content.node && $0.entry.content > outcome.content
+    }
+    return outcome.index >= noop && !hasLaterCommit
+  }
+
   /// Whether a classic proposal gets from `node` to the leader, if each node forwards it to the leader that it knows now.
   func canForward(from node: NodeID) -> Bool {
     sequence(first: node) { [cluster] in cluster.running($0)?.replica.leader }.prefix(cluster.nodes.count).contains { $0 == cluster.leader }
@@ -43,7 +57,7 @@ struct TimedCluster: Sendable {
     for case .decision(let node, let decision) in record.facts {
       if case .fastProposed(_, let content, attempt: 1) = decision, case .propose(_, let value) = input { values[content] = value }
       if case .proposalSettled(.unknown(let content, let index)) = decision, let value: String = values[content] {
-        unknown[value] = (index, cluster.time)
+        unknown[value] = UnknownOutcome(content: content, index: index, time: cluster.time)
       }
       noteAppend(decision, by: node)
     }
