@@ -43,10 +43,11 @@ import Testing
     #expect(try commitCount("tuned direct break=compactedProposalCalledLost", lines) == 2)
   }
 
-  @Test("Held handovers enter a nearly full log one at a time") func batch() throws {
+  @Test("Seeds that found a starved batch of handovers, and a new leader that gave up early, pass", arguments: [41_087_930, 47_051_293])
+  func foundSeeds(seed: UInt64) {
     var options = OptionalSettings.tuned
     options[.direct] = true
-    #expect(DifferentialTrial(seed: 41_087_930, nodeCount: 5, options: options).failure == nil)
+    #expect(SoakSeed(seed: seed, eventCount: 20, options: options).failure == nil)
   }
 
   @Test("A copy from a later term does not make a proposer forget its former leader") func laterTerm() throws {

@@ -224,7 +224,7 @@ extension Replica {
   /// Determines a proposal's outcome once this node's own log or snapshot has a committed entry at the proposal's index.
   private mutating func resolve(_ position: Int, first: LogIndex, _ reader: inout LogReader) {
     let index: LogIndex = proposer.inFlight[position].entry.index
-    if index < first && looksBeyondCompaction { return }
+    if index < first && role != .leader && looksBeyondCompaction { return }
     if index < first { return resolve(position, winner: nil) }
     // If the entry is temporarily unreadable, ``resumeReading()`` will retry.
     if let winner: Entry = reader.entry(at: index, in: &log) { resolve(position, winner: winner.content) }

@@ -72,7 +72,7 @@ extension Replica {
 /// Rule E7.3. One compacted log does not make an outcome unknown, because another log or the leader's memory may still hold it.
 extension Replica {
   var looksBeyondCompaction: Bool {
-    guardsProposalEndings && config.avoidsStalls && role != .leader && !broken.contains(.compactionEndsProposal)
+    guardsProposalEndings && config.avoidsStalls && !broken.contains(.compactionEndsProposal)
   }
 
   /// Whether a rejection from a compacted log leaves the proposer with nowhere else to look.

@@ -8,8 +8,8 @@ public enum ComparisonSkip: String, Hashable, Sendable, CaseIterable {
   case uninformed = "the proposer could not learn what was committed"
   /// The proposer would hand a lost proposal to that leader (rule E4), whereas classic Raft sent it earlier, to the former leader.
   case noRoute = "the proposer could not reach the new leader"
-  /// The handover expires while it waits for the next election (rule E7.2).
-  case failedTransfer = "a transfer deposed the leader and elected nobody"
+  /// Classic Raft committed the proposal just before the transfer, whereas the handover came after it (rule E7.2).
+  case failedTransfer = "a transfer left no leader that could commit"
   /// A transfer or a full log drops a classic proposal in either cluster, but not at the same moment.
   case classicInBoth = "it took the classic track, and could be dropped there"
   /// Submitting it again could commit it twice (rule E7.3).

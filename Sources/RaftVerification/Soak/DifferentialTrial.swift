@@ -141,7 +141,8 @@ public struct DifferentialTrial: Sendable {
     guard let former else { return nil }
     guard learnsOfCommits(proposal.node, from: leader) else { return .uninformed }
     let hasRoute: Bool = [proposal.node, former].allSatisfy { reaches($0, leader) && reaches(leader, $0) }
-    return hasRoute ? nil : .noRoute
+    if !hasRoute { return .noRoute }
+    return fast.hasLeaderCommitted ? nil : .failedTransfer
   }
 
   /// Whether the proposer does not hold the entry at `index`, and a node that it would have to ask has compacted it.
