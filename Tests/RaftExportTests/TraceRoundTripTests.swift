@@ -25,7 +25,9 @@ struct TraceRoundTripTests {
         node.cells.map { (cell: LogCell) -> String in
           // Conflict marks are computed by the viewer and are not part of the log.
           let state: LogCell.State = cell.state != .conflict ? cell.state : cell.term == nil ? .selfApproved : .leaderApproved
-          return "\(state) \(cell.value) \(cell.term?.value ?? 0)"
+          // The panes spell out a new learner, whereas an exported trace keeps its released form.
+          let value = cell.value.replacing("learner S", with: "lS")
+          return "\(state) \(value) \(cell.term?.value ?? 0)"
         }
       }
       #expect(own.term == read.term && describe(own) == describe(read), "\(label), \(own.name)")

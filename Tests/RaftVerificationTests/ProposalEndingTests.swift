@@ -37,6 +37,13 @@ import Testing
     #expect(try commitCount("tuned", lines) == 0)
   }
 
+  @Test("A rejection from one follower's compacted log does not end a proposal") func compactedFollower() throws {
+    let compaction = "deliver 1>3; deliver 3>1; deliver 1>3; compact 3"
+    let lines = "propose 1 a; propose 2 x; \(compaction); deliver 2>3 MsgFastProp; deliver 3>2 MsgFastVote; settle"
+    #expect(try commitCount("tuned direct", lines) == 1)
+    #expect(try commitCount("tuned direct break=compactionEndsProposal", lines) == 0)
+  }
+
   @Test("A winner whose index is compacted does not commit twice") func winner() throws {
     let lines = "propose 2 x; deliver 2>1; deliver 1>3; deliver 3>1; deliver 1>3; compact 1; compact 3; drop all; settle"
     #expect(try commitCount("tuned direct", lines) == 1)
@@ -58,8 +65,8 @@ import Testing
   }
 
   @Test(
-    "The comparison with classic Raft catches each mutant",
-    arguments: [("votesNeverExpire", "should have expired"), ("handoversNotHeld", "no outcome"), ("compactionEndsProposal", "no outcome")])
+    "The comparison with classic Raft catches the mutants of rules E7.1 and E7.2",
+    arguments: [("votesNeverExpire", "should have expired"), ("handoversNotHeld", "no outcome")])
   func mutants(name: String, failure: String) throws {
     let mutant = try #require(Mutant.named(name))
     let options = OptionalSettings.tuned.including([mutant].broken)
