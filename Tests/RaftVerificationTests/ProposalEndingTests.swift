@@ -57,6 +57,14 @@ import Testing
     #expect(SoakSeed(seed: seed, eventCount: 20, options: options).failure == nil)
   }
 
+  @Test("Proposals are not compared if a full log dropped a membership change in one cluster") func droppedChange() {
+    var options = OptionalSettings.tuned
+    options[.direct] = true
+    let seed = SoakSeed(seed: 51_074_228, eventCount: 20, options: options)
+    #expect(seed.failure == nil)
+    #expect(seed.differential?.skipped.contains(.votersDiffer) == true)
+  }
+
   @Test("A copy from a later term does not make a proposer forget its former leader") func laterTerm() throws {
     var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 prevote checkquorum tuned direct"))
     let lines = "campaign 1; settle; cut 3>2; transfer 3; play until committed 2 no-op at 1; propose 2 x; propose 2 y; play 500"

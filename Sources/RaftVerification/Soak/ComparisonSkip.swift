@@ -3,6 +3,8 @@ public enum ComparisonSkip: String, Hashable, Sendable, CaseIterable {
   case classicLost = "classic Raft did not commit it"
   /// The same faults then have different effects.
   case leadersDiffer = "the clusters had different leaders"
+  /// A full log dropped a membership change in only one cluster, so the two need different quorums.
+  case votersDiffer = "the clusters had different voters"
   /// A fast proposal may leave its index only once its proposer has learned that another value took it (rule L1), whereas a classic
   /// proposal needs no reply.
   case uninformed = "the proposer could not learn what was committed"

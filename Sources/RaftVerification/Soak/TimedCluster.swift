@@ -29,6 +29,8 @@ struct TimedCluster: Sendable {
 
   var leaderTerm: Term { cluster.leader.flatMap { cluster.running($0)?.replica.term } ?? 0 }
 
+  var leaderVoters: [NodeID]? { cluster.leader.flatMap { cluster.running($0)?.replica.tracker.voterNodes } }
+
   var hasLeaderCommitted: Bool { cluster.commits.records.last?.entry.term == leaderTerm }
 
   var hasPendingProposals: Bool { cluster.nodes.contains { cluster.running($0.id)?.replica.proposer.pendingCount ?? 0 > 0 } }

@@ -1,0 +1,37 @@
+import Raft
+import RaftSimulation
+
+/// What a proposer can send and learn over the links that still work.
+extension TimedCluster {
+  var nodes: [NodeID] { (1...cluster.settings.nodeCount).map { NodeID($0) } }
+
+  /// Whether the proposer does not hold the entry at its index, and a node that it would have to ask has compacted it.
+  func isHiddenByCompaction(_ outcome: UnknownOutcome, leader: NodeID) -> Bool {
+    let node: NodeID = outcome.content.node
+    let index: LogIndex = outcome.index
+    if reaches(leader, node) && reaches(node, leader) && leaderCanRuleOut(outcome) { return false }
+    guard cluster.running(node)?.replica.log.entry(at: index) == nil else { return false }
+    let informants: [NodeID] = reaches(leader, node) ? [leader] : nodes
+    return informants.contains { informant in cluster.running(informant).map { $0.replica.log.firstIndex > index } == true }
+  }
+
+  func reaches(_ from: NodeID, _ to: NodeID) -> Bool { !cluster.network.isCut(Link(from: from, to: to)) }
+
+  /// Whether a node still follows a former leader, and hears from the new one but cannot send to it.
+  func isAboutToLoseRoute(from node: NodeID, to leader: NodeID) -> Bool {
+    cluster.running(node)?.replica.leader != leader && reaches(leader, node) && !reaches(node, leader)
+  }
+
+  /// Whether a node hears from the leader or, with `boundsProposals`, can ask another node that receives the leader's log.
+  func learnsOfCommits(_ node: NodeID, from leader: NodeID) -> Bool {
+    let network: Network = cluster.network
+    func isMember(_ other: NodeID, at viewer: NodeID) -> Bool { cluster.running(viewer)?.replica.tracker.progress[other] != nil }
+    if reaches(leader, node) { return true }
+    return cluster.settings.options[.boundProposals]
+      && nodes.contains { other in
+        other != node && cluster.running(other) != nil && isMember(other, at: leader) && isMember(other, at: node)
+          && reaches(node, other) && reaches(other, node) && reaches(leader, other) && reaches(other, leader)
+          && !network.blocked.contains { $0.link == Link(from: leader, to: other) }
+      }
+  }
+}
