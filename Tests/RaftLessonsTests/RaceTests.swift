@@ -62,7 +62,7 @@ import Testing
     let row = try #require(script.race.rows.first)
     #expect(row.fastProgress.delays == 2 && row.fastProgress.delaysAtLeader == 3 && row.classicProgress.delays == 4)
     #expect(row.fastProgress.microseconds == 20_000 && row.fastProgress.microsecondsAtLeader == 30_000)
-    #expect(row.verdict == "The fast track wins by 20 ms.")
+    #expect(row.verdict == "The fast lane wins by 20 ms.")
   }
 
   @Test("An answer by votes is no fallback, even if the leader committed on acknowledgements") func answeredByVotes() throws {

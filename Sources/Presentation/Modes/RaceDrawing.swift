@@ -58,7 +58,7 @@ struct RaceDrawing {
     guard !rect.isEmpty else { return }
     let halves: [Rect] = rect.splitColumns([.share(1), .share(1)], gap: 1)
     let last: RaceRow? = mode.race.rows.last
-    let fastTitle = mode.script.options.commitsDirectly ? "Fast track, direct commits" : "Fast track"
+    let fastTitle = mode.script.options.commitsDirectly ? "Fast + direct" : "Fast track"
     for (lane, (title, run)) in [(fastTitle, mode.race.fast), ("Classic Raft", mode.race.classic)].enumerated() {
       switch view {
       case .clusters:

@@ -37,7 +37,8 @@ struct RaceWording {
       return Banner(text: "\(mode.race.rows.count > 1 ? "‘\(tag)’" : "It") is a tie", role: .text)
     }
     let scope: String = mode.race.rows.count { $0.proposedAt == row.proposedAt } > 1 ? " for ‘\(tag)’" : ""
-    return Banner(text: "\(track == .fast ? "The fast track" : "Classic Raft") wins by \(lead.amount)\(scope)", role: lead.role)
+    let winner: RaceRow = mode.race.rows.last { $0.tag == tag } ?? row
+    return Banner(text: "\(track == .fast ? winner.fastLaneName : "Classic Raft") wins by \(lead.amount)\(scope)", role: lead.role)
   }
 
   /// Whether the leader has crashed or changed since the last proposal was answered.

@@ -45,12 +45,15 @@ public struct RaceRow: Hashable, Sendable {
     return isTie ? 0 : precision.roundedDown(other) - precision.roundedDown(one)
   }
 
+  /// Names the fast-track cluster as a winner. A direct commit by acknowledgements can win without the fast track.
+  public var fastLaneName: String { fast.track != .fast && !fast.fallBacks.isEmpty ? "The fast lane" : "The fast track" }
+
   /// The outcome as a sentence, or nil until both clusters have answered the proposal.
   public var verdict: String? {
     guard fast.isAnswered && classic.isAnswered else { return nil }
     if let waitText { return "No winner: \(waitText)." }
     guard let margin = marginMicroseconds, margin != 0 else { return "It is a tie." }
-    return "\(margin > 0 ? "The fast track" : "Classic Raft") wins by \(precision.text(margin.magnitude))."
+    return "\(margin > 0 ? fastLaneName : "Classic Raft") wins by \(precision.text(margin.magnitude))."
   }
 
   /// How much sooner the fast-track cluster answered. Negative if it was slower, and nil until both clusters have answered.

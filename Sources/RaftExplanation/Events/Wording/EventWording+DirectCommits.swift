@@ -8,7 +8,7 @@ extension EventWording {
     switch step {
     case .released(let index, let proposer):
       return line(node, "releases index \(index), so that \(nodeName(proposer)) may commit it directly", .neutral, .e6)
-        .because("\(nodeName(proposer)) asked to count for itself. The appends tell the voters to copy their acknowledgements to it.")
+        .because("\(nodeName(proposer)) asked to count for itself. It needs a majority of acknowledgements or a fast quorum of votes.")
         .inGeneral("A leader releases entries only while the fast track is open, so that no membership change is under way.")
     case .acknowledgementCounted(let index, let voter, let count):
       return copyCounted(node, voter, "acknowledgement of index \(index)", count, .leaderApproved)
