@@ -101,7 +101,7 @@ let program: [Target] = [
   module("RaftSearch", session),
   module("RaftSession", ["BuiltInFiles", "Raft", "RaftRecording", "RaftSimulation", "TextFormats"], exclude: ["Scenarios/BuiltIn"]),
   module("RaftSimulation", ["Raft", "TextFormats"], settings: explicitImports + optimized),
-  module("RaftTraces", ["ClusterView", "Raft", "RaftSimulation", "TextFormats"], settings: explicitImports + optimized),
+  module("RaftTraces", ["ClusterView", "Raft", "RaftSimulation", "TextFormats"]),
   module("RaftTranscripts", ["Raft"]),
   module("RaftVerification", session + ["BuiltInFiles", "RaftSearch", "TextFormats"]),
   module("TerminalUI", [], settings: explicitImports + optimized),

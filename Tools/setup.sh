@@ -36,4 +36,13 @@ if [ "$(uname)" = Linux ]; then
   # These only save time. The index cannot be disabled altogether, because SwiftPM discovers tests with it.
   build_options+=(-debug-info-format none -Xswiftc -index-ignore-system-modules)
   if has ld.lld; then build_options+=(-Xswiftc -use-ld=lld); fi
+  # Compiling each module as a whole shortens the first build, but lengthens a rebuild after a small change.
+  if [ "${FASTRAFT_INCREMENTAL:-}" != 1 ]; then
+    for flag in -whole-module-optimization -disable-batch-mode -no-emit-module-separately-wmo -num-threads "$(nproc)"; do
+      build_options+=(-Xswiftc "$flag")
+    done
+  fi
 fi
+
+# SwiftPM asks for incremental compilation in every debug build, and no option silences the remark about it. This sed command does.
+drop_remark='/^remark: Incremental compilation has been disabled/d'

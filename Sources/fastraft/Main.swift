@@ -22,7 +22,8 @@ enum Main {
     } catch let error as Subprogram.StartError {
       throw Failure.unusable(error.description)
     } catch {
-      if Fastraft.exitCode(for: error).isSuccess {
+      let status: ExitCode = Fastraft.exitCode(for: error)
+      if status.isSuccess {
         // Help, version and completion output goes through `Output`, so that a write error is reported.
         let text = Fastraft.fullMessage(for: error)
         if text.isEmpty { return }
@@ -32,7 +33,7 @@ enum Main {
       }
       if let code = error as? ExitCode { exit(code.rawValue) }
       Output.error("fastraft: \(ArgumentProblem(error, arguments: arguments).line)")
-      exit(Fastraft.exitCode(for: error).rawValue)
+      exit(status.rawValue)
     }
   }
 }

@@ -43,7 +43,7 @@ import Testing
 
   @Test(
     "install puts both programs, their manual pages and their completions under the prefix",
-    arguments: [([], ".local"), (["--prefix", "a b/"], "a b"), (["--prefix=~/x"], "x")] as [([String], String)])
+    arguments: Sample.take(1, of: [([], ".local"), (["--prefix", "a b/"], "a b"), (["--prefix=~/x"], "x")] as [([String], String)]))
   func install(options: [String], prefix: String) throws {
     let result = try run("install", options + ["--from", "."])
     #expect(result.status == 0 && result.errors == "" && result.output.contains("not in your PATH"))

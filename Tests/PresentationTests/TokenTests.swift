@@ -4,6 +4,7 @@ import RaftExplanation
 import RaftSession
 import RaftSimulation
 import TerminalUI
+import TestSupport
 import Testing
 
 @testable import Presentation
@@ -21,7 +22,7 @@ import Testing
     return (boxes, tokens)
   }
 
-  @Test("each token moves toward its receiver, and covers no node and no other token", arguments: UInt64(1)...6)
+  @Test("each token moves toward its receiver, and covers no node and no other token", arguments: Sample.take(2, of: Array(UInt64(1)...6)))
   func movement(seed: UInt64) {
     let driver = ScreenDriver.opening(seed: seed, isFast: seed != 6)
     let size = seed == 5 ? Size(width: 200, height: 50) : Size(width: 120, height: 36)

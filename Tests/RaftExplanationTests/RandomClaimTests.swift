@@ -142,7 +142,7 @@ struct RandomRun {
     var kinds: [String: Int] = [:]
     // The extra seeds cover removals that take effect in the middle of an event, merged and duplicated messages, a leader that crashes as
     // it commits, and a voter that changes its pre-vote.
-    for seed in Array(Seeds.range(usual: 6, sample: 1)) + [95, 259, 342, 450, 454, 617, 860, 947] {
+    for seed in Array(Seeds.range(usual: 6, sample: 1)) + Sample.take(4, of: [95, 259, 342, 450, 454, 617, 860, 947]) {
       var random = RandomRun(kind, seed: seed)
       for _ in 1...120 {
         let before = random.run.cluster

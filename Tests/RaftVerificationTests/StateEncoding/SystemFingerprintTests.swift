@@ -35,7 +35,10 @@ import Testing
         return withUnsafeMutablePointer(to: &state) { field.value(in: $0) }
       }
       if field.type == SIMD8<UInt8>.self { values.append(SIMD8<UInt8>(repeating: 2)) }
-      return !samples.contains { state in values.contains { field.withValue($0, in: state, fingerprint) != fingerprint(state) } }
+      return samples.allSatisfy { state in
+        let before = fingerprint(state)
+        return values.allSatisfy { field.withValue($0, in: state, fingerprint) == before }
+      }
     }
     return Set(fields.map(\.name))
   }
