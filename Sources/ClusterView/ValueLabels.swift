@@ -11,13 +11,9 @@ public struct ValueLabels: Sendable {
   public init(_ values: [String], length: Int) {
     guard values.contains(where: { $0.utf8.count > length }) else { return }
     let distinct: [String] = Set(values).sorted()
-    let texts: [[Character]] = distinct.map { Array($0.prefix(Self.comparedCount)) }
-    // Find where each value first differs from all the others. Comparing it with its two neighbours in sorted order is enough, because one
-    // of them shares the longest prefix with it.
-    let differences: [Int] = texts.indices.map { position in
-      [position - 1, position + 1].filter(texts.indices.contains).map { zip(texts[$0], texts[position]).prefix { $0 == $1 }.count }.max()
-        ?? 0
-    }
+    let texts: [String] = distinct.map { $0.utf8.count <= Self.comparedCount ? $0 : String($0.prefix(Self.comparedCount)) }
+    // A value that fits is shown whole, wherever it differs.
+    let differences: [Int] = texts.indices.map { texts[$0].utf8.count <= length ? 0 : Self.firstDifference(at: $0, in: texts) }
     var short: [String] = zip(texts, differences).map { Self.label($0, differingAt: $1, length: length) }
     for extra in 1...8 {
       let clashes: [Int] = Self.clashes(in: short)
@@ -32,10 +28,24 @@ public struct ValueLabels: Sendable {
 
   /// Shortens a value that need not be told apart from any other.
   public static func label(of value: String, length: Int) -> String {
-    value.utf8.count <= length ? value : label(Array(value.prefix(length + 4)), differingAt: 0, length: length)
+    value.utf8.count <= length ? value : label(String(value.prefix(length + 4)), differingAt: 0, length: length)
   }
 
   public subscript(value: String) -> String { labels.isEmpty ? value : labels[value] ?? value }
+
+  /// Returns where a text first differs from all the others. In sorted order, one of its two neighbours shares the longest prefix with it.
+  private static func firstDifference(at position: Int, in texts: [String]) -> Int {
+    func sharedCount(with neighbour: Int) -> Int {
+      guard texts.indices.contains(neighbour) else { return 0 }
+      var count = 0
+      for (own, other) in zip(texts[position], texts[neighbour]) {
+        if own != other { break }
+        count += 1
+      }
+      return count
+    }
+    return max(sharedCount(with: position - 1), sharedCount(with: position + 1))
+  }
 
   private static func clashes(in labels: [String]) -> [Int] {
     if Set(labels).count == labels.count { return [] }
@@ -43,11 +53,11 @@ public struct ValueLabels: Sendable {
     return labels.indices.filter { counts[labels[$0]] != 1 }
   }
 
-  private static func label(_ text: [Character], differingAt position: Int, length: Int) -> String {
+  private static func label(_ text: String, differingAt position: Int, length: Int) -> String {
     let length: Int = max(length, 4)
-    if text.count <= length { return String(text) }
+    if text.utf8.count <= length || text.count <= length { return text }
     if position < length - 1 { return String(text.prefix(length - 1)) + "…" }
     if position >= text.count - (length - 1) { return "…" + String(text.suffix(length - 1)) }
-    return "…" + String(text[position - 1..<position + length - 3]) + "…"
+    return "…" + String(text.dropFirst(position - 1).prefix(length - 2)) + "…"
   }
 }

@@ -1,4 +1,5 @@
 import TerminalUI
+import TextFormats
 
 /// Converts between keys and the names used in the help and in configuration files.
 enum KeyName {
@@ -36,7 +37,7 @@ enum KeyName {
 
   /// Parses a key name, or returns nil if it is unknown.
   static func key(_ name: String) -> KeyEvent? {
-    if let known = (named + spelled).first(where: { $0.name.lowercased() == name.lowercased() }) { return known.key }
+    if let known = keysByLowercasedName[name.lowercased()] { return known }
     if name.count == 1, let character = name.first { return .character(character) }
     let parts = name.split(separator: "-", maxSplits: 1, omittingEmptySubsequences: false)
     if parts.count == 2, parts[1].count == 1, let character = parts[1].first {
@@ -46,6 +47,9 @@ enum KeyName {
     if name.first?.lowercased() == "f", let number = Int(name.dropFirst()), (1...12).contains(number) { return .function(number) }
     return modifiedKey(name)
   }
+
+  private static let keysByLowercasedName: [String: KeyEvent] = Dictionary(
+    keepingFirst: (named + spelled).map { ($0.name.lowercased(), $0.key) })
 
   /// Parses a non-character key with modifiers, such as `Ctrl-Right`.
   private static func modifiedKey(_ name: String) -> KeyEvent? {

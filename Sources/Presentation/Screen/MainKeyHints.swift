@@ -17,9 +17,12 @@ enum MainKeyHints {
     if canRace { actions.append(.race) }
     actions += [.command, .nextPane]
 
+    let bindings: [KeyBinding] = context.keys.bindings
     var keyHints = own
     for action in actions where !keyHints.contains(where: { $0.actions.contains(action) }) {
-      guard let binding = context.keys.bindings.first(where: { $0.action == action }) else { continue }
+      // Searching by position avoids copying every binding on the way.
+      guard let position = bindings.indices.first(where: { bindings[$0].action == action }) else { continue }
+      let binding: KeyBinding = bindings[position]
       // An arrow key is self-explanatory, except in ASCII, where its replacement would be mistaken for another key.
       let arrow = context.ui.glyphs.isASCII ? nil : binding.keys.first { $0 == .left || $0 == .right }
       keyHints.append(arrow.map { KeyHintSpec(fixed: KeyName.text($0), label: binding.hint) } ?? KeyHintSpec(action, label: binding.hint))

@@ -1,3 +1,4 @@
+import Raft
 import RaftSimulation
 
 /// A cache of the most recent event records. Older records are recomputed on demand, which bounds the memory use of a long run.
@@ -5,7 +6,8 @@ struct RecordWindow: Sendable {
   static let countMax = 2048
 
   /// A ring buffer of records. The record of event number `origin` maps to position 0.
-  private var slots: [EventRecord] = []
+  /// It is paged because an animation keeps a copy of the run, and the next step would otherwise copy every record.
+  private var slots = PagedArray<EventRecord>()
   private var origin: Int = 0
   private var events: Range<Int> = 0..<0
 
@@ -15,7 +17,11 @@ struct RecordWindow: Sendable {
   /// cache is cleared first.
   mutating func append(_ record: consuming EventRecord) {
     let event: Int = record.number
-    if events.isEmpty || event < events.lowerBound || event > events.upperBound { (slots, origin, events) = ([], event, event..<event) }
+    if events.isEmpty || event < events.lowerBound || event > events.upperBound {
+      slots = PagedArray()
+      origin = event
+      events = event..<event
+    }
     let position: Int = (event - origin) % Self.countMax
     if position == slots.count { slots.append(record) } else { slots[position] = record }
     events = max(events.lowerBound, event + 1 - Self.countMax)..<event + 1

@@ -21,7 +21,7 @@ public struct StyledText: Hashable, Sendable {
   /// Appends text, merging it into the last span if the styles match.
   public mutating func append(_ text: String, _ style: Style = .text) {
     if text.isEmpty { return }
-    if let last = spans.last, last.style == style {
+    if spans.last?.style == style {
       spans[spans.count - 1].text += text
     } else {
       spans.append(Span(text, style))

@@ -40,7 +40,9 @@ extension Run {
 extension CommitHistory {
   /// Returns the record of the highest index that was newly committed in `event`, or nil if there is none.
   func last(madeIn event: Int) -> CommitRecord? {
-    var (low, high): (Int, Int) = (records.startIndex, records.endIndex)
+    guard let newest: Int = records.last?.event, event <= newest else { return nil }
+    var low: Int = records.startIndex
+    var high: Int = records.endIndex
     while low < high {
       let middle: Int = (low + high) / 2
       if records[middle].event <= event { low = middle + 1 } else { high = middle }
