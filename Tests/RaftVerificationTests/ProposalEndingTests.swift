@@ -57,12 +57,15 @@ import Testing
     #expect(SoakSeed(seed: seed, eventCount: 20, options: options).failure == nil)
   }
 
-  @Test("Proposals are not compared if a full log dropped a membership change in one cluster") func droppedChange() {
+  @Test(
+    "Proposals are not compared if a membership change was dropped, was refused, or cost the leader its majority",
+    arguments: [(51_074_228, .votersDiffer), (61_021_818, .votersDiffer), (62_033_770, .quorumLost)] as [(UInt64, ComparisonSkip)])
+  func membershipChange(number: UInt64, skip: ComparisonSkip) {
     var options = OptionalSettings.tuned
     options[.direct] = true
-    let seed = SoakSeed(seed: 51_074_228, eventCount: 20, options: options)
+    let seed = SoakSeed(seed: number, eventCount: 20, options: options)
     #expect(seed.failure == nil)
-    #expect(seed.differential?.skipped.contains(.votersDiffer) == true)
+    #expect(seed.differential?.skipped.contains(skip) == true)
   }
 
   @Test("A copy from a later term does not make a proposer forget its former leader") func laterTerm() throws {

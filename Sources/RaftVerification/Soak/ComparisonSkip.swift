@@ -3,8 +3,11 @@ public enum ComparisonSkip: String, Hashable, Sendable, CaseIterable {
   case classicLost = "classic Raft did not commit it"
   /// The same faults then have different effects.
   case leadersDiffer = "the clusters had different leaders"
-  /// A full log dropped a membership change in only one cluster, so the two need different quorums.
+  /// Only one cluster accepted a membership change. The other had a full log, or refused it, as a fast-track leader must until it has
+  /// committed its no-op.
   case votersDiffer = "the clusters had different voters"
+  /// Classic Raft committed the proposal just before a membership change took effect, whereas a retry came after it.
+  case quorumLost = "the leader could no longer reach a majority"
   /// A fast proposal may leave its index only once its proposer has learned that another value took it (rule L1), whereas a classic
   /// proposal needs no reply.
   case uninformed = "the proposer could not learn what was committed"

@@ -122,7 +122,9 @@ public struct DifferentialTrial: Sendable {
     let unknown: TimedCluster.UnknownOutcome? = fast.unknown[proposal.value]
     if !guardsEndings { return unknown.flatMap { $0.time <= deadline ? .unknownWithoutDirect : nil } }
     guard let leader: NodeID = fast.cluster.leader else { return .leadersDiffer }
-    if isLogLimited && classic.leaderVoters != fast.leaderVoters { return .votersDiffer }
+    let mayHaveLostChange: Bool = isLogLimited || fast.hasRefusedChange || classic.hasRefusedChange
+    if mayHaveLostChange && classic.leaderVoters != fast.leaderVoters { return .votersDiffer }
+    if !fast.reachesMajority(from: leader) { return .quorumLost }
     if !fast.isOnFastTrack(proposal.value) && (isLogLimited || former != nil) { return .classicInBoth }
     if let unknown, fast.isHiddenByCompaction(unknown, leader: leader) { return .compacted }
     guard let former else { return nil }

@@ -17,6 +17,18 @@ extension TimedCluster {
 
   func reaches(_ from: NodeID, _ to: NodeID) -> Bool { !cluster.network.isCut(Link(from: from, to: to)) }
 
+  /// Whether a majority of the leader's voters are running, and can receive its appends and acknowledge them.
+  func reachesMajority(from leader: NodeID) -> Bool {
+    let voters: [NodeID] = leaderVoters ?? []
+    let reachedCount: Int = voters.count { $0 == leader || replicates(from: leader, to: $0) }
+    return reachedCount > voters.count / 2
+  }
+
+  private func replicates(from leader: NodeID, to node: NodeID) -> Bool {
+    let isBlocked: Bool = cluster.network.blocked.contains { $0.link == Link(from: leader, to: node) }
+    return cluster.running(node) != nil && reaches(leader, node) && reaches(node, leader) && !isBlocked
+  }
+
   /// Whether a node still follows a former leader, and hears from the new one but cannot send to it.
   func isAboutToLoseRoute(from node: NodeID, to leader: NodeID) -> Bool {
     cluster.running(node)?.replica.leader != leader && reaches(leader, node) && !reaches(node, leader)
@@ -24,14 +36,12 @@ extension TimedCluster {
 
   /// Whether a node hears from the leader or, with `boundsProposals`, can ask another node that receives the leader's log.
   func learnsOfCommits(_ node: NodeID, from leader: NodeID) -> Bool {
-    let network: Network = cluster.network
     func isMember(_ other: NodeID, at viewer: NodeID) -> Bool { cluster.running(viewer)?.replica.tracker.progress[other] != nil }
     if reaches(leader, node) { return true }
-    return cluster.settings.options[.boundProposals]
-      && nodes.contains { other in
-        other != node && cluster.running(other) != nil && isMember(other, at: leader) && isMember(other, at: node)
-          && reaches(node, other) && reaches(other, node) && reaches(leader, other) && reaches(other, leader)
-          && !network.blocked.contains { $0.link == Link(from: leader, to: other) }
-      }
+    guard cluster.settings.options[.boundProposals] else { return false }
+    return nodes.contains { other in
+      guard other != node, isMember(other, at: leader), isMember(other, at: node) else { return false }
+      return reaches(node, other) && reaches(other, node) && replicates(from: leader, to: other)
+    }
   }
 }

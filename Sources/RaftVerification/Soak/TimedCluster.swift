@@ -16,6 +16,7 @@ struct TimedCluster: Sendable {
   private(set) var failure: ScheduleFailure?
   /// The number of empty entries that leaders appended at the indexes of fast proposals, or below them.
   private(set) var noopCount: Int = 0
+  private(set) var hasRefusedChange: Bool = false
   /// The microseconds between the leader's own proposals, or nil if it makes none.
   var loadInterval: UInt64?
   /// Whether every proposal should have expired by now, so that a leader has no reason to append one.
@@ -63,6 +64,7 @@ struct TimedCluster: Sendable {
       if case .proposalSettled(.unknown(let content, let index)) = decision, let value: String = values[content] {
         unknown[value] = UnknownOutcome(content: content, index: index, time: cluster.time)
       }
+      if case .confChangeRefused = decision { hasRefusedChange = true }
       noteAppend(decision, by: node)
     }
     if failure == nil { failure = record.violations.first.map { .violation($0) } ?? cluster.wrongOutcome(in: record) }
