@@ -46,3 +46,6 @@ fi
 
 # SwiftPM asks for incremental compilation in every debug build, and no option silences the remark about it. This sed command does.
 drop_remark='/^remark: Incremental compilation has been disabled/d'
+
+# build OPTION...: runs swift build with the shared options. It leaves standard input and output to the program that runs next.
+build() { swift build "${build_options[@]}" "$@" </dev/null 2>&1 | LC_ALL=C sed "$drop_remark" >&2; }
