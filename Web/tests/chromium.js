@@ -14,11 +14,13 @@ export class Chromium extends EventEmitter {
     this.calls = new Map();
     this.lastID = 0;
     this.failure = null;
+    // Without a UTF-8 locale, as in most containers, Chromium replaces a download's name unless it is ASCII.
+    const env = { ...process.env, LC_ALL: "C.UTF-8" };
     this.process = spawn(process.env.FASTRAFT_BROWSER || "chromium", [
       "--headless=new", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--no-first-run", "--disable-background-networking",
       "--disable-component-update", "--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
       "--remote-debugging-pipe", `--user-data-dir=${join(this.folder, "profile")}`,
-    ], { stdio: ["ignore", "ignore", "ignore", "pipe", "pipe"] });
+    ], { env, stdio: ["ignore", "ignore", "ignore", "pipe", "pipe"] });
     this.process.on("error", (error) => this.fail(`Chromium did not start; install it, or set FASTRAFT_BROWSER (${error.message})`));
     this.process.on("exit", () => this.fail("Chromium has exited"));
     this.process.stdio[3].on("error", () => this.fail("Chromium has closed its pipe"));
