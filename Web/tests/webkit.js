@@ -23,7 +23,7 @@ async function listen(handle) {
 async function freePort() {
   const server = await listen();
   const { port } = server.address();
-  await once(server.close(), "close");
+  await new Promise((done) => server.close(done));
   return port;
 }
 
@@ -41,7 +41,7 @@ class WebKit {
 
   async stop() {
     await this.call("DELETE", "").catch(() => {});
-    this.driver.kill();
+    this.driver?.kill();
   }
 
   async call(method, path, body) {
