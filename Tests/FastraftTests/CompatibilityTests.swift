@@ -1,4 +1,5 @@
 import Foundation
+import RaftLessons
 import TestSupport
 import Testing
 
@@ -64,6 +65,7 @@ import Testing
       ("f82a46a", "cluster", 2803, [2707, 2065, 2064, 627], [84, 64, 64, 19]),
       ("cd5349e2", "data", 915, [721, 850, 650, 220], [21, 26, 20, 6]),
       ("0fb69db9", "data", 867, [715, 819, 639, 214], [22, 25, 19, 6]),
+      ("a8df16e9", "data", 2806, [2383, 1655, 1728, 870, 232], [74, 51, 53, 27, 7]),
     ])
   func recordings(release: String, archive: String, arrivedCount: Int, inputCounts: [Int], comparedCounts: [Int]) throws {
     _ = try unpack("fastraft-data", of: release, archive: archive)
@@ -75,7 +77,7 @@ import Testing
   }
 
   /// Opening a token checks its digest. Its scenario must also still produce the same run, and so the same token.
-  @Test("Tokens with optional settings replay unchanged", arguments: [("cd5349e2", 5), ("0fb69db9", 8)])
+  @Test("Tokens with optional settings replay unchanged", arguments: [("cd5349e2", 5), ("0fb69db9", 8), ("a8df16e9", 13)])
   func tokensWithSettings(release: String, count: Int) throws {
     struct Expected: Decodable {
       struct Token: Decodable {
@@ -97,7 +99,22 @@ import Testing
     }
   }
 
-  @Test("A trace that a released build exported still passes its checks", arguments: [("cd5349e2", 569), ("0fb69db9", 578)])
+  @Test("A hand-in of release 0.5 still solves its tasks", arguments: ["homework.lesson", "commit-a-value"])
+  func handIn(lesson: String) throws {
+    _ = try unpack("fastraft-data", of: "a8df16e9", archive: "data")
+    let source = lesson.hasSuffix(".lesson") ? files.file(lesson).path : lesson
+    #expect(try output(of: ["lesson", source, "--grade", files.file("hand-in.txt").path]).contains("Zoë Example: solved page 1"))
+  }
+
+  @Test("The progress file of release 0.5 gives the same hand-in") func progress() throws {
+    _ = try unpack("fastraft-data", of: "a8df16e9", archive: "data")
+    let solved = SolvedTasks(storedText: try String(contentsOf: files.file("progress"), encoding: .utf8))
+    #expect(try solved.handInText == String(contentsOf: files.file("hand-in.txt"), encoding: .utf8))
+  }
+
+  @Test(
+    "A trace that a released build exported still passes its checks",
+    arguments: [("cd5349e2", 569), ("0fb69db9", 578), ("a8df16e9", 576)])
   func trace(release: String, eventCount: Int) throws {
     _ = try unpack("fastraft-data", of: release, archive: "data")
     #expect(

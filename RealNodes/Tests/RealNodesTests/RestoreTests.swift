@@ -85,8 +85,11 @@ import Testing
   }
 
   @Test(
-    "The directories and the backup of 0.3 and 0.4 serve every key with its ETag",
-    arguments: [("cd5349e2", PortBlock.compatibilityClusterPort), ("0fb69db9", PortBlock.secondCompatibilityClusterPort)])
+    "The directories and the backup of each release serve every key with its ETag",
+    arguments: [
+      ("cd5349e2", PortBlock.compatibilityClusterPort), ("0fb69db9", PortBlock.secondCompatibilityClusterPort),
+      ("a8df16e9", PortBlock.thirdCompatibilityClusterPort),
+    ])
   func released(commit: String, port: Int) async throws {
     try await ServerProcesses.with(port: port) { servers in
       let backup = try await releasedBackup(servers, commit: commit)

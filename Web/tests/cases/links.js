@@ -90,6 +90,18 @@ export const cases = {
     }
   },
 
+  async "the storage of release 0.5 still opens"(open) {
+    const [reading, working] = Object.values(JSON.parse(readFileSync("Tests/Compatibility/a8df16e9/browser-storage.json")));
+    const reader = await openWithStorage(open, reading, "#lesson/direct-commits/4");
+    const fresh = await open("#lesson/direct-commits/4");
+    assert.deepEqual([await pageNumber(reader), await reader.texts("#story")], [4, await fresh.texts("#story")]);
+    await reader.press("O");
+    await reader.shows("Contents: 1 of");
+
+    const reloaded = await openWithStorage(open, working, "#fast-commit");
+    assert.match(String((await reloaded.download(() => reloaded.menu("Save"))).bytes), /propose 3 kept\ncrash 5/);
+  },
+
   async "links open lessons and scenarios, and the address follows the screen"(open) {
     const tab = await open("#lesson/what-is-a-log");
     assert.equal(await pageNumber(tab), 1);

@@ -7,10 +7,12 @@ enum PortBlock {
   static let compatibilityClusterPort = 23_000
   /// The same for the cluster of release 0.4.
   static let secondCompatibilityClusterPort = 23_400
+  /// The same for the cluster of release 0.5.
+  static let thirdCompatibilityClusterPort = 21_400
 
   private static let size = 320
-  private static let firstPorts = stride(from: 10_000, to: 32_000, by: size).filter {
-    abs($0 - compatibilityClusterPort) >= size && abs($0 - secondCompatibilityClusterPort) >= size
+  private static let firstPorts = stride(from: 10_000, to: 32_000, by: size).filter { first in
+    [compatibilityClusterPort, secondCompatibilityClusterPort, thirdCompatibilityClusterPort].allSatisfy { abs(first - $0) >= size }
   }
   private static let tried = Atomic(0)
   private static let claims = Mutex<[Int: LoopbackSocket]>([:])
