@@ -38,14 +38,28 @@ let wideCharacters: [CSetting] = ["_GNU_SOURCE", "_XOPEN_SOURCE_EXTENDED", "NCUR
 /// The Git commit to embed in the program. Only release scripts set it, so an ordinary build is not invalidated by every new commit.
 let commit: [CSetting] = Context.environment["FASTRAFT_COMMIT"].map { [.define("FASTRAFT_COMMIT", to: "\"\($0)\"")] } ?? []
 
-func module(
-  _ name: String, _ dependencies: [Target.Dependency], exclude: [String] = [], settings: [SwiftSetting] = explicitImports
-) -> Target {
-  .target(name: name, dependencies: dependencies, exclude: exclude, swiftSettings: settings)
-}
+/// The folders of `Sources` and `Tests`, from the top down. A module may import only its own layer and those below it.
+enum Layer: String {
+  case apps = "Apps"
+  case screen = "Screen"
+  case analysis = "Analysis"
+  case simulator = "Simulator"
+  case library = "Library"
+  case support = "Support"
 
-func tests(_ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
-  .testTarget(name: name, dependencies: dependencies, exclude: exclude, swiftSettings: strict)
+  func module(
+    _ name: String, _ dependencies: [Target.Dependency], exclude: [String] = [], settings: [SwiftSetting] = explicitImports
+  ) -> Target {
+    .target(name: name, dependencies: dependencies, path: "Sources/\(rawValue)/\(name)", exclude: exclude, swiftSettings: settings)
+  }
+
+  func cModule(_ name: String, settings: [CSetting]? = nil, linking: [LinkerSetting]? = nil) -> Target {
+    .target(name: name, path: "Sources/\(rawValue)/\(name)", cSettings: settings, linkerSettings: linking)
+  }
+
+  func tests(_ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
+    .testTarget(name: name, dependencies: dependencies, path: "Tests/\(rawValue)/\(name)", exclude: exclude, swiftSettings: strict)
+  }
 }
 
 func tool(_ name: String, at path: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
@@ -57,19 +71,66 @@ func library(_ name: String) -> Product { .library(name: name, targets: [name]) 
 /// `Raft` and the two modules that run it in a simulated cluster.
 let session: [Target.Dependency] = ["Raft", "RaftSession", "RaftSimulation"]
 
+let apps: [Target] = [
+  Layer.apps.cModule("CBuildOrigin", settings: commit),
+  Layer.apps.cModule("CCrashGuard"),
+  Layer.apps.cModule("CNcurses", settings: wideCharacters, linking: ncurses),
+  Layer.apps.module("NcursesTerminal", ["CCrashGuard", "CNcurses", "TerminalUI"]),
+  Layer.apps.module("UserFiles", ["Platform", "TerminalUI", "TextFormats", "Themes"]),
+  Layer.apps.module(
+    "WebScreen", session + ["Presentation", "RaftLessons", "RaftRecording", "RaftTraces", "TerminalUI", "TextFormats", "Themes"]),
+  .executableTarget(
+    name: "fastraft",
+    dependencies: session + [
+      "CBuildOrigin", "ClusterView", "NcursesTerminal", "Platform", "Presentation", "RaftExplanation", "RaftExport", "RaftLessons",
+      "RaftRecording", "RaftSearch", "RaftTraces", "RaftTranscripts", "RaftVerification", "TerminalUI", "UserFiles", argumentParser,
+    ],
+    path: "Sources/Apps/fastraft", swiftSettings: explicitImports),
+]
+
+let screen: [Target] = [
+  Layer.screen.module(
+    "Presentation",
+    session + [
+      "ClusterView", "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording", "RaftSearch", "RaftTraces", "RaftTranscripts",
+      "TerminalUI", "TextFormats",
+    ]),
+  Layer.screen.module(
+    "RaftExport", session + ["BuiltInFiles", "ClusterView", "RaftExplanation", "RaftTraces", "TextFormats"],
+    exclude: ["page.css", "page.html", "pictures.js", "race-page.html", "race-page.js", "run-page.html", "run-page.js"]
+      .map { "WebPage/\($0)" }),
+  Layer.screen.module("TerminalUI", [], settings: explicitImports + optimized),
+  Layer.screen.module("Themes", ["BuiltInFiles", "TerminalUI", "TextFormats"]),
+]
+
+let analysis: [Target] = [
+  Layer.analysis.module("ClusterView", ["Raft"]),
+  Layer.analysis.module("RaftExplanation", session + ["ClusterView", "TextFormats"]),
+  Layer.analysis.module("RaftLessons", session + ["BuiltInFiles", "ClusterView", "RaftExplanation", "TextFormats"]),
+  Layer.analysis.module("RaftTraces", ["ClusterView", "Raft", "RaftSimulation", "TextFormats"]),
+]
+
+let simulator: [Target] = [
+  Layer.simulator.module("RaftSearch", session),
+  Layer.simulator.module("RaftSession", ["BuiltInFiles", "Raft", "RaftRecording", "RaftSimulation", "TextFormats"]),
+  Layer.simulator.module("RaftSimulation", ["Raft", "TextFormats"], settings: explicitImports + optimized),
+  Layer.simulator.module("RaftTranscripts", ["Raft"]),
+  Layer.simulator.module("RaftVerification", session + ["BuiltInFiles", "RaftSearch", "TextFormats"]),
+]
+
 let libraries: [Target] = [
-  .target(name: "CChecksum"),
-  module("Raft", [], settings: explicitImports + optimized),
-  module("RaftCoding", ["CChecksum", "Raft"]),
-  module("RaftObservation", ["Raft", logging, metrics]),
-  module("RaftRecording", ["Raft", "RaftCoding"]),
-  module(
+  Layer.library.cModule("CChecksum"),
+  Layer.library.module("Raft", [], settings: explicitImports + optimized),
+  Layer.library.module("RaftCoding", ["CChecksum", "Raft"]),
+  Layer.library.module("RaftObservation", ["Raft", logging, metrics]),
+  Layer.library.module("RaftRecording", ["Raft", "RaftCoding"]),
+  Layer.library.module(
     "RaftServer", ["Raft", "RaftCoding", "RaftObservation", "RaftRecording", "RaftStorage", logging, metrics] + networking,
     settings: strict),
-  module("RaftStorage", ["Raft", "RaftCoding"]),
-  module("RaftTesting", ["Raft"]),
+  Layer.library.module("RaftStorage", ["Raft", "RaftCoding"]),
+  Layer.library.module("RaftTesting", ["Raft"]),
   // Separate from RaftServer, because BoringSSL takes longer to build than everything else.
-  module(
+  Layer.library.module(
     "RaftTLS",
     [
       "Raft", "RaftServer", product("NIOCore", of: "swift-nio", traits: ["RealNodes"]),
@@ -77,45 +138,11 @@ let libraries: [Target] = [
     ], settings: strict),
 ]
 
-let program: [Target] = [
-  .target(name: "CBuildOrigin", cSettings: commit),
-  .target(name: "CBuiltInFiles"),
-  .target(name: "CCrashGuard"),
-  .target(name: "CNcurses", cSettings: wideCharacters, linkerSettings: ncurses),
-  module("BuiltInFiles", ["CBuiltInFiles"]),
-  module("ClusterView", ["Raft"]),
-  module("NcursesTerminal", ["CCrashGuard", "CNcurses", "TerminalUI"]),
-  module("Platform", []),
-  module(
-    "Presentation",
-    session + [
-      "ClusterView", "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording", "RaftSearch", "RaftTraces", "RaftTranscripts",
-      "TerminalUI", "TextFormats",
-    ]),
-  module("RaftExplanation", session + ["ClusterView", "TextFormats"]),
-  module(
-    "RaftExport", session + ["BuiltInFiles", "ClusterView", "RaftExplanation", "RaftTraces", "TextFormats"],
-    exclude: ["page.css", "page.html", "pictures.js", "race-page.html", "race-page.js", "run-page.html", "run-page.js"]
-      .map { "WebPage/\($0)" }),
-  module("RaftLessons", session + ["BuiltInFiles", "ClusterView", "RaftExplanation", "TextFormats"], exclude: ["Lessons/BuiltIn"]),
-  module("RaftSearch", session),
-  module("RaftSession", ["BuiltInFiles", "Raft", "RaftRecording", "RaftSimulation", "TextFormats"], exclude: ["Scenarios/BuiltIn"]),
-  module("RaftSimulation", ["Raft", "TextFormats"], settings: explicitImports + optimized),
-  module("RaftTraces", ["ClusterView", "Raft", "RaftSimulation", "TextFormats"]),
-  module("RaftTranscripts", ["Raft"]),
-  module("RaftVerification", session + ["BuiltInFiles", "RaftSearch", "TextFormats"]),
-  module("TerminalUI", [], settings: explicitImports + optimized),
-  module("TextFormats", []),
-  module("Themes", ["BuiltInFiles", "TerminalUI", "TextFormats"]),
-  module("UserFiles", ["Platform", "TerminalUI", "TextFormats", "Themes"]),
-  module("WebScreen", session + ["Presentation", "RaftLessons", "RaftRecording", "RaftTraces", "TerminalUI", "TextFormats", "Themes"]),
-  .executableTarget(
-    name: "fastraft",
-    dependencies: session + [
-      "CBuildOrigin", "ClusterView", "NcursesTerminal", "Platform", "Presentation", "RaftExplanation", "RaftExport", "RaftLessons",
-      "RaftRecording", "RaftSearch", "RaftTraces", "RaftTranscripts", "RaftVerification", "TerminalUI", "UserFiles", argumentParser,
-    ],
-    swiftSettings: explicitImports),
+let support: [Target] = [
+  Layer.support.cModule("CBuiltInFiles"),
+  Layer.support.module("BuiltInFiles", ["CBuiltInFiles"]),
+  Layer.support.module("Platform", []),
+  Layer.support.module("TextFormats", []),
 ]
 
 let tools: [Target] = [
@@ -143,33 +170,33 @@ let testTargets: [Target] = [
   .target(
     name: "TestSupport", dependencies: ["Platform", "Raft", "RaftSimulation", "TextFormats"], path: "Tests/TestSupport",
     swiftSettings: strict),
-  tests("ClusterViewTests", ["ClusterView"]),
-  tests("FastraftTests", ["fastraft", "fuzz-inputs", "screen-monkey", "terminal-probe", "TestSupport"]),
-  tests("NcursesTerminalTests", ["NcursesTerminal"]),
-  tests("PresentationTests", ["Presentation", "TestSupport", "UserFiles"], exclude: ["Screens"]),
-  tests("RaftCodingTests", ["RaftCoding"], exclude: ["Golden"]),
-  tests("RaftExplanationTests", ["RaftExplanation", "TestSupport"]),
-  tests("RaftExportTests", ["RaftExport", "TestSupport"]),
-  tests("RaftLessonsTests", ["RaftLessons", "TestSupport"]),
-  tests(
+  Layer.analysis.tests("ClusterViewTests", ["ClusterView"]),
+  Layer.apps.tests("FastraftTests", ["fastraft", "fuzz-inputs", "screen-monkey", "terminal-probe", "TestSupport"]),
+  Layer.apps.tests("NcursesTerminalTests", ["NcursesTerminal"]),
+  Layer.screen.tests("PresentationTests", ["Presentation", "TestSupport", "UserFiles"], exclude: ["Screens"]),
+  Layer.library.tests("RaftCodingTests", ["RaftCoding"], exclude: ["Golden"]),
+  Layer.analysis.tests("RaftExplanationTests", ["RaftExplanation", "TestSupport"]),
+  Layer.screen.tests("RaftExportTests", ["RaftExport", "TestSupport"]),
+  Layer.analysis.tests("RaftLessonsTests", ["RaftLessons", "TestSupport"]),
+  Layer.library.tests(
     "RaftObservationTests",
     [
       "RaftObservation", logging, product("InMemoryLogging", of: "swift-log", traits: ["Program", "Observation"]),
       product("MetricsTestKit", of: "swift-metrics", traits: ["Program", "Observation"]),
     ]),
-  tests("RaftRecordingTests", ["RaftRecording", "RaftSession"]),
-  tests("RaftSessionTests", ["RaftExplanation", "RaftSession", "TestSupport"], exclude: ["Transcripts"]),
-  tests("RaftSimulationTests", ["RaftExplanation", "RaftSession", "RaftSimulation", "TestSupport"]),
-  tests("RaftStorageTests", ["Platform", "RaftStorage", "RaftTesting"]),
-  tests("RaftTests", ["FieldReflection", "Raft", "RaftTesting"]),
-  tests("RaftTracesTests", ["RaftTraces", "TestSupport"], exclude: ["Cases"]),
-  tests("RaftTranscriptsTests", ["RaftTranscripts", "TestSupport"], exclude: ["Transcripts"]),
-  tests("RaftVerificationTests", ["FieldReflection", "RaftVerification", "TestSupport"]),
-  tests("RepositoryTests", ["BuiltInFiles", "Raft", "TestSupport"]),
-  tests("TerminalUITests", ["TerminalUI"]),
-  tests("TextFormatsTests", ["TextFormats"]),
-  tests("UserFilesTests", ["UserFiles"]),
-  tests("WebScreenTests", ["native-page", "WebScreen"]),
+  Layer.library.tests("RaftRecordingTests", ["RaftRecording", "RaftSession"]),
+  Layer.simulator.tests("RaftSessionTests", ["RaftExplanation", "RaftSession", "TestSupport"], exclude: ["Transcripts"]),
+  Layer.simulator.tests("RaftSimulationTests", ["RaftExplanation", "RaftSession", "RaftSimulation", "TestSupport"]),
+  Layer.library.tests("RaftStorageTests", ["Platform", "RaftStorage", "RaftTesting"]),
+  Layer.library.tests("RaftTests", ["FieldReflection", "Raft", "RaftTesting"]),
+  Layer.analysis.tests("RaftTracesTests", ["RaftTraces", "TestSupport"], exclude: ["Cases"]),
+  Layer.simulator.tests("RaftTranscriptsTests", ["RaftTranscripts", "TestSupport"], exclude: ["Transcripts"]),
+  Layer.simulator.tests("RaftVerificationTests", ["FieldReflection", "RaftVerification", "TestSupport"]),
+  .testTarget(name: "RepositoryTests", dependencies: ["BuiltInFiles", "Raft", "TestSupport"], swiftSettings: strict),
+  Layer.screen.tests("TerminalUITests", ["TerminalUI"]),
+  Layer.support.tests("TextFormatsTests", ["TextFormats"]),
+  Layer.apps.tests("UserFilesTests", ["UserFiles"]),
+  Layer.apps.tests("WebScreenTests", ["native-page", "WebScreen"]),
 ]
 
 /// `swift test --filter` still builds every test target. `FASTRAFT_TESTS=RaftTests,RaftStorageTests` builds only the named targets and
@@ -185,7 +212,7 @@ func selected(from targets: [Target]) -> [Target] {
   return targets.filter { needed.contains($0.name) }
 }
 
-let targets: [Target] = selected(from: libraries + program + tools + testTargets)
+let targets: [Target] = selected(from: apps + screen + analysis + simulator + libraries + support + tools + testTargets)
 
 let products: [Product] = [
   library("Raft"), library("RaftCoding"), library("RaftObservation"), library("RaftRecording"), library("RaftServer"),

@@ -25,7 +25,7 @@ need_program() {
   [ -x "$1" ] || fail "$1 is missing; build it with Packaging/build-release"
 }
 
-version=$(sed -n 's/^let programVersion\(: String\)\{0,1\} = "\(.*\)"$/\2/p' Sources/fastraft/Version.swift)
+version=$(sed -n 's/^let programVersion\(: String\)\{0,1\} = "\(.*\)"$/\2/p' Sources/Apps/fastraft/Version.swift)
 out=${OUT:-.build/packages}
 
 # Prints the commit hash, with a + if files were modified, or nothing if it is unknown. A source tarball has the hash in Packaging/commit.

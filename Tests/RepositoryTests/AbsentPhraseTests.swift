@@ -7,7 +7,7 @@ import Testing
     for path in try ["Sources", "RealNodes/Sources"].flatMap({ try SourceTree.files(below: $0, suffix: ".swift") }) {
       scan.add(source: try SourceTree.text(path))
     }
-    let texts = [("Sources", ".js"), ("Sources", ".lesson"), ("Tests/PresentationTests/Screens", ".txt")]
+    let texts = [("Sources", ".js"), ("Sources", ".lesson"), ("Tests/Screen/PresentationTests/Screens", ".txt")]
     for path in try texts.flatMap({ try SourceTree.files(below: $0.0, suffix: $0.1) }) { scan.add(text: try SourceTree.text(path).utf8) }
     for path in try ["Tests", "RealNodes/Tests"].flatMap({ try SourceTree.files(below: $0, suffix: ".swift") }) {
       // The tests in this folder search source code, not the program's output.

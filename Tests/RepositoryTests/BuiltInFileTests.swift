@@ -6,8 +6,8 @@ import Testing
   @Test("every scenario, lesson, theme and template is compiled in, under its own name")
   func allAreListed() throws {
     let places = [
-      ("Sources/RaftSession/Scenarios/BuiltIn", ".fastraft"), ("Sources/RaftLessons/Lessons/BuiltIn", ".lesson"), ("themes", ".toml"),
-      ("Sources/RaftExport/WebPage", ".html"), ("Sources/RaftExport/WebPage", ".css"), ("Sources/RaftExport/WebPage", ".js"),
+      ("Sources/Course/Scenarios", ".fastraft"), ("Sources/Course/Lessons", ".lesson"), ("themes", ".toml"),
+      ("Sources/Screen/RaftExport/WebPage", ".html"), ("Sources/Screen/RaftExport/WebPage", ".css"), ("Sources/Screen/RaftExport/WebPage", ".js"),
     ]
     let paths = try places.flatMap { try SourceTree.files(below: $0, suffix: $1) }
     for path in paths + ["Specification/FastRaft.tla", "Specification/FastRaftTrace.tla"] {

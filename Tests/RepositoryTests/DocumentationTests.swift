@@ -7,7 +7,7 @@ import Testing
   func publicDeclarations() throws {
     var count = 0
     let products = try SourceTree.text("Package.swift").matches(of: #/library\("(\w+)"\)/#).map(\.1)
-    for path in try products.flatMap({ try SourceTree.files(below: "Sources/\($0)", suffix: ".swift") }) {
+    for path in try products.flatMap({ try SourceTree.files(below: "Sources/Library/\($0)", suffix: ".swift") }) {
       let declarations = PublicDeclarations(in: try SourceTree.text(path))
       count += declarations.all.count
       for missing in declarations.undocumented { Issue.record("\(path):\(missing.line): missing documentation comment: \(missing.text)") }
@@ -48,7 +48,7 @@ import Testing
 
   @Test("The Raft module has no imports and no dependencies")
   func standsAlone() throws {
-    for path in try SourceTree.files(below: "Sources/Raft", suffix: ".swift") {
+    for path in try SourceTree.files(below: "Sources/Library/Raft", suffix: ".swift") {
       for (number, line) in try SourceTree.text(path).split(separator: "\n", omittingEmptySubsequences: false).enumerated() {
         let words = line.split(separator: " ")
         #expect(!words.contains("import") || line.contains("//"), "\(path):\(number + 1): \(line)")
@@ -71,14 +71,14 @@ import Testing
       ("StorageAndAtomicWrites", "RecordStorage"),
     ])
   func exampleIsCompiled(article: String, file: String) throws {
-    let blocks = Self.codeBlocks(of: try SourceTree.text("Sources/Raft/Raft.docc/\(article).md"))
-    let folder = file == "ThreeNodes" ? "RepositoryTests" : "RaftTests/Documentation"
+    let blocks = Self.codeBlocks(of: try SourceTree.text("Sources/Library/Raft/Raft.docc/\(article).md"))
+    let folder = file == "ThreeNodes" ? "RepositoryTests" : "Library/RaftTests/Documentation"
     #expect(blocks.first == (try SourceTree.text("Tests/\(folder)/\(file).swift")))
   }
 
   @Test("The application in the manual is the example package, without its test hooks")
   func applicationIsCompiled() throws {
-    let blocks = Self.codeBlocks(of: try SourceTree.text("Sources/Raft/Raft.docc/BuildingAnApplication.md"))
+    let blocks = Self.codeBlocks(of: try SourceTree.text("Sources/Library/Raft/Raft.docc/BuildingAnApplication.md"))
     let files = try SourceTree.files(below: "Examples/Counters/Sources", suffix: ".swift").map { try SourceTree.text($0) }
     let source = files.joined().replacing(#/ *try options\.reached.*\n/#, with: "")
     #expect(blocks.count == 7)
@@ -87,26 +87,26 @@ import Testing
 
   @Test("The table of Fast Raft's names points to functions and lessons that exist")
   func names() throws {
-    let table = try SourceTree.text("Sources/Raft/Raft.docc/FastRaftNames.md")
-    let core = try SourceTree.files(below: "Sources/Raft", suffix: ".swift").map { try SourceTree.text($0) }.joined()
+    let table = try SourceTree.text("Sources/Library/Raft/Raft.docc/FastRaftNames.md")
+    let core = try SourceTree.files(below: "Sources/Library/Raft", suffix: ".swift").map { try SourceTree.text($0) }.joined()
     let declared = Set(core.components(separatedBy: "func ").map { $0.prefix { $0.isLetter } })
     let functions = table.matches(of: #/`[A-Z]\w+\.(\w+)`/#).map(\.1)
     let lessons = table.matches(of: #/\| `([a-z-]+)` \|\n/#).map(\.1)
     #expect(functions.count > 5 && lessons.count > 20)
     #expect(Set(functions).subtracting(declared) == [])
-    for lesson in lessons { #expect(try !SourceTree.text("Sources/RaftLessons/Lessons/BuiltIn/\(lesson).lesson").isEmpty) }
+    for lesson in lessons { #expect(try !SourceTree.text("Sources/Course/Lessons/\(lesson).lesson").isEmpty) }
   }
 
   @Test("The manual's key-value server matches the compiled one")
   func serverIsCompiled() throws {
-    let blocks = Self.codeBlocks(of: try SourceTree.text("Sources/RaftServer/RaftServer.docc/RaftServer.md"))
+    let blocks = Self.codeBlocks(of: try SourceTree.text("Sources/Library/RaftServer/RaftServer.docc/RaftServer.md"))
     let file = try SourceTree.text("RealNodes/Sources/key-value-server/KeyValueServer.swift")
     #expect(blocks.first == file && file.split(separator: "\n").count < 60)
   }
 
   @Test("Every article is linked from the landing page, and every link resolves")
   func articles() throws {
-    let catalogue = "Sources/Raft/Raft.docc"
+    let catalogue = "Sources/Library/Raft/Raft.docc"
     let names = try SourceTree.files(below: catalogue, suffix: ".md").map { String($0.dropFirst(catalogue.count + 1).dropLast(3)) }
     let landing = try SourceTree.text("\(catalogue)/Raft.md")
     for name in names where name != "Raft" { #expect(landing.contains("<doc:\(name)>"), "\(name) is not on the landing page") }

@@ -1,11 +1,8 @@
-import Foundation
-import TestSupport
 import Testing
 
 /// The compiler rejects cycles between modules, but not between the folders of one module. These tests check the folders' type references.
 @Suite struct FolderArrowTests {
-  @Test(arguments: try FileManager.default.contentsOfDirectory(atPath: SourceTree.root.appending(path: "Sources").path).sorted())
-  func foldersHaveNoCycles(module: String) throws {
+  @Test(arguments: try SourceModule.all()) func foldersHaveNoCycles(module: SourceModule) throws {
     let arrows = try FolderArrows(module: module)
     #expect(arrows.circle == nil)
   }
@@ -13,7 +10,8 @@ import Testing
   /// Checks that dependencies between folders are detected at all. `foldersHaveNoCycles` cannot require this, because many modules have
   /// only one folder.
   @Test func realDependenciesAreFound() throws {
-    #expect(try FolderArrows(module: "RaftSimulation").arrows["Cluster"]?.contains("Network") == true)
+    let simulation = SourceModule(layer: "Simulator", name: "RaftSimulation")
+    #expect(try FolderArrows(module: simulation).arrows["Cluster"]?.contains("Network") == true)
   }
 
   @Test func aCycleIsFound() {

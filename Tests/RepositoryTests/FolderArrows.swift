@@ -8,10 +8,10 @@ struct FolderArrows {
   /// For each folder, the folders that it depends on, sorted.
   let arrows: [String: [String]]
 
-  init(module: String) throws {
-    let root = "Sources/\(module)/"
+  init(module: SourceModule) throws {
+    let root = module.path + "/"
     var files: [String: String] = [:]
-    for path in try SourceTree.files(below: "Sources/\(module)", suffix: ".swift") {
+    for path in try SourceTree.files(below: module.path, suffix: ".swift") {
       files[String(path.dropFirst(root.count))] = try SourceTree.text(path)
     }
     self.init(files: files)

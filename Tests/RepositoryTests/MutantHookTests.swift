@@ -7,7 +7,7 @@ import Testing
 @Suite("Mutant hooks in the core") struct MutantHookTests {
   @Test("Each mutant has exactly one hook, so each rule is stated once") func oneHookEach() throws {
     var places: [Substring: [String]] = [:]
-    for path in try SourceTree.files(below: "Sources/Raft", suffix: ".swift") {
+    for path in try SourceTree.files(below: "Sources/Library/Raft", suffix: ".swift") {
       for hook in try SourceTree.text(path).matches(of: #/contains\(\.(\w+)\)/#) { places[hook.1, default: []].append(path) }
     }
     for rule in BrokenRule.allCases {
@@ -34,7 +34,7 @@ import Testing
     let compiler = try Subprogram.run(
       "swiftc",
       ["-O", "-wmo", "-S", "-package-name", "p", "-module-name", "Probe", "-o", assembly.path, source.path]
-        + core.map { "\(SourceTree.root.path)/Sources/Raft/\($0).swift" } + (hasTrait ? ["-DProgram"] : []))
+        + core.map { "\(SourceTree.root.path)/Sources/Library/Raft/\($0).swift" } + (hasTrait ? ["-DProgram"] : []))
     try #require(compiler.status == 0)
     #expect(try String(contentsOf: assembly, encoding: .utf8).contains("mutantBranch") == hasTrait)
   }

@@ -9,20 +9,20 @@ struct PortabilityTests {
   private static let places = [
     "Benchmarks/Sources/CAllocationCounter/allocation_counter.c": "glibc's allocator can be interposed; elsewhere nothing is counted",
     "Benchmarks/Sources/CPseudoTerminal/pseudo_terminal.c": "the header of openpty",
-    "Sources/Platform/Platform.swift": "FoundationEssentials where it exists, and the C library",
-    "Sources/Platform/Subprogram.swift": "how a process is started",
-    "Sources/RaftRecording/Files/FileCalls.swift": "the C library",
-    "Sources/RaftServer/HTTP/HTTPDate.swift": "the C library",
-    "Sources/RaftServer/Network/SocketLimits.swift": "the C library, and the TCP timeout options",
-    "Sources/RaftStorage/DirectoryLock.swift": "the C library",
-    "Sources/RaftStorage/DiskCalls.swift": "the C library, and the call that syncs a file",
-    "Sources/RaftStorage/LogDirectory.swift": "the C library",
-    "Sources/RaftStorage/LogFile.swift": "the C library",
-    "Sources/RaftStorage/PreviousLog.swift": "the C library",
-    "Sources/RaftStorage/SystemError.swift": "the C library",
-    "Sources/UserFiles/Writing/SessionFiles.swift": "the name of the modification time field",
-    "Sources/fastraft/Attach/StreamSocket.swift": "socket constants, and how SIGPIPE is suppressed",
-    "Tests/PresentationTests/Export/PictureExportTests.swift": "where the XML parser is",
+    "Sources/Support/Platform/Platform.swift": "FoundationEssentials where it exists, and the C library",
+    "Sources/Support/Platform/Subprogram.swift": "how a process is started",
+    "Sources/Library/RaftRecording/Files/FileCalls.swift": "the C library",
+    "Sources/Library/RaftServer/HTTP/HTTPDate.swift": "the C library",
+    "Sources/Library/RaftServer/Network/SocketLimits.swift": "the C library, and the TCP timeout options",
+    "Sources/Library/RaftStorage/DirectoryLock.swift": "the C library",
+    "Sources/Library/RaftStorage/DiskCalls.swift": "the C library, and the call that syncs a file",
+    "Sources/Library/RaftStorage/LogDirectory.swift": "the C library",
+    "Sources/Library/RaftStorage/LogFile.swift": "the C library",
+    "Sources/Library/RaftStorage/PreviousLog.swift": "the C library",
+    "Sources/Library/RaftStorage/SystemError.swift": "the C library",
+    "Sources/Apps/UserFiles/Writing/SessionFiles.swift": "the name of the modification time field",
+    "Sources/Apps/fastraft/Attach/StreamSocket.swift": "socket constants, and how SIGPIPE is suppressed",
+    "Tests/Screen/PresentationTests/Export/PictureExportTests.swift": "where the XML parser is",
     "Tools/ScreenMonkey/main.swift": "the type of a timer constant",
   ]
   private static let conditions = ["os(", "canImport(", "__APPLE__", "__linux__", "__GLIBC__"]
@@ -62,8 +62,9 @@ struct PortabilityTests {
     let found = try SourceTree.files(below: "Sources", suffix: ".swift").filter { try SourceTree.text($0).contains("hasFeature(Embedded)") }
     #expect(
       found.sorted() == [
-        "Sources/Raft/API/RawNode.swift", "Sources/Raft/Log/StorageError.swift", "Sources/Raft/Model/EmbeddedSupport.swift",
-        "Sources/RaftSearch/Search/InParallel.swift", "Sources/RaftSession/Selectors/MessageNames.swift",
+        "Sources/Library/Raft/API/RawNode.swift", "Sources/Library/Raft/Log/StorageError.swift",
+        "Sources/Library/Raft/Model/EmbeddedSupport.swift",
+        "Sources/Simulator/RaftSearch/Search/InParallel.swift", "Sources/Simulator/RaftSession/Selectors/MessageNames.swift",
       ])
   }
 
@@ -84,7 +85,7 @@ struct PortabilityTests {
 
   @Test("the program imports Foundation only through Platform, which selects the minimal subset")
   func foundation() throws {
-    let files = try ["Sources/fastraft", "Sources/UserFiles"].flatMap { try SourceTree.files(below: $0, suffix: ".swift") }
+    let files = try ["Sources/Apps/fastraft", "Sources/Apps/UserFiles"].flatMap { try SourceTree.files(below: $0, suffix: ".swift") }
     for file in files { #expect(!(try SourceTree.text(file)).contains("import Foundation"), "\(file)") }
   }
 }

@@ -1,4 +1,4 @@
-// A lesson's text and buttons, as HTML. Sources/WebScreen/CardEncoder.swift describes the data.
+// A lesson's text and buttons, as HTML. Sources/Apps/WebScreen/CardEncoder.swift describes the data.
 import { keepFocusOut, showButtons } from "./buttons.js";
 import { create, cssColor, element, setText } from "./dom.js";
 

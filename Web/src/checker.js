@@ -14,7 +14,7 @@ export class Checker {
     this.waiting = [];
   }
 
-  /** Resolves to the request's answer. Sources/WebScreen/WebScreen+Homework.swift describes the requests. */
+  /** Resolves to the request's answer. Sources/Apps/WebScreen/WebScreen+Homework.swift describes the requests. */
   ask(...request) {
     if (!this.engine.worker) this.engine.start();
     return new Promise((resolve, reject) => {

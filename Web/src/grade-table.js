@@ -1,4 +1,4 @@
-// Draws the table of Sources/WebScreen/PageGrading.swift.
+// Draws the table of Sources/Apps/WebScreen/PageGrading.swift.
 import { create } from "./dom.js";
 
 const LABELS = {

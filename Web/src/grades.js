@@ -34,7 +34,7 @@ export class Grades {
     };
   }
 
-  /** Performs the effect `grade` of Sources/WebScreen/PageEffect.swift. */
+  /** Performs the effect `grade` of Sources/Apps/WebScreen/PageEffect.swift. */
   async open(exercises, lesson, lessonFiles) {
     this.listExercises(exercises, this.dialog.open && lessonFiles.length === 0 ? "" : lesson);
     this.show();

@@ -59,7 +59,7 @@ function stageGrid(area, widest) {
 
 /**
  * Returns the grid for an `area`, which has a width and a height in device pixels, and a scale in device pixels for each CSS pixel.
- * `layout` is a case of Sources/WebScreen/PageLayout.swift, and `canStack` is whether the panes can do with fewer than 80 columns.
+ * `layout` is a case of Sources/Apps/WebScreen/PageLayout.swift, and `canStack` is whether the panes can do with fewer than 80 columns.
  * `textSize` is the size of a lesson's text in CSS pixels.
  */
 export function chooseGrid(area, { layout, canStack }, textSize) {

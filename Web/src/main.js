@@ -66,7 +66,7 @@ function start(requests) {
   engine.send("resize", display.grid.columns, display.grid.rows);
 }
 
-/** The effects of Sources/WebScreen/PageEffect.swift, except for problems. */
+/** The effects of Sources/Apps/WebScreen/PageEffect.swift, except for problems. */
 const effects = {
   download,
   copy,

@@ -1,4 +1,4 @@
-// Calls the WebAssembly module. Sources/WebScreen/Request.swift describes the requests.
+// Calls the WebAssembly module. Sources/Apps/WebScreen/Request.swift describes the requests.
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();

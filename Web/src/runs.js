@@ -1,6 +1,6 @@
 import { cssColor } from "./dom.js";
 
-/** Decodes a row from the module. Sources/WebScreen/FrameEncoder.swift describes the format. */
+/** Decodes a row from the module. Sources/Apps/WebScreen/FrameEncoder.swift describes the format. */
 export function decodeRuns(encoded) {
   let column = 0;
   return encoded.map(([text, columns, color, background, flags]) => {

@@ -5,7 +5,7 @@ const SAVE_MILLISECONDS = 300;
 /** The largest trace that is stored for a reload. Browsers allow about 5 MB in all. */
 const TRACE_BYTES_MAX = 1 << 20;
 
-/** Names the fields of Sources/WebScreen/Place.swift. */
+/** Names the fields of Sources/Apps/WebScreen/Place.swift. */
 export function describePlace([kind, name, title, , , lessonStop, unsavedCount]) {
   return { kind, name, title, pageNumber: lessonStop + 1, hasUnsaved: unsavedCount > 0 };
 }

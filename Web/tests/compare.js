@@ -102,13 +102,13 @@ async function compare(name, size, act) {
 }
 
 function builtIn(folder, ending) {
-  const names = readdirSync(new URL(`../../Sources/${folder}/BuiltIn`, import.meta.url)).filter((name) => name.endsWith(ending));
+  const names = readdirSync(new URL(`../../Sources/Course/${folder}`, import.meta.url)).filter((name) => name.endsWith(ending));
   assert.ok(names.length > 0, `${folder} has no ${ending} files`);
   return names.map((name) => name.slice(0, -ending.length)).sort();
 }
 
-const scenarios = builtIn("RaftSession/Scenarios", ".fastraft");
-const lessons = builtIn("RaftLessons/Lessons", ".lesson");
+const scenarios = builtIn("Scenarios", ".fastraft");
+const lessons = builtIn("Lessons", ".lesson");
 
 async function compareBuiltIn() {
   for (const [number, name] of scenarios.entries()) {

@@ -2,6 +2,7 @@ import Foundation
 import Raft
 import RaftSession
 import RaftSimulation
+import TestSupport
 import Testing
 
 @testable import RaftExplanation
@@ -72,7 +73,7 @@ import Testing
   }
 
   @Test("Every verb that is declared is in the table") func declared() throws {
-    let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../Sources/RaftSession/Verbs")
+    let folder = SourceTree.root.appending(path: "Sources/Simulator/RaftSession/Verbs")
     let files = try FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil)
     let texts = try files.map { try String(contentsOf: $0, encoding: .utf8) }
     let names = texts.flatMap { $0.matches(of: #/package static let (\w+) = /#).map { String($0.1) } }

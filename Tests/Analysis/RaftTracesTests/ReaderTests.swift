@@ -93,6 +93,6 @@ struct ReaderTests {
       "line | \(TraceLimits.lineBytes >> 20) MiB", "JSON | \(TraceLimits.nesting) ",
     ]
     for words in limits + TraceRule.allCases.map({ "`\($0.rawValue)`" }) { #expect(text.contains(words)) }
-    for rule in TraceRule.allCases { #expect(try !SourceTree.text("Sources/RaftLessons/Lessons/BuiltIn/\(rule.lesson).lesson").isEmpty) }
+    for rule in TraceRule.allCases { #expect(try !SourceTree.text("Sources/Course/Lessons/\(rule.lesson).lesson").isEmpty) }
   }
 }

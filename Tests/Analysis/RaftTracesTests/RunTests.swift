@@ -126,7 +126,7 @@ struct RunTests {
 
   /// The traces are model-written reductions of real failures, and their verdicts are model-labelled.
   @Test("The examples get the expected status and line") func examples() throws {
-    try expectVerdicts(in: SourceTree.root.appending(path: "Tests/RaftTracesTests/Cases").path)
+    try expectVerdicts(in: SourceTree.root.appending(path: "Tests/Analysis/RaftTracesTests/Cases").path)
   }
 
   @Test(

@@ -5,9 +5,7 @@ import Testing
 /// Replays the fuzzer's seed inputs and past failures. `Tools/Fuzzing/fuzz` generates new inputs.
 @Suite("No input crashes a parser")
 struct CorpusTests {
-  private static let corpus = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent(
-    "../../Tools/Fuzzing/Corpus"
-  ).path
+  private static let corpus = SourceTree.root.appending(path: "Tools/Fuzzing/Corpus").path
 
   @Test("Every file of the fuzzing corpus parses or is rejected")
   func corpus() throws {

@@ -3,8 +3,7 @@ import TestSupport
 import Testing
 
 @Suite("The man page matches the program") struct ManualTests {
-  private static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-    .deletingLastPathComponent()
+  private static let root = SourceTree.root
 
   private func page() throws -> String {
     let result = try Fastraft.run(["manual"])

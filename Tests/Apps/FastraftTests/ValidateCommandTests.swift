@@ -5,7 +5,7 @@ import Testing
 /// The environment for running the TLC model checker, or nil if TLC or Java is missing.
 private let checker: [String: String]? = {
   let environment = ProcessInfo.processInfo.environment
-  let jar = environment["FASTRAFT_TLC"] ?? URL(filePath: #filePath).appending(path: "../../../.build/tla2tools.jar").standardized.path
+  let jar = environment["FASTRAFT_TLC"] ?? SourceTree.root.appending(path: ".build/tla2tools.jar").path
   let path = environment["PATH"] ?? ""
   let hasJava = path.split(separator: ":").contains { FileManager.default.isExecutableFile(atPath: "\($0)/java") }
   return hasJava && FileManager.default.fileExists(atPath: jar) ? ["FASTRAFT_TLC": jar, "PATH": path] : nil

@@ -102,8 +102,7 @@ struct BuiltInThemesTests {
     for role in StyleRole.allCases { #expect(mono[role].foreground == .terminalDefault && mono[role].background == .terminalDefault) }
   }
 
-  static let directory = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
-    .appendingPathComponent("themes")
+  static let directory = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../../themes").standardized
 }
 
 /// The contrast of two colours as WCAG 2 defines it.

@@ -94,7 +94,7 @@ import Testing
 
   @Test("The same holds for a log written by f82a46a, and for its image alone") func released() throws {
     let directory = try TemporaryDirectory()
-    let archive = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../Compatibility/f82a46a/cluster.tar.gz").path
+    let archive = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../Compatibility/f82a46a/cluster.tar.gz").path
     try #require(try Subprogram.run("tar", ["xzf", archive, "-C", directory.path]).status == 0)
     let bytes = Array(try Data(contentsOf: URL(filePath: "\(directory.path)/fastraft-data/4/log")))
     try flipEveryByte(of: bytes, node: 4, masks: [0x01])

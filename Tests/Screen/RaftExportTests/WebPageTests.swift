@@ -130,7 +130,7 @@ extension Trait where Self == ConditionTrait {
   }
 
   @Test("The page has the colours of the built-in themes", arguments: ["dark", "light"]) func colours(theme: String) throws {
-    let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
+    let root = SourceTree.root
     let lines = try String(contentsOf: root.appending(path: "themes/\(theme).toml"), encoding: .utf8).split(separator: "\n")
     let page = WebPageExport.text(of: Run(settings: ClusterSettings()))
     let rules = try #require(page.components(separatedBy: "color-scheme: \(theme);").last).prefix { $0 != "}" }

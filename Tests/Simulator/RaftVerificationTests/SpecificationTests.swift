@@ -4,8 +4,7 @@ import TestSupport
 import Testing
 
 @Suite("The specification in TLA+") struct SpecificationTests {
-  private static let package = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-    .deletingLastPathComponent()
+  private static let package = SourceTree.root
   private static let folder = package.appendingPathComponent("Specification")
 
   /// Whether TLC and Java are installed.

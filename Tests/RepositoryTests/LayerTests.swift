@@ -1,0 +1,18 @@
+import Testing
+
+@Suite("The layers of Sources") struct LayerTests {
+  @Test("A module imports only its own layer and those below it", arguments: try SourceModule.all())
+  func direction(module: SourceModule) throws {
+    let higherLayers = SourceModule.layers.prefix { $0 != module.layer }
+    #expect(try module.imports().filter { higherLayers.contains($0.layer) } == [])
+  }
+
+  @Test func importsAreFound() throws {
+    #expect(try SourceModule(layer: "Library", name: "RaftCoding").imports().map(\.name) == ["CChecksum", "Raft"])
+  }
+
+  /// `RaftExploration` holds only a script that forwards from a path which a release documented.
+  @Test func everyModuleIsInALayer() throws {
+    #expect(try SourceModule.folders(in: "Sources") == (SourceModule.layers + ["Course", "RaftExploration"]).sorted())
+  }
+}
