@@ -82,21 +82,25 @@ let apps: [Target] = [
   .executableTarget(
     name: "fastraft",
     dependencies: session + [
-      "CBuildOrigin", "ClusterView", "NcursesTerminal", "Platform", "Presentation", "RaftExplanation", "RaftExport", "RaftLessons",
-      "RaftRecording", "RaftSearch", "RaftTraces", "RaftTranscripts", "RaftVerification", "TerminalUI", "UserFiles", argumentParser,
+      "CBuildOrigin", "ClusterView", "ClusterViewBuilder", "LatencyTables", "NcursesTerminal", "Pictures", "Platform", "Presentation",
+      "Races",
+      "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording", "RaftSearch", "RaftTraces", "RaftTranscripts", "RaftVerification",
+      "TerminalUI", "UserFiles", argumentParser,
     ],
     path: "Sources/Apps/fastraft", swiftSettings: explicitImports),
 ]
 
 let screen: [Target] = [
+  Layer.screen.module("Pictures", ["ClusterView", "Raft", "TerminalUI", "TextFormats"]),
   Layer.screen.module(
     "Presentation",
     session + [
-      "ClusterView", "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording", "RaftSearch", "RaftTraces", "RaftTranscripts",
-      "TerminalUI", "TextFormats",
+      "ClusterView", "ClusterViewBuilder", "Pictures", "Races", "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording",
+      "RaftSearch",
+      "RaftTraces", "RaftTranscripts", "TerminalUI", "TextFormats",
     ]),
   Layer.screen.module(
-    "RaftExport", session + ["BuiltInFiles", "ClusterView", "RaftExplanation", "RaftTraces", "TextFormats"],
+    "RaftExport", session + ["BuiltInFiles", "ClusterView", "ClusterViewBuilder", "RaftExplanation", "RaftTraces", "TextFormats"],
     exclude: ["page.css", "page.html", "pictures.js", "race-page.html", "race-page.js", "run-page.html", "run-page.js"]
       .map { "WebPage/\($0)" }),
   Layer.screen.module("TerminalUI", [], settings: explicitImports + optimized),
@@ -105,8 +109,11 @@ let screen: [Target] = [
 
 let analysis: [Target] = [
   Layer.analysis.module("ClusterView", ["Raft"]),
-  Layer.analysis.module("RaftExplanation", session + ["ClusterView", "TextFormats"]),
-  Layer.analysis.module("RaftLessons", session + ["BuiltInFiles", "ClusterView", "RaftExplanation", "TextFormats"]),
+  Layer.analysis.module("ClusterViewBuilder", session + ["ClusterView", "RaftExplanation", "TextFormats"]),
+  Layer.analysis.module("LatencyTables", ["RaftSimulation", "Tables", "TextFormats"]),
+  Layer.analysis.module("Races", session + ["LatencyTables", "TextFormats"]),
+  Layer.analysis.module("RaftExplanation", session + ["TextFormats"]),
+  Layer.analysis.module("RaftLessons", session + ["BuiltInFiles", "ClusterView", "RaftExplanation", "Tables", "TextFormats"]),
   Layer.analysis.module("RaftTraces", ["ClusterView", "Raft", "RaftSimulation", "TextFormats"]),
 ]
 
@@ -142,6 +149,7 @@ let support: [Target] = [
   Layer.support.cModule("CBuiltInFiles"),
   Layer.support.module("BuiltInFiles", ["CBuiltInFiles"]),
   Layer.support.module("Platform", []),
+  Layer.support.module("Tables", ["TextFormats"]),
   Layer.support.module("TextFormats", []),
 ]
 
@@ -158,7 +166,10 @@ let tools: [Target] = [
     ]),
   tool(
     "fuzz-inputs", at: "Tools/Fuzzing",
-    ["Platform", "RaftCoding", "RaftExport", "RaftLessons", "RaftTraces", "RaftTranscripts", "RaftVerification", "UserFiles"],
+    [
+      "LatencyTables", "Platform", "Races", "RaftCoding", "RaftExport", "RaftLessons", "RaftTraces", "RaftTranscripts", "RaftVerification",
+      "UserFiles",
+    ],
     exclude: ["Corpus", "fuzz"]),
   tool("native-page", at: "Tools/NativePage", ["Platform", "WebScreen"]),
   tool("screen-monkey", at: "Tools/ScreenMonkey", ["NcursesTerminal", "Presentation"]),
@@ -172,10 +183,12 @@ let testTargets: [Target] = [
     swiftSettings: strict),
   Layer.analysis.tests("ClusterViewTests", ["ClusterView"]),
   Layer.apps.tests("FastraftTests", ["fastraft", "fuzz-inputs", "screen-monkey", "terminal-probe", "TestSupport"]),
+  Layer.analysis.tests("LatencyTablesTests", ["LatencyTables", "RaftSession"]),
+  Layer.analysis.tests("RacesTests", ["Races", "TestSupport"]),
   Layer.apps.tests("NcursesTerminalTests", ["NcursesTerminal"]),
   Layer.screen.tests("PresentationTests", ["Presentation", "TestSupport", "UserFiles"], exclude: ["Screens"]),
   Layer.library.tests("RaftCodingTests", ["RaftCoding"], exclude: ["Golden"]),
-  Layer.analysis.tests("RaftExplanationTests", ["RaftExplanation", "TestSupport"]),
+  Layer.analysis.tests("RaftExplanationTests", ["ClusterViewBuilder", "RaftExplanation", "TestSupport"]),
   Layer.screen.tests("RaftExportTests", ["RaftExport", "TestSupport"]),
   Layer.analysis.tests("RaftLessonsTests", ["RaftLessons", "TestSupport"]),
   Layer.library.tests(
@@ -185,7 +198,8 @@ let testTargets: [Target] = [
       product("MetricsTestKit", of: "swift-metrics", traits: ["Program", "Observation"]),
     ]),
   Layer.library.tests("RaftRecordingTests", ["RaftRecording", "RaftSession"]),
-  Layer.simulator.tests("RaftSessionTests", ["RaftExplanation", "RaftSession", "TestSupport"], exclude: ["Transcripts"]),
+  Layer.simulator.tests(
+    "RaftSessionTests", ["ClusterViewBuilder", "RaftExplanation", "RaftSession", "TestSupport"], exclude: ["Transcripts"]),
   Layer.simulator.tests("RaftSimulationTests", ["RaftExplanation", "RaftSession", "RaftSimulation", "TestSupport"]),
   Layer.library.tests("RaftStorageTests", ["Platform", "RaftStorage", "RaftTesting"]),
   Layer.library.tests("RaftTests", ["FieldReflection", "Raft", "RaftTesting"]),

@@ -7,6 +7,17 @@ import Testing
     #expect(try module.imports().filter { higherLayers.contains($0.layer) } == [])
   }
 
+  @Test("Whatever is drawn comes through the view model") func pictures() throws {
+    var reached = try SourceModule(layer: "Screen", name: "Pictures").imports()
+    var position = 0
+    while position < reached.count {
+      reached += try reached[position].imports().filter { !reached.contains($0) }
+      position += 1
+    }
+    #expect(reached.map(\.name).contains("ClusterView"))
+    #expect(reached.filter { $0.layer == "Simulator" } == [])
+  }
+
   @Test func importsAreFound() throws {
     #expect(try SourceModule(layer: "Library", name: "RaftCoding").imports().map(\.name) == ["CChecksum", "Raft"])
   }

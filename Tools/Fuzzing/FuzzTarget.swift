@@ -1,4 +1,7 @@
+import ClusterViewBuilder
+import LatencyTables
 import Platform
+import Races
 import Raft
 import RaftCoding
 import RaftExplanation

@@ -26,6 +26,12 @@ public struct ClusterView: Hashable, Sendable {
   public var tallies: [VoteTally] = []
   /// A description of the cluster's configuration. Nil unless it has learners or a membership change is under way.
   public var membership: String?
+  /// The voters, which in a joint configuration are the new ones. Nil if the source does not know them.
+  public var voters: [NodeID]?
+  /// The old voters of a joint configuration. Otherwise empty.
+  public var outgoingVoters: [NodeID] = []
+  /// Whether the leader is looking for the point at which some follower's log matches its own.
+  public var isRepairingLog: Bool = false
   /// The first safety property that the run has violated.
   public var violatedProperty: String?
   /// Whether the full state of the cluster is known. False for an imported trace, which has only what the traced program reported.

@@ -43,13 +43,15 @@ public struct NodeView: Hashable, Sendable {
 
   public var id: NodeID
   public var name: String
+  /// The name of the node's site, if the user has placed the nodes.
+  public var site: String?
   public var role: Role
   public var term: Term
   /// Whether the node's term is known. An imported trace may not report it.
   public var isTermKnown: Bool = true
   /// The election timer. Nil if the node will not start an election.
   public var timer: Timer?
-  /// Set for every follower while the leader is looking for the point at which some follower's log matches its own.
+  /// Set for every follower of a running leader.
   public var progress: Progress?
   /// The node's log, with one cell per element of `ClusterView.columns`. For a crashed node, this is the log on its disk.
   public var cells: [LogCell] = []

@@ -1,5 +1,6 @@
 import ClusterView
 import Raft
+import RaftExplanation
 import RaftSimulation
 
 /// Builds the tallies that proposers keep for direct commits (rule E6).

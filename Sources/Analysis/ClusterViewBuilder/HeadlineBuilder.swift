@@ -1,6 +1,8 @@
 import ClusterView
 import Raft
+import RaftExplanation
 import RaftSimulation
+import TextFormats
 
 /// Builds the headline that summarizes an event in plain language. Every number in it comes from a decision that the Raft core recorded.
 struct HeadlineBuilder {

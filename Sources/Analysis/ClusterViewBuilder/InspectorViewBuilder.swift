@@ -1,7 +1,9 @@
 import ClusterView
 import Raft
+import RaftExplanation
 import RaftSession
 import RaftSimulation
+import TextFormats
 
 extension Run {
   /// Builds the contents of the inspector pane: the details of a node, the selected message (if any) and the configuration.

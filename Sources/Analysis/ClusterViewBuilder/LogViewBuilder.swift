@@ -1,5 +1,6 @@
 import ClusterView
 import Raft
+import RaftExplanation
 import RaftSimulation
 
 /// Builds the contents of the Logs pane: each node's role, and the state of its log at each index.
@@ -30,12 +31,16 @@ struct LogViewBuilder {
     }
   }
 
+  var isRepairing: Bool {
+    guard let progress = cluster.leaderNode?.raft?.replica.tracker.progress else { return false }
+    return cluster.nodes.contains { node in node.isAlive && progress[node.id].map { $0.state != .replicate } == true }
+  }
+
   func nodes(_ members: MembershipView) -> [NodeView] {
     // A timeout is drawn from the range between one and two times the setting.
     let timeouts: [Int] = cluster.nodes.compactMap { $0.raft?.replica.randomizedElectionTimeout }
     let scale: Int = max(2 * cluster.settings.electionTicks - 1, timeouts.max() ?? 0)
     let progress = cluster.leaderNode?.raft?.replica.tracker.progress
-    let isRepairing: Bool = cluster.nodes.contains { $0.isAlive && progress?[$0.id].map { $0.state != .replicate } == true }
     return cluster.nodes.enumerated().map { row, node in
       var view: NodeView = NodeView(id: node.id, name: nodeName(node.id), role: role(of: node, members), term: node.currentHardState.term)
       view.pendingWrites = node.waitingWrites.indices.map { node.news(inWrite: $0).text }
@@ -44,9 +49,8 @@ struct LogViewBuilder {
       {
         view.timer = NodeView.Timer(ticksLeft: max(replica.randomizedElectionTimeout - replica.electionElapsed, 0), scale: scale)
       }
-      if isRepairing && view.role != .leader {
-        view.progress = progress?[node.id].map { NodeView.Progress(next: $0.next, match: $0.match) }
-      }
+      if view.role != .leader { view.progress = progress?[node.id].map { NodeView.Progress(next: $0.next, match: $0.match) } }
+      view.site = cluster.settings.siteName(of: node.id)
       guard let indexes = window.indexes else { return view }
       let firstIndex: LogIndex = node.firstLogIndex
       view.cells = indexes.enumerated().map { [view] position, index in
@@ -107,24 +111,6 @@ struct LogViewBuilder {
     guard held.isCommitted, held.entry.content != .none else { return false }
     return window.rows[row].enumerated().contains { $0 != position && $1?.isCommitted == true && $1?.entry.content == held.entry.content }
   }
-}
-
-extension Cluster {
-  /// The leader with the highest term so far, even if it has since stepped down or crashed.
-  var latestLeader: (node: NodeID, term: Term)? {
-    var leaders: [(node: NodeID, term: Term)] = nodes.compactMap { node in
-      node.raft.flatMap { $0.replica.role == .leader ? (node.id, $0.replica.term) : nil }
-    }
-    // Elections are sorted by start time, not by term, so collect the winners of the last few elections and pick the highest term.
-    for election in elections.elections.reversed().lazy.filter({ $0.isWon }).prefix(nodes.count) {
-      leaders.append((election.candidate, election.term))
-    }
-    return leaders.max { $0.term < $1.term }
-  }
-}
-
-extension Election {
-  var isWon: Bool { if case .won = outcome { true } else { false } }
 }
 
 extension Entry {

@@ -1,4 +1,5 @@
 import Raft
+import RaftExplanation
 import RaftSession
 import RaftSimulation
 

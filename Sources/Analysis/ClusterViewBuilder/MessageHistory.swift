@@ -1,7 +1,9 @@
 import ClusterView
 import Raft
+import RaftExplanation
 import RaftSession
 import RaftSimulation
+import TextFormats
 
 /// The data that a sequence diagram shows: delivered and lost messages, and notable events. Heartbeats are left out.
 public struct MessageHistory: Hashable, Sendable {

@@ -1,5 +1,6 @@
 import ClusterView
 import Raft
+import RaftExplanation
 import RaftSimulation
 
 /// Builds the short labels of messages in the sequence diagram, such as `append x` or `ack`.

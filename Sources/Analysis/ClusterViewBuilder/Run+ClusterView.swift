@@ -1,5 +1,6 @@
 import ClusterView
 import Raft
+import RaftExplanation
 import RaftSession
 import RaftSimulation
 
@@ -33,6 +34,9 @@ extension Run {
     view.sequence = SequenceRow.rows(messages: ended + view.messages, notes: history.notes.map { $0.note(values) })
     view.tallies = TallyViewBuilder(cluster: cluster, values: values, countMax: tallyCount).tallies
     view.membership = members.summary(in: view)
+    view.voters = members.voters
+    view.outgoingVoters = members.votersOutgoing
+    view.isRepairingLog = logs.isRepairing
     view.violatedProperty = cluster.violations.first?.checker
     return view
   }

@@ -1,4 +1,5 @@
 import ClusterView
+import RaftExplanation
 import RaftSession
 import RaftSimulation
 

@@ -1,5 +1,6 @@
 import ClusterView
 import Raft
+import RaftExplanation
 import RaftSimulation
 
 /// Collects the tallies that the Votes pane draws, in order.

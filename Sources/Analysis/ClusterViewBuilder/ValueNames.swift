@@ -1,5 +1,6 @@
 import ClusterView
 import Raft
+import RaftExplanation
 import RaftSimulation
 import TextFormats
 
@@ -60,20 +61,4 @@ struct ValueNames {
 
   /// The number of other values that were proposed for the index before this one.
   func rivalRank(of content: ContentID, at index: LogIndex) -> Int { proposals[index].map { $0.firstIndex(of: content) ?? $0.count } ?? 0 }
-}
-
-extension EntryValue {
-  /// The value as the panes show it. If the user proposed the text `no-op`, it is quoted to distinguish it from a real no-op.
-  var displayText: String {
-    switch self {
-    case .noop: "no-op"
-    // The tag's `lS4` looks like a number.
-    case .membership(let changes): changes.replacing(text: "lS", with: "learner S")
-    default: tag == "no-op" ? "\"no-op\"" : tag
-    }
-  }
-}
-
-extension Entry {
-  var displayValue: String { EntryValue(self).displayText }
 }

@@ -1,4 +1,5 @@
 import RaftSimulation
+import TextFormats
 
 /// Reads a table that has a row and a column for each site.
 struct MatrixReader {

@@ -1,4 +1,5 @@
 import RaftSimulation
+import Tables
 import TextFormats
 
 /// Finds the sites that the user names.
@@ -22,7 +23,7 @@ extension RoundTripTable {
   public func network(of names: [String]?) throws(Problem) -> (network: SiteNetwork, warning: Problem?) {
     let chosen = try choices(names ?? siteNames)
     var warnings: [Problem] = []
-    var latencies = NetworkPlan.even(chosen.count, 0)
+    var latencies = [[UInt64]](repeating: chosen.map { _ in 0 }, count: chosen.count)
     for from in chosen.indices {
       for to in from + 1..<chosen.count {
         let roundTrip = try microseconds(between: chosen[from].site, and: chosen[to].site, warnings: &warnings)

@@ -11,7 +11,7 @@ public struct SiteNetwork: Hashable, Sendable {
   public let microseconds: [[UInt64]]
 
   /// The sites' positions, with the leader's first.
-  func order(ledBy leader: Int) -> [Int] { [leader] + names.indices.filter { $0 != leader } }
+  package func order(ledBy leader: Int) -> [Int] { [leader] + names.indices.filter { $0 != leader } }
 
   /// Puts a cluster's nodes at the sites, with S1 at the site `leader`.
   public func apply(to settings: inout ClusterSettings, leader: Int) {

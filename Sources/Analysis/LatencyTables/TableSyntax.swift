@@ -1,3 +1,4 @@
+import Tables
 import TextFormats
 
 /// The ways in which a file can separate the cells of a table.

@@ -4,6 +4,7 @@ import RaftExplanation
 import RaftSession
 import RaftSimulation
 import RaftVerification
+import TextFormats
 
 /// `fastraft run`: runs scenarios without a screen and checks their expectations.
 struct RunScenario: ParsableCommand {

@@ -1,8 +1,8 @@
 import ArgumentParser
+import LatencyTables
 import NcursesTerminal
 import Platform
 import Presentation
-import RaftLessons
 import RaftSession
 import RaftSimulation
 import TerminalUI

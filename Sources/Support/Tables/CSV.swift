@@ -1,16 +1,21 @@
 import TextFormats
 
 /// Reads and writes tables as RFC 4180 describes them, with any one-byte separator.
-enum CSV {
-  struct Row {
+package enum CSV {
+  package struct Row {
     /// The line on which the row starts.
-    let line: Int
-    var cells: [String] = []
+    package let line: Int
+    package var cells: [String]
+
+    package init(line: Int, cells: [String] = []) {
+      self.line = line
+      self.cells = cells
+    }
 
     /// A row may end early. Its missing cells are empty.
-    subscript(column: Int) -> String { column < cells.count ? cells[column] : "" }
+    package subscript(column: Int) -> String { column < cells.count ? cells[column] : "" }
 
-    var filledCount: Int { cells.count { !$0.isEmpty } }
+    package var filledCount: Int { cells.count { !$0.isEmpty } }
   }
 
   private static let quote: UInt8 = UInt8(ascii: "\"")
@@ -20,7 +25,7 @@ enum CSV {
   private static let plainDigitCountMax: Int = 11
 
   /// Splits lines into trimmed cells. A quote that is not closed properly is ordinary text, so it cannot swallow the rows after it.
-  static func rows(of lines: [String], separator: UInt8) -> [Row] {
+  package static func rows(of lines: [String], separator: UInt8) -> [Row] {
     var rest: ArraySlice<UInt8> = Array(lines.joined(separator: "\n").utf8)[...]
     var rows: [Row] = []
     var row = Row(line: 1)
@@ -63,7 +68,7 @@ enum CSV {
   }
 
   /// A file for spreadsheets. Excel needs the byte order mark to recognize UTF-8.
-  static func text(of rows: [[String]]) -> String {
+  package static func text(of rows: [[String]]) -> String {
     "\u{FEFF}" + rows.map { row in row.map { cell($0) }.joined(separator: ",") + "\r\n" }.joined()
   }
 

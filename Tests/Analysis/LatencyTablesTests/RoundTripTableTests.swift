@@ -1,4 +1,4 @@
-import RaftLessons
+import LatencyTables
 import RaftSession
 import RaftSimulation
 import Testing

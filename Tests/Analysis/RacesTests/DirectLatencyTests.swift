@@ -1,6 +1,7 @@
 import Foundation
+import LatencyTables
+import Races
 import Raft
-import RaftLessons
 import RaftSession
 import RaftSimulation
 import TestSupport

@@ -1,6 +1,6 @@
+import Races
 import Raft
 import RaftExplanation
-import RaftLessons
 import RaftSession
 import RaftSimulation
 import TestSupport

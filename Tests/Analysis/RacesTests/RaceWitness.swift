@@ -1,5 +1,5 @@
+import Races
 import Raft
-import RaftLessons
 import RaftSession
 import RaftSimulation
 

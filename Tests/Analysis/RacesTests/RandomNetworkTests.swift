@@ -1,5 +1,5 @@
+import Races
 import Raft
-import RaftLessons
 import Testing
 
 @Suite("The tracks on random networks") struct RandomNetworkTests {

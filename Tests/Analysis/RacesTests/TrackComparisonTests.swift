@@ -1,5 +1,5 @@
+import Races
 import Raft
-import RaftLessons
 import RaftSimulation
 import Testing
 

@@ -4,6 +4,7 @@ import RaftSession
 import RaftSimulation
 import Testing
 
+@testable import ClusterViewBuilder
 @testable import RaftExplanation
 
 /// A rule is cited only if it decided the outcome, and the screen asks only for what can still happen.

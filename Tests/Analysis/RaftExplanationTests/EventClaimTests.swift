@@ -3,6 +3,7 @@ import RaftSession
 import RaftSimulation
 import TestSupport
 import Testing
+import TextFormats
 
 @testable import RaftExplanation
 

@@ -1,3 +1,4 @@
+import ClusterView
 import Raft
 import RaftLessons
 import RaftSession
@@ -46,6 +47,6 @@ import Testing
 
   @Test func onlyALinkThatDeliversNothingIsMarkedAsLosing() throws {
     let stop = try play("classic", "propose 1 x; deliver 1>2; deliver 2>1; drop all; | One is lost.").stops[0]
-    #expect(stop.linkMarks.map(\.link) == [Link(from: 1, to: 3)])
+    #expect(stop.linkMarks.map(\.link) == [NodeLink(from: 1, to: 3)])
   }
 }

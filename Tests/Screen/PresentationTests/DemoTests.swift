@@ -1,4 +1,5 @@
 import ClusterView
+import ClusterViewBuilder
 import Presentation
 import Raft
 import RaftExplanation

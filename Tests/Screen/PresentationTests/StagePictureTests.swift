@@ -1,4 +1,5 @@
 import ClusterView
+import ClusterViewBuilder
 import Raft
 import RaftExplanation
 import RaftSession
@@ -6,6 +7,7 @@ import RaftSimulation
 import TerminalUI
 import Testing
 
+@testable import Pictures
 @testable import Presentation
 
 @Suite("The pictures fit small panes") struct StagePictureTests {
@@ -101,7 +103,7 @@ import Testing
     }
     let room = Rect(x: 0, y: 0, width: 34, height: 10).inset()
     let layout = StageLogsLayout(view, StageLook(), highlights: [], in: room, glyphs: .unicode)
-    #expect(layout.columns.map { $0.blocks[0].label } == terms.map { "\($0)" } && layout.end < room.width)
+    #expect(layout.columns.map { $0.blocks[0].label } == terms.map { "\($0)" } && layout.grid.end < room.width)
   }
 
   @Test("the rows of the logs keep the selected node, and stay above the footer") func logRows() throws {

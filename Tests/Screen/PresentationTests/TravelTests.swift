@@ -1,3 +1,4 @@
+import ClusterViewBuilder
 import Presentation
 import RaftExplanation
 import RaftSimulation

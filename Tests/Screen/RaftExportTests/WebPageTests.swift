@@ -1,4 +1,5 @@
 import ClusterView
+import ClusterViewBuilder
 import Foundation
 import Raft
 import RaftExplanation

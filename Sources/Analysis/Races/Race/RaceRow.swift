@@ -1,6 +1,6 @@
 import Raft
-import RaftExplanation
 import RaftSimulation
+import TextFormats
 
 /// The results of one proposal in both clusters of a race: the one with the fast track and the one without.
 public struct RaceRow: Hashable, Sendable {

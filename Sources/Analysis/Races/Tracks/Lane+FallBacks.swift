@@ -1,5 +1,6 @@
 import Raft
 import RaftSimulation
+import TextFormats
 
 /// Records why proposals fell back to the classic track.
 extension Lane {

@@ -1,6 +1,6 @@
 import Raft
-import RaftExplanation
 import RaftSimulation
+import TextFormats
 
 /// The result of a proposal in one cluster.
 public struct ProposalResult: Hashable, Sendable {

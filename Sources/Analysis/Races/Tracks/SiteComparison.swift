@@ -1,3 +1,4 @@
+import LatencyTables
 import Raft
 import RaftSimulation
 

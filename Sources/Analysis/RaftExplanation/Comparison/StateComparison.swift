@@ -1,5 +1,6 @@
 import RaftSession
 import RaftSimulation
+import TextFormats
 
 /// The differences between two states of a run. If the states are on different branches, this includes where the branches diverge.
 public struct StateComparison: Hashable, Sendable {

@@ -37,7 +37,7 @@ extension Run {
     }
   }
 
-  func lines(of record: EventRecord) -> [EventLine] {
+  package func lines(of record: EventRecord) -> [EventLine] {
     EventAnalysis(run: self, record: record).lines.enumerated().map { part, claims in
       let line: EventWording.Line = wording(claims, in: record, isDetailed: false).main
       return EventLine(

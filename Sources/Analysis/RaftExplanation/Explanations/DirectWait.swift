@@ -3,9 +3,9 @@ import RaftSession
 import RaftSimulation
 
 /// A follower's own count for an index that it does not yet know to be committed (rule E6.3). The counts come from the Raft core.
-struct DirectWait {
+package struct DirectWait {
   /// What keeps the proposer from committing, apart from missing copies.
-  enum Obstacle: Hashable, Sendable {
+  package enum Obstacle: Hashable, Sendable {
     /// The proposer or its leader runs without direct commits.
     case settingOff(NodeID)
     case notReleased(leader: NodeID)
@@ -18,8 +18,8 @@ struct DirectWait {
   /// How far past its commit index to look for a node's oldest proposal.
   private static let lookaheadMax: LogIndex = 16
 
-  let proposer: Replica
-  let index: LogIndex
+  package let proposer: Replica
+  package let index: LogIndex
   /// The proposer's leader, while it leads in the proposer's term.
   private let leader: Replica?
 
@@ -31,7 +31,7 @@ struct DirectWait {
   }
 
   /// For each node that is counting, its lowest index.
-  static func oldest(in cluster: Cluster) -> [DirectWait] {
+  package static func oldest(in cluster: Cluster) -> [DirectWait] {
     cluster.nodes.filter { $0.commitsDirectly }.compactMap { node -> DirectWait? in
       for index in node.knownCommit + 1...node.knownCommit + lookaheadMax {
         if let wait = DirectWait(of: node.id, for: index, in: cluster), !wait.tracks.isEmpty { return wait }
@@ -41,21 +41,21 @@ struct DirectWait {
   }
 
   /// The entry that the proposer is counting for.
-  var entry: Entry? {
+  package var entry: Entry? {
     if index <= proposer.direct.evidence.released { return proposer.log.entry(at: index) }
     return isWaiterAtLeader ? leader?.log.entry(at: index) : votedEntry
   }
 
   /// The tracks on which the proposer is counting.
-  var tracks: [CommitTrack] { CommitTrack.allCases.filter { count(on: $0) != nil } }
+  package var tracks: [CommitTrack] { CommitTrack.allCases.filter { count(on: $0) != nil } }
 
-  func count(on track: CommitTrack) -> QuorumCount? {
+  package func count(on track: CommitTrack) -> QuorumCount? {
     guard proposer.config.commitsDirectly else { return nil }
     if track == .fast { return votedEntry.map { proposer.directVotes(for: $0.content, at: index) } }
     return isWaiterAtLeader || proposer.direct.evidence.released == index ? proposer.directAcknowledgements(of: index) : nil
   }
 
-  var obstacle: Obstacle? {
+  package var obstacle: Obstacle? {
     let released = proposer.direct.evidence.released
     if !proposer.config.commitsDirectly { return .settingOff(proposer.id) }
     if released < index {
@@ -70,7 +70,7 @@ struct DirectWait {
   }
 
   /// Whether a message is a copy that would add to the count. The leader's acknowledgement is also its vote.
-  func isCounted(_ message: Message, on track: CommitTrack) -> Bool {
+  package func isCounted(_ message: Message, on track: CommitTrack) -> Bool {
     guard message.isCopy, message.to == proposer.id, message.term == proposer.term else { return false }
     if message.kind == .fastVote { return track == .fast && message.carries(index: index) }
     return message.index >= index && (track == .classic || message.from == proposer.leader)

@@ -29,7 +29,7 @@ public struct EventLine: Hashable, Sendable {
   public var label: String { part == 0 ? "\(event)" : "\(event).\(part)" }
 
   /// The line's text, preceded by the node's name.
-  var sentence: String { node.map { "\(nodeName($0)) \(text)" } ?? text }
+  package var sentence: String { node.map { "\(nodeName($0)) \(text)" } ?? text }
 
   /// The line as plain text: `41.2  S1  commits ‘d’ at index 6 …`.
   public var plainText: String { [label, node.map(nodeName), text].compactMap { $0 }.joined(separator: "  ") }

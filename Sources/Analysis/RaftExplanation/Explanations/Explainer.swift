@@ -3,14 +3,14 @@ import RaftSimulation
 
 /// Supplies the names that explanations use for a cluster's values, logs and rules. The Raft core records only content IDs, so values have
 /// to be looked up.
-struct Explainer: Sendable {
+package struct Explainer: Sendable {
   let settings: ClusterSettings
   private let values: ValueRegistry
   private let commits: CommitHistory
   /// The values proposed in the event being explained. The registry never sees a value whose proposer crashes before writing it.
   private var proposed: [ContentID: EntryValue] = [:]
 
-  init(_ cluster: Cluster) { (settings, values, commits) = (cluster.settings, cluster.values, cluster.commits) }
+  package init(_ cluster: Cluster) { (settings, values, commits) = (cluster.settings, cluster.values, cluster.commits) }
 
   init(_ cluster: Cluster, explaining facts: [Fact]) {
     self.init(cluster)
@@ -24,7 +24,7 @@ struct Explainer: Sendable {
   private func value(of content: ContentID) -> EntryValue? { values.value(of: content) ?? proposed[content] }
 
   /// Returns a short label for the value with this content ID.
-  func tag(_ content: ContentID) -> String { value(of: content)?.tag ?? content.description }
+  package func tag(_ content: ContentID) -> String { value(of: content)?.tag ?? content.description }
 
   /// Returns the value with this content ID as a noun phrase, such as `‘x’`.
   func quoted(_ content: ContentID) -> String { value(of: content)?.phrase ?? (content.isNone ? "an entry" : "‘\(content)’") }
@@ -35,7 +35,7 @@ struct Explainer: Sendable {
   }
 
   /// Looks up the entry's value by content ID, because a vote might omit the payload.
-  func value(of entry: Entry) -> EntryValue { values.value(of: entry.content) ?? EntryValue(entry) }
+  package func value(of entry: Entry) -> EntryValue { values.value(of: entry.content) ?? EntryValue(entry) }
 
   func committedValue(at index: LogIndex) -> String { commits[index]?.value.phrase ?? "an entry" }
 
@@ -77,7 +77,7 @@ struct Explainer: Sendable {
   }
 
   /// Formats links as a list such as `S1-S2, S3>S4`, where `S1-S2` stands for both directions and `S3>S4` for one.
-  static func words(for links: [Link]) -> String {
+  package static func words(for links: [Link]) -> String {
     links.compactMap { link -> String? in
       guard links.contains(link.reversed) else { return "\(link)" }
       return link.from < link.to ? "\(nodeName(link.from))-\(nodeName(link.to))" : nil
@@ -95,5 +95,5 @@ struct Explainer: Sendable {
 
 extension ClusterSettings {
   /// Whether a leader may append a fast proposal before it has any votes (rules E1, E6).
-  var mayAppendEagerly: Bool { options[.eager] || options[.direct] }
+  package var mayAppendEagerly: Bool { options[.eager] || options[.direct] }
 }

@@ -1,6 +1,7 @@
 import Raft
 import RaftSession
 import RaftSimulation
+import TextFormats
 
 /// Joins strings into an English list, such as `a, b and c`.
 func list(_ items: [String]) -> String {
@@ -68,7 +69,7 @@ extension Link {
 
 extension EntryValue {
   /// The value as a noun phrase: `‘x’`, `the no-op`, `the membership change ‘remove S3’`.
-  var phrase: String {
+  package var phrase: String {
     switch self {
     case .noop: "the no-op"
     case .membership("leave"): "the exit from the joint configuration"
@@ -126,7 +127,7 @@ extension StorageWrite {
 }
 
 extension String {
-  var asSentence: String { prefix(1).uppercased() + dropFirst() }
+  package var asSentence: String { prefix(1).uppercased() + dropFirst() }
 }
 
 extension QuorumCount {
@@ -152,7 +153,7 @@ extension QuorumCount {
 
   /// Describes how many more responses a majority needs, such as `1 more vote from the old voters`. Returns nil if there already is a
   /// majority. This uses the correct quorum size even if a disabled rule lets the node accept fewer responses.
-  func missing(_ noun: String) -> String? {
+  package func missing(_ noun: String) -> String? {
     let names = outgoing == nil ? [""] : [" from the new voters", " from the old voters"]
     let parts = zip(halves, names).compactMap { half, name -> String? in
       let missing = QuorumSize.classic(voters: half.voters.count) - half.agreeing.count
@@ -201,7 +202,7 @@ extension ProposalRefusal {
 
 extension CommitTrack {
   /// The kind of reply that commits an entry on this track.
-  var reply: String { self == .fast ? "vote" : "acknowledgement" }
+  package var reply: String { self == .fast ? "vote" : "acknowledgement" }
 }
 
 extension ClassicReason {

@@ -1,5 +1,6 @@
 import Raft
 import RaftSimulation
+import TextFormats
 
 extension RejectionReason {
   /// Returns the event-log text for the rejection, the rule that requires it, and a sentence that explains that rule.

@@ -1,9 +1,10 @@
 import Raft
 import RaftSession
 import RaftSimulation
+import TextFormats
 
 /// Builds a ``RecoveryReport`` from the core's records of an election.
-struct RecoveryReporter {
+package struct RecoveryReporter {
   let cluster: Cluster
   private var explainer: Explainer { Explainer(cluster) }
 
@@ -112,7 +113,7 @@ struct RecoveryReporter {
     }
   }
 
-  static func words(for reason: Election.LossReason) -> String {
+  package static func words(for reason: Election.LossReason) -> String {
     switch reason {
     case .higherTerm(let term): "it saw term \(term)"
     case .otherLeader(let leader): "\(nodeName(leader)) was elected instead"
@@ -125,7 +126,7 @@ struct RecoveryReporter {
 
 extension Cluster {
   /// Adds the candidate's own vote, which the history of elections misses if it was counted on completing a write to a slow disk.
-  func includingOwnVote(_ recorded: Election) -> Election {
+  package func includingOwnVote(_ recorded: Election) -> Election {
     var election: Election = recorded
     let candidate: Replica? = replica(of: election.candidate)
     if election.count == nil, let candidate {

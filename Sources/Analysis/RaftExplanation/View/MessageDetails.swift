@@ -40,5 +40,5 @@ public struct MessageDetails: Hashable, Sendable {
 extension InFlightMessage {
   /// Whether ``delay`` counts the whole chain of messages. The simulator starts counting afresh after a write to a slow disk, and also
   /// forgets the client's request there, so a message that still has its request has not passed through such a write.
-  func isDelayKnown(with settings: ClusterSettings) -> Bool { !settings.hasSlowDisks || request != nil }
+  package func isDelayKnown(with settings: ClusterSettings) -> Bool { !settings.hasSlowDisks || request != nil }
 }

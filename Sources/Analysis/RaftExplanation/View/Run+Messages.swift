@@ -4,7 +4,7 @@ import RaftSimulation
 
 extension Run {
   /// The details of a message that was delivered or dropped in an event.
-  func endedMessage(_ number: MessageNumber, in event: Int) -> MessageDetails? {
+  package func endedMessage(_ number: MessageNumber, in event: Int) -> MessageDetails? {
     for fact in record(of: event)?.facts ?? [] {
       switch fact {
       case .delivered(let item) where item.number == number, .dropped(let item) where item.number == number:

@@ -3,7 +3,7 @@ import RaftSimulation
 
 extension StorageWrite {
   /// Describes what the write changes, such as `a at 3, b at 4; term 2, vote for S1; commit 2`.
-  var text: String {
+  package var text: String {
     var parts: [String] = []
     if let snapshot { parts.append("snapshot at \(snapshot.index)") }
     if !entries.isEmpty { parts.append(Self.text(of: entries)) }
@@ -17,7 +17,7 @@ extension StorageWrite {
     return parts.joined(separator: "; ")
   }
 
-  func contains(_ entry: Entry, isSelfApproved: Bool) -> Bool {
+  package func contains(_ entry: Entry, isSelfApproved: Bool) -> Bool {
     isSelfApproved
       ? insertedSlots.contains { $0.index == entry.index && $0.content == entry.content }
       : entries.contains { $0.index == entry.index && $0.term == entry.term }

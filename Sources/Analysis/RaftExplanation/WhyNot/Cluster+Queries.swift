@@ -3,15 +3,15 @@ import RaftSimulation
 
 /// A node's state, read from memory while it is up and from its disk while it is down.
 extension SimulatedNode {
-  var currentHardState: HardState { raft?.basicStatus.hardState ?? disk.hardState }
-  var firstLogIndex: LogIndex { raft?.replica.log.firstIndex ?? disk.firstIndex() }
-  var lastLogIndex: LogIndex { raft?.replica.log.lastIndex ?? disk.lastIndex() }
+  package var currentHardState: HardState { raft?.basicStatus.hardState ?? disk.hardState }
+  package var firstLogIndex: LogIndex { raft?.replica.log.firstIndex ?? disk.firstIndex() }
+  package var lastLogIndex: LogIndex { raft?.replica.log.lastIndex ?? disk.lastIndex() }
   var lastLogPosition: EntryPosition {
     raft?.replica.log.lastPosition ?? EntryPosition(term: (try? disk.term(at: disk.lastIndex())) ?? 0, index: disk.lastIndex())
   }
   /// Whether the whole log is on disk.
   var hasWrittenLog: Bool { (try? disk.term(at: lastLogIndex)) == lastLogPosition.term }
-  var slotEntries: [Entry] { raft?.replica.slots.entries ?? disk.slots }
+  package var slotEntries: [Entry] { raft?.replica.slots.entries ?? disk.slots }
   /// The fast proposals whose outcome the node is waiting for.
   var proposedEntries: [Entry] { raft?.replica.proposer.pending.map { $0.entry } ?? [] }
 
@@ -25,10 +25,10 @@ extension SimulatedNode {
     return start > lastLogIndex ? [] : (start...lastLogIndex).compactMap(logEntry)
   }
 
-  func logEntry(at index: LogIndex) -> Entry? { isAlive ? raft?.replica.log.entry(at: index) : disk.entry(at: index) }
+  package func logEntry(at index: LogIndex) -> Entry? { isAlive ? raft?.replica.log.entry(at: index) : disk.entry(at: index) }
 
   /// The node's log entry at the index or, if there is none, its self-approved entry at that index.
-  func entry(at index: LogIndex) -> Entry? { logEntry(at: index) ?? slotEntries.first { $0.index == index } }
+  package func entry(at index: LogIndex) -> Entry? { logEntry(at: index) ?? slotEntries.first { $0.index == index } }
 }
 
 extension Cluster {
@@ -37,7 +37,7 @@ extension Cluster {
   func progress(of id: NodeID, at leader: NodeID) -> PeerProgress? { running(leader)?.replica.tracker.progress[id] }
 
   /// Reads only the kind of the other messages, because copying thousands of them is slow.
-  func messagesInFlight(_ kind: MessageKind) -> [Message] {
+  package func messagesInFlight(_ kind: MessageKind) -> [Message] {
     let items: [InFlightMessage] = network.messages
     return items.indices.filter { items[$0].message.kind == kind }.map { items[$0].message }
   }
@@ -46,7 +46,7 @@ extension Cluster {
 
   /// The leader, or nil if it can no longer form a quorum because too many voters are in a higher term. The leader may not have learned of
   /// the higher term yet, for example if its successor is down.
-  var actingLeader: NodeID? { leader.flatMap { votersInHigherTerm(of: $0).isEmpty ? $0 : nil } }
+  package var actingLeader: NodeID? { leader.flatMap { votersInHigherTerm(of: $0).isEmpty ? $0 : nil } }
 
   /// Returns the voters that are in a higher term than the leader, or an empty array if the remaining voters still form a quorum.
   func votersInHigherTerm(of leader: NodeID) -> [NodeID] {
@@ -114,14 +114,14 @@ extension Cluster {
 
   /// Returns the index that a quorum must acknowledge for `index` to commit. The result may be higher than `index`, because a leader counts
   /// replicas only for entries of its own term (Raft paper, section 5.4.2).
-  func countedIndex(for index: LogIndex, at leader: NodeID) -> LogIndex {
+  package func countedIndex(for index: LogIndex, at leader: NodeID) -> LogIndex {
     guard !settings.mutants.broken.contains(.olderTermsCommittedByCount), let replica = replica(of: leader) else { return index }
     return stride(from: index, through: replica.log.lastIndex, by: 1).first { replica.log.termOrZero(at: $0) == replica.term } ?? index
   }
 
   /// Whether so many nodes have voted for different values that none can reach a fast quorum. The leader counts as a possible vote for
   /// every value, because it votes for whichever one it chooses.
-  func isFastVoteSplit(at index: LogIndex, of leader: NodeID) -> Bool {
+  package func isFastVoteSplit(at index: LogIndex, of leader: NodeID) -> Bool {
     let voted: [NodeID] = tally(at: index, of: leader)?.candidates.flatMap { $0.voters } ?? []
     return Quorum.fastVotes(index: index).counts(at: leader, in: self).allSatisfy { count in
       count.voters.count { $0 == leader || count.counted.contains($0) || !voted.contains($0) } < count.needed
@@ -144,7 +144,7 @@ extension Cluster {
   }
 
   /// Whether enough voters for a fast commit are up, able to write, and able to get a vote to the leader.
-  func hasFastQuorum(at leader: NodeID) -> Bool {
+  package func hasFastQuorum(at leader: NodeID) -> Bool {
     guard let replica = replica(of: leader) else { return false }
     let voters: [NodeID] = replica.tracker.voterNodes
     let able: Int = voters.count { voter in
@@ -220,7 +220,7 @@ extension Cluster {
 
   /// The number of fast votes that a leader waits for before it chooses a value. It waits for none if it is eager (rule E1), or if the
   /// proposer asks for a direct commit (rule E6).
-  func votesToChoose(at index: LogIndex, of leader: Replica) -> Int {
+  package func votesToChoose(at index: LogIndex, of leader: Replica) -> Int {
     func asks(_ node: SimulatedNode) -> Bool {
       guard node.id != leader.id, node.commitsDirectly, node.raft?.replica.direct.isSuspended == false else { return false }
       return node.proposedEntries.contains { $0.index == index }

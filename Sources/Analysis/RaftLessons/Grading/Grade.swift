@@ -1,5 +1,6 @@
 import RaftSession
 import RaftSimulation
+import TextFormats
 
 /// The result of an attempt at a lesson's exercise.
 public struct Grade: Hashable, Sendable {

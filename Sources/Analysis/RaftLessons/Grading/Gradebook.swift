@@ -1,5 +1,7 @@
 import RaftSession
 import RaftSimulation
+import Tables
+import TextFormats
 
 /// The marks of a class. The terminal and the web page both grade with it.
 package struct Gradebook: Sendable {

@@ -1,4 +1,5 @@
 import RaftSimulation
+import TextFormats
 
 /// A hand-in with its mark for each task.
 package struct GradedHandIn: Sendable {

@@ -1,3 +1,5 @@
+import Tables
+
 /// A task that a teacher grades.
 package struct GradedTask: Sendable {
   /// The titles of the lesson and of the task's page.

@@ -1,3 +1,4 @@
+import Tables
 import TextFormats
 
 /// A table from a form or a course system, with one row for each student.

@@ -1,4 +1,5 @@
 import RaftSession
+import Tables
 import TextFormats
 
 /// What one student handed in: a file, or a row of a table.

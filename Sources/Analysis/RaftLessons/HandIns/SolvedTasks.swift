@@ -1,4 +1,5 @@
 import RaftSession
+import Tables
 import TextFormats
 
 /// A student's name, and a token for each task that they have solved. Tokens are only ever added, so merging two copies loses none.

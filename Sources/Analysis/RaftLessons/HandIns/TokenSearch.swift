@@ -1,4 +1,5 @@
 import RaftSession
+import Tables
 
 /// Finds all the share tokens in a text.
 enum TokenSearch {

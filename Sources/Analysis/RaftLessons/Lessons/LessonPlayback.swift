@@ -1,3 +1,4 @@
+import ClusterView
 import Raft
 import RaftExplanation
 import RaftSession

@@ -2,6 +2,7 @@ import Platform
 import Raft
 import RaftRecording
 import RaftSimulation
+import TextFormats
 
 /// Sends fault commands to nodes that were started with `--allow-faults`.
 struct FaultSender {

@@ -4,6 +4,7 @@ import RaftRecording
 import RaftSession
 import RaftSimulation
 import TerminalUI
+import TextFormats
 
 /// `fastraft chaos`: a soak test of real nodes.
 struct ChaosCommand: ParsableCommand {

@@ -1,4 +1,5 @@
 import ClusterView
+import Pictures
 import Presentation
 import RaftSimulation
 import RaftTraces

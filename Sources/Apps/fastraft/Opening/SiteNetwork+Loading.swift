@@ -1,5 +1,5 @@
 import ArgumentParser
-import RaftLessons
+import LatencyTables
 
 extension SiteNetwork {
   static var sitesHelp: ArgumentHelp {

@@ -1,5 +1,6 @@
 import ArgumentParser
 import ClusterView
+import Pictures
 import Platform
 import Presentation
 import Raft

@@ -1,7 +1,9 @@
 import ArgumentParser
+import LatencyTables
 import Platform
-import RaftLessons
+import Races
 import RaftSimulation
+import Tables
 import TextFormats
 
 /// `fastraft compare`: measures classic Raft, Fast Raft, and Fast Raft with its optional settings.

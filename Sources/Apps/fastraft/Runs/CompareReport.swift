@@ -1,5 +1,5 @@
+import Races
 import RaftExplanation
-import RaftLessons
 import RaftSimulation
 
 /// Prints the results of `fastraft compare` as tables and charts, or as JSON.

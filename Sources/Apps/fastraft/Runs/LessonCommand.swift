@@ -5,6 +5,7 @@ import RaftExport
 import RaftLessons
 import RaftSession
 import RaftSimulation
+import Tables
 import TerminalUI
 import UserFiles
 

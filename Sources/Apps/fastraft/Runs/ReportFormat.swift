@@ -1,5 +1,5 @@
 import Platform
-import RaftLessons
+import Races
 import TerminalUI
 
 /// The tables, numbers and JSON in the reports of `fastraft compare`.

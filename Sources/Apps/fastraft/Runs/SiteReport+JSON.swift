@@ -1,4 +1,5 @@
-import RaftLessons
+import LatencyTables
+import Races
 
 extension SiteReport {
   private struct Document: Encodable {

@@ -1,4 +1,5 @@
-import RaftLessons
+import LatencyTables
+import Races
 
 /// Prints the results of `fastraft compare --network FILE`.
 ///

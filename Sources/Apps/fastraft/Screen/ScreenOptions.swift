@@ -1,6 +1,7 @@
 import ArgumentParser
+import LatencyTables
+import Races
 import Raft
-import RaftLessons
 import RaftSimulation
 import UserFiles
 

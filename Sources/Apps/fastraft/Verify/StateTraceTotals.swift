@@ -1,6 +1,7 @@
 import RaftSimulation
 import RaftVerification
 import TerminalUI
+import TextFormats
 
 /// Counts TLC's verdicts.
 struct StateTraceTotals {

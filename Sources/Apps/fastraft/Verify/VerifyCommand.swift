@@ -3,6 +3,7 @@ import Platform
 import RaftSession
 import RaftSimulation
 import TerminalUI
+import TextFormats
 
 /// `fastraft verify`: runs a sample of every check and summarizes the results.
 struct VerifyCommand: ParsableCommand {

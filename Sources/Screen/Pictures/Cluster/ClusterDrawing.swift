@@ -1,25 +1,28 @@
 import ClusterView
 import Raft
-import RaftExplanation
-import RaftLessons
-import RaftSession
-import RaftSimulation
 import TerminalUI
 
 /// Draws the nodes, with the messages in flight as tokens on the links between them.
-struct ClusterDrawing {
+package struct ClusterDrawing {
   let view: ClusterView
-  var look = ClusterLook()
-  var moment = PictureMoment()
-  var isFocused: Bool = false
-  /// The run that the view shows, if it is simulated. The view alone does not say whether a node that is down is a voter.
-  var run: Run?
+  package var look: ClusterLook
+  let moment: PictureMoment
+  let isFocused: Bool
+  /// The figures that a lesson states under the nodes.
+  package var readouts: [String] = []
+
+  package init(view: ClusterView, look: ClusterLook, moment: PictureMoment, isFocused: Bool = false) {
+    self.view = view
+    self.look = look
+    self.moment = moment
+    self.isFocused = isFocused
+  }
 
   /// Draws the pane with its border and caption.
   ///
   /// - Parameter places: Where the tokens were in the last frame. On return, where they are now.
-  func drawPane(title: String = "Cluster", in rect: Rect, places: inout TokenPlaces, on canvas: inout Canvas) {
-    let readouts = ReadoutLayout(run.flatMap { look.stage?.readouts?.lines(in: $0) } ?? [], in: rect.inset(), glyphs: canvas.glyphs)
+  package func drawPane(title: String = "Cluster", in rect: Rect, places: inout TokenPlaces, on canvas: inout PictureCanvas) {
+    let readouts = ReadoutLayout(self.readouts, in: rect.inset(), glyphs: canvas.glyphs)
     let room = readouts.picture
     guard let layout = ClusterLayout(view, look, at: moment, in: room, after: places, glyphs: canvas.glyphs) else {
       let messageCount = view.messages.count { $0.status != .blocked && $0.status != .lost && !look.hiddenMessages.contains($0.number) }
@@ -28,11 +31,11 @@ struct ClusterDrawing {
     }
     places = layout.tokens.places
     let caption = ClusterCaption(view, look, layout.tokens)
-    let legend = readouts.overflow + caption.entries(width: rect.width - Canvas.legendMargin)
+    let legend = readouts.overflow + caption.entries(width: rect.width - PictureCanvas.legendMargin)
     drawFrame(title + caption.titleSuffix, legend, in: rect, on: &canvas)
     for (row, line) in readouts.rows.enumerated() { canvas.buffer.write(line, row: row, aligned: .center, in: readouts.area) }
     for dot in layout.trails { canvas.put(dot.symbol, dot.style, column: dot.point.x - room.x, in: room.row(dot.point.y - room.y)) }
-    if let run { SiteLabels.draw(run.settings, layout.geometry, in: room, on: &canvas) }
+    SiteLabels.draw(view.nodes, layout.geometry, in: room, on: &canvas)
     drawSides(layout.geometry.slots.sides, on: &canvas)
     drawPointers(at: layout.tokens.items, on: &canvas)
     drawNodes(layout.geometry, on: &canvas)
@@ -40,7 +43,7 @@ struct ClusterDrawing {
     for item in layout.tokens.items { draw(item, on: &canvas) }
   }
 
-  private func drawFrame(_ title: String, _ legend: [StyledText], in rect: Rect, on canvas: inout Canvas) {
+  private func drawFrame(_ title: String, _ legend: [StyledText], in rect: Rect, on canvas: inout PictureCanvas) {
     Panel(heading(title), isFocused: isFocused).draw(in: rect, glyphs: canvas.glyphs, on: &canvas.buffer)
     canvas.writeLegend(legend, below: rect)
   }
@@ -50,11 +53,11 @@ struct ClusterDrawing {
     let plain = StyledText(title, .title, .bold)
     guard look.isOnStage else { return plain }
     if let property = view.violatedProperty { return plain + " " + StyledText("VIOLATED: \(property)", .error, [.bold, .reverse]) }
-    guard view.membership != nil, let members = run?.membership, members.isJoint else { return plain }
-    return plain + StyledText(": old \(view.list(members.votersOutgoing)), new \(view.list(members.voters))", .milestone)
+    guard let voters = view.voters, !view.outgoingVoters.isEmpty else { return plain }
+    return plain + StyledText(": old \(view.list(view.outgoingVoters)), new \(view.list(voters))", .milestone)
   }
 
-  private func drawSides(_ strips: [Rect], on canvas: inout Canvas) {
+  private func drawSides(_ strips: [Rect], on canvas: inout PictureCanvas) {
     for (side, strip) in zip(view.network.sides, strips) {
       let caption = caption(side, width: strip.width)
       if caption.columns <= strip.width { canvas.buffer.write(caption, row: 0, aligned: .center, in: strip) }
@@ -64,7 +67,7 @@ struct ClusterDrawing {
     }
   }
 
-  private func drawNodes(_ geometry: ClusterGeometry, on canvas: inout Canvas) {
+  private func drawNodes(_ geometry: ClusterGeometry, on canvas: inout PictureCanvas) {
     for node in view.nodes {
       guard let box = geometry.boxes[node.id] else { continue }
       let drawing = NodeDrawing(node: node, look: look)
@@ -78,7 +81,7 @@ struct ClusterDrawing {
   }
 
   /// Marks the selected token and those that the text refers to. Pointing at all of them would single out none.
-  private func drawPointers(at items: [TokenLayout.Item], on canvas: inout Canvas) {
+  private func drawPointers(at items: [TokenLayout.Item], on canvas: inout PictureCanvas) {
     let pointsAtAll = items.allSatisfy { look.pointsAt($0.token.message) }
     for item in items {
       let row = canvas.bounds.row(item.rect.y)
@@ -90,7 +93,7 @@ struct ClusterDrawing {
     }
   }
 
-  private func draw(_ item: TokenLayout.Item, on canvas: inout Canvas) {
+  private func draw(_ item: TokenLayout.Item, on canvas: inout PictureCanvas) {
     let message = item.token.message
     if let symbol = item.symbol {
       let style = Style(.linkCut, message.isRoutine ? .bold : [.bold, .reverse])
@@ -104,7 +107,7 @@ struct ClusterDrawing {
 
   /// The nodes among which a quorum is counted. Empty if they are unknown, or if a joint configuration makes one count meaningless.
   private var voters: [NodeID] {
-    if let members = run?.membership { return members.isJoint ? [] : members.voters }
+    if let voters = view.voters { return view.outgoingVoters.isEmpty ? voters : [] }
     return view.membership == nil ? view.nodes.filter { $0.role != .nonMember && $0.role != .learner }.map { $0.id } : []
   }
 
@@ -117,7 +120,7 @@ struct ClusterDrawing {
   }
 
   /// Draws the nodes as a plain list. Used when the pane is too small for a picture.
-  private func drawList(in room: Rect, on canvas: inout Canvas) {
+  private func drawList(in room: Rect, on canvas: inout PictureCanvas) {
     let groups: [[NodeID]] = view.network.sides.isEmpty ? view.nodes.map { [$0.id] } : view.network.sides.map { $0.nodes }
     for (row, group) in groups.enumerated() {
       var line: StyledText = StyledText()
@@ -127,14 +130,5 @@ struct ClusterDrawing {
       }
       canvas.write(line, row: row, in: room)
     }
-  }
-}
-
-extension ClusterDrawing {
-  init(_ context: RenderContext) {
-    let ui = context.ui
-    let moment = PictureMoment(event: context.cursor, time: ui.time, isPlaying: ui.isPlaying, restProgress: ui.restProgress)
-    self.init(
-      view: context.cluster, look: ClusterLook(ui), moment: moment, isFocused: ui.isFocused && ui.stage == nil, run: context.source.run)
   }
 }

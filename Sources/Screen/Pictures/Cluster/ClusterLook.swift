@@ -3,11 +3,17 @@ import Raft
 import TerminalUI
 
 /// What the picture of a cluster shows and marks.
-struct ClusterLook {
-  var selectedNode: NodeID?
-  var selectedMessage: Int?
+package struct ClusterLook {
+  package var selectedNode: NodeID?
+  package var selectedMessage: Int?
   var highlights: Set<Highlight> = []
   var stage: StageLook?
+
+  package init(selectedNode: NodeID?, highlights: Set<Highlight> = [], stage: StageLook? = nil) {
+    self.selectedNode = selectedNode
+    self.highlights = highlights
+    self.stage = stage
+  }
 
   var isOnStage: Bool { stage != nil }
   var showsTerms: Bool { stage?.showsTerms ?? true }
@@ -29,15 +35,6 @@ struct ClusterLook {
       if let message = preferred.first(where: { $0.link == token.message.link }) { tokens[position].message = message }
     }
     return tokens
-  }
-}
-
-extension ClusterLook {
-  init(_ ui: RenderContext.UIState) {
-    self.init(selectedNode: ui.selectedNode, highlights: ui.highlights, stage: ui.stage)
-    guard let stage else { return }
-    if stage.showsSelection && stage.isLesson { selectedMessage = ui.selectedMessage }
-    if !stage.showsSelection || selectedMessage != nil { selectedNode = nil }
   }
 }
 

@@ -1,7 +1,5 @@
 import ClusterView
 import Raft
-import RaftLessons
-import RaftSimulation
 import TerminalUI
 
 /// Places a label near the middle of each link that is cut, or that a lesson's page marks.
@@ -32,7 +30,7 @@ struct LinkLabels {
       add(StyledText("\(cut.text(in: view)) cut", .linkCut, .reverse), on: NodeLink(from: cut.from, to: cut.to), trail: .omitted)
     }
     for mark in look.stage?.linkMarks ?? [] {
-      let link = NodeLink(from: mark.link.from, to: mark.link.to)
+      let link = mark.link
       switch mark.kind {
       case .loss: add(StyledText("× lost", .linkCut, .bold), on: link, trail: .fromSender)
       // Messages need the links more.

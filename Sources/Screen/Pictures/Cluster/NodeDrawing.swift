@@ -27,7 +27,7 @@ struct NodeDrawing {
   /// Every label has a background, which stands in for the box. Only the leader's is bright, so that nodes don't look like tokens.
   private var labelStyle: Style { node.role == .leader ? roleStyle : Style(roleStyle.role, .bold, on: .statusBar) }
 
-  func drawBox(in box: Rect, on canvas: inout Canvas) {
+  func drawBox(in box: Rect, on canvas: inout PictureCanvas) {
     let actsAsLeader = node.role == .leader || node.role == .staleLeader
     let frameStyle = node.role == .follower ? Style(.dim) : node.role.style
     canvas.buffer.frame(box, actsAsLeader ? canvas.glyphs.doubleBorder : canvas.glyphs.border, frameStyle)
@@ -52,7 +52,7 @@ struct NodeDrawing {
     return title
   }
 
-  func drawLabel(_ label: StyledText, in rect: Rect, on canvas: inout Canvas) {
+  func drawLabel(_ label: StyledText, in rect: Rect, on canvas: inout PictureCanvas) {
     let place = rect.row(0).centered(Size(width: label.columns, height: 1))
     canvas.buffer.write(label, row: 0, in: place)
     if isSelected && look.isOnStage { canvas.buffer.select(place) }

@@ -1,5 +1,5 @@
+import ClusterView
 import Raft
-import RaftSimulation
 import TerminalUI
 
 /// Writes the name of each node's site beside the node, wherever there is room.
@@ -8,11 +8,11 @@ enum SiteLabels {
   private static let widths: [Int] = [24, 14, 10]
   private static let gap: Int = 2
 
-  static func draw(_ settings: ClusterSettings, _ geometry: ClusterGeometry, in room: Rect, on canvas: inout Canvas) {
+  static func draw(_ nodes: [NodeView], _ geometry: ClusterGeometry, in room: Rect, on canvas: inout PictureCanvas) {
     let glyphs = canvas.glyphs
     var taken = geometry.obstacles
-    for (position, name) in settings.siteNames.enumerated() {
-      guard let box = geometry.boxes[NodeID(position + 1)] else { continue }
+    for node in nodes {
+      guard let name = node.site, let box = geometry.boxes[node.id] else { continue }
       for width in widths {
         let text = glyphs.show(name).cut(toColumns: width, ellipsis: glyphs.ellipsis)
         let free = places(width: text.columns, beside: box, in: room).first { place in

@@ -1,6 +1,5 @@
 import ClusterView
 import Raft
-import RaftSession
 import TerminalUI
 
 /// The ways to write a token, longest first. A value is shown whole or not at all.
@@ -68,7 +67,9 @@ extension MessageView.Content {
   /// What lessons call the message, if it is not the token's usual word: the name in the Raft paper or thesis.
   var paperName: String? {
     switch kind {
-    case .append, .vote, .snapshot: MessageNames.paper.name(of: kind)
+    case .append: "AppendEntries"
+    case .vote: "RequestVote"
+    case .snapshot: "InstallSnapshot"
     case .heartbeat: "heartbeat"
     case .readIndex: "read index?"
     case .readIndexResponse: "read index"

@@ -65,7 +65,10 @@ struct TokenLayout {
   }
 
   var places: TokenPlaces {
-    var places = TokenPlaces(slots: geometry.slots, event: motion.event, time: motion.time)
+    var places = TokenPlaces()
+    places.slots = geometry.slots
+    places.event = motion.event
+    places.time = motion.time
     for item in items {
       let message = item.token.message
       places.tokens[message.number] = TokenPlaces.Place(rect: item.rect, form: item.form, hasRested: motion.hasRested(message))

@@ -3,17 +3,24 @@ import Raft
 import TerminalUI
 
 /// The moment that a picture of the cluster shows.
-struct PictureMoment: Sendable {
-  var event: Int = 0
+package struct PictureMoment: Sendable {
+  let event: Int
   /// The simulated time, if it may be later than the event.
-  var time: UInt64?
-  var isPlaying: Bool = false
+  let time: UInt64?
+  let isPlaying: Bool
   /// How far the tokens have glided toward their resting places, from 0 to 1.
-  var restProgress: Double = 1
+  let restProgress: Double
+
+  package init(event: Int, time: UInt64?, isPlaying: Bool, restProgress: Double = 1) {
+    self.event = event
+    self.time = time
+    self.isPlaying = isPlaying
+    self.restProgress = restProgress
+  }
 }
 
 /// Where the tokens were in the last frame. A token never moves back from there.
-struct TokenPlaces: Sendable {
+package struct TokenPlaces: Sendable {
   struct Place: Sendable {
     var rect: Rect
     var form: TokenForm
@@ -25,6 +32,8 @@ struct TokenPlaces: Sendable {
   var time: UInt64 = 0
   /// The place of each token, by the number of its message.
   var tokens: [Int: Place] = [:]
+
+  package init() {}
 }
 
 /// Says how far along its lane each token belongs, as a share from 0 to 1.

@@ -2,7 +2,7 @@ import ClusterView
 import TerminalUI
 
 /// Draws client operations as bars, one row per client, with time running to the right. The axis shows the order of events, not durations.
-struct ClientHistoryDrawing: Sendable {
+package struct ClientHistoryDrawing: Sendable {
   private struct Bar: Sendable {
     let operation: ClientHistoryView.Operation
     let label: String
@@ -16,12 +16,12 @@ struct ClientHistoryDrawing: Sendable {
   private var marks: [(column: Int, note: SequenceNote)] = []
   /// The name of the client on each row. A client with overlapping operations gets several rows.
   private var rows: [String] = []
-  private(set) var width: Int = 0
+  package private(set) var width: Int = 0
 
   /// Lays out the history's operations as bars.
   ///
   /// - Parameter onlyCulprits: Whether to show only the operations that can't be linearized.
-  init(_ view: ClientHistoryView, onlyCulprits: Bool = false) {
+  package init(_ view: ClientHistoryView, onlyCulprits: Bool = false) {
     bars = view.operations.filter { $0.isCulprit || !onlyCulprits }.map { operation in
       Bar(operation: operation, label: (operation.isCulprit ? "!! " : "") + operation.text.cut(toColumns: Self.labelLength, ellipsis: "…"))
     }
@@ -74,19 +74,19 @@ struct ClientHistoryDrawing: Sendable {
   }
 
   /// The width of the column of client names.
-  var gutter: Int { min(rows.map { $0.columns }.max() ?? 0, 12) + 2 }
+  package var gutter: Int { min(rows.map { $0.columns }.max() ?? 0, 12) + 2 }
 
   /// The range of columns that spans all operations that can't be linearized, or nil if there are none.
-  var culpritColumns: Range<Int>? {
+  package var culpritColumns: Range<Int>? {
     let columns: [Range<Int>] = bars.filter { $0.operation.isCulprit }.map { $0.columns }
     return columns.first.map { $0.lowerBound..<(columns.map { $0.upperBound }.max() ?? 0) }
   }
 
   /// Finds the last operation invoked at or before `time`, and returns the column at which its bar ends.
-  func column(at time: Int) -> Int { bars.last { $0.operation.start <= time }?.columns.upperBound ?? 0 }
+  package func column(at time: Int) -> Int { bars.last { $0.operation.start <= time }?.columns.upperBound ?? 0 }
 
   /// Renders `width` columns starting at `first`: a header with cluster events such as crashes, then each row that has a bar in that range.
-  func lines(from first: Int, width: Int, _ glyphs: GlyphSet) -> [StyledText] {
+  package func lines(from first: Int, width: Int, _ glyphs: GlyphSet) -> [StyledText] {
     let window: Range<Int> = first..<first + max(width - gutter, 1)
     let visible: [Int: [Bar]] = Dictionary(grouping: bars.filter { $0.columns.overlaps(window) }, by: { $0.row })
     let shownMarks: [(column: Int, note: SequenceNote)] = marks.filter { window.contains($0.column) }
@@ -132,7 +132,7 @@ struct ClientHistoryDrawing: Sendable {
 extension ClientHistoryView {
   /// Renders a sentence that says whether the history is linearizable, followed by a chart. The chart shows only the operations that can't
   /// be linearized, or every operation if none is at fault. Long charts wrap.
-  func lines(width: Int, _ glyphs: GlyphSet) -> [StyledText] {
+  package func lines(width: Int, _ glyphs: GlyphSet) -> [StyledText] {
     let drawing: ClientHistoryDrawing = ClientHistoryDrawing(self, onlyCulprits: operations.contains { $0.isCulprit })
     let starts: [Int] = Array(stride(from: 0, to: drawing.width, by: max(width - drawing.gutter, 1)))
     let note: [StyledText] = starts.count > 8 ? [StyledText("Only the end of the history is drawn.", .dim)] : []

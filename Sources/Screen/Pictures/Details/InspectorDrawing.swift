@@ -2,11 +2,13 @@ import ClusterView
 import TerminalUI
 
 /// Formats the details of the selected node and message.
-struct InspectorDrawing {
+package struct InspectorDrawing {
   let view: InspectorView
 
+  package init(view: InspectorView) { self.view = view }
+
   /// Returns the inspector's text, wrapped to `width` and limited to `limit` lines.
-  func lines(width: Int, limit: Int = .max, _ glyphs: GlyphSet) -> [StyledText] {
+  package func lines(width: Int, limit: Int = .max, _ glyphs: GlyphSet) -> [StyledText] {
     var lines: [StyledText] = []
     for section in view.sections {
       if !lines.isEmpty { lines.append(StyledText()) }
@@ -20,7 +22,7 @@ struct InspectorDrawing {
   }
 
   /// Draws the inspector as a side panel, truncated to fit.
-  func drawPane(in rect: Rect, on canvas: inout Canvas) {
+  package func drawPane(in rect: Rect, on canvas: inout PictureCanvas) {
     let room: Rect = Panel("Inspector").draw(in: rect, glyphs: canvas.glyphs, on: &canvas.buffer)
     for (row, line) in lines(width: room.width, limit: room.height, canvas.glyphs).enumerated() { canvas.write(line, row: row, in: room) }
   }

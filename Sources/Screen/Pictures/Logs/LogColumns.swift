@@ -5,13 +5,7 @@ import TerminalUI
 /// Fits the log columns into the available width. To save space, it first removes cell padding. It then abbreviates the values and hides
 /// the terms of older entries, and scrolls the oldest indexes out of view. The indexes under discussion are abbreviated last.
 struct LogColumns {
-  struct Column {
-    /// The index into `ClusterView.columns`.
-    var position: Int
-    var width: Int
-    /// One log cell per node, in the order of `ClusterView.nodes`.
-    var blocks: [LogBlock]
-  }
+  typealias Column = LogGrid.Column
 
   let columns: [Column]
   /// The width of the columns that have no entries yet.

@@ -14,7 +14,7 @@ struct LogsHeader {
   private var height: Int { layout.rows.headerHeight }
   private var lastShown: LogIndex { layout.columns.columns.last.map { view.columns[$0.position].index } ?? 0 }
 
-  func draw(on canvas: inout Canvas) {
+  func draw(on canvas: inout PictureCanvas) {
     drawTitles(on: &canvas)
     var x = layout.labelWidth
     for column in layout.columns.columns {
@@ -28,7 +28,7 @@ struct LogsHeader {
     }
   }
 
-  private func drawTitles(on canvas: inout Canvas) {
+  private func drawTitles(on canvas: inout PictureCanvas) {
     let rect = layout.table
     for row in 0..<height { canvas.write(StyledText(Self.titles[row], .dim), row: row, in: rect) }
     let timerColumn = layout.labelWidth - 1 - timerWidth
@@ -43,7 +43,7 @@ struct LogsHeader {
     if !layout.progressArea.isEmpty { canvas.write(StyledText(NodeView.Progress.title, .dim), row: 0, in: layout.progressArea) }
   }
 
-  private func draw(_ column: LogColumn, in cell: Rect, width: Int, on canvas: inout Canvas) {
+  private func draw(_ column: LogColumn, in cell: Rect, width: Int, on canvas: inout PictureCanvas) {
     var lines = [StyledText("\(column.index)", .text, .bold)]
     if height == 1 {
       let track = trackText(column, width: width - lines[0].columns - 1, canvas.glyphs)
@@ -73,7 +73,7 @@ struct LogsHeader {
     return forms.first { $0.columns <= width }
   }
 
-  private func drawUnusedIndexes(in rect: Rect, on canvas: inout Canvas) {
+  private func drawUnusedIndexes(in rect: Rect, on canvas: inout PictureCanvas) {
     let width = layout.columns.emptyWidth
     var index = lastShown
     for x in stride(from: 0, through: rect.width - width, by: width + 1) {

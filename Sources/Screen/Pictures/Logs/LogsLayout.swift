@@ -25,13 +25,16 @@ struct LogsLayout {
     // Keep a column free for the pointer after a highlighted block.
     let entriesWidth = rect.width - labelWidth - max(laterText.columns, 1)
     let titleWidth = NodeView.Progress.title.count
-    let wantsProgress = rect.width - labelWidth >= Self.widthForProgress && view.nodes.contains { $0.progress != nil }
+    let wantsProgress =
+      rect.width - labelWidth >= Self.widthForProgress && view.isRepairingLog && view.nodes.contains { $0.progress != nil }
     let showsProgress = wantsProgress && Self.keepsInView(highlights, of: view, width: entriesWidth - titleWidth, glyphs)
     let progressWidth = showsProgress ? titleWidth : 0
     table = rect.columns(0, count: rect.width - progressWidth)
     progressArea = rect.columns(table.width)
     columns = LogColumns(view, width: entriesWidth - progressWidth, isLarge: rows.blockMargin > 0, glyphs: glyphs)
   }
+
+  var grid: LogGrid { LogGrid(columns.columns, startingAt: labelWidth) }
 
   /// The lines that a node's blocks fill.
   func blockArea(of row: LogRows.Row) -> Rect { table.rows(row.line - rows.blockMargin, count: 1 + 2 * rows.blockMargin) }

@@ -1,39 +1,29 @@
 import ClusterView
 import Raft
-import RaftSession
-import RaftSimulation
 import TerminalUI
 
 /// Draws the logs on a lesson's stage: the nodes' names and their entries, with a legend for what is drawn.
-struct StageLogsDrawing {
+package struct StageLogsDrawing {
   private let view: ClusterView
   private let stage: StageLook
   private let highlights: Set<Highlight>
-  /// The leader's next and match index for each follower. Empty unless the page is about them.
-  private var progress: [NodeID: NodeView.Progress] = [:]
 
   private var coloursByTerm: Bool { view.fastTrack == .unsupported }
 
-  init(_ context: RenderContext, _ stage: StageLook) {
-    view = context.cluster
+  package init(view: ClusterView, stage: StageLook, highlights: Set<Highlight>) {
+    self.view = view
     self.stage = stage
-    highlights = context.ui.highlights
-    // The view has the indexes only while the leader is repairing a log.
-    guard stage.showsProgress, let leader = view.leader, let replica = context.source.run?.cluster.running(leader)?.replica else { return }
-    for node in view.nodes where node.id != leader {
-      progress[node.id] = replica.tracker.progress[node.id].map { NodeView.Progress(next: $0.next, match: $0.match) }
-    }
+    self.highlights = highlights
   }
 
-  func drawPane(in rect: Rect, on canvas: inout Canvas) {
+  package func drawPane(in rect: Rect, on canvas: inout PictureCanvas) {
     Panel(StyledText("Logs", .title, .bold)).draw(in: rect, glyphs: canvas.glyphs, on: &canvas.buffer)
     let layout = StageLogsLayout(view, stage, highlights: highlights, in: rect.inset(), glyphs: canvas.glyphs)
     layout.rows.drawNames(highlights: highlights, on: &canvas)
     drawHeader(layout, on: &canvas)
     for (position, row) in layout.rows.rects.enumerated() {
-      drawSnapshot(of: position, layout, in: row, on: &canvas)
-      drawBlocks(of: position, layout, in: row, on: &canvas)
-      guard let progress = progress[view.nodes[position].id] else { continue }
+      layout.grid.drawLog(at: position, of: view, highlights: highlights, coloursByTerm: coloursByTerm, in: row, on: &canvas)
+      guard stage.showsProgress, view.leader != nil, let progress = view.nodes[position].progress else { continue }
       let place = layout.place(progress, of: row)
       canvas.write(StyledText(place.text, .leader), row: 0, in: place.rect)
     }
@@ -41,47 +31,21 @@ struct StageLogsDrawing {
     canvas.writeLegend(layout.rows.notes + key(layout.columns, canvas.glyphs), below: rect)
   }
 
-  private func drawHeader(_ layout: StageLogsLayout, on canvas: inout Canvas) {
+  private func drawHeader(_ layout: StageLogsLayout, on canvas: inout PictureCanvas) {
     let row = layout.rows.header
-    for (column, x) in zip(layout.columns, layout.offsets) {
+    for (column, x) in zip(layout.columns, layout.grid.offsets) {
       canvas.buffer.write(title(of: column), row: 0, aligned: .center, in: row.columns(x, count: column.width))
     }
     if let x = layout.progressOffset { canvas.write(StyledText(NodeView.Progress.title, .dim), row: 0, column: x, in: row) }
     let indexes = layout.columns.map { view.columns[$0.position].index }
     if let first = indexes.first, first > 1 { canvas.put("←", Style(.warning), column: 1, in: row) }
-    if let last = indexes.last, last < view.lastIndex { canvas.put("→", Style(.warning), column: layout.end, in: row) }
+    if let last = indexes.last, last < view.lastIndex { canvas.put("→", Style(.warning), column: layout.grid.end, in: row) }
   }
 
   private func title(of column: StageLogColumns.Column) -> StyledText {
     let number = StyledText("\(view.columns[column.position].index)", .dim)
     let title = number + column.track
     return title.columns <= column.width ? title : number
-  }
-
-  private func drawBlocks(of position: Int, _ layout: StageLogsLayout, in row: Rect, on canvas: inout Canvas) {
-    let node = view.nodes[position]
-    for (column, x) in zip(layout.columns, layout.offsets) {
-      let block = column.blocks[position]
-      let index = view.columns[column.position].index
-      let place = row.columns(x, count: column.width)
-      canvas.hit(place, .cell(node.id, index))
-      if block.cell.state == .compacted { continue }
-      canvas.buffer.write(block.text(width: column.width, isRunning: node.isRunning, coloursByTerm: coloursByTerm), row: 0, in: place)
-      if highlights.contains(.cell(node.id, index)) { canvas.point(at: x..<x + column.width, in: row) }
-    }
-  }
-
-  private func drawSnapshot(of position: Int, _ layout: StageLogsLayout, in row: Rect, on canvas: inout Canvas) {
-    let node = view.nodes[position]
-    let covered = layout.columns.prefix { $0.blocks[position].cell.state == .compacted }
-    let indexes = covered.map { view.columns[$0.position].index }
-    guard let last = indexes.last else { return }
-    let x = layout.rows.nameWidth
-    let width = covered.reduce(-1) { $0 + $1.width + 1 }
-    // The snapshot may go on beyond the indexes that are shown.
-    let hasEnd = covered.count < layout.columns.count || last == view.lastIndex
-    canvas.drawSnapshot(upTo: hasEnd ? last : nil, isRunning: node.isRunning, in: row.columns(x, count: width))
-    if indexes.contains(where: { highlights.contains(.cell(node.id, $0)) }) { canvas.point(at: x..<x + width, in: row) }
   }
 
   /// The legend entries for the marks that are drawn, the least obvious first.

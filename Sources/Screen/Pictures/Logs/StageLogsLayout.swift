@@ -6,10 +6,7 @@ import TerminalUI
 struct StageLogsLayout {
   let rows: NodeRows
   let columns: [StageLogColumns.Column]
-  /// The offset of each column.
-  private(set) var offsets: [Int] = []
-  /// The offset after the last column.
-  private(set) var end: Int
+  let grid: LogGrid
   /// The offset of the columns for the next and match indexes. Nil if those go under each log, or are not shown.
   let progressOffset: Int?
   /// The lines that describe a membership change. Empty if there is none, or no room.
@@ -32,11 +29,8 @@ struct StageLogsLayout {
     progressOffset = hasProgressColumns ? room.width - reserved : nil
     let width = rows.contentWidth - reserved
     columns = StageLogColumns(view, width: width, needsTerms: stage.showsTerms, highlights: highlights, glyphs: glyphs).columns
-    end = rows.nameWidth - 1
-    for column in columns {
-      offsets.append(end + 1)
-      end += 1 + column.width
-    }
+    let plain = columns.map { LogGrid.Column(position: $0.position, width: $0.width, blocks: $0.blocks) }
+    grid = LogGrid(plain, startingAt: rows.nameWidth)
   }
 
   func place(_ progress: NodeView.Progress, of row: Rect) -> (text: String, rect: Rect) {

@@ -1,21 +1,29 @@
 import ClusterView
 import Raft
-import RaftSession
 import TerminalUI
 
 /// Draws a sequence diagram: one lifeline per node, with time running down.
-struct SequenceDrawing {
+package struct SequenceDrawing {
   let view: ClusterView
-  var names: MessageNames = .etcd
-  var prefersNames: Bool = false
-  var mode: SequenceLines.Mode = .grouped
+  /// Returns the name of a kind of message in the current naming scheme.
+  private let nameOfKind: (MessageKind) -> String
+  /// The key that gives the diagram the whole screen.
+  private let enlargeKey: String
+  package var prefersNames: Bool = false
+  package var mode: SequenceLines.Mode = .grouped
   /// The selected message or disk write. A broadcast that contains it is expanded to one line per message.
-  var selected: SequenceItem?
-  var allowsSpacers: Bool = true
-  var dimsOldRows: Bool = true
+  package var selected: SequenceItem?
+  package var allowsSpacers: Bool = true
+  package var dimsOldRows: Bool = true
   /// If set, each message in flight has a dot at the place that it has reached by this simulated time.
-  var time: UInt64?
-  var highlights: Set<Highlight> = []
+  package var time: UInt64?
+  package var highlights: Set<Highlight> = []
+
+  package init(view: ClusterView, enlargeKey: String, nameOfKind: @escaping (MessageKind) -> String) {
+    self.view = view
+    self.enlargeKey = enlargeKey
+    self.nameOfKind = nameOfKind
+  }
 
   /// The horizontal positions of the nodes' lifelines.
   private struct Lanes {
@@ -37,7 +45,7 @@ struct SequenceDrawing {
   }
 
   /// Draws the pane, with the number of pending messages in its title.
-  func drawPane(in rect: Rect, isFocused: Bool, on canvas: inout Canvas) {
+  package func drawPane(in rect: Rect, isFocused: Bool, on canvas: inout PictureCanvas) {
     let counts: [String] = [MessageView.Status.inFlight, .held, .blocked].compactMap { status in
       let count: Int = view.messages.count { $0.status == status }
       return count > 0 ? "\(count) \(status.word)" : nil
@@ -45,12 +53,12 @@ struct SequenceDrawing {
     let none: String = view.isComplete ? "none in flight" : "none known to be in flight"
     let title: String =
       (mode == .queue ? "Message queue: " : "Messages: ") + (counts.isEmpty ? none : counts.joined(separator: ", "))
-    let room: Rect = canvas.panel(.messages, StyledText(title, .title, .bold), isFocused: isFocused, in: rect)
+    let room: Rect = canvas.panel(title, isFocused: isFocused, in: rect)
     draw(in: room, framedBy: rect, on: &canvas)
   }
 
   /// Draws the diagram inside an existing frame, and writes the diagram's legend on the frame's lower edge.
-  func draw(in room: Rect, framedBy frame: Rect, on canvas: inout Canvas) {
+  package func draw(in room: Rect, framedBy frame: Rect, on canvas: inout PictureCanvas) {
     let lines: [SequenceLine] = draw(in: room, on: &canvas)
     let shown: [MessageView] = lines.flatMap { $0.messages }
     let hidden: Int = view.messages.count { $0.status.isPending } - shown.count { $0.status.isPending }
@@ -61,13 +69,13 @@ struct SequenceDrawing {
     if shown.contains(where: { $0.status == .held }) { parts.append("■ held") }
     if shown.contains(where: { $0.status == .unknown }) { parts.append("? arrival unknown") }
     if Lanes(view, width: room.width).gutter < 8 { parts.append("numbers = delays") }
-    let more: [StyledText] = hidden > 0 ? [StyledText("\(hidden) more (\(canvas.keys.name(of: .enlarge)))", .warning)] : []
+    let more: [StyledText] = hidden > 0 ? [StyledText("\(hidden) more (\(enlargeKey))", .warning)] : []
     canvas.writeLegend(more + parts.map { StyledText($0, .dim) }, below: frame)
   }
 
   /// Draws the diagram without a frame, and returns the lines that were drawn.
   @discardableResult
-  func draw(in room: Rect, on canvas: inout Canvas) -> [SequenceLine] {
+  package func draw(in room: Rect, on canvas: inout PictureCanvas) -> [SequenceLine] {
     guard room.height > 1 else { return [] }
     let lanes: Lanes = Lanes(view, width: room.width)
     // If the node names are too wide, drop their common prefix, so that `server-3` becomes `3`.
@@ -90,7 +98,7 @@ struct SequenceDrawing {
     return lines
   }
 
-  private func draw(_ line: SequenceLine, _ lanes: Lanes, in row: Rect, on canvas: inout Canvas) {
+  private func draw(_ line: SequenceLine, _ lanes: Lanes, in row: Rect, on canvas: inout PictureCanvas) {
     drawLifelines(line, lanes, in: row, on: &canvas)
     let label: Rect = row.columns(lanes.labelColumn)
     switch line.content {
@@ -115,7 +123,7 @@ struct SequenceDrawing {
     if let selected, line.items == [selected] { canvas.buffer.select(label) }
   }
 
-  private func drawLifelines(_ line: SequenceLine, _ lanes: Lanes, in row: Rect, on canvas: inout Canvas) {
+  private func drawLifelines(_ line: SequenceLine, _ lanes: Lanes, in row: Rect, on canvas: inout PictureCanvas) {
     for node in lanes.nodes where !line.downNodes.contains(node) {
       canvas.put("│", Style(.border), column: lanes.column(of: node) ?? 0, in: row)
     }
@@ -128,10 +136,10 @@ struct SequenceDrawing {
     return line.sides.dropLast().compactMap { $0.last.flatMap(lanes.column) }.map { $0 + (lanes.spacing + 1) / 2 }
   }
 
-  private func draw(_ group: MessageGroup, isSingle: Bool, _ lanes: Lanes, walls: [Int], in row: Rect, on canvas: inout Canvas) {
+  private func draw(_ group: MessageGroup, isSingle: Bool, _ lanes: Lanes, walls: [Int], in row: Rect, on canvas: inout PictureCanvas) {
     if let delay = group.knownDelay { canvas.write(StyledText(lanes.gutter >= 8 ? "delay \(delay)" : "\(delay)", .dim), row: 0, in: row) }
     let label: Rect = row.columns(lanes.labelColumn)
-    let words: SequenceLabel = SequenceLabel(view: view, names: names, prefersNames: prefersNames, glyphs: canvas.glyphs)
+    let words: SequenceLabel = SequenceLabel(view: view, nameOfKind: nameOfKind, prefersNames: prefersNames, glyphs: canvas.glyphs)
     canvas.write(words.text(group, isSingle: isSingle, width: label.width), row: 0, in: label)
     canvas.hit(row, .message((group.messages.first { $0.status.isPending } ?? group.messages[0]).number))
 

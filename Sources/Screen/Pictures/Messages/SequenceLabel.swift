@@ -1,12 +1,11 @@
 import ClusterView
 import Raft
-import RaftSession
 import TerminalUI
 
 /// Formats the label of a row of messages: the senders and receivers, the content, and which messages have not arrived.
 struct SequenceLabel {
   let view: ClusterView
-  let names: MessageNames
+  let nameOfKind: (MessageKind) -> String
   /// Whether the user explicitly chose a naming scheme for message types. If so, labels show the type name instead of a plain verb such
   /// as `append`. Otherwise, labels show the verb, followed by the type name if there is room.
   let prefersNames: Bool
@@ -15,7 +14,7 @@ struct SequenceLabel {
   /// Returns the most detailed label that fits in `width`.
   func text(_ group: MessageGroup, isSingle: Bool, width: Int) -> StyledText {
     let content: MessageView.Content = group.content
-    let kind: String = names.name(of: content.kind)
+    let kind: String = nameOfKind(content.kind)
     let prefersNames: Bool = prefersNames && !content.isForeign
     let number: String = isSingle ? "#\(group.messages[0].number) " : ""
     let style: Style = Style(content.role)

@@ -3,14 +3,14 @@ import Raft
 import TextFormats
 
 /// A message or a pending disk write that the user can select in the messages pane.
-enum SequenceItem: Hashable, Sendable {
+package enum SequenceItem: Hashable, Sendable {
   case message(Int)
   /// A write that is waiting for a slow disk, by its position in the node's queue.
   case write(NodeID, position: Int)
 }
 
 /// One line of the sequence diagram as it is drawn.
-struct SequenceLine {
+package struct SequenceLine {
   enum Content {
     case group(MessageGroup)
     /// A single message, shown when its broadcast or set of replies is expanded.
@@ -38,7 +38,7 @@ struct SequenceLine {
     }
   }
 
-  var items: [SequenceItem] {
+  package var items: [SequenceItem] {
     if case .write(let node, let position, _) = content { return [.write(node, position: position)] }
     return messages.filter { $0.status != .waited }.map { .message($0.number) }
   }
@@ -54,8 +54,8 @@ struct SequenceLine {
 }
 
 /// Converts the rows of the sequence diagram to screen lines, and chooses which lines to show when they don't all fit.
-struct SequenceLines {
-  enum Mode: Hashable, Sendable, CaseIterable {
+package struct SequenceLines {
+  package enum Mode: Hashable, Sendable, CaseIterable {
     /// One line per broadcast or set of replies.
     case grouped
     case unfolded
@@ -63,14 +63,14 @@ struct SequenceLines {
     case queue
   }
 
-  private(set) var lines: [SequenceLine] = []
+  package private(set) var lines: [SequenceLine] = []
 
   /// Builds the lines for a view.
   ///
   /// - Parameters:
   ///   - unfolding: A message whose group is expanded to one line per message.
   ///   - movingCountMax: Older rows are left out once more than this many have a message in flight.
-  init(_ view: ClusterView, mode: Mode = .grouped, unfolding: SequenceItem? = nil, movingCountMax: Int = .max) {
+  package init(_ view: ClusterView, mode: Mode = .grouped, unfolding: SequenceItem? = nil, movingCountMax: Int = .max) {
     var down: [NodeID] = view.nodes.filter { !$0.isRunning }.map { $0.id }
     var network: NetworkView = view.network
     var sides: [[NodeID]] = network.sides.map { $0.nodes }

@@ -41,7 +41,7 @@ struct NodeRows {
   /// A warning for the pane's border, if some nodes do not fit.
   var notes: [StyledText] { rects.count < nodes.count ? [StyledText("\(rects.count) of \(nodes.count) nodes", .warning)] : [] }
 
-  func drawNames(highlights: Set<Highlight>, on canvas: inout Canvas) {
+  func drawNames(highlights: Set<Highlight>, on canvas: inout PictureCanvas) {
     for (node, row) in zip(nodes, rects) {
       let style = node.role == .follower ? Style(.text, .bold) : node.role.style
       canvas.write(StyledText(node.name, style), row: 0, column: 1, in: row)

@@ -1,27 +1,37 @@
-import RaftLessons
-import RaftSimulation
+import ClusterView
 
 /// What the pictures show on a lesson's stage. They leave out every detail that the page does not talk about.
-struct StageLook: Hashable, Sendable {
-  var showsTimers: Bool = false
-  var showsTerms: Bool = false
+package struct StageLook: Hashable, Sendable {
+  package var showsTimers: Bool
+  package var showsTerms: Bool
   /// Whether the logs show the leader's next and match index for each follower.
-  var showsProgress: Bool = false
-  var showsSelection: Bool = false
+  package var showsProgress: Bool
+  package var showsSelection: Bool
   /// False in presenter mode, where the user types commands and does not choose messages in the picture.
-  var isLesson: Bool = true
+  package var isLesson: Bool
   /// Messages that are in flight, but belong to a later page.
-  var hiddenMessages: Set<MessageNumber> = []
+  package var hiddenMessages: Set<Int>
   /// False at the start and the end of a page, where the loss belongs to the previous page or is only the last of several.
-  var showsLatestLoss: Bool = true
-  var readouts: PageReadouts?
-  var linkMarks: [LinkMark] = []
-  var namesFollowers: Bool = false
+  package var showsLatestLoss: Bool = true
+  package var linkMarks: [LinkMark] = []
+  package var namesFollowers: Bool = false
   /// The event after which the page starts. Older messages are left out while they are blocked.
-  var firstEvent: Int?
+  package var firstEvent: Int?
   /// The stores leave out the reads that were answered up to this event.
-  var lastHiddenReadEvent: Int = 0
+  package var lastHiddenReadEvent: Int = 0
 
   /// Presenter mode on a small screen.
-  static let presenting = StageLook(showsTimers: true, showsTerms: true, showsSelection: true, isLesson: false)
+  package static let presenting = StageLook(showsTimers: true, showsTerms: true, showsSelection: true, isLesson: false)
+
+  package init(
+    showsTimers: Bool = false, showsTerms: Bool = false, showsProgress: Bool = false, showsSelection: Bool = false, isLesson: Bool = true,
+    hiddenMessages: Set<Int> = []
+  ) {
+    self.showsTimers = showsTimers
+    self.showsTerms = showsTerms
+    self.showsProgress = showsProgress
+    self.showsSelection = showsSelection
+    self.isLesson = isLesson
+    self.hiddenMessages = hiddenMessages
+  }
 }

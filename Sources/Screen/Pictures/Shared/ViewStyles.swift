@@ -6,12 +6,12 @@ import TerminalUI
 
 extension Style {
   /// The style of the markers around an element that a lesson refers to.
-  static let pointer: Style = Style(.text, [.bold, .reverse])
+  package static let pointer: Style = Style(.text, [.bold, .reverse])
 }
 
 extension NodeView.Role {
   /// The ways to write the role, longest first.
-  var words: [String] {
+  package var words: [String] {
     switch self {
     case .leader: ["LEADER", "LEAD"]
     case .staleLeader: ["STALE LEADER", "STALE"]
@@ -25,7 +25,7 @@ extension NodeView.Role {
     }
   }
 
-  var style: Style {
+  package var style: Style {
     switch self {
     case .leader: Style(.leader, .bold)
     case .staleLeader: Style(.leader)
@@ -39,7 +39,7 @@ extension NodeView.Role {
 }
 
 extension MessageView.Purpose {
-  func role(rivalRank: Int) -> StyleRole {
+  package func role(rivalRank: Int) -> StyleRole {
     switch self {
     case .fastTrack: [.selfApproved, .rival, .rival2][rivalRank % 3]
     case .replication: .leaderApproved
@@ -50,11 +50,11 @@ extension MessageView.Purpose {
 }
 
 extension MessageView.Content {
-  var role: StyleRole { purpose.role(rivalRank: rivalRank) }
+  package var role: StyleRole { purpose.role(rivalRank: rivalRank) }
 }
 
 extension MessageView.Status {
-  var word: String {
+  package var word: String {
     switch self {
     case .inFlight: "in flight"
     case .held: "held"
@@ -68,7 +68,7 @@ extension MessageView.Status {
 }
 
 extension Headline.Tone {
-  var role: StyleRole {
+  package var role: StyleRole {
     switch self {
     case .neutral: .text
     case .fastTrack: .selfApproved
@@ -83,12 +83,12 @@ extension Headline.Tone {
 
 extension Term {
   /// The colour of this term's entries in a classic cluster.
-  var role: StyleRole { StyleRole.terms[Int((value &+ UInt64(StyleRole.terms.count) - 1) % UInt64(StyleRole.terms.count))] }
+  package var role: StyleRole { StyleRole.terms[Int((value &+ UInt64(StyleRole.terms.count) - 1) % UInt64(StyleRole.terms.count))] }
 }
 
 extension NodeView {
   /// The election timer as a bar that shrinks, and the number of ticks left. Nil if the node has no timer.
-  func timerBar(width: Int, emptyRole: StyleRole = .border) -> StyledText? {
+  package func timerBar(width: Int, emptyRole: StyleRole = .border) -> StyledText? {
     guard let timer else { return nil }
     let number: String = " " + String(timer.ticksLeft).padded(toColumns: max(String(timer.scale).count, 2), .right)
     let length: Int = max(width - number.count, 0)
@@ -101,7 +101,7 @@ extension NodeView {
 
 extension StyledText {
   /// Truncates the text to `width`, adding an ellipsis if anything was removed.
-  func cut(toColumns width: Int, _ glyphs: GlyphSet) -> StyledText {
+  package func cut(toColumns width: Int, _ glyphs: GlyphSet) -> StyledText {
     if columns <= width { return self }
     var result: StyledText = StyledText()
     for span in spans {
@@ -116,7 +116,7 @@ extension StyledText {
   }
 
   /// Joins the parts in order, skipping any that would make the result wider than `width`.
-  static func joining(_ parts: [StyledText], separator: String = "  ", within width: Int, _ glyphs: GlyphSet) -> StyledText {
+  package static func joining(_ parts: [StyledText], separator: String = "  ", within width: Int, _ glyphs: GlyphSet) -> StyledText {
     var result: StyledText = StyledText()
     for part in parts.map(glyphs.show) {
       let longer: StyledText = result.isEmpty ? part : result + StyledText(separator) + part

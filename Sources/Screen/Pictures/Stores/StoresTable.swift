@@ -1,6 +1,5 @@
 import ClusterView
 import Raft
-import RaftSimulation
 import TerminalUI
 
 /// Fits the nodes' stores into a width: a column for each key, then the applied index and the latest read.
@@ -38,14 +37,15 @@ struct StoresTable {
   /// No pane is wide enough for more keys than this.
   private static let keyCountMax: Int = 24
 
-  init(_ cluster: Cluster, hidingAnswersUpTo lastHiddenEvent: Int, width: Int, glyphs: GlyphSet) {
-    let keys = Set(cluster.nodes.flatMap { $0.application.pairs }.map { $0.key }).sorted()
+  init(_ view: StoresView, hidingAnswersUpTo lastHiddenEvent: Int, width: Int, glyphs: GlyphSet) {
+    let keys = Set(view.stores.flatMap { $0.pairs }.map { $0.key }).sorted()
     var keyCount = min(keys.count, Self.keyCountMax)
     var onlyReadKey: String?
     for density in Self.densities {
       gap = density.gap
-      onlyReadKey = density.namesReadKey ? nil : Self.latestReadKey(in: cluster, after: lastHiddenEvent)
-      let builder = Builder(cluster: cluster, density: density, onlyReadKey: onlyReadKey, lastHiddenEvent: lastHiddenEvent, glyphs: glyphs)
+      onlyReadKey = density.namesReadKey ? nil : Self.latestReadKey(in: view, after: lastHiddenEvent)
+      let builder = Builder(
+        stores: view.stores, density: density, onlyReadKey: onlyReadKey, lastHiddenEvent: lastHiddenEvent, glyphs: glyphs)
       columns = builder.columns(keys: Array(keys.prefix(keyCount)))
       if totalWidth <= width { break }
     }
@@ -62,14 +62,14 @@ struct StoresTable {
 
   var totalWidth: Int { columns.reduce(-gap) { $0 + $1.width + gap } }
 
-  private static func latestReadKey(in cluster: Cluster, after event: Int) -> String? {
-    var reads = cluster.nodes.flatMap { $0.reads }
-    if let answer = cluster.readAnswers.last, answer.event > event { reads.append(answer.request) }
+  private static func latestReadKey(in view: StoresView, after lastHiddenEvent: Int) -> String? {
+    var reads = view.stores.flatMap { $0.waitingReads }
+    if let read = view.latestAnswer, case .answered(_, let event) = read.state, event > lastHiddenEvent { reads.append(read) }
     return reads.max { $0.number < $1.number }?.key
   }
 
   private struct Builder {
-    let cluster: Cluster
+    let stores: [StoresView.Store]
     let density: Density
     /// Without room to name each read's key, only the reads of one key are shown.
     let onlyReadKey: String?
@@ -83,47 +83,45 @@ struct StoresTable {
       var columns = keys.map { column(of: $0, title: glyphs.show(titles[$0])) }
       if density.showsApplied {
         let title = "applied"
-        let indexes = cluster.nodes.map { "\($0.application.appliedIndex)".padded(toColumns: title.count, .center) }
+        let indexes = stores.map { "\($0.appliedIndex)".padded(toColumns: title.count, .center) }
         columns.append(Column(title: title, cells: indexes.map { StyledText($0) }))
       }
-      let reads = cluster.nodes.map { glyphs.show(latestRead(at: $0)) }
+      let reads = stores.map { glyphs.show(latestRead(at: $0)) }
       if reads.contains(where: { !$0.isEmpty }) { columns.append(Column(title: "last read", cells: reads)) }
       return columns
     }
 
     private func column(of key: String, title: String) -> Column {
-      let values = cluster.nodes.compactMap { $0.application.value(of: key) }
+      let values = stores.compactMap { $0.value(of: key) }
       let labels = ValueLabels(values, length: density.textLength)
       let textWidth = values.reduce(title.columns) { max($0, glyphs.show(labels[$1]).columns) }
       let width = textWidth + (density.isPadded ? 2 : 0)
-      let cells = cluster.nodes.map { node -> StyledText in
-        guard let value = node.application.value(of: key) else { return StyledText("-".padded(toColumns: width, .center), .dim) }
-        return StyledText(glyphs.show(labels[value]).padded(toColumns: width, .center), style(of: key, at: node))
+      let cells = stores.map { store -> StyledText in
+        guard let value = store.value(of: key) else { return StyledText("-".padded(toColumns: width, .center), .dim) }
+        return StyledText(glyphs.show(labels[value]).padded(toColumns: width, .center), style(of: key, at: store))
       }
       return Column(title: title.padded(toColumns: width, .center), cells: cells)
     }
 
-    private func style(of key: String, at node: SimulatedNode) -> Style {
-      guard node.isAlive else { return Style(.crashed) }
-      let store = node.application
-      let newest = cluster.nodes.map { $0.application }.max { $0.appliedIndex < $1.appliedIndex } ?? store
+    private func style(of key: String, at store: StoresView.Store) -> Style {
+      guard store.isRunning else { return Style(.crashed) }
+      let newest = stores.max { $0.appliedIndex < $1.appliedIndex } ?? store
       let isStale = store.appliedIndex < newest.appliedIndex && store.value(of: key) != newest.value(of: key)
       return isStale ? Self.staleStyle : Style(.committedFast, [.bold, .reverse])
     }
 
-    private func latestRead(at node: SimulatedNode) -> StyledText {
-      func isShown(_ read: ReadRequest) -> Bool { onlyReadKey == nil || read.key == onlyReadKey }
-      let answer = cluster.readAnswers.last { $0.request.node == node.id && isShown($0.request) }
-      let lastAnswered = answer?.request.number ?? 0
-      if let pending = node.reads.last(where: isShown), pending.number > lastAnswered {
+    private func latestRead(at store: StoresView.Store) -> StyledText {
+      func isShown(_ read: StoresView.Read) -> Bool { onlyReadKey == nil || read.key == onlyReadKey }
+      let answer = store.answeredReads.last(where: isShown)
+      if let pending = store.waitingReads.last(where: isShown), pending.number > answer?.number ?? 0 {
         return prefix(for: pending) + StyledText("waiting…", .warning)
       }
-      guard let answer, answer.event > lastHiddenEvent else { return StyledText() }
-      guard let value = answer.value else { return prefix(for: answer.request) + StyledText("no value", .dim) }
-      return prefix(for: answer.request) + StyledText(ValueLabels.label(of: value, length: density.textLength), .text, .bold)
+      guard let answer, case .answered(let value, let event) = answer.state, event > lastHiddenEvent else { return StyledText() }
+      guard let value else { return prefix(for: answer) + StyledText("no value", .dim) }
+      return prefix(for: answer) + StyledText(ValueLabels.label(of: value, length: density.textLength), .text, .bold)
     }
 
-    private func prefix(for read: ReadRequest) -> StyledText {
+    private func prefix(for read: StoresView.Read) -> StyledText {
       guard density.namesReadKey else { return StyledText() }
       return StyledText(ValueLabels.label(of: read.key, length: density.textLength) + ": ", .dim)
     }

@@ -1,18 +1,23 @@
 import ClusterView
 import Raft
-import RaftSimulation
 import TerminalUI
+import TextFormats
 
 /// Draws the vote tallies as a table with one line per log index and value, and one column per node.
-struct VotesDrawing {
+package struct VotesDrawing {
   let view: ClusterView
   let glyphs: GlyphSet
 
   /// A one-line summary has room for the marks of this many values or candidates.
   private static let markedOptionCountMax: Int = 3
 
+  package init(view: ClusterView, glyphs: GlyphSet) {
+    self.view = view
+    self.glyphs = glyphs
+  }
+
   /// Returns the header and as many tallies as fit, undecided ones first. Tallies with the same quorum thresholds share one explanation.
-  func lines(width: Int, height: Int) -> [StyledText] {
+  package func lines(width: Int, height: Int) -> [StyledText] {
     if view.tallies.isEmpty && !view.isComplete { return StyledText("The trace reports no votes here.", .dim).wrapped(toColumns: width) }
     let tallies = Array(view.tallies.prefix(max(height - 1, 0)))
     let columns = VoteColumns(tallies, nodeCount: view.nodes.count, width: width, isSpacious: false)
@@ -97,10 +102,10 @@ struct VotesDrawing {
   }
 
   /// The legend entries for the vote symbols that are in use.
-  var key: [StyledText] { key(of: Array(view.tallies.prefix(4))) }
+  package var key: [StyledText] { key(of: Array(view.tallies.prefix(4))) }
 
   /// The legend entries for ``stageLines(width:height:)``.
-  var stageKey: [StyledText] { key(of: contest) }
+  package var stageKey: [StyledText] { key(of: contest) }
 
   private func key(of tallies: [VoteTally]) -> [StyledText] {
     let used: Set<VoteTally.Mark> = Set(tallies.flatMap { $0.options }.flatMap { $0.marks.values })
@@ -118,7 +123,7 @@ struct VotesDrawing {
   }
 
   /// Formats only the first contest, with a bar for each threshold, to be read from the back of a room.
-  func stageLines(width: Int, height: Int) -> [StyledText] {
+  package func stageLines(width: Int, height: Int) -> [StyledText] {
     guard let tally = contest.first else { return lines(width: width, height: height) }
     let columns = VoteColumns(contest, nodeCount: view.nodes.count, width: width, isSpacious: true)
     let lines = [header(columns.titleWidth == 0 ? tally.title : "", columns)] + rows(of: contest, columns)
@@ -145,7 +150,7 @@ struct VotesDrawing {
   }
 
   /// Formats the first contest as a single line, for terminals that have no room for the votes pane.
-  func summary(width: Int) -> StyledText {
+  package func summary(width: Int) -> StyledText {
     guard let tally = contest.first else { return StyledText() }
     let options: [VoteTally.Option] = contest.flatMap { $0.options }
     var parts: [StyledText] = [StyledText("votes, \(tally.title):", .dim)]

@@ -1,4 +1,6 @@
 import ClusterView
+import ClusterViewBuilder
+import Pictures
 import Raft
 import RaftExplanation
 import RaftSession

@@ -1,50 +1,45 @@
+import Pictures
 import TerminalUI
 
 /// The surface that components draw on: a cell buffer and its clickable areas.
 struct Canvas: Sendable {
-  var buffer: CellBuffer
+  private var picture: PictureCanvas
   /// The clickable areas in drawing order, so later ones cover earlier ones.
   var hits: [HitArea] = []
   /// The component that is currently drawing.
   var owner = HitArea.Owner.main
   /// If set, dialogs fill this area instead of being centred on the screen.
   var dock: Rect?
-  let glyphs: GlyphSet
   let keys: KeyMap
 
-  /// The columns of a frame's bottom edge that a legend cannot use.
-  static let legendMargin: Int = 5
-
   init(size: Size, glyphs: GlyphSet, keys: KeyMap) {
-    buffer = CellBuffer(size: size)
-    self.glyphs = glyphs
+    picture = PictureCanvas(size: size, glyphs: glyphs)
     self.keys = keys
   }
 
-  var bounds: Rect { buffer.bounds }
+  var buffer: CellBuffer {
+    _read { yield picture.buffer }
+    _modify { yield &picture.buffer }
+  }
+
+  var glyphs: GlyphSet { picture.glyphs }
+  var bounds: Rect { picture.bounds }
+
+  /// Draws a picture, and makes its elements clickable.
+  mutating func paint(_ draw: (inout PictureCanvas) -> Void) {
+    draw(&picture)
+    for place in picture.places { hit(place.rect, HitArea.Target(place.element)) }
+    picture.places = []
+  }
 
   /// Writes one line, truncated to fit.
   mutating func write(_ text: StyledText, row: Int, column: Int = 0, in rect: Rect) {
-    guard row >= 0 && row < rect.height else { return }
-    buffer.write(glyphs.show(text), row: row, column: column, in: rect, ellipsis: glyphs.ellipsis)
+    picture.write(text, row: row, column: column, in: rect)
   }
 
-  /// Draws one symbol, or its ASCII fallback, in the first row of a rectangle.
-  mutating func put(_ symbol: String, _ style: Style, column: Int, in rect: Rect) {
-    buffer.write(glyphs.hasHalfBlocks ? symbol : glyphs.show(symbol), style, row: 0, column: column, in: rect)
-  }
+  mutating func put(_ symbol: String, _ style: Style, column: Int, in rect: Rect) { picture.put(symbol, style, column: column, in: rect) }
 
-  /// Highlights a span in the first row of a rectangle by drawing pointers on both sides of it.
-  mutating func point(at columns: Range<Int>, in rect: Rect) {
-    put("»", .pointer, column: columns.lowerBound - 1, in: rect)
-    put("«", .pointer, column: columns.upperBound, in: rect)
-  }
-
-  /// Writes as many legend entries as fit on the bottom edge of a pane's frame.
-  mutating func writeLegend(_ entries: [StyledText], below frame: Rect) {
-    let text: StyledText = StyledText.joining(entries, within: frame.width - Self.legendMargin, glyphs)
-    if !text.isEmpty { buffer.write(" " + text + " ", row: frame.height - 1, column: 2, in: frame) }
-  }
+  mutating func writeLegend(_ entries: [StyledText], below frame: Rect) { picture.writeLegend(entries, below: frame) }
 
   /// Registers a clickable area.
   mutating func hit(_ rect: Rect, _ target: HitArea.Target) { hits.append(HitArea(rect: rect, target: target, owner: owner)) }

@@ -1,3 +1,4 @@
+import Pictures
 import Raft
 import RaftSession
 import RaftSimulation
@@ -40,6 +41,18 @@ struct HitArea: Hashable, Sendable {
   var rect: Rect
   var target: Target
   var owner = Owner.main
+}
+
+extension HitArea.Target {
+  init(_ element: PictureElement) {
+    switch element {
+    case .node(let node): self = .node(node)
+    case .cell(let node, let index): self = .cell(node, index)
+    case .event(let number): self = .event(number)
+    case .message(let number): self = .message(number)
+    case .write(let node, let position): self = .write(node, position: position)
+    }
+  }
 }
 
 extension KeyActionHint {

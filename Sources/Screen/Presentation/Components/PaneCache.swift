@@ -1,4 +1,5 @@
 import ClusterView
+import ClusterViewBuilder
 import RaftExplanation
 import RaftSession
 import TerminalUI

@@ -1,6 +1,9 @@
 import ClusterView
+import ClusterViewBuilder
+import Pictures
 import Raft
 import RaftExplanation
+import RaftLessons
 import RaftSession
 import RaftSimulation
 import TerminalUI
@@ -42,6 +45,8 @@ struct RenderContext: Sendable {
     var highlights: Set<Highlight> = []
     /// Nil outside a lesson's stage.
     var stage: StageLook?
+    /// The figures that the stage states under the cluster.
+    var readouts: PageReadouts?
     /// How far the tokens have glided toward their resting places since simulated time stopped, from 0 to 1.
     var restProgress: Double = 1
   }

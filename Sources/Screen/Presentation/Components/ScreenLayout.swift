@@ -1,3 +1,4 @@
+import Pictures
 import TerminalUI
 
 /// Where each part of the screen goes. A part that is not shown has an empty rectangle.
@@ -46,22 +47,5 @@ struct ScreenLayout: Hashable, Sendable {
   subscript(pane: Pane) -> Rect {
     get { panes[pane.rawValue] }
     set { panes[pane.rawValue] = newValue }
-  }
-}
-
-extension Rect {
-  static let empty: Rect = Rect(x: 0, y: 0, width: 0, height: 0)
-
-  /// Removes rows from the top and returns them.
-  mutating func takeTop(_ count: Int) -> Rect {
-    defer { self = rows(count) }
-    return rows(0, count: count)
-  }
-
-  /// Removes rows from the bottom and returns them.
-  mutating func takeBottom(_ count: Int) -> Rect {
-    let rest: Int = max(height - count, 0)
-    defer { self = rows(0, count: rest) }
-    return rows(rest)
   }
 }

@@ -1,8 +1,8 @@
 import ClusterView
+import Races
 import Raft
 import RaftExplanation
 import RaftExport
-import RaftLessons
 import RaftSession
 import RaftSimulation
 import TextFormats

@@ -1,3 +1,4 @@
+import Pictures
 import TerminalUI
 
 /// Draws a lesson's card in cells: the title, the text, the answers and, always at the bottom, the buttons.

@@ -1,4 +1,5 @@
 import ClusterView
+import Pictures
 import Raft
 import RaftExplanation
 import RaftLessons
@@ -24,7 +25,6 @@ extension LessonReader {
     var look = StageLook(
       showsTimers: stop.details.contains(.timers), showsTerms: stop.details.contains(.terms) || isReadersTurn,
       showsProgress: stop.details.contains(.progress), showsSelection: isReadersTurn || asksForNode || hasSelected)
-    if phase(at: place) != .away { look.readouts = stop.readouts }
     if isReadersTurn {
       look.showsLatestLoss = place.event != stop.event
       return look
@@ -38,6 +38,8 @@ extension LessonReader {
     if !stop.showsEarlierReads { look.lastHiddenReadEvent = stop.firstEvent }
     return look
   }
+
+  func readouts(at place: Bookmark) -> PageReadouts? { phase(at: place) == .away ? nil : stop.readouts }
 
   /// An experiment needs room to act on the cluster.
   func widensLogs(at place: Bookmark) -> Bool { stop.details.contains(.wide) && phase(at: place) != .away }

@@ -1,4 +1,4 @@
-import RaftLessons
+import Races
 import TerminalUI
 
 /// One lane's bar for one proposal. It ends when the client is answered, and has a mark where the leader commits.

@@ -1,8 +1,10 @@
+import ClusterViewBuilder
+import Races
 import Raft
 import RaftExplanation
-import RaftLessons
 import RaftSimulation
 import TerminalUI
+import TextFormats
 
 /// Draws each proposal of a race as a pair of bars on a shared axis, with the winner and the margin.
 struct RaceBars {

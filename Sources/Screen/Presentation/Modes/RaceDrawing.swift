@@ -1,7 +1,9 @@
 import ClusterView
+import ClusterViewBuilder
+import Pictures
+import Races
 import Raft
 import RaftExplanation
-import RaftLessons
 import RaftSession
 import RaftSimulation
 import TerminalUI
@@ -65,8 +67,10 @@ struct RaceDrawing {
         let history: MessageHistory = run.messageHistory(from: run.cursor - Self.rivalEventCount)
         let cluster = run.clusterView(indexes: 1...1, history: history, tallyCount: 0)
         let moment = PictureMoment(event: run.cursor, time: mode.shownTime ?? mode.race.time, isPlaying: mode.play.isPlaying)
-        ClusterDrawing(view: cluster, look: ClusterLook(selectedNode: mode.selectedNode), moment: moment, run: run)
-          .drawPane(title: title, in: halves[lane], places: &places[lane], on: &canvas)
+        let drawing = ClusterDrawing(view: cluster, look: ClusterLook(selectedNode: mode.selectedNode), moment: moment)
+        var lanePlaces = places[lane]
+        canvas.paint { drawing.drawPane(title: title, in: halves[lane], places: &lanePlaces, on: &$0) }
+        places[lane] = lanePlaces
       case .messages: drawDiagram(title, run, from: lane == 0 ? last?.fast : last?.classic, in: halves[lane])
       case .logs: drawLogs(title, run, in: halves[lane])
       }
@@ -88,7 +92,8 @@ struct RaceDrawing {
       }
       view.sequence = view.sequence[...end] + later
     }
-    SequenceDrawing(view: view).draw(in: room, framedBy: place, on: &canvas)
+    let drawing = SequenceDrawing(view: view, enlargeKey: canvas.keys.name(of: .enlarge), nameOfKind: MessageNames.etcd.name(of:))
+    canvas.paint { drawing.draw(in: room, framedBy: place, on: &$0) }
   }
 
   /// The number of past events that are searched for the order of competing proposals, which decides their colours.
@@ -113,7 +118,9 @@ struct RaceDrawing {
       indexes: LogsPane().window(width: rect.width, lastIndex: run.indexLast),
       history: run.messageHistory(from: run.cursor - Self.rivalEventCount), tallyCount: 0)
     let room: Rect = Panel(title, note: "term \(view.term)").draw(in: rect, glyphs: glyphs, on: &canvas.buffer)
-    LogsDrawing(view: view, selectedNode: mode.selectedNode, allowsTermColours: false).draw(in: room, on: &canvas)
+    var drawing = LogsDrawing(view: view, selectedNode: mode.selectedNode, scrollKeys: canvas.keys.rowKeysText)
+    drawing.allowsTermColours = false
+    canvas.paint { drawing.draw(in: room, on: &$0) }
   }
 
   private mutating func drawBars(in frame: Rect) {
@@ -138,7 +145,7 @@ struct RaceDrawing {
     let unit: String = "\(canvas.keys.name(of: .changeLook)) \(mode.unit == .time ? "for delays" : "for time")"
     let mark = "\(RaceBar.mark) leader commits"
     var sent = "total sent: fast \(traffic.fast.text); classic \(traffic.classic.text)"
-    if "\(mark)  \(sent)".columns > frame.width - Canvas.legendMargin {
+    if "\(mark)  \(sent)".columns > frame.width - PictureCanvas.legendMargin {
       sent = "messages: fast \(traffic.fast.messageCount), classic \(traffic.classic.messageCount)"
     }
     let notes: [String] = [mark, sent, unit]

@@ -1,3 +1,4 @@
+import Pictures
 import TerminalUI
 
 /// Divides the height of a race between the result bars and as many views of the two clusters as fit.

@@ -1,6 +1,7 @@
-import RaftLessons
+import Races
 import RaftSimulation
 import TerminalUI
+import TextFormats
 
 /// Which track is ahead over a set of proposals, and by how much. All parts of the race screen use this type, so that they never report
 /// different results.

@@ -1,6 +1,7 @@
+import Pictures
+import Races
 import Raft
 import RaftExplanation
-import RaftLessons
 import RaftSession
 import RaftSimulation
 import TerminalUI

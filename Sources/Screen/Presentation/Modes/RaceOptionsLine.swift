@@ -1,3 +1,4 @@
+import Races
 import Raft
 import RaftLessons
 import RaftSession

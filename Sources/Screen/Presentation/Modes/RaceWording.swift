@@ -1,9 +1,11 @@
+import ClusterViewBuilder
+import Races
 import Raft
 import RaftExplanation
-import RaftLessons
 import RaftSession
 import RaftSimulation
 import TerminalUI
+import TextFormats
 
 /// The sentences that describe the state of a race.
 struct RaceWording {

@@ -1,4 +1,5 @@
 import ClusterView
+import Pictures
 import TerminalUI
 
 /// Shows the clients' operations as bars, and which of them cannot be linearized.

@@ -1,4 +1,5 @@
 import ClusterView
+import Pictures
 import RaftExplanation
 import RaftSession
 import RaftSimulation

@@ -1,3 +1,4 @@
+import Pictures
 import TerminalUI
 
 /// Shows the details of the selected node and message.

@@ -1,7 +1,9 @@
+import ClusterViewBuilder
 import Raft
 import RaftExplanation
 import RaftSimulation
 import TerminalUI
+import TextFormats
 
 /// Shows the entries that nodes reported with their votes in an election, and the value that the new leader chose for each log index (R9,
 /// R10).

@@ -1,5 +1,7 @@
 import ClusterView
+import Pictures
 import Raft
+import RaftLessons
 import TerminalUI
 
 /// Shows the cluster's current state.
@@ -24,9 +26,27 @@ struct ClusterPane: Component {
     // A still picture depends only on the current event, not on how the user got there.
     if context.ui.time == nil { places = TokenPlaces() }
     canvas.hit(rect, .pane(.logs))
-    ClusterDrawing(context).drawPane(in: rect, places: &places, on: &canvas)
+    canvas.paint { ClusterDrawing(context).drawPane(in: rect, places: &places, on: &$0) }
   }
 
   /// The tokens' places are a result of drawing, so they don't make a cached picture out of date.
   func isSame(as other: AnyComponent) -> Bool { true }
+}
+
+extension ClusterDrawing {
+  init(_ context: RenderContext) {
+    let ui = context.ui
+    let moment = PictureMoment(event: context.cursor, time: ui.time, isPlaying: ui.isPlaying, restProgress: ui.restProgress)
+    self.init(view: context.cluster, look: ClusterLook(ui), moment: moment, isFocused: ui.isFocused && ui.stage == nil)
+    readouts = context.source.run.flatMap { ui.readouts?.lines(in: $0) } ?? []
+  }
+}
+
+extension ClusterLook {
+  fileprivate init(_ ui: RenderContext.UIState) {
+    self.init(selectedNode: ui.selectedNode, highlights: ui.highlights, stage: ui.stage)
+    guard let stage = ui.stage else { return }
+    if stage.showsSelection && stage.isLesson { selectedMessage = ui.selectedMessage }
+    if !stage.showsSelection || selectedMessage != nil { selectedNode = nil }
+  }
 }

@@ -1,3 +1,4 @@
+import ClusterViewBuilder
 import RaftExplanation
 import RaftSession
 import TerminalUI

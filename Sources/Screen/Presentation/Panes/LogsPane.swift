@@ -1,4 +1,5 @@
 import ClusterView
+import Pictures
 import Raft
 import TerminalUI
 
@@ -49,12 +50,16 @@ struct LogsPane: Component, Hashable {
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    if let stage = context.ui.stage { return StageLogsDrawing(context, stage).drawPane(in: rect, on: &canvas) }
+    if let stage = context.ui.stage {
+      let drawing = StageLogsDrawing(view: context.cluster, stage: stage, highlights: context.ui.highlights)
+      return canvas.paint { drawing.drawPane(in: rect, on: &$0) }
+    }
     let isBesideCluster = context.ui.layout.map { $0.kind != .compact && !$0[.cluster].isEmpty } ?? false
-    LogsDrawing(
-      view: context.cluster, selectedNode: context.ui.selectedNode, isFocused: context.ui.isFocused, highlights: context.ui.highlights
-    )
-    .drawPane(in: rect, hasFrame: isBesideCluster, on: &canvas)
+    var drawing = LogsDrawing(view: context.cluster, selectedNode: context.ui.selectedNode, scrollKeys: context.keys.rowKeysText)
+    drawing.isFocused = context.ui.isFocused
+    drawing.highlights = context.ui.highlights
+    canvas.hit(rect, .pane(.logs))
+    canvas.paint { drawing.drawPane(in: rect, hasFrame: isBesideCluster, on: &$0) }
   }
 
   /// Describes in one sentence what a node has at a log index.

@@ -1,4 +1,5 @@
 import ClusterView
+import Pictures
 import Raft
 import RaftExplanation
 import RaftSession
@@ -139,14 +140,16 @@ struct MessagesPane: Component, Hashable {
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     var drawing: SequenceDrawing = SequenceDrawing(context)
     (drawing.mode, drawing.selected, drawing.allowsSpacers) = (mode, context.ui.isFocused ? selected : nil, !isDense)
-    drawing.drawPane(in: rect, isFocused: context.ui.isFocused, on: &canvas)
+    canvas.hit(rect, .pane(.messages))
+    canvas.paint { drawing.drawPane(in: rect, isFocused: context.ui.isFocused, on: &$0) }
   }
 }
 
 extension SequenceDrawing {
   init(_ context: RenderContext) {
-    self.init(
-      view: context.cluster, names: context.ui.names, prefersNames: context.ui.prefersNames, time: context.ui.time,
-      highlights: context.ui.highlights)
+    self.init(view: context.cluster, enlargeKey: context.keys.name(of: .enlarge), nameOfKind: context.ui.names.name(of:))
+    prefersNames = context.ui.prefersNames
+    time = context.ui.time
+    highlights = context.ui.highlights
   }
 }

@@ -1,4 +1,5 @@
 import ClusterView
+import Pictures
 import TerminalUI
 
 /// Shows the vote tallies: undecided ones first, then the most recently decided.

@@ -1,4 +1,5 @@
 import ClusterView
+import ClusterViewBuilder
 import Raft
 import RaftExplanation
 import RaftLessons
@@ -27,6 +28,7 @@ extension ClusterScreen {
     context.ui.highlights = lesson?.highlights(at: place) ?? []
     if isOnStage, let lesson, let run = source.run {
       context.ui.stage = lesson.look(at: place, hasSelected: focus.hasSelectedNode)
+      context.ui.readouts = lesson.readouts(at: place)
       context.ui.selectedMessage = lesson.attempt?.selectedMessage(in: run)
     }
     if let message = source.subject?.message { context.ui.highlights = [.message(message)] }

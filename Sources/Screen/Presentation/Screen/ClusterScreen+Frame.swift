@@ -1,4 +1,6 @@
 import ClusterView
+import ClusterViewBuilder
+import Pictures
 import Raft
 import RaftExplanation
 import RaftLessons
@@ -57,7 +59,9 @@ extension ClusterScreen {
       seed: source.run.flatMap { $0.settings.isRecorded ? nil : $0.settings.seed }, source: trace?.origin
     ).draw(in: layout.status, on: &canvas)
     drawPanes(layout, context, on: &canvas)
-    if !layout.inspector.isEmpty { InspectorDrawing(view: context.inspector(isBrief: true)).drawPane(in: layout.inspector, on: &canvas) }
+    if !layout.inspector.isEmpty {
+      canvas.paint { InspectorDrawing(view: context.inspector(isBrief: true)).drawPane(in: layout.inspector, on: &$0) }
+    }
     if layout.kind == .tiny {
       canvas.drawSizeNotice(in: layout.notice)
       return context

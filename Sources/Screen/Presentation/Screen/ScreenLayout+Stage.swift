@@ -1,3 +1,4 @@
+import Pictures
 import TerminalUI
 
 // The stage, which lessons and presenter mode share: a few large pictures and one text.

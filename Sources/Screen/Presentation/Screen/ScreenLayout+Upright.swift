@@ -1,3 +1,4 @@
+import Pictures
 import TerminalUI
 
 // Free play on an upright phone, where 80 columns would be too small to read.

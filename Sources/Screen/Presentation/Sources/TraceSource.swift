@@ -1,4 +1,5 @@
 import ClusterView
+import Pictures
 import Raft
 import RaftExport
 import RaftSession

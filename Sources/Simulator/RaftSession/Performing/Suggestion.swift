@@ -1,5 +1,6 @@
 import Raft
 import RaftSimulation
+import TextFormats
 
 /// An autocompletion offered in the command palette.
 public struct Suggestion: Hashable, Sendable {

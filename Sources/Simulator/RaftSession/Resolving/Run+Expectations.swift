@@ -1,5 +1,6 @@
 import Raft
 import RaftSimulation
+import TextFormats
 
 extension Run {
   /// Checks an expectation against the cluster's state at the cursor.

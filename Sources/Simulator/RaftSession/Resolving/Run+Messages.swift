@@ -1,5 +1,6 @@
 import Raft
 import RaftSimulation
+import TextFormats
 
 /// Returns why a command can't be applied to a message, or nil if it can.
 typealias MessageObstacle = @Sendable (Cluster, InFlightMessage) -> String?

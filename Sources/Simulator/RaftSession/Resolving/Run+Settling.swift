@@ -1,5 +1,6 @@
 import Raft
 import RaftSimulation
+import TextFormats
 
 extension Run {
   /// Runs until the cluster is idle.

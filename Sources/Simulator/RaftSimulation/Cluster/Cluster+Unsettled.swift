@@ -1,4 +1,5 @@
 import Raft
+import TextFormats
 
 extension Cluster {
   /// The reasons why the cluster is not yet quiescent, one per problem. Empty if the cluster is quiescent.

@@ -1,4 +1,5 @@
 import Presentation
+import Races
 import RaftExport
 import RaftLessons
 import RaftSession

@@ -1,6 +1,7 @@
 import Raft
 import RaftSession
 import RaftSimulation
+import TextFormats
 
 extension EventWording {
   func causeOfElection(_ name: String) -> String {

@@ -1,5 +1,6 @@
 import Raft
 import RaftSimulation
+import TextFormats
 
 extension EventWording {
   func line(for fact: Fact) -> Line {

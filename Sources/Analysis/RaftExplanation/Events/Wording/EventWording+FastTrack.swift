@@ -1,5 +1,6 @@
 import Raft
 import RaftSimulation
+import TextFormats
 
 extension EventWording {
   private var isVoted: Bool { if case .decision(_, .fastVoteSent)? = claims.facts.last { true } else { false } }

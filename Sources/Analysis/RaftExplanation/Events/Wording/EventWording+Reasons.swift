@@ -1,5 +1,6 @@
 import Raft
 import RaftSimulation
+import TextFormats
 
 extension EventWording {
   func sentence(_ reason: ChoiceReason, at node: NodeID) -> String {

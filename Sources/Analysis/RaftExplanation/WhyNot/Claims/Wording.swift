@@ -1,6 +1,7 @@
 import Raft
 import RaftSession
 import RaftSimulation
+import TextFormats
 
 /// Renders the claims of a "why not" answer as English text. It never reads the cluster's state.
 struct Wording {

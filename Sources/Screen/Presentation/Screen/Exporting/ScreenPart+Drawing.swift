@@ -1,4 +1,5 @@
 import ClusterView
+import Pictures
 import RaftExplanation
 import RaftExport
 import RaftSession
@@ -23,18 +24,18 @@ extension ScreenPart {
       }
     var canvas: Canvas = Canvas(size: Size(width: size.width, height: height), glyphs: context.ui.glyphs, keys: context.keys)
     switch self {
-    case .logs: LogsDrawing(view: view).draw(in: canvas.bounds, on: &canvas)
+    case .logs: canvas.paint { LogsDrawing(view: view, scrollKeys: context.keys.rowKeysText).draw(in: $0.bounds, on: &$0) }
     case .votes: for (row, line) in VotesPane.lines(context, size: size).enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
     case .messages:
       var drawing: SequenceDrawing = SequenceDrawing(context)
       (drawing.allowsSpacers, drawing.dimsOldRows) = (false, false)
-      drawing.draw(in: canvas.bounds, on: &canvas)
+      canvas.paint { drawing.draw(in: $0.bounds, on: &$0) }
     case .clients: for (row, line) in clients.enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
     case .cluster:
       var places: TokenPlaces = TokenPlaces()
       var drawing = ClusterDrawing(context)
       drawing.look.selectedNode = nil
-      drawing.drawPane(in: Rect(x: 0, y: 0, width: size.width * 3 / 5, height: height), places: &places, on: &canvas)
+      canvas.paint { drawing.drawPane(in: Rect(x: 0, y: 0, width: size.width * 3 / 5, height: height), places: &places, on: &$0) }
     case .race: break
     }
     return canvas.buffer.trimmed()

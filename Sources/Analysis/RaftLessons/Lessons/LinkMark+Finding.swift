@@ -1,19 +1,11 @@
+import ClusterView
 import Raft
 import RaftExplanation
 import RaftSession
 import RaftSimulation
 
-/// A label that a page leaves on a link of the cluster.
-public struct LinkMark: Hashable, Sendable {
-  public enum Kind: Hashable, Sendable {
-    case loss
-    case latency(String)
-  }
-
-  public let kind: Kind
-  public let link: Link
-  /// The event from which the label is shown.
-  public let event: Int
+extension LinkMark {
+  private init(kind: Kind, on link: Link, event: Int) { self.init(kind: kind, link: NodeLink(from: link.from, to: link.to), event: event) }
 
   /// Marks the links on which a page's commands drop messages, and nothing gets through.
   static func losses(in records: [EventRecord]) -> [LinkMark] {
@@ -23,7 +15,7 @@ public struct LinkMark: Hashable, Sendable {
     for record in records {
       guard case .drop = record.input else { continue }
       for message in record.lostMessages where excluded.insert(message.link).inserted {
-        marks.append(LinkMark(kind: .loss, link: message.link, event: record.number))
+        marks.append(LinkMark(kind: .loss, on: message.link, event: record.number))
       }
     }
     return marks
@@ -32,7 +24,7 @@ public struct LinkMark: Hashable, Sendable {
   /// Marks each of the leader's links with its latency.
   static func latencies(in cluster: Cluster) -> [LinkMark] {
     cluster.leaderLinks.map { link in
-      LinkMark(kind: .latency(PageReadouts.milliseconds(cluster.latency(on: link))), link: link, event: cluster.eventCount)
+      LinkMark(kind: .latency(PageReadouts.milliseconds(cluster.latency(on: link))), on: link, event: cluster.eventCount)
     }
   }
 }

@@ -1,0 +1,60 @@
+import Raft
+import TerminalUI
+
+/// Something in a picture that the user can point at.
+package enum PictureElement: Hashable, Sendable {
+  case node(NodeID)
+  case cell(NodeID, LogIndex)
+  case event(Int)
+  case message(Int)
+  /// A write that is waiting for a slow disk.
+  case write(NodeID, position: Int)
+}
+
+/// The cells that pictures are drawn on, and the places of their elements.
+package struct PictureCanvas: Sendable {
+  package var buffer: CellBuffer
+  package let glyphs: GlyphSet
+  /// In drawing order, so later ones cover earlier ones.
+  package var places: [(rect: Rect, element: PictureElement)] = []
+
+  /// The columns of a frame's bottom edge that a legend cannot use.
+  package static let legendMargin: Int = 5
+
+  package init(size: Size, glyphs: GlyphSet) {
+    buffer = CellBuffer(size: size)
+    self.glyphs = glyphs
+  }
+
+  package var bounds: Rect { buffer.bounds }
+
+  /// Writes one line, truncated to fit.
+  package mutating func write(_ text: StyledText, row: Int, column: Int = 0, in rect: Rect) {
+    guard row >= 0 && row < rect.height else { return }
+    buffer.write(glyphs.show(text), row: row, column: column, in: rect, ellipsis: glyphs.ellipsis)
+  }
+
+  /// Draws one symbol, or its ASCII fallback, in the first row of a rectangle.
+  package mutating func put(_ symbol: String, _ style: Style, column: Int, in rect: Rect) {
+    buffer.write(glyphs.hasHalfBlocks ? symbol : glyphs.show(symbol), style, row: 0, column: column, in: rect)
+  }
+
+  /// Highlights a span in the first row of a rectangle by drawing pointers on both sides of it.
+  mutating func point(at columns: Range<Int>, in rect: Rect) {
+    put("»", .pointer, column: columns.lowerBound - 1, in: rect)
+    put("«", .pointer, column: columns.upperBound, in: rect)
+  }
+
+  /// Writes as many legend entries as fit on the bottom edge of a pane's frame.
+  package mutating func writeLegend(_ entries: [StyledText], below frame: Rect) {
+    let text: StyledText = StyledText.joining(entries, within: frame.width - Self.legendMargin, glyphs)
+    if !text.isEmpty { buffer.write(" " + text + " ", row: frame.height - 1, column: 2, in: frame) }
+  }
+
+  /// Draws a pane's frame and returns its interior.
+  mutating func panel(_ title: String, isFocused: Bool, in rect: Rect) -> Rect {
+    Panel(StyledText(title, .title, .bold), isFocused: isFocused).draw(in: rect, glyphs: glyphs, on: &buffer)
+  }
+
+  mutating func hit(_ rect: Rect, _ element: PictureElement) { places.append((rect, element)) }
+}
