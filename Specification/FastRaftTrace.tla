@@ -37,6 +37,7 @@ HasFastPath == Traces[trace][1].fast
 Range(f) == {f[i] : i \in DOMAIN f}
 IsChange(value) == "change" \in DOMAIN value
 MergesMessages == "merges" \in DOMAIN Traces[trace][1]
+SharesCommit == "sharesCommit" \in DOMAIN Traces[trace][1]
 IsBounded == "bounded" \in DOMAIN Traces[trace][1]
 IsCopy(message) == "copy" \in DOMAIN message
 Released(message) == IF "released" \in DOMAIN message THEN message.released ELSE 0
@@ -73,6 +74,7 @@ Blank(disk) == disk @@ [
   announced |-> {},                \* <<server, term>> for each server that announced support for votes by content ID (E2).
   proposed |-> {},                 \* <<term, index, value>> for each fast proposal received, with the receiver's term (E5).
   evidence |-> {},                 \* The copies received, and the appends that carried a release (E6).
+  commits |-> {},                  \* <<term, index>> for each classic commit that the server ever made as a leader (E8).
   held |-> {},                     \* Messages waiting for the next write.
   writes |-> <<>>,                 \* Pending writes, each with the messages that depend on it.
   disk |-> disk]
@@ -162,13 +164,15 @@ Bootstrap ==
 (* Disks and applications *)
 
 \* A restart loses everything that is not on disk. Without the fast track, applied entries are known to be classically committed (R15).
+\* On either track, so are applied membership changes (E8).
 Start ==
   LET applied == e.prop.applied
-      commit == IF HasFastPath THEN me.disk.commit ELSE F!Max(me.disk.commit, applied)
+      changes == IF SharesCommit THEN {k \in 1..F!Min(applied, Len(me.disk.log)) : IsChange(me.disk.log[k].value)} ELSE {}
+      commit == IF HasFastPath THEN F!Highest(changes \cup {me.disk.commit}) ELSE F!Max(me.disk.commit, applied)
   IN /\ Demand(applied <= Len(chosen), "an application has only what was committed")
      /\ Only([Blank(me.disk) EXCEPT
           !.incarnation = IF HasFastPath THEN @ + 1 ELSE 0, !.commit = commit, !.fast = commit, !.applied = applied,
-          !.configured = applied, !.conf = ConfAt(chosen, applied)])
+          !.configured = applied, !.conf = ConfAt(chosen, applied), !.commits = me.commits])
 
 \* The server queues a write of its state and passes committed entries to the application.
 Ready ==
@@ -326,7 +330,7 @@ Commit ==
   LET k == e.state.commit IN
   /\ Demand(k > me.commit /\ Has(k, me.term), "R6: a leader counts copies only for an entry of its own term")
   /\ Demand(Quorum({s \in Server : me.role.match[s] >= k}), "R6: a classic quorum has acknowledged, in each half of a joint configuration")
-  /\ Only([me EXCEPT !.commit = k, !.fast = F!Max(@, k)])
+  /\ Only([me EXCEPT !.commit = k, !.fast = F!Max(@, k), !.commits = IF SharesCommit THEN @ \cup {<<me.term, k>>} ELSE @])
 
 \* The leader's own log counts as its vote once it is durable.
 FastCommit ==
@@ -390,6 +394,15 @@ Learn ==
   LET Learned(frontier) == CASE Got("MsgApp") -> F!Min(frontier, GotEnd) [] Got("MsgSnap") -> GotEnd [] OTHER -> frontier IN
   /\ Demand((Got("MsgApp") \/ Got("MsgSnap") \/ Got("MsgHeartbeat")) /\ HasGot, "R15: a follower learns of commits from its leader")
   /\ Only([me EXCEPT !.commit = F!Max(@, Learned(me.got.commit)), !.fast = F!Max(@, Learned(me.got.frontier))])
+
+\* E8. Pre-votes are not traced, so this checks what a server learns in an election instead of the message that told it.
+LearnInElection ==
+  LET k == e.prop.index
+      commits == UNION {node[s].commits : s \in Server}
+  IN /\ Demand(SharesCommit /\ ~Leads /\ k > me.commit, "E8: only a server that does not lead learns of commits in an election")
+     /\ Demand(\E c \in commits : c[1] <= me.term /\ c[2] >= k /\ Has(k, TermAt(led[c[1]], k)),
+               "E8: a server learns only of its own entries, which a leader up to its own term has committed on the classic track")
+     /\ Only([me EXCEPT !.commit = k, !.fast = F!Max(@, k)])
 
 \* E6.3. A follower counts the copies of its term. Its own are among them, so it counts itself only after its write. So does the leader,
 \* whose acknowledgement is also its vote.
@@ -491,7 +504,7 @@ Step ==
     [] e.name = "Accept" -> Accept
     [] e.name = "Install" -> Install
     [] e.name = "Demote" -> Demote
-    [] e.name = "Learn" -> Learn
+    [] e.name = "Learn" -> IF "prop" \in DOMAIN e THEN LearnInElection ELSE Learn
     [] e.name = "BecomeFollower" -> BecomeFollower
     [] e.name = "BecomeCandidate" -> BecomeCandidate
     [] e.name = "BecomeLeader" -> BecomeLeader

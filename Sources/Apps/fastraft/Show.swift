@@ -26,7 +26,7 @@ struct Show: ParsableCommand {
   func validate() throws {
     if file != nil && options.describesCluster {
       throw ValidationError(
-        "--nodes, --seed, --classic, --tuned, --direct and --network apply only to a new cluster; "
+        "--nodes, --seed, --classic, --recommended, --tuned, --direct and --network apply only to a new cluster; "
           + "expected a scenario to set them in its first line (cluster nodes=5 seed=7 fast)"
       )
     }

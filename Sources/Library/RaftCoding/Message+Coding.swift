@@ -34,6 +34,8 @@ extension Message: WireValue {
     static let isCopy: UInt64 = 110
     static let released: UInt64 = 111
     static let waiting: UInt64 = 112
+    static let committedTerm: UInt64 = 113
+    static let committedIndex: UInt64 = 114
   }
 
   /// The size in bytes of the encoded fields.
@@ -72,6 +74,10 @@ extension Message: WireValue {
       size.fieldAlways(Field.released, release.index)
       for node in release.waiting { size.fieldAlways(Field.waiting, node.value) }
     }
+    if let commitPosition {
+      size.field(Field.committedTerm, commitPosition.term.value)
+      size.fieldAlways(Field.committedIndex, commitPosition.index)
+    }
     return size.count
   }
 
@@ -103,6 +109,10 @@ extension Message: WireValue {
     if hasAttachments, let release {
       writer.fieldAlways(Field.released, release.index)
       for node in release.waiting { writer.fieldAlways(Field.waiting, node.value) }
+    }
+    if hasAttachments, let commitPosition {
+      writer.field(Field.committedTerm, commitPosition.term.value)
+      writer.fieldAlways(Field.committedIndex, commitPosition.index)
     }
   }
 

@@ -15,6 +15,8 @@ struct WireAttachments {
   private var hintPartCount: UInt32 = 0
   private var released: LogIndex?
   private var waiting: [NodeID] = []
+  private var committedTerm: Term = 0
+  private var committedIndex: LogIndex?
 
   /// Decodes a field, skipping it if it is unknown.
   mutating func take(_ field: WireReader.Field, _ reader: WireReader) throws(CodingError) {
@@ -39,6 +41,8 @@ struct WireAttachments {
       let limit: Int = reader.limits.membersMax
       if waiting.count >= limit { throw .limitExceeded("members", limit: limit) }
       waiting.append(try NodeID(field.number(of: "a message")))
+    case Message.Field.committedTerm: committedTerm = Term(try field.number(of: "a message"))
+    case Message.Field.committedIndex: committedIndex = try field.number(of: "a message")
     default: break
     }
   }
@@ -56,6 +60,7 @@ struct WireAttachments {
     if hintPart != 0 { message.hintPart = hintPart }
     if hintPartCount != 0 { message.hintPartCount = hintPartCount }
     if let released { message.release = DirectRelease(index: released, waiting: NodeIDSet(waiting)) }
+    if let committedIndex { message.commitPosition = EntryPosition(term: committedTerm, index: committedIndex) }
   }
 
   private static func part(_ number: UInt64) throws(CodingError) -> UInt32 {

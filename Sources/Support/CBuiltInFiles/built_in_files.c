@@ -16,6 +16,9 @@ END
 BEGIN("break-commit-by-union.fastraft")
 #embed "../../Course/Scenarios/break-commit-by-union.fastraft"
 END
+BEGIN("break-election-shares-fast-commit.fastraft")
+#embed "../../Course/Scenarios/break-election-shares-fast-commit.fastraft"
+END
 BEGIN("break-fast-despite-inherited-conf-change.fastraft")
 #embed "../../Course/Scenarios/break-fast-despite-inherited-conf-change.fastraft"
 END

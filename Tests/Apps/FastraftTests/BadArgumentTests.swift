@@ -21,7 +21,7 @@ struct BadArgumentTests {
       ),
       (
         ["fast-commit", "--nodes", "3"],
-        "--nodes, --seed, --classic, --tuned, --direct and --network apply only to a new cluster; "
+        "--nodes, --seed, --classic, --recommended, --tuned, --direct and --network apply only to a new cluster; "
           + "expected a scenario to set them in its first line (cluster nodes=5 seed=7 fast)"
       ),
       (

@@ -41,6 +41,7 @@ import Testing
       full.wantsDirectCommit = true
       full.isCopy = true
       full.release = DirectRelease(index: .max, waiting: [2, 900])
+      full.commitPosition = EntryPosition(term: .max, index: .max)
       full.responses = [Message(kind: kind)]
       #expect(try roundTrips(full))
     }

@@ -16,7 +16,8 @@ extension Explainer {
     case .fastVote: fastVote(message)
     case .vote, .preVote:
       "term \(message.term), the candidate's log \(logEnd(EntryPosition(term: message.logTerm, index: message.index)))"
-    case .voteResponse, .preVoteResponse: grant(message)
+        + sharedCommit(in: message)
+    case .voteResponse, .preVoteResponse: grant(message) + sharedCommit(in: message)
     case .snapshot: message.snapshot.map { "snapshot at index \($0.index) (term \($0.term))" } ?? "no snapshot"
     case .heartbeat: "term \(message.term), \(commitIndexes(message))"
     case .timeoutNow: "campaign now (term \(message.term))"
@@ -47,6 +48,8 @@ extension Explainer {
     let what: String = message.entries.isEmpty ? " for index \(message.index)" : ", because the leader has already put \(winner)"
     return "a rejection\(what), with a hint to try index \(message.rejectHint)"
   }
+
+  private func sharedCommit(in message: Message) -> String { message.commitPosition.map { ", commit index \($0.index)" } ?? "" }
 
   private func grant(_ message: Message) -> String {
     if message.reject {

@@ -49,7 +49,7 @@ extension Mutant {
 extension ClusterSettings {
   /// The mutants that can change a run. Classic Raft never reaches the rules for fast votes and commits, or for recovery.
   var activeMutants: [Mutant] {
-    let fastOnly: [BrokenRule] = [.voteBeforeDurable, .incarnationForgotten, .namedBeforeIncarnationDurable]
+    let fastOnly: [BrokenRule] = [.voteBeforeDurable, .incarnationForgotten, .namedBeforeIncarnationDurable, .electionSharesFastCommit]
     return mutants.filter { mutant in
       guard !fastPath else { return true }
       if !mutant.rules.isEmpty && mutant.rules.allSatisfy(fastOnly.contains) { return false }

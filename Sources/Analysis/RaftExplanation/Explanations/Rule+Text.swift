@@ -125,6 +125,10 @@ extension Rule {
       Text(
         "E7", "proposal lifetime",
         "until it expires, a proposal survives a transfer, a full log or one node's compaction. The leader's old votes expire too.")
+    case .e8:
+      Text(
+        "E8", "commit in elections",
+        "vote requests and refusals carry the sender's classic commit index, and a node that has that entry commits it too.")
     case .majority:
       Text(
         "majority", "Raft paper §5.2", "elections and commits need more than half of the voters, so any two quorums share a voter.",

@@ -91,6 +91,9 @@ extension Claim {
     case .olderConfiguration(let node, let voters, let viewer):
       Statement("olderConfiguration", ["node": .node(node), "voters": .nodes(voters), "viewer": .node(viewer)])
     case .voterElsewhere(let node, let viewer): Statement("voterElsewhere", ["node": .node(node), "viewer": .node(viewer)])
+    case .unawareOfChange(let node, let index, let change, let isVoter):
+      Statement("unawareOfChange", ["node": .node(node), "index": .number(index), "change": .value(change), "isVoter": .flag(isVoter)])
+    case .commitNotShared: Statement("commitNotShared")
     case .pendingChange(let node, let index, let change, let isCommitted):
       Statement(
         "pendingChange", ["node": .node(node), "index": .number(index), "change": .value(change), "isCommitted": .flag(isCommitted)])

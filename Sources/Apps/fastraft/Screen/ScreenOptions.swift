@@ -21,7 +21,10 @@ struct ScreenOptions: ParsableArguments {
   @Flag(name: .long, help: "Use classic Raft, without the fast track.")
   var classic = false
 
-  @Flag(name: .long, help: "Use the fast track with the optional settings of real nodes, instead of the paper's rules.")
+  @Flag(name: .long, help: "Use the settings of real nodes, which are those of Config.recommended(id:).")
+  var recommended: Bool = false
+
+  @Flag(name: .long, help: "Use the fast track with five optional settings, instead of the paper's rules.")
   var tuned: Bool = false
 
   @Flag(name: .long, help: "Use direct commits: a proposer counts acknowledgements and votes itself.")
@@ -47,9 +50,10 @@ struct ScreenOptions: ParsableArguments {
   @OptionGroup var audience: PresentationOptions
 
   /// Whether any option for a new cluster was given.
-  var describesCluster: Bool { nodes != nil || seed != nil || classic || tuned || direct || network != nil }
+  var describesCluster: Bool { nodes != nil || seed != nil || classic || recommended || tuned || direct || network != nil }
 
   func validate() throws {
+    if recommended && classic { throw ValidationError("--recommended cannot be combined with --classic") }
     if tuned && classic { throw ValidationError("--tuned cannot be combined with --classic") }
     if direct && classic { throw ValidationError("--direct cannot be combined with --classic") }
   }
@@ -60,6 +64,7 @@ struct ScreenOptions: ParsableArguments {
       nodeCount: nodes ?? configuration.nodes ?? 5, seed: seed ?? configuration.seed.map(UInt64.init) ?? 1, fastPath: !classic)
     if tuned { settings.options = .tuned }
     settings.options[.direct] = direct
+    if recommended { settings.adoptRecommended() }
     if let network {
       let comparison = try SiteComparison(SiteNetwork.load(network, sites: sites), modes: [.classic])
       comparison.network.apply(to: &settings, leader: comparison.bestLeader(.classic))

@@ -36,6 +36,7 @@ struct ClockLimits: ParsableArguments {
     var settings = ClusterSettings(nodeCount: limits.bounds.nodeCount, seed: 1, fastPath: !limits.classic)
     settings.options = limits.optional.options
     (settings.preVote, settings.checkQuorum) = (preVote, checkQuorum)
+    if limits.optional.recommended { settings.adoptRecommended() }
     (settings.electionTicks, settings.hasSlowDisks, settings.mutants) = (2, limits.slowDisks, mutants)
     var run = Run(settings: settings)
     run.apply(.campaign(1))

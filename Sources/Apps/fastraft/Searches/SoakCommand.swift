@@ -22,6 +22,8 @@ struct Soak: ParsableCommand {
       most two no-ops for each proposal, and an idle cluster's log must stop growing. With --direct too, faults also hit proposals \
       in flight, the uncommitted log can be full, and some seeds have the setting on only some nodes.
 
+      A membership change keeps a quorum of the old voters, unless --share-commit or --recommended is given.
+
       Several machines can share the work with --shard: parallel fastraft soak --seeds 100000 --shard {}/8 ::: 1 2 3 4 5 6 7 8
 
       Exit status: 0 nothing found; 1 something failed; 2 a file cannot be written; 3 time limit reached first; 64 a bad argument.
@@ -103,13 +105,14 @@ struct Soak: ParsableCommand {
     let (first, events, nodes, fastPath) = (from, events, nodes, !classic)
     let ignoredCheckers = passOver
     let options: OptionalSettings = optional.options
+    let isRecommended: Bool = optional.recommended
     DispatchQueue.concurrentPerform(iterations: min(jobs ?? ProcessInfo.processInfo.activeProcessorCount, count)) { _ in
       while let position = state.takeNext() {
         let seed = shard.seed(at: position, first: first)
         state.note(
           SoakSeed(
-            seed: seed, eventCount: events, nodeCount: nodes, fastPath: fastPath, options: options, mutants: mutants,
-            ignoredCheckers: ignoredCheckers))
+            seed: seed, eventCount: events, nodeCount: nodes, fastPath: fastPath, options: options, isRecommended: isRecommended,
+            mutants: mutants, ignoredCheckers: ignoredCheckers))
       }
     }
     try finish(state.totals)

@@ -78,7 +78,9 @@ struct ValidateCommand: ParsableCommand {
 
   private func trace(of seed: UInt64) -> (name: String, trace: FullStateTrace) {
     let mutants = `break`.flatMap(Mutant.named).map { [$0] } ?? []
-    let schedule = SoakSeed(seed: seed, eventCount: events, fastPath: !classic, options: optional.options, mutants: mutants).schedule
+    let schedule = SoakSeed(
+      seed: seed, eventCount: events, fastPath: !classic, options: optional.options, isRecommended: optional.recommended, mutants: mutants
+    ).schedule
     return ("seed \(seed)", FullStateTrace(settings: schedule.cluster.settings, inputs: schedule.inputs.prefix(events)))
   }
 }

@@ -4,6 +4,8 @@
 /// let number = tracker.follow(try node.propose(payload), payload: payload)
 /// // …
 /// for (number, outcome) in tracker.outcomes(in: ready) { answer(number, outcome) }
+/// // With every tick of the node:
+/// for (number, outcome) in tracker.tick() { answer(number, outcome) }
 /// ```
 ///
 /// A proposal that was forwarded to the leader can only be recognized by its payload, so make every payload unique, for example with a
@@ -25,9 +27,31 @@ public struct ProposalTracker: Sendable {
   private var count: UInt64 = 0
   /// Outcomes that are already known but have not been returned yet.
   private var known: [(UInt64, ProposalOutcome)] = []
+  /// The value of `count` at each of the latest ticks, oldest first.
+  private var countsAtTicks: [UInt64] = []
+  private var ticksMax: Int = 100
 
-  /// Creates a tracker with no proposals.
+  /// Creates a tracker that gives up on a proposal after 100 ticks, which is ten default election timeouts.
   public init() {}
+
+  /// Creates a tracker that gives up on a proposal after `ticksMax` calls of ``tick()``.
+  public init(ticksMax: Int) { self.ticksMax = ticksMax }
+
+  /// Advances the tracker's clock. Call this with every tick of the node, because no ``Ready`` tells of a forwarded proposal that the
+  /// network or the leader has dropped.
+  ///
+  /// - Returns: ``ProposalOutcome/unknown`` for each proposal that has waited too long, in proposal order. These are no longer tracked.
+  public mutating func tick() -> [(UInt64, ProposalOutcome)] {
+    countsAtTicks.append(count)
+    guard countsAtTicks.count >= ticksMax else { return [] }
+    let lastExpired: UInt64 = countsAtTicks.removeFirst()
+    var open: [UInt64] = Array(fast.values)
+    for entries in appended.values { open += entries.map { $0.number } }
+    for numbers in forwarded.values { open += numbers }
+    let expired: [UInt64] = open.filter { $0 <= lastExpired }.sorted()
+    if !expired.isEmpty { keepOpenProposals { $0 > lastExpired } }
+    return expired.map { ($0, .unknown) }
+  }
 
   /// Starts tracking a proposal.
   ///
@@ -73,10 +97,14 @@ public struct ProposalTracker: Sendable {
 
   /// Stops tracking a proposal.
   public mutating func forget(_ number: UInt64) {
-    fast = fast.filter { $0.value != number }
-    appended = appended.mapValues { $0.filter { $0.number != number } }.filter { !$0.value.isEmpty }
-    forwarded = forwarded.mapValues { $0.filter { $0 != number } }.filter { !$0.value.isEmpty }
+    keepOpenProposals { $0 != number }
     known.removeAll { $0.0 == number }
+  }
+
+  private mutating func keepOpenProposals(where isKept: (UInt64) -> Bool) {
+    fast = fast.filter { isKept($0.value) }
+    appended = appended.mapValues { $0.filter { isKept($0.number) } }.filter { !$0.value.isEmpty }
+    forwarded = forwarded.mapValues { $0.filter(isKept) }.filter { !$0.value.isEmpty }
   }
 
   private mutating func end(_ content: ContentID, _ outcome: ProposalOutcome, _ outcomes: inout [(UInt64, ProposalOutcome)]) {

@@ -4,6 +4,7 @@ extension RawNode {
   public mutating func ready() -> Ready {
     var ready = Ready()
     collect(into: &ready)
+    if slotCheck.isActive || !slotCheck.heldVotes.isEmpty { exchangeHeldVotes(in: &ready) }
     if replica.traces(.full) {
       let isWritten = !isAsync || ready.messages.contains { $0.kind == .storageAppend }
       replica.trace(.ready, in: .full, .work(committed: ready.committedEntries, isWritten: isWritten))
@@ -117,6 +118,7 @@ extension RawNode {
   /// Notifies the node that the last ``Ready`` has been processed. Must not be called with asynchronous storage writes.
   public mutating func advance() {
     precondition(!isAsync, "advance() must not be called with asynchronous storage writes")
+    if slotCheck.isWaiting { checkSlotIsStored(through: replica.slots.sequence) }
     var steps: [Message] = []
     swap(&steps, &stepsOnAdvance)
     // Reverse the messages and pop them from the end, which processes them in order without copying them.

@@ -21,6 +21,7 @@ public struct RawNode<Store: Storage>: Sendable {
   var previousSoftState: SoftState
   var previousHardState: HardState
   package internal(set) var stepsOnAdvance: [Message] = []
+  var slotCheck = SlotStorageCheck()
 
   #if !hasFeature(Embedded)
     /// Creates a node from the state in `storage`. With the fast track enabled, this increments the node's start count
@@ -36,6 +37,7 @@ public struct RawNode<Store: Storage>: Sendable {
         case .raft(let error): throw error
         }
       }
+      slotCheck.isActive = config.enableFastPath && replica.slots.isEmpty
     }
   #endif
 
@@ -68,6 +70,7 @@ public struct RawNode<Store: Storage>: Sendable {
     if !initial.hardState.isEmpty { previousHardState.commit = initial.hardState.commit }
     // Make the first `Ready` persist the incremented start count (the incarnation).
     if config.enableFastPath { previousHardState.incarnation = 0 }
+    slotCheck.hardStateAtStart = initial.hardState
   }
 
   /// The node's storage. It is mutated in place, and copied on write only if another copy of the node shares it.
@@ -232,10 +235,11 @@ extension RawNode {
     if !replica.fastPath { return try stepWithoutFastTrack(message) }
     if !message.fastPath && message.kind.demandsSameFastPath && replica.demandsFastPathOfPeers {
       replica.record(.ignored(message, .senderHasFastPathOff))
-      return
+      return try replica.rejectLeaderWithOtherFastPath(message)
     }
     try replica.validate(message)
     try replica.step(message)
+    if slotCheck.isWaiting && message.kind == .storageAppendResponse { checkSlotIsStored(through: replica.slots.stableSequence) }
   }
 
   /// Processes several messages in order. A rejected message doesn't affect the ones after it.
@@ -251,12 +255,13 @@ extension RawNode {
   }
 
   /// Processes a message on a node that has the fast track off (rule R17). Fast-track messages are ignored, even if they carry a higher
-  /// term, and fast-track fields are stripped from all other messages.
+  /// term. A leader that uses the fast track is rejected, and fast-track fields are stripped from all other messages.
   private mutating func stepWithoutFastTrack(_ message: Message) throws(RaftError) {
     if message.kind == .fastProposal || message.kind == .fastVote {
       replica.record(.ignored(message, .fastPathOff))
       return
     }
+    if message.fastPath { try replica.rejectLeaderWithOtherFastPath(message) }
     try replica.validate(message)
     if message.hasFastTrackFields { try replica.step(message.withoutFastTrack()) } else { try replica.step(message) }
   }
@@ -338,7 +343,7 @@ extension RawNode {
     if replica.softState != previousSoftState { return true }
     if replica.hardState != previousHardState && !replica.hardState.isEmpty { return true }
     return replica.log.unstable.nextSnapshot != nil || !replica.readStates.isEmpty || replica.slots.hasNextWrites
-      || !replica.fastOutcomes.isEmpty || !replica.fastHandovers.isEmpty || replica.snapshotRequest != nil
+      || !replica.fastOutcomes.isEmpty || !replica.fastHandovers.isEmpty || replica.snapshotRequest != nil || slotCheck.hasVotesToRelease
   }
 }
 

@@ -49,6 +49,7 @@ extension Config: StateArchivable {
     visit(&boundsProposals)
     visit(&usesTimedLeases)
     visit(&commitsDirectly)
+    visit(&sharesCommitInElections)
   }
 
   private mutating func serializeLimits(through archive: inout some StateArchive) {

@@ -8,7 +8,8 @@ public struct Config: Hashable, Sendable {
   /// The number of ticks between heartbeats. Must be less than ``electionTicks``.
   public var heartbeatTicks: Int
   /// The last index that the application has applied. Set this when restarting a node. It may exceed the stored commit index, because a
-  /// crash can roll back the commit index. It must not exceed the last index of the stored log.
+  /// crash can roll back the commit index. The storage must still hold the applied entries, or the node refuses to start. With the fast
+  /// track, the last of them may be in slots above the log, where a new leader's append has moved them (rule R15).
   ///
   /// The node starts with the membership as of this index (``Storage/membershipSource``). See <doc:StorageAndAtomicWrites>.
   public var applied: LogIndex = 0
@@ -50,6 +51,12 @@ public struct Config: Hashable, Sendable {
   public var disableConfChangeValidation = false
   /// Whether a leader becomes a follower when it is removed or demoted.
   public var stepDownOnRemoval = false
+  /// Whether vote requests and their rejections carry the sender's commit index (rule E8). Without this, a membership change can leave a
+  /// healthy cluster without a leader for good, because the only node that could win does not know that the change is committed.
+  ///
+  /// It works on either track. Nodes with different settings or older versions can be mixed, but it helps only between nodes that have it.
+  /// See <doc:TheFastTrack>.
+  public var sharesCommitInElections: Bool = false
   /// Whether a node with a nonzero term accepts snapshot and acknowledgement messages that carry no term, as etcd/raft does. Nodes never
   /// send such messages. Accepting them is unsafe: a candidate that accepts such a snapshot reverts to term 0 and forgets its vote, so it
   /// may vote twice in one term. Use this setting only for comparison with etcd/raft. It cannot be combined with the fast track.
@@ -138,7 +145,24 @@ public struct Config: Hashable, Sendable {
     self.inflightMessagesMax = inflightMessagesMax
   }
 
-  /// Enables the optional settings, as new clusters should: ``appendsEagerly``, ``avoidsStalls``, ``votesByContentID``,
+  /// Returns the configuration that a new cluster should use: ``enableFastPath``, the settings of ``tune()``, ``commitsDirectly``,
+  /// ``sharesCommitInElections``, ``preVote``, ``checkQuorum`` and ``stepDownOnRemoval``.
+  ///
+  /// Later versions may add settings, but only ones that work beside nodes without them. For classic Raft, or for storage that was written
+  /// without the fast track, turn ``enableFastPath`` off afterwards.
+  public static func recommended(id: NodeID) -> Config {
+    var config = Config(id: id)
+    config.enableFastPath = true
+    config.tune()
+    config.commitsDirectly = true
+    config.sharesCommitInElections = true
+    config.preVote = true
+    config.checkQuorum = true
+    config.stepDownOnRemoval = true
+    return config
+  }
+
+  /// Enables five of the settings of ``recommended(id:)``: ``appendsEagerly``, ``avoidsStalls``, ``votesByContentID``,
   /// ``mergesMessages`` and ``boundsProposals``. Later versions will not add to this list.
   ///
   /// It does not change ``enableFastPath`` or ``yieldsUnderContention``. A running cluster can be tuned one node at a time.

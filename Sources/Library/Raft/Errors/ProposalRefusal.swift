@@ -1,4 +1,4 @@
-/// Why a proposal was dropped. ``RaftError`` describes all of these cases with etcd/raft's message, "raft proposal dropped".
+/// Why a proposal was dropped.
 public enum ProposalRefusal: Hashable, Sendable, CustomStringConvertible {
   /// No leader is known. Try again after the next election.
   case noLeader

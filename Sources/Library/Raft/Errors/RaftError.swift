@@ -24,7 +24,7 @@ public enum RaftError: Error, Hashable, Sendable {
   case invalidBootstrap(String)
   /// A storage operation failed.
   case storage(StorageError)
-  /// Storage was written with a different value of ``Config/enableFastPath`` (rule R17).
+  /// Storage was written with a different value of ``Config/enableFastPath``, or the leader has a different one (rule R17).
   case fastPathMismatch(String)
 }
 
@@ -34,7 +34,7 @@ extension RaftError: CustomStringConvertible {
     switch self {
     case .stepLocalMessage: "raft: cannot step raft local message"
     case .stepPeerNotFound: "raft: cannot step as peer not found"
-    case .proposalDropped: "raft proposal dropped"
+    case .proposalDropped(let reason): "raft proposal dropped: \(reason)"
     case .confChangeRefused(let reason): "raft: the membership change was refused: \(reason)"
     case .transferRefused(let reason): "raft: leadership transfer refused: \(reason)"
     case .readRefused(let reason): "raft: read index request refused: \(reason)"
@@ -46,5 +46,11 @@ extension RaftError: CustomStringConvertible {
     case .storage(let error): error.description
     case .fastPathMismatch(let reason): "raft: \(reason)"
     }
+  }
+
+  /// The description exactly as etcd/raft prints it, which gives no reason for a dropped proposal.
+  package var etcdDescription: String {
+    if case .proposalDropped = self { return "raft proposal dropped" }
+    return description
   }
 }

@@ -16,8 +16,15 @@ extension Message {
     set { index = newValue }
   }
 
-  /// The message as a node of 0.4 or earlier receives and records it, without the fields of rule E6.
-  package var withoutDirectCommits: Message {
+  /// The message as a node of an earlier release receives and records it, without the fields of rules E6 and E8. No kind of message has
+  /// both.
+  package var withoutNewerFields: Message {
+    var plain: Message = withoutDirectCommits
+    if commitPosition != nil { plain.commitPosition = nil }
+    return plain
+  }
+
+  private var withoutDirectCommits: Message {
     var plain: Message = self
     plain.wantsDirectCommit = false
     plain.isCopy = false

@@ -137,6 +137,12 @@ extension Message {
     set { attachments = attached.with(release: .some(newValue)) }
   }
 
+  /// In a vote or pre-vote request, or in the rejection of one, the sender's classic commit index and that entry's term (rule E8).
+  public var commitPosition: EntryPosition? {
+    get { attachments?.commitPosition }
+    set { attachments = attached.with(commitPosition: .some(newValue)) }
+  }
+
   /// The hard state to persist for a ``MessageKind/storageAppend``, or nil if it is unchanged.
   public var hardState: HardState? {
     let state = HardState(term: term, vote: vote, commit: commit, incarnation: incarnation)

@@ -10,12 +10,14 @@ final class MessageAttachments: Hashable, Sendable {
   let hintPart: UInt32
   let hintPartCount: UInt32
   let release: DirectRelease?
+  let commitPosition: EntryPosition?
 
   static let none = MessageAttachments()
 
   init(
     snapshot: Snapshot? = nil, context: [UInt8] = [], responses: [Message] = [], vote: NodeID = noNode, incarnation: UInt64 = 0,
-    slotWrites: [SlotWrite] = [], slotSequence: UInt64 = 0, hintPart: UInt32 = 0, hintPartCount: UInt32 = 0, release: DirectRelease? = nil
+    slotWrites: [SlotWrite] = [], slotSequence: UInt64 = 0, hintPart: UInt32 = 0, hintPartCount: UInt32 = 0, release: DirectRelease? = nil,
+    commitPosition: EntryPosition? = nil
   ) {
     self.snapshot = snapshot
     self.context = context
@@ -27,6 +29,7 @@ final class MessageAttachments: Hashable, Sendable {
     self.hintPart = hintPart
     self.hintPartCount = hintPartCount
     self.release = release
+    self.commitPosition = commitPosition
   }
 
   /// Returns a copy with the given fields replaced. Returns nil if every field of the copy is empty, so that a message whose attachments
@@ -34,13 +37,14 @@ final class MessageAttachments: Hashable, Sendable {
   func with(
     snapshot: Snapshot?? = nil, context: [UInt8]? = nil, responses: [Message]? = nil, vote: NodeID? = nil, incarnation: UInt64? = nil,
     slotWrites: [SlotWrite]? = nil, slotSequence: UInt64? = nil, hintPart: UInt32? = nil, hintPartCount: UInt32? = nil,
-    release: DirectRelease?? = nil
+    release: DirectRelease?? = nil, commitPosition: EntryPosition?? = nil
   ) -> MessageAttachments? {
     let copy = MessageAttachments(
       snapshot: snapshot ?? self.snapshot, context: context ?? self.context, responses: responses ?? self.responses,
       vote: vote ?? self.vote, incarnation: incarnation ?? self.incarnation, slotWrites: slotWrites ?? self.slotWrites,
       slotSequence: slotSequence ?? self.slotSequence, hintPart: hintPart ?? self.hintPart,
-      hintPartCount: hintPartCount ?? self.hintPartCount, release: release ?? self.release)
+      hintPartCount: hintPartCount ?? self.hintPartCount, release: release ?? self.release,
+      commitPosition: commitPosition ?? self.commitPosition)
     return copy == .none ? nil : copy
   }
 
@@ -49,7 +53,7 @@ final class MessageAttachments: Hashable, Sendable {
     return left.snapshot == right.snapshot && left.context == right.context && left.responses == right.responses
       && left.vote == right.vote && left.incarnation == right.incarnation && left.slotWrites == right.slotWrites
       && left.slotSequence == right.slotSequence && left.hintPart == right.hintPart && left.hintPartCount == right.hintPartCount
-      && left.release == right.release
+      && left.release == right.release && left.commitPosition == right.commitPosition
   }
 
   func hash(into hasher: inout Hasher) {
@@ -63,6 +67,7 @@ final class MessageAttachments: Hashable, Sendable {
     hasher.combine(hintPart)
     hasher.combine(hintPartCount)
     hasher.combine(release)
+    hasher.combine(commitPosition)
   }
 }
 
@@ -78,5 +83,10 @@ extension MessageAttachments: StateEncodable {
     encoder.encode(Int(hintPart))
     encoder.encode(Int(hintPartCount))
     if let release { encoder.encode(release) }
+    if let commitPosition {
+      encoder.encode("commit")
+      encoder.encode(commitPosition.term)
+      encoder.encode(commitPosition.index)
+    }
   }
 }

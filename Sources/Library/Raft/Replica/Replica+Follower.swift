@@ -187,6 +187,7 @@ extension Replica {
     }
     let isConflict = conflict <= log.lastIndex
     let known = Int(conflict - entries[0].index)
+    if config.sharesCommitInElections && conflict <= log.applied { try requireNoConfChangeAtAppliedIndex(entries[known...]) }
     if fastPath && (isConflict || !slots.isEmpty) { try requireSamePayloads(entries[known...]) }
     let cut = try entriesToDemote(above: lastNew)
     if isConflict && config.recordsDecisions { recordTruncation(from: conflict, by: leader, keeping: cut, taking: entries[known...]) }

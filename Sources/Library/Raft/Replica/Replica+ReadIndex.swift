@@ -63,6 +63,13 @@ extension Replica {
     for read in leadership.readOnly.release(through: confirmed) { respondOnceCommitted(to: read.request, index: read.index, &leadership) }
   }
 
+  /// Answers the pending reads if this leader is the only voter, since no response need ever come. Reads are pending at such a leader if
+  /// its configuration is joint, or if the other voters were removed after the reads arrived.
+  mutating func confirmReadsAlone(_ leadership: inout Leadership) {
+    guard tracker.voterNodes == [id], !trustsLoneVoter, let last: UInt64 = leadership.readOnly.pending.last?.number else { return }
+    for read in leadership.readOnly.release(through: last) { respondOnceCommitted(to: read.request, index: read.index, &leadership) }
+  }
+
   mutating func respond(to request: Message, index: LogIndex) {
     trace(.answerRead, in: .full, .index(index))
     record(.readIndexed(index: index, from: request.from == noNode ? id : request.from))

@@ -11,7 +11,9 @@ extension Replica {
       if message.isCopy { return }
       if refusesDuringLease(message) { return }
       adoptHigherTerm(of: message)
-    } else if message.term < term && message.term != 0 && !broken.acceptsOlderTerm(of: message.kind) {
+    }
+    if config.sharesCommitInElections && message.hasAttachments { learnCommitPosition(from: message) }
+    if message.term < term && message.term != 0 && !broken.acceptsOlderTerm(of: message.kind) {
       handleLowerTerm(message)
       return
     }
@@ -179,7 +181,7 @@ extension Replica {
       try handleProposal([Entry(kind: .confChangeV2)], &leadership)
       note(.info, "initiating automatic transition out of joint configuration \(tracker.config)")
     } catch {
-      note(.debug, "not initiating automatic transition out of joint configuration \(tracker.config): \(error)")
+      note(.debug, "not initiating automatic transition out of joint configuration \(tracker.config): \(error.etcdDescription)")
     }
   }
 }
@@ -216,6 +218,7 @@ extension Replica {
       leadership.heartbeatElapsed = 0
       broadcastHeartbeat(leadership)
     }
+    if !leadership.readOnly.pending.isEmpty { confirmReadsAlone(&leadership) }
     if guardsProposalEndings { ageVotes(&leadership) }
     if fastPath { tickUndecided(&leadership) }
   }

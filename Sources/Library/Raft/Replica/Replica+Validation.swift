@@ -1,7 +1,27 @@
 extension Replica {
   /// Whether peers must have the fast track enabled. If one member has it enabled, all members must (rule R17).
   @inline(__always)
-  var demandsFastPathOfPeers: Bool { fastPath && !broken.contains(.memberWithFastPathOff) }
+  var demandsFastPathOfPeers: Bool { fastPath && demandsSameFastPath }
+
+  @inline(__always)
+  private var demandsSameFastPath: Bool { !broken.contains(.memberWithFastPathOff) }
+
+  /// Rule R17: rejects a message from a leader whose `enableFastPath` differs from this node's.
+  ///
+  /// A quorum shares that leader's setting, so a node that has never followed another leader is the misconfigured one. It halts, because it
+  /// would otherwise run on without ever applying an entry.
+  mutating func rejectLeaderWithOtherFastPath(_ message: Message) throws(RaftError) {
+    let isFromLeader: Bool = message.kind == .append || message.kind == .heartbeat || message.kind == .snapshot
+    guard isFromLeader, message.term > 0, demandsSameFastPath else { return }
+    if let haltReason { throw .halted(haltReason) }
+    let reason: String =
+      "node \(message.from) leads with the fast track \(message.fastPath ? "on" : "off"), but node \(id) has it \(fastPath ? "on" : "off"); "
+      + "Config.enableFastPath must be the same on every node (R17)"
+    // A bootstrap leaves only membership changes or a snapshot, of term 1.
+    let hasFollowedLeader: Bool = leader != noNode || log.lastPosition.term > 1 || log.entry(at: log.lastIndex)?.kind == .normal
+    if hasFollowedLeader { note(.error, "\(name) ignored \(message.kind): \(reason)") } else { halt(reason) }
+    throw .fastPathMismatch(reason)
+  }
 
   /// Checks that a correct peer could have sent the message.
   ///

@@ -165,13 +165,24 @@ package struct Replica: Sendable {
   /// application's state. Without the fast track, every applied entry is classically committed, so the commit index is raised to the
   /// applied index. With the fast track, an applied entry may be only fast-committed, so the commit index is left unchanged (rule R15).
   private mutating func loadApplied() throws(RaftError) {
-    if !fastPath && config.applied > log.committed {
-      if config.applied > log.lastIndex {
-        throw .halted("\(name) applied \(config.applied) is out of range [\(log.applied), \(log.lastIndex)]")
-      }
-      log.committed = config.applied
+    if config.applied > log.lastIndex && !(fastPath && holdsDemotedEntries(through: config.applied)) {
+      throw .halted(
+        "\(name) applied \(config.applied) is out of range [\(log.applied), \(log.lastIndex)]: the log is older than the state machine, "
+          + "so it has lost entries; remove this node from the cluster, and add it again under a new ID")
     }
+    if !fastPath { log.commit(to: config.applied) }
     if config.applied > 0 { log.applied(to: config.applied, sizeInBytes: 0) }
+    if config.sharesCommitInElections { try recommitAppliedConfChanges() }
+  }
+
+  /// Whether every index from the end of the log through `last` has a slot from an earlier term. A healthy log ends before the applied index
+  /// only if a later leader has truncated it, which demotes the entries (rules R7, R15). A mutant may have dropped them.
+  private func holdsDemotedEntries(through last: LogIndex) -> Bool {
+    if !broken.isSound { return true }
+    return (log.lastIndex + 1...last).allSatisfy { index in
+      guard let entry: Entry = slots.entry(at: index) else { return false }
+      return entry.term < term
+    }
   }
 
   /// The node's ID as it appears in etcd/raft's log messages.
@@ -252,6 +263,7 @@ extension Replica {
     message.fastPath = fastPath
     if config.votesByContentID { message.acceptsVotesByID = fastPath && message.kind.announcesVotesByID }
     if message.kind.carriesSenderTerm && !(message.kind == .fastVote && message.reject) { message.term = term }
+    if config.sharesCommitInElections { addCommitPosition(to: &message) }
     trace(sending: message)
     if waitsForWrites(message.kind) && !(broken.sendsBeforeDurable(message.kind) && message.to != id) {
       if messagesAfterAppend.capacity == 0 { messagesAfterAppend.reserveCapacity(messageAfterAppendCountLast) }

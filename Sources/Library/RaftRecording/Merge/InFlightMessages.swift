@@ -28,7 +28,7 @@ struct InFlightMessages: Sendable {
 
   /// Returns a fingerprint that identifies the message, also in the recording of an older node, which drops the fields it does not know.
   func key(of message: Message) -> UInt64 {
-    let message: Message = message.withoutDirectCommits
+    let message: Message = message.withoutNewerFields
     var encoder = StateEncoder()
     encoder.encode(comparesPayloads ? message : Self.withoutPayloads(message))
     return encoder.fingerprint.high

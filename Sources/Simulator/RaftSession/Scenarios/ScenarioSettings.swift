@@ -26,7 +26,8 @@ package enum ScenarioSettings {
     .flag(
       "yields", { $0.yieldsUnderContention }, { $0.yieldsUnderContention = $1 },
       "Proposers switch to the classic track while their proposals collide."),
-    .flag("tuned", { $0.options.isTuned }, { $0.options.isTuned = $1 }, "The next five settings together, as on real nodes."),
+    .recommended,
+    .flag("tuned", { $0.options.isTuned }, { $0.options.isTuned = $1 }, "The next five settings together."),
   ]
 
   private static let details: [ClusterOption] = [
@@ -218,6 +219,13 @@ extension ClusterOption {
       },
       text: { get($0) != usual ? "\(name)=\(get($0))" : nil })
   }
+
+  /// It is never written, because its meaning may grow: the settings that it stands for are written instead.
+  fileprivate static let recommended = ClusterOption(
+    name: "recommended", usage: "recommended",
+    help: "The settings of real nodes: `prevote`, `checkquorum`, `yields`, `tuned`, `direct` and `share-commit`. Later words override it.",
+    read: { _, settings throws(CommandSyntaxError) in settings.adoptRecommended() },
+    text: { _ in nil })
 
   fileprivate static let seed: ClusterOption = ClusterOption(
     name: "seed", usage: "seed=NUMBER", help: "The seed for all random choices. Default: \(ClusterSettings().seed).",

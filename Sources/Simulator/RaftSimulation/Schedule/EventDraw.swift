@@ -39,6 +39,9 @@ enum EventDraw: UInt64 {
   case secondJointMember = 24
   case secondJointKind = 25
   case jointTransition = 26
+  case areVotersReplaced = 92
+  /// Whether a node joins or leaves when the voters are replaced. The node ID is added to the raw value.
+  case isVoterReplaced = 300
 
   // Random choices for forcing an election right after a fast commit, and for the reads after that election.
   case isElectionAfterFastCommit = 14

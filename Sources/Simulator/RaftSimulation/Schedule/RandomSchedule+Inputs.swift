@@ -181,27 +181,34 @@ extension RandomSchedule {
     return MemberChange(kind: any(kinds, kind), node: NodeID(node))
   }
 
-  /// Returns whether the voters that remain after `changes` form a quorum of the old configuration. If they do not, and the leader fails
-  /// before they learn of the change, the cluster may be unable to elect a leader. The remaining voters still need votes from the removed
-  /// voters, which may refuse because their logs are longer. etcd/raft documents this problem for two-node clusters. Operators should avoid
-  /// such changes, so random schedules avoid them too.
-  private func keepsOldQuorum(_ changes: [MemberChange]) -> Bool {
+  /// Returns whether the cluster can be expected to survive `changes`. Without rule E8, the voters that remain must be a quorum of the old
+  /// configuration. Otherwise they may never learn of the change, and need votes from removed voters whose logs are longer.
+  private func isSurvivable(_ changes: [MemberChange]) -> Bool {
+    if cluster.settings.options[.shareCommit] { return true }
     let staying = voters.filter { voter in !changes.contains { $0.node == voter && $0.kind != .add } }
     return staying.count >= QuorumSize.classic(voters: voters.count)
   }
 
   func membershipInput() -> Input? {
     let change = memberChange(of: .changedMember, kind: .memberChangeKind)
-    return keepsOldQuorum([change]) ? .member(change) : nil
+    return isSurvivable([change]) ? .member(change) : nil
   }
 
   func reconfiguration() -> Input? {
     if cluster.leader.flatMap({ cluster.node($0)?.confState.votersOutgoing.isEmpty }) == false { return .leaveJoint }
     let first = memberChange(of: .firstJointMember, kind: .firstJointKind)
     let second = memberChange(of: .secondJointMember, kind: .secondJointKind)
-    let changes = first.node == second.node ? [first] : [first, second]
-    guard keepsOldQuorum(changes) else { return nil }
+    var changes = first.node == second.node ? [first] : [first, second]
+    if cluster.settings.options[.shareCommit] && happens(.areVotersReplaced, 400) { changes = replacementOfVoters() }
+    guard !changes.isEmpty, isSurvivable(changes) else { return nil }
     return .joint(JointChange(changes, transition: any(ConfChangeTransition.allCases, .jointTransition)))
+  }
+
+  /// Returns changes that remove most of the voters and add most of the other nodes, so that the two sets are often disjoint.
+  private func replacementOfVoters() -> [MemberChange] {
+    let highestID: Int = min(cluster.settings.nodeCount + 3, ClusterSettings.nodeCountMax)
+    let changed: [NodeID] = (1...highestID).map { NodeID($0) }.filter { happens(.isVoterReplaced, 750, of: $0.value) }
+    return changed.map { MemberChange(kind: voters.contains($0) ? .remove : .add, node: $0) }
   }
 
   private func restart() -> Input? {

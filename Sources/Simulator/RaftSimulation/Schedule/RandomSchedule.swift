@@ -30,13 +30,13 @@ public struct RandomSchedule: Sendable {
   ///
   /// - Parameters:
   ///   - options: The optional settings to enable.
+  ///   - isRecommended: Whether to adopt the recommended settings, in place of those that the seed would choose.
   ///   - mutants: The rules to disable.
   ///   - ignoredCheckers: The names of checkers whose violations do not end the schedule.
   ///   - bootstrap: How the initial members are added. See ``ClusterSettings/bootstrap``.
   public init(
-    seed: UInt64, nodeCount: Int? = nil, fastPath: Bool = true, options: OptionalSettings = [], mutants: [Mutant] = [],
-    bootstrap: Bool = false,
-    ignoredCheckers: [String] = []
+    seed: UInt64, nodeCount: Int? = nil, fastPath: Bool = true, options: OptionalSettings = [], isRecommended: Bool = false,
+    mutants: [Mutant] = [], bootstrap: Bool = false, ignoredCheckers: [String] = []
   ) {
     self.ignoredCheckers = ignoredCheckers
     randomness = Randomness(seed: seed)
@@ -45,6 +45,7 @@ public struct RandomSchedule: Sendable {
     var settings = ClusterSettings(drawnFrom: randomness, nodeCount: count, fastPath: fastPath, bootstrap: bootstrap)
     settings.mutants = mutants
     settings.options = options.including(mutants.broken).filter { fastPath || !$0.needsFastTrack }
+    if isRecommended { settings.adoptRecommended() }
     if settings.options.needingCheckQuorum != nil { settings.checkQuorum = true }
     cluster = Cluster(settings: settings)
     deadlineChecker = SlotDeadlineChecker(ticksMax: settings.limits.fastDecisionTicks)

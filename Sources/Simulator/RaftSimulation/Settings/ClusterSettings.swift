@@ -84,4 +84,14 @@ public struct ClusterSettings: Hashable, Sendable {
     self.seed = seed
     self.fastPath = fastPath
   }
+
+  /// Adopts the settings of `Config.recommended(id:)`, but leaves the choice of track as it is.
+  public mutating func adoptRecommended() {
+    let config = Config.recommended(id: 1)
+    options.formUnion(.recommended)
+    preVote = config.preVote
+    checkQuorum = config.checkQuorum
+    leadsWhenRemoved = !config.stepDownOnRemoval
+    yieldsUnderContention = config.yieldsUnderContention
+  }
 }

@@ -3,7 +3,7 @@ import Raft
 /// A protocol setting that is off by default. The cluster line, the command line, the manual, searches and recordings all derive what they
 /// know about it from its ``declaration``.
 public enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
-  case eager, avoidStalls, votesByID, mergeMessages, boundProposals, timedLeases, direct
+  case eager, avoidStalls, votesByID, mergeMessages, boundProposals, timedLeases, direct, shareCommit
 
   package struct Declaration: Sendable {
     /// The word in a cluster line, and the name of the command-line flag.
@@ -71,6 +71,12 @@ public enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
           .countsWithLaggingConfiguration, .readsIgnoreRelease, .votesNeverExpire, .handoversNotHeld, .compactionEndsProposal,
           .compactedProposalCalledLost,
         ], guardsNeed: .tuned)
+    case .shareCommit:
+      Declaration(
+        name: "share-commit", label: "commit index in elections",
+        help: "Vote requests and refusals carry the commit index, so that a membership change cannot prevent every election.",
+        isOn: { $0.sharesCommitInElections }, turnOn: { $0.sharesCommitInElections = true },
+        guards: [.electionSharesFastCommit, .sharedCommitUnmatched, .sharedCommitKeepsTerm], needsFastTrack: false)
     }
   }
 }

@@ -5,6 +5,9 @@ public struct OptionalSettings: Hashable, Sendable, ExpressibleByArrayLiteral {
   /// The settings that `Config.tune()` enables. Stored runs refer to this set by name, so it must never change.
   public static let tuned: OptionalSettings = [.eager, .avoidStalls, .votesByID, .mergeMessages, .boundProposals]
 
+  /// The optional settings of `Config.recommended(id:)`. Later releases may add to them, so stored runs list them one by one.
+  public static let recommended = OptionalSettings(of: Config.recommended(id: 1))
+
   private var bits: UInt64 = 0
 
   public init(_ settings: [OptionalSetting]) {
@@ -23,6 +26,8 @@ public struct OptionalSettings: Hashable, Sendable, ExpressibleByArrayLiteral {
   }
 
   private static func bit(of setting: OptionalSetting) -> UInt64 { 1 << UInt64(setting.rawValue) }
+
+  package mutating func formUnion(_ other: OptionalSettings) { bits |= other.bits }
 
   /// The settings that are on, in the order of their declaration.
   package var enabled: [OptionalSetting] { OptionalSetting.allCases.filter { self[$0] } }

@@ -8,7 +8,16 @@ enum DirectiveFailure: Error {
   case malformed(TranscriptError)
 }
 
-/// Runs `body`, converting an error from the Raft core or storage into `DirectiveFailure.refused`.
+/// Runs `body`, converting an error from the Raft core into `DirectiveFailure.refused`, in etcd/raft's words.
+func reportingRaftErrors<Result>(_ body: () throws(RaftError) -> Result) throws(DirectiveFailure) -> Result {
+  do throws(RaftError) {
+    return try body()
+  } catch {
+    throw .refused(error.etcdDescription)
+  }
+}
+
+/// Runs `body`, converting any other error into `DirectiveFailure.refused`.
 func reportingErrors<Result, Failure: Error & CustomStringConvertible>(
   _ body: () throws(Failure) -> Result
 ) throws(DirectiveFailure) -> Result {

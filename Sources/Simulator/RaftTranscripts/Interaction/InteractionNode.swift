@@ -30,9 +30,9 @@ public struct InteractionNode: Sendable {
   /// Applies committed entries, including configuration changes.
   mutating func apply(_ entries: [Entry]) throws(DirectiveFailure) {
     for entry in entries {
-      let change = try reportingErrors { () throws(RaftError) in try entry.confChange() }
+      let change = try reportingRaftErrors { () throws(RaftError) in try entry.confChange() }
       let confState = try change.map { change throws(DirectiveFailure) in
-        try reportingErrors { () throws(RaftError) in try raft.applyConfChange(change) }
+        try reportingRaftErrors { () throws(RaftError) in try raft.applyConfChange(change) }
       }
       raft.storage.apply(entry, payload: change.map { $0.asV2.context } ?? entry.data, confState: confState)
     }

@@ -62,7 +62,7 @@ extension ClusterModel where Steps == MacroSteps {
 
   mutating func sendSnapshot(_ from: NodeID, _ node: NodeID, _ state: inout SystemState) {
     let leader = summary(state, Int(from) - 1)
-    var message = Message(kind: .snapshot, to: node, from: from, term: Term(leader.term), fastPath: true)
+    var message = Message(kind: .snapshot, to: node, from: from, term: Term(leader.term), fastPath: !bounds.isClassic)
     message.acceptsVotesByID = bounds.options.including(broken)[.votesByID]
     message.snapshot = table.states[Int(state.nodes[Int(from) - 1])].raft.storage.snapshot()
     apply(.message(table.intern(message)), to: node, &state)

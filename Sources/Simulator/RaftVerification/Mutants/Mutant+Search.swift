@@ -16,6 +16,7 @@ extension Mutant {
     case [.voteRequestBeforeDurable], [.leaderAppendAcknowledges]: bounds.hasSlowDisks ? nil : "writes that wait for a slow disk"
     case [.proposalsNeverExpire], [.expiredProposalHandedOver], [.votesNeverExpire]: "proposers that wait for two election timeouts"
     case [.campaignDespitePromise], [.leaseStartsAtResponse], [.restartForgetsPromise], [.transferKeepsLease]: "leases that expire"
+    case [.sharedCommitKeepsTerm]: "pre-votes"
     case [.mergesAcrossTerms]: "several messages handled in one Ready batch"
     default: nil
     }

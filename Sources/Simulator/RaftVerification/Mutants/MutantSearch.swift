@@ -38,7 +38,7 @@ public struct MutantSearch: Hashable, Sendable {
 
 extension MutantSearch {
   /// All predefined searches. If a mutant has several, its scenario is generated from the first.
-  public static let all: [MutantSearch] = unsafe + direct + safe
+  public static let all: [MutantSearch] = unsafe + direct + sharedCommit + safe
 
   private static let unsafe = [
     MutantSearch(.halfIsClassicQuorum, nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 6),
@@ -88,6 +88,25 @@ extension MutantSearch {
     MutantSearch(.releasesWhileClosed, nodes: 4, indexes: 3, log: 4, terms: 2, change: .promote, behind: proposedBehindChange),
     MutantSearch(.countsWithLaggingConfiguration, nodes: 3, indexes: 6, log: 7, terms: 2, change: .joint, behind: grownToThree),
   ]
+
+  private static let sharedCommit: [MutantSearch] = [
+    MutantSearch(.electionSharesFastCommit, nodes: 5, indexes: 2, log: 4, terms: 3, behind: fastCommitShared),
+    MutantSearch(.sharedCommitUnmatched, nodes: 3, indexes: 2, log: 4, terms: 3, behind: unreplicatedAndDeposed),
+  ]
+
+  /// Opening steps for five nodes: x commits on the fast track, S2 learns of that and asks S1 for its vote, and S3, whose log lacks x,
+  /// collects a quorum of votes.
+  private static let fastCommitShared: [ScheduleStep] =
+    [1, 2, 3, 4].map { ScheduleStep(.propose($0, index: 2, value: 0)) }
+    + [
+      .replicate(term: 1, behind: 1, through: 2, to: 2), .campaign(2), .answer(1, candidate: 2), .campaign(3), .answer(4, candidate: 3),
+      .answer(5, candidate: 3),
+    ].map { ScheduleStep($0) }
+
+  /// Opening steps in which S1 appends x without replicating it, and S3 elects S2.
+  private static let unreplicatedAndDeposed: [ScheduleStep] = [
+    .propose(1, index: 2, value: 0), .decide(1), .campaign(2), .answer(3, candidate: 2), .win(2, grants: [3]),
+  ].map { ScheduleStep($0) }
 
   /// Opening steps in which the leader appends a value right after a membership change, and the joining node votes for it.
   private static let proposedBehindChange: [ScheduleStep] = [

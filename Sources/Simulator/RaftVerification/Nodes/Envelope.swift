@@ -8,8 +8,11 @@ struct Envelope: Sendable {
   let to: NodeID
   let term: Term
   let index: LogIndex
+  /// The commit index that the message carries under rule E8, or 0.
+  let sharedCommit: LogIndex
 
   init(_ message: Message) {
     (kind, reject, from, to, term, index) = (message.kind, message.reject, message.from, message.to, message.term, message.index)
+    sharedCommit = message.commitPosition?.index ?? 0
   }
 }

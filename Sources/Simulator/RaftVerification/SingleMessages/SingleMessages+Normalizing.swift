@@ -19,6 +19,9 @@ extension SingleMessages {
   private static func isIgnored(_ message: Envelope, _ receiver: NodeSummary, _ broken: BrokenRules) -> Bool {
     let term = Int(message.term.value)
     if broken.acceptsOlderTerm(of: .fastVote) && message.kind == .fastVote { return false }
+    // Rule E8: a message of any term can raise the commit index, which a slow disk can lose again.
+    let commitAfterCrash: Int = receiver.isDiskSlow ? 1 : receiver.commit
+    if Int(message.sharedCommit) > commitAfterCrash { return false }
     if term != receiver.term { return term < receiver.termAfterCrash }
     // The receiver's term is not durable yet, so a crash could revert it.
     if term > receiver.termAfterCrash { return false }

@@ -27,13 +27,14 @@ public struct SoakSeed: Sendable {
   /// Runs the schedule for a seed. Violations found by `ignoredCheckers` do not stop the run.
   public init(
     seed: UInt64, eventCount: Int, nodeCount: Int? = nil, fastPath: Bool = true, options: OptionalSettings = [],
-    mutants: [Mutant] = [], ignoredCheckers: [String] = []
+    isRecommended: Bool = false, mutants: [Mutant] = [], ignoredCheckers: [String] = []
   ) {
     self.seed = seed
     self.ignoredCheckers = ignoredCheckers
     let count = nodeCount ?? Self.nodeCounts[Int(seed % UInt64(Self.nodeCounts.count))]
     var schedule = RandomSchedule(
-      seed: seed, nodeCount: count, fastPath: fastPath, options: options, mutants: mutants, ignoredCheckers: ignoredCheckers)
+      seed: seed, nodeCount: count, fastPath: fastPath, options: options, isRecommended: isRecommended, mutants: mutants,
+      ignoredCheckers: ignoredCheckers)
     schedule.run(eventCount: eventCount)
     self.schedule = schedule
     self.eventCount = schedule.inputs.count

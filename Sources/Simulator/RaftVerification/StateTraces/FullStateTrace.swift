@@ -25,6 +25,7 @@ public struct FullStateTrace: Hashable, Sendable {
     let heading = StateTraceValue([
       "trace": Self.version, "fast": .truth(settings.fastPath), "leases": .truth(settings.readMethod != .quorum),
       "voters": StateTraceValue(cluster.storedConfState.voters), "merges": settings.options[.mergeMessages] ? .truth(true) : nil,
+      "sharesCommit": settings.options[.shareCommit] ? .truth(true) : nil,
       "bounded": settings.options[.boundProposals] ? .truth(true) : nil,
     ])
     lines = [heading] + buffer.take().map { $0.value }

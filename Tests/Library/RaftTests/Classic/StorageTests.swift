@@ -95,7 +95,7 @@ import Testing
     #expect("\(StorageError.unavailable)" == "requested entry at index is unavailable")
     #expect("\(StorageError.snapshotOutOfDate)" == "requested index is older than the existing snapshot")
     #expect("\(StorageError.snapshotTemporarilyUnavailable)" == "snapshot is temporarily unavailable")
-    #expect("\(RaftError.proposalDropped(.noLeader))" == "raft proposal dropped")
+    #expect("\(RaftError.proposalDropped(.noLeader))" == "raft proposal dropped: there is no leader")
     #expect("\(RaftError.stepLocalMessage)" == "raft: cannot step raft local message")
     #expect("\(RaftError.stepPeerNotFound)" == "raft: cannot step as peer not found")
     #expect("\(RaftError.stopped)" == "raft: stopped")

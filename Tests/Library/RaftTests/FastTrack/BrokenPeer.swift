@@ -39,7 +39,9 @@ struct BrokenPeer {
     case 3: message.logTerm = Term(number(near: term.value))
     case 4: message.index = number(near: last)
     case 5: message.commit = number(near: last)
-    case 6: message.fastCommit = number(near: last)
+    case 6:
+      message.fastCommit = number(near: last)
+      message.commitPosition = EntryPosition(term: message.logTerm, index: message.fastCommit)
     case 7: message.rejectHint = number(near: last)
     case 8: message.reject.toggle()
     case 9: message.fastPath.toggle()

@@ -73,6 +73,7 @@ struct FuzzEpisode {
       config.mergesMessages = seed % 7 < 3
       config.boundsProposals = seed % 11 < 5
       config.commitsDirectly = seed % 4 < 2
+      config.sharesCommitInElections = seed % 13 < 6
       config.recordsDecisions = false
       config.seed = config.id.value &+ seed
     }

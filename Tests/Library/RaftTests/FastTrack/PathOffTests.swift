@@ -124,11 +124,11 @@ private struct Twins {
     }
   }
 
-  /// Returns the message as a peer with the fast track enabled would send it.
+  /// Adds fast-track fields. A leader's message does not get the flag itself, because it would then be rejected.
   private mutating func decorate(_ message: Message) -> Message {
     decorated += 1
     var message = message
-    message.fastPath = true
+    message.fastPath = ![.append, .heartbeat, .snapshot].contains(message.kind)
     if message.kind == .append || message.kind == .heartbeat { message.fastCommit = message.commit + UInt64(random.below(5)) }
     if message.kind == .voteResponse {
       message.entries = [entry(at: 2), entry(at: 3)]

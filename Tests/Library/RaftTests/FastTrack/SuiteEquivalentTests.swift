@@ -82,7 +82,8 @@ import Testing
     #expect(payloads(cluster, 1) == [[7]] && payloads(cluster, 2) == [[7]])
     #expect(cluster[1].status.progress[3]?.match == 0 && cluster[1].fastStatus.fast == 0)
     let term = cluster[1].basicStatus.hardState.term
-    try cluster[3].campaign()
+    #expect(cluster[3].haltReason != nil)
+    try cluster[1].step(Message(kind: .vote, to: 1, from: 3, term: term + 1, logTerm: term, index: 9))
     try cluster.settle()
     #expect(cluster[1].basicStatus.hardState.term == term && cluster[1].basicStatus.softState.role == .leader)
   }

@@ -16,7 +16,7 @@ enum NotEncoded {
     "Replica.snapshotRequest": taken,
     "RaftLog.readPause": "no simulated disk fails to read",
     "Replica.tracker.inflightMessagesMax": setting, "Replica.tracker.inflightBytesMax": setting,
-    "RawNode<MemoryStorage>.isAsync": setting,
+    "RawNode<MemoryStorage>.isAsync": setting, "RawNode<MemoryStorage>.slotCheck": "inactive in simulated nodes",
     "RaftLog.applyingSizeMax": setting,
     "RaftLog.storage": "a box; the storage in it is compared by itself", "Unstable.termBefore": "follows from what is stored",
     "SelfApprovedSlots.keepsFormer": setting, "SelfApprovedSlots.writeCountLast": room,

@@ -1,7 +1,7 @@
 /// The fields that a node's fingerprint in `fastraft explore` may ignore, each with the reason.
 enum NotInNodeFingerprint {
   static let reasons = [
-    "raft.isAsync": setting, "raft.replica.broken": setting,
+    "raft.isAsync": setting, "raft.replica.broken": setting, "raft.slotCheck": "inactive in a search",
     "raft.previousSoftState": settled, "raft.previousHardState": settled, "raft.stepsOnAdvance": settled,
     "raft.replica.messages": settled, "raft.replica.messagesAfterAppend": settled,
     "raft.replica.readStates": settled, "raft.replica.fastOutcomes": settled,

@@ -78,7 +78,7 @@ struct StateEncodingTests {
     String?("stopped") as Any, CrashPoint?(.beforeWrite) as Any, Snapshot?(Snapshot(index: 3, term: 1)) as Any,
     passedProposals, freshSlot, FreshSlots(), lossyLinks, [NodeSetting(.preVote, 1), NodeSetting(.inflightBytes, 5)],
     ConfState?(ConfState()) as Any, UInt32(7), EntryKind.confChange,
-    SlotWrite.insert(Entry(index: 9)), CampaignVotes(),
+    SlotWrite.insert(Entry(index: 9)), CampaignVotes(), EntryPosition?(EntryPosition(term: 1, index: 2)) as Any,
   ]
 
   /// Stored as a `Result` so that a setup error fails every test.

@@ -11,6 +11,12 @@ struct EventAnalysis {
 
   private var context: EventContext { record.context }
 
+  /// Whether the event delivers a commit index in an election (rule E8), whose sender need not be a leader.
+  private var deliversSharedCommit: Bool {
+    guard case .delivered(let item)? = record.facts.first else { return false }
+    return item.message.commitPosition != nil
+  }
+
   /// The event's lines: first the input, then its effects, then any safety violations.
   var lines: [LineClaims] {
     var lines: [LineClaims] = record.facts.isEmpty ? [LineClaims(subject: .input(record.input))] : []
@@ -89,6 +95,7 @@ struct EventAnalysis {
     case .decision(let node, .readIndexed(let index, _)): return heldRead(for: index, at: node)
     case .denied(let node, .leads): return replaced(node)
     case .persisted(let node, _, _) where context.lyingDisks.contains(node): return [.lyingDisk(node: node)]
+    case .decision(_, .frontiersLearned) where deliversSharedCommit: return []
     case .decision(_, .entriesCut(let leader, _, _)), .decision(_, .slotReplaced(_, _, let leader)),
       .decision(_, .frontiersLearned(let leader, _, _)):
       return formerLeader(leader, orReplaced: true)

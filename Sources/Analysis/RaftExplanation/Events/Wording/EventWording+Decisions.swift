@@ -62,6 +62,11 @@ extension EventWording {
       return line(node, text, .refused, .r7)
     case .entriesCut(let leader, let positions, let contents): return entriesCut(node, leader, positions, contents)
     case .committedClassic(let from, let to, let count): return committedClassic(node, from + 1, to, count)
+    case .frontiersLearned(let sender, let commit, _) where message?.commitPosition != nil:
+      let source: String = message?.reject == true ? "refusal" : "request"
+      let text: String = "learns from \(nodeName(sender))'s \(source) that the log is committed up to index \(commit)"
+      return line(node, text, .leaderApproved, .e8)
+        .inGeneral("\(name) has the same entry at index \(commit), so the two logs are identical up to there.")
     case .frontiersLearned(let leader, let commit, var fast):
       // The fast commit index may come from the node's own count, and need not stand for a fast quorum.
       if explainer.isCommittedDirectly(fast, before: event) { fast = min(fast, message?.fastCommit ?? 0) }

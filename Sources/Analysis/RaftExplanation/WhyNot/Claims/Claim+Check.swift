@@ -158,6 +158,8 @@ extension Claim {
       // The claim holds only if `viewer` has a newer configuration than `node`, so also check that `viewer` has applied more of the log.
       guard let own = cluster.replica(of: node), let other = cluster.replica(of: viewer) else { return false }
       return cluster.isVoter(node, at: viewer) && !cluster.isVoter(node, at: node) && other.log.applied > own.log.applied
+    case .unawareOfChange(let node, _, _, _): return cluster.unawarenessOfChange(at: node) == self
+    case .commitNotShared: return cluster.nodes.allSatisfy { $0.raft?.replica.config.sharesCommitInElections != true }
     case .pendingChange(let node, let index, let change, let isCommitted):
       guard let entry = cluster.pendingChange(at: node)?.entry else { return false }
       return entry.index == index && EntryValue(entry) == change && isCommitted == (cluster.commits[index]?.entry.data == entry.data)

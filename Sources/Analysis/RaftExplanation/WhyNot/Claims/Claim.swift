@@ -94,6 +94,10 @@ indirect enum Claim: Hashable, Sendable {
   case voterElsewhere(node: NodeID, viewer: NodeID)
   /// The node counts votes among `voters`, because it has yet to apply a membership change that `viewer` has applied.
   case olderConfiguration(node: NodeID, voters: [NodeID], viewer: NodeID)
+  /// The node would win an election if it knew that the membership change at `index` is committed. `isVoter` is its own, outdated view.
+  case unawareOfChange(node: NodeID, index: LogIndex, change: EntryValue, isVoter: Bool)
+  /// Only a leader tells a node of a commit, because elections do not carry the commit index (rule E8).
+  case commitNotShared
   case pendingChange(node: NodeID, index: LogIndex, change: EntryValue, isCommitted: Bool)
   case votersAfterChange(leader: NodeID, incoming: [NodeID], outgoing: [NodeID])
   case explicitJoint(leader: NodeID)

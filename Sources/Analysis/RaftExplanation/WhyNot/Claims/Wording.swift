@@ -185,6 +185,12 @@ struct Wording {
       (node, "counts votes in an older configuration (\(nodeNames(voters))): it has not applied a change that \(nodeName(viewer)) has")
     case .voterElsewhere(let node, let viewer):
       (node, "is a voter in \(nodeName(viewer))'s configuration, but has not applied that change yet")
+    case .unawareOfChange(let node, let index, let change, isVoter: true):
+      (node, "could win under the new membership, but does not know that index \(index), \(change.phrase), is committed")
+    case .unawareOfChange(let node, let index, _, isVoter: false):
+      (node, "has a log that could win, but does not know that it is a voter: it has not learned that index \(index) is committed")
+    case .commitNotShared:
+      (nil, "only a leader would pass that on. With the setting `share-commit`, or `recommended`, elections do too")
     case .pendingChange(let node, let index, let change, let isCommitted):
       (
         nil,

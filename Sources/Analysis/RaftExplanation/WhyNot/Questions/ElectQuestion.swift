@@ -9,6 +9,12 @@ struct ElectQuestion: Question {
   private var goal: Goal { Goal(subject: .elect(id)) }
 
   func investigate() -> Findings {
+    var findings: Findings = investigateNode()
+    if findings.status == .pending { addMembershipDeadlock(to: &findings) }
+    return findings
+  }
+
+  private func investigateNode() -> Findings {
     guard let node = cluster.node(id) else { return Findings(goal: goal, status: .impossible, summary: [.noSuchNode(node: id)]) }
     var findings: Findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)], rule: .r1)
     guard let replica = node.raft?.replica else {

@@ -123,6 +123,7 @@ extension Question {
     var findings: Findings = findings
     findings.summary += (cluster.leader.map(lostLeadership) ?? [.noLeader] + lastLeader(unlessIn: findings.summary)) + elections
     if case .noLeaderToFollow? = findings.summary.first { findings.summary.removeAll { $0 == .noLeader } }
+    addMembershipDeadlock(to: &findings)
     if findings.search.ways.isEmpty { findings.search = findings.goal.search(in: cluster) }
     guard findings.search.isStuck && !cluster.isTooBusyToSearch else { return findings }
     if let election = ElectQuestion.electionThatCommits(findings.goal, in: cluster) {

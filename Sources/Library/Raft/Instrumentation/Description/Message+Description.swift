@@ -23,6 +23,7 @@ extension Message {
     var text = ""
     if reject { text += " Rejected (Hint: \(rejectHint))" }
     if commit != 0 { text += " Commit:\(commit)" }
+    if let commitPosition { text += " Committed:\(commitPosition.term)/\(commitPosition.index)" }
     if fastCommit != 0 { text += " Fast:\(fastCommit)" }
     if wantsDirectCommit { text += " Direct" }
     if isCopy { text += " Copy" }

@@ -356,4 +356,13 @@ package enum BrokenRule: String, CaseIterable, Hashable, Sendable {
   case compactionEndsProposal
   /// Breaks E7.3: the leader reports every proposal for a compacted index as lost.
   case compactedProposalCalledLost
+
+  // MARK: The commit index in elections
+
+  /// Breaks E8: vote requests and their rejections carry the fast commit index.
+  case electionSharesFastCommit
+  /// Breaks E8: a node takes another's commit index without comparing the entry's term.
+  case sharedCommitUnmatched
+  /// Breaks E8: a node takes the commit index from a pre-vote, but stays in a term below the sender's.
+  case sharedCommitKeepsTerm
 }

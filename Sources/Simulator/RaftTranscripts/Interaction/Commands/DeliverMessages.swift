@@ -71,7 +71,7 @@ extension InteractionEnvironment {
     do throws(RaftError) {
       try nodes[Int(message.to) - 1].raft.step(message)
     } catch {
-      output.write("\(error)\n")
+      output.write("\(error.etcdDescription)\n")
     }
   }
 }

@@ -4,13 +4,13 @@ extension InteractionEnvironment {
   /// `campaign 1`: starts an election at the node.
   mutating func campaign(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive)
-    try reportingErrors { () throws(RaftError) in try nodes[position].raft.campaign() }
+    try reportingRaftErrors { () throws(RaftError) in try nodes[position].raft.campaign() }
   }
 
   /// `forget-leader 1`: makes the node forget its leader, so that it can vote for another candidate.
   mutating func forgetLeader(_ directive: Directive) throws(DirectiveFailure) {
     let position = try firstPosition(directive)
-    try reportingErrors { () throws(RaftError) in try nodes[position].raft.forgetLeader() }
+    try reportingRaftErrors { () throws(RaftError) in try nodes[position].raft.forgetLeader() }
   }
 
   /// `transfer-leadership from=1 to=4`: asks node 1 to transfer leadership to node 4.

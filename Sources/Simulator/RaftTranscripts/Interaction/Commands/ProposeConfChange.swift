@@ -16,9 +16,9 @@ extension InteractionEnvironment {
         }
       }
     }
-    let changes = try reportingErrors { () throws(RaftError) in try ConfChangeSingle.list(parsing: directive.input) }
+    let changes = try reportingRaftErrors { () throws(RaftError) in try ConfChangeSingle.list(parsing: directive.input) }
     let change = try usesVersion1 ? version1(changes, transition, directive) : .v2(ConfChangeV2(transition: transition, changes: changes))
-    _ = try reportingErrors { () throws(RaftError) in try nodes[position].raft.proposeConfChange(change) }
+    _ = try reportingRaftErrors { () throws(RaftError) in try nodes[position].raft.proposeConfChange(change) }
   }
 
   private func transition(_ name: String) throws(DirectiveFailure) -> ConfChangeTransition {

@@ -7,7 +7,7 @@ extension InteractionEnvironment {
     guard directive.arguments.count == 2, directive.arguments[1].values == nil else {
       throw .malformed(directive.error("expected a node and a word to propose"))
     }
-    _ = try reportingErrors { () throws(RaftError) in try nodes[position].raft.propose(Array(directive.arguments[1].key.utf8)) }
+    _ = try reportingRaftErrors { () throws(RaftError) in try nodes[position].raft.propose(Array(directive.arguments[1].key.utf8)) }
   }
 
   /// `report-unreachable 1 2`: reports to node 1 that node 2 is unreachable.

@@ -1,0 +1,37 @@
+import Raft
+import RaftSession
+import RaftSimulation
+import RaftVerification
+import TestSupport
+import Testing
+
+@Suite("Searches and random schedules check the commit index in elections (E8)") struct SharedCommitCheckTests {
+  @Test(
+    "A search catches the mutant, in a schedule that is safe without it", arguments: ["electionSharesFastCommit", "sharedCommitUnmatched"])
+  func mutants(name: String) throws {
+    let search = try #require(MutantSearch.all.first { $0.mutant.name == name })
+    var explorer = Explorer(bounds: search.bounds, mutants: [search.mutant], prefix: search.prefix)
+    explorer.explore(states: .max, statesMax: 20_000)
+    let found = try #require(explorer.report.counterexample)
+    var bounds = search.bounds
+    bounds.options = [.shareCommit]
+    #expect(Explorer(bounds: bounds, prefix: found.schedule).report.counterexample == nil)
+  }
+
+  @Test("Random schedules pass with the recommended settings, although some replace a majority of the voters") func soak() {
+    let seeds = Seeds.range(usual: 100, sample: 16).map { SoakSeed(seed: $0, eventCount: 500, isRecommended: true) }
+    #expect(seeds.compactMap(\.failure) == [])
+    let changeCounts = seeds.flatMap(\.schedule.inputs).map { if case .joint(let joint) = $0 { joint.changes.count } else { 0 } }
+    #expect(changeCounts.contains { $0 > 2 })
+  }
+
+  @Test("The word recommended configures nodes as the library does, and is stored as the settings that it stands for") func word() throws {
+    let settings = try ScenarioSettings.parse("cluster nodes=3 recommended")
+    #expect(ScenarioSettings.text(of: settings) == "cluster nodes=3 seed=1 fast prevote checkquorum yields tuned direct share-commit")
+    let simulated = try #require(Cluster(settings: settings).running(1)?.replica.config)
+    var recommended = Config.recommended(id: 1)
+    recommended.seed = simulated.seed
+    recommended.recordsDecisions = simulated.recordsDecisions
+    #expect(try RawNode(config: recommended, storage: MemoryStorage()).replica.config == simulated)
+  }
+}
