@@ -50,6 +50,7 @@ import Testing
     try example.write(to: directory.appending(path: "Sources/hello/main.swift"), atomically: true, encoding: .utf8)
     let output = try run(["swift", "run", "--disable-dependency-cache", "--quiet", "hello"], in: directory)
     #expect(Set(output.split(separator: "\n")).isSuperset(of: ["node 1: hello", "node 2: hello", "node 3: hello"]))
+    #expect(output.contains("index 8 was committed on the fast track"))
     let checkouts = try? FileManager.default.contentsOfDirectory(atPath: directory.appending(path: ".build/checkouts").path)
     #expect(checkouts == ["fastraft"])
     try refusesMistakes(in: directory)

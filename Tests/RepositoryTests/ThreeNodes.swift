@@ -4,10 +4,8 @@ import Raft
 func threeNodesAgree() throws -> [[String]] {
   let peers = (1...3).map { Peer(id: $0) }
   var nodes = try peers.map { peer in
-    var config = Config(id: peer.id)
+    var config = Config.recommended(id: peer.id)  // with the fast track; Config(id:) behaves like etcd/raft
     config.seed = peer.id.value  // each node draws its own election timeouts
-    config.enableFastPath = true  // must be the same on every node; if false, the node behaves like etcd/raft
-    config.tune()  // the optional settings, which new clusters should use
     var node = try RawNode(config: config, storage: MemoryStorage())
     try node.bootstrap(peers: peers)
     return node

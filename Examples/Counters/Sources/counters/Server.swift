@@ -35,13 +35,9 @@ actor Server {
     try machine.restore(log.snapshot())
     self.machine = machine
 
-    var config = Config(id: id)
+    var config = Config.recommended(id: id)
     config.applied = machine.appliedIndex
-    config.preVote = true
-    config.checkQuorum = true
-    config.stepDownOnRemoval = true
     config.enableFastPath = options.usesFastTrack
-    config.tune()
     if log.lastIndex() == 0 && options.founders.contains(id) {
       node = try Node.start(config: config, storage: log, peers: options.founders.map { Peer(id: $0) })
     } else {

@@ -27,6 +27,12 @@ struct AsynchronousServer {
 
   mutating func propose(_ payload: [UInt8]) throws -> UInt64 { tracker.follow(try node.propose(payload), payload: payload) }
 
+  /// Call this at a regular interval. The tracker gives up on proposals that were dropped without notice.
+  mutating func tick() {
+    node.tick()
+    answers += tracker.tick()
+  }
+
   /// Handles a message from the network.
   mutating func receive(_ message: Message) {
     // A snapshot must not overtake a membership change that the apply thread has been given. The leader will send it again.
@@ -83,7 +89,14 @@ struct AsynchronousServer {
   /// Steps the responses addressed to this node, and sends the rest over the network.
   private mutating func deliver(_ responses: [Message]) throws {
     for response in responses {
-      if response.to == node.basicStatus.id { try node.step(response) } else { outbox.append(response) }
+      guard response.to == node.basicStatus.id else {
+        outbox.append(response)
+        continue
+      }
+      // A leader that has removed itself rejects its own acknowledgements, which it no longer needs.
+      do { try node.step(response) } catch {
+        if error != .stepPeerNotFound { throw error }
+      }
     }
   }
 }

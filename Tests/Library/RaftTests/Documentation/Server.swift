@@ -27,6 +27,12 @@ struct Server {
   /// Proposes a client's request, and returns the ID that will identify its outcome in `answers`.
   mutating func propose(_ payload: [UInt8]) throws -> UInt64 { tracker.follow(try node.propose(payload), payload: payload) }
 
+  /// Call this at a regular interval. The tracker gives up on proposals that were dropped without notice.
+  mutating func tick() {
+    node.tick()
+    answers += tracker.tick()
+  }
+
   /// Processes all pending `Ready`s. Call this after every tick, message and proposal.
   ///
   /// If a write fails, the `Ready` is lost and the node cannot continue. Discard the node and create a new one from storage.

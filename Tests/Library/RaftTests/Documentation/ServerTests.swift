@@ -4,9 +4,8 @@ import Testing
 /// Runs the example loops from the documentation on a custom storage.
 @Suite("The example loops from the documentation") struct ServerTests {
   private static func config(_ id: NodeID, fast: Bool, life: UInt64 = 0) -> Config {
-    var config = Config(id: id)
+    var config = Config.recommended(id: id)
     config.enableFastPath = fast
-    if fast { config.tune() }
     config.seed = id.value + 100 * life
     return config
   }
@@ -33,7 +32,7 @@ import Testing
 
   private func tick(_ servers: inout [Server], _ count: Int = 1) throws {
     for _ in 0..<count {
-      for place in servers.indices { servers[place].node.tick() }
+      for place in servers.indices { servers[place].tick() }
       try settle(&servers)
     }
   }
@@ -79,6 +78,46 @@ import Testing
     #expect(servers[0].application.lines.contains("later"))
   }
 
+  @Test("A client is answered although its forwarded proposal was dropped", arguments: [false, true])
+  func droppedProposal(fast: Bool) throws {
+    var servers = try Self.servers(fast: fast)
+    try tick(&servers, 30)
+    let follower = try #require(servers.firstIndex { $0.node.basicStatus.softState.role == .follower })
+    let number = try servers[follower].propose(Array("dropped".utf8))
+    try servers[follower].processReady()
+    servers[follower].outbox = []
+    try tick(&servers, 100)
+    #expect(servers[follower].answers.map(\.0) == [number])
+    #expect(servers[follower].answers.map(\.1) == [.unknown])
+  }
+
+  @Test("The asynchronous loop survives a leader that removes itself while it is writing", arguments: [false, true])
+  func removedLeader(fast: Bool) throws {
+    let start = StorageWrite(
+      hardState: HardState(term: 1, commit: 1), snapshot: Snapshot(confState: ConfState(voters: [1, 2, 3]), index: 1, term: 1))
+    var servers = try (1...3).map { (id: NodeID) in
+      var config = Self.config(id, fast: fast)
+      config.asyncStorageWrites = true
+      return try AsynchronousServer(config: config, storage: RecordStorage(records: [start]))
+    }
+    try servers[0].node.campaign()
+    for round in 0..<120 {
+      if round == 20 { try servers[0].node.proposeConfChange(.v1(ConfChange(kind: .removeNode, node: 1))) }
+      if round > 20 { _ = try? servers[0].propose(Array("\(round)".utf8)) }
+      for place in servers.indices {
+        if round > 40 { servers[place].tick() }
+        servers[place].processReady()
+        try servers[place].applyOne()
+        while !servers[place].appendQueue.isEmpty { try servers[place].writeOne() }
+        let messages = servers[place].outbox
+        servers[place].outbox = []
+        for message in messages { servers[Int(message.to) - 1].receive(message) }
+      }
+    }
+    #expect(servers[0].application.members.voters == [2, 3])
+    #expect([2, 3].contains(servers[1].leader))
+  }
+
   @Test("The asynchronous loop works whichever thread is slow", arguments: [false, true])
   func asynchronous(fast: Bool) throws {
     let start = StorageWrite(
@@ -102,7 +141,7 @@ import Testing
       servers[place].processReady()
       if random.below(2) == 0 { try servers[place].writeOne() }
       if random.below(3) == 0 { try servers[place].applyOne() }
-      if round % 20 == 0 { for place in servers.indices { servers[place].node.tick() } }
+      if round % 20 == 0 { for place in servers.indices { servers[place].tick() } }
       if round > 2_000 && round % 20 == 0 && servers[place].leader != noNode {
         number += 1
         _ = try? servers[place].propose(Array("\(number)".utf8))
