@@ -13,7 +13,7 @@ struct ScheduleReaderTests {
     "break-m3", "break-m10", "break-m15", "break-m18", "break-m19", "break-m20", "break-m21", "break-m22c", "break-m23", "break-m24",
     "break-m25", "break-m26", "break-m26-fast", "break-m26-two-lives",
     "break-fast-despite-inherited-conf-change", "break-former-slot-content-wins", "break-older-writes-count-by-index",
-    "break-repeated-grant-without-hints",
+    "break-repeated-grant-without-hints", "break-election-shares-fast-commit",
     "break-acknowledgement-before-durable", "break-commit-by-union", "break-inherited-conf-changes-forgotten", "break-logs-not-compared",
     "break-older-terms-committed-by-count", "break-reads-unconfirmed", "break-vote-forgotten",
   ]

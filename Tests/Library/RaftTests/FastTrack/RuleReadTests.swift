@@ -73,7 +73,9 @@ import Testing
     let before = script[.b].replica.hardState
     var message = Message(kind: kind, to: .b, from: .c, term: 8, logTerm: 7, index: 5)
     message.snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3]), index: 5, term: 7)
-    try script[.b].step(message)
+    let isFromLeader = [.append, .heartbeat, .snapshot].contains(kind)
+    let errors = script[.b].step(batch: [message])
+    #expect(errors.count == (isFromLeader ? 1 : 0))
     try script.observe()
     #expect(script[.b].replica.hardState == before && script.role(.b) == .follower && script.slots(.b) == "")
     #expect(script.decisions(.b).contains { if case .messageIgnored(kind, .c, _) = $0 { true } else { false } })
