@@ -33,6 +33,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"runtime"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -44,14 +45,19 @@ import (
 //
 //	func (rf *Raft) traceState() TraceState {
 //		return TraceState{
-//			Role: []string{"follower", "candidate", "leader"}[rf.role],
+//			IsFollower: rf.role == Follower, IsCandidate: rf.role == Candidate, IsLeader: rf.role == Leader,
 //			Term: rf.currentTerm, Vote: rf.votedFor, Commit: rf.commitIndex,
 //			Log: rf.log, HasPlaceholder: true,
 //		}
 //	}
 type TraceState struct {
-	Role               string
-	Term, Vote, Commit int // Vote is -1 if the node has not voted.
+	IsFollower, IsCandidate, IsLeader bool
+	// Role is the role's name, such as "leader". It counts only if none of the flags is set.
+	Role         string
+	Term, Commit int
+	// Vote is a peer's number, as an integer or a string, a pointer to that, or an element of peers.
+	// A nil pointer, "" and a number that no peer has, such as -1, mean no vote.
+	Vote interface{}
 	// Log is a slice of the entries after the snapshot.
 	Log interface{}
 	// HasPlaceholder says that the first element of Log, if there is one, is not a real entry.
@@ -337,6 +343,11 @@ func (n *traceNode) printChanges() {
 		return
 	}
 	now, old := n.raft.traceState(), n.state
+	now.Role = now.roleName()
+	if now.Vote != nil {
+		// This copies the vote, because what a pointer points to may change.
+		now.Vote = n.peerNumber(reflect.ValueOf(now.Vote))
+	}
 	log := reflect.ValueOf(now.Log)
 	if now.HasPlaceholder && log.IsValid() && log.Len() > 0 {
 		log = log.Slice(1, log.Len())
@@ -347,7 +358,11 @@ func (n *traceNode) printChanges() {
 	}
 	var events []traceFields
 	if !n.hasPrinted || now.Role != old.Role || now.Term != old.Term || now.Vote != old.Vote || now.Commit != old.Commit {
-		events = append(events, traceFields{"event": "state", "role": now.Role, "term": now.Term, "vote": now.Vote, "commit": now.Commit})
+		state := traceFields{"event": "state", "role": now.Role, "term": now.Term, "commit": now.Commit}
+		if now.Vote != nil {
+			state["vote"] = now.Vote
+		}
+		events = append(events, state)
 	}
 	hasMoved := !n.hasPrinted || now.SnapshotIndex != old.SnapshotIndex
 	if hasMoved {
@@ -365,6 +380,42 @@ func (n *traceNode) printChanges() {
 	if len(events) > 0 {
 		n.print(events...)
 	}
+}
+
+func (s TraceState) roleName() string {
+	switch {
+	case s.IsLeader:
+		return "leader"
+	case s.IsCandidate:
+		return "candidate"
+	case s.IsFollower:
+		return "follower"
+	}
+	return s.Role
+}
+
+// peerNumber returns the peer that a vote is for, or -1.
+func (n *traceNode) peerNumber(vote reflect.Value) int64 {
+	number := int64(-1)
+	switch kind := vote.Kind(); {
+	case kind == reflect.Ptr && vote.IsNil():
+	case vote.Type() == reflect.TypeOf(&TracedEnd{}):
+		number = int64(vote.Interface().(*TracedEnd).to)
+	case kind == reflect.Ptr:
+		return n.peerNumber(vote.Elem())
+	case kind == reflect.String:
+		if parsed, err := strconv.ParseInt(vote.String(), 10, 64); err == nil {
+			number = parsed
+		}
+	case kind >= reflect.Int && kind <= reflect.Uint64:
+		number = traceInt(vote)
+	default:
+		panic("lab_trace.go: Vote must be a peer's number or a pointer to one, but its type is " + vote.Type().String())
+	}
+	if number < 0 || number >= int64(len(n.raft.peers)) {
+		return -1
+	}
+	return number
 }
 
 // hasSavedSnapshot reports whether the persister has a snapshot, or true if it cannot be found.

@@ -131,6 +131,46 @@ struct OpenTraceTests {
     }
   }
 
+  /// Ways to declare the roles and the vote, and the statement that votes for node 1.
+  private static let declarations: [(types: String, vote: String)] = [
+    ("type Role int32; const ( Leader Role = iota + 1; Follower; Candidate ); type Vote = int; const nobody = -1", "rf.votedFor = 1"),
+    (
+      #"type Role = string; const ( Follower = "F"; Candidate = "C"; Leader = "L" ); type Vote = *int; var nobody Vote"#,
+      "rf.votedFor = new(int); *rf.votedFor = 1"
+    ),
+  ]
+
+  @Test("The manual's recipe suits any declaration", .enabled(if: program("go") != nil, "go is not installed"), arguments: declarations)
+  func recipe(types: String, vote: String) throws {
+    let manual = try SourceTree.text("Documentation/Traces.md")
+    let recipe = try #require(manual.firstMatch(of: /(?s)func \(rf \*Raft\) traceState.*?\n\}\n/)).output
+    let files = try TemporaryFiles()
+    try files.write(
+      try SourceTree.text("Documentation/emitters/lab_trace.go").replacing("package raft", with: "package main"), to: "trace.go")
+    try files.write(
+      """
+      package main
+
+      \(types)
+      type Raft struct { mu TracedMutex; peers []*TracedEnd; role Role; votedFor Vote; currentTerm, commitIndex int; log []struct{ Term int } }
+      type End struct{}
+
+      func (*End) Call(string, interface{}, interface{}) bool { return false }
+      func (rf *Raft) change(body func()) { rf.mu.Lock(); body(); rf.mu.Unlock() }
+
+      \(recipe)
+      func main() {
+        rf, applied := &Raft{role: Follower, votedFor: nobody}, make(chan int)
+        rf.trace([]*End{{}, {}}, 1, &applied)()
+        rf.change(func() { rf.role, rf.currentTerm = Candidate, 1; \(vote) })
+        rf.change(func() { rf.role = Leader })
+      }
+      """, to: "main.go")
+    let result = try runGo(in: files)
+    let states = result.output.matches(of: /"role":"(\w+)".*"vote":(-?\d+)/).map { "\($0.1) \($0.2)" }
+    #expect(states == ["follower -1", "candidate 1", "leader 1"], "\(result)")
+  }
+
   @Test("The lab's emitter follows nodes that are processes", .enabled(if: program("go") != nil, "go is not installed"))
   func labProcesses() throws {
     let files = try TemporaryFiles()

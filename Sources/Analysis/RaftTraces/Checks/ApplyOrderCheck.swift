@@ -67,6 +67,8 @@ struct ApplyOrderCheck {
       // A thread of the killed node may carry on where it was.
       if killedIndex == index - 1 && isOutOfReach(index, current.state, progress) {
         killedIndex = index
+        // A snapshot may just as well be this incarnation's own, so it is unknown which entry comes next.
+        if replay.appliesSnapshot(current) { progress.index = nil }
         continue
       }
       let isSnapshot = replay.appliesSnapshot(current)
@@ -142,9 +144,11 @@ struct ApplyOrderCheck {
     if isSnapshot || progress.isSnapshot {
       // Some services reject a snapshot that is older than their state, or an entry that a snapshot covers.
       let endsTest = history.nearest(.apply, from: line, direction: 1) == nil && replay.end - position < Self.finalEvents
-      certainty = findings.certainty(of: endsTest ? .lasting : .temporary)
+      certainty = findings.certainty(of: endsTest ? .lasting(from: position) : .temporary)
     }
-    findings.add(isSnapshot ? .snapshotForward : .applyInOrder, certainty, at: position, node: node, index: index) {
+    // After an old snapshot, the entry that is due next no longer fits.
+    let entries = index...(isSnapshot ? last + 1 : last)
+    findings.add(isSnapshot ? .snapshotForward : .applyInOrder, certainty, at: position, node: node, index: index, entries: entries) {
       let what = isSnapshot ? "a snapshot up to index \(index)" : "entry \(index)"
       var earlier = index == last ? "it already" : "entry \(last)"
       if progress.isSnapshot { earlier = "a snapshot up to index \(last)" }
@@ -162,8 +166,9 @@ struct ApplyOrderCheck {
   private func reportSkip(_ progress: Progress, _ node: Node, _ findings: inout Findings) {
     guard let (index, line) = progress.skip else { return }
     let reason = applied.contains(index) ? "which other nodes apply" : "which holds a command"
-    findings.add(.applyInOrder, at: replay[node].lines[line].position, node: node, index: index) {
-      "\(replay.subject(node)) applied entry \(replay[node][line].applied ?? 0) and skipped entry \(index), \(reason)."
+    let next = replay[node][line].applied ?? index
+    findings.add(.applyInOrder, at: replay[node].lines[line].position, node: node, index: index, entries: index...next) {
+      "\(replay.subject(node)) applied entry \(next) and skipped entry \(index), \(reason)."
     }
   }
 

@@ -79,7 +79,8 @@ struct DurabilityCheck {
     guard !window.isCutShort, (line...window.lines.upperBound).allSatisfy({ replay.logs.log(history[$0].log, lacks: promise.index) }) else {
       return
     }
-    findings.add(.durableLog, promise.isExact ? .warning : .suspicion, at: history.lines[line].position, node: node, index: promise.index) {
+    let certainty: Finding.Certainty = promise.isExact ? .warning : .suspicion
+    findings.add(.durableLog, certainty, at: history.lines[line].position, node: node, index: promise.index, entries: 0...promise.index) {
       let deed: String = promise.isExact ? promise.deed : "had that entry when it accepted an append"
       let remark = promise.isExact ? " It failed to save its log, or to load it." : ""
       return "\(replay.subject(node)) has no entry \(promise.index) after a restart, although it \(deed) "
@@ -96,7 +97,7 @@ struct DurabilityCheck {
     let mayComeFromLeader = history.lines[restart..<line].contains { $0.kind == .receive && $0.state.term != nil }
     let hasSnapshot = replay.stateAfterStep(of: node, at: line).log.snapshotIndex > 0
     guard isCompacted, !mayComeFromLeader, !hasSnapshot else { return }
-    findings.add(.durableLog, .warning, at: history.lines[line].position, node: node, index: from - 1) {
+    findings.add(.durableLog, .warning, at: history.lines[line].position, node: node, index: from - 1, entries: 0...(from - 1)) {
       "\(replay.subject(node)) restarted with a log that begins at index \(from), but without a snapshot of the entries before it. Either it "
         + "did not save the snapshot with its state, or the trace omits it."
     }
@@ -110,7 +111,7 @@ struct DurabilityCheck {
     // Without restart events, only a snapshot that was just received is known not to come from the node's disk.
     let received = replay.lastReceived(by: node, before: line)
     let isCertain: Bool = replay.reported.contains(.restart) || received?.kind == .snapshot || history[line].role == .leader
-    findings.add(.snapshotForward, isCertain ? .violation : .warning, at: position, node: node, index: index) {
+    findings.add(.snapshotForward, isCertain ? .violation : .warning, at: position, node: node, index: index, entries: index...(old + 1)) {
       "\(replay.subject(node)) replaced its snapshot up to index \(old) with an older one, up to index \(index)."
     }
   }

@@ -16,12 +16,18 @@ struct ElectionQuorumCheck {
   /// Includes the messages of unknown kind, since they may be grants.
   private var grants: Set<Ballot> = []
   private var refusals: Set<Ballot> = []
+  /// The vote for itself of each node that asked for votes.
+  private var campaigns: Set<Ballot> = []
   /// If the trace begins in the middle of a run, its first term. That term's votes may be older than the trace.
   private var partlyTracedTerm: Int?
 
   init(replay: Replay) {
     self.replay = replay
     for message in replay.messages.messages where message.kind.mayBe(.voteResponse) { record(message) }
+    for request in replay.messages.messages where request.kind == .vote {
+      let term = request.details.term ?? replay.state(of: request.from, before: request.position).term
+      campaigns.insert(Ballot(voter: request.from, candidate: request.from, term: term))
+    }
     if let first = replay.events.first(where: { $0.term != nil }), first.term.isAbove(1) { partlyTracedTerm = first.term }
   }
 
@@ -38,9 +44,38 @@ struct ElectionQuorumCheck {
     for election in elections.all {
       let verdict = replay.quorum(of: election.node, around: election.line) { mayHaveVoted($0, in: election) }
       guard let verdict, !verdict.isReached else { continue }
+      if let line = lineKeepingRole(before: election) {
+        reportKeptRole(election, from: line, &findings)
+        continue
+      }
       findings.add(.electionQuorum, verdict.certainty, at: election.position, node: election.node) {
         "\(replay.subject(election.node)) became leader in term \(election.term) with the votes of at most \(verdict.text)"
       }
+    }
+  }
+
+  /// The line at which a leader entered the election's term, if it neither changed its role nor asked for a vote in that term.
+  private func lineKeepingRole(before election: Elections.Election) -> Int? {
+    let history = replay[election.node]
+    guard replay.messages.kinds.contains(.vote), history.reportsEvery(.send) else { return nil }
+    guard !campaigns.contains(Ballot(voter: election.node, candidate: election.node, term: election.term)) else { return nil }
+    for line in (0..<election.line).suffix(Self.voterLinesMax).reversed() {
+      let state = history[line]
+      guard state.role.mayBe(.leader), state.incarnation == history[election.line].incarnation else { return nil }
+      if state.term.isBelow(election.term) { return state.role == .leader ? line + 1 : nil }
+    }
+    return nil
+  }
+
+  private func reportKeptRole(_ election: Elections.Election, from line: Int, _ findings: inout Findings) {
+    let node = election.node
+    findings.add(.adoptTerm, at: election.position, node: node) {
+      var source = ""
+      if let message = replay.lastReceived(by: node, before: line), message.details.term == election.term {
+        source = " from \(replay.name(message.from))"
+      }
+      return "\(replay.subject(node)) adopted term \(election.term)\(source), but failed to step down. It stays the leader, although it "
+        + "held no election in that term."
     }
   }
 

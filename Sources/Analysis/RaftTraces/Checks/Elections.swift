@@ -21,6 +21,9 @@ struct Elections: Sendable {
 
   subscript(term: Int?) -> Election? { term.flatMap { byTerm[$0] }.map { all[$0] } }
 
+  /// The election of the highest term that was won before a position.
+  func latest(before position: Int32) -> Election? { all.filter { $0.position < position }.max { $0.term < $1.term } }
+
   init(_ replay: Replay, _ findings: inout Findings) {
     var invariants: PartialInvariants = PartialInvariants()
     var ledTerms: Set<[Int]> = []

@@ -26,43 +26,68 @@ public struct Finding: Hashable, Sendable {
 struct Findings {
   /// How much a step set the cluster back, if it departs from Figure 2 without endangering safety by itself.
   enum Setback {
-    /// The cluster never got past it.
-    case lasting
+    /// The cluster never got past the step at this position.
+    case lasting(from: Int32)
     /// The cluster got past it.
     case temporary
     /// Some correct programs take such a step on purpose.
     case excusable
   }
 
+  /// A step that breaks a rule, before it is put into words.
+  struct Step {
+    let rule: TraceRule
+    let position: Int32
+    let node: Node?
+    /// The log indexes that the step affects.
+    let entries: ClosedRange<Int>?
+  }
+
   private var earliest: [Finding] = []
+  private var isIncluded: ((Step) -> Bool)?
   private let result: TestResult
+  /// Whether a test ran, so that its verdict is missing if the result is unknown.
+  private let isTest: Bool
+  private let interruption: Interruption?
   private let isComplete: Bool
   /// Whether the checks of safety have found a violation.
   var isUnsafe: Bool = false
 
   init(_ replay: Replay) {
     result = replay.events.result
+    isTest = replay.events.title != nil
+    interruption = Interruption(replay)
     isComplete = replay.isComplete
+  }
+
+  /// Returns a copy with only the hints, which ignores the steps that are not included.
+  func hintsOnly(accepting isIncluded: @escaping (Step) -> Bool) -> Findings {
+    var copy = self
+    copy.earliest.removeAll { $0.certainty != .hint }
+    copy.isIncluded = isIncluded
+    return copy
   }
 
   /// Many programs that pass their tests have setbacks. So one is a violation only if it may be why the run went wrong.
   func certainty(of setback: Setback) -> Finding.Certainty {
     guard isComplete, result != .passed else { return .warning }
     switch setback {
-    case .lasting: return .violation
-    case .temporary: return result == .unknown && !isUnsafe ? .violation : .warning
+    case .lasting(let position): return interruption?.endsStall(from: position) == false ? .warning : .violation
+    case .temporary: return result == .unknown && !isTest && !isUnsafe ? .violation : .warning
     case .excusable: return .warning
     }
   }
 
+  /// - Parameter entries: The log indexes that the step affects, if they are more than `index`.
   mutating func add(
-    _ rule: TraceRule, _ certainty: Finding.Certainty = .violation, at position: Int32, node: Node?, index: Int? = nil, text: () -> String
+    _ rule: TraceRule, _ certainty: Finding.Certainty = .violation, at position: Int32, node: Node?, index: Int? = nil,
+    entries: ClosedRange<Int>? = nil, text: () -> String
   ) {
     let known: Int? = earliest.firstIndex { $0.rule == rule && $0.certainty == certainty }
-    if let known {
-      guard earliest[known].step > position + 1 else { return }
-      earliest.remove(at: known)
-    }
+    if let known, earliest[known].step <= position + 1 { return }
+    let step = Step(rule: rule, position: position, node: node, entries: entries ?? index.map { $0...$0 })
+    if isIncluded?(step) == false { return }
+    if let known { earliest.remove(at: known) }
     earliest.append(Finding(rule: rule, certainty: certainty, step: Int(position) + 1, text: text(), node: node, index: index))
   }
 
@@ -72,16 +97,22 @@ struct Findings {
 
   var hasHint: Bool { earliest.contains { $0.certainty == .hint } }
 
+  var sorted: [Finding] { sorted(including: nil) }
+
   /// The findings in trace order. For the same event, a broken Raft rule comes before the safety violation that it causes.
-  var sorted: [Finding] {
+  ///
+  /// - Parameter main: A finding that is listed even if it is not the earliest for its rule.
+  func sorted(including main: Finding?) -> [Finding] {
     let violations: [Finding] = earliest.filter { $0.certainty == .violation }
     let first: Int = violations.map { $0.step }.min() ?? 0
     func rank(_ finding: Finding) -> (Int, Int, String) {
       (finding.step, TraceRule.allCases.firstIndex(of: finding.rule) ?? 0, finding.certainty.rawValue)
     }
-    return earliest.filter { (finding: Finding) -> Bool in
+    var listed = earliest.filter { (finding: Finding) -> Bool in
       if finding.certainty == .warning { return !violations.contains { $0.rule == finding.rule } }
       return finding.certainty != .suspicion || finding.step < first
-    }.sorted { rank($0) < rank($1) }
+    }
+    if let main, !listed.contains(main) { listed.append(main) }
+    return listed.sorted { rank($0) < rank($1) }
   }
 }

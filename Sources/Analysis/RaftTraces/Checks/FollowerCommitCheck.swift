@@ -51,7 +51,7 @@ struct FollowerCommitCheck {
     guard replay.holds(node, after: line, { replay.logs.log($0.log, lacks: commit) && $0.commit.isAtLeast(commit) }) else { return }
     let restOfStep = line...replay.window(of: node, from: line).lines.upperBound
     if restOfStep.contains(where: { replay.message(node, at: $0)?.kind == .snapshot }) { return }
-    findings.add(.commitWithinLog, at: history.lines[line].position, node: node, index: commit) {
+    findings.add(.commitWithinLog, at: history.lines[line].position, node: node, index: commit, entries: history.newlyCommitted(at: line)) {
       "\(replay.subject(node)) advanced its commit index to \(commit), but its log \(last == 0 ? "is empty" : "ends at index \(last)")."
     }
   }
@@ -105,7 +105,8 @@ struct FollowerCommitCheck {
     if window.lines.contains(where: { replay.logs.term(at: commit, in: history[$0].log).isAtLeast(leaderTerm) }) { return }
     let reasons = [shortMatch(match, commit: commit, node, line), conflictWithLeader(at: commit, node, line, window)].compactMap { $0 }
     if reasons.isEmpty { return }
-    findings.add(.commitMatchedEntries, at: history.lines[line].position, node: node, index: commit) {
+    let entries = history.newlyCommitted(at: line)
+    findings.add(.commitMatchedEntries, at: history.lines[line].position, node: node, index: commit, entries: entries) {
       "\(replay.subject(node)) advanced its commit index to \(commit), beyond the last entry known to match. "
         + reasons.joined(separator: " ")
     }

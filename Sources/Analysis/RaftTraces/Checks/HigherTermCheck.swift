@@ -78,7 +78,8 @@ struct HigherTermCheck {
     guard let line = episode.firstRequest else { return }
     guard episode.roundTrips >= roundTripsNeeded(toProve: episode, node, firstRequest: line, isOver: isOver) else { return }
     let history = replay[node]
-    findings.add(.adoptTerm, findings.certainty(of: isOver ? .temporary : .lasting), at: history.lines[line].position, node: node) {
+    let setback: Findings.Setback = isOver ? .temporary : .lasting(from: episode.received)
+    findings.add(.adoptTerm, findings.certainty(of: setback), at: history.lines[line].position, node: node) {
       let more = episode.roundTrips == 0 ? "" : " It ignored at least \(episode.roundTrips + 1) such replies."
       return "\(replay.subject(node)) carried on in term \(history[line].term ?? 0) after a reply from \(replay.name(episode.reply.from)) "
         + "had told it of term \(episode.term) (\(replay.place(episode.received))).\(more)"

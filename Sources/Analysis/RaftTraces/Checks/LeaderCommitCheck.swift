@@ -2,7 +2,7 @@ import Raft
 
 /// Checks that a leader commits an entry only if the entry is from the leader's own term and is stored on a majority of nodes.
 struct LeaderCommitCheck {
-  /// When one log first reached each index, for each term of its last entry.
+  /// When one log first reached each index, for each term of the entry there.
   private struct Growth {
     private var stepsByTerm: [Int: [(index: Int, position: Int32)]] = [:]
 
@@ -40,8 +40,13 @@ struct LeaderCommitCheck {
     let trustsPositions = replay.isInOrder && replay.events.isTotallyOrdered
     var growth = Growth()
     for line in history.lines where line.kind == .log {
-      guard let tip = line.state.log.tip, let term = replay.logs.entry(of: tip).term else { continue }
-      growth.record(index: replay.logs.index(of: tip), term: term, at: trustsPositions ? line.position : 0)
+      guard let tip = line.state.log.tip else { continue }
+      // A follower may overwrite entries and keep stale ones after them, so its last entry does not show all that it has.
+      let written = line.changedIndex.map { replay.logs.cells(from: $0, to: .max, in: line.state.log) } ?? []
+      for cell in [tip] + written.reversed() {
+        guard let term = replay.logs.entry(of: cell).term else { continue }
+        growth.record(index: replay.logs.index(of: cell), term: term, at: trustsPositions ? line.position : 0)
+      }
     }
     return growth
   }
@@ -94,7 +99,8 @@ struct LeaderCommitCheck {
     guard let commit = state.commit, let entryTerm = replay.logs.term(at: commit, in: state.log), entryTerm < term else { return }
     let isOnlyVoter = replay.membership(of: state)?.value.voters.count == 1
     guard !isOnlyVoter, isLastCommitOfStep(node, line) else { return }
-    findings.add(.commitOwnTerm, at: replay[node].lines[line].position, node: node, index: commit) {
+    let entries = replay[node].newlyCommitted(at: line)
+    findings.add(.commitOwnTerm, at: replay[node].lines[line].position, node: node, index: commit, entries: entries) {
       "\(replay.subject(node)), the leader of term \(term), advanced its commit index to \(commit), but that entry is from the older term "
         + "\(entryTerm)."
     }
@@ -122,7 +128,8 @@ struct LeaderCommitCheck {
       return history.reported.contains(.gap) || replay.end(of: state.log) == nil
     }
     guard let verdict = replay.quorum(of: node, around: line, mayHaveStored), !verdict.isReached else { return }
-    findings.add(.commitQuorum, verdict.certainty, at: position, node: node, index: commit) {
+    findings.add(.commitQuorum, verdict.certainty, at: position, node: node, index: commit, entries: replay[node].newlyCommitted(at: line))
+    {
       "\(replay.subject(node)), the leader of term \(term), committed index \(commit) when the entry had reached at most \(verdict.text)"
     }
   }

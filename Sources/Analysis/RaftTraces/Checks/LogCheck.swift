@@ -64,7 +64,7 @@ struct LogCheck {
 
   private func report(_ node: Node, _ line: Int, index: Int, term: Int, differingAt: Int, _ findings: inout Findings) {
     let own: TraceEntry = replay.logs.entry(at: differingAt, in: replay[node][line].log) ?? TraceEntry()
-    findings.add(.logMatching, at: replay[node].lines[line].position, node: node, index: differingAt) {
+    findings.add(.logMatching, at: replay[node].lines[line].position, node: node, index: differingAt, entries: 0...index) {
       var rival: (position: Int32, text: String) = (.max, "another log had a different one")
       for other in replay.allNodes {
         for earlier in replay[other].lines where earlier.kind == .log && earlier.position < rival.position {
@@ -108,12 +108,12 @@ struct LogCheck {
     let position: Int32 = history.lines[line].position
     if let term = history[line].term, history[line].role == .leader, elections[term]?.node == node {
       guard staysLeader(node, line, replacement: logs.entry(at: index, in: new)) else { return }
-      findings.add(.leaderAppendOnly, at: position, node: node, index: index) {
+      findings.add(.leaderAppendOnly, at: position, node: node, index: index, entries: index...max(index, oldLast)) {
         "\(replay.subject(node)) \(replaced == nil ? "deleted" : "overwrote") \(replay.describe(removed)) at index \(index) while it was "
           + "the leader of term \(term)."
       }
     } else if replaced == nil, let reason = objection(toRemoving: removed, at: index, node, line) {
-      findings.add(.truncateOnConflict, at: position, node: node, index: index) {
+      findings.add(.truncateOnConflict, at: position, node: node, index: index, entries: index...max(index, oldLast)) {
         "\(replay.subject(node)) truncated its log and deleted \(Replay.entries(index, oldLast)) without a conflict. \(reason)"
       }
     }

@@ -33,6 +33,8 @@ struct Misreadings {
     return first.map { "\(self.place($0.position)): \($0.cause)" }
   }
 
+  var misnamedRoles: String? { RoleNames(replay).mistake.map { "\(place($0.position)): \($0.cause)" } }
+
   /// Finds nodes that print under one name and are addressed by another, which makes the cluster look twice as large.
   var mismatchedNames: String? {
     func isSilent(_ node: Node) -> Bool { replay[node].isSilent }

@@ -129,8 +129,11 @@ struct ReplyCheck {
   private func reportIgnoredTerm(_ exchange: Exchange, _ findings: inout Findings) {
     let own: Int = replay[exchange.node][exchange.replyLine].term ?? 0
     let hasCaughtUp: Bool = replay.state(of: exchange.node, before: replay.end).term.mayBeAtLeast(exchange.term)
-    let setback: Findings.Setback = isAccepted(exchange) || !hasCaughtUp ? .lasting : .temporary
-    findings.add(.adoptTerm, findings.certainty(of: setback), at: exchange.reply.position, node: exchange.node) {
+    let setback: Findings.Setback = hasCaughtUp ? .temporary : .lasting(from: exchange.reply.position)
+    let mayHaveDoneHarm = isAccepted(exchange) && findings.isUnsafe && replay.isComplete && replay.events.result != .passed
+    findings.add(
+      .adoptTerm, mayHaveDoneHarm ? .violation : findings.certainty(of: setback), at: exchange.reply.position, node: exchange.node
+    ) {
       "\(replay.subject(exchange.node)) answered \(name(exchange.request)) in term \(exchange.term), but stayed in term \(own)."
     }
   }
@@ -158,7 +161,9 @@ struct ReplyCheck {
     let log = replay[exchange.node][exchange.requestLine].log
     // An empty append does harm only if the follower commits, or the leader counts the reply. Other checks find that.
     let certainty = append.details.entryCount == 0 ? findings.certainty(of: .temporary) : .violation
-    findings.add(.matchPrevious, certainty, at: exchange.reply.position, node: exchange.node, index: index) {
+    // The logs may differ anywhere before the append.
+    let entries = 0...(append.details.endIndex ?? index)
+    findings.add(.matchPrevious, certainty, at: exchange.reply.position, node: exchange.node, index: index, entries: entries) {
       let own = replay.logs.term(at: index, in: log).map { "its own is from term \($0)" } ?? "it has no entry there"
       let term = append.details.prevTerm.map { " of term \($0)" } ?? ""
       return "\(replay.subject(exchange.node)) accepted an append that must follow entry \(index)\(term) "
@@ -181,7 +186,7 @@ struct ReplyCheck {
     let log = history[settled].log
     let hasStoredSome = log.tip != history[exchange.requestLine].log.tip && replay.logs.log(log, lacks: end)
     let certainty = findings.certainty(of: hasStoredSome ? .excusable : .temporary)
-    findings.add(.storeEntries, certainty, at: exchange.reply.position, node: exchange.node, index: end) {
+    findings.add(.storeEntries, certainty, at: exchange.reply.position, node: exchange.node, index: end, entries: 0...end) {
       let own = replay.logs.entry(at: end, in: log).map { "has \(replay.describe($0))" } ?? "has no entry"
       let duty = replay.logs.log(log, lacks: end) ? "store a new entry" : "replace a conflicting entry"
       return "\(replay.subject(exchange.node)) failed to \(duty). It accepted an append that ends with \(replay.describe(sent)) "

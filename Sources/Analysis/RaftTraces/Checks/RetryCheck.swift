@@ -45,7 +45,8 @@ struct RetryCheck {
     }
     let lastTerm = replay.state(of: leader, before: replay.end).term
     for case let attempt? in attempts {
-      report(attempt, leader, setback: lastTerm.mayBe(attempt.term) ? .lasting : .excusable, &findings)
+      guard let position = attempt.firstRepeat else { continue }
+      report(attempt, leader, setback: lastTerm.mayBe(attempt.term) ? .lasting(from: position) : .excusable, &findings)
     }
   }
 
@@ -93,13 +94,16 @@ struct RetryCheck {
     let certainty = findings.certainty(of: setback)
     let followerLog = replay.state(of: follower, before: rejection.position).log
     if let append = replay.messages.request(of: rejection), replay.log(followerLog, matches: append) == true {
-      return findings.add(.matchPrevious, certainty, at: rejection.position, node: follower, index: append.details.prevIndex) {
+      let index = append.details.prevIndex ?? 0
+      return findings.add(.matchPrevious, certainty, at: rejection.position, node: follower, index: index, entries: index...Int.max) {
         "\(replay.subject(follower)) rejected an append from the leader of term \(attempt.term) (\(replay.place(append.position))), "
-          + "although its log matches at index \(append.details.prevIndex ?? 0). "
+          + "although its log matches at index \(index). "
           + "It rejected at least \(attempt.repeats - 1) more, and accepted none."
       }
     }
-    let isCompacted = attempt.index > 0 && attempt.index <= replay.state(of: leader, before: position).log.snapshotIndex
+    // A leader cannot back up beyond the start of the log.
+    guard attempt.index > 0 else { return }
+    let isCompacted = attempt.index <= replay.state(of: leader, before: position).log.snapshotIndex
     findings.add(.lowerNextIndex, certainty, at: position, node: leader, index: attempt.index) {
       "\(replay.subject(leader)), the leader of term \(attempt.term), never tried a prevIndex below \(attempt.index) after "
         + "\(replay.name(follower)) had rejected it (\(replay.place(rejection.position))). It repeated the append \(attempt.repeats) times."

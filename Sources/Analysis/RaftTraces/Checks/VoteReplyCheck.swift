@@ -59,7 +59,7 @@ struct VoteReplyCheck {
   private func checkVoteIsCurrent(_ exchange: Exchange, votedFor other: Node, _ findings: inout Findings) {
     let node = exchange.node
     guard let kept = origins.lineKeepingVote(of: node, in: exchange.term) else { return }
-    let certainty = findings.certainty(of: isStuck(after: exchange) ? .lasting : .temporary)
+    let certainty = findings.certainty(of: isStuck(after: exchange) ? .lasting(from: exchange.reply.position) : .temporary)
     findings.add(.clearVote, certainty, at: replay[node].lines[kept].position, node: node) {
       "\(replay.subject(node)) entered term \(exchange.term) and kept its vote for \(replay.name(other, seenBy: node)) from an earlier "
         + "term. It then refused to vote for \(replay.name(exchange.request.from)) (\(replay.place(exchange.reply.position)))."
@@ -71,7 +71,7 @@ struct VoteReplyCheck {
       let sinceLeader = replay.milliseconds(from: replay[refusal.node].lines[heard].position, to: refusal.reply.position)
       if sinceLeader.isBelow(Self.leaseMilliseconds) { return .excusable }
     }
-    if isStuck(after: refusal) { return .lasting }
+    if isStuck(after: refusal) { return .lasting(from: refusal.reply.position) }
     return bringsNewTerm(refusal) ? .temporary : .excusable
   }
 

@@ -26,6 +26,7 @@ struct TestLine: Sendable {
     ("... Passed", .passed), ("PASSED", .passed), ("FAILED", .failed), ("___ ", .report), ("panic: ", .error), ("fatal error: ", .error),
     ("apply error", .error), ("Fatal: ", .error), ("AssertionError", .error), ("panicked at", .error), (".go:", .message),
     ("exit status ", .exit), ("FAIL\t", .exit), ("ok  \t", .allPassed), ("Test (", .heading), ("::test", .heading),
+    (" nil snapshot", .error), (" snapshot decode error", .error),
   ].map { (Array($0.0.utf8), $0.1) }
   /// For each byte, whether a phrase begins with it. Most of a program's own output is rejected by this alone.
   private static let isInitial: [Bool] = (0...255).map { (byte: UInt8) -> Bool in phrases.contains { $0.text[0] == byte } }
@@ -64,6 +65,11 @@ struct TestLine: Sendable {
   private static func isInPlace(_ phrase: (text: [UInt8], kind: Kind), at start: Int, in bytes: UnsafeRawBufferPointer) -> Bool {
     let before: Slice<UnsafeRawBufferPointer> = bytes[..<start]
     if phrase.kind == .message { return before.reversed().drop { $0 > 0x20 }.starts(with: "    ".utf8) }
+    if phrase.text[0] == UInt8(ascii: " ") {
+      // log.Fatal prints the time and then the whole message.
+      let followsTime = before.last.map { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) } ?? false
+      return followsTime && start + phrase.text.count == bytes.count
+    }
     guard phrase.text.elementsEqual("PASSED".utf8) || phrase.text.elementsEqual("FAILED".utf8) else { return true }
     return bytes.includes("::test") || before.reversed().starts(with: " ...".utf8) || (start == 0 && bytes.count == phrase.text.count)
   }

@@ -108,6 +108,13 @@ struct NodeHistory: Sendable {
   /// Returns the index of this node's last line at or before the given trace position.
   func line(at position: Int) -> Int { lines.partitionPoint { $0.position > position } - 1 }
 
+  /// The indexes that a line commits, if it raises the commit index.
+  func newlyCommitted(at line: Int) -> ClosedRange<Int>? {
+    let first = (self[line - 1].commit ?? 0) + 1
+    guard let last = self[line].commit, last >= first else { return nil }
+    return first...last
+  }
+
   /// Whether the other nodes may have learned what the node did at this line. A tester cuts a node off and saves its disk shortly before it
   /// kills the node, so a correct node may lose what it does in between.
   func isHeard(at line: Int) -> Bool { Self.range(in: unheardLines, containing: line) == nil }

@@ -1,4 +1,13 @@
+import Raft
+
 extension Replay {
+  /// The last rise of the highest commit index in the cluster.
+  struct LastCommit {
+    let index: Int
+    let node: Node
+    let position: Int32
+  }
+
   /// How many events of other nodes may come between two crashes of one shutdown.
   private static let teardownGapMax: Int = 12
 
@@ -34,6 +43,30 @@ extension Replay {
       }
     }
     return Int32(end)
+  }
+
+  /// If the trace has no commit indexes, the applied indexes stand in for them.
+  func findLastCommit() -> LastCommit? {
+    var last: LastCommit?
+    forEachLine { node, number in
+      let line = nodes[Int(node)].lines[number]
+      let index = reported.contains(.commit) ? line.state.commit : line.state.applied
+      guard line.position < end, let index, index > (last?.index ?? 0) else { return }
+      last = LastCommit(index: index, node: node, position: line.position)
+    }
+    return last
+  }
+
+  /// The position of the event whose time stands for the end of the test.
+  ///
+  /// Prefers the first crash of the shutdown to the last event before it, because a stalled cluster may print nothing for a long time.
+  func findTimedEnd() -> Int32? {
+    let eventsBeforeEnd: Int32 = 200
+    let eventsAfterEnd: Int32 = 20
+    let first = max(end - eventsBeforeEnd, 0)
+    let limit = min(end + eventsAfterEnd, Int32(events.count))
+    let timed = (first..<limit).filter { events[Int($0)].time != nil }
+    return timed.first { $0 >= end } ?? timed.last
   }
 
   /// Computes ``NodeHistory/unheardLines``.

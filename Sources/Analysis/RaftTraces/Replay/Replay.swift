@@ -19,6 +19,8 @@ struct Replay: Sendable {
 
   /// The position at which the test failed or began to shut its cluster down, or else the end of the run.
   private(set) var end: Int32 = 0
+  /// Nil unless the test failed.
+  let complaint: Complaint?
 
   /// One lifetime of a node, from start to crash. It is tracked so that events printed late by a crashed node's threads can be ignored.
   private struct Incarnation {
@@ -33,6 +35,7 @@ struct Replay: Sendable {
   init(_ events: RunEvents, isComplete: Bool) throws(TraceError) {
     let roster: Roster = try Roster(events)
     (self.events, self.isComplete, numbers) = (events, isComplete, roster.numbers)
+    complaint = Complaint(events)
     nodeAtPosition = events.map { $0.node.flatMap { roster.numbers[$0] } ?? -1 }
     messages = MessageTable(events: events, nodes: roster.numbers)
     reported = roster.reported.reduce([]) { $0.union($1) }

@@ -2,6 +2,9 @@ import Raft
 
 /// Divides a program's output among its tests, by the lines that the test framework printed.
 enum TestSections {
+  /// How many events other threads may print after an error has ended the process.
+  private static let eventsAfterErrorMax: Int = 50
+
   /// Splits the events at each `reset` and each top-level test. The output of parallel tests goes to the test that Go names.
   static func split(_ stream: [Int32], _ source: ParsedTrace) -> [Segment] {
     var (sections, current): ([Segment], Int) = ([Segment()], 0)
@@ -103,11 +106,11 @@ enum TestSections {
         }
       }
       // A panic or log.Fatal ends the process without a verdict.
-      if own == segments.count - 1, segments[own].result == .unknown, let error = reasons[own].error,
-        segments[own].order.reversed().prefix(while: { $0 != error }).count(where: { source.events[Int($0)].node != nil }) < 50
-      {
-        segments[own].result = .failed(error)
-      }
+      guard own == segments.count - 1, segments[own].result == .unknown, let error = reasons[own].error else { continue }
+      let laterEventCount = segments[own].order.reversed().prefix { $0 != error }.count { source.events[Int($0)].node != nil }
+      // Nodes that are processes of their own carry on after their tester has timed out.
+      let isTimeout = source.text(of: source.events[Int(error)].line).includes("test timed out")
+      if isTimeout || laterEventCount < eventsAfterErrorMax { segments[own].result = .failed(error) }
     }
   }
 

@@ -13,14 +13,14 @@ struct CommandHints {
   private var replay: Replay { stall.replay }
 
   func run(_ findings: inout Findings) {
-    guard stall.hasFailed, !replay.isFast else { return }
+    guard let complaint = replay.complaint?.kind, !replay.isFast else { return }
     for node in replay.allNodes { findings.add(appendByFollower(node)) }
-    if stall.failure(mentions: "agreement") { findings.add(commandNeverAppended()) }
+    if complaint == .noAgreement { findings.add(commandNeverAppended()) }
     if stall.failure(mentions: "agreement", "index", "outoforder") {
       for node in replay.allNodes { findings.add(shiftedApply(by: node)) }
     }
-    if stall.failure(mentions: "butexpected", "outoforder") { findings.add(noOpAtFirstIndex()) }
-    if stall.failure(mentions: "logsize", "nottrimmed") { findings.add(longestUncompactedLog()) }
+    if complaint == .wrongIndex || complaint == .outOfOrder { findings.add(noOpAtFirstIndex()) }
+    if complaint == .largeLog { findings.add(longestUncompactedLog()) }
   }
 
   private func commandNeverAppended() -> Hint? {

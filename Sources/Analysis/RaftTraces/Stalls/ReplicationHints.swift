@@ -124,14 +124,14 @@ struct ReplicationHints {
     let unchangedSince = stall.position(since: follower) { $0.log.tip == followerLog.tip }
     let availableSince = stall.position(since: leader) { !replay.logs.log($0.log, lacks: missing) }
     let idle = rounds.filter { $0.request.position > max(unchangedSince, availableSince) }
-    guard showStall(idle), let reason = reasonForLag(idle) else { return nil }
+    guard showStall(idle), let reason = reasonForLag(idle, missing: missing) else { return nil }
     return Hint(.catchUp, at: idle[0].request.position, node: leader, index: missing) {
       "\(replay.subject(follower)) answered the leader \(idle.count) more times without catching up: "
         + "its log \(followerEnd.text), and the leader's \(leaderEnd.text). \(reason)"
     }
   }
 
-  private func reasonForLag(_ idle: [Round]) -> String? {
+  private func reasonForLag(_ idle: [Round], missing: Int) -> String? {
     guard let first = idle.first, let last = idle.last else { return nil }
     if last.request.kind == .snapshot { return "The leader keeps sending it a snapshot." }
     if last.isRejected {
@@ -139,10 +139,14 @@ struct ReplicationHints {
       guard stall.hasFailed else { return nil }
       let firstIndex = first.request.details.prevIndex ?? 0
       let lastIndex = last.request.details.prevIndex ?? 0
+      if firstIndex == lastIndex { return "It rejects the leader's appends, whose prevIndex stays at \(lastIndex)." }
       return "It rejects the leader's appends, whose prevIndex went from \(firstIndex) to \(lastIndex)."
     }
     if idle.allSatisfy({ $0.request.kind == .heartbeat || $0.request.details.entryCount == 0 }) {
-      return "The leader sends it only empty appends, so its nextIndex may be too high."
+      // An append that follows an entry before the missing one shows that the leader knows what the follower needs.
+      let mayBeTooHigh = last.request.details.prevIndex.isAtLeast(missing)
+      let remark = mayBeTooHigh ? "so its nextIndex may be too high" : "and never entry \(missing)"
+      return "The leader sends it only empty appends, \(remark)."
     }
     guard last.isAccepted else { return "Its replies do not say whether it accepts the appends." }
     return "It accepts appends that end at index \(last.request.details.endIndex ?? 0), so the leader may not advance its nextIndex."
@@ -212,13 +216,22 @@ struct ReplicationHints {
   private func slowBackUp() -> Hint? {
     let slow = recentBackUps().filter { backUp in
       let distance = backUp.firstIndex - backUp.lowestIndex
-      return backUp.singleSteps >= Self.slowRounds && 2 * backUp.singleSteps > distance
+      return backUp.singleSteps >= Self.slowRounds && 2 * backUp.singleSteps > distance && !isLongOver(backUp)
     }
     guard let worst = slow.max(by: { ($0.singleSteps, $0.first.position) < ($1.singleSteps, $1.first.position) }) else { return nil }
     return Hint(.catchUp, at: worst.first.position, node: worst.first.from) {
       "\(replay.subject(worst.first.from)) backed up one entry per round trip for \(replay.name(worst.first.to)), "
         + "\(worst.singleSteps) times, from index \(worst.firstIndex) to \(worst.lowestIndex). That may be too slow for the test."
     }
+  }
+
+  /// Whether the follower caught up well before a test failed to see an agreement. Then something else is stuck.
+  private func isLongOver(_ backUp: BackUp) -> Bool {
+    guard replay.complaint?.kind == .noAgreement else { return false }
+    let follower = backUp.first.to
+    let leaderLog = replay.state(of: backUp.first.from, before: backUp.first.position).log
+    func hasCaughtUp(_ state: NodeState) -> Bool { log(state.log, has: backUp.firstIndex, of: leaderLog) }
+    return hasCaughtUp(stall.state(of: follower)) && !stall.endsSoon(after: stall.position(since: follower, satisfies: hasCaughtUp))
   }
 
   /// One for each leader, follower and term near the end of the test, in no particular order.

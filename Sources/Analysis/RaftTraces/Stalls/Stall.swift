@@ -2,12 +2,6 @@ import Raft
 
 /// The part of a run from its last commit to the end of its test.
 struct Stall {
-  struct Commit {
-    let index: Int
-    let node: Node
-    let position: Int32
-  }
-
   /// How many events a hint looks back over, so that a long trace takes no longer than a short one.
   static let recentEventsMax: Int = 20_000
   /// The same limit for campaigns.
@@ -17,8 +11,7 @@ struct Stall {
 
   let replay: Replay
   let elections: Elections
-  /// The last rise of the highest commit index in the cluster.
-  let lastCommit: Commit?
+  let lastCommit: Replay.LastCommit?
   let campaigns: [Campaign]
   /// The latest campaigns. For a failed test they may precede the last commit: a cluster that keeps replacing its leader still commits.
   let recentCampaigns: [Campaign]
@@ -52,8 +45,8 @@ struct Stall {
   private init(_ replay: Replay, _ elections: Elections) {
     self.replay = replay
     self.elections = elections
-    lastCommit = Self.findLastCommit(replay)
-    timedEnd = Self.findTimedEnd(replay)
+    lastCommit = replay.findLastCommit()
+    timedEnd = replay.findTimedEnd()
     leader = Self.findLeader(replay, elections)
     campaigns = CampaignReader.campaigns(from: lastCommit?.position ?? 0, replay, elections)
     var recent = campaigns
@@ -64,31 +57,8 @@ struct Stall {
     recentCampaigns = Array(recent.suffix(Self.recentCampaignsMax))
   }
 
-  /// If the trace has no commit indexes, the applied indexes stand in for them.
-  private static func findLastCommit(_ replay: Replay) -> Commit? {
-    var last: Commit?
-    replay.forEachLine { node, number in
-      let line = replay.nodes[Int(node)].lines[number]
-      let index = replay.reported.contains(.commit) ? line.state.commit : line.state.applied
-      guard line.position < replay.end, let index, index > (last?.index ?? 0) else { return }
-      last = Commit(index: index, node: node, position: line.position)
-    }
-    return last
-  }
-
-  /// Prefers the first crash of the shutdown to the last event before it, because a stalled cluster may print nothing for a long time.
-  private static func findTimedEnd(_ replay: Replay) -> Int32? {
-    let eventsBeforeEnd: Int32 = 200
-    let eventsAfterEnd: Int32 = 20
-    let first = max(replay.end - eventsBeforeEnd, 0)
-    let limit = min(replay.end + eventsAfterEnd, Int32(replay.events.count))
-    let timed = (first..<limit).filter { replay.events[Int($0)].time != nil }
-    return timed.first { $0 >= replay.end } ?? timed.last
-  }
-
   private static func findLeader(_ replay: Replay, _ elections: Elections) -> Node? {
-    let duringTest = elections.all.filter { $0.position < replay.end }
-    guard let latest = duringTest.max(by: { $0.term < $1.term }) else { return nil }
+    guard let latest = elections.latest(before: replay.end) else { return nil }
     let state = replay.state(of: latest.node, before: replay.end)
     return state.mayLead(latest.term) ? latest.node : nil
   }
@@ -96,7 +66,7 @@ struct Stall {
   var hasFailed: Bool { replay.events.result.failure != nil }
 
   /// Whether the test failed in a way that one needless election can cause.
-  var needsStableLeader: Bool { failure(mentions: "agreement", "disagree", "leader", "longerthan", "termchanged") }
+  var needsStableLeader: Bool { failure(mentions: "agreement", "decidedforindex", "disagree", "leader", "longerthan", "termchanged") }
 
   /// Whether the trace shows when the test ended, and not just when a node last did something.
   var hasEndTime: Bool { timedEnd.isAtLeast(replay.end) }

@@ -138,7 +138,13 @@ extension TraceRun {
   public func headline(at step: Int) -> Headline {
     guard step > 0 else { return Headline(.neutral, "This is the start of the run.") }
     let own: [Finding] = findings.filter { $0.step == step }
-    if step == failureStep, own.isEmpty, let failure { return Headline(.fault, "The test failed:", failure.text) }
+    if step == failureStep, let failure {
+      if step == openingStep, let main = mainFinding, main.certainty != .violation {
+        let lead = "Likely cause, at \(replay.place(Int32(main.step - 1))):"
+        return Headline(.fault, lead, "\(TraceReport.oneLine(main.text)) The test failed: \(failure.text)")
+      }
+      if own.isEmpty { return Headline(.fault, "The test failed:", failure.text) }
+    }
     if let finding = own.first(where: { $0 == mainFinding }) ?? own.first(where: { $0.certainty == .violation }) ?? own.first {
       let verb: String = finding.certainty == .violation ? "Breaks" : finding.certainty == .hint ? "Hint about" : "May break"
       let lead: String = "\(verb) \(finding.rule.rawValue) at \(replay.place(Int32(step - 1))):"

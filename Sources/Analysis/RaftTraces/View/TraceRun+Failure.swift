@@ -32,6 +32,9 @@ extension TraceRun {
     return mainFinding?.step ?? stepCount
   }
 
+  /// Whether the headline of an event states a finding or the test's failure.
+  public func hasVerdict(at step: Int) -> Bool { step == failureStep || findings.contains { $0.step == step } }
+
   /// The rule to name as violated after an event: that of the main finding once it has occurred, and before that the first.
   public func violatedRule(at step: Int) -> TraceRule? {
     if let main = mainFinding, main.certainty == .violation, main.step <= step { return main.rule }
@@ -46,13 +49,13 @@ extension TraceRun {
     if firstViolation != nil {
       return mainFinding == firstViolation ? "This is the first step that violates a rule." : "This is the likely cause of \(trouble)."
     }
-    if hasFailed { return firstHint == nil ? "The test failed here." : "The test failed here, and the report has a hint." }
+    if hasFailed { return "The test failed here." }
     return firstHint.map { _ in "The cluster stalls from here on." }
   }
 
   /// The run that most needs attention, or nil if all is well.
   public static func firstTroubled(in runs: [TraceRun]) -> Int? {
-    runs.firstIndex { $0.firstViolation != nil && $0.hasFailed } ?? runs.firstIndex { $0.firstViolation != nil }
-      ?? runs.firstIndex { $0.hasFailed } ?? runs.firstIndex { $0.firstHint != nil }
+    runs.firstIndex { $0.firstViolation != nil && $0.hasFailed } ?? runs.firstIndex { $0.hasFailed }
+      ?? runs.firstIndex { $0.firstViolation != nil } ?? runs.firstIndex { $0.firstHint != nil }
   }
 }

@@ -7,7 +7,7 @@ public struct TraceRun: Sendable {
   let elections: Elections
   let commits: Commits
   private let calls: ClientCalls
-  /// The earliest finding for each rule, in the order in which the findings occur in the run.
+  /// The earliest finding for each rule and the main finding, in the order in which they occur in the run.
   public let findings: [Finding]
   /// The finding that best explains the test's failure or, without one, the first violation or the stall.
   public let mainFinding: Finding?
@@ -21,34 +21,20 @@ public struct TraceRun: Sendable {
   init(_ events: RunEvents, isComplete: Bool) throws(TraceError) {
     let replay: Replay = try Replay(events, isComplete: isComplete)
     var found: Findings = Findings(replay)
-    let elections: Elections = Elections(replay, &found)
-    let commits: Commits = Commits(replay, &found)
-    ElectionQuorumCheck(replay: replay).run(elections, &found)
-    commits.checkLeaders(elections, replay, &found)
-    TermCheck(replay: replay).run(&found)
-    let origins: VoteOrigins = VoteOrigins(replay)
-    do {
-      var votes: VoteCheck = VoteCheck(replay: replay, elections: elections, origins: origins)
-      votes.run(&found)
-      var logs: LogCheck = LogCheck(replay: replay, elections: elections)
-      logs.run(&found)
-    }
-    LeaderCommitCheck(replay: replay, elections: elections, commits: commits).run(&found)
-    FollowerCommitCheck(replay: replay, elections: elections).run(&found)
-    DurabilityCheck(replay: replay).run(&found)
-    ApplyCheck(replay: replay).run(&found)
+    let checks = RuleChecks(replay, &found)
+    self.replay = replay
+    elections = checks.elections
+    commits = checks.commits
     calls = ClientCalls(replay, &found)
     found.isUnsafe = found.hasViolation
-    ApplyOrderCheck(replay: replay).run(&found)
-    ReplyCheck(replay: replay, votes: VoteReplyCheck(replay: replay, elections: elections, origins: origins)).run(&found)
-    HigherTermCheck(replay: replay).run(&found)
-    RetryCheck(replay: replay).run(&found)
+    checks.runLenient(&found)
     stallSummary = Stall.explain(replay, elections, &found)
-    (self.replay, self.elections, self.commits, findings) = (replay, elections, commits, found.sorted)
-    mainFinding = Diagnosis(replay: replay, findings: findings).mainFinding
+    mainFinding = Diagnosis(replay: replay, elections: elections, commits: commits, found: found).mainFinding
+    findings = found.sorted(including: mainFinding)
     milestones = Self.milestones(replay, elections, findings)
     let misreadings: Misreadings = Misreadings(replay: replay)
-    misreading = misreadings.mismatchedNames ?? findings.first { $0.certainty == .violation }.flatMap(misreadings.explanation)
+    let explanation = findings.first { $0.certainty == .violation }.flatMap(misreadings.explanation)
+    misreading = misreadings.mismatchedNames ?? misreadings.misnamedRoles ?? explanation
   }
 
   /// The name of the test, if the file has one.
