@@ -2,6 +2,7 @@ import RaftExport
 import RaftSession
 import RaftTraces
 import TerminalUI
+import TestSupport
 import Testing
 import UserFiles
 
@@ -50,6 +51,17 @@ struct TraceScreenTests {
     #expect(try screen(text).cursor == 2)
     #expect(try picture(screen(text)).contains("The test failed: config.go:7: expected one leader, got none"))
     #expect(try picture(screen(text, keys: "w")).contains("At the end there is no leader."))
+  }
+
+  @Test(
+    "The opening screen shows the leading finding whole",
+    arguments: ["harmless-commit-leads", "size-message-of-2026", "conflict-kept-is-only-warning", "snapshot-resent-blamed-on-appends"],
+    [(80, 24), (120, 36), (210, 60)])
+  func leadingSentence(name: String, size: (width: Int, height: Int)) throws {
+    let screen = try screen(SourceTree.text("Tests/Traces/\(name).log"))
+    let sentence = try #require(screen.traceRun?.mainFinding).text
+    let words = picture(screen, size.width, size.height).split(whereSeparator: \.isWhitespace)
+    #expect(words.joined(separator: " ").contains(sentence))
   }
 
   @Test("The inspector shows unknown fields") func inspector() throws {

@@ -14,15 +14,25 @@ struct HeadlineText {
   /// A hint that suggests which key to press next.
   let advice: String
 
+  private var styledLead: StyledText { StyledText(headline.lead + " ", headline.tone.role, .bold) }
+
+  private var styledSentences: [StyledText] {
+    headline.detail.split(atText: ". ").map { StyledText($0 + ($0.hasSuffix(".") ? " " : ". ")) }
+  }
+
+  /// The rows that the whole headline needs in a rectangle of this width.
+  func height(inWidth width: Int, glyphs: GlyphSet) -> Int {
+    glyphs.show(styledSentences.reduce(styledLead, +)).wrapped(toColumns: width - 2).count
+  }
+
   /// Draws the headline, wrapped to fit `rect`.
   ///
   /// - Parameter includesLead: False if the banner already shows the first sentence.
   func draw(in rect: Rect, includesLead: Bool, on canvas: inout Canvas) {
     let room: Rect = rect.columns(1, count: rect.width - 2)
     guard !room.isEmpty else { return }
-    let lead: StyledText = StyledText(includesLead ? headline.lead + " " : "", headline.tone.role, .bold)
-    var sentences: [StyledText] = headline.detail.split(atText: ". ").map { StyledText($0 + ($0.hasSuffix(".") ? " " : ". ")) }
-    sentences.append(StyledText(advice, .dim))
+    let lead: StyledText = includesLead ? styledLead : StyledText()
+    var sentences: [StyledText] = styledSentences + [StyledText(advice, .dim)]
     func wrapped() -> [StyledText] { canvas.glyphs.show(sentences.reduce(lead, +)).wrapped(toColumns: room.width) }
     var lines: [StyledText] = wrapped()
     // Drop whole sentences from the end rather than truncate one. If the headline reports a safety violation, keep the first sentence.

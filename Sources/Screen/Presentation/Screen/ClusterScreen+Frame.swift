@@ -50,7 +50,10 @@ extension ClusterScreen {
     let needs = ScreenLayout.Requirements(
       nodeCount: viewModel.cluster.nodes.count, logRows: LogsDrawing.height(for: viewModel.cluster), lowerPane: focus.lowerPane,
       focusedPane: focus.pane, isPresenting: presenter.isOn, enlargesMessages: focus.enlargesMessages, onlyPane: onlyPane)
-    let layout = ScreenLayout(stacking: self, size: canvas.buffer.size, needs) ?? ScreenLayout(size: canvas.buffer.size, needs)
+    var layout = ScreenLayout(stacking: self, size: canvas.buffer.size, needs) ?? ScreenLayout(size: canvas.buffer.size, needs)
+    if trace?.hasVerdict == true {
+      layout.growHeadline(to: HeadlineText(context).height(inWidth: layout.headline.width, glyphs: canvas.glyphs))
+    }
     context.ui.layout = layout
     context.ui.stage = layout.isSmallStage ? .presenting : nil
     let modeText = playback.status ?? liveText ?? "paused"

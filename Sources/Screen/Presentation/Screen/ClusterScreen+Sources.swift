@@ -3,7 +3,7 @@ import RaftTraces
 import RaftTranscripts
 
 extension ClusterScreen {
-  /// Creates a screen at the first violation in a trace, or else where its test failed, or else at its end.
+  /// Creates a screen at the likely cause of a trace's failure or first violation, or else where its test failed, or else at its end.
   ///
   /// - Precondition: There is at least one run.
   public init(

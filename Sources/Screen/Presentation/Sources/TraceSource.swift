@@ -123,6 +123,9 @@ extension TraceSource {
   /// The line of the file that the current event came from.
   var sourceLine: String? { step == 0 ? nil : "\(trace.location(of: step).line): \(trace.sourceText(of: step))" }
 
+  /// Whether the headline must be shown whole, even if it takes rows from the panes.
+  var hasVerdict: Bool { trace.hasVerdict(at: step) }
+
   var report: String { TraceReport.lines(of: trace, leadingWith: step).joined(separator: "\n") }
 
   /// The first event at or after a line of the current file.
