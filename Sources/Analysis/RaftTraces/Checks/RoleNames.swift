@@ -45,7 +45,10 @@ struct RoleNames {
     var lastLedTerm = -1
     for line in lines where line.kind == .send {
       guard let message = replay.messages.message(at: line.position), !message.isToSelf else { continue }
-      guard let name = line.state.role, let term = line.state.term, message.details.term.mayBe(term) else { continue }
+      guard let name = line.state.role, let term = line.state.term else { continue }
+      // A program that prints its state late may still show its previous role. A message's term of 0 is read as unknown.
+      let isStateCurrent = message.details.term.map { $0 == term } ?? (term == 0 || replay.isInOrder)
+      guard isStateCurrent else { continue }
       if message.isGrant {
         following.samples.append((name, line.position))
       } else if message.kind == .vote && term > lastCampaignTerm {
