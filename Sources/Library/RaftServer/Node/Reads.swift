@@ -1,8 +1,10 @@
 #if RealNodes
   import Raft
 
-  /// Linearizable reads that are waiting for the applied index to reach their read index. Reads are batched: one ReadIndex request serves
-  /// all reads that arrived before the request was sent.
+  /// Linearizable reads that are waiting for the applied index to reach their read index.
+  ///
+  /// The answer to a ReadIndex request serves every read that arrived before the request was sent. So a request that is repeated stays
+  /// valid, and its answer counts however late it comes.
   struct Reads {
     typealias Waiter = CheckedContinuation<Void, any Error>
 
@@ -13,25 +15,33 @@
 
     private struct Batch {
       var reads: [Read]
-      let requestedAt: Int
       /// The read index, or nil until the leader has answered.
       var index: LogIndex?
     }
 
     private var unrequested: [Read] = []
+    /// The reads by the number of their first request. Numbers increase with time.
     private var batches: [UInt64: Batch] = [:]
+    private var lastRequestAt: Int = 0
+    private var isRetryDue: Bool = false
 
-    var hasUnrequested: Bool { !unrequested.isEmpty }
+    var needsRequest: Bool { isRetryDue || !unrequested.isEmpty }
 
     mutating func add(_ waiter: Waiter, deadline: Int) { unrequested.append(Read(waiter: waiter, deadline: deadline)) }
 
-    /// Records that ReadIndex request `number` was sent on behalf of all reads that did not have a request yet.
+    /// Records that ReadIndex request `number` was sent.
     mutating func requested(_ number: UInt64, at tick: Int) {
-      batches[number] = Batch(reads: unrequested, requestedAt: tick)
+      if !unrequested.isEmpty { batches[number] = Batch(reads: unrequested) }
       unrequested = []
+      lastRequestAt = tick
+      isRetryDue = false
     }
 
-    mutating func confirm(_ number: UInt64, _ index: LogIndex) { batches[number]?.index = index }
+    /// Records the leader's answer to request `number`.
+    mutating func confirm(_ number: UInt64, _ index: LogIndex) {
+      let served: [UInt64] = batches.filter { $0.key <= number && $0.value.index == nil }.map(\.key)
+      for first in served { batches[first]?.index = index }
+    }
 
     mutating func resume(upTo applied: LogIndex) {
       if batches.isEmpty { return }
@@ -41,12 +51,9 @@
       }
     }
 
-    /// Requeues the reads whose ReadIndex request was sent at or before `tick` and has not been answered.
+    /// Asks for another request if a read has no answer, and the last request was sent at or before `tick`.
     mutating func retry(requestedBy tick: Int) {
-      for (number, batch) in batches where batch.index == nil && batch.requestedAt <= tick {
-        batches[number] = nil
-        unrequested += batch.reads
-      }
+      if lastRequestAt <= tick && batches.values.contains(where: { $0.index == nil }) { isRetryDue = true }
     }
 
     /// Fails the reads whose deadline has passed. This includes reads that the leader has confirmed, because this node may never receive

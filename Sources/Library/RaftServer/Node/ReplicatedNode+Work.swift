@@ -53,7 +53,7 @@
           try proposeOnBestTrack(payloads, waitingCount: count)
         }
       }
-      if reads.hasUnrequested {
+      if reads.needsRequest {
         let request: RequestID = nextRequestID()
         if node.readIndex(context: request.bytes) == nil { reads.requested(request.number, at: now) }
       }
