@@ -84,8 +84,8 @@ import Testing
   }
 
   @Test(
-    "Nodes go from 0.3 or 0.4 to this release and back, one at a time, and send each other snapshots",
-    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.3 or 0.4"))
+    "Nodes go from an earlier release to this release and back, one at a time, and send each other snapshots",
+    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.3 or later"))
   func thereAndBack() async throws {
     try await ServerProcesses.with { servers in
       await servers.use(["--log-bytes", "1024", "--fast"])
@@ -130,12 +130,13 @@ import Testing
 
   @Test(
     "Upgraded nodes commit directly beside older ones, every node reads their writes, and the recordings agree",
-    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.3 or 0.4"))
+    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.3 or later"))
   func directCommits() async throws {
     try await ServerProcesses.with { servers in
       await servers.use(["--fast", "--allow-faults"])
       for node in 1...3 { try await servers.start(node, executable: Self.previous) }
       try await servers.leader()
+      let hadDirectCommits = try await servers.status(of: 1).directCommits != nil
       for upgraded in 1...3 {
         try await servers.stop(upgraded)
         try await servers.start(upgraded)
@@ -150,13 +151,27 @@ import Testing
             #expect(await servers.ask((writer + number % 2) % 3 + 1, path) == "value")
           }
         }
-        // A direct commit needs an upgraded proposer and an upgraded leader.
+        // A direct commit needs a proposer and a leader that both have them.
         let count = try #require(try await servers.status(of: upgraded).directCommits)
-        #expect((count > 0) == (upgraded > 1))
+        #expect((count > 0) == (hadDirectCommits || upgraded > 1))
       }
       for node in 1...3 { await servers.kill(node) }
       let report = try MergeReport(checking: [servers.directory.path])
       #expect(report.agrees && report.matchedCount > 500, "\(report.lines)")
+    }
+  }
+
+  @Test(
+    "A removal does not wait for nodes of an earlier release to confirm it",
+    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.3 or later"))
+  func removal() async throws {
+    try await ServerProcesses.with { servers in
+      try await servers.start(1)
+      for node in 2...3 { try await servers.start(node, executable: Self.previous) }
+      try await servers.leader()
+      try await servers.retryUntilOK(1, "leader/2", put: "")
+      #expect(try await servers.request("DELETE", 1, "members/3").status == 200)
+      try await servers.retryUntilOK(1, "keys/key", put: "value")
     }
   }
 

@@ -54,7 +54,9 @@
     func deliver(_ responses: [Message]) {
       if responses.isEmpty || phase == .ended || failure != nil { return }
       send(responses.filter { $0.to != config.raft.id })
-      for response in responses where response.to == config.raft.id { try? node.step(response) }
+      for response in responses where response.to == config.raft.id {
+        if !interceptSignal(response) { try? node.step(response) }
+      }
     }
 
     /// Delays two kinds of message: an append response for entries that this leader has not written yet, and any message from a peer whose

@@ -37,8 +37,8 @@
     }
 
     /// The version of the protocol for non-Raft messages between servers. Version 1 adds snapshot files and ``SnapshotSignal``. Version 2
-    /// adds ``Flags``, ``PeerSignal``, ``GenerationEntry`` and snapshot chunks of any size.
-    static let currentLevel: UInt64 = 2
+    /// adds ``Flags``, ``PeerSignal``, ``GenerationEntry`` and snapshot chunks of any size. Version 3 adds the confirmation of removals.
+    static let currentLevel: UInt64 = 3
 
     var sender: Identity
     var receiver: Memory?

@@ -6,6 +6,15 @@
   struct MembershipChanges {
     typealias Waiter = CheckedContinuation<Void, any Error>
 
+    /// A change that removes nodes and has been applied. Its caller waits until the remaining voters have stored its commit.
+    struct Removal {
+      let change: ConfChangeV2
+      /// The index of the entry that completed the change.
+      let index: LogIndex
+      /// The nodes whose commit index on disk has reached `index`.
+      var storedBy: Set<NodeID> = []
+    }
+
     private struct Change {
       let change: ConfChangeV2
       let waiter: Waiter
@@ -13,6 +22,7 @@
       var submittedAt: Int?
       var isApplied: Bool = false
       var refusal: MembershipRefusal?
+      var removal: Removal?
     }
 
     private var changes: [UInt64: Change] = [:]
@@ -45,18 +55,31 @@
       if refusal.reason == .unsafe { changes.removeValue(forKey: number)?.waiter.resume(throwing: refusal) }
     }
 
-    /// Records that a membership change was applied. The caller that requested it is resumed once the configuration is no longer joint.
-    mutating func applied(_ request: RequestID, session: UInt64, isJoint: Bool) {
+    /// Records that a membership change was applied. The caller that requested it is resumed once the configuration is no longer joint,
+    /// unless the change is a ``Removal``.
+    mutating func applied(_ request: RequestID, session: UInt64, at index: LogIndex, isJoint: Bool) {
       if request.session == session {
         changes[request.number]?.isApplied = true
         changes[request.number]?.refusal = nil
       }
       if isJoint { return }
-      for (number, change) in changes.sorted(by: { $0.key < $1.key }) where change.isApplied {
-        changes[number] = nil
-        change.waiter.resume()
+      for (number, change) in changes.sorted(by: { $0.key < $1.key }) where change.isApplied && change.removal == nil {
+        if change.change.changes.contains(where: { $0.kind == .removeNode }) {
+          changes[number]?.removal = Removal(change: change.change, index: index)
+        } else {
+          finish(number)
+        }
       }
     }
+
+    /// The removals that wait for confirmation, by request number.
+    var removals: [UInt64: Removal] { changes.compactMapValues(\.removal) }
+
+    mutating func commitStored(through index: LogIndex, by node: NodeID) {
+      for (number, removal) in removals where removal.index <= index { changes[number]?.removal?.storedBy.insert(node) }
+    }
+
+    mutating func finish(_ number: UInt64) { changes.removeValue(forKey: number)?.waiter.resume() }
 
     mutating func expire(at tick: Int) {
       if changes.isEmpty { return }
@@ -64,6 +87,9 @@
         changes[number] = nil
         if let refusal: MembershipRefusal = change.refusal {
           change.waiter.resume(throwing: refusal)
+        } else if change.removal != nil {
+          let reason: String = "too few of the remaining voters have confirmed the removal, so keep the removed nodes running"
+          change.waiter.resume(throwing: ServerError.membershipUnchanged(reason))
         } else {
           change.waiter.resume(throwing: ServerError.membershipUnchanged("no leader has committed the change"))
         }

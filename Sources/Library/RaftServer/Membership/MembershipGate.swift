@@ -45,7 +45,8 @@
     /// The requests that were decided recently, so that retries of them can be ignored. A retry that was sent before the response arrived
     /// could otherwise apply a change that was refused, or that the caller has since reverted.
     private var recentlyDecided: [RequestID] = []
-    private var lastHeard: [NodeID: Int] = [:]
+    /// The tick of each member's latest heartbeat response.
+    private(set) var lastHeard: [NodeID: Int] = [:]
     /// The commit index at each tick, going back one election timeout. A learner has caught up when its log reaches the oldest of these
     /// indexes.
     private var recentCommits: [LogIndex] = []
@@ -65,9 +66,11 @@
 
     mutating func heard(from member: NodeID, at tick: Int) { lastHeard[member] = tick }
 
+    func isResponding(_ member: NodeID, at tick: Int) -> Bool { lastHeard[member, default: .min] >= tick - 2 * electionTicks }
+
     /// Whether a member is responding, but still lacks entries that were committed an election timeout ago.
     func isCatchingUp(_ member: NodeID, match: LogIndex, at tick: Int) -> Bool {
-      lastHeard[member, default: .min] >= tick - 2 * electionTicks && match < recentCommits.first ?? 0
+      isResponding(member, at: tick) && match < recentCommits.first ?? 0
     }
 
     mutating func tick(commit: LogIndex, isLeader: Bool) {
@@ -128,10 +131,7 @@
     }
 
     private func verdict(on request: Request, _ view: View) -> Verdict {
-      var voters: Set<NodeID> = Set(view.members.voters)
-      for step in request.change.changes where step.kind != .updateNode {
-        if step.kind == .addNode { voters.insert(step.node) } else { voters.remove(step.node) }
-      }
+      let voters: Set<NodeID> = request.change.voters(whenAppliedTo: view.members)
       if voters.isEmpty { return .wait(MembershipRefusal(reason: .unsafe, description: "the change would leave no voter")) }
       func moves(_ node: NodeID) -> Bool { request.note.cluster.addresses[node].map { $0 != view.cluster.addresses[node] } ?? false }
       func responds(_ node: NodeID) -> Bool { node == view.leader || lastHeard[node, default: .min] > request.arrivedAt }
@@ -167,6 +167,17 @@
       if request.change.changes.count == 1 { cluster.awaitingPromotion = Set(nodes) }
       return ConfChangeV2(
         changes: nodes.map { ConfChangeSingle(kind: .addLearnerNode, node: $0) }, context: MembershipNote(cluster: cluster).encoded)
+    }
+  }
+
+  extension ConfChangeV2 {
+    /// The voters once this change is complete.
+    func voters(whenAppliedTo members: ConfState) -> Set<NodeID> {
+      var voters: Set<NodeID> = Set(members.voters)
+      for step in changes where step.kind != .updateNode {
+        if step.kind == .addNode { voters.insert(step.node) } else { voters.remove(step.node) }
+      }
+      return voters
     }
   }
 #endif

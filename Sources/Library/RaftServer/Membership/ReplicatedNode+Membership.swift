@@ -12,6 +12,8 @@
     /// Before adding a node, start it with an empty directory and no list of members. The leader adds the node as a learner and promotes it
     /// to voter once it has caught up. If adding the node is the only step, the node is promoted even if this call has already timed out.
     ///
+    /// Removed nodes may be switched off as soon as this call returns. If it throws, keep them running.
+    ///
     /// - Throws: ``MembershipRefusal`` if the change would leave no reachable majority, or a new voter has not caught up in time;
     ///   ``ServerError/membershipUnchanged(_:)`` if the outcome is unknown; ``ServerError/invalidAddress(_:)``; ``ServerError/notRunning``;
     ///   ``ServerError/notProposed(_:)`` on a node that has been removed.
@@ -97,7 +99,7 @@
         updateTransport(since: former)
         logger.info("the voters are \(state.members.voters) and the learners are \(state.members.learners)")
         gate.applied(note.request)
-        changes.applied(note.request, session: session, isJoint: !state.members.votersOutgoing.isEmpty)
+        changes.applied(note.request, session: session, at: entry.index, isJoint: !state.members.votersOutgoing.isEmpty)
       } catch {
         // Every node rejects the same change, so skipping it is deterministic.
         logger.warning("skipped an invalid membership change: \(error)")

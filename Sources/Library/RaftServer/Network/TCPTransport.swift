@@ -38,7 +38,7 @@
     private var incoming: [ObjectIdentifier: any Channel] = [:]
     /// The incoming connections that have completed the handshake, each with the address that its peer advertised.
     private var incomingByPeer: [NodeID: (channel: any Channel, address: String)] = [:]
-    /// Peers whose address is known only from their handshake.
+    /// Peers that are known only from their handshake, or have been removed. They are forgotten when they disconnect.
     private var handshakeOnlyPeers: Set<NodeID> = []
 
     /// The event loop that the connections run on.
@@ -155,10 +155,13 @@
       }
     }
 
-    /// Sets a peer's address, or removes the peer if `address` is nil.
+    /// Sets a peer's address, or removes the peer if `address` is nil. A removed peer can still be answered until it disconnects.
     public func setAddress(_ address: String?, of node: NodeID) {
       onEventLoop { [self] in
-        guard let address else { return forget(node) }
+        guard let address else {
+          if incomingByPeer[node] == nil { forget(node) } else { handshakeOnlyPeers.insert(node) }
+          return
+        }
         handshakeOnlyPeers.remove(node)
         addresses[node] = address
         open(node, address)

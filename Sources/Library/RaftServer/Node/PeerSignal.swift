@@ -1,19 +1,36 @@
 #if RealNodes
   import Raft
 
-  /// A notice from one server to another, for peers whose ``Credentials/level`` is 2 or higher. It travels as a ``SnapshotSignal`` does, with
+  /// A notice from one server to another, for peers whose ``Credentials/level`` is high enough. It travels as a ``SnapshotSignal`` does, with
   /// other tags.
   enum PeerSignal {
     /// The sender's run is no longer provisional. See ``ProvisionalRuns``.
     case runConfirmed(id: UInt64)
     /// The entry at `index` has removed the receiver from the cluster. The leader sends it nothing more, so it might never apply that entry.
     case removed(index: LogIndex, request: RequestID)
+    /// Asks the receiver to sync its commit index, if that has reached the membership change at `index`.
+    case storeCommit(index: LogIndex)
+    /// The answer to ``storeCommit(index:)``.
+    case commitStored(index: LogIndex)
+
+    /// The first level that has ``storeCommit(index:)`` and its answer.
+    static let commitLevel: UInt64 = 3
+
+    /// The first level that has this signal.
+    var level: UInt64 {
+      switch self {
+      case .runConfirmed, .removed: 2
+      case .storeCommit, .commitStored: Self.commitLevel
+      }
+    }
 
     init?(_ message: Message) {
       guard message.kind == .readIndexResponse else { return nil }
       switch message.context.first {
       case 4: self = .runConfirmed(id: message.index)
       case 5: self = .removed(index: message.index, request: RequestID(prefixOf: Array(message.context.dropFirst())) ?? .unset)
+      case 6: self = .storeCommit(index: message.index)
+      case 7: self = .commitStored(index: message.index)
       default: return nil
       }
     }
@@ -23,6 +40,12 @@
       switch self {
       case .runConfirmed(let id): (message.context, message.index) = ([4], id)
       case .removed(let index, let request): (message.context, message.index) = ([5] + request.bytes, index)
+      case .storeCommit(let index):
+        message.context = [6]
+        message.index = index
+      case .commitStored(let index):
+        message.context = [7]
+        message.index = index
       }
       return message
     }
@@ -31,7 +54,7 @@
   extension ReplicatedNode {
     /// Sends a signal to those of `peers` that understand it.
     func signal(_ signal: PeerSignal, to peers: [NodeID]) {
-      transport.send(peers.filter { peerLevels[$0, default: 0] >= 2 }.map { signal.message(from: config.raft.id, to: $0) })
+      transport.send(peers.filter { peerLevels[$0, default: 0] >= signal.level }.map { signal.message(from: config.raft.id, to: $0) })
     }
 
     /// Handles a ``PeerSignal``. Returns false for any other message.
@@ -40,7 +63,9 @@
       case .runConfirmed(let id)?: if runs.peers[message.from]?.identity.runID == id { confirmRun(of: message.from) }
       case .removed(let index, let request)?:
         removalIndex = max(removalIndex ?? 0, index)
-        if isRemoved { changes.applied(request, session: session, isJoint: false) }
+        if isRemoved { changes.applied(request, session: session, at: index, isJoint: false) }
+      case .storeCommit(let index)?: storeCommit(through: index, for: message.from)
+      case .commitStored(let index)?: changes.commitStored(through: index, by: message.from)
       case nil: return false
       }
       return true

@@ -210,14 +210,13 @@
     /// Transfers leadership, waits briefly for proposals in flight, and stops.
     private func leave() async {
       phase = .leaving
-      var isTransferring: Bool = false
-      if failure == nil, node.basicStatus.softState.role == .leader, let successor: NodeID = node.successor {
-        logger.info("transferring leadership", metadata: ["raft.successor": "\(successor)"])
-        isTransferring = node.transferLeader(to: successor) == nil
-      }
+      var successor: NodeID?
       scheduleWork()
       for _ in 0..<2 * config.raft.electionTicks where failure == nil {
-        let isHandedOver: Bool = !isTransferring || node.basicStatus.softState.leader.map { $0 != config.raft.id } == true
+        successor = startHandover(avoiding: successor) ?? successor
+        let status: BasicStatus = node.basicStatus
+        let isTransferring: Bool = successor != nil || status.leadTransferee != nil
+        let isHandedOver: Bool = !isTransferring || status.softState.leader.map { $0 != config.raft.id } == true
         let holdsProposals: Bool = !heldProposals.isEmpty || !node.replica.direct.heldHandovers.isEmpty
         if isHandedOver && proposals.isEmpty && !holdsProposals { break }
         try? await awaitTick()
@@ -240,6 +239,7 @@
       delayedMessages.expire(at: now)
       reads.expire(at: now)
       reads.retry(requestedBy: now - config.raft.electionTicks)
+      confirmRemovals()
       changes.expire(at: now)
       gate.tick(commit: storedCommit, isLeader: node.basicStatus.softState.role == .leader)
       refusals.expire(at: now)
