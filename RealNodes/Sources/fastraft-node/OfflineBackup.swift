@@ -20,7 +20,7 @@ struct OfflineBackup {
     let file: Int32 = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
     if file < 0 { throw NodeError.system(path) }
     defer { close(file) }
-    guard SystemFile.write(bytes, to: file), fsync(file) == 0 else {
+    guard SystemFile.write(bytes, to: file), Self.sync(file), Self.syncDirectory(containing: path) else {
       defer { unlink(path) }
       throw NodeError.system(path)
     }
@@ -28,6 +28,24 @@ struct OfflineBackup {
     let commit: LogIndex = try log.initialState().hardState.commit
     if commit < log.lastIndex() { print("included the log's entries after index \(commit), which this node did not know to be committed") }
     report(try Backup.selfApprovedCommands(in: log), areIncluded: includingSelfApproved)
+  }
+
+  private static func sync(_ descriptor: Int32) -> Bool {
+    #if canImport(Darwin)
+      // On Darwin, `fsync` leaves the bytes in the drive's cache. Some file systems offer nothing more.
+      if fcntl(descriptor, F_FULLFSYNC) == 0 { return true }
+    #endif
+    return fsync(descriptor) == 0
+  }
+
+  /// Makes a new file's name durable. A directory that may not be read, or whose file system cannot sync it, is not an error.
+  private static func syncDirectory(containing path: String) -> Bool {
+    let slash: String.Index? = path.utf8.lastIndex(of: UInt8(ascii: "/"))
+    let parent: String = slash.map { String(decoding: path.utf8[...$0], as: UTF8.self) } ?? "."
+    let descriptor: Int32 = open(parent, O_RDONLY | O_CLOEXEC)
+    if descriptor < 0 { return errno == EACCES }
+    defer { close(descriptor) }
+    return sync(descriptor) || errno == EINVAL
   }
 
   private func report(_ commands: [Backup.SelfApprovedCommand], areIncluded: Bool) {
@@ -55,7 +73,7 @@ struct OfflineBackup {
     if descriptor < 0 { throw NodeError.system(directory.path) }
     defer { close(descriptor) }
     if flock(descriptor, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK { throw LogFileError.inUse(directory: directory.path) }
-    func sync() throws { if fsync(descriptor) != 0 { throw NodeError.system(directory.path) } }
+    func sync() throws { if !Self.sync(descriptor) { throw NodeError.system(directory.path) } }
     try DataDirectory.create(directory.restorePath)
     try sync()
     for name in try stagedNames() { unlink("\(directory.restorePath)/\(name)") }

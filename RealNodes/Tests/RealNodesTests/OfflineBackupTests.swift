@@ -65,4 +65,20 @@ import Testing
       #expect(try servers.contents(of: servers.data(of: 1)) == before)
     }
   }
+
+  @Test("A backup syncs its file and then its directory", .enabled(if: Self.canTrace, "needs strace"))
+  func synced() async throws {
+    try await ServerProcesses.with { servers in
+      var log = try WriteAheadLog(directory: servers.data(of: 1).path, node: 1)
+      try log.write(StorageWrite(hardState: HardState(term: 2, commit: 1), entries: [entry("key=value", at: 1)]), mustSync: true)
+      log.close()
+      let command = [ServerProcesses.Program.node.path, "--id", "1", "--data", servers.data(of: 1).path, "--backup"]
+      let backup = servers.directory.appending(path: "backup").path
+      let output = try await Shell.run(["strace", "-f", "-y", "-e", "trace=fsync"] + command + [backup]).output
+      let synced = output.matches(of: #/fsync\(\d+<[^>]*\/([^>\/]*)>/#).map { String($0.1) }
+      #expect(synced == ["backup", servers.directory.lastPathComponent])
+    }
+  }
+
+  private static var canTrace: Bool { (try? Shell.runBlocking(["strace", "true"]))?.status == 0 }
 }
