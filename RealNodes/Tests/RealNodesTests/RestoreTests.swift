@@ -94,12 +94,12 @@ import Testing
     try await ServerProcesses.with(port: port) { servers in
       let backup = try await releasedBackup(servers, commit: commit)
       let expected = try JSONDecoder().decode(Expected.self, from: Data(contentsOf: servers.directory.appending(path: "expected.json")))
-      func expectKeys(at node: Int) async throws {
+      func expectKeys(at node: Int, etags: [String: String]) async throws {
         let found = try JSONDecoder().decode([String: String].self, from: Data(try await servers.retryUntilOK(node, "keys").utf8))
         // Two keys are spellings of "café", which a dictionary of strings cannot tell apart.
         #expect(found.filter { $0.key != "café" } == expected.keys.filter { $0.key != "café" })
         #expect(try await servers.retryUntilOK(node, "keys/caf%C3%A9") == "composed")
-        for (key, etag) in expected.etags where key != "café" {
+        for (key, etag) in etags where key != "café" {
           let path = try #require(key.addingPercentEncoding(withAllowedCharacters: .alphanumerics))
           #expect(try await servers.request("GET", node, "keys/\(path)").headers["etag"] == etag)
         }
@@ -107,14 +107,44 @@ import Testing
       for node in 1...4 { try files.moveItem(at: servers.directory.appending(path: "fastraft-data/\(node)"), to: servers.data(of: node)) }
       try await servers.start(1...4)
       try await servers.leader(of: 1...4)
-      try await expectKeys(at: 4)
+      try await expectKeys(at: 4, etags: expected.etags)
       for node in 1...4 { await servers.kill(node) }
       for node in 1...2 {
         try files.removeItem(at: servers.data(of: node))
         try #require(try await restore(backup, node, of: 3, servers) == 0)
       }
       try await servers.start(1...2)
-      try await expectKeys(at: 1)
+      var etagsInBackup = expected.etags
+      // The backup of 0.5 was taken before its last write, which repeats the key's value.
+      if commit == "a8df16e9" { etagsInBackup["direct"] = "\"67\"" }
+      try await expectKeys(at: 1, etags: etagsInBackup)
+    }
+  }
+
+  @Test("In the data of 0.5, a direct commit that the leader never learned of survives, and the removed node disturbs nobody")
+  func directCommitAndRemovedNode() async throws {
+    try await ServerProcesses.with(founderCount: 4, port: PortBlock.thirdCompatibilityClusterPort) { servers in
+      _ = try await releasedBackup(servers, commit: "a8df16e9")
+      let expected = try JSONDecoder().decode(Expected.self, from: Data(contentsOf: servers.directory.appending(path: "expected.json")))
+      let etag = try #require(expected.etags["direct"])
+      for node in 1...5 { try files.moveItem(at: servers.directory.appending(path: "fastraft-data/\(node)"), to: servers.data(of: node)) }
+      try await servers.start(1...4)
+      try await servers.leader(of: 1...4)
+      for node in 1...4 { #expect(try await servers.request("GET", node, "keys/direct").headers["etag"] == etag) }
+
+      let voters = try await servers.status(of: 1).voters
+      try await servers.start(5)
+      try await eventually("node 5 knows of its removal") { try await servers.status(of: 5).problem?.contains("not a member") == true }
+      #expect(try await servers.request("PUT", 5, "keys/direct", "from node 5").headers["raft-outcome"] == "not-applied")
+      // This is longer than two election timeouts.
+      try await Task.sleep(for: .milliseconds(2500))
+      #expect(!servers.log(of: 5).contains("starting a new election"))
+      for node in 1...4 {
+        try await servers.retryUntilOK(node, "health")
+        #expect(try await servers.status(of: node).voters == voters)
+        #expect(try await servers.request("GET", node, "keys/direct").headers["etag"] == etag)
+        try await servers.retryUntilOK(node, "keys/after", put: "\(node)")
+      }
     }
   }
 }
