@@ -141,7 +141,7 @@ let libraries: [Target] = [
     "RaftTLS",
     [
       "Raft", "RaftServer", product("NIOCore", of: "swift-nio", traits: ["RealNodes"]),
-      product("NIOSSL", of: "swift-nio-ssl", traits: ["RealNodes"]),
+      product("NIOEmbedded", of: "swift-nio", traits: ["RealNodes"]), product("NIOSSL", of: "swift-nio-ssl", traits: ["RealNodes"]),
     ], settings: strict),
 ]
 
@@ -248,7 +248,7 @@ let package: Package = Package(
   ],
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
-    .package(url: "https://github.com/apple/swift-log", from: "1.7.0"),
+    .package(url: "https://github.com/apple/swift-log", from: "1.16.2"),
     .package(url: "https://github.com/apple/swift-metrics", from: "2.7.0"),
     .package(url: "https://github.com/apple/swift-nio", from: "2.86.0"),
     .package(url: "https://github.com/apple/swift-nio-ssl", from: "2.34.0"),

@@ -12,6 +12,7 @@ struct PortabilityTests {
     "Sources/Support/Platform/Platform.swift": "FoundationEssentials where it exists, and the C library",
     "Sources/Support/Platform/Subprogram.swift": "how a process is started",
     "Sources/Library/RaftRecording/Files/FileCalls.swift": "the C library",
+    "Sources/Library/RaftServer/Background/BackgroundOutput.swift": "the C library",
     "Sources/Library/RaftServer/HTTP/HTTPDate.swift": "the C library",
     "Sources/Library/RaftServer/Network/SocketLimits.swift": "the C library, and the TCP timeout options",
     "Sources/Library/RaftStorage/DirectoryLock.swift": "the C library",

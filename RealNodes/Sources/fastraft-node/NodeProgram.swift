@@ -111,9 +111,10 @@ import RaftServer
   }
 
   func run() async throws {
+    BackgroundOutput.bootstrapLogging()
     do { try await runChosenTask() } catch {
       let error: NodeError = NodeError(error)
-      _ = SystemFile.write("Error: \(error)\n", to: STDERR_FILENO)
+      BackgroundOutput.standardError.write("Error: \(error)\n")
       throw ExitCode(error.status.rawValue)
     }
   }
@@ -156,5 +157,15 @@ import RaftServer
         "cannot use \(certificate), \(key) and \(authority): this program was built without TLS; rebuild it with the default traits",
         status: .badOption)
     #endif
+  }
+
+  /// Why nodes cannot connect to each other with this certificate, or nil if they can.
+  func objection(to security: (any ConnectionSecurity)?) -> NodeError? {
+    #if TLS
+      do { try (security as? TLSFiles)?.checkForNode() } catch {
+        return NodeError("\(error)", status: error.isTemporary ? .temporary : .badOption)
+      }
+    #endif
+    return nil
   }
 }

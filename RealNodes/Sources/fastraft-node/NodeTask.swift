@@ -25,6 +25,7 @@ struct NodeTask {
     MetricsSystem.bootstrap(metrics)
     var network: TCPTransport.Options = TCPTransport.Options()
     network.security = try options.security()
+    try checkCertificate(network.security)
     let transport: TCPTransport = try TCPTransport(node: id, address: address, options: network)
     var log: WriteAheadLog? = try directory.examine()
     try await checkPorts(security: network.security)
@@ -42,6 +43,8 @@ struct NodeTask {
     let api: ClientAPI = ClientAPI(keys: keys, metrics: metrics)
     var http: HTTPListener.Options = HTTPListener.Options()
     (http.security, http.allowedHosts, http.respondsOnEventLoop) = (network.security, options.allowHost, true)
+    http.observerPaths = ["/metrics", "/health"]
+    http.rejectionHeaders = ["raft-outcome": "not-applied"]
     var services: [any Service] = [node, HTTPListener(address: clients, options: http) { await api.respond(to: $0) }]
 
     let faulty: FaultInjectableNode? = links.map { FaultInjectableNode(id: id, keys: keys, links: $0, disk: disk) }
@@ -57,6 +60,13 @@ struct NodeTask {
       services.append(try ObservationPort(address: observers, recorder: recorder, options: observation))
     }
     try await serve(services)
+  }
+
+  /// A sole founder may never have peers, and its certificate may still serve clients, so it only gets a warning.
+  private func checkCertificate(_ security: (any ConnectionSecurity)?) throws {
+    guard let objection: NodeError = options.objection(to: security) else { return }
+    if members.count != 1 { throw objection }
+    Logger(label: "raft").warning("no other node will be able to connect: \(objection)")
   }
 
   private func checkPorts(security: (any ConnectionSecurity)?) async throws {

@@ -2,6 +2,7 @@ import ArgumentParser
 import Platform
 import Raft
 import RaftRecording
+import RaftServer
 
 /// What a node's recordings contain.
 enum RecordingMode: String, ExpressibleByArgument, CaseIterable {
@@ -14,7 +15,7 @@ enum RecordingMode: String, ExpressibleByArgument, CaseIterable {
     var options = RecorderOptions()
     options.payloads = self == .hashes ? .hashed : .kept
     options.payloadBytesPerSecondMax = 8 << 20
-    options.report = { _ = SystemFile.write("node \(directory.node) \($0)\n", to: STDERR_FILENO) }
+    options.report = { BackgroundOutput.standardError.write("node \(directory.node) \($0)\n") }
     return FlightRecorder(directory: directory.recordingsPath, options: options)
   }
 }

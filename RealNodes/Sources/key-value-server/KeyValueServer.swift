@@ -31,6 +31,7 @@ struct KeyValueStore: StateMachine {
     guard arguments.count == 4, let id = NodeID(arguments[1]), let port = UInt64(arguments[2]) else {
       fatalError("key-value-server ID PORT DIRECTORY")
     }
+    BackgroundOutput.bootstrapLogging()
     let members: [NodeID: String] = [1: "127.0.0.1:\(port + 1)", 2: "127.0.0.1:\(port + 2)", 3: "127.0.0.1:\(port + 3)"]
     let node = try ReplicatedNode(
       config: ServerConfig(id: id, members: members), transport: TCPTransport(node: id, address: members[id] ?? ""),

@@ -198,4 +198,24 @@ import Testing
       #expect(try await restore(1).output.contains("checksum is wrong"))
     }
   }
+
+  @Test("A request that is rejected before it is routed is marked as not applied") func rejectedEarly() async throws {
+    try await ServerProcesses.with(founderCount: 1) { servers in
+      try await servers.start(1)
+      try await servers.retryUntilOK(1, "status")
+      let requests = [
+        (413, "Content-Length: 99999999"), (417, "Expect: nothing"), (403, "Origin: http://example.invalid"), (400, "Content-Length: x"),
+      ]
+      for (status, header) in requests {
+        let reply = await onThread { () -> RawHTTP.Reply? in
+          guard let client = HostilePeer(port: servers.port + 101, timeoutSeconds: 20) else { return nil }
+          defer { client.hangUp() }
+          client.send(Array("PUT /keys/key HTTP/1.1\r\nHost: 127.0.0.1\r\n\(header)\r\n\r\n".utf8))
+          return RawHTTP.Reply(client.read { RawHTTP.Reply($0) != nil }.bytes)
+        }
+        #expect(reply?.status == status)
+        #expect(reply?.headers["raft-outcome"] == "not-applied")
+      }
+    }
+  }
 }

@@ -36,7 +36,7 @@ import Testing
       }
       func get(_ path: String, _ files: [String]) async throws -> String {
         let url = "https://\(servers.address(of: 101))/\(path)"
-        return try await Shell.run(["curl", "-sk", "--noproxy", "*", "--cert", files[1], "--key", files[3], url]).output
+        return try await Shell.run(["curl", "-sk", "--path-as-is", "--noproxy", "*", "--cert", files[1], "--key", files[3], url]).output
       }
       let (observer, client) = (try options(7, "fastraft:observer"), try options(8, "fastraft:client"))
       await servers.use(try options(1, "fastraft:node:1"))
@@ -45,6 +45,12 @@ import Testing
       for files in [observer, try options(9, "fastraft:typo")] {
         try #require(try await get("status", files).contains("not valid for clients"))
       }
+      #expect(try await get("metrics?name=x", observer).contains("raft_has_leader"))
+      #expect(try await get("health", observer).contains("there is no leader"))
+      for path in ["keys", "backup", "metrics/../keys", "health/x"] {
+        #expect(try await get(path, observer).contains("not valid for clients"))
+      }
+      #expect(try await get("metrics", try options(9, "fastraft:typo")).contains("not valid for clients"))
       let watched = try await Shell.run([ServerProcesses.Program.node.path, "--observe", servers.observersAddress(of: 1)] + client)
       #expect(watched.output.contains("not valid for observers"))
       for files in [observer, client, try options(3, "fastraft:node:3")] {

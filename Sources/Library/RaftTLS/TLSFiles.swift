@@ -8,7 +8,9 @@
   ///
   /// ```swift
   /// var options = TCPTransport.Options()
-  /// options.security = try TLSFiles(certificate: "node.pem", key: "node.key", authority: "cluster.pem")
+  /// let files = try TLSFiles(certificate: "node.pem", key: "node.key", authority: "cluster.pem")
+  /// try files.checkForNode()
+  /// options.security = files
   /// ```
   ///
   /// Use a certificate authority that signs only for this cluster. Host names are not verified, since a node's address may change. URIs
@@ -27,30 +29,50 @@
       public var path: String
       /// What was expected and what went wrong.
       public var reason: String
+      /// Whether the same file will work later, as a certificate does that is not valid yet.
+      public var isTemporary: Bool = false
       /// The error in one line.
       public var description: String { "\(path): \(reason)" }
     }
 
+    /// BoringSSL's default list for TLS 1.3, and Ed25519 and P-521, which it signs with but does not accept by default.
+    private static let signatureAlgorithms: [SignatureAlgorithm] = [
+      .ecdsaSecp256R1Sha256, .ecdsaSecp384R1Sha384, .ecdsaSecp521R1Sha512, .ed25519, .rsaPssRsaeSha256, .rsaPssRsaeSha384,
+      .rsaPssRsaeSha512, .rsaPkcs1Sha256, .rsaPkcs1Sha384, .rsaPkcs1Sha512,
+    ]
+
+    static let keyKinds: String = "RSA, P-256, P-384, P-521 or Ed25519"
+
     private let context: NIOSSLContext
+    let certificatePath: String
+    let authorityPath: String
+    /// When the certificate becomes valid, in seconds since 1970.
+    let validFrom: Int
 
     /// Reads the files, which must be in PEM format.
     ///
     /// - Parameters:
     ///   - certificate: this node's certificate, followed by any intermediates.
     ///   - key: the certificate's private key.
-    ///   - authority: the certificate authority that peers are verified against.
+    ///   - authority: the root certificate that peers are verified against.
     /// - Throws: ``UnusableFile``.
     public init(certificate: String, key: String, authority: String) throws {
       let chain = try Self.read(certificate, "a certificate in PEM") { try NIOSSLCertificate.fromPEMFile(certificate) }
       let roots = try Self.read(authority, "the authority's certificate in PEM") { try NIOSSLCertificate.fromPEMFile(authority) }
-      let privateKey = try Self.read(key, "a private key in PEM") { try NIOSSLPrivateKey(file: key, format: .pem) }
+      let privateKey = try Self.read(key, "a private key in PEM (\(Self.keyKinds))") { try NIOSSLPrivateKey(file: key, format: .pem) }
       if chain.isEmpty { throw UnusableFile(path: certificate, reason: "expected a certificate in PEM, found none") }
       if roots.isEmpty { throw UnusableFile(path: authority, reason: "expected the authority's certificate in PEM, found none") }
       var setting = TLSConfiguration.makeServerConfigurationWithMTLS(
         certificateChain: chain.map { .certificate($0) }, privateKey: .privateKey(privateKey), trustRoots: .certificates(roots))
       setting.minimumTLSVersion = .tlsv13
-      // This fails if the key does not match the certificate.
-      context = try Self.read(key, "the key of \(certificate)") { try NIOSSLContext(configuration: setting) }
+      setting.verifySignatureAlgorithms = Self.signatureAlgorithms
+      certificatePath = certificate
+      authorityPath = authority
+      validFrom = Int(chain[0].notValidBefore)
+      do { context = try NIOSSLContext(configuration: setting) } catch NIOSSLError.failedToLoadCertificate {
+        let reason: String = "expected a certificate that allows digitalSignature, for a supported key (\(Self.keyKinds))"
+        throw UnusableFile(path: certificate, reason: reason)
+      } catch { throw UnusableFile(path: key, reason: "expected the key of \(certificate): \(error)") }
     }
 
     private static func read<Value>(_ path: String, _ expected: String, _ body: () throws -> Value) throws -> Value {

@@ -117,6 +117,8 @@ struct ClientAPI {
       "raft_store_size_bytes": await node.readLocally { $0.byteCount }, "raft_store_quota_bytes": keys.quota.byteCountMax,
     ]
     for (name, value) in gauges { metrics.makeMeter(label: name, dimensions: [("node", "\(status.id)")]).set(Int64(value)) }
+    let droppedCount: Int = BackgroundOutput.standardError.droppedLineCount
+    metrics.setCounter(label: "raft_log_lines_dropped_total", dimensions: [("node", "\(status.id)")], to: droppedCount)
     return Response(text: metrics.exposition).with("content-type", "text/plain; version=0.0.4; charset=utf-8")
   }
 

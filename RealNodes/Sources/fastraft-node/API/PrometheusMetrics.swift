@@ -54,6 +54,7 @@ final class PrometheusMetrics: MetricsFactory {
     "raft_held_reads_total": "Read requests that this node held as leader, because a follower might have committed an entry directly.",
     "raft_is_leader": "1 if this node is the leader.",
     "raft_leaderships_total": "Terms in which this node was the leader.",
+    "raft_log_lines_dropped_total": "Diagnostic lines that were dropped, because standard error did not accept them.",
     "raft_pending_proposals": "Fast proposals whose outcome is not yet known.",
     "raft_refusals_total": "Rejected votes, appends, fast proposals and other requests, by kind.",
     "raft_slots": "Self-approved entries.",
@@ -87,6 +88,11 @@ final class PrometheusMetrics: MetricsFactory {
       families[name, default: Family(type: type)].series[labels] = series
       return series
     }
+  }
+
+  /// Sets a counter whose total is kept elsewhere.
+  func setCounter(label: String, dimensions: [(String, String)], to total: Int) {
+    series(label, dimensions, type: "counter").set(Int64(total))
   }
 
   func makeCounter(label: String, dimensions: [(String, String)]) -> any CounterHandler { series(label, dimensions, type: "counter") }

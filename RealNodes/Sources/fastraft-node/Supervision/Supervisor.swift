@@ -2,6 +2,7 @@ import Dispatch
 import Platform
 import Raft
 import RaftRecording
+import RaftServer
 
 /// Runs a local cluster with one process for each node, and restarts those that exit.
 actor Supervisor {
@@ -86,8 +87,7 @@ actor Supervisor {
     try start(node)
   }
 
-  /// Prints a line without buffering.
-  private func report(_ line: String) { _ = SystemFile.write("\(line)\n", to: STDOUT_FILENO) }
+  private func report(_ line: String) { BackgroundOutput.standardOutput.write("\(line)\n") }
 
   private func address(of node: NodeID, _ distance: Int) -> String { cluster.address(of: node, distance) }
 

@@ -18,6 +18,18 @@ enum Certificates {
     try #require(result.status == 0, "openssl \(arguments): \(result.output)")
   }
 
+  /// Writes `NAME.pem` and `NAME.key`. Without an issuer, the certificate is a root.
+  static func issue(
+    _ name: String, by issuer: String? = nil, key: String = "ec -pkeyopt ec_paramgen_curve:prime256v1", extensions: [String] = [],
+    days: Int = 2, in directory: URL
+  ) throws {
+    let added = extensions.map { "-addext \($0)" }.joined(separator: " ")
+    try run(
+      "req -new -config /dev/null -newkey \(key) -nodes -subj /CN=\(name) \(added) -keyout \(name).key -out \(name).csr", in: directory)
+    let signer = issuer.map { "-CA \($0).pem -CAkey \($0).key -CAcreateserial" } ?? "-key \(name).key"
+    try run("x509 -req -in \(name).csr -copy_extensions copy \(signer) -days \(days) -out \(name).pem", in: directory)
+  }
+
   /// Returns a node's TLS files, signed by the named authority.
   static func files(of node: Int, authority: String, uri: String? = nil, in directory: URL) throws -> TLSFiles {
     let paths = try options(of: node, authority: authority, uri: uri, in: directory)

@@ -64,9 +64,11 @@ actor ServerProcesses {
   ///   - node: the node's ID.
   ///   - executable: another build of the program.
   ///   - offset: a number that is added to the peer ports of all founding members.
-  func start(_ node: Int, executable: String? = nil, offset: Int = 0) throws {
+  ///   - output: a file descriptor that takes the place of the node's log file.
+  func start(_ node: Int, executable: String? = nil, offset: Int = 0, output: Int32? = nil) throws {
     let command = [executable ?? program.path] + arguments(for: node, offset: offset) + options
-    processes[node] = try Shell.start(command, log: directory.appending(path: "\(node).txt"))
+    processes[node] =
+      try output.map { try Shell.start(command, output: $0) } ?? Shell.start(command, log: directory.appending(path: "\(node).txt"))
   }
 
   private func arguments(for node: Int, offset: Int) -> [String] {

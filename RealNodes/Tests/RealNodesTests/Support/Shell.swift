@@ -45,7 +45,7 @@ enum Shell {
   }
 
   /// Starts a child process with only the standard file descriptors, so that it doesn't inherit the sockets and lock files of other tests.
-  private static func start(_ words: [String], output: Int32) throws -> Subprogram {
+  static func start(_ words: [String], output: Int32) throws -> Subprogram {
     try Subprogram("/usr/bin/env", words, files: [STDIN_FILENO, output, output], isIsolated: true)
   }
 }

@@ -24,7 +24,7 @@
     private var state: State = .idle
     private var body: [UInt8] = []
     private var isInputClosed: Bool = false
-    private var isAuthorized: Bool?
+    private var isClient: Bool?
     private var lastWrite: EventLoopFuture<Void>?
     private var timer: IdleTimer?
     private var executor: EventLoopTaskExecutor?
@@ -79,7 +79,7 @@
       switch state {
       case .idle, .reading:
         state = .closing
-        send(.init(status: 400, text: "malformed HTTP request"), isHead: false, connection: "close")
+        sendRejection(.init(status: 400, text: "malformed HTTP request"), isHead: false)
         closeAfterWrites()
       case .draining: closeAfterWrites()
       case .responding, .closing: break
@@ -102,8 +102,9 @@
 
     private func begin(_ head: HTTPRequestHead, _ context: ChannelHandlerContext) {
       if let security: any ConnectionSecurity = options.security {
-        isAuthorized = isAuthorized ?? security.permits(.client, on: context.channel)
-        if isAuthorized == false { return reject(head, with: .init(status: 403, text: "this certificate is not valid for clients")) }
+        guard isPermitted(head, by: security, on: context.channel) else {
+          return reject(head, with: .init(status: 403, text: "this certificate is not valid for clients"))
+        }
       } else if let objection: String = origins.objection(to: head.headers) {
         return reject(head, with: .init(status: 403, text: objection))
       }
@@ -120,10 +121,19 @@
       timer?.close(after: options.idleTimeout)
     }
 
+    private func isPermitted(_ head: HTTPRequestHead, by security: any ConnectionSecurity, on channel: any Channel) -> Bool {
+      isClient = isClient ?? security.permits(.client, on: channel)
+      if isClient == true { return true }
+      let path: [UInt8] = Array(Self.path(in: head.uri).utf8.prefix { $0 != UInt8(ascii: "?") })
+      let isRead: Bool = head.method == .GET || head.method == .HEAD
+      let isObserverPath: Bool = options.observerPaths.contains { $0.utf8.elementsEqual(path) }
+      return isRead && isObserverPath && security.permits(.observer, on: channel)
+    }
+
     private func reject(_ head: HTTPRequestHead, with response: HTTPListener.Response) {
       (state, body) = (.draining, [])
       timer?.close(after: options.handshakeTimeout)
-      send(response, isHead: head.method == .HEAD, connection: "close")
+      sendRejection(response, isHead: head.method == .HEAD)
     }
 
     private func handle(_ head: HTTPRequestHead, _ context: ChannelHandlerContext) {
@@ -198,8 +208,10 @@
       }
     }
 
-    private func send(_ response: HTTPListener.Response, isHead: Bool, connection: String?) {
-      _ = sendHead(of: response, isHead: isHead, connection: connection)
+    private func sendRejection(_ rejection: HTTPListener.Response, isHead: Bool) {
+      var response: HTTPListener.Response = rejection
+      for (name, value) in options.rejectionHeaders { response = response.with(name, value) }
+      _ = sendHead(of: response, isHead: isHead, connection: "close")
       _ = sendEnd()
     }
 

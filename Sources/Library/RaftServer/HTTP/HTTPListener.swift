@@ -80,6 +80,10 @@
       public var security: (any ConnectionSecurity)?
       /// Additional names that are accepted in the `Host` header without TLS, such as the name of a reverse proxy.
       public var allowedHosts: [String] = []
+      /// The paths that an observer's certificate may read with `GET` or `HEAD`. Every other request needs a client's certificate.
+      public var observerPaths: [String] = []
+      /// Headers for the responses with which the listener itself rejects a request: 400, 403, 413 and 417. The handler never sees those.
+      public var rejectionHeaders: [String: String] = [:]
       /// The maximum size of a request body. Larger requests are rejected with status 413.
       public var bodyByteCountMax: Int = 16 << 20
       /// The maximum number of open connections. At the limit, a new connection evicts the one that has been idle longest. The default is

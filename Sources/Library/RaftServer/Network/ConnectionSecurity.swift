@@ -24,7 +24,7 @@
     case node(NodeID)
     /// A client of an ``HTTPListener``.
     case client
-    /// A client of an ``ObservationPort``.
+    /// A client of an ``ObservationPort``, or a reader of ``HTTPListener/Options/observerPaths``.
     case observer
   }
 #endif
