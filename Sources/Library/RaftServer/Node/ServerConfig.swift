@@ -38,17 +38,9 @@
     /// pay. See ``ReplicatedNode/track``.
     public var forcesFastTrack: Bool = false
 
-    /// Creates the default settings. They enable the fast track with its extensions, direct commits, pre-vote, and the recording of
-    /// decisions for metrics. They also make a leader step down when it loses its quorum or is removed.
+    /// Creates the default settings: those of `Config.recommended(id:)`, and the recording of decisions for metrics.
     public init(id: NodeID, members: [NodeID: String]) {
-      raft = Config(id: id)
-      raft.enableFastPath = true
-      // A tuned node can still interoperate with nodes of every release. Don't enable a setting here if it would break that compatibility.
-      raft.tune()
-      raft.commitsDirectly = true
-      raft.checkQuorum = true
-      raft.preVote = true
-      raft.stepDownOnRemoval = true
+      raft = Config.recommended(id: id)
       raft.recordsDecisions = true
       raft.uncommittedEntriesSizeMax = 64 << 20
       self.members = members
