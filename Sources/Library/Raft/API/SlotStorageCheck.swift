@@ -44,7 +44,7 @@ extension RawNode {
         slotCheck.holdVotes(in: &ready.messages[position].responses)
       }
     }
-    ready.messages.insert(contentsOf: released, at: 0)
+    if !released.isEmpty { ready.messages.insert(contentsOf: released, at: 0) }
   }
 
   private mutating func probeHighestSlot() {
