@@ -37,12 +37,13 @@ export function gradeTable({ tasks, rows }, replay) {
   return create("table", {}, create("thead", {}, head), body);
 }
 
-export function gradeSummary({ tasks, rows }) {
+export function gradeSummary({ tasks, rows, nameSources }) {
   const completeCount = rows.filter((row) => row.solvedCount === tasks.length).length;
   const unusableCount = rows.filter((row) => row.marks.some((mark) => mark && mark.result === "unusable")).length;
   const parts = [`${rows.length} ${rows.length === 1 ? "hand-in" : "hand-ins"}: ${completeCount} solved every task.`];
   if (unusableCount > 0) parts.push(`${unusableCount} could not be read in full.`);
   parts.push("Click a mark to replay the attempt.");
   if (rows.some((row) => row.identical)) parts.push("Some have the same moves, as short solutions often do.");
+  parts.push(...nameSources.map((source) => `${source}.`));
   return parts.join(" ");
 }

@@ -22,6 +22,8 @@ struct MatrixReader {
     let site: SiteName
     let values: [TableCell]
     let line: Int
+    /// The other labels, which may say what the row holds.
+    let labels: [String]
   }
 
   /// A longer round trip within one site means that the row is shifted.
@@ -33,13 +35,14 @@ struct MatrixReader {
   private let columnOfSite: [SiteName: Int]
   /// The columns of the sites that also have a row, in ascending order.
   private let requiredColumns: [Int]
-  private let unit: TimeUnit?
+  private let title: TableTitle
   private let headerLine: Int
 
   init(_ block: TableBlock) {
     let labelColumn = Self.labelColumn(of: block)
     rows = block.rows.compactMap { row in
-      row[labelColumn].name.map { Row(site: $0, values: Array(row.cells[(labelColumn + 1)...]), line: row.line) }
+      let labels = row.labelColumns.filter { $0 != labelColumn }.map { row[$0].text }.filter { Quantity($0).isDescriptive }
+      return row[labelColumn].name.map { Row(site: $0, values: Array(row.cells[(labelColumn + 1)...]), line: row.line, labels: labels) }
     }
     let sites = Set(rows.map { $0.site })
     let corner = block.header[labelColumn]
@@ -50,8 +53,10 @@ struct MatrixReader {
     let positions = columnSites.enumerated().compactMap { column, site in site.map { ($0, column) } }
     columnOfSite = Dictionary(positions, uniquingKeysWith: min)
     requiredColumns = positions.filter { sites.contains($0.0) }.map { $0.1 }
-    unit = (lacksCorner ? nil : TimeUnit(heading: corner.text)) ?? block.unit
-    headerLine = block.header.line
+    let cornerText = TableRow(line: 0, cells: Array(block.header.cells.prefix(lacksCorner ? labelColumn : labelColumn + 1))).text
+    let cornerQuantity = Quantity(cornerText)
+    title = block.title(above: cornerQuantity.isDescriptive || cornerQuantity.unit != nil ? [cornerText] : [])
+    headerLine = block.line
   }
 
   /// The column that names the rows. Other columns may number or group them.
@@ -76,10 +81,11 @@ struct MatrixReader {
 
   var measurements: [RoundTrip] {
     let shape = Shape.allCases.first { shape in rows.allSatisfy { columns(of: $0, in: shape) != nil } }
-    return rows.flatMap { row in
+    let trips = rows.flatMap { row in
       if let shape, let columns = columns(of: row, in: shape) { return measurements(in: row, columns: columns, flaw: nil) }
       return measurements(in: row, columns: Array(headings.indices.prefix(row.values.count)), flaw: lengthFlaw(of: row))
     }
+    return trips.ofBestColumn(title: title.quantity)
   }
 
   /// The column of each of the row's values, or nil if the row does not have that shape.
@@ -101,17 +107,23 @@ struct MatrixReader {
   }
 
   private func measurements(in row: Row, columns: [Int], flaw: String?) -> [RoundTrip] {
+    let label = row.labels.joined(separator: " ")
+    let source = TableSource(line: headerLine, title: title.text, column: label.isEmpty ? nil : label, quantity: Quantity(label))
     var trips: [RoundTrip] = zip(columns, row.values).compactMap { column, cell in
       guard let site = columnSites[column] else { return nil }
-      return RoundTrip(from: row.site, to: site, cell: cell, unit: headings[column].unit ?? unit, line: row.line, headerLine: headerLine)
+      var own = source
+      own.quantity.unit = headings[column].unit ?? source.quantity.unit ?? title.quantity.unit
+      var trip = RoundTrip(from: row.site, to: site, cell: cell, line: row.line, source: own)
+      if columnOfSite[site] != column { trip.flaw = "line \(headerLine) names \(site.quoted) twice; expected one column for each site" }
+      return trip
     }
     let flaw = flaw ?? trips.first { $0.from == $0.to }.flatMap(Self.diagonalFlaw)
-    for position in trips.indices { trips[position].flaw = flaw }
+    for position in trips.indices { trips[position].flaw = flaw ?? trips[position].flaw }
     return trips
   }
 
   private static func diagonalFlaw(_ trip: RoundTrip) -> String? {
     guard let microseconds = try? trip.microseconds(decimalMarks: []), microseconds > diagonalMicrosecondsMax else { return nil }
-    return trip.problem("check that the row lines up with the names on line \(trip.headerLine)").message
+    return trip.problem("check that the row lines up with the names on line \(trip.source.line)").message
   }
 }

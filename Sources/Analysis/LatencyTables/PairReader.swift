@@ -1,59 +1,151 @@
+import Tables
 import TextFormats
 
-/// Reads a table in which each row has two sites and their round trip.
+/// Reads a table in which each row has two sites and their round trip, perhaps among other columns.
 struct PairReader {
-  private static let sourceWords: [String] = ["from", "source", "src", "origin"]
-  private static let destinationWords: [String] = ["to", "destination", "dest", "dst", "target"]
-  /// The words that single out one of several columns of numbers, best first.
-  private static let valueWords: [String] = ["median", "p50", "avg", "average", "mean", "rtt", "latency", "ping", "trip", "ms"]
+  private struct Link {
+    let from: SiteName
+    let to: SiteName
+    let columns: [Int]
+  }
 
   private let block: TableBlock
-  private let siteColumns: [Int]?
-  private let valueColumn: Int?
-  private let unit: TimeUnit?
+  /// The heading of each column. It is empty if the table has no header that fits its rows.
+  private let headings: [String]
+  private let siteColumns: SiteColumns?
+  private let title: TableTitle
+  /// Whether the rows come from JSON, where the cells without a heading are the keys that lead to the last cell.
+  private let isJSON: Bool
 
-  init(_ block: TableBlock) {
+  init(_ block: TableBlock, wanted: Set<String>, isJSON: Bool = false) {
     self.block = block
+    self.isJSON = isJSON
     let header = block.header
-    let numberColumns = Set(block.rows.flatMap { $0.numberColumns })
-    let nameColumns = Set(header.cells.indices).subtracting(numberColumns)
-    let isAligned = block.rows.first?.cells.count == header.cells.count
-    siteColumns = isAligned ? Self.siteColumns(in: header, among: nameColumns) : nil
-    valueColumn = isAligned ? Self.column(headed: Self.valueWords, in: header, among: numberColumns) : nil
-    unit = valueColumn.flatMap { TimeUnit(heading: header[$0].text) } ?? TableBlock.unit(inTitle: header) ?? block.unit
+    let isAligned = block.rows.prefix(2).contains { $0.cells.count == header.cells.count }
+    let groups = isAligned ? Self.groupHeadings(of: block) : nil
+    let own = isAligned ? header.cells.map { $0.text } : []
+    let whole = own.indices.map { SourceText.trimmed((groups?[$0] ?? "") + " " + own[$0]) }
+    // Two columns with one heading are rivals, and not samples.
+    headings = whole.indices.map { whole[$0].isEmpty || !whole[..<$0].contains(whole[$0]) ? whole[$0] : "\(whole[$0]) #\($0 + 1)" }
+    siteColumns = SiteColumns(headings: headings, rows: block.rows, wanted: wanted)
+    // Without columns of its own, the header is a title. It may also be one that happens to have as many words as a row.
+    let firstNumber = block.rows.first?.numberColumns.first ?? 0
+    let prose = isAligned ? own.prefix(min(firstNumber, 2)).joined(separator: " ") : header.text
+    let isTitle = !prose.isEmpty && !isJSON && (!isAligned || Quantity(prose).isDescriptive)
+    title = block.title(above: isTitle ? [prose] : [], omitting: groups == nil ? 0 : 1)
   }
 
-  /// The columns of the source and the destination, if the header names them.
-  static func siteColumns(in header: TableRow, among columns: Set<Int>) -> [Int]? {
-    let named = [sourceWords, destinationWords].compactMap { column(headed: $0, in: header, among: columns) }
-    return Set(named).count == 2 ? named : nil
+  /// The upper row of a header such as `RTT,,Jitter,` above `avg,max,avg,max`. A merged cell is saved in its first column.
+  private static func groupHeadings(of block: TableBlock) -> [String]? {
+    guard let row = block.preamble.last, row.cells.count == block.header.cells.count, !block.header.followsGap else { return nil }
+    let hasGroups = Set(row.names).count < row.cells.count && row.cells.dropFirst().contains { !$0.isBlank }
+    guard hasGroups else { return nil }
+    return row.cells.indices.map { column in row.cells[...column].last { !$0.isBlank }?.text ?? "" }
   }
 
-  private static func column(headed words: [String], in header: TableRow, among columns: Set<Int>) -> Int? {
-    let headings = header.cells.map { cell in
-      cell.text.lowercased().unicodeScalars.split { !$0.properties.isAlphabetic && !ScalarScanner.isDigit($0) }.map { String($0) }
+  /// The values of the column that is likeliest to hold round trips.
+  var measurements: [RoundTrip] {
+    var quantities = QuantityCache()
+    let links = block.rows.compactMap { row in link(in: row).map { (row: row, link: $0) } }
+    let numberColumns = Set(links.flatMap { $0.row.numberColumns }).sorted()
+    var trips: [RoundTrip] = []
+    for (row, link) in links {
+      let columns = valueColumns(in: row, link: link, among: numberColumns, quantities: &quantities)
+      for column in columns {
+        let source = source(ofColumn: column, in: row, link: link, quantities: &quantities)
+        var trip = RoundTrip(from: link.from, to: link.to, cell: row[column], line: row.line, source: source)
+        trip.flaw = flaw(of: trip, in: row, link: link)
+        trips.append(trip)
+      }
     }
-    for word in words {
-      let matching = headings.indices.filter { columns.contains($0) && headings[$0].contains(word) }
-      if matching.count == 1 { return matching[0] }
-    }
-    return nil
+    return (isJSON ? Self.withoutStrayNumbers(trips) : trips).ofBestColumn(title: title.quantity)
   }
 
-  var measurements: [RoundTrip] { block.rows.compactMap(measurement) }
+  /// A document may have coordinates or settings at the same depth as its round trips.
+  private static func withoutStrayNumbers(_ trips: [RoundTrip]) -> [RoundTrip] {
+    let columns = Dictionary(grouping: trips) { $0.source.column }
+    let sites = columns.mapValues { Set($0.linked.map { $0.from }) }
+    let kept = trips.filter { sites[$0.source.column]?.contains($0.from) == true }
+    return kept.isEmpty ? trips : kept
+  }
 
-  private func measurement(in row: TableRow) -> RoundTrip? {
-    let columns = siteColumns ?? row.labelColumns
-    guard columns.count > 1, let from = row[columns[0]].name, let to = row[columns[1]].name else { return nil }
-    let numberColumns = row.numberColumns.filter { $0 > columns[1] }
-    let column = valueColumn ?? numberColumns.first ?? columns[1] + 1
-    var cell = row[column]
-    if TimeUnit(word: row[column + 1].text) != nil && cell.number != nil { cell = TableCell(cell.text + row[column + 1].text) }
-    var trip = RoundTrip(from: from, to: to, cell: cell, unit: unit, line: row.line, headerLine: block.header.line)
-    let isChosenByHeader = valueColumn != nil && numberColumns.allSatisfy(block.header.cells.indices.contains)
-    if numberColumns.count > 1 && !isChosenByHeader {
-      trip.flaw = "\(trip.subject) has \(numberColumns.count) numbers; expected one, or a header that calls one of them \"rtt\""
+  private func link(in row: TableRow) -> Link? {
+    if let siteColumns {
+      guard let from = row[siteColumns.source].name, let to = row[siteColumns.destination].name else { return nil }
+      return Link(from: from, to: to, columns: [siteColumns.source, siteColumns.destination])
     }
-    return trip
+    let routes = row.cells.indices.compactMap { column in row[column].route.map { (column: column, route: $0) } }
+    let labels = row.labelColumns
+    if let found = routes.first(where: { $0.route.hasArrow }) ?? (labels.count == 1 || isJSON ? routes.last : nil) {
+      return Link(from: found.route.from, to: found.route.to, columns: [found.column])
+    }
+    guard !isJSON, labels.count > 1, let from = row[labels[0]].name, let to = row[labels[1]].name else { return nil }
+    return Link(from: from, to: to, columns: [labels[0], labels[1]])
+  }
+
+  private func valueColumns(in row: TableRow, link: Link, among numberColumns: [Int], quantities: inout QuantityCache) -> [Int] {
+    if isJSON { return [row.cells.count - 1] }
+    let next = (link.columns.max() ?? 0) + 1
+    if headings.isEmpty {
+      return [row.numberColumns.first { $0 >= next } ?? (next < row.cells.count ? next : row.numberColumns.last ?? next)]
+    }
+    // A latency column counts even if it has no numbers, so that an unknown column cannot take its place.
+    return headings.indices.filter { column in
+      let quantity = quantities.quantity(of: headings[column], isColumn: true)
+      let isLatency = quantity.subject == .latency && quantity.isPlain
+      let isRowNumber = column < next - 1 && headings[column].isEmpty
+      return !link.columns.contains(column) && !isRowNumber && (isLatency || numberColumns.contains(column))
+    }
+  }
+
+  private func flaw(of trip: RoundTrip, in row: TableRow, link: Link) -> String? {
+    let numbers = row.cells.dropFirst((link.columns.max() ?? 0) + 1).filter { cell in
+      cell.number != nil || (cell.text.hasSuffix(",") && TableNumber(String(cell.text.unicodeScalars.dropLast())) != nil)
+    }
+    let isBeyondHeader = row.cells.count > headings.count && block.rows.contains { $0.cells.count == headings.count }
+    let isUnlabelled = headings.isEmpty || isBeyondHeader
+    guard isUnlabelled, numbers.count > 1 else { return nil }
+    return "\(trip.subject) has \(numbers.count) numbers; expected one, or a header that calls one of them \"rtt\""
+  }
+
+  /// Other cells of the row may say what the value is, as in `Oslo,Lima,jitter,3,ms`.
+  private func source(ofColumn column: Int, in row: TableRow, link: Link, quantities: inout QuantityCache) -> TableSource {
+    let heading = headings.indices.contains(column) ? headings[column] : ""
+    var quantity = quantities.quantity(of: heading, isColumn: true)
+    let namesSubject = quantity.subject != nil
+    var labels: [String] = []
+    for other in row.cells.indices.reversed() where other != column && !link.columns.contains(other) {
+      let otherHeading = headings.indices.contains(other) ? headings[other].lowercased() : ""
+      let isKey = isJSON && otherHeading.isEmpty
+      let isPercentile = ["percentile", "quantile"].contains(otherHeading)
+      guard row[other].name != nil || isPercentile else { continue }
+      var text = row[other].text
+      if let level = Double(text), isPercentile { text = level == 0.5 ? "p50" : "p" + text }
+      var label = quantities.quantity(of: text, isColumn: isKey && other == column - 1)
+      // A cell "940 Mbps" is a value of its own.
+      if label.subject == .other && text.unicodeScalars.first.map(ScalarScanner.isDigit) == true { continue }
+      // A cell "us" may be a country.
+      let isUnitColumn = otherHeading.contains(text: "unit") || (otherHeading.isEmpty && abs(other - column) == 1)
+      if row[other].bareUnit != nil && !isUnitColumn { continue }
+      if isUnitColumn && row[other].bareUnit != nil { label.unit = row[other].bareUnit }
+      if label.isPlain && label.subject == .other { quantity.subject = .other }
+      if labels.isEmpty && isKey { quantity.isPlain = label.isPlain }
+      if isKey || (label.isDescriptive && (label.isPlain || !namesSubject)) { labels.insert(text, at: 0) }
+      quantity = quantity.or(label)
+    }
+    let name = (heading.isEmpty ? labels : [heading] + labels).joined(separator: isJSON ? "." : ": ")
+    return TableSource(line: block.line, title: title.text, column: name.isEmpty ? nil : name, quantity: quantity)
+  }
+}
+
+/// Headings and labels repeat in every row.
+private struct QuantityCache {
+  private var known: [Bool: [String: Quantity]] = [:]
+
+  mutating func quantity(of text: String, isColumn: Bool) -> Quantity {
+    if let quantity = known[isColumn]?[text] { return quantity }
+    let quantity = Quantity(text, isColumn: isColumn)
+    known[isColumn, default: [:]][text] = quantity
+    return quantity
   }
 }

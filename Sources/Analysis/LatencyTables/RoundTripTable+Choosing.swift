@@ -20,19 +20,20 @@ extension RoundTripTable {
   }
 
   /// Returns the network between the named sites, or between all sites if `names` is nil.
-  public func network(of names: [String]?) throws(Problem) -> (network: SiteNetwork, warning: Problem?) {
+  public func network(of names: [String]?) throws(Problem) -> TableReading {
     let chosen = try choices(names ?? siteNames)
-    var warnings: [Problem] = []
+    var links: [LinkReading] = []
     var latencies = [[UInt64]](repeating: chosen.map { _ in 0 }, count: chosen.count)
     for from in chosen.indices {
       for to in from + 1..<chosen.count {
-        let roundTrip = try microseconds(between: chosen[from].site, and: chosen[to].site, warnings: &warnings)
-        latencies[from][to] = UInt64((roundTrip / 2).rounded())
+        let link = try link(between: chosen[from].site, and: chosen[to].site)
+        links.append(link)
+        latencies[from][to] = UInt64((link.microseconds / 2).rounded())
         latencies[to][from] = latencies[from][to]
       }
     }
     let labels = chosen.map { String($0.label.unicodeScalars.prefix(Self.labelLengthMax)) }
-    return (SiteNetwork(names: labels, microseconds: latencies), warnings.first)
+    return try TableReading(network: SiteNetwork(names: labels, microseconds: latencies), links: links)
   }
 
   private func choices(_ names: [String]) throws(Problem) -> [Choice] {
@@ -64,7 +65,7 @@ extension RoundTripTable {
     throw Problem("unknown site \(name.quoted); \(hint)")
   }
 
-  private static func list(_ names: [String]) -> String {
+  static func list(_ names: [String]) -> String {
     let shown = names.prefix(listedSiteCountMax).map(SourceText.excerpt).joined(separator: ", ")
     return names.count > listedSiteCountMax ? "\(shown) and \(names.count - listedSiteCountMax) more" : shown
   }

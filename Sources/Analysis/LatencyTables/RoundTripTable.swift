@@ -1,6 +1,7 @@
+import Tables
 import TextFormats
 
-/// The round trips between named sites, read from a matrix or from lines of pairs.
+/// The round trips between named sites, read from a matrix, from lines of pairs or from JSON.
 public struct RoundTripTable: Sendable {
   public struct Problem: Error, Hashable, Sendable {
     public let message: String
@@ -17,65 +18,147 @@ public struct RoundTripTable: Sendable {
   /// The rows and columns that spreadsheets add, which are not sites.
   private static let summaryLabels: [String] = ["total", "grand total", "sum", "average", "avg", "mean", "median", "min", "max"]
 
+  private static let expectedForm: String =
+    "expected a matrix in CSV with the sites' names in its first row and column, or lines such as: Paris Tokyo 218"
+  /// The syntax of a large file is chosen by this much of its start, provided that it has enough round trips.
+  private static let sampleBytes: Int = 24 << 10
+  private static let sampleTripCountMin: Int = 100
+
   /// The sites that have a measurement, in the order of the file.
   let sites: [SiteName]
   private let trips: [SiteName: [RoundTrip]]
   private let decimalMarks: Set<Unicode.Scalar>
 
-  /// Reads the text with each separator, and keeps the reading that looks most like a network.
-  public init(_ text: String) throws(Problem) {
+  /// - Parameter sites: The sites that the user chose, if any. They decide between several columns of names.
+  public init(bytes: [UInt8], sites: [String]? = nil) throws(Problem) {
+    if let form = ForeignForm.name(ofBytes: bytes) { throw Self.problem(unreadForm: form) }
+    if bytes.count > InputLimits.fileBytes { throw Problem("is larger than \(InputLimits.fileBytes >> 20) MiB; \(Self.expectedForm)") }
+    guard let decoded = TableText(bytes) else { throw Problem("not a text file; \(Self.expectedForm)") }
+    try self.init(decoded.text, sites: sites)
+  }
+
+  public init(_ text: String, sites chosen: [String]? = nil) throws(Problem) {
     let lines = SourceText.lines(of: text)
-    let readings = TableSyntax.allCases.map { syntax in TableBlock.blocks(of: syntax.rows(of: lines)).flatMap { $0.measurements } }
-    let scores = readings.map(Self.score)
-    let best = scores.indices.max { scores[$0] < scores[$1] } ?? 0
-    let measured = readings[best].filter { $0.cell.number != nil }
-    if measured.isEmpty {
-      throw Problem(
-        "no round trips found; expected a matrix with the sites' names in its first row and column, or lines such as: Paris Tokyo 218")
-    }
+    let all = try Self.measurements(in: lines, wanted: Set((chosen ?? []).map { SiteName($0).looseKey }))
+    let latencies = Self.unifyingNames(in: all.filter { $0.source.quantity.subject != .other })
+    let measured = latencies.filter { $0.cell.number != nil }
+    if measured.isEmpty { throw Self.problem(withoutRoundTripsIn: lines, others: all) }
     var seen = Set(Self.summaryLabels.map { SiteName($0) })
     sites = (measured.map { $0.from } + measured.map { $0.to }).filter { seen.insert($0).inserted }
-    trips = Dictionary(grouping: readings[best]) { $0.from }
+    trips = Dictionary(grouping: latencies) { $0.from }
     decimalMarks = Set(measured.compactMap { $0.cell.number?.decimalMark })
+    if latencies.linked.isEmpty { throw Self.problem(unlinked: measured, lines: lines) }
+  }
+
+  /// Reads the text with each syntax, and keeps the reading that looks most like a network.
+  private static func measurements(in lines: [String], wanted: Set<String>) throws(Problem) -> [RoundTrip] {
+    do throws(JSONParser.Problem) {
+      if let document = try JSONParser.document(in: lines) { return JSONReader(document).measurements(wanted: wanted) }
+    } catch { throw Problem(error.cause, line: error.line) }
+    func read(_ lines: [String], as syntax: TableSyntax) -> [RoundTrip] {
+      TableBlock.blocks(of: syntax.rows(of: lines)).flatMap { $0.measurements(wanted: wanted) }
+    }
+    if let form = ForeignForm.name(ofLines: lines) {
+      // A Markdown page may have some HTML beside its table.
+      let trips = read(lines, as: .separated(.bars))
+      if score(trips).linked == 0 { throw problem(unreadForm: form) }
+      return trips
+    }
+    func bestReading(of lines: [String]) -> (syntax: TableSyntax, trips: [RoundTrip]) {
+      let readings = TableSyntax.all.map { read(lines, as: $0) }
+      let scores = readings.map(score)
+      let best = scores.indices.max { scores[$0] < scores[$1] } ?? 0
+      return (TableSyntax.all[best], readings[best])
+    }
+    let sampleLineCount = lines.joined(separator: "\n").utf8.prefix(sampleBytes).count { $0 == UInt8(ascii: "\n") }
+    if 2 * sampleLineCount < lines.count - 1 {
+      let sample = bestReading(of: Array(lines.prefix(sampleLineCount)))
+      if score(sample.trips).linked >= sampleTripCountMin { return read(lines, as: sample.syntax) }
+    }
+    return bestReading(of: lines).trips
   }
 
   /// A wrong separator may find numbers too, but their names rarely occur as both a source and a destination.
-  private static func score(_ trips: [RoundTrip]) -> (linked: Int, measured: Int) {
+  private static func score(_ trips: [RoundTrip]) -> (linked: Int, sound: Int, measured: Int) {
     let measured = trips.filter { $0.cell.number != nil }
-    let linked = Set(trips.map { $0.from }).intersection(trips.map { $0.to })
-    let linkedCount = measured.count { $0.flaw == nil && (linked.contains($0.from) || linked.contains($0.to)) }
-    return (linkedCount, measured.count)
+    let linked = trips.linked.filter { $0.cell.number != nil }
+    return (linked.count, linked.count { $0.flaw == nil }, measured.count)
+  }
+
+  /// The two names of a route are in one cell, so the rows have not unified them.
+  private static func unifyingNames(in trips: [RoundTrip]) -> [RoundTrip] {
+    let rows = trips.map { TableRow(line: $0.line, cells: [TableCell(site: $0.from), TableCell(site: $0.to)]) }
+    return zip(trips, rows.unifyingNames()).map { original, row in
+      var trip = original
+      trip.from = row[0].name ?? trip.from
+      trip.to = row[1].name ?? trip.to
+      return trip
+    }
   }
 
   public var siteNames: [String] { sites.map { $0.text } }
 
-  /// The round trip between two sites: the mean of both directions, if the table has both.
-  func microseconds(between one: SiteName, and other: SiteName, warnings: inout [Problem]) throws(Problem) -> Double {
+  func link(between one: SiteName, and other: SiteName) throws(Problem) -> LinkReading {
     let directions = [trips(from: one, to: other), trips(from: other, to: one)]
-    var values: [Double] = []
-    for direction in directions {
-      if let value = try microseconds(of: direction, warnings: &warnings) { values.append(value) }
-    }
-    if !values.isEmpty { return values.reduce(0, +) / Double(values.count) }
+    if let link = try LinkReading(directions: directions, decimalMarks: decimalMarks) { return link }
     let cells = directions.joined()
     let hint = cells.contains { $0.cell.number != nil } ? " (0 counts as missing)" : ""
-    throw Problem("no round trip between \(one.quoted) and \(other.quoted) in either direction\(hint)", line: cells.first?.line)
+    throw Problem(
+      "no round trip between \(one.quoted) and \(other.quoted) in either direction\(hint); add it, or choose other sites with --sites",
+      line: cells.first?.line)
   }
 
   private func trips(from: SiteName, to: SiteName) -> [RoundTrip] { trips[from, default: []].filter { $0.to == to } }
+}
 
-  /// A page may repeat its table for earlier dates, but one table must not contradict itself.
-  private func microseconds(of trips: [RoundTrip], warnings: inout [Problem]) throws(Problem) -> Double? {
-    var first: (trip: RoundTrip, value: Double)?
-    for trip in trips {
-      guard let value = try trip.microseconds(decimalMarks: decimalMarks) else { continue }
-      if first == nil { first = (trip, value) }
-      guard let first, first.value != value else { continue }
-      let conflict = "line \(first.trip.line) says \(SourceText.excerpt(first.trip.cell.text))"
-      if trip.headerLine == first.trip.headerLine { throw trip.problem("\(conflict), so remove one of them") }
-      warnings.append(trip.problem("\(conflict), and the first table counts wherever they differ"))
-      break
+// Saying why a file has no network.
+extension RoundTripTable {
+  private static func problem(unreadForm form: String) -> Problem { Problem("cannot read \(form); \(expectedForm)") }
+
+  private static func problem(withoutRoundTripsIn lines: [String], others: [RoundTrip]) -> Problem {
+    if let source = others.first(where: { $0.cell.number != nil })?.source {
+      return Problem("no round trips found: \(source.place) holds something else; if it does not, call it \"RTT\"", line: source.line)
     }
-    return first?.value
+    if let trip = others.first(where: { $0.cell.name != nil && $0.source.quantity.subject == .latency }) {
+      return trip.problem("expected milliseconds, such as 12.5")
+    }
+    if let problem = problem(withFormOf: lines) { return problem }
+    let gridRowCount = lines.count { line in
+      let words = line.unicodeScalars.split { SourceText.isSpace($0) || ",;|[]".unicodeScalars.contains($0) }
+      return words.count > 2 && words.allSatisfy { TableNumber(String($0)) != nil }
+    }
+    return Problem("no round trips found\(gridRowCount > 1 ? ": the rows of numbers do not name their sites" : ""); \(expectedForm)")
+  }
+
+  private static func problem(unlinked trips: [RoundTrip], lines: [String]) -> Problem {
+    if let problem = problem(withFormOf: lines) { return problem }
+    var seen: Set<SiteName> = []
+    let sources = list(trips.map { $0.from }.filter { seen.insert($0).inserted }.map { $0.text })
+    let destinations = list(trips.map { $0.to }.filter { seen.insert($0).inserted }.map { $0.text })
+    let cause = "the table only goes from \(sources) to \(destinations), but every two sites need a round trip"
+    return Problem("\(cause); \(expectedForm)", line: trips[0].source.line)
+  }
+
+  /// Looks for YAML, and for rows whose values are more than a number, such as `40 (3)` or `39/40/41 ms`.
+  private static func problem(withFormOf lines: [String]) -> Problem? {
+    if isYAML(lines) { return problem(unreadForm: "YAML") }
+    for syntax in [TableSyntax.routes, .separated(.bars), .separated(.tabs), .separated(.semicolons), .separated(.commas)] {
+      let odd: [(line: Int, text: String)] = syntax.rows(of: lines).filter { $0.numberColumns.isEmpty }.compactMap { row in
+        let value = row.cells.dropFirst().first { cell in
+          let digit = cell.text.unicodeScalars.firstIndex(where: ScalarScanner.isDigit)
+          return digit != nil && (syntax == .routes || digit == cell.text.unicodeScalars.startIndex)
+        }
+        return value.map { (row.line, $0.text) }
+      }
+      guard odd.count > 1 else { continue }
+      return Problem("\(SourceText.excerpt(odd[0].text)) is not one number; keep only the round trip, such as 12.5 ms", line: odd[0].line)
+    }
+    return nil
+  }
+
+  private static func isYAML(_ lines: [String]) -> Bool {
+    let content = lines.map { SourceText.trimmed($0) }.filter { !$0.isEmpty && !$0.hasPrefix("#") }
+    let keyCount = content.count { $0.hasSuffix(":") || $0.contains(text: ": ") || $0.hasPrefix("- ") }
+    return 2 * keyCount > content.count && lines.contains { $0.hasPrefix("  ") }
   }
 }

@@ -1,7 +1,12 @@
+import Tables
+import TextFormats
+
 /// A row of a table of round trips.
 struct TableRow: Sendable {
   let line: Int
   var cells: [TableCell]
+  /// Whether an empty line comes before it.
+  var followsGap: Bool = false
 
   /// A row may end early. Its missing cells are empty.
   subscript(column: Int) -> TableCell { cells.indices.contains(column) ? cells[column] : .empty }
@@ -10,15 +15,43 @@ struct TableRow: Sendable {
 
   var numberColumns: [Int] { cells.indices.filter { cells[$0].number != nil } }
 
+  /// The row as a line of prose.
+  var text: String {
+    let joined = cells.map { $0.text }.filter { !$0.isEmpty }.joined(separator: " ")
+    return SourceText.trimmed(joined.unicodeScalars.drop { $0 == "#" || $0 == "/" })
+  }
+
   /// The columns of the names that precede the row's values. A row number may come before them.
   var labelColumns: [Int] {
     guard let first = cells.firstIndex(where: { $0.name != nil }) else { return [] }
     return (first..<cells.count).prefix { cells[$0].number == nil }.filter { cells[$0].name != nil }
   }
 
-  /// The unit, if the row has nothing but the same unit under several headings.
-  var repeatedUnit: TimeUnit? {
-    let units = cells.dropFirst().filter { !$0.isBlank }.map { $0.unit ?? TimeUnit(word: $0.text) }
-    return Set(units).count == 1 && (units.count > 1 || self[0].isBlank) ? units[0] : nil
+  /// Whether the row has nothing but units, after a label such as "Unit".
+  var isUnitRow: Bool {
+    let units = cells.dropFirst().filter { !$0.isBlank }
+    let isAllUnits = units.allSatisfy { $0.bareUnit != nil || ($0.number == nil && Quantity($0.text).subject == .other) }
+    return isAllUnits && self[0].number == nil && cells.contains { $0.bareUnit != nil }
+  }
+}
+
+extension [TableRow] {
+  /// Gives `Sao Paulo` and `São Paulo` one name. Spellings that share a row stay apart, as `us-east-1` and `us-east1` may.
+  func unifyingNames() -> [TableRow] {
+    var firstSpellings: [String: SiteName] = [:]
+    var contested: Set<String> = []
+    for row in self {
+      let names = row.names
+      for name in names where firstSpellings[name.looseKey] == nil { firstSpellings[name.looseKey] = name }
+      contested.formUnion(Set(names).map { $0.looseKey }.counts().filter { $0.value > 1 }.keys)
+    }
+    return map { original in
+      var row = original
+      for column in row.cells.indices {
+        guard let key = row.cells[column].name?.looseKey, !contested.contains(key) else { continue }
+        row.cells[column].name = firstSpellings[key]
+      }
+      return row
+    }
   }
 }

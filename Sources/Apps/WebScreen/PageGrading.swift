@@ -33,7 +33,12 @@ struct PageGrading {
       JSONText.object([("name", JSONText.string(book.name(of: $0))), ("page", String($0.page)), ("start", String($0.exercise.start))])
     }
     let rows = book.rows.indices.map { json(ofRow: $0) }
-    return JSONText.object([("tasks", JSONText.array(tasks)), ("rows", JSONText.array(rows)), ("csv", JSONText.string(book.csv))])
+    return JSONText.object([
+      ("tasks", JSONText.array(tasks)),
+      ("rows", JSONText.array(rows)),
+      ("nameSources", JSONText.array(book.nameSources.map { JSONText.string($0) })),
+      ("csv", JSONText.string(book.csv)),
+    ])
   }
 
   private func json(ofRow position: Int) -> String {

@@ -40,7 +40,8 @@ import Testing
   private static let problems: [(String, String)] = [
     ("", "f: no round trips found"),
     ("0,1,2\n1,0,3\n2,3,0", "f: no round trips found"),
-    ("A B 1\nA C 2", #"f: no round trip between "B" and "C""#),
+    ("A B 1\nA C 2", #"f:1: the table only goes from "A" to "B", "C""#),
+    ("A B 1\nA C 2\nC D 3", #"f: no round trip between "B" and "C""#),
     (",A,B,C\nA,,1,2\nB,1,,0\nC,2,,", #"f:3: no round trip between "B" and "C" in either direction (0 counts as missing)"#),
     ("A B 1\nA D 2\nB D 3", #"f: unknown site "c"; the table has "A", "B", "D""#),
     ("A B 1\nA C 2O\nB C 3", #"f:2: the round trip from "A" to "C" is "2O"; expected milliseconds"#),
@@ -49,11 +50,10 @@ import Testing
     ("A B 1e999\nA C 2\nB C 3", #"f:1: the round trip from "A" to "B" is "1e999""#),
     ("A;B;1,204\nA;C;2\nB;C;3", #"f:1: the round trip from "A" to "B" is "1,204"; its comma"#),
     ("A,B,1,5\nA,C,2\nB,C,3", #"f:1: the round trip from "A" to "B" has 2 numbers"#),
-    ("A B 1\nA C 2\nB C 3\nA B 4", #"f:4: the round trip from "A" to "B" is "4"; line 1 says "1""#),
     (",A,B,C\nA,0,1,2\nB,1,3\nC,2,3,0", #"f:3: the row of "B" has 2 values, but line 1 names 3 columns"#),
     (",A,B,C\nA,0,1,5,2\nB,1,0,3\nC,2,3,0", #"f:2: the row of "A" has 4 values"#),
     (",A,B,C\nA,50,60,\nB,70,,5", #"f:2: the round trip from "A" to "A" is "50"; check that the row lines up"#),
-    ("A (one),B,1\nA (two),C,2", #"f: "a" fits several sites"#),
+    ("A (one),B,1\nA (two),C,2\nB,C,3", #"f: "a" fits several sites"#),
   ]
 
   @Test("A problem is reported with its line and cause", arguments: problems) func problem(text: String, expected: String) {
@@ -63,7 +63,8 @@ import Testing
 
   @Test("The first of two tables counts, with a warning") func repeatedTable() throws {
     let found = try RoundTripTable(",A,B,C\nA,,2,4\nB,,,6\nTotal,0,2,10\n,A,B,C\nA,,8,4\nB,,,6").network(of: nil)
-    #expect(found.network.microseconds[0] == [0, 1000, 2000] && found.warning?.line == 6)
+    #expect(found.network.microseconds[0] == [0, 1000, 2000])
+    #expect(found.warnings.map(\.line) == [6])
   }
 
   @Test("Names keep their spelling, also in a share token") func names() throws {

@@ -55,6 +55,8 @@ import TextFormats
   @Test(arguments: [
     "$1\n$2", "$2 $1", "$1$2", "$1,$2", "Task 1, $1\nTask 2, $2", "Hi,\n\nfirst, $1\nand then, $2\nThanks, Ada", "$W\n$1\n$2",
     "task;token\nTask one;$1\nTask two;$2", "> https://example.org/f.html#$1.\n> fastraft $2, made with fastraft 0.4",
+    #"["$1", "$2"]"#, #"{"Task 1": "$1", "Task 2": "$2"}"#, #"{"tokens": ["$1", "$2"]}"#,
+    #"[{"task": "One", "token": "$1"}, {"task": "Two", "token": "$2"}]"#,
     String(repeating: "fastraft1.AAAA\n", count: 20) + "$1\n$2",
   ])
   func everyTokenOfAStudentCounts(text: String) throws { #expect(try marks(text) == ["f solved solved"]) }
@@ -85,6 +87,72 @@ import TextFormats
   ])
   func namesAreFound(table: String) throws { #expect(try marks(table) == ["Ada L solved -", "Ben K - solved"]) }
 
+  private static let classLists: [(String, String)] = [
+    ("Name of your TA,Your name,Task 1,Task 2\nDr Reed,Ada L,$1,$2\nDr Reed,Ben K,$1,", #"the column "Your name""#),
+    (
+      "Your partner's name,Your name (not your partner's),Token\nBen K,Ada L,$1 $2\nAda L,Ben K,$1",
+      #"the column "Your name (not your partner's)""#
+    ),
+    ("Teacher,Dr Reed,\nName,Name (of your TA),Token\nAda L,Jo,$1 $2\nBen K,Al,$1", #"the column "Name""#),
+    ("Name of your pet,Name,Token\nRex,Ada L,$1 $2\nTom,Ben K,$1", #"the column "Name""#),
+    ("Tutor first name,First name,Last name,Token\nJo,Ada,L,$1 $2\nAl,Ben,K,$1", #"the columns "First name" and "Last name""#),
+    ("TA,,Student,\nName,Room,Name,Token\nDr Reed,1,Ada L,$1 $2\nDr Roe,2,Ben K,$1", #"the column "Name""#),
+    ("Task,Student,Token\nTask 1,Ada L,$1 $2\nTask 1,Ben K,$1", #"the column "Student""#),
+    (
+      "StartDate,RecipientLastName,RecipientFirstName,Q1,Q2\nStart Date,Recipient Last Name,Recipient First Name,Your name,Paste it\n"
+        + #""{""ImportId"":""startDate""}",,,"{""ImportId"":""QID1""}","# + "\n9:00,,,Ada L,$1 $2\n9:01,,,Ben K,$1",
+      #"the column "Your name""#
+    ),
+    ("Task,Ada L,Ben K\nTask 1,$1,$1\nTask 2,$2,", "the headings on line 1, as each student has a column"),
+    ("Ada L,Ben K,Task\n$1,$1,One\n$2,,Two", "the headings on line 1, as each student has a column"),
+    (",Ada L,Ben K\nQ1,$1,$1\nQ2,$2,", "the headings on line 1, as each student has a column"),
+    ("┌─┬─┐\n│ TA │ Name │ Token │\n├─┼─┤\n│ Jo │ Ada L │ $1 $2 │\n│ Jo │ Ben K │ $1 │\n└─┴─┘", #"the column "Name""#),
+    ("TA       Name   Token\nDr Reed  Ada L  $1 $2\n         Ben K  $1", #"the column "Name""#),
+    (#"[{"tokens": ["$1", "$2"], "ta": {"name": "Jo"}, "name": "Ada L"}, {"tokens": ["$1"], "name": "Ben K"}]"#, #"the column "name""#),
+    (
+      #"{"name": "Week 1", "submissions": [{"user": {"name": "Ada L"}, "answers": [{"name": "One", "token": "$1"}, {"token": "$2"}]},"#
+        + #"{"user": {"name": "Ben K"}, "answers": [{"name": "One", "token": "$1"}]}]}"#, #"the column "user.name""#
+    ),
+    (#"{"students": {"Ada L": ["$1", "$2"], "Ben K": ["$1"]}}"#, "the keys of the object on line 1"),
+    (#"{"Task 1": {"Ada L": "$1", "Ben K": "$1"}, "Task 2": {"Ada L": "$2"}}"#, "the headings on line 1, as each student has a column"),
+    (#"[["name", "token"], ["Ada L", "$1 $2"], ["Ben K", "$1"]]"#, #"the column "name""#),
+  ]
+
+  @Test(arguments: classLists) func eachStudentGetsTheirOwnWork(list: String, source: String) throws {
+    let book = try grade(list)
+    #expect(try marks(list) == ["Ada L solved solved", "Ben K solved -"])
+    #expect(book.nameSources == ["f: the names are from \(source)"])
+    #expect(book.rows.flatMap(\.warnings) == [])
+  }
+
+  private static let doubtfulLists: [(String, String)] = [
+    ("Name,Name,Token\nJo,Ada,$1\nAl,Ben,$2", #"the names are from the column "Name", not "Name""#),
+    ("Name of your coach,Token\nJo,$1\nAl,$2", "may not be the students'"),
+    ("Name of your TA,Token\nJo,$1\nAl,$2", "no column names the students"),
+    ("Name,Email,Token\nJo,ada@example.org,$1\nJo,ben@example.org,$2", "may be several people"),
+    ("Room,Name,Token\nHall 1, left,Ada,$1\nHall 2,Ben,$2", "more cells than the header"),
+    ("Name,Token\nAda,\"Name: Ben\n$1\"", #"signed "Ben""#),
+    ("Name,Ada,Ben\nOne,$1,$1\nTwo,$2,", "is the title of a task"),
+    ("Name,Ada,Ben\nElect,$1,$1\nCommit,$2,", "if they come from several students"),
+    ("Ada Quill,Ben Marsh\n$1,$2", "no column names the students"),
+    ("Name,Token,Partner,Partner's token\nAda,$1,Ben,$2", "counts for this student"),
+    ("Name,Token\nAda,$1\nTA,Name,Token\nJo,Ben,$2", "looks like another header"),
+    (#"{"names": ["Ada", "Ben"], "tokens": ["$1", "$2"]}"#, "it has several names"),
+    ("- token: $1\n  name: Ada\n- token: $2\n  name: Ben", "a token comes before the first name"),
+    ("<table><tr><td>Ada</td><td>$1</td></tr><tr><td>Ben</td><td>$2</td></tr>", "HTML is graded as one student"),
+  ]
+
+  @Test(arguments: doubtfulLists) func aDoubtfulNameGetsAWarning(list: String, warning: String) throws {
+    let warnings = try grade(list, file: "f.csv").rows.flatMap(\.warnings)
+    #expect(warnings.contains { $0.contains(text: warning) }, "\(warnings)")
+  }
+
+  @Test func workIsNotCreditedToAStudentWhoHandedInNothing() throws {
+    #expect(try marks("Name: Ada\n\nName: Ben\n$1") == ["Ada unusable unusable", "Ben solved -"])
+    #expect(try marks(#"{"Ada": [], "Ben": ["$1"]}"#) == ["Ada unusable unusable", "Ben solved -"])
+    #expect(try marks("Task,Ada,Ben\nTask 1,,$1") == ["Ada unusable unusable", "Ben solved -"])
+  }
+
   @Test func aStudentIsNotMistakenForAHeadingOrATask() throws {
     #expect(try marks("Student 1,\nStudent 2,$1", file: "f.csv") == ["Student 1 unusable unusable", "Student 2 solved -"])
     #expect(try marks("What is your name?,Please paste your token here\nAnna Link,$1") == ["Anna Link solved -"])
@@ -93,6 +161,7 @@ import TextFormats
   @Test func aClassThatIsNotATableGetsAWarning() throws {
     #expect(try grade("Ada wrote $1 and Ben wrote $W").rows[0].warnings.count == 1)
     #expect(try grade("Ada: $1\nBen: $2").rows[0].warnings.count == 1)
+    #expect(try grade("Ada Quill\n$1\n\nBen Marsh\n$2").rows[0].warnings.count == 1)
     #expect(try grade("$1 and $2").rows[0].warnings == [])
   }
 

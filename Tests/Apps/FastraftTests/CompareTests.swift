@@ -38,12 +38,14 @@ import Testing
     let arguments = ["--network", "rtt.txt", "--sites", "oslo,new york,lima"]
     let text = try Fastraft.run(["compare"] + arguments, in: files.directory).output
     #expect(text.hasPrefix("The best leader is New York.") && text.contains("save 47% on average: 100 ms instead of 190 ms"))
+    #expect(text.contains("\nRead the table at line 1, as round trips in milliseconds (it names no unit).\n"))
     #expect(text.contains(/Lima +classic +={20,} +200 ms/))
 
     let json = try Fastraft.run(["compare", "--json"] + arguments, in: files.directory).output
     let document = try #require(try JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any])
     let waits = (document["sites"] as? [[String: Any]])?.map { ($0["milliseconds"] as? [String: Double])?["direct"] }
     #expect(document["bestLeader"] as? String == "New York" && waits == [90, 90, 110])
+    #expect((document["sources"] as? [[String: Any]])?.first?["unit"] as? String == "milliseconds")
 
     let plain = try Fastraft.run(arguments + ["--plain", "--direct"], in: files.directory)
     #expect(plain.status == 0 && plain.output.contains("1 for, 0 against, 2 needed"))

@@ -106,6 +106,7 @@ export const cases = {
     const files = { "a.png": await tab.screenshot(), "class.csv": `Name;Answer\r\n${rows.join("")}` };
     await tab.drop(files);
     await says(tab, "#grades-status", /^301 hand-ins: 200 solved every task\. 1 could not .* same moves/);
+    await says(tab, "#grades-status", /class\.csv: the names are from the column "Name"\.$/);
     await tab.drop({ ...files, "late.fastraft": "cluster nodes=5 seed=7 classic drop-when-down\ncampaign 3\nstep 8\n" });
     await says(tab, "#grades-status", /^302 hand-ins: 201 solved/);
   },

@@ -71,6 +71,13 @@ package struct Gradebook: Sendable {
     return notes + row.warnings
   }
 
+  /// For each table, where its names were found.
+  package var nameSources: [String] {
+    var seen: Set<String> = []
+    let sentences = rows.compactMap { row in row.handIn.nameSource.map { "\(row.handIn.file): the names are from \($0)" } }
+    return sentences.filter { seen.insert($0).inserted }
+  }
+
   package var csv: String {
     let titles = tasks.map { "\(name(of: $0)) (page \($0.page))" }
     var table: [[String]] = [["Student"] + titles + ["Solved", "Identical to", "ID", "File", "Notes"]]

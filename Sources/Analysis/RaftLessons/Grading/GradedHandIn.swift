@@ -36,7 +36,7 @@ package struct GradedHandIn: Sendable {
     self.handIn = handIn
     self.marks = marks
     overall = attempts.count == 1 ? first : worst ?? first
-    warnings = handIn.warnings + Self.warnings(about: handIn, counting: counting, given: given)
+    warnings = handIn.warnings + Self.warnings(about: handIn, counting: counting, given: given, tasks: tasks)
   }
 
   /// Decides which tasks one attempt was meant for. A run for one task often leads up to others too, and is no failure at those.
@@ -49,16 +49,19 @@ package struct GradedHandIn: Sendable {
     return reached.filter { tasks[$0.task].exercise.start == start }
   }
 
-  private static func warnings(about handIn: HandIn, counting: [Mark], given: [Mark]) -> [String] {
+  private static func warnings(about handIn: HandIn, counting: [Mark], given: [Mark], tasks: [GradedTask]) -> [String] {
     var warnings: [String] = []
     let isDamageShown = given.contains { $0.grade.result == .unusable }
     if !isDamageShown, let damaged = counting.first(where: { $0.grade.result == .unusable }) {
       warnings.append("a part of it is \(damaged.grade.text)")
     }
-    let isOneStudent = handIn.line != nil || !handIn.lessons.isEmpty
-    let usableCount = Set(counting.filter { $0.grade.page != nil }.map { $0.attempt }).count
+    if let student = handIn.student, tasks.contains(where: { Keyword.folded($0.title) == Keyword.folded(student) }) {
+      warnings.append("\(SourceText.excerpt(student)) is the title of a task; expected a row for each student, with a Name column")
+    }
+    let usable = Set(counting.filter { $0.grade.page != nil }.map { $0.attempt })
+    let usableCount = usable.count + usable.intersection(handIn.repeatedAttempts).count
     let markedCount = given.count { $0.grade.page != nil }
-    if !isOneStudent && usableCount > markedCount {
+    if handIn.mayBeSeveralStudents && usableCount > markedCount {
       warnings.append(
         "it has \(usableCount) attempts at \(counted(markedCount, "task")), and the best count; "
           + "if they come from several students, use a CSV table with a Name column")

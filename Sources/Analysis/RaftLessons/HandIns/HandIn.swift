@@ -12,6 +12,7 @@ package struct HandIn: Sendable {
     case unreadable(String)
   }
 
+  private static let nameWordCounts: ClosedRange<Int> = 2...4
   static let signature: String = "fastraft hand-in (format "
   static let firstLine: String = signature + "1)"
 
@@ -21,10 +22,16 @@ package struct HandIn: Sendable {
   package var student: String?
   /// The student's number or address, if a table has a column for that.
   package var identifier: String?
+  /// Where a table has the name, such as `the column "Your name"`.
+  package var nameSource: String?
   package var attempts: [Attempt] = []
   /// The titles of the lessons that a saved hand-in names for each attempt.
   var lessons: [Attempt: Set<String>] = [:]
   var warnings: [String] = []
+  /// Whether nothing shows that the tokens are one student's, as a saved hand-in or a table's headings do.
+  var mayBeSeveralStudents: Bool = false
+  /// The tokens that occur more than once.
+  var repeatedAttempts: Set<Attempt> = []
 
   package var source: String { line.map { "\(file):\($0)" } ?? file }
   package var name: String { student ?? source }
@@ -40,7 +47,7 @@ package struct HandIn: Sendable {
     var expectedCount = 0
     var sections: [(lesson: String?, text: String)] = [(nil, "")]
     for line in SourceText.lines(of: text) {
-      student = student ?? Self.value(of: "name", in: line)
+      student = student ?? Self.student(in: line)
       if let count = Self.value(of: "tasks", in: line) { expectedCount = Int(count) ?? 0 }
       if let lesson = Self.value(of: "lesson", in: line) { sections.append((lesson, "")) }
       sections[sections.count - 1].text += line + "\n"
@@ -58,6 +65,9 @@ package struct HandIn: Sendable {
     // Opening the whole text reports why it has no token.
     if attempts.isEmpty { attempts = [.token(text)] }
     warnings = Self.warnings(aboutLabelsIn: text)
+    mayBeSeveralStudents = !isSaved
+    let counts = attempts.counts()
+    repeatedAttempts = Set(attempts.filter { counts[$0] != 1 })
     var seen: Set<Attempt> = []
     attempts = attempts.filter { seen.insert($0).inserted }
   }
@@ -66,35 +76,49 @@ package struct HandIn: Sendable {
   static func laterStarts(in lines: [String]) -> [Int] {
     var starts: [Int] = []
     var name: String?
-    var hasToken = false
     for (position, line) in lines.enumerated() {
-      let newName = value(of: "name", in: line)
-      let isOtherStudent = hasToken && name != nil && newName != nil && newName != name
+      let newName = student(in: line)
+      let isOtherStudent = name != nil && newName != nil && newName != name
       let isOtherFile = line.contains(text: signature) && name != nil
       if isOtherStudent || isOtherFile {
         starts.append(position)
         name = nil
-        hasToken = false
       }
       name = name ?? newName
-      hasToken = hasToken || TokenSearch.hasToken(line)
     }
     return starts
   }
 
   /// The words before the tokens may name either tasks or students.
   private static func warnings(aboutLabelsIn text: String) -> [String] {
-    let labels = SourceText.lines(of: text).compactMap { TokenSearch.label(in: $0) }.filter { label in
-      ColumnKind(heading: label) != .answer && ColumnKind.words(of: label).contains { $0 != "fastraft" }
+    let lines = SourceText.lines(of: text).map { singleLine($0) }.filter { !$0.isEmpty }
+    let found: [String] = zip([""] + lines, lines).compactMap { above, line in
+      guard TokenSearch.hasToken(line) else { return nil }
+      return TokenSearch.label(in: line) ?? (looksLikeName(above) ? above : nil)
+    }
+    let labels = found.filter { label in
+      let isTask = ClassColumn(heading: label).kind == .answer || ClassColumn.isTaskLabel(label)
+      return !isTask && HeadingWord.words(of: label).contains { !$0.isNumber && $0.text != "fastraft" }
     }
     guard let first = labels.first, let other = labels.first(where: { $0 != first }) else { return [] }
     let examples = "\(SourceText.excerpt(first)) and \(SourceText.excerpt(other))"
     return ["\(examples) are graded as one student; for several, use a CSV table with a Name column"]
   }
 
-  /// The text after `key:`, on a line that an email may have quoted.
+  private static func looksLikeName(_ line: String) -> Bool {
+    let words = line.split(atText: " ")
+    let areCapitalized = words.allSatisfy { word in word.unicodeScalars.first.map { ("A"..."Z").contains($0) || !$0.isASCII } ?? false }
+    return nameWordCounts.contains(words.count) && areCapitalized && !line.hasSuffix(",")
+  }
+
+  /// Whether a token comes before the first name, so that each name may follow its tokens.
+  static func startsWithToken(_ lines: [String]) -> Bool { lines.prefix { student(in: $0) == nil }.contains { TokenSearch.hasToken($0) } }
+
+  private static func student(in line: String) -> String? { value(of: "name", in: line) ?? value(of: "student name", in: line) }
+
+  /// The text after `key:`, on a line that may be quoted in an email or be an item of a list.
   private static func value(of key: String, in line: String) -> String? {
-    let scalars = line.unicodeScalars.drop { $0 == ">" || SourceText.isSpace($0) }
+    let scalars = line.unicodeScalars.drop { $0 == ">" || $0 == "-" || SourceText.isSpace($0) }
     let length = key.utf8.count + 1
     guard Keyword.folded(String(scalars.prefix(length))) == key + ":", !TokenSearch.hasToken(line) else { return nil }
     let value = singleLine(String(scalars.dropFirst(length)))

@@ -1,12 +1,10 @@
 import RaftSession
+import Tables
 import TextFormats
 
 /// A file that a teacher grades: a saved hand-in or several, any text with tokens, a class's table, or a scenario.
 package struct HandInFile {
   package static let expected: String = "a share token, a file that holds one, or a scenario file"
-  /// The characters that Windows-1252 has at 0x80 to 0x9F. Elsewhere it agrees with Unicode.
-  private static let windowsScalars: [Unicode.Scalar] = Array("€�‚ƒ„…†‡ˆ‰Š‹Œ�Ž��‘’“”•–—˜™š›œ�žŸ".unicodeScalars)
-  private static let zipSignature: [UInt8] = [0x50, 0x4B, 0x03, 0x04]
 
   private let name: String
   private let bytes: [UInt8]
@@ -19,7 +17,7 @@ package struct HandInFile {
   /// Whether the name or the contents show that the file is meant for grading.
   package var isRecognizable: Bool {
     if bytes.count > InputLimits.fileBytes { return false }
-    let text = (try? SourceText.decode(bytes)) ?? String(decoding: bytes, as: UTF8.self)
+    let text = TableText(bytes)?.text ?? String(decoding: bytes, as: UTF8.self)
     return isNamedAsTable || TokenSearch.hasToken(text) || text.contains(text: HandIn.signature)
   }
 
@@ -27,22 +25,19 @@ package struct HandInFile {
 
   /// At least one hand-in, so that every file gets a result.
   package var handIns: [HandIn] {
-    if bytes.starts(with: Self.zipSignature) { return unreadable("not a text file; unpack an archive, and save a spreadsheet as CSV") }
+    if let form = ForeignForm.name(ofBytes: bytes) {
+      return unreadable("cannot read \(form); unpack an archive, and save a table as CSV with a Name column")
+    }
     if bytes.count > InputLimits.fileBytes {
       return unreadable("is larger than \(InputLimits.fileBytes >> 20) MiB; expected \(Self.expected)")
     }
-    do throws(SourceText.DecodingError) { return handIns(in: try SourceText.decode(bytes)) } catch {
-      if error.line != nil { return legacyHandIns }
-      // A stray zero byte in one cell must not cost the whole class its marks.
-      if let text = String(validating: bytes.filter { $0 != 0 }, as: UTF8.self), TokenSearch.hasToken(text) { return handIns(in: text) }
-      return unreadable("\(error.problem); expected \(Self.expected)")
-    }
+    guard let decoded = TableText(bytes) else { return unreadable("not a text file; expected \(Self.expected)") }
+    return decoded.isLegacy ? legacyHandIns(in: decoded.text) : handIns(in: decoded.text)
   }
 
-  /// Excel saves CSV in a legacy encoding by default. Tokens are ASCII, so a wrong guess can only misspell a name.
-  private var legacyHandIns: [HandIn] {
-    let scalars = bytes.map { (0x80..<0xA0).contains($0) ? Self.windowsScalars[Int($0 - 0x80)] : Unicode.Scalar($0) }
-    return handIns(in: SourceText.string(scalars[...])).map { original in
+  /// Tokens are ASCII, so a wrong guess at the encoding can only misspell a name.
+  private func legacyHandIns(in text: String) -> [HandIn] {
+    handIns(in: text).map { original in
       if case .scenario? = original.attempts.first { return unreadable("not valid UTF-8; save the file as UTF-8")[0] }
       var handIn = original
       if handIn.student?.unicodeScalars.allSatisfy({ $0.isASCII }) == false {
@@ -60,11 +55,35 @@ package struct HandInFile {
       if !isRecognizable && ShareToken.find(in: text) == nil { return unreadable("line \(error.line): \(error.problem)") }
     }
     let lines = SourceText.lines(of: text)
+    do throws(JSONParser.Problem) {
+      if let document = try JSONParser.document(in: lines) { return handIns(in: document) }
+    } catch { return unreadable("line \(error.line): \(error.cause)") }
     if let table = ClassTable(lines: lines, isExpected: isNamedAsTable) { return table.handIns(file: name) }
+    var handIns = joinedHandIns(in: lines)
+    if let form = ForeignForm.name(ofLines: lines), handIns[0].attempts.count > 1 {
+      handIns[0].warnings = ["\(form) is graded as one student; for several, use a CSV table with a Name column"]
+    }
+    return handIns
+  }
+
+  private func handIns(in document: JSONNode) -> [HandIn] {
+    if let table = ClassTable(json: document) { return table.handIns(file: name) }
+    let fields = document.fields
+    var handIn = HandIn(file: name, text: fields.map { $0.text }.joined(separator: "\n.\n"))
+    let nameCount = fields.count { ClassColumn(heading: $0.path.last ?? "").isName }
+    if nameCount > 1 { handIn.warnings.append("it has several names, but is graded as one student; expected a record for each student") }
+    return [handIn]
+  }
+
+  private func joinedHandIns(in lines: [String]) -> [HandIn] {
     let laterStarts = HandIn.laterStarts(in: lines)
+    let mayBeMisplaced = !laterStarts.isEmpty && HandIn.startsWithToken(lines)
     return zip([0] + laterStarts, laterStarts + [lines.count]).map { start, end in
       var handIn = HandIn(file: name, text: lines[start..<end].joined(separator: "\n"))
-      if !laterStarts.isEmpty { handIn.line = start + 1 }
+      if laterStarts.isEmpty { return handIn }
+      handIn.line = start + 1
+      handIn.mayBeSeveralStudents = false
+      if mayBeMisplaced { handIn.warnings.append("a token comes before the first name; put each Name line above its student's tokens") }
       return handIn
     }
   }

@@ -15,12 +15,13 @@ extension SiteNetwork {
     }
   }
 
-  static func load(_ file: String, sites: String?) throws -> SiteNetwork {
-    let text = try TextFile.read(file, expected: "a table of round trips, as text")
+  static func load(_ file: String, sites: String?) throws -> TableReading {
+    let bytes = try TextFile.bytes(of: file, expected: "a table of round trips, as text")
+    let names = sites.map(RoundTripTable.names(inList:))
     do throws(RoundTripTable.Problem) {
-      let found = try RoundTripTable(text).network(of: sites.map(RoundTripTable.names(inList:)))
-      if let warning = found.warning { Output.warn([warning.text(in: file)]) }
-      return found.network
+      let found = try RoundTripTable(bytes: bytes, sites: names).network(of: names)
+      Output.warn(found.warnings.map { $0.text(in: file) })
+      return found
     } catch { throw Failure.unusable(error.text(in: file)) }
   }
 }

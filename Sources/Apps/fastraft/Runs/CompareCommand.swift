@@ -13,8 +13,8 @@ struct Compare: ParsableCommand {
     abstract: "Compare classic Raft with the fast track and its variants, using the same seeds, networks and loss rates.",
     discussion: """
       With --network FILE, finds the best leader among your sites, and shows how long a write at each site waits in each mode. The file \
-      has round trips in milliseconds, as a matrix (CSV, tabs or Markdown) or as lines such as "Paris Tokyo 218". Nothing is random in \
-      that simulation, so --seeds and --rounds have no effect.
+      has round trips in milliseconds, as a matrix (CSV, tabs or Markdown), as JSON or as lines such as "Paris Tokyo 218". Nothing is \
+      random in that simulation, so --seeds and --rounds have no effect.
 
       Otherwise, simulates five nodes with S1 as the leader. \
       First each follower proposes on its own, then the leader does, and then all followers \
@@ -122,9 +122,9 @@ struct Compare: ParsableCommand {
     if figures.contains(where: { $0.committedCount < $0.proposalCount }) { throw ExitCode(1) }
   }
 
-  private func compareSites(_ network: SiteNetwork) throws {
+  private func compareSites(_ reading: TableReading) throws {
     let report: SiteReport
-    do { report = SiteReport(try SiteComparison(network)) } catch { throw Failure.failed(error.description) }
+    do { report = SiteReport(try SiteComparison(reading.network), reading: reading) } catch { throw Failure.failed(error.description) }
     try json ? report.writeJSON() : report.write()
   }
 }

@@ -57,6 +57,7 @@ struct Grading {
     case .json: for position in book.rows.indices { try Output.document(json(ofRow: position) + "\n") }
     case .csv: try Output.document(book.csv, isExact: true)
     }
+    for source in book.nameSources { Output.error("fastraft: note: \(source)") }
     Output.warn(book.rows.flatMap { row in row.warnings.map { "\(row.handIn.source): \($0)" } })
     let results = book.rows.map(\.overall.grade.result)
     if results.contains(.unusable) { throw ExitCode(2) }
@@ -99,6 +100,8 @@ extension Grading {
       ("text", json(grade.text)),
       ("task", json(grade.page == nil ? nil : book.tasks[row.overall.task].title)),
       ("student", json(row.handIn.student)),
+      ("studentFrom", json(row.handIn.nameSource)),
+      ("warnings", JSONText.array(row.warnings.map(JSONText.string))),
       ("line", json(row.handIn.line)),
       ("identical", json(book.identicalRows(to: position).first.map { $0 + 1 })),
       ("tasks", JSONText.array(zip(book.tasks, row.marks).map { json(of: $0, grade: $1?.grade) })),

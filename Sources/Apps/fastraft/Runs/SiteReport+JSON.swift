@@ -6,7 +6,18 @@ extension SiteReport {
     let bestLeader: String
     let bestLeaderByMode: [String: String]
     let messagesPerWrite: [String: Double]
+    let samples: Int
     let sites: [Site]
+    let sources: [Source]
+  }
+
+  private struct Source: Encodable {
+    let line: Int
+    let title: String?
+    let column: String?
+    let unit: String
+    let unitAssumed: Bool
+    let oneWay: Bool
   }
 
   private struct Site: Encodable {
@@ -20,8 +31,15 @@ extension SiteReport {
   func writeJSON() throws {
     let document = Document(
       bestLeader: names[leader], bestLeaderByMode: byMode { names[comparison.bestLeader($0)] },
-      messagesPerWrite: byMode { comparison[$0, leader: leader].messagesPerWrite }, sites: names.indices.map(site))
+      messagesPerWrite: byMode { comparison[$0, leader: leader].messagesPerWrite }, samples: reading.sampleCount,
+      sites: names.indices.map(site), sources: reading.sources.map(source))
     try ReportFormat.write(json: document)
+  }
+
+  private func source(_ source: TableSource) -> Source {
+    Source(
+      line: source.line, title: source.title, column: source.column, unit: source.unit, unitAssumed: source.isUnitAssumed,
+      oneWay: source.isOneWay)
   }
 
   private func site(_ site: Int) -> Site {

@@ -10,10 +10,12 @@ struct SiteReport {
   private static let shortMilliseconds: Double = 10
 
   let comparison: SiteComparison
+  let reading: TableReading
   let leader: Int
 
-  init(_ comparison: SiteComparison) {
+  init(_ comparison: SiteComparison, reading: TableReading) {
     self.comparison = comparison
+    self.reading = reading
     leader = comparison.bestLeader(.classic)
   }
 
@@ -25,7 +27,7 @@ struct SiteReport {
   func ratio(at site: Int, _ mode: TrackMode) -> Double { wait(at: site, mode) / wait(at: site, .classic) }
 
   func write() throws {
-    for line in answer + [""] { try Output.line(line) }
+    for line in answer + [reading.summary, ""] { try Output.line(line) }
     try Output.line("Time until a write is answered, and its ratio to classic Raft:")
     try ReportFormat.writeTable(bars)
     try ReportFormat.writeTable(legend)

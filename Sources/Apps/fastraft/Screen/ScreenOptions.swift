@@ -66,7 +66,9 @@ struct ScreenOptions: ParsableArguments {
     settings.options[.direct] = direct
     if recommended { settings.adoptRecommended() }
     if let network {
-      let comparison = try SiteComparison(SiteNetwork.load(network, sites: sites), modes: [.classic])
+      let reading = try SiteNetwork.load(network, sites: sites)
+      Output.error("fastraft: note: \(network): \(reading.summary)")
+      let comparison = try SiteComparison(reading.network, modes: [.classic])
       comparison.network.apply(to: &settings, leader: comparison.bestLeader(.classic))
     }
     return settings
