@@ -17,11 +17,6 @@ export class Tools {
     });
     element("screen").addEventListener("focus", () => this.showMenu(false));
     element("about").onclick = () => element("about-dialog").showModal();
-    element("new-cluster").onclick = () => element("cluster-dialog").showModal();
-    element("cluster-start").onclick = () => {
-      const chosen = (name) => document.querySelector(`#cluster-dialog [name=${name}]:checked`).value;
-      send("cluster", chosen("nodes"), chosen("protocol"));
-    };
   }
 
   get isMenuShown() {

@@ -93,7 +93,9 @@ async function readLesson(browser) {
 }
 
 async function proposeInNewCluster(browser) {
-  for (const selector of ["#menu", "#new-cluster", "[name=nodes][value='3']", "#cluster-start"]) await browser.click(selector);
+  for (const selector of ["#menu", "#new-cluster"]) await browser.click(selector);
+  await browser.shows("#text", /New cluster/);
+  await browser.press(`3${ENTER}`);
   await browser.shows("#controls", /Crash leader/);
   await browser.press("p");
   await browser.shows("#text", /propose at S2/);

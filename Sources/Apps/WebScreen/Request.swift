@@ -32,8 +32,6 @@ struct Request {
     case link
     /// `open` or `closed`: how the course's contents were in the entry of the browser's history that the user went to.
     case contents
-    /// The number of nodes of a new cluster, and `fast` or `classic`.
-    case cluster
     /// The names and contents of files. Lessons and scenarios join the course, and the first file is opened.
     case open
     /// The names and contents of lessons and scenarios, which are checked and join the course.

@@ -46,10 +46,6 @@ extension WebScreen {
     screen.askBeforeLeaving(for: .open(path: name))
   }
 
-  mutating func offerCluster(nodeCount: Int, isFast: Bool) {
-    offer(.run(Start(newCluster: ClusterSettings(nodeCount: nodeCount, seed: 1, fastPath: isFast)), origin: nil), named: "#")
-  }
-
   /// Opens or closes the contents. They do not open over another dialog, which may be waiting for an answer.
   mutating func showContents(_ isShown: Bool) {
     if isShown && screen.inputMode == .main { screen.interrupt(withActionNamed: "gallery") }

@@ -5,14 +5,14 @@ extension WebScreen {
   /// Tells the page what has been added to the run, so that a reload or a trap loses nothing.
   mutating func recordWork() {
     guard let run = screen.simulatedRun else { return }
-    if var log = work?.log, work?.origin == screen.origin, log.canContinue(with: run) {
+    if var log = work?.log, work?.replacementCount == screen.replacementCount, log.canContinue(with: run) {
       let lines: String = log.newLines(of: run)
       work?.log = log
       if !lines.isEmpty { effects.append(.moreWork(lines)) }
     } else {
       var log: WorkLog = WorkLog(settings: run.settings, known: screen.lessonEventCount)
       effects.append(.newWork(log.firstLine + log.newLines(of: run)))
-      work = (log, screen.origin)
+      work = (log, screen.replacementCount)
     }
   }
 

@@ -16,8 +16,8 @@ public struct WebScreen {
   var isMouseOn: Bool = true
   /// What to open once the user has agreed to leave their unsaved changes.
   var pending: (name: String, opening: Opening)?
-  /// The record of the current run, and where that run came from. Nil until the page has been told about the run.
-  var work: (log: WorkLog, origin: RunSource?)?
+  /// The record of the current run, and how many runs came before that one. Nil until the page has been told about the run.
+  var work: (log: WorkLog, replacementCount: Int)?
 
   public init() {
     screen = ClusterScreen(
@@ -63,7 +63,6 @@ public struct WebScreen {
     case .progress: screen.remember(LessonProgress(text: request.text(0)))
     case .link: try follow(PageLink(fragment: request.text(0)))
     case .contents: showContents(request.text(0) == "open")
-    case .cluster: offerCluster(nodeCount: request.number(0, in: 1...9), isFast: request.text(1) == "fast")
     case .open: try open(request.files)
     case .add: add(request.files)
     case .homework: try performHomework(request)

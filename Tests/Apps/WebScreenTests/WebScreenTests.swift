@@ -49,11 +49,24 @@ import WebScreen
     #expect(page.place.prefix(2) == ["lesson", "reads"])
   }
 
+  @Test func aNewClusterAsksFirstAndSurvivesAReload() throws {
+    let page = try PageDriver()
+    try page.press("K")
+    try page.send("command", "new")
+    try page.click("Classic Raft")
+    try page.click("3  4 [5]")
+    try page.tap("Start")
+    #expect(page.spoken.contains("You have 1 unsaved change."))
+    try page.tap("Start without saving")
+    #expect(page.work.hasPrefix("cluster nodes=3 seed=1 classic"))
+    #expect(try page.reloaded().link() == page.link())
+  }
+
   @Test("A reload restores every branch, also after inputs that had no effect", arguments: ["", "contention", "lesson/log-repair"])
   func reload(fragment: String) throws {
     let page = try PageDriver()
     try page.send("link", fragment)
-    try page.press("Enter", "G", "x", "p", "Enter", "X", "K", "u", "t", "u", "K", "p")
+    try page.press("Enter", "G", "x", "C", "X", "K", "u", "t", "u", "K", "3", "p")
     try page.send("type", "a \"b\" # é")
     try page.press("Enter", "l", "l", "h")
     try page.send("command", "branch my own")

@@ -48,8 +48,7 @@ import Testing
     driver.type("Z")
     #expect(shows(driver, "Z does nothing here. Press ? for help."))
     driver.type("d")
-    #expect(shows(driver, "Switched to Messages. Nothing is in flight."))
-    driver.press(.backTab)
+    #expect(shows(driver, "Nothing is in flight."))
     driver.type("p")
     driver.press(.enter)
     let event = driver.application.run.cursor

@@ -61,8 +61,8 @@ import Testing
     for (key, hint) in [
       ("c", "Enter cut or reconnect  Space one way only"), ("w", "j k lines  Space scroll"), ("W", "Tab next topic"),
       ("R", "h l elections"),
-      ("B", "= compare"), ("T", "Enter select"), ("M", "Enter run"), ("O", "Enter open"), ("I", "j k scroll"),
-      (":", "Tab complete"), ("p", "Enter propose"), ("/", "Enter search"), ("F", "q back"), ("?", "j k scroll"),
+      ("B", "= compare"), ("T", "Enter select"), ("M", "Enter run"), ("O", "Enter open"), ("I", "j k select"),
+      (":", "Tab complete"), ("p", "Enter propose"), ("/", "Enter search"), ("F", "q back"), ("?", "Enter run"),
     ] {
       driver.type(key)
       #expect(driver.keyBar.contains(hint) && driver.keyBar != main, "\(key): \(driver.keyBar)")
@@ -73,7 +73,7 @@ import Testing
 
   @Test("? opens the help of the topmost overlay, and closing it returns there")
   func help() throws {
-    for key in ["c", "w", "W", "R", "B", "M", "O", "I", "F"] {
+    for key in ["c", "w", "W", "R", "B", "M", "O", "F"] {
       let driver = try ScreenDriver()
       driver.type(key + "?")
       #expect(driver.shows("Help · "), "\(key)")
@@ -116,9 +116,12 @@ import Testing
       let driver = try ScreenDriver()
       prepare(driver)
       driver.type("?")
-      return driver.picture(120, 250)
+      return (0..<10).map { _ in
+        defer { driver.press(.pageDown) }
+        return driver.picture(120, 50)
+      }.joined()
     }
-    let (nodes, messages, lesson) = try (help { _ in }, help { $0.press(.tab) }, help { $0.command("lesson what-is-a-log") })
+    let (nodes, messages, lesson) = try (help { _ in }, help { $0.type("E") }, help { $0.command("lesson what-is-a-log") })
     #expect(nodes.contains("i Enter") && nodes.contains("Scroll the logs to lower indexes") && !nodes.contains("In this pane"))
     #expect(messages.contains("Deliver the selected message now") && !messages.contains("i Enter"))
     #expect(messages.contains("Go back or forward by a page") && !messages.contains("Scroll the logs to lower indexes"))

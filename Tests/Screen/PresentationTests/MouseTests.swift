@@ -197,7 +197,7 @@ private struct Pointer {
     #expect(pointer.picture().contains(":snapshot 2"))
     pointer.driver.type("?")
     pointer.press(Point(x: 2, y: 2))
-    #expect(!pointer.picture().contains("╭─ Help"))
+    #expect(pointer.driver.application.topOverlayName == nil)
     #expect(!pointer.picture().contains("▸S1"), "a dialog blocks input to the panes below it")
   }
 

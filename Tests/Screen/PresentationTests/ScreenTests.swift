@@ -14,7 +14,7 @@ import UserFiles
     case first, votes, fastCommit, contention, leaderKilled, partition, help, links, palette, inspector, branches, recovery, why, whyNot,
       race
     // Other overlays and modes.
-    case nodeMenu
+    case nodeMenu, newCluster
     case legend, gallery, leaving, noLeader, start, tally, read, classic, violated, themes, members, glossary, propose, search, share, rule,
       events, split, presenter, lesson, lessonPresented, stores, exercise,
       comparison, explore, opening, pasted, clients
@@ -35,7 +35,7 @@ import UserFiles
       case .nodeMenu: [(120, 36)]
       case .votes, .tally, .events, .help, .links, .palette, .inspector, .branches, .why, .whyNot, .legend, .gallery, .leaving, .read,
         .split, .themes, .members, .glossary, .propose, .search, .share, .rule, .comparison, .explore, .opening,
-        .pasted, .clients:
+        .pasted, .clients, .newCluster:
         [(80, 24)]
       }
     }
@@ -105,6 +105,7 @@ import UserFiles
     case .split: driver.type("|")
     case .legend: driver.type("I")
     case .gallery: driver.type("O")
+    case .newCluster: driver.command("new")
     case .nodeMenu:
       _ = driver.picture(120, 36)
       driver.press(.mouse(MouseEvent(.press(.left), at: Point(x: 23, y: 3))))

@@ -34,9 +34,11 @@ export const cases = {
     const tab = await open();
     await tab.click("Crash leader");
     await tab.menu("New cluster…");
-    await tab.click("Classic Raft", "3", "Start");
+    for (const choice of ["Classic Raft", "3  4 [5]"]) await tab.touch(await tab.locate(choice));
+    await tab.shows(":new nodes=3 classic");
+    await tab.click("Start");
     await tab.shows("1 unsaved change");
-    await tab.click("Open");
+    await tab.click("Start without saving");
     assert.match(await saved(tab), /^cluster nodes=3 .*classic/m);
   },
 

@@ -50,12 +50,12 @@ export const cases = {
     await tab.click("Propose");
     await tab.shows(":propose 2 milk");
     await tab.click("Menu", "Keys");
-    await tab.shows("Essential keys");
+    await tab.shows("Propose a value at the selected node.");
     await tab.call("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [{ x: 300, y: 250 }] });
     for (const y of [200, 150, 100]) await tab.call("Input.dispatchTouchEvent", { type: "touchMove", touchPoints: [{ x: 300, y }] });
     await tab.call("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
-    await until(async () => !(await tab.text()).includes("Essential keys"));
-    await tab.shows("Help");
+    await until(async () => !(await tab.text()).includes("Propose a value at the selected node."));
+    await tab.shows("Actions");
   },
 
   async "a phone held upright has readable text, and suggests turning it for all the panes"(open) {

@@ -13,7 +13,7 @@ struct StatusLine {
   /// Whether the screen shows a live cluster. In that case `mode` warns that key presses affect real nodes, so `mode` is one of the last
   /// items to be dropped when the line is too long.
   let isLive: Bool
-  /// The repeat count that the user has typed so far, such as the 7 in `7l`, which steps forward seven times.
+  /// The number that the user has typed so far, such as the 7 in `7l` or the 4 in `4x`.
   let count: Int?
   /// The simulation's random seed, or nil if the run is not simulated.
   let seed: UInt64?
@@ -62,7 +62,7 @@ struct StatusLine {
       items.append(Item(text: StyledText(" \(text) ", .linkCut, [.bold, .reverse]), rank: 7, action: .links))
     }
     items.append(Item(text: StyledText(source ?? view.fastTrack.text, .statusBar), rank: 9))
-    if let count { items.append(Item(text: StyledText("\(count)", .statusBarStrong, .bold), rank: 2, isRight: true)) }
+    if let count { items.append(Item(text: StyledText(" \(count) ", .match, [.bold, .reverse]), rank: 2, isRight: true)) }
     if let seed { items.append(Item(text: StyledText("seed \(seed)", .statusBar), rank: 10, isRight: true)) }
     items += [
       Item(text: StyledText("event \(event)/\(eventCount)", .statusBar), rank: 6, isRight: true),

@@ -1,3 +1,4 @@
+import Raft
 import TerminalUI
 
 /// A pane, overlay or full-screen mode. It owns its state, handles its keys and draws itself from a ``RenderContext``. It mutates only
@@ -84,14 +85,16 @@ struct KeyPress: Sendable {
   var action: Action?
   /// The repeat count that was typed before the key.
   var count: Int?
+  /// The nodes that the number before the key names, if the action takes nodes.
+  var nodes: [NodeID] = []
 
   /// The default actions for this key in a read-only dialog: close the dialog. Nil for the help key and for unbound keys, which the screen
   /// handles itself.
   var closing: [ScreenAction]? { action == nil || action == .help ? nil : [.close] }
 
-  /// The repeat count that results from appending this key's digit to `count`. Nil if the key is not a digit, or is a leading zero.
+  /// The number that results from appending this key's digit to `count`. Nil if the key is not a digit.
   var longerCount: Int? {
-    guard let digit, digit > 0 || count != nil else { return nil }
+    guard let digit else { return nil }
     return min((count ?? 0) * 10 + digit, 1_000_000)
   }
 

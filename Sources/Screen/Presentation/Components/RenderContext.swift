@@ -33,8 +33,6 @@ struct RenderContext: Sendable {
     var trackChoices: [String] = []
     /// The run's title, if it was opened by name.
     var title: String?
-    /// The repeat count that was typed before the key.
-    var repeats: Int?
     /// The user's progress in each lesson.
     var lessonProgress = LessonProgress()
     /// Whether the run is playing, or autoplay is on.

@@ -4,6 +4,7 @@ import RaftRecording
 import RaftSearch
 import RaftSession
 import RaftSimulation
+import TerminalUI
 
 /// An action that a component asks the screen to perform.
 enum ScreenAction: Sendable {
@@ -22,6 +23,10 @@ enum ScreenAction: Sendable {
   case replaceRun(RunSource, asksBeforeLosing: Bool = true)
   /// Replace the current run with a new one. The note is added to the notice.
   case start(ClusterSettings, note: String)
+  /// Replace the current run with a new cluster that has a leader.
+  case startCluster(ClusterSettings)
+  /// Do so once the save that is under way has succeeded.
+  case startClusterOnceSaved(ClusterSettings)
   /// Go to an event on this branch.
   case seek(Int)
   /// Go to an event on another branch, or in another run of a trace.
@@ -61,6 +66,10 @@ enum ScreenAction: Sendable {
   case handIn(student: String)
   /// Perform an action on the main screen, as if the user had pressed the key that is bound to it.
   case main(Action)
+  /// The same at the given nodes, instead of the selected one.
+  case atNodes(Action, [NodeID])
+  /// Press a key.
+  case key(KeyEvent)
   /// Search later events for a string.
   case search(String)
   /// Open an overlay.

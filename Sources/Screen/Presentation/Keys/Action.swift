@@ -29,6 +29,9 @@ extension Action {
     }
   }
 
+  /// Whether a number before the key names nodes, as in `4x`, instead of being a count.
+  var takesNodes: Bool { [.propose, .contend, .read, .campaign, .crash, .restart, .members, .inspect].contains(self) }
+
   /// The action's name in the configuration file, such as `next-milestone`.
   var name: String {
     rawValue.reduce(into: "") { text, character in

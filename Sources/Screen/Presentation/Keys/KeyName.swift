@@ -66,7 +66,7 @@ enum KeyName {
   /// The reason why a key can't be bound, or nil if it can. Some keys are reserved, and terminals send others ambiguously or not at all.
   static func obstacle(_ key: KeyEvent) -> String? {
     switch key {
-    case .character(let character) where character.isASCII && character.isNumber: "digits set the repeat count for the next key"
+    case .character(let character) where character.isASCII && character.isNumber: "digits set the repeat count or the node for the next key"
     case .control("h"): "terminals send the same code for Backspace"
     case .control("i"): "terminals send the same code for Tab"
     case .control("j"), .control("m"): "terminals send the same code for Enter"

@@ -52,7 +52,7 @@ struct RaceMode: Component {
   static let openingKey = OpeningKey(
     [.character("F")], .race, .cluster, "race", "Race the fast track against classic Raft with the same seed, network and proposals."
   ) { context, run in
-    guard run.settings.fastPath else { return [.problem("a race needs the fast track; start fastraft without --classic")] }
+    guard run.settings.fastPath else { return [.problem("a race needs the fast track; :new starts a cluster that has it")] }
     if run.settings.isRecorded { return [.problem("a race needs a simulated cluster, not a recording")] }
     return [.pause, .open(RaceMode(run, context))]
   }
@@ -149,7 +149,7 @@ struct RaceMode: Component {
   }
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    let node = NodeSelector.id(selectedNode)
+    let node = NodeSelector.id(press.nodes.first ?? selectedNode)
     let playCount: Int = race.playCount
     defer { if race.playCount != playCount || press.action == .start { pace = nil } }
     switch press.action {
@@ -180,7 +180,7 @@ struct RaceMode: Component {
     case .propose:
       script.skipToLastStep()
       perform(.propose(node, race.fast.suggestedValue))
-    case .contend: contend()
+    case .contend: contend(at: press.nodes)
     case .killLeader: perform(.crash(.leader, .now))
     case .restart: perform(.restart(node))
     case .crash: perform(.crash(node, .now))
@@ -233,14 +233,14 @@ struct RaceMode: Component {
     } catch { notice = "\(error)" }
   }
 
-  private mutating func contend() {
+  private mutating func contend(at named: [NodeID]) {
     script.skipToLastStep()
-    let followers = race.fast.runningFollowers
+    let followers = named + race.fast.runningFollowers.filter { !named.contains($0) }
     guard followers.count > 1 else {
       notice = "competing proposals need two running followers"
       return
     }
-    let contenders = zip(followers, race.fast.suggestedValues(count: 2)).map { Contender(node: .id($0), value: $1) }
+    let contenders = zip(followers, race.fast.suggestedValues(count: max(named.count, 2))).map { Contender(node: .id($0), value: $1) }
     perform(.contend(contenders))
   }
 

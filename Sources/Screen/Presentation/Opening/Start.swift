@@ -22,11 +22,7 @@ public struct Start: Sendable {
     var settings: ClusterSettings = settings
     settings.dropsWhenDown = true
     run = Run(settings: settings)
-    run.apply(.campaign(1))
-    _ = try? run.perform(.settle())
-    // Start just after a tick. Otherwise the next tick falls inside the first proposal, and makes every node repeat its vote.
-    run.apply(.tick(nil))
-    while run.cluster.network.nextDeliverable != nil { run.stepForward() }
+    run.elect(1)
   }
 
   public init(shared opened: ShareToken.Opened) {
@@ -47,5 +43,16 @@ public struct Start: Sendable {
     } else {
       run.seek(to: run.cluster.violations.first?.event ?? 0)
     }
+  }
+}
+
+extension Run {
+  /// Starts an election at a node, and leaves the cluster ready for a proposal.
+  mutating func elect(_ node: NodeID) {
+    apply(.campaign(node))
+    _ = try? perform(.settle())
+    // Stop just after a tick. Otherwise the next tick falls inside the first proposal, and makes every node repeat its vote.
+    apply(.tick(nil))
+    while cluster.network.nextDeliverable != nil { stepForward() }
   }
 }

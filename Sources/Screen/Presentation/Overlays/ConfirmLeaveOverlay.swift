@@ -18,22 +18,32 @@ struct ConfirmLeaveOverlay: Component {
   let unsavedCount: Int
   /// The title of the open lesson, if any.
   var lesson: String?
+  /// Whether only Enter confirms, and not the key that opened the dialog.
+  var ignoresQuitKey: Bool = false
 
   var keyHints: [KeyHintSpec] {
     var keyHints = Self.allKeyHints
     if lesson != nil { keyHints[1] = KeyHintSpec(.gallery, label: "contents") }
+    if ignoresQuitKey { keyHints[0] = KeyHintSpec(.choose, label: "quit") }
     if opening != nil { keyHints[0] = KeyHintSpec(.choose, label: "open") }
+    if case .startCluster? = opening { keyHints[0] = KeyHintSpec(.choose, label: "start without saving") }
     return keyHints
   }
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     switch press.action {
     case .quitAnyway, .choose: [.close, opening ?? .ask(.quit)]
-    case .saveFirst: [.close, .open(PromptOverlay(.command, text: "save "))]
+    case .saveFirst: [.close, .open(savePrompt)]
     case .gallery where lesson != nil: [.close, .open(GalleryOverlay())]
     case .stay: [.close]
     default: nil
     }
+  }
+
+  private var savePrompt: PromptOverlay {
+    var prompt = PromptOverlay(.command, text: "save ")
+    if case .startCluster(let settings)? = opening { prompt.followUp = [.startClusterOnceSaved(settings)] }
+    return prompt
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {

@@ -22,9 +22,10 @@ struct ListFilter: Hashable, Sendable {
   mutating func handle(_ key: KeyEvent) -> Bool {
     guard isTyping else { return false }
     switch key {
-    case .character(let letter): text?.append(letter)
-    case .paste(let pasted): text?.append(contentsOf: pasted.filter { !$0.isNewline })
-    case .backspace: _ = text?.popLast()
+    case .character, .paste, .backspace, .control("u"), .control("w"), .modified(.alt, .backspace), .modified(.control, .backspace):
+      var editor = LineEditor(text: text ?? "")
+      _ = editor.handle(key)
+      text = editor.text
     case .escape: (text, isTyping) = (nil, false)
     default: return false
     }

@@ -13,6 +13,8 @@ struct PromptOverlay: Component {
     case propose(NodeID)
     /// A key to read at a node.
     case read(NodeID)
+    /// The nodes at which to perform an action.
+    case nodes(Action)
     case command
     /// A string to search for in the events.
     case search
@@ -24,12 +26,17 @@ struct PromptOverlay: Component {
   private var editor: LineEditor
   /// The default answer, used if the input is empty.
   private let suggestion: String
+  /// The syntax of the command that the prompt was opened for.
+  private let usage: String?
+  /// What to do after the command has run.
+  var followUp: [ScreenAction] = []
   private var completer: @Sendable (String, any EventSource) -> [Completion] = { _, _ in [] }
 
   private static let completionCountMax = 8
 
-  init(_ kind: Kind, suggestion: String = "", text: String = "") {
+  init(_ kind: Kind, suggestion: String = "", text: String = "", usage: String? = nil) {
     self.kind = kind
+    self.usage = usage
     self.suggestion = suggestion
     editor = LineEditor(text: text)
   }
@@ -43,6 +50,14 @@ struct PromptOverlay: Component {
   var isTyping: Bool { true }
   var backdrop: Backdrop { kind == .command ? .dimmed : .visible }
 
+  /// The node that will get the request.
+  var node: NodeID? {
+    switch kind {
+    case .propose(let node), .read(let node): node
+    default: nil
+    }
+  }
+
   var keyHints: [KeyHintSpec] {
     let ends = [KeyHintSpec(fixed: "Enter", label: submitLabel), KeyHintSpec(fixed: "Esc", label: "close")]
     return kind == .command
@@ -53,7 +68,7 @@ struct PromptOverlay: Component {
     switch kind {
     case .propose: "propose"
     case .read: "read"
-    case .command: "run"
+    case .nodes, .command: "run"
     case .search: "search"
     case .studentName: "save the hand-in"
     }
@@ -64,6 +79,8 @@ struct PromptOverlay: Component {
     switch kind {
     case .propose(let node): "propose at S\(node): "
     case .read(let node): "read at S\(node), key: "
+    case .nodes(.contend): "Which nodes? "
+    case .nodes: "Which node? "
     case .command: ":"
     case .search: "/"
     case .studentName: "Your name: "
@@ -81,7 +98,7 @@ struct PromptOverlay: Component {
     }
     if case .paste(let text) = press.key, kind == .command, let question = question(pasted: text) { return [.close, .open(question)] }
     switch editor.handle(press.key) {
-    case .submitted: return [.close] + submit()
+    case .submitted: return [.close] + submit(context)
     case .cancelled: return [.close]
     case .edited, .ignored: return []
     }
@@ -99,14 +116,15 @@ struct PromptOverlay: Component {
     return ConfirmationOverlay("Run \(lines.count) pasted lines?", shown + more, yes: "run", [.lines(lines)])
   }
 
-  private func submit() -> [ScreenAction] {
+  private func submit(_ context: RenderContext) -> [ScreenAction] {
     let answer = editor.text.isEmpty ? suggestion : editor.text
     switch kind {
     case .propose(let node): return [.apply(.propose(node: node, value: answer))]
     case .read(let node): return [.apply(.read(node: node, key: answer))]
+    case .nodes(let action): return [.atNodes(action, NodeNumber.nodes(mentionedIn: answer, among: context.source.nodeIDs))]
     case .studentName: return [.handIn(student: answer)]
     case .search: return [.search(answer)]
-    case .command: return answer.isEmpty ? [] : [.remember(answer), .line(answer)]
+    case .command: return answer.isEmpty ? [] : [.remember(answer), .line(answer)] + followUp
     }
   }
 
@@ -121,7 +139,7 @@ struct PromptOverlay: Component {
     canvas.buffer.fill(line)
     editor.draw(prompt: " " + label, suggestion: suggestion, in: line, glyphs: canvas.glyphs, on: &canvas.buffer)
     let completions = completions(in: context.source).prefix(Self.completionCountMax)
-    guard !completions.isEmpty else { return }
+    guard !completions.isEmpty || usage != nil else { return }
     let height = min(completions.count, max(line.y - 2, 0))
     let room = Rect(x: 0, y: line.y - height - 1, width: min(rect.width, 90), height: height + 1)
     canvas.buffer.fill(room)
@@ -131,6 +149,7 @@ struct PromptOverlay: Component {
       canvas.write(text, row: row, in: room)
       canvas.hit(room.row(row), .choice(row))
     }
+    if let usage { return canvas.write(StyledText(" Usage: " + usage, .explanation), row: height, in: room) }
     canvas.writeHints([KeyHintSpec(fixed: "Tab", label: "complete")], row: height, in: room.columns(1))
   }
 }

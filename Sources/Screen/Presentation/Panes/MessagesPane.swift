@@ -29,6 +29,8 @@ struct MessagesPane: Component, Hashable {
   /// The message or disk write that the user selected. If nil, the selection defaults to whichever is due next.
   private var chosen: SequenceItem?
   private var next: SequenceItem?
+  /// The message to select once the chosen one has been dropped or delivered.
+  private var successor: MessageNumber?
   private var mode: SequenceLines.Mode = .grouped
   private var isDense: Bool = false
 
@@ -46,8 +48,13 @@ struct MessagesPane: Component, Hashable {
 
   mutating func revalidateSelection(_ run: Run) {
     let pending: [MessageNumber] = run.messagesInFlight.map { $0.number }
+    let below = successor.take().flatMap { pending.contains($0) ? $0 : nil }
     if case .message(let number)? = chosen, pending.contains(number) {
       // A message stays selected while it is in flight.
+    } else if let below {
+      chosen = .message(below)
+    } else if case .message(let number)? = chosen, run.input(of: run.cursor) == .drop(number) {
+      // So does the last one after it was dropped, or the same key would go on to drop a message that the user has passed over.
     } else {
       chosen = nil
     }
@@ -63,7 +70,9 @@ struct MessagesPane: Component, Hashable {
     case .rowDown: move(by: steps, context.cluster)
     case .rowUp: move(by: -steps, context.cluster)
     case .deliver, .drop, .duplicate, .hold, .reorder, .delay:
+      let leavesOrderOfDelivery = press.action == .drop || (press.action == .deliver && selected != next)
       chosen = selected
+      successor = leavesOrderOfDelivery ? pendingMessageBelow(context.cluster) : nil
       return press.action.map { screenActions($0, count: steps, context) }
     case .cause: return selectCause(context)
     case .changeLook: mode = mode == .grouped ? .unfolded : mode == .unfolded ? .queue : .grouped
@@ -90,8 +99,20 @@ struct MessagesPane: Component, Hashable {
     return [.focus(.messages)]
   }
 
+  private func items(_ view: ClusterView) -> [SequenceItem] {
+    SequenceLines(view, mode: mode == .queue ? .queue : .unfolded).lines.flatMap { $0.items }
+  }
+
+  private func pendingMessageBelow(_ view: ClusterView) -> MessageNumber? {
+    let pending = Set(view.messages.map { $0.number })
+    for case .message(let number) in items(view).drop(while: { $0 != selected }).dropFirst() where pending.contains(number) {
+      return number
+    }
+    return nil
+  }
+
   private mutating func move(by steps: Int, _ view: ClusterView) {
-    let items: [SequenceItem] = SequenceLines(view, mode: mode == .queue ? .queue : .unfolded).lines.flatMap { $0.items }
+    let items: [SequenceItem] = items(view)
     guard !items.isEmpty else { return }
     let position: Int = selected.flatMap(items.firstIndex) ?? items.count
     chosen = items[min(max(position + steps, 0), items.count - 1)]

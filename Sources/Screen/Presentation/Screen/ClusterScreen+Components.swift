@@ -9,7 +9,7 @@ import RaftSimulation
 
 extension ClusterScreen {
   /// Builds the read-only render context that is passed to components.
-  func context(_ viewModel: CachedViewModel? = nil, repeats: Int? = nil) -> RenderContext {
+  func context(_ viewModel: CachedViewModel? = nil) -> RenderContext {
     let source = source
     let cached = cache.viewModel.flatMap { $0.key.position == CachedViewModel.Position(source) ? $0 : nil }
     var context = RenderContext(source, viewModel: viewModel ?? cached, selectedNode: focus.node, keys: keyMap)
@@ -33,7 +33,6 @@ extension ClusterScreen {
     }
     if let message = source.subject?.message { context.ui.highlights = [.message(message)] }
     context.ui.lessonProgress = progress
-    context.ui.repeats = repeats
     context.ui.isPresented = presenter.isOn
     context.ui.isAnimated = playback.isAnimated
     context.playingHeadline = playback.scene(at: place)?.headline
@@ -100,6 +99,8 @@ extension ClusterScreen {
     case .line(let line): performCommand(line)
     case .replaceRun(let source, let asks): replaceRun(from: source, asksBeforeLosing: asks)
     case .start(let settings, let note): start(settings, note: note)
+    case .startCluster(let settings): startCluster(settings)
+    case .startClusterOnceSaved(let settings): content.simulation?.autosave.nextCluster = settings
     case .lines(let lines): performCommands(lines)
     case .remember(let line): if input.commandHistory.last != line { input.commandHistory.append(line) }
     case .seek(let event): seek(to: event)
@@ -126,10 +127,13 @@ extension ClusterScreen {
     case .forgetUndone: content.simulation?.undone = []
     case .forgetEvents:
       marks = [:]
+      content.simulation?.history = ActionHistory()
       content.simulation?.autosave.unsavedCount = 0
       clearCaches()
       perform([.rest, .forgetUndone, .showNewest])
     case .main(let action): perform(action)
+    case .atNodes(let action, let nodes): perform(action, at: nodes)
+    case .key(let key): press(key)
     case .search(let text):
       input.searchText = text
       search(forward: true)

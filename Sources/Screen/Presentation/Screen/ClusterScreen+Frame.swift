@@ -30,6 +30,7 @@ extension ClusterScreen {
     var context: RenderContext = lowest == nil ? drawMain(on: &canvas) : context()
     context.ui.glyphs = glyphs
     for position in stack.indices.dropFirst(lowest ?? 0) { canvas.draw(overlay: &stack[position], at: position, context) }
+    canvas.mark(markedNodes)
     if stack.last?.isFullScreen == true, let notice {
       canvas.write(StyledText(" " + notice.text, notice.role).padded(toColumns: size.width), row: size.height - 2, in: canvas.bounds)
     }
@@ -42,6 +43,7 @@ extension ClusterScreen {
   private mutating func drawMain(on canvas: inout Canvas) -> RenderContext {
     let viewModel: CachedViewModel = updateViewModel(width: ScreenLayout.logsWidth(in: canvas.buffer.size, isPresenting: presenter.isOn))
     var context: RenderContext = context(viewModel)
+    context.ui.selectedNode = shownSelection
     context.ui.glyphs = canvas.glyphs
     context.ui.time = playback.shownTime(at: bookmark)
     if drawStage(&context, on: &canvas) { return context }

@@ -80,8 +80,8 @@ extension ClusterScreen {
 
   /// Closes all dialogs, and abandons any half-typed key sequence. A race stays open.
   package mutating func interrupt() {
+    cancelNumber()
     while stack.last?.isFullScreen == false { stack.removeLast() }
-    input.count = nil
     input.pendingLetter = nil
     focus.showsWelcome = false
   }

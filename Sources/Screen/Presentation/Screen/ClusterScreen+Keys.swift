@@ -28,7 +28,7 @@ extension ClusterScreen {
   /// Accepts pasted text only in a text field. Anywhere else, its letters would be run as key commands.
   private mutating func take(pasted text: String) {
     input.pendingLetter = nil
-    input.count = nil
+    cancelNumber()
     if isTyping {
       handleInOverlay(.paste(text))
     } else {
@@ -36,8 +36,14 @@ extension ClusterScreen {
     }
   }
 
-  private mutating func press(_ key: KeyEvent) {
+  mutating func press(_ key: KeyEvent) {
     if key == .control("c") { return effects.append(.quit) }
+    if correctNumber(with: key) { return }
+    if !stack.isEmpty || focus.enlargesMessages {
+      input.keyFromDialog = key
+    } else if key != input.keyFromDialog {
+      input.keyFromDialog = nil
+    }
     let pane = stack.isEmpty && input.pendingLetter == nil ? focus.pane : nil
     presenter.handle(KeyPress(key: key, count: stack.isEmpty ? input.count : nil), in: pane, isTyping: isTyping, keyMap)
     let mainAction = keyMap.action(for: key, in: focus.pane)
@@ -49,11 +55,9 @@ extension ClusterScreen {
       return perform(screenActions)
     }
     if addDigit(key) { return }
-    let repeats = input.count.take()
-    guard let action = mainAction ?? exerciseActions.first(where: { keyMap.keys(of: $0).contains(key) }) else {
-      return reportUnboundKey(key)
-    }
-    perform(action, repeats: repeats, key: key)
+    let action = mainAction ?? exerciseActions.first { keyMap.keys(of: $0).contains(key) }
+    guard let press = takePress(of: key, as: action) else { return }
+    if action == nil { reportUnboundKey(key) } else { perform(press, isKey: true) }
   }
 
   private var exerciseActions: [Action] { lesson?.attempt == nil ? [] : ExerciseAttempt.bindings.map { $0.action } }
@@ -66,8 +70,7 @@ extension ClusterScreen {
     if stack[top].isFullScreen { notice = nil }
     if stack[top].takesCounts && addDigit(key) { return }
     let action = meant ?? keyMap.action(for: key, among: stack[top].keyHints)
-    let press = KeyPress(key: key, action: action, count: input.count)
-    input.count = nil
+    guard let press = takePress(of: key, as: action) else { return }
     // Don't store the context in a variable: its reference to the run would force a copy when an action mutates the run.
     if let screenActions = stack[top].handle(press, context()) {
       perform(screenActions)
@@ -80,50 +83,41 @@ extension ClusterScreen {
   private mutating func handleInPane(_ key: KeyEvent) -> [ScreenAction]? {
     let action = keyMap.action(for: key, among: panes[focus.pane].keyHints)
     if let action, refuse(action) { return [] }
-    let screenActions = panes[focus.pane].handle(KeyPress(key: key, action: action, count: input.count), context(of: focus.pane))
+    let screenActions = panes[focus.pane].handle(KeyPress(key: key, action: action, count: input.repeats), context(of: focus.pane))
     if screenActions != nil, let action { playback.pauseAutoplay(for: action) }
     return screenActions
   }
 
   private mutating func handleOnStage(_ key: KeyEvent) -> [ScreenAction]? {
-    let press = KeyPress(key: key, action: lesson?.action(for: key, at: bookmark, keyMap), count: input.count)
+    let press = KeyPress(key: key, action: lesson?.action(for: key, at: bookmark, keyMap), count: input.repeats)
     let context = context()
     return context.source.run.flatMap { lesson?.handle(press, in: $0, context) }
   }
 
-  /// Appends a digit to the repeat count, and returns false for any other key.
-  private mutating func addDigit(_ key: KeyEvent) -> Bool {
-    guard let longer = KeyPress(key: key, count: input.count).longerCount else { return false }
-    input.count = longer
-    return true
-  }
-
-  /// Opens the help for the topmost overlay or the focused pane.
-  mutating func openHelp() {
-    guard let top = stack.last else {
-      let own = (isOnStage ? lesson?.keyHints(at: bookmark) : nil) ?? panes[focus.pane].keyHints
-      return open(HelpOverlay(subject: isReadOnly ? .readOnly(source.traits, focus.pane, own, keyMap) : .main(focus.pane, own)))
-    }
-    if top.unwrapped(as: HelpOverlay.self) == nil { open(HelpOverlay(subject: .component(place: top.kind.place, top.keyHints))) }
-  }
-
-  /// Reports that a key does nothing in the focused pane. If the key is bound in the messages pane, focuses that pane instead. The key's
-  /// action is not performed, so that the user can first see which message the action would affect.
   private mutating func reportUnboundKey(_ key: KeyEvent) {
-    guard let action = keyMap.action(for: key, in: .messages), let hint = keyMap.bindings.first(where: { $0.action == action })?.hint
-    else {
-      problem("\(KeyName.text(key)) does nothing here. Press \(keyName(of: .help)) for help.")
-      return
+    guard let action = keyMap.action(for: key, in: .messages), let binding = keyMap.bindings.first(where: { $0.action == action }) else {
+      return problem("\(KeyName.text(key)) does nothing here. Press \(keyName(of: .help)) for help.")
     }
     if refuse(action) { return }
-    if action == .drop, let node = content.simulation?.crashedSender { return perform(.drop(.all(MessagePattern(from: .id(node))))) }
+    if action == .drop, let node = content.simulation?.crashedNode { return dropLastMessages(of: node) }
+    turnToMessages(for: binding)
+  }
+
+  private mutating func dropLastMessages(of node: NodeID) {
+    let hasLeftMessages = simulatedRun?.messagesInFlight.contains { $0.sender == node } == true
+    guard hasLeftMessages else { return inform("\(nodeName(node)) has left no messages to drop.") }
+    perform(.drop(.all(MessagePattern(from: .id(node)))))
+  }
+
+  /// Focuses the messages pane for one of its actions. The action is not performed, so that the user can first see which message it would
+  /// affect. If there is none, the focus stays.
+  private mutating func turnToMessages(for binding: KeyBinding) {
+    let actsOnMessage = binding.group == .network
+    if actsOnMessage && simulatedRun?.messagesInFlight.isEmpty == true { return inform("Nothing is in flight.") }
     focus.pane = .messages
-    let isEmpty = simulatedRun?.messagesInFlight.isEmpty ?? false
-    let next =
-      isEmpty
-      ? "Nothing is in flight."
-      : "Select one with \(keyName(of: .rowDown)) or \(keyName(of: .rowUp)), then press \(KeyName.text(key)) again (\(hint))."
-    inform("Switched to Messages. \(next)")
+    let press = "\(keyName(of: binding.action)) again (\(binding.hint))"
+    let choice = "Select one with \(keyName(of: .rowDown)) or \(keyName(of: .rowUp)), then press"
+    inform("Switched to Messages. \(actsOnMessage ? choice : "Press") \(press).")
   }
 
   private mutating func finish(_ pending: InputState.PendingLetter, _ key: KeyEvent) {
@@ -142,8 +136,19 @@ extension ClusterScreen {
     }
   }
 
-  /// Performs an action triggered by a key or a click.
-  mutating func perform(_ action: Action, repeats: Int? = nil, key: KeyEvent? = nil) {
+  /// Performs an action that a click or a list has asked for.
+  mutating func perform(_ action: Action) {
+    let isElsewhere = keyMap.bindings(in: focus.pane).allSatisfy { $0.action != action }
+    if isElsewhere, let binding = keyMap.bindings(in: .messages).first(where: { $0.action == action }) {
+      if !refuse(action) { turnToMessages(for: binding) }
+      return
+    }
+    perform(KeyPress(key: .enter, action: action))
+  }
+
+  /// - Parameter isKey: Whether the user has pressed the key, so that the focused pane has already seen it.
+  mutating func perform(_ press: KeyPress, isKey: Bool = false) {
+    guard let action = press.action else { return }
     if refuse(action) { return }
     if exerciseActions.contains(action) {
       focus.pane = .lesson
@@ -151,8 +156,7 @@ extension ClusterScreen {
       return inLesson { [keyMap] in $0.attempt?.perform(action, in: &$1, keyMap) }
     }
     playback.pauseAutoplay(for: action)
-    let press = KeyPress(key: key ?? .enter, action: action, count: repeats)
-    if performInPane(press, isKey: key != nil) { return }
+    if performInPane(press, isKey: isKey) { return }
     ScreenKey.all.first { $0.binding.action == action }?.perform(&self, press)
   }
 
@@ -187,7 +191,9 @@ extension ClusterScreen {
       notice = nil
       if lesson != nil { focus.pane = .lesson }
     } else if unsavedCount > 0 || lesson != nil {
-      open(ConfirmLeaveOverlay(opening: nil, unsavedCount: unsavedCount, lesson: lesson?.title))
+      // Someone who presses the key again and again to get out of a dialog has not decided to discard their work.
+      let isStillClosing = input.keyFromDialog != nil
+      open(ConfirmLeaveOverlay(opening: nil, unsavedCount: unsavedCount, lesson: lesson?.title, ignoresQuitKey: isStillClosing))
     } else {
       effects.append(.quit)
     }

@@ -94,6 +94,7 @@ extension ClusterScreen {
     let exercise = lesson?.stop.exercise
     let before = exercise == nil ? nil : simulatedRun
     let result = act(&self)
+    content.simulation?.history.finishAction()
     if playback.movement != nil && lesson?.phase(at: bookmark) != .moving { playback.movement = nil }
     guard let before, lesson?.stop.exercise == exercise else { return result }
     let keys = keyMap

@@ -36,7 +36,9 @@ extension ClusterScreen {
 
   private mutating func press(at position: Point) {
     guard let hit = target(at: position) else { return }
-    if case .key = hit.target {} else { focus.showsWelcome = false }
+    if case .key(let key) = hit.target { return handle(key) }
+    focus.showsWelcome = false
+    cancelNumber()
     switch hit.target {
     case .event(let number): navigate(to: number)
     case .timeline:
@@ -44,10 +46,9 @@ extension ClusterScreen {
       drag(to: position)
     case .pane(let pane): if !isOnStage { focus.pane = pane }
     case .action(let action): perform(action)
-    case .key(let key): handle(key)
     case .beside: closeByClick()
     case .node, .cell, .message, .write, .choice, .link: click(hit)
-    case .nothing: break
+    case .key, .nothing: break
     }
   }
 

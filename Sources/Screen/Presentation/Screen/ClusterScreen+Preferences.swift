@@ -8,6 +8,7 @@ extension ClusterScreen {
     let before = self
     self = other
     self.origin = origin
+    replacementCount = before.replacementCount + 1
     presenter = before.presenter
     isAnimationEnabled = before.isAnimationEnabled
     preferences = before.preferences

@@ -37,7 +37,7 @@ extension ClusterScreen {
 
   /// Gives a handler the simulation, and performs what it asks for. In a read-only source, says why nothing happens.
   mutating func inSimulation(_ act: (inout Simulation) -> [ScreenAction]) {
-    guard let actions = content.simulation?.lend(to: act) else { return problem(source.traits.cannotAct) }
+    guard let actions = content.simulation?.recording(act) else { return problem(source.traits.cannotAct) }
     perform(actions)
   }
 

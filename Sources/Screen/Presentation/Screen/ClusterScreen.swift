@@ -14,6 +14,8 @@ public struct ClusterScreen: Sendable {
   var scenarioTitle: String?
   /// The lesson or scenario of the course that is open, if any.
   package internal(set) var origin: RunSource?
+  /// How many times the run has been replaced by another.
+  package internal(set) var replacementCount: Int = 0
   /// The state of the live cluster, or nil if the run isn't following one.
   var live: LiveCluster?
   var panes = Panes()
@@ -123,7 +125,7 @@ public struct ClusterScreen: Sendable {
 
   /// Reports that an effect succeeded.
   public mutating func report(_ information: String) {
-    content.simulation?.autosave.finishSaving()
+    if let settings = content.simulation?.autosave.finishSaving() { startCluster(settings) }
     if let warning = exportWarning.take() { problem("saved, but \(warning)") } else { inform(information) }
   }
 }

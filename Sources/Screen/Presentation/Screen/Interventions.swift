@@ -6,42 +6,54 @@ import RaftSimulation
 /// Key commands whose effect depends on the cluster's current state.
 struct Interventions {
   let run: Run
+  /// The first named node, or else the selected one.
   let selectedNode: NodeID
   let repeats: Int?
   let keys: KeyMap
+  /// The nodes that the number before the key names.
+  var namedNodes: [NodeID] = []
 
   private func isRunning(_ node: NodeID) -> Bool { run.cluster.running(node) != nil }
 
   /// The repeat count for small steps such as ticks, capped at 1000.
   var cappedRepeatCount: Int { min(repeats ?? 1, 1000) }
 
-  /// The actions that open a prompt for a value to propose at the selected node.
-  var valuePrompt: [ScreenAction] { [.open(PromptOverlay(.propose(selectedNode), suggestion: run.suggestedValue))] }
+  /// Prompts for a value to propose at the selected node.
+  var valuePrompt: [ScreenAction] {
+    whileRunning(.open(PromptOverlay(.propose(selectedNode), suggestion: run.suggestedValue)), "is down and cannot take a value")
+  }
 
   /// Prompts for a key to read at the selected node.
-  var readKeyPrompt: [ScreenAction] { [.open(PromptOverlay(.read(selectedNode), suggestion: run.firstKey(at: selectedNode) ?? "k"))] }
+  var readKeyPrompt: [ScreenAction] {
+    let prompt = PromptOverlay(.read(selectedNode), suggestion: run.firstKey(at: selectedNode) ?? "k")
+    return whileRunning(.open(prompt), "is down and cannot serve a read")
+  }
 
   /// Starts an election at the selected node.
-  var campaign: [ScreenAction] {
-    atSelected(
-      .campaign(selectedNode), whileAlive: true, "is down and cannot start an election. Press \(keys.name(of: .restart)) to restart it.")
-  }
+  var campaign: [ScreenAction] { whileRunning(.apply(.campaign(selectedNode)), "is down and cannot start an election") }
 
-  var crash: [ScreenAction] {
-    atSelected(.crash(selectedNode, .now), whileAlive: true, "is already down. Press \(keys.name(of: .restart)) to restart it.")
-  }
+  var crash: [ScreenAction] { whileRunning(.apply(.crash(selectedNode, .now)), "is already down") }
 
-  /// Restarts the selected node. If the selected node is running and exactly one node is down, restarts the crashed node instead.
+  /// Restarts the selected node. If that one is running and exactly one node is down, restarts the crashed node instead, unless the user
+  /// has named a node.
   var restart: [ScreenAction] {
+    guard isRunning(selectedNode) else { return [.apply(.restart(selectedNode))] }
     let down = run.nodeIDs.filter { !isRunning($0) }
-    if isRunning(selectedNode), down.count == 1 { return [.apply(.restart(down[0]))] }
-    return atSelected(.restart(selectedNode), whileAlive: false, "is already running. Press \(keys.name(of: .crash)) to crash it.")
+    if namedNodes.isEmpty && down.count == 1 { return [.apply(.restart(down[0]))] }
+    return [.problem("\(nodeName(selectedNode)) is already running. Press \(keyText(of: .crash, at: selectedNode)) to crash it.")]
   }
 
-  /// Applies `input` if the selected node is in the required state (running if `isAlive`, down if not). Otherwise, shows `problem`.
-  private func atSelected(_ input: Input, whileAlive isAlive: Bool, _ problem: String) -> [ScreenAction] {
-    isRunning(selectedNode) == isAlive ? [.apply(input)] : [.problem("S\(selectedNode) \(problem)")]
+  /// Returns `action` if the selected node is running, and otherwise a notice with `problem`.
+  private func whileRunning(_ action: ScreenAction, _ problem: String) -> [ScreenAction] {
+    [isRunning(selectedNode) ? action : refusal(at: selectedNode, problem)]
   }
+
+  private func refusal(at node: NodeID, _ problem: String) -> ScreenAction {
+    .problem("\(nodeName(node)) \(problem). Press \(keyText(of: .restart, at: node)) to restart it.")
+  }
+
+  /// The keys that perform an action at a node, in the way that the user has chosen it.
+  private func keyText(of action: Action, at node: NodeID) -> String { (namedNodes.isEmpty ? "" : "\(node)") + keys.name(of: action) }
 
   var crashOfLeader: [ScreenAction] {
     guard let leader = run.leaderID else {
@@ -53,19 +65,26 @@ struct Interventions {
   /// Switches new proposals between the fast track and the classic track.
   var trackSwitch: [ScreenAction] {
     guard run.settings.fastPath else {
-      return [.problem("This cluster has no fast track (rule R17). Start fastraft without --classic.")]
+      return [.problem("This cluster has no fast track (rule R17). :new starts one that has.")]
     }
     return [.apply(.fastProposals(!run.cluster.fastProposalsOn))]
   }
 
-  /// Makes the selected node and the next running follower propose at the same time, so that they compete for one index.
+  /// Makes nodes propose at the same time, so that they compete for one index. Unless the user has named several, they are the selected
+  /// node and the next running follower.
   var contention: [ScreenAction] {
+    if let down = namedNodes.first(where: { !isRunning($0) }) { return [refusal(at: down, "is down and cannot take a value")] }
+    if namedNodes.count > 1 { return [contention(at: namedNodes)] }
     let followers = run.runningFollowers
-    let first = followers.contains(selectedNode) ? selectedNode : followers.first
+    let first = namedNodes.first ?? (followers.contains(selectedNode) ? selectedNode : followers.first)
     guard let first, let second = followers.first(where: { $0 > first }) ?? followers.first(where: { $0 != first }) else {
       return [.problem("Competing proposals need two running followers.")]
     }
-    let values = run.suggestedValues(count: 2)
-    return [.perform(.contend(zip([first, second], values).map { Contender(node: .id($0), value: $1) }))]
+    return [contention(at: [first, second])]
+  }
+
+  private func contention(at nodes: [NodeID]) -> ScreenAction {
+    let values = run.suggestedValues(count: nodes.count)
+    return .perform(.contend(zip(nodes, values).map { Contender(node: .id($0), value: $1) }))
   }
 }

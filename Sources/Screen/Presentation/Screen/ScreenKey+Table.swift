@@ -55,7 +55,7 @@ extension ScreenKey {
     KeyBinding([.character("p")], .propose, .cluster, "propose", "Propose a value at the selected node.")
       .intervening { $0.valuePrompt },
     KeyBinding(
-      [.character("P")], .contend, .cluster, "contend", "Propose values at two nodes at once, so that they compete for the same index."
+      [.character("P")], .contend, .cluster, "collide", "Make proposals collide at two nodes. The values compete for the same index."
     )
     .intervening { $0.contention },
     KeyBinding([.character("o")], .read, .cluster, "read", "Do a linearizable read at the selected node.")
@@ -133,8 +133,10 @@ extension ScreenKey {
       .once { $0.moveFocus(by: -1) },
     KeyBinding([.character("<"), .pageUp], .olderIndexes, .view, "older", "Scroll the logs to lower indexes.").handledByPane,
     KeyBinding([.character(">"), .pageDown], .newerIndexes, .view, "newer", "Scroll the logs to higher indexes.").handledByPane,
-    .opening(LegendOverlay.openingKey),
-    .opening(GlossaryOverlay.openingKey),
+    KeyBinding([.character("I")], .legend, .view, "legend", "Explain the symbols that are on the screen.")
+      .once { $0.openHelp(at: .legend) },
+    KeyBinding([.character("V")], .glossary, .view, "glossary", "Open the glossary of terms.")
+      .once { $0.openHelp(at: .glossary) },
     KeyBinding([.character("J")], .names, .view, "names", "Switch between the message names of the Raft paper and of etcd/raft.")
       .onlyInSimulations.once { $0.changeNames() },
     KeyBinding([.character("/")], .search, .view, "search", "Search the events.")
@@ -171,7 +173,7 @@ extension ScreenKey {
     .once { $0.autoplay(!$0.playback.autoplay.isOn) },
     KeyBinding([.character("T")], .theme, .program, "theme", "Choose a theme.")
       .once { $0.open(ThemesOverlay(names: $0.preferences.themeNames, current: $0.preferences.themeName)) },
-    KeyBinding([.character("?"), .function(1)], .help, .program, "help", "Show this help.")
+    KeyBinding([.character("?"), .function(1)], .help, .program, "help", "List every action. Search the list, or run an action from it.")
       .once { $0.openHelp() },
     KeyBinding(
       [.character("q"), .escape], .leave, .program, "quit",
@@ -186,9 +188,9 @@ extension ScreenKey {
 /// The registry of overlays and full-screen modes.
 package enum Components {
   static let all: [ComponentKind] = [
-    BranchesOverlay.kind, ComparisonOverlay.kind, ExploreOverlay.kind, GalleryOverlay.kind, GlossaryOverlay.kind, HelpOverlay.kind,
+    BranchesOverlay.kind, ComparisonOverlay.kind, ExploreOverlay.kind, GalleryOverlay.kind, HelpOverlay.kind,
     InspectorOverlay.kind, ClientHistoryOverlay.kind,
-    ConfirmLeaveOverlay.kind, LegendOverlay.kind, LinksOverlay.kind, MembersOverlay.kind, MenuOverlay.kind, PartitionOverlay.kind,
+    ConfirmLeaveOverlay.kind, LinksOverlay.kind, MembersOverlay.kind, MenuOverlay.kind, NewClusterOverlay.kind, PartitionOverlay.kind,
     PromptOverlay.kind,
     ConfirmationOverlay.kind,
     RaceMode.kind,

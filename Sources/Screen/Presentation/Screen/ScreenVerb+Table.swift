@@ -17,10 +17,11 @@ extension ScreenVerb {
     ) { screen, words in screen.inSimulation { $0.compare(words) } }
     .completing { typing in typing.one(of: (typing.run?.branches ?? []).filter { $0.id != typing.run?.branch }.map { ($0.name, "") }) }
     .inSimulations,
-    naming("explain WORD", help: "Explain a glossary term or a rule, such as joint configuration or R10.") {
-      $0.perform([GlossaryOverlay.explanation(of: $1, fastPath: $0.simulatedRun?.settings.fastPath ?? false)])
-    }
-    .completing { Glossary.suggestions(for: $0.words.joined(separator: " ")).map { ($0, "") } },
+    switching("direct", help: "Turn direct commits on or off at every node. A proposer then counts the answers itself.") {
+      $0.switchDirectCommits($1)
+    }.inSimulations,
+    naming("explain WORD", help: "Explain a glossary term or a rule, such as joint configuration or R10.") { $0.explain($1) }
+      .completing { Glossary.suggestions(for: $0.words.joined(separator: " ")).map { ($0, "") } },
     explore.inSimulations, export,
     faultVerb("fail", help: "Make a real node's next disk write fail, which stops the node."),
     performing("gallery", help: "Browse the built-in scenarios and lessons.") { $0.open(GalleryOverlay()) },
@@ -34,8 +35,8 @@ extension ScreenVerb {
     performing("hand-in", help: "Save a file with your name and every task that you have solved.") {
       $0.perform([$0.progress.handInPrompt])
     },
-    performing("help", help: "List the keys for the focused pane.") { $0.openHelp() },
-    performing("legend", help: "Explain the symbols on the screen.") { $0.open(LegendOverlay()) },
+    performing("help", help: "List every action.") { $0.openHelp() },
+    performing("legend", help: "Explain the symbols on the screen.") { $0.openHelp(at: .legend) },
     naming("lesson NAME [PAGE]", help: "Open a built-in lesson or exercise.") { $0.replaceRun(from: .lesson($1)) }
       .completing { $0.one(of: $0.course.items(.lesson).map { ($0.name, $0.summary) }) },
     numbered("line NUMBER", help: "Go to a line of a trace's file.") { screen, line in
@@ -50,6 +51,13 @@ extension ScreenVerb {
       screen.use(names)
       return true
     }.completing { $0.one(of: MessageNames.allCases.map { ($0.rawValue, "") }) }.inSimulations,
+    ScreenVerb(
+      usage: "new [SETTING …]",
+      help: "Start over with a new cluster, classic or fast, of any size. Give settings, such as nodes=3 classic, or fill in a form."
+    ) {
+      $0.offerNewCluster($1)
+      return true
+    }.completing { $0.finished(by: clusterWords) },
     naming("open FILE", help: "Open a scenario file, or a built-in scenario by name.") { $0.replaceRun(from: .scenario($1)) }
       .completing { $0.one(of: $0.course.items(.scenario).map { ($0.name, $0.summary) }) },
     faultVerb("pause", help: "Pause a real node's process without losing its in-memory state."),
@@ -94,6 +102,8 @@ extension ScreenVerb {
     return typing.one(of: runs + PictureFormat.allCases.map { ("\($0.rawValue) ", $0.help) })
   }
 
+  /// The settings of a cluster line, each up to its value.
+  private static let clusterWords: [Completion] = ScenarioSettings.all.map { ($0.name + ($0.usage == $0.name ? " " : "="), $0.help) }
   private static let exportFormats = ExportFormat.allCases.map { $0.rawValue } + PictureFormat.allCases.map { $0.rawValue }
   private static let parts = ScreenPart.allCases.map { $0.rawValue }.joined(separator: "|")
   private static let explorationBounds = (OnwardBounds.Setting.allCases.map { $0.rawValue } + ["states"]).map { "[\($0)=N]" }

@@ -27,6 +27,8 @@ package struct ScreenVerb: Sendable {
   var completions: @Sendable (CompletionContext) -> [Completion] = { _ in [] }
   /// Whether the command applies to a source.
   var isAvailable: @Sendable (any EventSource) -> Bool = { _ in true }
+  /// Whether the command works only on a live cluster.
+  var needsRealNodes: Bool = false
   /// Runs the command with its argument string, and returns false if the arguments don't match the usage.
   let perform: @Sendable (inout ClusterScreen, String) -> Bool
 
@@ -83,7 +85,7 @@ extension ScreenVerb {
 
   /// Creates a fault injection command that works only on a live cluster.
   static func faultVerb(_ name: String, help: String) -> ScreenVerb {
-    ScreenVerb(usage: "\(name) NODE", help: help) { $0.sendToRealNode($1, to: name) }.inSimulations
+    ScreenVerb(usage: "\(name) NODE", help: help, needsRealNodes: true) { $0.sendToRealNode($1, to: name) }.inSimulations
   }
 
   var inSimulations: ScreenVerb { available { $0.run != nil } }

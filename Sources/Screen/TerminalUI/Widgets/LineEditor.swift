@@ -64,7 +64,7 @@ public struct LineEditor: Hashable, Sendable {
     case .modified(.control, .right), .modified(.alt, .right), .alt("f"): cursor = endOfWord
     case .control("u"): delete(0..<cursor)
     case .control("k"): delete(cursor..<characters.count)
-    case .control("w"): delete(startOfWord..<cursor)
+    case .control("w"), .modified(.alt, .backspace), .modified(.control, .backspace): delete(startOfWord..<cursor)
     case .up, .control("p"): recall(historyPosition - 1)
     case .down, .control("n"): recall(historyPosition + 1)
     default: return .ignored

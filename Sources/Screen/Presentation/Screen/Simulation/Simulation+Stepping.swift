@@ -56,7 +56,7 @@ extension Simulation {
     return [.inform("Returned to the live cluster. Press \(keys.name(of: .branches)) to list simulated branches.")]
   }
 
-  /// Goes back to just before the user's last action.
+  /// Goes back to just before the user's last action. Letting time pass does not count as one.
   mutating func undo() -> [ScreenAction] {
     var event = run.cursor
     while event > 0, run.input(of: event)?.isIntervention != true { event -= 1 }
@@ -64,9 +64,13 @@ extension Simulation {
       let recorded = "Events from real nodes cannot be undone. Press \(keys.name(of: .back)) to step back."
       return [.problem(run.settings.isRecorded ? recorded : "Nothing to undo.")]
     }
-    undone.append(Bookmark(branch: run.branch, event: event))
-    run.seek(to: event - 1)
-    return [.inform("Undid :\(Command(for: input)). Press \(keys.name(of: .redo)) to redo.")]
+    let action = history.entry(containing: event, in: run)
+    let eventCount = action.end.event - action.start
+    let severalEvents = action.command.map { ":" + $0 } ?? "your last action (\(eventCount) events)"
+    let name = eventCount == 1 ? ":\(Command(for: input))" : severalEvents
+    undone.append(action.end)
+    run.seek(to: action.start)
+    return [.inform("Undid \(name). Press \(keys.name(of: .redo)) to redo.")]
   }
 
   mutating func redo() -> [ScreenAction] {

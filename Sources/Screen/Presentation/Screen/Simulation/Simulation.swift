@@ -13,9 +13,23 @@ struct Simulation: Sendable {
   var autosave = Autosave()
   /// The places that redo returns to, latest last.
   var undone: [Bookmark] = []
+  var history = ActionHistory()
 
   /// Calls `body` without copying the run, which unwrapping an optional simulation would do.
   mutating func lend<Result>(to body: (inout Simulation) -> Result) -> Result { body(&self) }
+
+  /// Calls `act`. If that counts as an unsaved change, its events become one action for undo.
+  mutating func recording(_ act: (inout Simulation) -> [ScreenAction]) -> [ScreenAction] {
+    let start = run.bookmark
+    let changeCount = autosave.unsavedCount
+    history.command = nil
+    let actions = act(&self)
+    if autosave.unsavedCount > changeCount {
+      history.record(since: start, in: run)
+      undone = []
+    }
+    return actions
+  }
 
   /// Applies an input `times` times, and shows the equivalent command.
   ///
@@ -37,6 +51,7 @@ struct Simulation: Sendable {
     let start = run.bookmark
     let eventCount = run.eventCount
     let feedback: ScreenAction
+    history.command = text
     do {
       let result = try command(&run)
       if run.branch != start.branch || run.eventCount != eventCount { autosave.unsavedCount += 1 }
@@ -70,12 +85,19 @@ struct Simulation: Sendable {
 
   mutating func save(to path: String, title: String) -> [ScreenAction] {
     autosave.isSaving = true
+    autosave.nextCluster = nil
     return [.ask(.save(path: path, text: run.sessionText(title: title)))]
   }
 
-  /// The node that crashed in the current event, if it has left messages other than heartbeats in flight.
-  var crashedSender: NodeID? {
+  /// The node that crashed in the current event.
+  var crashedNode: NodeID? {
     guard !run.isAtLiveHead, case .crash(let node, .now)? = run.input(of: run.cursor) else { return nil }
+    return node
+  }
+
+  /// The node that crashed in the current event, if it has left messages other than heartbeats in flight.
+  private var crashedSender: NodeID? {
+    guard let node = crashedNode else { return nil }
     let network = run.cluster.network
     let hasLeftMessages = network.messages.contains { $0.sender == node && !$0.isHeartbeat && network.status(of: $0) == .inFlight }
     return hasLeftMessages ? node : nil

@@ -17,12 +17,17 @@ struct Autosave: Sendable {
   var unsavedCount: Int = 0
   /// Whether a save has been requested and has not finished.
   var isSaving: Bool = false
+  /// The cluster to start if that save succeeds.
+  var nextCluster: ClusterSettings?
   /// The branch and event up to which the autosave file is current.
   private var written: Bookmark?
 
-  mutating func finishSaving() {
-    if isSaving { unsavedCount = 0 }
+  /// - Returns: The cluster that was waiting for the save.
+  mutating func finishSaving() -> ClusterSettings? {
+    guard isSaving else { return nil }
+    unsavedCount = 0
     isSaving = false
+    return nextCluster.take()
   }
 
   /// Returns the changes since the last call. The first update for a branch contains the whole branch, and later ones only its new lines.

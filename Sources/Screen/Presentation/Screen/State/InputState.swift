@@ -12,14 +12,19 @@ struct InputState: Sendable {
     }
   }
 
-  /// The repeat count for the next key.
+  /// The number for the next key, which is a repeat count or names nodes.
   var count: Int?
+  /// The key that the user last pressed in a dialog, for as long as they keep pressing that key.
+  var keyFromDialog: KeyEvent?
   var pendingLetter: PendingLetter?
   var searchText: String = ""
   var commandHistory: [String] = []
   /// The clickable areas of the last frame.
   var hits: [HitArea] = []
   var dragged: HitArea?
+
+  /// The number as a repeat count.
+  var repeats: Int? { count == 0 ? nil : count }
 
   /// The pane under the pointer.
   func pane(at position: Point) -> Pane? {

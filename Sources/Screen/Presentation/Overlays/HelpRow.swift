@@ -1,0 +1,137 @@
+import Pictures
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TerminalUI
+import TextFormats
+
+/// One line of the help: an action, a symbol or a glossary term.
+struct HelpRow: Sendable {
+  enum Part: String, Sendable {
+    case actions = "Actions"
+    case legend = "Legend"
+    case glossary = "Glossary"
+  }
+
+  enum Kind: Sendable {
+    /// Enter performs these actions.
+    case action([ScreenAction])
+    /// An action at the selected node.
+    case atSelection([ScreenAction])
+    /// An action at the nodes that the user names. `sentence` describes it at the selected node.
+    case atNodes(Action, key: String, example: String, sentence: String)
+    case symbol(LegendEntry)
+    case term(Glossary.Entry)
+    case heading
+  }
+
+  private static let labelColumns: Int = 12
+  /// The words with which a key's help refers to the nodes that a number can replace.
+  private static let subjects: [String] = ["the selected node", "two nodes"]
+
+  var kind: Kind
+  var section: String
+  /// The keys, the command's name or the symbol.
+  var label: String
+  var text: String
+  /// The command that does the same as the keys.
+  var command: String = ""
+  /// The full description, which is shown while the row is selected.
+  var detail: String = ""
+  /// The name of the action, command or term.
+  var name: String = ""
+  /// Other words by which a search finds the row.
+  var keywords: String = ""
+
+  var part: Part {
+    switch kind {
+    case .symbol: .legend
+    case .term: .glossary
+    default: .actions
+    }
+  }
+
+  var isHeading: Bool { if case .heading = kind { true } else { false } }
+  var term: Glossary.Entry? { if case .term(let entry) = kind { entry } else { nil } }
+
+  /// What Enter does once the help has closed.
+  var screenActions: [ScreenAction] {
+    switch kind {
+    case .action(let actions), .atSelection(let actions): actions
+    case .atNodes(let action, _, let example, _): [.open(PromptOverlay(.nodes(action), suggestion: example))]
+    case .symbol, .term, .heading: []
+    }
+  }
+
+  /// The first sentence of a description, without its full stop.
+  static func summary(of help: String) -> String {
+    let sentence = help.split(atText: ". ").first.map { String($0) } ?? help
+    return sentence.hasSuffix(".") ? String(sentence.dropLast()) : sentence
+  }
+
+  /// Puts other words in place of the nodes that a sentence is about.
+  static func sentence(_ sentence: String, about nodes: String) -> String {
+    subjects.reduce(sentence) { $0.replacing(text: $1, with: nodes) }
+  }
+
+  /// The row as it applies to the nodes that a search mentions. Nil if it would act on another node.
+  func applied(to nodes: [NodeID]) -> HelpRow? {
+    if case .atSelection = kind { return nil }
+    guard case .atNodes(let action, let key, _, let sentence) = kind else { return self }
+    var row = self
+    let numbers = nodes.map { "\($0)" }
+    row.kind = .action([.atNodes(action, nodes)])
+    row.label = action == .contend ? numbers.joined() + key : numbers.map { $0 + key }.joined(separator: " ")
+    row.text = Self.sentence(sentence, about: nodeNames(nodes))
+    row.command = ""
+    return row
+  }
+
+  func line(width: Int, _ glyphs: GlyphSet) -> StyledText {
+    let shown: StyledText
+    switch kind {
+    case .heading: return StyledText(section, .heading, .bold)
+    case .term: return glyphs.show(StyledText(" " + label, .text, .bold) + StyledText("  " + text, .dim)).cut(toColumns: width, glyphs)
+    case .symbol(let entry): shown = StyledText(label.replacing(text: "✓", with: glyphs.tick), entry.style)
+    default: shown = StyledText(label, .text, .bold)
+    }
+    let start = (StyledText(" ") + glyphs.show(shown) + StyledText(" ")).padded(toColumns: Self.labelColumns + 1)
+    let line = start + glyphs.show(StyledText(text))
+    let end = glyphs.show(StyledText("  " + command, .dim))
+    guard !command.isEmpty, line.columns + end.columns <= width else { return line.cut(toColumns: width, glyphs) }
+    return line.padded(toColumns: width - end.columns) + end
+  }
+}
+
+extension HelpRow {
+  /// A row for each hint of a dialog or a pane that has a key.
+  static func rows(for keyHints: [KeyHintSpec], in section: String, _ map: KeyMap) -> [HelpRow] {
+    keyHints.filter { $0.actions != [.help] }.compactMap { spec in
+      let keys = spec.actions.flatMap { action in map.keys(of: action).filter { map.action(for: $0, among: keyHints) == action } }
+      let label = spec.fixedKeys.isEmpty ? keys.map(KeyName.text).joined(separator: " ") : spec.fixedKeys
+      if label.isEmpty { return nil }
+      let key = keys.first ?? KeyName.key(spec.fixedKeys)
+      let name = spec.actions.first?.name ?? ""
+      return HelpRow(
+        kind: .action(key.map { [.key($0)] } ?? []), section: section, label: label, text: summary(of: spec.help), detail: spec.help,
+        name: name, keywords: spec.label + " " + HelpSearch.keywords(of: name))
+    }
+  }
+
+  static let legend: [HelpRow] = Legend.groups.flatMap { group in
+    group.entries.map { entry in
+      HelpRow(
+        kind: .symbol(entry), section: "Symbols: \(group.title)", label: entry.mark, text: entry.meaning, detail: entry.meaning,
+        keywords: "symbol legend")
+    }
+  }
+
+  static let glossary: [HelpRow] = Glossary.entries.map { entry in
+    let names = ([entry.word] + entry.aliases).joined(separator: " ")
+    let spellings = MessageNames.allCases.map { WordSubstitutions($0.replacements).spell(names) }
+    return HelpRow(
+      kind: .term(entry), section: "Terms", label: entry.word, text: entry.aliases.joined(separator: ", "), name: entry.word,
+      keywords: spellings.joined(separator: " "))
+  }
+}

@@ -1,0 +1,160 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TerminalUI
+import TextFormats
+
+/// Builds the actions of the help from the tables of keys and commands.
+struct ActionList {
+  /// The rows that come first, by name. `#` marks the form that takes a node's number, and `:` a command.
+  private static let essentials: [String] = [
+    "propose", "forward", "play-pause", "#crash", "#restart", "kill-leader", "#contend", "partition", "fast-switch", "race", ":direct",
+    ":new", "undo", "why",
+  ]
+  private static let groups: [KeyBinding.Group] = [.cluster, .network, .time, .view, .program]
+
+  private let screen: ClusterScreen
+  private let keys: KeyMap
+  private let traits: SourceTraits
+  /// The keys that the focused pane or the lesson describes itself.
+  private let ownHints: [KeyHintSpec]
+
+  init(_ screen: ClusterScreen) {
+    self.screen = screen
+    keys = screen.keyMap
+    traits = screen.source.traits
+    let stageHints = screen.isOnStage ? screen.lesson?.keyHints(at: screen.bookmark) : nil
+    ownHints = (stageHints ?? screen.panes[screen.focus.pane].keyHints).filter { !$0.isInKeyTable }
+  }
+
+  var rows: [HelpRow] {
+    var rest = Self.groups.flatMap { group in keys.bindings.filter { $0.group == group }.flatMap(rows(for:)) } + commandRows
+    var first: [HelpRow] = []
+    for name in Self.essentials {
+      guard let position = rest.firstIndex(where: { Self.essentialName(of: $0) == name }) else { continue }
+      var row = rest.remove(at: position)
+      row.section = "Start here"
+      first.append(row)
+    }
+    let own = HelpRow.rows(for: ownHints, in: screen.isOnStage ? "In this lesson" : "In this pane", keys)
+    return screen.isOnStage ? own + first + rest : first + own + rest
+  }
+
+  private static func essentialName(of row: HelpRow) -> String {
+    if case .atNodes = row.kind { return "#" + row.name }
+    return row.label == ":" + row.name ? row.label : row.name
+  }
+
+  /// The row of a key, followed by its form with a node's number if it has one.
+  private func rows(for binding: KeyBinding) -> [HelpRow] {
+    let action = binding.action
+    let isRefused = screen.isReadOnly && traits.refusal(of: binding) != nil
+    if isRefused || ownHints.contains(where: { $0.actions.contains(action) }) { return [] }
+    let pane = screen.focus.pane
+    let worksHere = binding.panes?.contains(pane) ?? true
+    let keysHere = binding.keys.filter { keys.action(for: $0, among: ownHints) == nil && keys.action(for: $0, in: pane) == action }
+    let help = traits.help[action] ?? binding.help
+    let sentence = HelpRow.summary(of: help)
+    let screenActions: [ScreenAction] = [keysHere.first.map { .key($0) } ?? .main(action)]
+    let preview = preview(of: action)
+    var row = HelpRow(
+      kind: .action(screenActions), section: binding.group.rawValue,
+      label: (worksHere ? keysHere : binding.keys).map(KeyName.text).joined(separator: " "),
+      text: sentence + (worksHere ? "" : binding.placeText), command: command(of: action, preview), detail: help, name: action.name,
+      keywords: binding.hint + " " + HelpSearch.keywords(of: action.name))
+    guard action.takesNodes, !screen.isReadOnly, HelpRow.sentence(sentence, about: "") != sentence else { return [row] }
+    let numbered = numberedRow(like: row, action, key: keysHere.first.map(KeyName.text))
+    row.kind = .atSelection(screenActions)
+    if action != .contend { row.text = HelpRow.sentence(sentence, about: nodeName(node(in: preview))) }
+    return [row, numbered]
+  }
+
+  private func numberedRow(like plain: HelpRow, _ action: Action, key: String?) -> HelpRow {
+    let example = exampleNodes(for: action)
+    let number = example.map { "\($0)" }.joined()
+    let isForSeveral = action == .contend
+    var row = plain
+    row.kind = .atNodes(action, key: key ?? "", example: number, sentence: plain.text)
+    row.label = key.map { number + $0 } ?? ""
+    row.text = HelpRow.sentence(plain.text, about: isForSeveral ? "any nodes" : "any node") + ", by number"
+    row.command = ""
+    let advice = isForSeveral ? "Type the nodes' numbers before the key." : "Type the node's number before the key."
+    row.detail = HelpRow.sentence(plain.detail, about: nodeNames(example)) + " " + advice
+    return row
+  }
+
+  /// The nodes that stand for any node: S4, or S2 and S4, in a cluster of five.
+  private func exampleNodes(for action: Action) -> [NodeID] {
+    let nodes = screen.source.nodeIDs.prefix(4)
+    guard let last = nodes.last else { return [] }
+    guard action == .contend, let other = nodes.dropLast().prefix(2).last else { return [last] }
+    return [other, last]
+  }
+
+  /// What a key that acts on the cluster would do now.
+  private func preview(of action: Action) -> ScreenAction? {
+    guard let intervene = ScreenKey.all.first(where: { $0.binding.action == action })?.intervene else { return nil }
+    return screen.interventions(for: KeyPress(key: .enter, action: action)).flatMap { intervene($0).first }
+  }
+
+  /// The node that a key acts on. Restarting prefers the only node that is down to the selected one.
+  private func node(in preview: ScreenAction?) -> NodeID {
+    if case .apply(.restart(let node), _)? = preview { return node }
+    return screen.focus.node
+  }
+
+  private func command(of action: Action, _ preview: ScreenAction?) -> String {
+    switch preview {
+    case .apply(let input, _)?: return ":\(Command(for: input))"
+    case .perform(let command, _)?: return ":\(command)"
+    default: return ScreenVerb.named(action.name).map { ":" + $0.name } ?? ""
+    }
+  }
+
+  private var commandRows: [HelpRow] {
+    let verbs = screen.isReadOnly ? [] : Verbs.all.filter { $0.name != Command.recorded.name }
+    let screenVerbs = ScreenVerb.all.filter { verb in
+      let hasKey = keys.bindings.contains { $0.group != .overlays && $0.action.name == verb.name }
+      let lacksRealNodes = verb.needsRealNodes && screen.live == nil
+      return verb.isAvailable(screen.source) && !hasKey && !lacksRealNodes
+    }
+    return verbs.map { Self.row(name: $0.name, usage: $0.usage, help: Self.sentence($0.help), in: "Commands for the cluster") }
+      + screenVerbs.map { Self.row(name: $0.name, usage: $0.usage, help: $0.help, in: "Commands for the program") }
+  }
+
+  /// Enter runs a command that needs no arguments. For any other, it opens the palette with the name filled in.
+  private static func row(name: String, usage: String, help: String, in section: String) -> HelpRow {
+    let arguments = usage.dropFirst(name.count + 1)
+    let needsArguments = !arguments.isEmpty && arguments.first != "["
+    let action: ScreenAction = needsArguments ? .open(PromptOverlay(.command, text: name + " ", usage: usage)) : .line(name)
+    return HelpRow(
+      kind: .action([action]), section: section, label: ":" + name, text: HelpRow.summary(of: help), detail: ":\(usage)\n\(help)",
+      name: name, keywords: name == Command.leave.name ? "" : HelpSearch.keywords(of: name))
+  }
+
+  /// Turns a verb's description, such as `crashes the node`, into a sentence.
+  private static func sentence(_ help: String) -> String { help.prefix(1).uppercased() + help.dropFirst() + "." }
+}
+
+extension ClusterScreen {
+  /// Opens the help at one of its parts. Over a dialog, it lists that dialog's keys.
+  mutating func openHelp(at part: HelpRow.Part = .actions, term: String? = nil) {
+    if let top = stack.last, part == .actions { return open(HelpOverlay(dialog: top.kind.place, top.keyHints, keyMap)) }
+    let rows = ActionList(self).rows + HelpRow.legend + HelpRow.glossary
+    open(HelpOverlay(rows, nodes: isReadOnly ? [] : source.nodeIDs, at: part, term: term))
+  }
+
+  /// Explains a glossary term or a rule.
+  mutating func explain(_ word: String) {
+    guard let entry = Glossary.entry(for: word) else {
+      let near = Glossary.suggestions(for: word).prefix(5).joined(separator: ", ")
+      return problem("\"\(word)\" is not in the glossary" + (near.isEmpty ? "" : "; similar terms: \(near)"))
+    }
+    if Glossary.entries.contains(entry) { return openHelp(at: .glossary, term: entry.word) }
+    var text = entry.text
+    for rule in entry.rules(fastPath: simulatedRun?.settings.fastPath ?? false) { text += "\n\n\(rule.citation)" }
+    if !entry.related.isEmpty { text += "\n\nSee also: \(entry.related.joined(separator: ", "))" }
+    open(TextOverlay(title: entry.word, text: text))
+  }
+}

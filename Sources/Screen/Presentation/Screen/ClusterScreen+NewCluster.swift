@@ -1,0 +1,82 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+
+// The commands that change the cluster as a whole: `:new` and `:direct`.
+extension ClusterScreen {
+  /// Handles `:new`. Without words it opens the form. It asks before unsaved changes are lost.
+  mutating func offerNewCluster(_ words: String) {
+    if refuseIfLive() { return }
+    if words.isEmpty { return open(NewClusterOverlay(like: simulatedRun?.settings ?? ClusterSettings())) }
+    let isWholeLine = words.split(separator: " ").first == "cluster"
+    let settings: ClusterSettings
+    do { settings = try ScenarioSettings.parse(isWholeLine ? words : "cluster " + words) } catch { return problem(error.description) }
+    if settings.isRecorded { return problem("A new cluster is simulated, so it cannot be \"recorded\".") }
+    guard unsavedCount > 0 else { return startCluster(settings) }
+    open(ConfirmLeaveOverlay(opening: .startCluster(settings), unsavedCount: unsavedCount))
+  }
+
+  /// Replaces the run with a cluster that has just elected a leader.
+  mutating func startCluster(_ settings: ClusterSettings) {
+    replace(with: ClusterScreen(SimulationSource(Start(newCluster: settings).run), preferences, title: nil), origin: nil)
+    inform("Started a new \(settings.line).")
+  }
+
+  /// Handles `:direct`.
+  ///
+  /// - Parameter wanted: Nil to toggle.
+  mutating func switchDirectCommits(_ wanted: Bool?) {
+    guard let settings = simulatedRun?.settings else { return }
+    if settings.isRecorded { return problem("Real nodes keep the settings that they were started with.") }
+    guard settings.fastPath else { return problem("Direct commits need the fast track. :new direct starts such a cluster.") }
+    let isOn = wanted ?? (simulatedRun?.hasDirectCommits(true) == false)
+    let state = isOn ? "on" : "off"
+    if simulatedRun?.hasDirectCommits(isOn) == true { return inform("Direct commits are already \(state).") }
+    guard isUntouchedCluster else {
+      return inSimulation { simulation in
+        simulation.perform("direct \(state)") { run in
+          run.restartNodes(with: NodeSetting(.direct, isOn ? 1 : 0))
+          return PerformResult(note: "the running nodes have restarted with the new setting")
+        }
+      }
+    }
+    // There is nothing to keep, so spare the picture the restarts and a second election.
+    var changed = settings
+    changed.options[.direct] = isOn
+    let selected = focus.node
+    startCluster(changed)
+    focus.node = selected
+    inform("Direct commits are \(state) at every node.")
+  }
+
+  private var isUntouchedCluster: Bool {
+    guard let run = simulatedRun, scenarioTitle == nil, unsavedCount == 0, run.branches.count == 1, run.isAtHead else { return false }
+    return run.stateDigest() == Start(newCluster: run.settings).run.stateDigest()
+  }
+}
+
+extension Run {
+  /// Whether every node has direct commits in this state, both now and after its next restart.
+  fileprivate func hasDirectCommits(_ isOn: Bool) -> Bool {
+    cluster.nodes.allSatisfy { node in
+      let configured = node.ownSettings.first { $0.name == .direct }.map { $0.value == 1 } ?? settings.options[.direct]
+      let current = node.raft?.replica.config.commitsDirectly ?? configured
+      return configured == isOn && current == isOn
+    }
+  }
+
+  /// Changes a setting of every node. A node reads its settings only when it starts, so the running ones restart.
+  fileprivate mutating func restartNodes(with setting: NodeSetting) {
+    // A restart would cut off the clients that are still waiting.
+    if leaderID != nil { _ = try? perform(.settle()) }
+    let leader = leaderID
+    for node in nodeIDs {
+      apply(.configure(node, setting))
+      guard cluster.running(node) != nil else { continue }
+      apply(.crash(node, .now))
+      apply(.restart(node))
+    }
+    if let leader { elect(leader) }
+  }
+}

@@ -1,0 +1,84 @@
+import RaftSession
+import RaftSimulation
+import TerminalUI
+import Testing
+
+@testable import Presentation
+
+@Suite("Starting over, and switching direct commits") struct NewClusterTests {
+  @Test(arguments: [":new nodes=3 classic\n", ":new cluster classic nodes=3\n", ":new\n3jl\n", ":new\nhhjjlkl\n", "?/new\n3jh\n"])
+  func aClassicClusterOfThree(keys: String) {
+    let driver = ScreenDriver.opening()
+    driver.type(keys)
+    #expect(driver.application.run.stateDigest() == ScreenDriver.opening(nodes: 3, isFast: false).application.run.stateDigest())
+    #expect(driver.application.run.settings.line == "cluster nodes=3 seed=1 classic drop-when-down")
+  }
+
+  @Test(arguments: [("nodes=12", "nodes=1 to nodes=9"), ("clasic", "did you mean \"classic\"?"), ("recorded", "simulated")])
+  func badWordsKeepTheRun(words: String, problem: String) {
+    let driver = ScreenDriver.opening()
+    driver.type("4x:new \(words)\n")
+    #expect(driver.noticeText.contains(problem))
+    #expect(driver.downNodes == [4])
+  }
+
+  @Test func unsavedWorkIsKeptUntilItIsSavedOrGivenUp() {
+    let driver = ScreenDriver.opening()
+    driver.type("4x:new nodes=3\n")
+    #expect(driver.picture(80, 24).contains("You have 1 unsaved change."))
+    driver.type("smine\n")
+    #expect(driver.effects() == [.save(path: "mine", text: driver.application.run.sessionText())])
+    driver.application.report(problem: "mine: cannot be written")
+    driver.command("save other")
+    driver.application.report("Saved other")
+    #expect(driver.downNodes == [4], "neither a failed save nor a later one starts the cluster")
+    driver.type("5x:new nodes=3\nsmine\n")
+    driver.application.report("Saved mine")
+    #expect(driver.application.run.nodeIDs == [1, 2, 3])
+  }
+
+  @Test func presenterModeStaysOn() {
+    let driver = ScreenDriver.opening()
+    driver.type("v:new nodes=7\n")
+    #expect(driver.application.presenter.isOn)
+    #expect(driver.application.run.nodeIDs.count == 7)
+  }
+
+  /// Commits a value, and returns whether its proposer did so on its own count.
+  private func commitsDirectly(_ driver: ScreenDriver) -> Bool {
+    driver.type("p\n:settle\n")
+    return driver.application.run.cluster.commits.records.last?.directCommits.isEmpty == false
+  }
+
+  @Test(arguments: ["", "prevote checkquorum", "slow-disks", "tuned timed-leases", "nodes=3"])
+  func directCommitsAreSwitchedAtEveryNode(settings: String) throws {
+    let driver = ScreenDriver.opening()
+    driver.command("new seed=1 " + settings)
+    driver.command("direct on")
+    #expect(commitsDirectly(driver))
+    driver.command("direct off")
+    #expect(!commitsDirectly(driver))
+    driver.command("direct")
+    #expect(commitsDirectly(driver))
+    let run = driver.application.run
+    #expect(run.cluster.commits.records.map(\.tag).filter { $0.count == 1 } == ["x", "y", "z"])
+    #expect(run.leaderID == 1)
+    var runner = ScenarioRunner(scenario: try Scenario.parse(run.sessionText(), file: "saved"), file: "saved")
+    _ = runner.runToEnd()
+    #expect(runner.run.stateDigest() == run.stateDigest())
+  }
+
+  @Test func aCrashedNodeStaysDownAndGetsTheSettingLater() {
+    let driver = ScreenDriver.opening()
+    driver.type("4x:direct on\n")
+    #expect(driver.downNodes == [4])
+    #expect(driver.commands(of: "4X:direct on\n") == ["restart 4"])
+    #expect(driver.noticeText == "Direct commits are already on.")
+  }
+
+  @Test func aClassicClusterHasNoDirectCommits() {
+    let driver = ScreenDriver.opening(isFast: false)
+    #expect(driver.commands(of: ":direct on\n") == [])
+    #expect(driver.noticeText.hasPrefix("Direct commits need the fast track."))
+  }
+}

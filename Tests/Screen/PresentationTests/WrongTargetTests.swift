@@ -1,0 +1,53 @@
+import RaftSession
+import RaftSimulation
+import TerminalUI
+import Testing
+
+@testable import Presentation
+
+@Suite("No key acts on the wrong thing") struct WrongTargetTests {
+  @Test("A message key with nothing to act on leaves j with the nodes", arguments: ["Kd", "Kdd", "d", "D", "s", "p\n5xd"])
+  func nothingToDrop(keys: String) {
+    let driver = ScreenDriver.opening()
+    driver.type(keys + "j")
+    #expect(driver.application.focus.node == 3)
+  }
+
+  @Test("Each d drops the row below the last, and stops at the bottom", arguments: ["", "a", "aa"])
+  func dropping(view: String) {
+    let driver = ScreenDriver.opening()
+    driver.type("p\n")
+    driver.application.focus.pane = .messages
+    let numbers = driver.application.run.messagesInFlight.map(\.number)
+    #expect(numbers.count == 4)
+    #expect(driver.commands(of: view + "jdddd") == numbers.dropFirst().map { "drop \($0)" })
+    #expect(driver.application.run.messagesInFlight.map(\.number) == [numbers[0]])
+  }
+
+  @Test("Enter goes on from the chosen row") func delivering() {
+    let driver = ScreenDriver.opening()
+    driver.type("p\n")
+    driver.application.focus.pane = .messages
+    let numbers = driver.application.run.messagesInFlight.map(\.number)
+    #expect(driver.commands(of: "j\n\n") == numbers[1...2].map { "deliver \($0)" })
+  }
+
+  @Test("Pressing q again and again in a dialog does not discard work", arguments: ["?", "w", "F", "c?", "E", "V"])
+  func repeatedQ(dialog: String) {
+    let driver = ScreenDriver.opening()
+    driver.type("K" + dialog + "qqqqqq")
+    #expect(driver.effects() == [])
+    #expect(driver.picture(80, 24).contains("Enter quit, s save first"))
+    driver.press(.enter)
+    #expect(driver.effects() == [.quit])
+  }
+
+  @Test("Alt-Backspace deletes a word in a prompt and in a search", arguments: [":", "?/", "O/"])
+  func deletingAWord(opening: String) {
+    let driver = ScreenDriver.opening()
+    driver.type(opening + "crash zebra")
+    driver.press(.modified(.alt, .backspace))
+    driver.type("yak")
+    #expect(driver.picture(80, 24).contains("crash yak"))
+  }
+}
