@@ -44,8 +44,8 @@ import Testing
 
   @Test func aCommandWithArgumentsShowsItsUsage() {
     let driver = ScreenDriver.opening()
-    driver.type("?/latency\n")
-    #expect(driver.picture(80, 24).contains("Usage: latency LINKS MILLISECONDS"))
+    driver.type("?/clock\n")
+    #expect(driver.picture(80, 24).contains("Usage: clock NODE PERCENT"))
   }
 
   @Test func anActionWithoutAKeyCanBeRun() throws {

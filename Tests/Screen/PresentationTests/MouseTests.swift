@@ -113,7 +113,7 @@ private struct Pointer {
     pointer.click("paused")
     #expect(pointer.picture().contains("playing"))
     pointer.click("? help")
-    #expect(pointer.picture().contains("╭─ Help"))
+    #expect(pointer.picture().contains("╭─ Actions"))
   }
 
   @Test("the timeline: a click on a mark goes to its event, and a drag seeks even outside the line")

@@ -61,7 +61,7 @@ import Testing
     driver.command("direct")
     #expect(commitsDirectly(driver))
     let run = driver.application.run
-    #expect(run.cluster.commits.records.map(\.tag).filter { $0.count == 1 } == ["x", "y", "z"])
+    #expect(run.cluster.commits.records.map(\.tag).filter { $0 != "·" } == ["x", "y", "z"])
     #expect(run.leaderID == 1)
     var runner = ScenarioRunner(scenario: try Scenario.parse(run.sessionText(), file: "saved"), file: "saved")
     _ = runner.runToEnd()

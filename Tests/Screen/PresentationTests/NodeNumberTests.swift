@@ -64,7 +64,7 @@ extension ScreenDriver {
     driver.type(opening)
     func markedText() -> String {
       let frame = driver.application.frame(size: Size(width: 80, height: 24), glyphs: .unicode)
-      return String((1..<22).flatMap(frame.row).filter { $0.style == Style(.match, [.bold, .reverse]) }.map(\.character))
+      return String((1..<22).flatMap(frame.row).filter { $0.style == Style(.prompt, [.bold, .reverse]) }.map(\.character))
     }
     driver.type("2")
     #expect(driver.picture(80, 24).contains("2 names S2"))

@@ -13,23 +13,30 @@ import Testing
     #expect(driver.application.focus.node == 3)
   }
 
+  /// Proposes a value, and returns its messages in the order of their rows. The first is selected.
+  private func propose(on driver: ScreenDriver, view: String = "") -> [Int] {
+    driver.type("p\n")
+    driver.application.focus.pane = .messages
+    driver.type(view)
+    let other = ScreenDriver(driver.application)
+    return driver.application.run.messagesInFlight.compactMap { _ in
+      defer { other.type("j") }
+      return other.application.panes.messages.selectedMessage
+    }
+  }
+
   @Test("Each d drops the row below the last, and stops at the bottom", arguments: ["", "a", "aa"])
   func dropping(view: String) {
     let driver = ScreenDriver.opening()
-    driver.type("p\n")
-    driver.application.focus.pane = .messages
-    let numbers = driver.application.run.messagesInFlight.map(\.number)
-    #expect(numbers.count == 4)
-    #expect(driver.commands(of: view + "jdddd") == numbers.dropFirst().map { "drop \($0)" })
-    #expect(driver.application.run.messagesInFlight.map(\.number) == [numbers[0]])
+    let rows = propose(on: driver, view: view)
+    #expect(driver.commands(of: "jddddddd") == rows.dropFirst().map { "drop \($0)" })
+    #expect(driver.application.run.messagesInFlight.map(\.number) == [rows[0]])
   }
 
   @Test("Enter goes on from the chosen row") func delivering() {
     let driver = ScreenDriver.opening()
-    driver.type("p\n")
-    driver.application.focus.pane = .messages
-    let numbers = driver.application.run.messagesInFlight.map(\.number)
-    #expect(driver.commands(of: "j\n\n") == numbers[1...2].map { "deliver \($0)" })
+    let rows = propose(on: driver)
+    #expect(driver.commands(of: "j\n\n") == rows[1...2].map { "deliver \($0)" })
   }
 
   @Test("Pressing q again and again in a dialog does not discard work", arguments: ["?", "w", "F", "c?", "E", "V"])

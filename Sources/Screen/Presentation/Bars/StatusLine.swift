@@ -62,7 +62,7 @@ struct StatusLine {
       items.append(Item(text: StyledText(" \(text) ", .linkCut, [.bold, .reverse]), rank: 7, action: .links))
     }
     items.append(Item(text: StyledText(source ?? view.fastTrack.text, .statusBar), rank: 9))
-    if let count { items.append(Item(text: StyledText(" \(count) ", .match, [.bold, .reverse]), rank: 2, isRight: true)) }
+    if let count { items.append(Item(text: StyledText(" \(count) ", .prompt, [.bold, .reverse]), rank: 2, isRight: true)) }
     if let seed { items.append(Item(text: StyledText("seed \(seed)", .statusBar), rank: 10, isRight: true)) }
     items += [
       Item(text: StyledText("event \(event)/\(eventCount)", .statusBar), rank: 6, isRight: true),

@@ -22,7 +22,8 @@ public struct Start: Sendable {
     var settings: ClusterSettings = settings
     settings.dropsWhenDown = true
     run = Run(settings: settings)
-    run.elect(1)
+    run.apply(.campaign(1))
+    run.prepareForProposal()
   }
 
   public init(shared opened: ShareToken.Opened) {
@@ -47,9 +48,8 @@ public struct Start: Sendable {
 }
 
 extension Run {
-  /// Starts an election at a node, and leaves the cluster ready for a proposal.
-  mutating func elect(_ node: NodeID) {
-    apply(.campaign(node))
+  /// Runs until the cluster is idle.
+  mutating func prepareForProposal() {
     _ = try? perform(.settle())
     // Stop just after a tick. Otherwise the next tick falls inside the first proposal, and makes every node repeat its vote.
     apply(.tick(nil))

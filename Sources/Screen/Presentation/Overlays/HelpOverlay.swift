@@ -187,7 +187,7 @@ extension HelpOverlay {
     guard let key = canvas.keys.keys(of: .search).first else { return }
     let hasExamples = !nodes.isEmpty && selection?.part == .actions
     let examples = hasExamples ? " in your own words, such as “kill S4” or “start over”" : ""
-    canvas.write(StyledText(KeyName.text(key), .prompt) + StyledText(" searches" + examples, .dim), row: 0, in: line)
+    canvas.write(StyledText(KeyName.text(key), .prompt) + StyledText(" to search" + examples, .dim), row: 0, in: line)
     canvas.hit(line, .key(key))
   }
 

@@ -35,8 +35,8 @@ struct HelpRow: Sendable {
   /// The keys, the command's name or the symbol.
   var label: String
   var text: String
-  /// The command that does the same as the keys.
-  var command: String = ""
+  /// A note at the right edge, such as the command that does the same as the keys.
+  var note: String = ""
   /// The full description, which is shown while the row is selected.
   var detail: String = ""
   /// The name of the action, command or term.
@@ -84,7 +84,7 @@ struct HelpRow: Sendable {
     row.kind = .action([.atNodes(action, nodes)])
     row.label = action == .contend ? numbers.joined() + key : numbers.map { $0 + key }.joined(separator: " ")
     row.text = Self.sentence(sentence, about: nodeNames(nodes))
-    row.command = ""
+    row.detail = row.text + "."
     return row
   }
 
@@ -92,14 +92,13 @@ struct HelpRow: Sendable {
     let shown: StyledText
     switch kind {
     case .heading: return StyledText(section, .heading, .bold)
-    case .term: return glyphs.show(StyledText(" " + label, .text, .bold) + StyledText("  " + text, .dim)).cut(toColumns: width, glyphs)
     case .symbol(let entry): shown = StyledText(label.replacing(text: "✓", with: glyphs.tick), entry.style)
     default: shown = StyledText(label, .text, .bold)
     }
     let start = (StyledText(" ") + glyphs.show(shown) + StyledText(" ")).padded(toColumns: Self.labelColumns + 1)
-    let line = start + glyphs.show(StyledText(text))
-    let end = glyphs.show(StyledText("  " + command, .dim))
-    guard !command.isEmpty, line.columns + end.columns <= width else { return line.cut(toColumns: width, glyphs) }
+    let line = start + glyphs.show(StyledText(text, term == nil ? Style.text : Style(.dim)))
+    let end = glyphs.show(StyledText("  " + note, .dim))
+    guard !note.isEmpty, line.columns + end.columns <= width else { return line.cut(toColumns: width, glyphs) }
     return line.padded(toColumns: width - end.columns) + end
   }
 }

@@ -43,7 +43,11 @@ struct HelpSearch {
       return [-fit.wordCount, partRank, fit.row.part == .actions ? 0 : 1, -fit.score, fit.position]
     }
     let best = fits.filter { $0.wordCount == ($0.row.part == part ? mostInPart : most) }
-    return best.sorted { rank($0).lexicographicallyPrecedes(rank($1)) }.map { $0.row }
+    return best.sorted { rank($0).lexicographicallyPrecedes(rank($1)) }.map { fit in
+      var row = fit.row
+      if row.part != part && row.note.isEmpty { row.note = row.part.rawValue }
+      return row
+    }
   }
 
   private func fit(of row: HelpRow, at position: Int) -> Fit? {

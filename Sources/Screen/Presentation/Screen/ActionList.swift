@@ -61,7 +61,7 @@ struct ActionList {
     var row = HelpRow(
       kind: .action(screenActions), section: binding.group.rawValue,
       label: (worksHere ? keysHere : binding.keys).map(KeyName.text).joined(separator: " "),
-      text: sentence + (worksHere ? "" : binding.placeText), command: command(of: action, preview), detail: help, name: action.name,
+      text: sentence + (worksHere ? "" : binding.placeText), note: command(of: action, preview), detail: help, name: action.name,
       keywords: binding.hint + " " + HelpSearch.keywords(of: action.name))
     guard action.takesNodes, !screen.isReadOnly, HelpRow.sentence(sentence, about: "") != sentence else { return [row] }
     let numbered = numberedRow(like: row, action, key: keysHere.first.map(KeyName.text))
@@ -78,9 +78,9 @@ struct ActionList {
     row.kind = .atNodes(action, key: key ?? "", example: number, sentence: plain.text)
     row.label = key.map { number + $0 } ?? ""
     row.text = HelpRow.sentence(plain.text, about: isForSeveral ? "any nodes" : "any node") + ", by number"
-    row.command = ""
-    let advice = isForSeveral ? "Type the nodes' numbers before the key." : "Type the node's number before the key."
-    row.detail = HelpRow.sentence(plain.detail, about: nodeNames(example)) + " " + advice
+    row.note = ""
+    let advice = "Type \(isForSeveral ? "any nodes' numbers" : "any node's number") before the key, or run this to be asked."
+    row.detail = "\(row.label): \(HelpRow.sentence(plain.detail, about: nodeNames(example))) \(advice)"
     return row
   }
 

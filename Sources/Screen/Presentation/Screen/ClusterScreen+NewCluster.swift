@@ -77,6 +77,12 @@ extension Run {
       apply(.crash(node, .now))
       apply(.restart(node))
     }
-    if let leader { elect(leader) }
+    guard let leader else { return }
+    apply(.campaign(leader))
+    prepareForProposal()
+    // With timed leases, a restarted node withholds its vote for a while, so another node may have won.
+    guard let winner = leaderID, winner != leader else { return }
+    apply(.transfer(to: leader))
+    prepareForProposal()
   }
 }

@@ -17,7 +17,10 @@ extension ClusterScreen {
   var markedNodes: [NodeID] { input.count.map { NodeNumber($0, among: numberedNodes).nodes } ?? [] }
 
   /// The node that is drawn as selected. A number, or a prompt that a number has opened, takes the mark without moving the selection.
-  var shownSelection: NodeID { markedNodes.last ?? stack.last?.unwrapped(as: PromptOverlay.self)?.node ?? focus.node }
+  var shownSelection: NodeID {
+    let marked = markedNodes
+    return marked.count == 1 ? marked[0] : stack.last?.unwrapped(as: PromptOverlay.self)?.node ?? focus.node
+  }
 
   /// Appends a digit to the number, and returns false for any other key.
   mutating func addDigit(_ key: KeyEvent) -> Bool {
@@ -88,7 +91,9 @@ extension Canvas {
     for area in hits {
       guard case .node(let node) = area.target, nodes.contains(node) else { continue }
       let isWholeNode = area.owner == .pane(.cluster) || area.rect.height > 1
-      buffer.restyle(isWholeNode ? area.rect : area.rect.columns(0, count: Self.nodeNameColumns)) { $0 = Style(.match, [.bold, .reverse]) }
+      buffer.restyle(isWholeNode ? area.rect : area.rect.columns(0, count: Self.nodeNameColumns)) {
+        $0 = Style(.prompt, [.bold, .reverse])
+      }
     }
   }
 }
