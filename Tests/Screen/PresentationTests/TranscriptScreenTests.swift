@@ -56,7 +56,7 @@ import Testing
     var application = try application()
     application.handle(.character("?"))
     #expect(
-      application.frame(size: Size(width: 100, height: 24), glyphs: .unicode).picture().contains("g Home      Go to the start of the run."))
+      application.frame(size: Size(width: 100, height: 40), glyphs: .unicode).picture().contains("g Home      Go to the start of the run"))
   }
 
   @Test("stepping shows the cluster as it was after each directive")

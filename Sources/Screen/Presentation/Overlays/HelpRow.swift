@@ -95,7 +95,7 @@ struct HelpRow: Sendable {
     case .symbol(let entry): shown = StyledText(label.replacing(text: "✓", with: glyphs.tick), entry.style)
     default: shown = StyledText(label, .text, .bold)
     }
-    let start = (StyledText(" ") + glyphs.show(shown) + StyledText(" ")).padded(toColumns: Self.labelColumns + 1)
+    let start = (StyledText(" ") + glyphs.show(shown) + StyledText("  ")).padded(toColumns: Self.labelColumns + 1)
     let line = start + glyphs.show(StyledText(text, term == nil ? Style.text : Style(.dim)))
     let end = glyphs.show(StyledText("  " + note, .dim))
     guard !note.isEmpty, line.columns + end.columns <= width else { return line.cut(toColumns: width, glyphs) }

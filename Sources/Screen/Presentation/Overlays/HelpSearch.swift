@@ -17,6 +17,7 @@ struct HelpSearch {
   private static let fillers: [Word] = "a an and the of to at in on for with i me my it how do make show see want".searchWords
   /// A shorter word of a row is not taken for the stem of a typed word.
   private static let stemLengthMin: Int = 4
+  private static let endingLengthMax: Int = 4
   private static let keyScore: Int = 8
   private static let namedNodeScore: Int = 4
 
@@ -76,7 +77,8 @@ struct HelpSearch {
   /// Whether a typed word is the start of a row's word, or that word with an ending, as in `crashed` or `colliding`.
   private static func isMatch(_ typed: Word, _ word: Word) -> Bool {
     let stem = word.last == UInt8(ascii: "e") ? word.dropLast() : word
-    return word.starts(with: typed) || (stem.count >= stemLengthMin && typed.starts(with: stem))
+    let mayBeStem = stem.count >= stemLengthMin && typed.count - stem.count <= endingLengthMax
+    return word.starts(with: typed) || (mayBeStem && typed.starts(with: stem))
   }
 }
 

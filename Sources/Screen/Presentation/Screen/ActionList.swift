@@ -9,7 +9,8 @@ import TextFormats
 struct ActionList {
   /// The rows that come first, by name. `#` marks the form that takes a node's number, and `:` a command.
   private static let essentials: [String] = [
-    "propose", "forward", "play-pause", "#crash", "#restart", "kill-leader", "#contend", "partition", "fast-switch", "race", ":direct",
+    "propose", "next-wave", "forward", "play-pause", "#crash", "#restart", "kill-leader", "#contend", "partition", "fast-switch", "race",
+    ":direct",
     ":new", "undo", "why",
   ]
   private static let groups: [KeyBinding.Group] = [.cluster, .network, .time, .view, .program]
