@@ -8,7 +8,7 @@ struct ActionGenerator {
   var random: SeededGenerator
   /// Keys that open a dialog or prompt. Each is followed by a few random keys to exercise it.
   private static let openers = [
-    "?", "c", "w", "W", "R", "B", "T", "M", "O", "I", "i", ":", "p", "P", "o", "/", "F", "y", "e", "v", "A", "m", "'", "q",
+    "?", "c", "w", "W", "R", "&", "B", "T", "M", "O", "I", "i", ":", "p", "P", "o", "/", "F", "y", "e", "v", "A", "m", "'", "q",
   ]
   private static let named: [KeyEvent] = [
     .enter, .enter, .escape, .tab, .tab, .backTab, .backspace, .delete, .insert, .up, .down, .left, .right, .home, .end, .pageUp, .pageDown,

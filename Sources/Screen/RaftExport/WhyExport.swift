@@ -75,6 +75,6 @@ public enum WhyExport {
     [("rule", rule.map { JSONText.string($0.name) } ?? "null"), ("citation", rule.map { JSONText.string($0.citation) } ?? "null")]
   }
 
-  private static func strings(_ texts: [String]) -> String { JSONText.array(texts.map(JSONText.string)) }
-  private static func numbers(_ nodes: [NodeID]) -> String { JSONText.array(nodes.map { "\($0)" }) }
+  static func strings(_ texts: [String]) -> String { JSONText.array(texts.map(JSONText.string)) }
+  static func numbers(_ nodes: [NodeID]) -> String { JSONText.array(nodes.map { "\($0)" }) }
 }

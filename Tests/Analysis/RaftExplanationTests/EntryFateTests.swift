@@ -14,12 +14,35 @@ import Testing
 
   private func fates(_ run: Run, at index: LogIndex) -> [String] { run.whyNot(.commit(index: index, content: nil)).fates }
 
-  @Test("Figure 8(c) is unsafe and 8(e) is safe", arguments: ["classic", "classic prevote checkquorum", "classic slow-disks", "fast"])
+  @Test(
+    "Figure 8(c) is unsafe and 8(e) is safe",
+    arguments: ["classic", "classic prevote checkquorum", "classic slow-disks", "fast", "classic timed-leases"])
   func figure8(cluster: String) throws {
     let unsafe = try run(cluster, ["t1 t2 t4", "t1 t2", "t1 t2", "t1", "t1 t3"])
     #expect(fates(unsafe, at: 2).first?.hasPrefix("‘2.2’ can still be lost from index 2: S2, S3 and S5 can elect S5") == true)
     let safe = try run(cluster, ["t1 t2 t4", "t1 t2 t4", "t1 t2 t4", "t1", "t1 t3"])
     #expect(fates(safe, at: 3) == ["Every leader that the present logs can elect keeps ‘3.4’ at index 3."])
+  }
+
+  @Test("A node that has yet to restart can win once its promise has run out") func restartedRival() throws {
+    let shared = "a t1 ✓ b t2"
+    var run = try run("classic timed-leases", [shared, shared, shared, "a t1 ✓", "a t1 ✓ c t3"])
+    for line in ["crash 5", "tick 10"] { try run.perform(line: line) }
+    #expect(fates(run, at: 2).first?.hasPrefix("‘b’ can still be lost") == true)
+  }
+
+  @Test("An election that cannot be tried is no evidence of safety") func untried() throws {
+    let logs = """
+      cluster nodes=3 classic
+      given log 1 a t1 b t2
+      given log 2 a t1 b t2
+      given log 3 a t1 c t3
+      given term 1 900
+      given term 2 900
+      given term 3 3
+      """
+    let run = Run(settings: try Scenario.parse(logs, file: "f").settings)
+    #expect(fates(run, at: 2).first?.hasPrefix("It is not known whether ‘b’ can still be lost") == true)
   }
 
   @Test("A self-approved value on a fast quorum is kept, and one on a bare majority is not") func selfApproved() throws {
@@ -36,12 +59,14 @@ import Testing
       var random = RandomRun(kind, seed: seed)
       for _ in 0..<30 + seed * 37 % 70 { random.step() }
       let cluster = random.run.cluster
-      if let committed = cluster.commits.records.last?.entry, cluster.diskFaults.isEmpty, let fate = EntryFate(of: committed, in: cluster) {
-        #expect(fate == .kept, "seed \(seed)")
+      if let committed = cluster.commits.records.last?.entry, cluster.diskFaults.isEmpty {
+        #expect(EntryFate(of: committed, in: cluster) == .kept, "seed \(seed)")
         verdictCount += 1
       }
       for entry in cluster.undecidedEntries(at: cluster.commits.lastIndex + 1) {
-        guard case .lost(let candidate, _, let commands)? = EntryFate(of: entry, in: cluster) else { continue }
+        let fate = EntryFate(of: entry, in: cluster)
+        if case .unknown(let reason) = fate { Issue.record("seed \(seed): \(reason)") }
+        guard case .lost(let candidate, _, let commands) = fate else { continue }
         var run = random.run
         for command in commands { try run.perform(line: command) }
         let winner = try #require(run.cluster.commits[entry.index], "seed \(seed): \(commands)")

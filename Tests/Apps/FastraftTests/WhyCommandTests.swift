@@ -16,6 +16,19 @@ import Testing
     #expect(object.keys.sorted() == fields && claim["kind"] as? String == "roleChanged" && claim["term"] as? Int == 1)
   }
 
+  @Test("--elections lists every quorum, as text and as JSON") func elections() throws {
+    let arguments = ["why", "leader-dies-after-fast-commit", "--at", "43", "--elections"]
+    #expect(try Fastraft.run(arguments).output.contains("Every possible winner must keep ‘x’. It is committed."))
+    let json = try Fastraft.run(arguments + ["--json"])
+    let object = try #require(try JSONSerialization.jsonObject(with: Data(json.output.utf8)) as? [String: Any])
+    let elections = try #require(object["elections"] as? [[String: Any]])
+    let choice = try #require((elections[0]["choices"] as? [[String: Any]])?.first)
+    #expect(elections[0]["commands"] as? [String] == ["campaign 2 with 3 4"])
+    #expect(choice["keeps"] as? String == "x")
+    #expect(choice["must"] as? Bool == true)
+    #expect(try Fastraft.run(arguments + ["--not", "commit"]).status == 64)
+  }
+
   @Test("--not is answered as text and as JSON") func missing() throws {
     let text = try Fastraft.run(["why", "fast-commit", "--at", "1", "--not", "elect 1"])
     #expect(text.output.hasPrefix("S1 is not the leader") && text.output.contains("`. Then S1 is elected."))

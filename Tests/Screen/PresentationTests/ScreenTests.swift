@@ -14,7 +14,7 @@ import UserFiles
     case first, votes, fastCommit, contention, leaderKilled, partition, help, links, palette, inspector, branches, recovery, why, whyNot,
       race
     // Other overlays and modes.
-    case nodeMenu, newCluster
+    case nodeMenu, newCluster, forecast, staging
     case legend, gallery, leaving, noLeader, start, tally, read, classic, violated, themes, members, glossary, propose, search, share, rule,
       events, split, presenter, lesson, lessonPresented, stores, exercise,
       comparison, explore, opening, pasted, clients
@@ -33,6 +33,7 @@ import UserFiles
       case .fastCommit, .diagramInTime, .partition, .noLeader, .start, .violated, .classic, .barrier, .nineNodes, .longValues, .wideValues:
         [(120, 36)]
       case .nodeMenu: [(120, 36)]
+      case .forecast, .staging: [(80, 24)]
       case .votes, .tally, .events, .help, .links, .palette, .inspector, .branches, .why, .whyNot, .legend, .gallery, .leaving, .read,
         .split, .themes, .members, .glossary, .propose, .search, .share, .rule, .comparison, .explore, .opening,
         .pasted, .clients, .newCluster:
@@ -102,6 +103,10 @@ import UserFiles
       driver.type("7lw")
     case .whyNot: driver.type("P5lW")
     case .race: driver.type("FpLPL")
+    case .forecast:
+      for line in ["propose 2 x to 3", "propose 4 y to none", "crash 1"] { driver.command(line) }
+      driver.type("R")
+    case .staging: driver.type("&35")
     case .split: driver.type("|")
     case .legend: driver.type("I")
     case .gallery: driver.type("O")
@@ -302,7 +307,7 @@ import UserFiles
       scenario: try #require(BuiltInScenario.named("leader-dies-after-fast-commit")).text, from: "leader-dies-after-fast-commit")
     driver.type("GR")
     let rows = driver.picture(120, 60).split(separator: "\n")
-    #expect(rows.contains { $0.contains("S2  ( x )  self-approved") && $0.contains("too late to count") })
+    #expect(rows.contains { $0.contains("S2  message") && $0.contains("reports 1 entry, too late to count") })
   }
 
   @Test("a tiny terminal shows the nodes and the required size")

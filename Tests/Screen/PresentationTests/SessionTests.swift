@@ -162,8 +162,8 @@ import Testing
     driver.command("campaign 5")
     driver.command("settle")
     driver.type("R")
-    #expect(driver.shows("self-approved"))
-    #expect(driver.shows("must be chosen; appended in term 2"))
+    #expect(driver.shows("S5 kept ‘x’ at index 2."))
+    #expect(driver.shows("That is a majority"))
     driver.type("h")
     #expect(driver.shows("term 1"))
   }

@@ -206,7 +206,7 @@ import Testing
     #expect(driver.picture(80, 24).contains("1-9 go to a vote"))
     let report = try #require(driver.application.run.recovery())
     let grant = try #require(report.grants.first { $0.voter == 3 })
-    #expect(driver.shows("message \(grant.messages[0]), event \(grant.event)"))
+    #expect(driver.picture(120, 60).contains("message \(grant.messages[0]), event \(grant.event)"))
     driver.type("3")
     #expect(driver.application.run.cursor == grant.event)
     #expect(driver.application.run.input(of: grant.event) == .deliver(grant.messages[0]))

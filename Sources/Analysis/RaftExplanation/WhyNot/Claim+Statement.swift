@@ -77,8 +77,13 @@ extension Claim {
         ["leader": .node(leader), "node": .node(node), "match": .number(match), "next": .number(next), "isPaused": .flag(isPaused)])
     case .windowFull(let leader, let node, let messages, let bytes):
       Statement("windowFull", ["leader": .node(leader), "node": .node(node), "messages": .count(messages), "bytes": .number(bytes)])
-    case .diskLostEntries(let node, let leader, let last, let match):
-      Statement("diskLostEntries", ["node": .node(node), "leader": .node(leader), "last": .number(last), "match": .number(match)])
+    case .diskLostEntries(let node, let leader, let last, let match, let late):
+      Statement(
+        "diskLostEntries",
+        [
+          "node": .node(node), "leader": .node(leader), "last": .number(last), "match": .number(match),
+          "lateMessage": late.map { .count($0.message) },
+        ])
     case .needsSnapshot(let node, let leader, let compacted):
       Statement("needsSnapshot", ["node": .node(node), "leader": .node(leader), "compacted": .number(compacted)])
     case .snapshotPredates(let node, let leader, let index):
@@ -143,6 +148,7 @@ extension Claim {
     case .lacksPayload(let leader, let index): Statement("lacksPayload", ["leader": .node(leader), "index": .number(index)])
     case .cause(_, let faults, _, _): Statement("stalledBy", ["fix": .text(commands(faults.flatMap { $0.fix }, isExported: true))])
     case .fate(let entry, .kept, _): Statement("keptByEveryLeader", ["index": .number(entry.index), "value": .value(EntryValue(entry))])
+    case .fate(let entry, .unknown, _): Statement("fateUnknown", ["index": .number(entry.index), "value": .value(EntryValue(entry))])
     case .fate(let entry, .lost(let candidate, let voters, let commands), _):
       Statement("canBeLost", ["index": .number(entry.index), "value": .value(EntryValue(entry)), "candidate": .node(candidate)])
         .adding("voters", .nodes(voters)).adding("commands", .text(commands.joined(separator: "\n")))
@@ -175,6 +181,7 @@ extension ProposalEnding {
       case .expiry, .heldTooLong: "expiry"
       case .compaction: "compaction"
       case .handoverDropped: "handoverDropped"
+      case .dropped: "dropped"
       }
     return Statement("proposalEnded", ["node": .node(node), "value": .value(request.value), "event": .count(event), "cause": .text(word)])
       .adding("isPreventable", .flag(isPreventable))

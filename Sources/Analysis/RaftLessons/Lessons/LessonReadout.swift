@@ -7,6 +7,7 @@ import TextFormats
 /// A line under the cluster that gives figures which no picture shows. The most important come first.
 enum LessonReadout: String, Hashable, Sendable, CaseIterable {
   case contents, reports, ballots, lease, promises, commits, elapsed, delays, latency, members, quorums, snapshots, checks, rules, client
+  case forecast
 
   /// More lines would crowd a small picture.
   private static let defaultCountMax: Int = 2

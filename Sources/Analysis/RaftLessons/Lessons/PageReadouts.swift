@@ -15,6 +15,8 @@ public struct PageReadouts: Hashable, Sendable {
   /// The event of the latest request from a client.
   private let requestEvent: Int?
   private let requestTime: UInt64
+  /// What every quorum would keep: before the latest election if there is a leader, and otherwise where the page ends.
+  private let forecast: [String]
 
   private static let microsecondsPerMillisecond: UInt64 = 1000
 
@@ -27,10 +29,17 @@ public struct PageReadouts: Hashable, Sendable {
     let event = (1..<stop.event + 1).last { run.input(of: $0)?.clientAction != nil }
     requestEvent = event
     requestTime = event.flatMap { run.record(of: $0)?.time } ?? 0
+    forecast = readouts.contains(.forecast) ? Self.forecast(in: run) : []
   }
 
-  /// One line for each readout, at the run's cursor. A line is empty while there is nothing to say.
-  public func lines(in run: Run) -> [String] { readouts.map { line($0, in: run) ?? "" } }
+  private static func forecast(in run: Run) -> [String] {
+    var past = run
+    if run.cluster.leader != nil, let election = run.cluster.elections.elections.last { past.seek(to: election.event - 1) }
+    return ElectionForecast(completing: past.cluster).tally
+  }
+
+  /// One line for each readout but the forecast, at the run's cursor. A line is empty while there is nothing to say.
+  public func lines(in run: Run) -> [String] { readouts.flatMap { $0 == .forecast ? forecast : [line($0, in: run) ?? ""] } }
 
   private func line(_ readout: LessonReadout, in run: Run) -> String? {
     let cluster = run.cluster
@@ -49,6 +58,7 @@ public struct PageReadouts: Hashable, Sendable {
     case .snapshots: return Self.snapshots(in: cluster)
     case .checks: return "Failed safety checks: " + ((try? run.answer(.broken)) ?? "")
     case .rules: return Self.list("Broken on purpose: ", run.settings.mutants.map { $0.title })
+    case .forecast: return nil
     case .client: return request(in: run)?.clientAction.map { "A client " + $0 }
     }
   }

@@ -12,12 +12,15 @@ struct WhyCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "why",
     abstract: "Explain why an event happened, or why something has not happened yet.",
-    usage: "fastraft why <file> [--at <event>] [--not <subject>] [--json]",
+    usage: "fastraft why <file> [--at <event>] [--not <subject> | --elections] [--json]",
     discussion: """
       Without --not, explains an event: the rule that applied, the values that were compared, and the causes. --at 41.2 selects line 2 of \
       event 41. With --not, explains why something has not happened by that event, and what would make it happen. The subjects are "commit \
       3" (index 3 commits), "elect 2" (S2 is elected), "read 1" (read 1 is answered), "lag 3" (S3 catches up) and "fast" (the fast track \
       opens). If you omit the number, fastraft picks the most likely index, node or read.
+
+      With --elections, lists every quorum that could elect a leader after that event: what its voters would report, and what the winner \
+      would keep or overwrite. If there is a leader, it assumes that the leader crashes first.
 
       If a line of the scenario fails, fastraft reports it, answers about the run up to that line, and exits with status 1.
       """)
@@ -32,7 +35,7 @@ struct WhyCommand: ParsableCommand {
     help: ArgumentHelp(
       """
       The number of the event to explain, such as 41, or 41.2 for its second line in the event log. (default: the first safety violation, \
-      if any, otherwise the last event; with --not, always the last event)
+      if any, otherwise the last event; with --not or --elections, always the last event)
       """,
       valueName: "event"))
   var at: String?
@@ -46,8 +49,15 @@ struct WhyCommand: ParsableCommand {
       """, valueName: "subject"))
   var not: String?
 
+  @Flag(name: .long, help: "List every possible election, and what its winner would keep.")
+  var elections = false
+
   @Flag(name: .long, help: "Print JSON, one object per line.")
   var json = false
+
+  func validate() throws {
+    if elections && not != nil { throw ValidationError("--elections and --not ask different questions; give only one of them") }
+  }
 
   func run() throws {
     let start = try Start(file: file, settings: ClusterSettings())
@@ -55,24 +65,30 @@ struct WhyCommand: ParsableCommand {
     let isToken = file.hasPrefix("fastraft1.")
     if let problem = start.problem { Output.warn([isToken ? problem : "\(problem); the answer is about the run up to this line"]) }
     var run = start.run
-    // By default, explain the first violation. With `--not`, start at the end of the run even if there was a violation.
-    run.seek(to: not == nil ? run.cluster.violations.first?.event ?? run.eventCount : run.eventCount)
-    let answer: WhyAnswer
+    // By default, explain the first violation. A question about what lies ahead starts at the end of the run even if there was one.
+    let looksAhead = elections || not != nil
+    run.seek(to: looksAhead ? run.eventCount : run.cluster.violations.first?.event ?? run.eventCount)
+    let answer: (lines: [String], json: String)
     do throws(CommandFailure) { answer = try self.answer(&run) } catch {
       throw Failure(message: "why: \(error.message)", status: 64)
     }
     if json {
-      try Output.document(WhyExport.json(of: answer))
+      try Output.document(answer.json)
     } else {
       for line in answer.lines { try Output.line(line) }
     }
     if start.problem != nil && !isToken { throw ExitCode(1) }
   }
 
-  private func answer(_ run: inout Run) throws(CommandFailure) -> WhyAnswer {
-    let place = try WhyQuestion(words: at.map { [$0] } ?? [], in: run)
-    guard let not else { return run.answer(place) }
-    if case .event(let event, _) = place { run.seek(to: event) }
-    return run.answer(.notYet(try WhyQuestion.subject(not.split(separator: " ").map(String.init), in: run)))
+  private func answer(_ run: inout Run) throws(CommandFailure) -> (lines: [String], json: String) {
+    var question = try WhyQuestion(words: at.map { [$0] } ?? [], in: run)
+    if elections || not != nil, case .event(let event, _) = question { run.seek(to: event) }
+    if elections {
+      let forecast = ElectionForecast(completing: run.cluster)
+      return (forecast.lines, WhyExport.json(of: forecast))
+    }
+    if let not { question = .notYet(try WhyQuestion.subject(not.split(separator: " ").map(String.init), in: run)) }
+    let answer = run.answer(question)
+    return (answer.lines, WhyExport.json(of: answer))
   }
 }

@@ -63,6 +63,10 @@ extension HeadlineText {
     if milestones.contains(.recovery) { return "Press \(keys.name(of: .recovery)) to see what the voters reported." }
     if context.ui.isPlaying { return "" }
     if !run.isAtHead { return run.cursor == 0 ? "Press \(keys.name(of: .forward)) to step forward." : "" }
+    let hasSelfApproved = view.nodes.contains { node in node.cells.contains { $0.state == .selfApproved } }
+    if view.leader == nil && hasSelfApproved && run.record(of: run.cursor)?.input.isIntervention == true && !context.ui.isInExercise {
+      return "Press \(keys.name(of: .recovery)) to see what each quorum would keep."
+    }
     if view.messages.contains(where: { $0.status == .inFlight && !$0.isRoutine }) {
       let isWrite: Bool = if case .persist = run.nextStepInput() { true } else { false }
       return "Press \(keys.name(of: .forward)) to \(isWrite ? "complete the next write" : "deliver the next message")."

@@ -39,6 +39,7 @@ struct RenderContext: Sendable {
     var isPlaying = false
     /// Whether a lesson question is unanswered. Anything that would reveal the answer is hidden until then.
     var isQuestionOpen = false
+    var isInExercise: Bool = false
     /// The screen elements that the lesson's text refers to.
     var highlights: Set<Highlight> = []
     /// Nil outside a lesson's stage.

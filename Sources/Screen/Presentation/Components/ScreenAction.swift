@@ -35,6 +35,8 @@ enum ScreenAction: Sendable {
   case compare(Branch.ID)
   /// Run the commands that the "why not" dialog advised.
   case followAdvice(WhyNot.Advice)
+  /// Run the commands of a staged election, and show the verdict.
+  case holdElection([String])
   /// Replay the counterexample that a search found.
   case follow(OnwardReport.Counterexample)
   case select(NodeID)

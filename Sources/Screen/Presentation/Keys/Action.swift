@@ -3,7 +3,7 @@ enum Action: String, Hashable, Sendable {
   case forward, back, nextMilestone, previousMilestone, start, end, undo, redo
   case playPause, slower, faster
   case rowDown, rowUp, nextPane, previousPane, olderIndexes, newerIndexes
-  case propose, contend, read, campaign, killLeader, crash, restart, tick, stepNode, fastSwitch, race, members
+  case propose, contend, read, campaign, campaignWith, killLeader, crash, restart, tick, stepNode, fastSwitch, race, members
   case links, heal, partition
   case deliver, drop, duplicate, hold, reorder, delay
   case enlarge, events, changeLook, zoomIn, zoomOut, cause
@@ -30,7 +30,7 @@ extension Action {
   }
 
   /// Whether a number before the key names nodes, as in `4x`, instead of being a count.
-  var takesNodes: Bool { [.propose, .contend, .read, .campaign, .crash, .restart, .members, .inspect].contains(self) }
+  var takesNodes: Bool { [.propose, .contend, .read, .campaign, .campaignWith, .crash, .restart, .members, .inspect].contains(self) }
 
   /// The action's name in the configuration file, such as `next-milestone`.
   var name: String {

@@ -39,6 +39,7 @@ struct ActionMenus {
     var choices = isRunning ? requests(at: node) : []
     if isRunning && allows("crash") { choices.append(Choice("Crash", .main(.crash))) }
     if isRunning && run.leaderID != node && allows("campaign") { choices.append(Choice("Start an election", .main(.campaign))) }
+    if isRunning && run.leaderID != node && task == nil { choices.append(Choice("Elect with chosen voters", .main(.campaignWith))) }
     if !isRunning && allows("restart") { choices.append(Choice("Restart", .main(.restart))) }
     for rare in isRunning ? Self.runningNodeVerbs : Self.crashedNodeVerbs where names(rare.verb) {
       choices.append(Choice(rare.label, .line("\(rare.verb) \(node)")))
@@ -46,6 +47,7 @@ struct ActionMenus {
     if run.nodeIDs.count > 1 && allows("cut") { choices.append(Choice("Isolate from the others", .perform(.isolate(.id(node))))) }
     choices += healing
     if isUnrestricted { choices.append(Choice("Membership and snapshots", .main(.members))) }
+    if task == nil { choices.append(Choice(run.leaderID == nil ? "Forecast the election" : "Show the recovery", .main(.recovery))) }
     choices.append(Choice("Inspect", .main(.inspect)))
     return .open(MenuOverlay(title: nodeName(node), choices: choices, subject: .node(node)))
   }
@@ -56,6 +58,9 @@ struct ActionMenus {
     if allows("propose") {
       choices += (task?.valuesToCommit ?? []).map { Choice("Propose ‘\($0)’", .apply(.propose(node: node, value: $0))) }
       choices.append(Choice("Propose a value", .main(.propose)))
+    }
+    if task == nil && !run.isAtLiveHead {
+      choices.append(Choice("Propose to chosen nodes", .open(StagingOverlay(at: node, proposing: run.suggestedValue, in: run))))
     }
     if names("put") {
       let example = Command(for: .put(node: node, key: run.firstKey(at: node) ?? "k", value: run.suggestedValue))

@@ -22,10 +22,6 @@ struct PartitionOverlay: Component {
     run.nodeIDs.count < 2 ? [.problem("A cluster of one node cannot be partitioned.")] : [.open(PartitionOverlay(run, selectedNode))]
   }
 
-  private static let chosenStyle = Style(.linkCut, [.bold, .reverse])
-  /// The part of a node's row in a table that has its name.
-  private static let nameColumns: Int = 4
-
   private let nodes: [NodeID]
   private let proposal: [NodeID]
   private let cutLinks: [Link]
@@ -83,30 +79,19 @@ struct PartitionOverlay: Component {
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    takeOverNodes(on: &canvas)
+    canvas.takeOverNodes(marking: Array(typed.joined()))
     let line: Rect = context.ui.layout?.notice ?? rect.row(rect.height - 2)
     canvas.buffer.fill(line)
     canvas.hit(line, .nothing)
-    var text = StyledText(" Partition into ", .prompt) + StyledText(" ", Self.chosenStyle)
+    var text = StyledText(" Partition into ", .prompt) + StyledText(" ", Canvas.chosenStyle)
     for (position, side) in sides.enumerated() {
-      if position > 0 { text.append("| ", Self.chosenStyle) }
+      if position > 0 { text.append("| ", Canvas.chosenStyle) }
       for node in side {
         let name: String = context.cluster.name(of: node)
         canvas.hit(line.columns(text.columns, count: name.columns), .node(node))
-        text.append(name + " ", Self.chosenStyle)
+        text.append(name + " ", Canvas.chosenStyle)
       }
     }
     canvas.write(text, row: 0, in: line)
-  }
-
-  /// Makes the nodes that the panes have drawn clickable through the prompt, and marks the chosen ones.
-  private func takeOverNodes(on canvas: inout Canvas) {
-    for area in canvas.hits {
-      guard case .node(let node) = area.target else { continue }
-      canvas.hit(area.rect, area.target)
-      guard typed.joined().contains(node) else { continue }
-      let marked: Rect = area.owner == .pane(.cluster) ? area.rect : area.rect.columns(0, count: Self.nameColumns)
-      canvas.buffer.restyle(marked) { $0 = Self.chosenStyle }
-    }
   }
 }

@@ -23,6 +23,8 @@ struct PromptOverlay: Component {
   }
 
   let kind: Kind
+  /// Whether Tab goes on to choose the nodes that a proposal reaches.
+  var offersStaging: Bool = false
   private var editor: LineEditor
   /// The default answer, used if the input is empty.
   private let suggestion: String
@@ -60,6 +62,7 @@ struct PromptOverlay: Component {
 
   var keyHints: [KeyHintSpec] {
     let ends = [KeyHintSpec(fixed: "Enter", label: submitLabel), KeyHintSpec(fixed: "Esc", label: "close")]
+    if case .propose = kind, offersStaging { return [ends[0], KeyHintSpec(fixed: "Tab", label: "send to chosen nodes only"), ends[1]] }
     return kind == .command
       ? [ends[0], KeyHintSpec(fixed: "Tab", label: "complete"), KeyHintSpec(fixed: "↑", label: "history"), ends[1]] : ends
   }
@@ -92,6 +95,9 @@ struct PromptOverlay: Component {
   }
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    if press.key == .tab, case .propose(let node) = kind, offersStaging, let run = context.source.run {
+      return [.close, .open(StagingOverlay(at: node, proposing: answer, in: run))]
+    }
     if press.key == .tab {
       if let best = completions(in: context.source).first { editor.replace(with: best.text) }
       return []
@@ -116,8 +122,9 @@ struct PromptOverlay: Component {
     return ConfirmationOverlay("Run \(lines.count) pasted lines?", shown + more, yes: "run", [.lines(lines)])
   }
 
+  private var answer: String { editor.text.isEmpty ? suggestion : editor.text }
+
   private func submit(_ context: RenderContext) -> [ScreenAction] {
-    let answer = editor.text.isEmpty ? suggestion : editor.text
     switch kind {
     case .propose(let node): return [.apply(.propose(node: node, value: answer))]
     case .read(let node): return [.apply(.read(node: node, key: answer))]

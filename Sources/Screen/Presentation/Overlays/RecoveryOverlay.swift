@@ -1,47 +1,92 @@
-import ClusterViewBuilder
 import Raft
 import RaftExplanation
+import RaftSession
 import RaftSimulation
 import TerminalUI
-import TextFormats
 
-/// Shows the entries that nodes reported with their votes in an election, and the value that the new leader chose for each log index (R9,
-/// R10).
+/// Shows what the winner of an election kept and left behind, and the reports from which it chose (R9, R10).
 struct RecoveryOverlay: Component {
   static let place = "the recovery view"
-  let backdrop: Backdrop = .logs
   static let allKeyHints =
     [
+      KeyHintSpec(.choose, label: "try other voters"), KeyHintSpec(.nextPane, label: "forecast"),
       KeyHintSpec(.columnLeft, .columnRight, label: "elections"), KeyHintSpec.rows("scroll"),
-      KeyHintSpec(fixed: "1-9", label: "go to a vote"),
-      KeyHintSpec(.choose, label: "go to the end"),
-    ] + KeyHintSpec.close(openedBy: .recovery)
+      KeyHintSpec(fixed: "1-9", label: "go to a vote"), KeyHintSpec(.why, label: "why"),
+      KeyHintSpec(.end, label: "go to the end of the election", place: .help),
+    ] + KeyHintSpec.close(openedBy: .recovery) + KeyHintSpec.pages()
   static let openingKey = OpeningKey(
-    [.character("R")], .recovery, .view, "recovery", "Show how a new leader used its voters' reports to recover entries."
+    [.character("R")], .recovery, .view, "recovery",
+    "Show what the leader kept from its election. Without a leader, show what each quorum would keep, and hold that election."
   ) { context, run in
     if let refusal = context.refusal(of: .recovery) { return refusal }
-    let count = run.recoveries.count
-    guard count > 0 else {
+    let hasHistory = !run.cluster.elections.elections.isEmpty
+    if hasHistory && (run.cluster.actingLeader != nil || context.ui.isInExercise) {
+      return [.open(RecoveryOverlay(latestIn: run, isInExercise: context.ui.isInExercise))]
+    }
+    guard !context.ui.isInExercise else {
       return [.problem("No election yet. Press \(context.keys.name(of: .campaign)) to start one at the selected node.")]
     }
-    return [.open(RecoveryOverlay(election: count - 1))]
+    return [.open(ForecastOverlay(of: run.cluster, candidate: context.ui.selectedNode))]
   }
 
-  private var election: Int
+  private static let widthMax: Int = 100
+
+  let backdrop: Backdrop = .logs
+  private let reports: [RecoveryReport]
+  private let leader: NodeID?
+  private let isInExercise: Bool
+  /// A position in `reports`.
+  private var election: Int = 0
+  private var verdict: RecoveryVerdict?
   private var scrolling = Scrolling()
 
-  /// Creates the overlay for an election, given its zero-based position among the run's elections.
-  private init(election: Int) { self.election = election }
+  /// Opens on the present leader's election, or else on the latest one. The run must have an election.
+  init(latestIn run: Run, isInExercise: Bool = false) {
+    let leader = run.cluster.leader
+    reports = run.recoveries
+    self.leader = leader
+    self.isInExercise = isInExercise
+    show(reports.lastIndex { $0.candidate == leader && $0.wonByEvent != nil } ?? reports.count - 1, in: run)
+  }
+
+  private mutating func show(_ position: Int, in run: Run) {
+    election = min(max(position, 0), reports.count - 1)
+    verdict = RecoveryVerdict(of: reports[election], in: run)
+    scrolling = Scrolling()
+    _ = elapse(milliseconds: 0)
+  }
+
+  var keyHints: [KeyHintSpec] {
+    Self.allKeyHints.compactMap { hint in
+      let opensForecast = hint.actions == [.choose] || hint.actions == [.nextPane]
+      if opensForecast && isInExercise { return nil }
+      guard hint.actions == [.nextPane], let leader else { return hint }
+      return KeyHintSpec(.nextPane, label: "if \(nodeName(leader)) crashed now")
+    }
+  }
+
+  var wakeAfterMilliseconds: Int? { verdict?.alternatives?.isComplete == false ? 1 : nil }
+
+  mutating func elapse(milliseconds: Int) -> Bool {
+    guard wakeAfterMilliseconds != nil else { return false }
+    verdict?.alternatives?.advance(by: ForecastOverlay.ballotsPerFrame)
+    return wakeAfterMilliseconds == nil
+  }
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    let recoveries = context.source.run?.recoveries ?? []
-    guard recoveries.indices.contains(election) else { return press.closing }
+    guard var run = context.source.run else { return press.closing }
     if scrolling.handle(press.action) { return [] }
-    if let digit = press.digit { return Self.go(toAnswerOf: NodeID(digit), in: recoveries[election], context.keys) }
+    let report = reports[election]
+    if let digit = press.digit { return Self.go(toAnswerOf: NodeID(digit), in: report, context.keys) }
     switch press.action {
-    case .columnLeft: self = RecoveryOverlay(election: max(election - 1, 0))
-    case .columnRight: self = RecoveryOverlay(election: min(election + 1, recoveries.count - 1))
-    case .choose: return [.close, .seek(recoveries[election].wonByEvent ?? recoveries[election].event)]
+    case .columnLeft: show(election - 1, in: run)
+    case .columnRight: show(election + 1, in: run)
+    case .end: return [.close, .seek(report.wonByEvent ?? report.event)]
+    case .why: return [.close, .seek(report.wonByEvent ?? report.event), .main(.why)]
+    case .nextPane: return [.close, .open(ForecastOverlay(of: run.cluster, candidate: context.ui.selectedNode))]
+    case .choose:
+      run.seek(to: report.event - 1)
+      return [.close, .pause, .seek(run.cursor), .clearNotice, .open(ForecastOverlay(of: run.cluster, candidate: report.candidate))]
     default: return press.closing
     }
     return []
@@ -52,111 +97,18 @@ struct RecoveryOverlay: Component {
     let event = report.grants.first { $0.voter == voter }?.event ?? report.refusals.first { $0.voter == voter }?.event
     guard let event else { return [.problem("S\(voter) did not respond in this election.")] }
     let answer = "This is S\(voter)'s response in term \(report.term)."
-    let next = "Press \(keys.name(of: .why)) to see why, or \(keys.name(of: .recovery)) to go back."
+    let next = "Press \(keys.name(of: .why)) to see why, or \(keys.name(of: .end)) to return."
     return [.close, .seek(event), .showNotice(Notice(text: "\(answer) \(next)", kind: .information))]
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let width = min(92, rect.width)
-    let recoveries = context.source.run?.recoveries ?? []
-    canvas.text(
-      "Recovery \(canvas.glyphs.middleDot) election \(election + 1) of \(max(recoveries.count, election + 1))",
-      lines(recoveries, context, canvas.glyphs).flatMap {
-        $0.isEmpty ? [$0] : canvas.glyphs.show($0).wrapped(toColumns: max(width - 4, 1), hangingIndent: 4)
-      }, from: &scrolling.line, width: width, keyHints)
-  }
-
-  private func lines(_ recoveries: [RecoveryReport], _ context: RenderContext, _ glyphs: GlyphSet) -> [StyledText] {
-    guard !recoveries.isEmpty else {
-      return [StyledText("No election yet. Press \(context.keys.name(of: .campaign)) to start one at the selected node.", .dim)]
-    }
-    let report = recoveries[min(max(election, 0), recoveries.count - 1)]
-    var lines = [StyledText(report.headline, .title, .bold), StyledText()]
-    lines += Self.grantLines(report)
-    lines.append(StyledText())
-    lines +=
-      report.isFastPath
-      ? Self.slotLines(report, glyphs) : [StyledText("In classic Raft, votes carry no entries. The new leader keeps its own log.", .dim)]
-    if report.isFastPath && report.slots.isEmpty && report.grants.allSatisfy({ $0.reportedCount == 0 }) {
-      lines += [
-        StyledText(),
-        StyledText(
-          "The scenario leader-dies-after-fast-commit shows a recovery. Press \(context.keys.name(of: .gallery)) to find it in the contents.",
-          .explanation),
-      ]
-    }
-    return lines
-  }
-
-  private static func grantLines(_ report: RecoveryReport) -> [StyledText] {
-    let count: String = "\(report.grantCount)" + (report.isJoint || report.quorum == 0 ? "" : " of \(report.quorum) needed")
-    let isReached: Bool = report.isJoint || report.quorum == 0 ? report.wonByEvent != nil : report.grantCount >= report.quorum
-    var lines = [
-      StyledText("votes  ", .dim) + StyledText(count, isReached ? .reached : .shortfall, .bold)
-        + StyledText("   it campaigned with a log up to index \(report.logEnd.index), term \(report.logEnd.term)", .dim)
-    ]
-    for grant in report.grants {
-      let source: String = grant.messages.isEmpty ? "own vote" : grant.messages.map { "message \($0)" }.joined(separator: ", ")
-      // The candidate's own entries are known only as far as they were recovered.
-      let reports: String =
-        report.isFastPath && !grant.messages.isEmpty ? ", reports \(counted(grant.reportedCount, "entry", "entries"))" : ""
-      let event: String = grant.isEventKnown ? ", event \(grant.event)" : ""
-      let text: String = "  \(nodeName(grant.voter))  \(source)\(event)\(reports)\(grant.isLate ? ", too late to count" : "")"
-      lines.append(StyledText(text, grant.isLate ? .dim : .text))
-    }
-    for refusal in report.refusals {
-      let message = refusal.message.map { "   message \($0), event \(refusal.event)" } ?? ", event \(refusal.event)"
-      lines.append(StyledText("  \(nodeName(refusal.voter))  rejects\(message)", .messageLost))
-    }
-    return lines
-  }
-
-  private static func slotLines(_ report: RecoveryReport, _ glyphs: GlyphSet) -> [StyledText] {
-    var lines: [StyledText] = report.isRunning ? [StyledText("If it could win with only these votes:", .dim)] : []
-    for slot in report.slots {
-      lines.append(
-        StyledText("index \(slot.index)", .heading, .bold)
-          + StyledText("   a value must be chosen if \(counted(report.majority, "voter reports", "voters report")) it", .dim))
-      lines += slot.reports.map { line(of: $0) }
-      lines += report.lateReports.filter { $0.index == slot.index }.map { line(of: $0, isLate: true) }
-      let verdict = slot.isByMajority ? "must be chosen" : "may be chosen"
-      var choice = StyledText("  \(glyphs.arrowRight) ", .dim)
-      choice.append(EntryValue.quoted(tag: slot.choice.tag), .leaderApproved, .bold)
-      choice.append(
-        "  \(slot.choice.voters.count) of \(report.grantCount) reports, \(verdict)\(report.isRunning ? "" : "; appended in term \(slot.newTerm)")",
-        .text)
-      lines += [choice, StyledText()]
-    }
-    if let end = report.endIndex { lines += endLines(report, end) }
-    return lines
-  }
-
-  /// Returns lines that explain why the new leader's no-op is at index `end`. The lines also list any reports for `end` or a later index
-  /// that arrived too late to be used in recovery.
-  private static func endLines(_ report: RecoveryReport, _ end: LogIndex) -> [StyledText] {
-    let late = report.lateReports.filter { $0.index >= end }
-    let who =
-      report.needsMajority
-      ? "no entry was reported by a majority of the counted voters" : "no voter reported an entry" + (late.isEmpty ? "" : " in time")
-    return [StyledText("index \(end)   \(who), so the no-op goes here", .dim)]
-      + late.map { line(of: $0, isLate: true) + StyledText($0.index == end ? "" : ", for index \($0.index)", .dim) }
-  }
-
-  private static func line(of report: RecoveryReport.Report, isLate: Bool = false) -> StyledText {
-    var line = StyledText("  \(nodeName(report.voter))  ", .text)
-    let entry = report.tag ?? "?"
-    switch report.holding {
-    case .nothing: line.append("nothing", .missing)
-    case .selfApproved:
-      line.append("( \(entry) )", .selfApproved)
-      line.append("  self-approved", .dim)
-    case .leaderApproved:
-      line.append("[ \(entry) t\(report.term) ]", .leaderApproved)
-      line.append("  stale, leader-approved in term \(report.term)", .dim)
-    }
-    let event = report.event.map { ", event \($0)" } ?? ""
-    line.append(report.message.map { "   in message \($0)\(event)" } ?? "   own vote", .dim)
-    if isLate { line.append("   too late to count", .warning) }
-    return line
+    let report = reports[election]
+    let width = min(Self.widthMax, canvas.dock?.width ?? rect.width)
+    let lines = RecoveryText(report: report, verdict: verdict, width: width - 4, context: context).lines
+    canvas.dockBelowLogs(height: lines.count + 2, context)
+    let title = "Recovery \(canvas.glyphs.middleDot) election \(election + 1) of \(reports.count), term \(report.term)"
+    // The key bar has the first keys, and at 80 columns no room for these.
+    let frameHints = keyHints.filter { hint in !hint.actions.contains { [.choose, .nextPane, .columnLeft].contains($0) } }
+    canvas.text(title, lines, from: &scrolling.line, width: width, frameHints)
   }
 }

@@ -9,6 +9,7 @@ extension ClusterScreen {
   /// Runs a line from the command palette. The line can be a screen command or a simulation command.
   mutating func performCommand(_ line: String) {
     guard let name = line.split(separator: " ").first, let verb = ScreenVerb.named(name), verb.isAvailable(source) else {
+      if isInExercise, (try? Command.parse(line))?.isStaged == true { return perform([StagingOverlay.refusalInExercise]) }
       return isReadOnly ? refuseCommand() : perform(line: line)
     }
     // Pass the argument as typed, because a file name can contain consecutive spaces.

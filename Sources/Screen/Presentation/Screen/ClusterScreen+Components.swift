@@ -25,6 +25,7 @@ extension ClusterScreen {
     let place = source.bookmark
     context.ui.isPlaying = playback.isRunning || playback.autoplay.isOn
     context.ui.isQuestionOpen = lesson?.hasOpenQuestion(at: place) ?? false
+    context.ui.isInExercise = isInExercise
     context.ui.highlights = lesson?.highlights(at: place) ?? []
     if isOnStage, let lesson, let run = source.run {
       context.ui.stage = lesson.look(at: place, hasSelected: focus.hasSelectedNode)
@@ -39,6 +40,9 @@ extension ClusterScreen {
     context.ui.restProgress = playback.scene(at: place)?.restProgress ?? 1
     return context
   }
+
+  /// Whether the reader is working on an exercise, which staging and the forecast would solve for them.
+  var isInExercise: Bool { lesson?.attempt?.isSolved == false }
 
   func context(of pane: Pane) -> RenderContext {
     var context: RenderContext = context()
@@ -65,6 +69,7 @@ extension ClusterScreen {
     var component = component
     if var prompt = component.unwrapped(as: PromptOverlay.self) {
       prompt.prepare(history: input.commandHistory, completer: Palette(themeNames: preferences.themeNames, course: course).completions)
+      prompt.offersStaging = !isInExercise && simulatedRun?.isAtLiveHead == false
       component = AnyComponent(prompt)
     }
     if component.isFullScreen { notice = nil }
@@ -107,6 +112,7 @@ extension ClusterScreen {
     case .go(let bookmark): go(to: bookmark)
     case .compare(let branch): inSimulation { $0.compare(branch: branch) }
     case .followAdvice(let advice): inSimulation { $0.follow(advice) }
+    case .holdElection(let commands): inSimulation { $0.holdElection(commands) }
     case .follow(let found): inSimulation { $0.follow(found) }
     case .select(let node): focus.node = node
     case .openNodeMenu:

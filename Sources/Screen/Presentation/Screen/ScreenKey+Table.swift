@@ -70,6 +70,7 @@ extension ScreenKey {
       .intervening { $0.restart },
     KeyBinding([.character("t")], .campaign, .cluster, "elect", "Start an election at the selected node.")
       .intervening { $0.campaign },
+    .opening(StagingOverlay.openingKey),
     KeyBinding(
       [.character(".")], .tick, .cluster, "tick", "Advance every node's clock by one tick. Ticks drive heartbeats, timeouts and retries."
     )
@@ -193,6 +194,7 @@ package enum Components {
     ConfirmLeaveOverlay.kind, LinksOverlay.kind, MembersOverlay.kind, MenuOverlay.kind, NewClusterOverlay.kind, PartitionOverlay.kind,
     PromptOverlay.kind,
     ConfirmationOverlay.kind,
+    ForecastOverlay.kind, StagingOverlay.kind,
     RaceMode.kind,
     RecoveryOverlay.kind, ShareOverlay.kind, TextOverlay.kind, ThemesOverlay.kind, TraceRunsOverlay.kind, WhyNotOverlay.kind,
     WhyOverlay.kind,

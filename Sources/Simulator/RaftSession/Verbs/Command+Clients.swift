@@ -5,7 +5,11 @@ extension Command {
   static let clients: [Verb] = [propose.verb, put.verb, read.verb, contend.verb]
 
   package static let propose = TypedVerb(
-    "propose", Pair(.node, .value), help: "proposes a value at the node", codes: 2, request: { .propose(values: [$1]) },
+    "propose", Pair(.node, .value), help: "proposes a value at the node. With \"to\", it reaches only those nodes", codes: 2,
+    request: { .propose(values: [$1]) },
+    staging: TypedVerb<(NodeSelector, String)>.Staging(word: "to") { run, arguments, nodes throws(CommandFailure) in
+      try run.propose(arguments.1, at: arguments.0, to: nodes)
+    },
     input: Input.propose,
     held: { if case .propose(let node, let value) = $0 { (node, value) } else { nil } })
 

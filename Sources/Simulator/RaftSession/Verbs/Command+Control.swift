@@ -6,7 +6,11 @@ extension Command {
   static let control: [Verb] = [campaign.verb, transfer.verb, forgetLeader.verb, tick.verb, step.verb, play.verb, settle.verb, fast.verb]
 
   package static let campaign = TypedVerb(
-    "campaign", .node, help: "starts an election at the node", codes: 18, input: Input.campaign
+    "campaign", .node, help: "starts an election at the node. With \"with\", only those nodes are asked, and they reply", codes: 18,
+    staging: TypedVerb<NodeSelector>.Staging(word: "with") { run, node, nodes throws(CommandFailure) in
+      try run.campaign(at: node, with: nodes)
+    },
+    input: Input.campaign
   ) { if case .campaign(let node) = $0 { node } else { nil } }
 
   package static let transfer = TypedVerb(

@@ -31,11 +31,14 @@ public struct Command: Sendable {
     let arguments: String
     let behavior: Behavior
     let request: Request?
+    var isStaged: Bool = false
   }
 
   package let verb: Verb
   package let behavior: Behavior
   package let request: Request?
+  /// Whether the command names the only nodes that take part, as `campaign 4 with 3 5` does.
+  package let isStaged: Bool
   /// Likely mistakes in the line that this command was parsed from.
   public private(set) var warnings: [String] = []
   /// The total size in bytes of the keys and values in the line that this command was parsed from.
@@ -46,6 +49,7 @@ public struct Command: Sendable {
     self.verb = verb
     behavior = meaning.behavior
     request = meaning.request
+    isStaged = meaning.isStaged
     text = spaced(verb.name, meaning.arguments)
   }
 

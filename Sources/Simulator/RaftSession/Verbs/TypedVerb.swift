@@ -30,6 +30,13 @@ package struct TypedVerb<Arguments: Sendable>: Sendable {
 }
 
 extension TypedVerb {
+  /// An optional last clause that names the only nodes which take part.
+  struct Staging: Sendable {
+    let word: String
+    /// Carries out the command, and returns a message for the user.
+    let perform: @Sendable (inout Run, Arguments, [NodeSelector]) throws(CommandFailure) -> String
+  }
+
   /// Declares a verb that maps to one kind of ``Input``. Its parameters determine how it is parsed, resolved, printed and encoded.
   ///
   /// - Parameters:
@@ -41,7 +48,8 @@ extension TypedVerb {
   ///   - held: Extracts the arguments from an input of this verb, and returns nil for any other input.
   init<Parameters: InputParameter>(
     _ name: String, _ parameters: Parameters, help: String, codes: UInt8..., isForOneRun: Bool = false, isSpontaneous: Bool = false,
-    request: (@Sendable (Arguments) -> Command.Request)? = nil, input: @escaping @Sendable (Parameters.Resolved) -> Input,
+    request: (@Sendable (Arguments) -> Command.Request)? = nil, staging: Staging? = nil,
+    input: @escaping @Sendable (Parameters.Resolved) -> Input,
     condition: (@Sendable (Run, Parameters.Resolved) throws(CommandFailure) -> Bool)? = nil,
     held: @escaping @Sendable (Input) -> Parameters.Resolved?
   ) where Parameters.Written == Arguments {
@@ -65,9 +73,19 @@ extension TypedVerb {
         return true
       },
       decode: { parameters.decode(&$0).map(input) })
-    self.init(
-      name, usage: parameters.usage, words: parameters.words, help: help, isForOneRun: isForOneRun, recording: recording,
-      parse: { reader throws(CommandSyntaxError) in meaning(try parameters.parse(&reader)) }, meaning: meaning)
+    @Sendable func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Command.Meaning {
+      let arguments = try parameters.parse(&reader)
+      guard let staging, reader.keyword == staging.word else { return meaning(arguments) }
+      _ = reader.next()
+      let nodes = try NodeList.parse(&reader)
+      return Command.Meaning(
+        arguments: spaced(parameters.text(arguments), NodeList.text(staging.word, nodes)),
+        behavior: .operation { (run: inout Run) throws(CommandFailure) in try staging.perform(&run, arguments, nodes) },
+        request: request?(arguments), isStaged: true)
+    }
+    let usage = spaced(parameters.usage, staging.map { "[\($0.word) NODE …]" } ?? "")
+    let words = parameters.words + (staging.map { [WordKind.words([$0.word]), .node] } ?? [])
+    self.init(name, usage: usage, words: words, help: help, isForOneRun: isForOneRun, recording: recording, parse: parse, meaning: meaning)
   }
 
   /// Declares a verb that is shorthand for other verbs. For example, `partition` expands to a `cut` of every link between the groups.

@@ -130,7 +130,7 @@ extension Claim {
     case .windowFull(let leader, let node, let messages, let bytes):
       guard let progress = cluster.progress(of: node, at: leader), progress.state == .replicate, progress.isPaused else { return false }
       return progress.inflights.count == messages && progress.inflights.bytes == bytes
-    case .diskLostEntries(let node, let leader, let last, let match):
+    case .diskLostEntries(let node, let leader, let last, let match, _):
       return last < match && cluster.node(node)?.lastLogIndex == last && cluster.progress(of: node, at: leader)?.match == match
     case .needsSnapshot(let node, let leader, let compacted):
       guard cluster.replica(of: leader)?.log.firstIndex == compacted + 1, let follower = cluster.node(node),

@@ -81,7 +81,8 @@ indirect enum Claim: Hashable, Sendable {
   case unapplied(node: NodeID, commit: LogIndex, applied: LogIndex)
   case progress(leader: NodeID, node: NodeID, state: ProgressState, match: LogIndex, next: LogIndex, isPaused: Bool)
   case windowFull(leader: NodeID, node: NodeID, messages: Int, bytes: UInt64)
-  case diskLostEntries(node: NodeID, leader: NodeID, last: LogIndex, match: LogIndex)
+  /// `late` comes from the run's history.
+  case diskLostEntries(node: NodeID, leader: NodeID, last: LogIndex, match: LogIndex, late: LateAcknowledgement? = nil)
   case needsSnapshot(node: NodeID, leader: NodeID, compacted: LogIndex)
   case snapshotPredates(node: NodeID, leader: NodeID, index: LogIndex)
   case snapshotUnpublished(node: NodeID, index: LogIndex)

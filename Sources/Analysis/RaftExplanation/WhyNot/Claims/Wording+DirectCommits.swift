@@ -39,6 +39,7 @@ extension Wording {
     func remedy(_ text: String) -> String { ending.isPreventable ? ". The setting `direct` prevents that: " + text : "" }
     switch ending.cause {
     case .expiry: return (ending.node, "gave up on \(value) \(when), because a proposal expires after two election timeouts")
+    case .dropped(let refusal): return (ending.node, "dropped the request \(when) because \(reason(refusal))")
     case .heldTooLong: return (ending.node, "held the handover of \(value) until the proposal expired, \(when)")
     case .compaction(let index, let holder):
       let cause = "\(nodeName(holder)) had compacted index \(index), so it could not tell which value had won there"

@@ -19,6 +19,7 @@ extension Wording {
     case .kept:
       let caveat = undecidedLeader.map { ", but \(nodeName($0)) has not chosen it and can still put another value there" } ?? ""
       return "every leader that the present logs can elect keeps \(value) at index \(entry.index)" + caveat
+    case .unknown(let reason): return "it is not known whether \(value) can still be lost from index \(entry.index): \(reason)"
     case .lost(let candidate, let voters, let commands):
       let election = "\(nodeNames(voters)) can elect \(nodeName(candidate)), which would replace it"
       return "\(value) can still be lost from index \(entry.index): \(election). To see that, run \(list(commands.map { "`\($0)`" }))"

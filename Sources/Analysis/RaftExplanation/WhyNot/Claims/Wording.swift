@@ -168,8 +168,12 @@ struct Wording {
         "has reached its flow-control limit for \(nodeName(node)), with \(counted(messages, "unacknowledged append")) "
           + "(\(counted(Int(clamping: bytes), "byte")))"
       )
-    case .diskLostEntries(let node, let leader, let last, let match):
-      (node, "has lost entries from its disk: it acknowledged index \(match) to \(nodeName(leader)), but its log now ends at index \(last)")
+    case .diskLostEntries(let node, let leader, let last, let match, let late):
+      (
+        node,
+        "has lost entries from its disk: it acknowledged index \(match) to \(nodeName(leader)), but its log now ends at index \(last)"
+          + (late.map { ". " + $0.text } ?? "")
+      )
     case .needsSnapshot(let node, let leader, let compacted):
       (node, "needs a snapshot, because \(nodeName(leader)) has compacted its log up to index \(compacted)")
     case .snapshotPredates(let node, let leader, let index):

@@ -75,7 +75,7 @@ extension CommitQuestion {
 extension Question {
   /// Says what ended the proposal that the answer calls lost, or that is left at the index as a self-approved entry.
   func addEnding(at index: LogIndex, in run: Run, to findings: inout Findings) {
-    guard cluster.settings.fastPath, findings.status == .pending else { return }
+    guard findings.status == .pending else { return }
     let abandoned = cluster.pendingProposals.filter { proposal in
       proposal.place == .slot && (proposal.entry.index == index || findings.summary.contains(.pending(proposal: proposal)))
     }

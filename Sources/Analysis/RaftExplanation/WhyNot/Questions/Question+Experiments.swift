@@ -34,8 +34,8 @@ extension Question {
 
   /// Says whether each entry at an index can still be lost.
   func fates(at index: LogIndex) -> [Claim] {
-    cluster.undecidedEntries(at: index).compactMap { entry in
-      EntryFate(of: entry, in: cluster).map { .fate(entry: entry, fate: $0, undecidedLeader: cluster.leader(lacking: entry)) }
+    cluster.undecidedEntries(at: index).map { entry in
+      .fate(entry: entry, fate: EntryFate(of: entry, in: cluster), undecidedLeader: cluster.leader(lacking: entry))
     }
   }
 }

@@ -53,13 +53,21 @@ extension Question {
       if matters(mutant, to: findings, in: run) { findings.summary.append(.ruleOff(mutant: mutant)) }
     }
     if findings.goal.subject != .fastTrack { findings.rule = explainer.cited(findings.rule) }
-    findings.rows = findings.rows.mapValues { claims in
-      claims.map { claim in
-        guard case .appendLost(let node, let leader, let index, _) = claim else { return claim }
-        return .appendLost(node: node, leader: leader, index: index, loss: EntryLoss(of: index, on: Link(from: leader, to: node), in: run))
-      }
-    }
+    findings.summary = findings.summary.map { addingHistory(to: $0, from: run) }
+    findings.rows = findings.rows.mapValues { claims in claims.map { addingHistory(to: $0, from: run) } }
     return WhyNot(findings, Wording(explainer: explainer), in: run)
+  }
+
+  /// Adds the earlier event behind a claim, which the present state does not show.
+  private func addingHistory(to claim: Claim, from run: Run) -> Claim {
+    switch claim {
+    case .appendLost(let node, let leader, let index, _):
+      return .appendLost(node: node, leader: leader, index: index, loss: EntryLoss(of: index, on: Link(from: leader, to: node), in: run))
+    case .diskLostEntries(let node, let leader, let last, let match, _):
+      let late = LateAcknowledgement(of: match, on: Link(from: node, to: leader), in: run)
+      return .diskLostEntries(node: node, leader: leader, last: last, match: match, late: late)
+    default: return claim
+    }
   }
 
   /// Finds the faults that block the goal, by undoing faults on a copy of the cluster. Adds each blocking fault to `findings` unless it is

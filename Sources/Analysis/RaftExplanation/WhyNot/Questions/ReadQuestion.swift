@@ -41,7 +41,9 @@ struct ReadQuestion: Question {
   func summary(of read: ReadRequest) -> [Claim] {
     // A node ignores a read index from a leader that has been removed.
     let ignored: NodeID? = read.index == nil && cluster.leader != read.node ? cluster.leader : nil
-    let start: [Claim] = [.notYet(subject: .read(number))] + facts(ignored.map { .notMember(node: $0, viewer: read.node) })
+    // A removed node is sent no more entries, so it never applies its read index.
+    let removal = facts(cluster.leader.map { .notMember(node: read.node, viewer: $0) })
+    let start: [Claim] = [.notYet(subject: .read(number))] + removal + facts(ignored.map { .notMember(node: $0, viewer: read.node) })
     if let index = read.index {
       let applied: LogIndex = cluster.node(read.node)?.application.appliedIndex ?? 0
       return start + [.readAwaitsApply(read: number, node: read.node, index: index, applied: applied)] + facts(.noLeader)
@@ -60,7 +62,8 @@ struct ReadQuestion: Question {
           + cluster.faults(on: Link(from: replica.leader, to: read.node), [.readIndexResponse])
       } ?? []
     return start + [.readDropped(read: number, retryTicks: cluster.settings.electionTicks)]
-      + facts(.notMember(node: read.node, viewer: read.node), cluster.leader == nil ? .noLeader : .knowsNoLeader(node: read.node))
+      + (removal.isEmpty ? facts(.notMember(node: read.node, viewer: read.node)) : [])
+      + facts(cluster.leader == nil ? .noLeader : .knowsNoLeader(node: read.node))
       + claims(link)
   }
 

@@ -10,26 +10,40 @@ enum EntryFate: Hashable, Sendable {
   case kept
   /// These voters elect a leader without it. The commands hold that election, and commit another entry at the index.
   case lost(candidate: NodeID, voters: [NodeID], commands: [String])
+  /// Neither could be shown. An election that could not be tried is no evidence that the entry is safe.
+  case unknown(reason: String)
 
-  /// Returns nil if no election can be tried, or if a leader without the entry could not be made to replace it.
-  init?(of entry: Entry, in cluster: Cluster) {
-    guard !cluster.isTooBusyToSearch, !cluster.nodes.contains(where: { $0.isUnknown }) else { return nil }
-    let start = StagedElection(preparing: cluster)
-    var isKept: Bool?
-    for ballot in start.ballots {
-      var election = start
-      guard election.elect(ballot) else { continue }
-      if election.state.node(ballot.candidate).map({ cluster.isInLog(entry, of: $0) }) == true {
-        isKept = isKept ?? true
-      } else if election.replace(entry, at: ballot.candidate) {
-        self = .lost(candidate: ballot.candidate, voters: ballot.voters, commands: election.commands)
-        return
-      } else {
-        isKept = false
-      }
+  init(of entry: Entry, in cluster: Cluster) {
+    if cluster.isTooBusyToSearch {
+      self = .unknown(reason: "too many messages are in flight to try every election")
+    } else if let node = cluster.nodes.first(where: { $0.isUnknown }) {
+      self = .unknown(reason: "no recording covers \(nodeName(node.id))")
+    } else {
+      self = Self.holdingElections(about: entry, from: Takeover(preparing: cluster))
     }
-    guard isKept == true else { return nil }
-    self = .kept
+  }
+
+  private static func holdingElections(about entry: Entry, from start: Takeover) -> EntryFate {
+    var hasWinner = false
+    var doubt: String?
+    for ballot in start.ballots {
+      var takeover = start
+      do {
+        guard try takeover.elect(ballot) else { continue }
+      } catch {
+        doubt = doubt ?? "`\(ballot.command)` could not be tried (\(error.message))"
+        continue
+      }
+      hasWinner = true
+      if takeover.state.node(ballot.candidate).map({ start.state.isInLog(entry, of: $0) }) == true { continue }
+      if takeover.replace(entry, after: ballot) {
+        return .lost(candidate: ballot.candidate, voters: ballot.voters, commands: takeover.commands)
+      }
+      let election = "\(nodeNames(ballot.voters)) can elect \(nodeName(ballot.candidate))"
+      doubt = "\(election) without it, but the search found no way to commit another entry there"
+    }
+    if let doubt { return .unknown(reason: doubt) }
+    return hasWinner ? .kept : .unknown(reason: "no node can win an election with the present logs")
   }
 }
 

@@ -1,0 +1,218 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TerminalUI
+import TextFormats
+
+/// Lists every election that the present logs allow, with what its winner would keep, and holds the one that the user chooses.
+struct ForecastOverlay: Component {
+  static let place: String = "the forecast"
+  static let allKeyHints: [KeyHintSpec] =
+    [
+      KeyHintSpec(.choose, label: "hold it"), KeyHintSpec.rows("select"), KeyHintSpec(fixed: "1-9", label: "candidate, then voters"),
+      KeyHintSpec(.columnLeft, .columnRight, label: "index"), KeyHintSpec(.pageDown, label: "all quorums"),
+      KeyHintSpec(.nextPane, label: "past elections"),
+    ] + KeyHintSpec.close(openedBy: .recovery)
+
+  /// The elections to hold between two frames. Five nodes have 30, so they never wait.
+  static let ballotsPerFrame: Int = 40
+  /// More quorums than this are grouped by outcome.
+  private static let listedCountMax: Int = 4
+  /// The list of winners makes do with few rows, because it cannot be read without the logs.
+  private static let winnersHeight: Int = 12
+
+  let backdrop: Backdrop = .logs
+  private var forecast: ElectionForecast
+  private let hasHistory: Bool
+  /// The open index that is shown. Nil if the table lists winners instead.
+  private var position: Int?
+  /// A position in the forecast's rows. Nil if no election fits the typed nodes.
+  private var selected: Int?
+  /// The nodes that the user has named: the candidate, and then voters.
+  private var typed: [NodeID] = []
+  private var preferredCandidate: NodeID?
+  private var listsEveryQuorum: Bool = false
+  private var groups: [ElectionForecast.Group] = []
+  private var firstLine: Int = 0
+
+  /// - Parameter candidate: The node to offer as the winner, where there is a choice.
+  init(of cluster: Cluster, candidate: NodeID? = nil) {
+    forecast = ElectionForecast(of: cluster)
+    hasHistory = !cluster.elections.elections.isEmpty
+    preferredCandidate = candidate
+    _ = elapse(milliseconds: 0)
+    if forecast.ballotCount == 0 { start() }
+  }
+
+  var keyHints: [KeyHintSpec] {
+    guard forecast.isComplete else { return KeyHintSpec.close("cancel", openedBy: .recovery) }
+    return Self.allKeyHints.compactMap { hint in
+      switch hint.actions.first {
+      case .columnLeft?: position != nil && forecast.indexes.count > 1 ? hint : nil
+      case .pageDown?: listsEveryQuorum ? KeyHintSpec(.pageDown, label: "group") : hint
+      case .nextPane?: hasHistory ? hint : nil
+      default: hint
+      }
+    }
+  }
+
+  var wakeAfterMilliseconds: Int? { forecast.isComplete ? nil : 1 }
+
+  mutating func elapse(milliseconds: Int) -> Bool {
+    if forecast.isComplete { return false }
+    forecast.advance(by: Self.ballotsPerFrame)
+    if forecast.isComplete { start() }
+    return true
+  }
+
+  /// Opens on the first index at which the voters make a difference.
+  private mutating func start() {
+    if forecast.isFastPath && !forecast.indexes.isEmpty {
+      position = forecast.indexes.indices.first { place in Set(forecast.rows.map { $0.outcome.choices[place].kept }).count > 1 } ?? 0
+    }
+    regroup()
+    select(group: 0)
+  }
+
+  private mutating func regroup() {
+    let listedCountMax = position == nil ? 0 : Self.listedCountMax
+    groups = forecast.groups(at: position, listingUpTo: listsEveryQuorum ? .max : listedCountMax)
+  }
+
+  private var selectedGroup: Int? { groups.firstIndex { $0.rows.contains { $0 == selected } } }
+
+  private var ballot: Ballot? {
+    if let selected { return forecast.rows[selected].ballot }
+    return typed.first.map { Ballot(candidate: $0, supporters: Array(typed.dropFirst())) }
+  }
+
+  private mutating func select(group number: Int) {
+    typed = []
+    guard !groups.isEmpty else { return }
+    let rows = groups[min(max(number, 0), groups.count - 1)].rows
+    selected = rows.first { forecast.rows[$0].ballot.candidate == preferredCandidate } ?? rows[0]
+  }
+
+  /// Adds a node to those that the user has named, or takes it out. After a whole quorum, the next node is a new candidate.
+  private mutating func type(_ node: NodeID) {
+    guard forecast.nodeIDs.contains(node) else { return }
+    if selected != nil && typed.count == ballot?.voters.count { typed = [] }
+    typed = typed.contains(node) ? typed.filter { $0 != node } : typed + [node]
+    selectTyped()
+  }
+
+  /// Selects an election with the typed nodes, and keeps the selected voters if they fit.
+  private mutating func selectTyped() {
+    guard let candidate = typed.first else { return select(group: selectedGroup ?? 0) }
+    preferredCandidate = candidate
+    let fitting = forecast.rows.indices.filter { row in
+      forecast.rows[row].ballot.candidate == candidate && typed.allSatisfy(forecast.rows[row].outcome.voters.contains)
+    }
+    let voters = ballot?.voters
+    let exact = fitting.first { forecast.rows[$0].outcome.voters.count == typed.count }
+    selected = exact ?? fitting.first { forecast.rows[$0].outcome.voters == voters } ?? fitting.first
+  }
+
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    guard forecast.isComplete else { return press.closing }
+    if let digit = press.digit {
+      type(NodeID(digit))
+      return []
+    }
+    if press.key == .backspace {
+      typed = typed.dropLast()
+      selectTyped()
+      return []
+    }
+    switch press.action {
+    case .rowDown: select(group: selectedGroup.map { $0 + 1 } ?? 0)
+    case .rowUp: select(group: selectedGroup.map { $0 - 1 } ?? 0)
+    case .columnLeft: position = position.map { max($0 - 1, 0) }
+    case .columnRight: position = position.map { min($0 + 1, forecast.indexes.count - 1) }
+    case .pageDown: listsEveryQuorum.toggle()
+    case .nextPane: return context.source.run.map { [.close, .open(RecoveryOverlay(latestIn: $0))] }
+    case .choose: return holding
+    default: return press.closing
+    }
+    regroup()
+    return []
+  }
+
+  private var holding: [ScreenAction] { ballot.map { [.close, .holdElection(forecast.commands(for: $0))] } ?? [] }
+
+  /// A click selects a row, and a second one holds its election.
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
+    guard forecast.isComplete else { return [] }
+    switch target {
+    case .choice(let group) where group == selectedGroup: return holding
+    case .choice(let group): select(group: group)
+    case .node(let node), .cell(let node, _): type(node)
+    default: break
+    }
+    return []
+  }
+
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    guard forecast.isComplete else {
+      canvas.dock = nil
+      let text = "Holding every possible election: \(forecast.doneCount) of \(forecast.ballotCount)"
+      let room = canvas.box("Forecast", keyHints, width: text.columns + 8, height: 3)
+      return canvas.write(StyledText(text), row: 0, in: room)
+    }
+    canvas.dockBelowLogs(height: position == nil ? Self.winnersHeight : .max, context)
+    let count = position.flatMap {
+      forecast.indexes.count > 1 ? " (\($0 + 1) of \(forecast.indexes.count + forecast.omittedIndexCount))" : nil
+    }
+    let room = canvas.box(forecast.question(at: position) + (count ?? ""), frameHints, width: rect.width, height: rect.height)
+    let text = ReasonText(glyphs: canvas.glyphs, width: max(room.width, 1))
+    let table = ForecastTable(forecast, groups: groups, at: position, selected: selected, width: room.width, context)
+    let answer = forecast.answer(at: position)
+    var top = text.wrap(StyledText(answer.lead, .title, .bold) + StyledText(" " + answer.detail))
+    var bottom = footer.flatMap(text.wrap)
+    if top.count + table.header.count + table.lines.count + bottom.count + 2 <= room.height {
+      top.append(StyledText())
+      bottom.insert(StyledText(), at: 0)
+    }
+    top += table.header
+    for (row, line) in top.enumerated() { canvas.write(line, row: row, in: room) }
+    let body = room.rows(top.count, count: max(min(room.height - top.count - bottom.count, table.lines.count), 0))
+    drawLines(of: table, in: body, on: &canvas)
+    for (row, line) in bottom.enumerated() { canvas.write(line, row: top.count + body.height + row, in: room) }
+  }
+
+  /// The keys that the key bar has no room for at 80 columns.
+  private var frameHints: [KeyHintSpec] {
+    keyHints.filter { hint in hint.actions.contains { [.pageDown, .nextPane, .close].contains($0) } }
+  }
+
+  private mutating func drawLines(of table: ForecastTable, in body: Rect, on canvas: inout Canvas) {
+    let group = selectedGroup
+    let own = table.lines.indices.filter { group != nil && table.lines[$0].group == group }
+    if let first = own.first, let last = own.last { firstLine = max(min(firstLine, first - 1), last + 1 - body.height) }
+    firstLine = max(min(firstLine, table.lines.count - body.height), 0)
+    for (row, line) in table.lines.dropFirst(firstLine).prefix(body.height).enumerated() {
+      canvas.write(line.text, row: row, in: body)
+      if let group = line.group { canvas.hit(body.row(row), .choice(group)) }
+    }
+    canvas.drawMore(first: firstLine, count: table.lines.count, beside: body)
+  }
+
+  /// What the selected election would do, and its commands.
+  private var footer: [StyledText] {
+    guard let ballot else { return [] }
+    let commands = StyledText(forecast.commands(for: ballot).map { ":" + $0 }.joined(separator: "  "), .prompt)
+    guard let selected else { return [StyledText(obstacle(to: ballot), .warning), commands] }
+    let otherCount = selectedGroup.map { groups[$0].quorumCount - 1 } ?? 0
+    let others = StyledText(otherCount == 0 ? "" : "   (\(counted(otherCount, "more quorum ends", "more quorums end")) alike)", .dim)
+    guard position != nil else { return [commands + others] }
+    return [StyledText(forecast.rows[selected].outcome.summary(forecast.indexes, isPast: false)), commands + others]
+  }
+
+  private func obstacle(to ballot: Ballot) -> String {
+    let name = nodeName(ballot.candidate)
+    let opponents = forecast.opponents(of: ballot)
+    if !opponents.isEmpty { return "\(nodeNames(opponents)) would refuse \(name), whose log is less up to date." }
+    return forecast.winners.contains(ballot.candidate) ? "These nodes are no quorum that elects \(name)." : "\(name) cannot win."
+  }
+}

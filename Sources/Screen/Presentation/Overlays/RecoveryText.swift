@@ -1,0 +1,109 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSimulation
+import TerminalUI
+import TextFormats
+
+/// The text about one election: the verdict, then the reports at each index, and last the votes.
+struct RecoveryText {
+  private static let rowNameWidth: Int = 14
+
+  let report: RecoveryReport
+  /// Nil unless the election was won.
+  let verdict: RecoveryVerdict?
+  let width: Int
+  let context: RenderContext
+
+  var lines: [StyledText] {
+    guard let verdict else { return paragraph(StyledText(report.headline, .title, .bold)) + preview + [StyledText()] + votes }
+    var lines = paragraph(StyledText(verdict.headline, .title, .bold))
+    if let safety = verdict.safety, !safety.isSafe { lines += paragraph(StyledText(safety.text, .error, .bold)) }
+    // An index at which something was left behind is what the reader is looking for.
+    let contested = verdict.indexes.indices.filter { !verdict.valuesLeft(at: $0).isEmpty }
+    let recovered = verdict.indexes.indices.filter { !contested.contains($0) && verdict.outcome.choices[$0].usesReports }
+    for position in contested + recovered {
+      lines += [StyledText()] + table(at: position, of: verdict) + reasons(at: position, of: verdict)
+    }
+    if let safety = verdict.safety, safety.isSafe {
+      lines += [StyledText()] + paragraph(StyledText(context.ui.glyphs.check + " ", .success) + StyledText(safety.text), indent: 2)
+    }
+    if !context.ui.isInExercise && contested.isEmpty && recovered.isEmpty { lines += [StyledText()] + paragraph(stagingAdvice) }
+    return lines + [StyledText()] + votes
+  }
+
+  private var stagingAdvice: StyledText {
+    let keys = context.keys
+    let text =
+      "To stage a recovery, press \(keys.name(of: .propose)) and then Tab, which sends a value to chosen nodes only. "
+      + "Then crash the leader with \(keys.name(of: .killLeader)), and press \(keys.name(of: .recovery)) to choose the voters."
+    return StyledText(text, .explanation)
+  }
+
+  private func paragraph(_ text: StyledText, indent: Int = 0) -> [StyledText] {
+    context.ui.glyphs.show(text).wrapped(toColumns: max(width, 1), hangingIndent: indent)
+  }
+
+  private func table(at position: Int, of verdict: RecoveryVerdict) -> [StyledText] {
+    let open = verdict.indexes[position]
+    let nodes = verdict.nodeIDs
+    let voters = verdict.outcome.voters
+    let cells = HoldingCells(open, nodes: nodes, width: width - Self.rowNameWidth, view: context.cluster)
+    func row(_ name: String, _ role: StyleRole, _ cells: StyledText) -> StyledText {
+      StyledText(name.padded(toColumns: Self.rowNameWidth), role) + cells
+    }
+    var rows = [
+      row("index \(open.index)", .heading, cells.names),
+      row("voted", .text, cells.reports(of: voters, in: verdict.outcome.choices[position])),
+    ]
+    let others = nodes.filter { !voters.contains($0) }
+    if !others.isEmpty { rows.append(row("not counted", .dim, cells.holdings(of: others))) }
+    return rows
+  }
+
+  private func reasons(at position: Int, of verdict: RecoveryVerdict) -> [StyledText] {
+    var texts = [verdict.outcome.explanation(verdict.outcome.choices[position], at: verdict.indexes[position])]
+    for value in verdict.valuesLeft(at: position) {
+      // Naming the voters that would have kept the value would solve an exercise.
+      let rescue = context.ui.isInExercise ? nil : verdict.rescue(of: value, at: position)
+      texts.append(
+        [verdict.whereabouts(of: value, at: position), rescue, verdict.retry(of: value, at: position)].compactMap { $0 }.joined(
+          separator: " "))
+    }
+    return texts.flatMap { paragraph(StyledText($0), indent: 2) }
+  }
+
+  /// What a candidate would recover from the votes that it has so far.
+  private var preview: [StyledText] {
+    guard report.isRunning else { return [] }
+    return report.slots.flatMap { slot in
+      let value = EntryValue.quoted(tag: slot.choice.tag)
+      let holders = nodeNames(slot.choice.voters)
+      return paragraph(
+        StyledText("With only these votes it would keep \(value) at index \(slot.index), reported by \(holders)."), indent: 2)
+    }
+  }
+
+  private var votes: [StyledText] {
+    let hasQuorumSize = !report.isJoint && report.quorum > 0
+    let count = "\(report.grantCount)" + (hasQuorumSize ? " of \(report.quorum) needed" : "")
+    let isReached = hasQuorumSize ? report.grantCount >= report.quorum : report.wonByEvent != nil
+    let log = "   \(nodeName(report.candidate)) campaigned with a log up to index \(report.logEnd.index), term \(report.logEnd.term)"
+    var lines = [StyledText("votes  ", .dim) + StyledText(count, isReached ? .reached : .shortfall, .bold) + StyledText(log, .dim)]
+    lines += report.grants.map(line(of:))
+    for refusal in report.refusals {
+      let message = refusal.message.map { "   message \($0), event \(refusal.event)" } ?? ", event \(refusal.event)"
+      lines.append(StyledText("  \(nodeName(refusal.voter))  rejects\(message)", .messageLost))
+    }
+    return lines.flatMap { paragraph($0, indent: 6) }
+  }
+
+  private func line(of grant: RecoveryReport.Grant) -> StyledText {
+    var parts = grant.messages.isEmpty ? ["own vote"] : grant.messages.map { "message \($0)" }
+    if grant.isEventKnown { parts.append("event \(grant.event)") }
+    // The candidate's own entries are known only as far as they were recovered.
+    if report.isFastPath && !grant.messages.isEmpty { parts.append("reports \(counted(grant.reportedCount, "entry", "entries"))") }
+    if grant.isLate { parts.append("too late to count") }
+    return StyledText("  \(nodeName(grant.voter))  " + parts.joined(separator: ", "), grant.isLate ? .dim : .text)
+  }
+}

@@ -1,0 +1,191 @@
+import Raft
+import RaftSession
+import RaftSimulation
+import TestSupport
+import Testing
+
+@testable import RaftExplanation
+
+/// Holds elections one message at a time, without the code that stages them.
+private struct ElectionWitness {
+  struct Result {
+    var voters: [NodeID]
+    var winner: SimulatedNode
+    var reports: [NodeID: [Entry]]
+  }
+
+  private var start: Cluster
+
+  init(_ cluster: Cluster) {
+    start = cluster
+    for node in cluster.nodes where node.raft?.role == .leader || node.crashPoint != nil { start.apply(.crash(node.id, .now)) }
+    start.apply(.heal)
+    for id in cluster.nodes.map(\.id) {
+      for input in [Input.restart(id), .stallDisk(id, false), .holdApplication(id, false)] { start.apply(input) }
+      Self.write(&start)
+      while start.running(id)?.replica.voteBlockingTicks ?? 0 > 0 && start.running(id)?.role != .leader { start.apply(.tick(id)) }
+    }
+    Self.write(&start)
+    for item in start.network.messages { start.apply(.drop(item.number)) }
+  }
+
+  var hasJointConfiguration: Bool { start.nodes.contains { $0.raft?.replica.tracker.config.voters.isJoint == true } }
+
+  private static func write(_ state: inout Cluster) {
+    while let node = state.nodes.first(where: \.isWriting) { state.apply(.persist(node.id)) }
+  }
+
+  /// The result for each candidate and set of counted voters. It tries every set of nodes, with each of them replying last.
+  var results: [[NodeID]: Result] {
+    var results: [[NodeID]: Result] = [:]
+    let ids = start.nodes.map(\.id)
+    for candidate in ids {
+      for others in ids.filter({ $0 != candidate }).reduce([[NodeID]()], { sets, id in sets + sets.map { $0 + [id] } }) {
+        for last in hasJointConfiguration && !others.isEmpty ? others : [candidate] {
+          if let result = elect(candidate, among: others, last: last) { results[[candidate] + result.voters] = result }
+        }
+      }
+    }
+    return results
+  }
+
+  private func elect(_ candidate: NodeID, among others: [NodeID], last: NodeID) -> Result? {
+    var state = start
+    var reports: [NodeID: [Entry]] = [:]
+    let highestTerm = (others + [candidate]).compactMap { state.running($0)?.term }.max() ?? 0
+    while let term = state.running(candidate)?.term, term <= highestTerm, state.running(candidate)?.role != .leader {
+      state.apply(.campaign(candidate))
+      reports = [candidate: state.node(candidate)?.slotEntries ?? []]
+      Self.write(&state)
+      while state.running(candidate)?.role != .leader {
+        let messages = state.network.messages.filter { item in
+          [.preVote, .preVoteResponse, .vote, .voteResponse].contains(item.message.kind)
+            && (others.contains(item.sender) || others.contains(item.message.to))
+        }
+        guard let next = messages.first(where: { $0.sender != last }) ?? messages.first else { break }
+        // Only a term that is new to every node lets all of them vote.
+        if next.message.kind == .vote && next.message.term <= highestTerm {
+          state.apply(.drop(next.number))
+          continue
+        }
+        if next.message.kind == .voteResponse { reports[next.sender, default: []] += next.message.entries }
+        state.apply(.deliver(next.number))
+        if state.running(candidate)?.role != .leader { Self.write(&state) }
+      }
+      if state.running(candidate)?.term == term { break }
+    }
+    guard state.running(candidate)?.role == .leader, let winner = state.node(candidate) else { return nil }
+    let grants = state.elections.elections.last { $0.candidate == candidate }?.grants ?? []
+    return Result(voters: Set(grants + [candidate]).sorted(), winner: winner, reports: reports)
+  }
+}
+
+@Suite("The forecast of elections") struct ElectionForecastTests {
+  private static let contest = "campaign 1\nsettle\npropose 2 x to 3\npropose 4 y to none\ncrash 1"
+
+  private func given(_ cluster: String, _ logs: [String]) throws -> ElectionForecast {
+    let lines = ["cluster nodes=\(logs.count) \(cluster)"] + logs.enumerated().map { "given log \($0 + 1) \($1)" }
+    return ElectionForecast(completing: Cluster(settings: try Scenario.parse(lines.joined(separator: "\n"), file: "f").settings))
+  }
+
+  private func verdict(_ story: Story) throws -> RecoveryVerdict {
+    let report = try #require(story.run.recovery())
+    var verdict = try #require(RecoveryVerdict(of: report, in: story.run))
+    verdict.alternatives?.advance(by: .max)
+    return verdict
+  }
+
+  @Test func listsEveryQuorumOfAContest() throws {
+    let lines = ElectionForecast(completing: try Story("nodes=5 fast", Self.contest).run.cluster).lines
+    #expect(lines[1] == "It depends on the voters. Nothing is committed there yet.")
+    #expect(lines.count { $0.hasPrefix("  ") } == 10)
+    #expect(lines.contains("  S2, S3 and S5 elect S2, S3 or S5, which keeps ‘x’ (must: 2 of 3 report it). Reports: S2 ‘x’, S3 ‘x’"))
+    #expect(lines.contains { $0.hasPrefix("  S3, S4 and S5 elect S3, S4 or S5, which keeps ‘x’ (may: a tie with y)") })
+    #expect(lines.drop { $0 != "If S1 restarts:" }.contains { $0.hasPrefix("  S1, S4 and S5 elect S1, S4 or S5, which keeps ‘y’") })
+  }
+
+  @Test func answersFigure7() throws {
+    let shared = "t1 t1 t1 t4 t4 t5 t5 t6 t6"
+    let logs = [
+      shared + " t6", shared, "t1 t1 t1 t4", shared + " t6 t6", shared + " t6 t7 t7", "t1 t1 t1 t4 t4 t4 t4",
+      "t1 t1 t1 t2 t2 t2 t3 t3 t3 t3 t3",
+    ]
+    let forecast = try given("classic", logs)
+    #expect(forecast.winners == [1, 2, 4, 5])
+    #expect(forecast.losers == [3, 6, 7])
+    let row = try #require(forecast.rows.first { $0.ballot.candidate == 5 })
+    #expect(row.outcome.overwrites(forecast.indexes) == "t6 at index 11 on S4; indexes 6–7 on S6; indexes 4–11 on S7")
+  }
+
+  @Test func saysWhenACommitWouldBeLost() throws {
+    let fastCommit = "campaign 1\nsettle\npropose 2 x to 1 3 4\ndeliver all MsgFastVote"
+    let sound = ElectionForecast(completing: try Story("nodes=5 fast", fastCommit).run.cluster)
+    #expect(sound.question(at: 0) == "If S1 crashed now, what would the next leader keep at index 2?")
+    #expect(sound.answer(at: 0).text == "Every possible winner must keep ‘x’. It is committed.")
+    let broken = ElectionForecast(completing: try Story("nodes=5 fast break=M8", fastCommit).run.cluster)
+    #expect(broken.answer(at: 0).detail == "‘x’ is committed, so losing it would violate safety.")
+  }
+
+  @Test func verdictNamesWhatWasLeftBehind() throws {
+    let verdict = try verdict(Story("nodes=5 fast", Self.contest + "\nrestart 1\ncampaign 4 with 1 5"))
+    #expect(verdict.headline == "S4 kept ‘y’ at index 2, and left ‘x’ behind.")
+    #expect(verdict.whereabouts(of: 0, at: 0) == "‘x’ was on S2 and S3, whose votes were not counted.")
+    #expect(verdict.rescue(of: 0, at: 0) == "With S2 or S3 among the voters, S4 would have kept it.")
+    #expect(verdict.safety?.isSafe == true)
+  }
+
+  @Test func verdictSaysHowATieWasBroken() throws {
+    let verdict = try verdict(Story("nodes=5 fast", Self.contest + "\ncampaign 4 with 3 5"))
+    let text = verdict.outcome.explanation(verdict.outcome.choices[0], at: verdict.indexes[0])
+    #expect(text.hasPrefix("‘x’ tied with ‘y’"))
+    #expect(text.hasSuffix("S2 before S4."))
+  }
+
+  /// `FASTRAFT_SEEDS=170` makes it 2,040 states.
+  @Test("Every row equals an election held message by message, and none is missing", arguments: RandomRun.Kind.allCases)
+  func random(kind: RandomRun.Kind) throws {
+    var rowCount = 0
+    var jointCount = 0
+    for seed in Seeds.range(usual: 8, sample: kind == .joint ? 6 : 2) {
+      var random = RandomRun(kind, seed: seed)
+      for _ in 0..<25 + seed * 37 % 110 { random.step() }
+      let forecast = ElectionForecast(completing: random.run.cluster)
+      let witness = ElectionWitness(random.run.cluster)
+      let results = witness.results
+      let keys = forecast.rows.map { [$0.ballot.candidate] + $0.outcome.voters }
+      #expect(Set(keys) == Set(results.keys), "seed \(seed)")
+      #expect(forecast.untried.map(\.reason) == [], "seed \(seed)")
+      for (key, row) in zip(keys, forecast.rows) {
+        guard let result = results[key] else { continue }
+        #expect(differences(row, in: forecast, from: result) == [], "seed \(seed): \(row.ballot.command)")
+        var run = random.run
+        for command in forecast.commands(for: row.ballot) { try run.perform(line: command) }
+        let log = run.cluster.node(row.ballot.candidate)?.logEntries(from: result.winner.firstLogIndex).map(\.data)
+        #expect(run.cluster.running(row.ballot.candidate)?.role == .leader, "seed \(seed): \(row.ballot.command)")
+        #expect(log == result.winner.logEntries(from: 1).map(\.data), "seed \(seed): \(row.ballot.command)")
+      }
+      rowCount += keys.count
+      jointCount += witness.hasJointConfiguration ? 1 : 0
+    }
+    #expect(rowCount > 0)
+    if kind == .joint { #expect(jointCount > 0) }
+  }
+
+  private func differences(_ row: ElectionForecast.Row, in forecast: ElectionForecast, from result: ElectionWitness.Result) -> [String] {
+    var differences: [String] = []
+    let noopIndex = result.winner.raft?.replica.leadership.map { forecast.isFastPath ? $0.fast.noop : result.winner.lastLogIndex } ?? 0
+    for (open, choice) in zip(forecast.indexes, row.outcome.choices) where open.index >= result.winner.firstLogIndex {
+      let kept = open.index < noopIndex ? result.winner.logEntry(at: open.index) : nil
+      let predicted = choice.kept.map { open.values[$0].entry }
+      if predicted?.data != kept?.data || predicted?.content != kept?.content { differences.append("entry \(open.index)") }
+      guard choice.usesReports else { continue }
+      let reports = result.voters.map { voter in result.reports[voter]?.first { $0.index == open.index }?.content }
+      if reports != result.voters.map({ choice.reports[$0].map { open.values[$0].entry.content } }) {
+        differences.append("reports \(open.index)")
+      }
+      let hasMajority = kept != nil && 2 * reports.count { $0 == kept?.content } > reports.count
+      if choice.isForced != hasMajority { differences.append("must \(open.index)") }
+    }
+    return differences
+  }
+}

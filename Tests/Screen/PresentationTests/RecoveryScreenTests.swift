@@ -1,0 +1,121 @@
+import Raft
+import RaftSession
+import RaftSimulation
+import TerminalUI
+import Testing
+
+@testable import Presentation
+
+@Suite("Staging a recovery on the screen") struct RecoveryScreenTests {
+  private func small(_ driver: ScreenDriver) -> String { driver.picture(80, 24) }
+
+  /// S2 and S3 hold x, S4 holds y, and the leader is down.
+  private func contest(nodes: Int = 5) throws -> ScreenDriver {
+    let driver = try ScreenDriver(nodes: nodes)
+    for line in ["propose 2 x to 3", "propose 4 y to none", "crash 1"] { driver.command(line) }
+    return driver
+  }
+
+  private func click(_ text: String, in driver: ScreenDriver) throws {
+    let rows = driver.picture(120, 36).split(separator: "\n", omittingEmptySubsequences: false)
+    let y = try #require(rows.lastIndex { $0.contains(text) })
+    let x = rows[y].distance(from: rows[y].startIndex, to: try #require(rows[y].firstRange(of: text)).lowerBound)
+    driver.press(.mouse(MouseEvent(.press(.left), at: Point(x: x, y: y))))
+  }
+
+  @Test(arguments: [("435", "S4 kept ‘x’ at index 2."), ("415", "S4 left ‘x’ at index 2 behind.")])
+  func tenKeysStageARecovery(voters: String, verdict: String) throws {
+    let driver = ScreenDriver.opening()
+    driver.type("p")
+    #expect(small(driver).contains("Tab send to chosen nodes only"))
+    driver.press(.tab)
+    driver.type("3\nKR\(voters)\n")
+    #expect(small(driver).contains(verdict))
+    #expect(driver.application.run.cluster.leader == 4)
+  }
+
+  @Test func theVerdictOfAContestFitsASmallScreen() throws {
+    let driver = try contest()
+    driver.type("R415\n")
+    for text in ["S4 kept ‘y’ at index 2, and left ‘x’ behind.", "the only value reported", "With S2 or S3", "No committed entry is lost"] {
+      #expect(small(driver).contains(text), "\(small(driver))")
+    }
+  }
+
+  @Test func otherVotersAreTriedOnANewBranch() throws {
+    let driver = try contest()
+    driver.type("R415\n\n")
+    #expect(driver.application.topOverlayName == ForecastOverlay.place)
+    driver.type("523\n")
+    #expect(small(driver).contains("S5 kept ‘x’"))
+    #expect(driver.application.run.branches.count == 2)
+  }
+
+  @Test(arguments: ["R415\nq", "4&35\nq", ":propose 4 z to 5\n"]) func oneUndoTakesItBack(keys: String) throws {
+    let driver = try contest()
+    let cursor = driver.application.run.cursor
+    driver.type(keys)
+    #expect(driver.application.run.cursor > cursor + 1)
+    driver.type("u")
+    #expect(driver.application.run.cursor == cursor)
+  }
+
+  @Test func aLeaderIsAssumedToCrash() throws {
+    let driver = try ScreenDriver()
+    driver.command("propose 2 x to 3")
+    driver.type("R")
+    driver.press(.tab)
+    #expect(small(driver).contains("If S1 crashed now"))
+    #expect(driver.application.run.cluster.leader == 1)
+    driver.type("\n")
+    #expect(driver.application.run.cluster.node(1)?.isAlive == false)
+  }
+
+  @Test func nineNodesShowProgressAndFitASmallScreen() throws {
+    let driver = try contest(nodes: 9)
+    driver.type("R")
+    #expect(small(driver).contains("40 of 630"))
+    let cancelled = ScreenDriver(driver.application)
+    cancelled.press(.escape)
+    #expect(cancelled.application.topOverlayName == nil)
+    driver.wait(100)
+    for text in ["It depends on the voters.", "if S1 restarts", "S9", ":campaign"] {
+      #expect(small(driver).contains(text), "\(small(driver))")
+    }
+  }
+
+  @Test func aCandidateThatWouldBeRefusedIsToldWhy() throws {
+    let driver = try ScreenDriver(isFast: false)
+    for line in ["propose 1 x to 2", "crash 1"] { driver.command(line) }
+    driver.type("R")
+    #expect(small(driver).contains("x at index 2 on S1 and S2"))
+    driver.type("32")
+    #expect(small(driver).contains("S2 would refuse S3"))
+  }
+
+  @Test func theMouseChoosesVotersAndRows() throws {
+    let driver = try contest()
+    driver.type("&")
+    try click("S4", in: driver)
+    try click("S5", in: driver)
+    driver.type("\n")
+    #expect(driver.application.run.cluster.elections.elections.last?.grants == [2, 4, 5])
+    driver.type("\n")
+    try click("3 4 5", in: driver)
+    try click("3 4 5", in: driver)
+    #expect(driver.application.run.cluster.elections.elections.last?.grants.sorted() == [3, 4, 5])
+  }
+
+  @Test func anExerciseCannotBeStaged() throws {
+    let driver = try ScreenDriver()
+    driver.command("lesson recover-a-value")
+    let eventCount = driver.application.run.eventCount
+    driver.command("campaign 2 with 4 5")
+    #expect(driver.shows("In an exercise"))
+    #expect(driver.application.run.eventCount == eventCount)
+    for key in ["R", "&"] {
+      driver.type(key)
+      #expect(driver.application.topOverlayName == nil)
+    }
+  }
+}
