@@ -183,6 +183,7 @@ let testTargets: [Target] = [
     swiftSettings: strict),
   Layer.analysis.tests("ClusterViewTests", ["ClusterView"]),
   Layer.apps.tests("FastraftTests", ["fastraft", "fuzz-inputs", "screen-monkey", "terminal-probe", "TestSupport"]),
+  Layer.analysis.tests("ClusterViewBuilderTests", ["ClusterViewBuilder", "TestSupport"]),
   Layer.analysis.tests("LatencyTablesTests", ["LatencyTables", "RaftSession"]),
   Layer.analysis.tests("RacesTests", ["Races", "TestSupport"]),
   Layer.apps.tests("NcursesTerminalTests", ["NcursesTerminal"]),

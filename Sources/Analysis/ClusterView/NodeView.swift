@@ -53,6 +53,7 @@ public struct NodeView: Hashable, Sendable {
   public var timer: Timer?
   /// Set for every follower of a running leader.
   public var progress: Progress?
+  public var client: ClientView?
   /// The node's log, with one cell per element of `ClusterView.columns`. For a crashed node, this is the log on its disk.
   public var cells: [LogCell] = []
   /// The writes that are waiting for a slow disk, oldest first.
@@ -80,8 +81,9 @@ public struct LogColumn: Hashable, Sendable {
   public var index: LogIndex
   /// The track on which this index was first committed, or nil if it is uncommitted.
   public var track: Track?
-  /// The number of message delays (network hops) from the proposal to the commit, or nil if no single chain of messages led from one to the
-  /// other.
+  /// Whether the value had lost an earlier index, so that its track says little about how long it took.
+  public var isRetried: Bool = false
+  /// The number of message delays (network hops) from the proposal to the commit, if it is known.
   public var delays: Int?
 
   public init(index: LogIndex) { self.index = index }

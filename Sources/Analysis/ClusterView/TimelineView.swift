@@ -2,6 +2,7 @@
 public struct TimelineView: Hashable, Sendable {
   public enum Kind: Hashable, Sendable {
     case violation, election, fault, heal, fastCommit, classicCommit, membership, recovery, snapshot, decision
+    case replacement, directCommit
 
     /// The milestone's priority. If several milestones fall in the same column of the timeline, the most important one is shown.
     @inlinable
@@ -10,8 +11,8 @@ public struct TimelineView: Hashable, Sendable {
       case .violation: 4
       case .election, .fault, .heal: 3
       case .fastCommit, .classicCommit, .membership: 2
-      case .recovery, .snapshot: 1
-      case .decision: 0
+      case .recovery, .snapshot, .directCommit: 1
+      case .decision, .replacement: 0
       }
     }
   }

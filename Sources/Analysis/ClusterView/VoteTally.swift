@@ -9,6 +9,8 @@ public struct VoteTally: Hashable, Sendable {
     /// The vote of the node that counts, for which no message is sent.
     case own
     case inFlight
+    /// The node has the value, but no leader is counting.
+    case holding
     case refused
     /// The voter is down or cut off.
     case unreachable
@@ -31,7 +33,7 @@ public struct VoteTally: Hashable, Sendable {
       self.marks = marks
     }
 
-    public var count: Int { marks.values.count { $0 == .counted || $0 == .own } }
+    public var count: Int { marks.values.count { $0 == .counted || $0 == .own || $0 == .holding } }
   }
 
   public struct Threshold: Hashable, Sendable {
@@ -74,6 +76,8 @@ public struct VoteTally: Hashable, Sendable {
   public var outcome: Outcome = .open
   /// An explanation of the numbers, such as why an entry has enough copies but is not committed.
   public var note: String?
+  /// Why there can be, or was, no fast commit, in a few words.
+  public var obstacle: String?
   /// The proposer that keeps this tally for a direct commit. Nil if a leader or a candidate keeps it.
   public var proposer: NodeID?
 

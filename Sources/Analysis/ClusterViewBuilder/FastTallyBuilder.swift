@@ -71,7 +71,8 @@ struct FastTallyBuilder {
         VoteTally.Threshold(record.voteCount, of: record.classicQuorum, "vote", to: "choose a value", isReached: canChoose)
       ]
     }
-    if isOpen && !hasFastQuorum && !isSplit {
+    if isOpen && !hasFastQuorum { tally.obstacle = obstacle(to: record, isSplit: isSplit) }
+    if isOpen && !hasFastQuorum && tally.obstacle == nil {
       let count: Int =
         (decided == nil ? record.candidates.first : record.candidates.first { $0.content == decided })?.voters.count ?? 0
       tally.thresholds.append(
@@ -79,11 +80,28 @@ struct FastTallyBuilder {
     }
     let notes: [String] = [
       decided.map(explainer.tag).map { "the leader chose \($0 == EntryValue.noop.tag ? "no-op" : values.label($0))" },
-      isOpen && isSplit ? "the votes are too split to commit fast" : nil,
       hasFastQuorum && record.index > leader.log.knownCommit + 1 ? "index \(leader.log.knownCommit + 1) has to commit first" : nil,
     ].compactMap { $0 }
     tally.note = notes.isEmpty ? nil : notes.joined(separator: "; ")
     return tally
+  }
+
+  /// Says why no value can reach a fast quorum any more, if none can.
+  private func obstacle(to record: FastTally, isSplit: Bool) -> String? {
+    if isSplit { return "too split to commit fast" }
+    let voted = record.candidates.flatMap { $0.voters }
+    let absent = leader.tracker.config.voters.incoming.voters.ids.filter {
+      !voted.contains($0) && cluster.isUnreachable($0, from: leader.id)
+    }
+    let presentCount = leader.tracker.config.voters.incoming.voters.count - absent.count
+    if presentCount < record.fastQuorum {
+      let state = absent.allSatisfy { cluster.running($0) == nil } ? "up" : "in reach"
+      return "fast needs \(record.fastQuorum); \(presentCount) \(presentCount == 1 ? "is" : "are") \(state)"
+    }
+    // The leader supports whichever value it chooses.
+    let opponentCounts = record.candidates.map { candidate in voted.count { $0 != leader.id && !candidate.voters.contains($0) } }
+    let isOutOfReach = presentCount - (opponentCounts.min() ?? 0) < record.fastQuorum
+    return isOutOfReach ? "too split to commit fast" : nil
   }
 
   /// The values with counted votes, followed by those that have only votes in flight. Only a voter's first vote counts.

@@ -9,6 +9,8 @@ struct HeadlineBuilder {
   let cluster: Cluster
   let view: ClusterView
   let record: EventRecord
+  /// False if later events have happened, so that who knows what may have changed.
+  let isCurrent: Bool
   /// Returns the event's lines in the event log.
   let lines: () -> [EventLine]
 
@@ -26,7 +28,7 @@ struct HeadlineBuilder {
     for fact in record.facts.reversed() {
       if let headline = headline(for: fact) { return headline }
     }
-    return first(decisive) ?? first(routine)
+    return first(setback) ?? answer ?? first(decisive) ?? first(routine)
   }
 
   private func first(_ describe: (NodeID, Decision) -> Headline?) -> Headline? {
@@ -46,13 +48,27 @@ struct HeadlineBuilder {
       let quorum: String = isFast ? "a fast quorum" : "a majority"
       sentences.append(half.voters.count == 1 ? "There is only one voter." : "\(holders(half)) have it; \(quorum) is \(size).")
     }
-    if let delays = commit.delaysAtLeader {
-      let savesOne: Bool = isFast && delays == 2 && commit.request?.client != commit.committedBy
-      sentences.append("That took \(counted(delays, "message delay"))" + (savesOne ? "; classic Raft needs 3." : "."))
+    let request = request(at: commit.index, among: record.committedRequests)
+    let delays = request?.commit?.path.count ?? commit.delaysAtLeader
+    let savesOne: Bool = isFast && delays == 2 && commit.request?.client != commit.committedBy
+    if savesOne { sentences.insert("Classic Raft needs 3.", at: 0) }
+    if request?.answer != nil { sentences.append("It answers its client at once.") }
+    if isCurrent && commit.delaysAtNodes.count == 1 && view.nodes.count > 1 { sentences.append("Only \(name) knows about the commit.") }
+    let cost = Self.after(delays)
+    let detour = request.flatMap { ResultBuilder(cluster: cluster, request: $0).detour.last }
+    var lead = "\(name) commits \(value)"
+    if let detour {
+      lead += cost + (cluster.settings.fastPath && !isFast ? ", not fast: " : ": ") + detour
+    } else {
+      lead += (cluster.settings.fastPath ? " on the \(isFast ? "fast" : "classic") track" : " at index \(commit.index)") + cost
     }
-    if commit.delaysAtNodes.count == 1 && view.nodes.count > 1 { sentences.append("Only \(name) knows about the commit.") }
-    let track: String = cluster.settings.fastPath ? " on the \(isFast ? "fast" : "classic") track" : " at index \(commit.index)"
-    return Headline(.commit, "\(name) commits \(value)\(track).", sentences.joined(separator: " "))
+    return Headline(.commit, lead + ".", sentences.joined(separator: " "))
+  }
+
+  private static func after(_ delays: Int?) -> String { delays.map { $0 == 0 ? "" : " after " + counted($0, "delay") } ?? "" }
+
+  private func request(at index: LogIndex, among positions: [Int]) -> RequestRecord? {
+    positions.map { cluster.requestHistory.records[$0] }.last { !$0.isRead && $0.index == index }
   }
 
   private func directCommit(_ step: DirectStep, at node: NodeID) -> Headline? {
@@ -60,9 +76,43 @@ struct HeadlineBuilder {
     let half = direct.count.incoming
     let quorum = direct.track == .fast ? "a fast quorum" : "a majority"
     var sentences = ["It has counted \(counted(half.agreeing.count, direct.track.reply)); \(quorum) is \(half.needed)."]
-    if let delays = commit.delays(at: node) { sentences.append("That took \(counted(delays, "message delay")).") }
-    if commit.delaysAtNodes.count == 1 { sentences.append("Only \(nodeName(node)) knows about the commit.") }
-    return Headline(.commit, "\(nodeName(node)) commits \(label(commit.value)) directly.", sentences.joined(separator: " "))
+    let request = request(at: commit.index, among: record.answeredRequests)
+    let cost = Self.after(request?.answer?.path.count ?? commit.delays(at: node))
+    let name = nodeName(node)
+    // The value has been announced as committed already.
+    guard commit.event == record.number else {
+      let effect = request == nil ? "knows of the commit" : "answers its client"
+      let lead = "Direct commit: \(name) counts for \(label(commit.value)) itself, and \(effect)\(cost)."
+      return Headline(.commit, lead, sentences.joined(separator: " "))
+    }
+    if isCurrent && commit.delaysAtNodes.count == 1 { sentences.append("Only \(name) knows about the commit.") }
+    return Headline(.commit, "\(name) commits \(label(commit.value)) directly\(cost).", sentences.joined(separator: " "))
+  }
+
+  private var answer: Headline? {
+    guard let position = record.answeredRequests.last else { return nil }
+    let request = cluster.requestHistory.records[position]
+    let result = ResultBuilder(cluster: cluster, request: request).result(label: "")
+    let timer = result.steps.contains { $0.isTimer } ? " and a wait for a timer" : ""
+    let subject = request.isRead ? "the read of \(label(request.value))" : "its client for \(label(request.value))"
+    let lead = "\(nodeName(request.node)) answers \(subject) after \(counted(result.delayCount, "delay"))\(timer)."
+    let reason = result.reasons.first ?? ""
+    guard let committed = result.committedAfter else { return Headline(.commit, lead, reason.asSentence + ".") }
+    return Headline(.commit, lead, "The commit took \(committed): \(reason).")
+  }
+
+  /// Describes a value that loses its index, or is tried again because it has.
+  private func setback(_ node: NodeID, _ decision: Decision) -> Headline? {
+    let name: String = nodeName(node)
+    func quoted(_ content: ContentID) -> String { cluster.values.value(of: content).map(label) ?? "its value" }
+    switch decision {
+    case .slotReplaced(let index, let content, let leader):
+      let lead = "\(name) replaces its self-approved \(quoted(content)) with \(value(at: index, node))."
+      return Headline(.fault, lead, "The leader, \(nodeName(leader)), has chosen another value for index \(index).")
+    case .proposalSettled(.reproposed(let content, let from, let to)):
+      return Headline(.fastTrack, "\(name) retries \(quoted(content)) at index \(to).", "Another value won index \(from).")
+    default: return nil
+    }
   }
 
   /// The count is a lower bound, because other nodes may have stored the value without the leader knowing yet.
@@ -161,6 +211,10 @@ struct HeadlineBuilder {
       return Headline(
         .fastTrack, "\(name) counts \(nodeName(voter))'s vote for \(label(Explainer(cluster).value(of: entry))) at index \(index).",
         "That makes \(votesForValue) of the \(needed) needed for a fast commit.")
+    case .committedFast(let index, _, _, _, _, _), .committedClassic(_, let index, _):
+      guard let commit = cluster.commits[index], commit.event < record.number else { return nil }
+      let count = if case .committedFast = decision { "a fast quorum of votes" } else { "a majority of acks" }
+      return Headline(.neutral, "\(name) has \(count) for index \(index).", "That index was already committed.")
     case .frontiersLearned(_, let commit, let fast):
       guard record.facts.contains(where: { if case .applied(node, _, _) = $0 { true } else { false } }) else { return nil }
       return Headline(.commit, "\(name) learns that index \(max(commit, fast)) is committed.")

@@ -26,7 +26,9 @@ struct LogViewBuilder {
       var column: LogColumn = LogColumn(index: index)
       guard let commit = cluster.commits[index] else { return column }
       column.track = commit.track == .fast ? .fast : .classic
-      column.delays = commit.delaysToCommit
+      let request = cluster.recentRequest(committedAt: index)
+      column.isRetried = request?.lostIndex != nil
+      column.delays = request?.commit?.path.count ?? commit.delaysToCommit
       return column
     }
   }
@@ -116,5 +118,5 @@ struct LogViewBuilder {
 extension Entry {
   /// Returns whether two entries at the same index are the same. Terms are compared only for entries without a content ID, because recovery
   /// gives an entry a new term.
-  fileprivate func isSameEntry(as other: Entry) -> Bool { hasSameValue(as: other) && (content != .none || term == other.term) }
+  func isSameEntry(as other: Entry) -> Bool { hasSameValue(as: other) && (content != .none || term == other.term) }
 }

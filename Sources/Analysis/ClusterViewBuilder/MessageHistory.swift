@@ -64,7 +64,7 @@ public struct MessageHistory: Hashable, Sendable {
     }
     for record in run.records(max(first, 1)...last) {
       var found: [Note] = record.facts.compactMap { Self.note(for: $0, of: record.input, in: run) }
-      found += commits[record.number].map(Self.notes) ?? []
+      found += commits[record.number].map { Self.notes(for: $0, in: run.cluster) } ?? []
       found += record.violations.prefix(1).map { Note(kind: .violation, text: "Violated: \($0.checker)") }
       for var note in found {
         note.event = record.number
@@ -174,17 +174,18 @@ public struct MessageHistory: Hashable, Sendable {
   }
 
   /// Returns one note for each entry that an event committed, or a single note if it committed more than three.
-  private static func notes(for commits: [CommitRecord]) -> [Note] {
+  private static func notes(for commits: [CommitRecord], in cluster: Cluster) -> [Note] {
     guard let first = commits.first, let last = commits.last else { return [] }
     // A direct commit has its own note.
     if last.isDirect { return [] }
     let text: String = "\(nodeName(last.committedBy)) commits "
     if commits.count > 3 { return [Note(kind: .commit, node: last.committedBy, text: text + "indexes \(first.index)-\(last.index)")] }
     return commits.map { commit in
-      let delays: String = commit.delaysAtLeader.map { ", " + counted($0, "delay") } ?? ""
-      return Note(
-        kind: .commit, node: commit.committedBy, text: text, value: commit.value.displayText,
-        suffix: (commit.track == .fast ? " FAST" : "") + delays)
+      let request = cluster.recentRequest(committedAt: commit.index)
+      let delays: String = (request?.commit?.path.count ?? commit.delaysAtLeader).map { ", " + counted($0, "delay") } ?? ""
+      let track = commit.track == .fast ? " FAST" : ""
+      let suffix = (request?.lostIndex == nil ? track : " on a retry") + delays
+      return Note(kind: .commit, node: commit.committedBy, text: text, value: commit.value.displayText, suffix: suffix)
     }
   }
 }

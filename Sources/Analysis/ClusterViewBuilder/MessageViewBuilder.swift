@@ -163,7 +163,7 @@ struct MessageViewBuilder {
 }
 
 extension MessageKind {
-  fileprivate var purpose: MessageView.Purpose {
+  var purpose: MessageView.Purpose {
     switch self {
     case .fastProposal, .fastVote: .fastTrack
     case .propose, .append, .appendResponse, .snapshot: .replication

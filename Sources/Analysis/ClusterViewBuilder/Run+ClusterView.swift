@@ -22,6 +22,8 @@ extension Run {
 
     var view: ClusterView = ClusterView()
     view.nodes = logs.nodes(members)
+    let clients = cluster.clients(values)
+    for position in view.nodes.indices { view.nodes[position].client = clients[view.nodes[position].id] }
     view.columns = logs.columns
     view.lastIndex = cluster.lastIndex
     view.term = cluster.nodes.filter { $0.isAlive || cluster.leader == nil }.map { $0.currentHardState.term }.max() ?? 0
@@ -30,6 +32,7 @@ extension Run {
     view.messages = messages.views(in: cluster.network)
     let ended: [MessageView] = history.messages.map { messages.view(of: $0) }
     view.lostMessages = ended.filter { $0.endedIn == cursor && $0.status == .lost }
+    view.lastWave = view.lastWave(among: ended)
     view.time = cluster.time
     view.sequence = SequenceRow.rows(messages: ended + view.messages, notes: history.notes.map { $0.note(values) })
     view.tallies = TallyViewBuilder(cluster: cluster, values: values, countMax: tallyCount).tallies
@@ -74,6 +77,17 @@ extension Run {
     }
     network.impairedLinkCount = Set(links.impairments.map { min($0.link, $0.link.reversed) }).count
     return network
+  }
+}
+
+extension ClusterView {
+  /// The last messages that changed anything, as far as they can still be drawn where they went.
+  fileprivate func lastWave(among ended: [MessageView]) -> [MessageView] {
+    guard !messages.contains(where: { $0.status == .inFlight }) else { return [] }
+    let news = ended.filter { $0.status == .received && !$0.isRoutine }
+    let wave = news.reversed().prefix { $0.delay == news.last?.delay }
+    let running = nodes.filter { $0.isRunning }.map { $0.id }
+    return wave.reversed().filter { running.contains($0.from) && running.contains($0.to) && !network.isCut(from: $0.from, to: $0.to) }
   }
 }
 

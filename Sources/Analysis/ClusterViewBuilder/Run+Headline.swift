@@ -6,9 +6,11 @@ import RaftSimulation
 
 extension Run {
   /// Returns a summary of the event at the cursor, or nil at the start of the run.
-  public func headline(_ view: ClusterView) -> Headline? {
+  ///
+  /// - Parameter isCurrent: False if the headline is shown after later events.
+  public func headline(_ view: ClusterView, isCurrent: Bool = true) -> Headline? {
     guard let record = record(of: cursor) else { return nil }
-    let builder: HeadlineBuilder = HeadlineBuilder(cluster: cluster, view: view, record: record) { lines(of: record) }
+    let builder: HeadlineBuilder = HeadlineBuilder(cluster: cluster, view: view, record: record, isCurrent: isCurrent) { lines(of: record) }
     guard var headline = builder.headline ?? mainLine(of: cursor).map(Headline.init) else { return nil }
     if headline.tone != .violation, let stale = view.nodes.first(where: { $0.role == .staleLeader }) {
       headline.detail +=

@@ -42,6 +42,8 @@ extension Run {
     case .recovery: return "recovery"
     case .snapshot: return "snapshot"
     case .decision: return "decision"
+    case .replacement: return "replaced"
+    case .directCommit: return "direct commit"
     }
   }
 }
@@ -59,6 +61,8 @@ extension MilestoneKind {
     case .snapshot: .snapshot
     case .membership: .membership
     case .violation: .violation
+    case .replacement: .replacement
+    case .directCommit: .directCommit
     }
   }
 }

@@ -26,7 +26,7 @@ struct TallyViewBuilder {
     // Votes for a value that has lost its index matter less than the entry that took it.
     let atLeader: [VoteTally] =
       fast.filter { !$0.hasLoser } + builder.reads + builder.entries + fast.filter { $0.hasLoser }
-    let pending = direct.open + atLeader
+    let pending = HeldValuesTallyBuilder(cluster: cluster, values: values).tallies + direct.open + atLeader
     let reports: ReportTallyBuilder = ReportTallyBuilder(cluster: cluster, values: values)
     let recovered: (event: Int, isCommitted: Bool, tallies: [VoteTally]) = reports.decided
     // List the recovery tallies near the top until the new leader has committed the recovered values.
@@ -65,7 +65,11 @@ struct TallyViewBuilder {
     } else {
       tally.thresholds = count.thresholds("ack", "acks", to: "commit")
     }
-    tally.outcome = .reached(isFast ? "FAST" : cluster.settings.fastPath ? "classic" : "committed")
+    let request = cluster.recentRequest(committedAt: commit.index)
+    if let request, request.isFastProposal, !isFast { tally.obstacle = request.fallBacks.last?.wordings.last }
+    let classicWord = cluster.settings.fastPath ? "classic" : "committed"
+    tally.outcome = .reached(isFast ? "FAST" : classicWord)
+    if request?.lostIndex != nil { tally.outcome = .reached("retried") }
     return tally
   }
 }

@@ -131,8 +131,8 @@ import Testing
       """)
     let row = try #require(race.rows.first)
     #expect(row.fast.track == .classic)
-    #expect(row.fast.fallBacks.map(\.kind) == [.missingVotes])
-    #expect(row.fast.fallBacks[0].text == "3 of the 4 votes needed had arrived, and S4 and S5 could not be reached")
+    #expect(row.fast.fallBacks.map(\.kind) == [.tooFewVotes])
+    #expect(row.fast.fallBacks[0].text == "fast needs 4 votes; S4 and S5 were down")
   }
 
   @Test("Both lanes get the same message loss, everything commits, and every fallback has a reason", arguments: [UInt64(1), 2, 3, 4, 5])

@@ -31,7 +31,7 @@ struct RaceWitness {
   private var live: Set<NodeID>
   private var commitIndexes: [NodeID: LogIndex] = [:]
   private var owners: [LogIndex: RequestID] = [:]
-  private var grounds: [Int: Set<FallBack.Kind>] = [:]
+  private var grounds: [Int: Set<FallBackKind>] = [:]
   private var times: [Int: UInt64] = [:]
   private var seen = 0
 
@@ -145,11 +145,29 @@ struct RaceWitness {
     for fallBack in result.fallBacks {
       let isGrounded =
         switch fallBack.kind {
-        case .splitVote, .missingVotes, .acknowledgedFirst: fallBack.event == fate.event && fate.track == .classic
+        case .tooFewVotes: fallBack.event == fate.event && fate.track == .classic
         default: grounds[fallBack.event]?.contains(fallBack.kind) == true
         }
       if !isGrounded { return "nothing in event \(fallBack.event) says \(fallBack.kind)" }
     }
     return nil
+  }
+}
+
+/// A fallback's cause without its details.
+enum FallBackKind {
+  case leaderProposed, notOpenToProposer, lostIndex, tooFewVotes, decidedAlone, recovered
+}
+
+extension FallBack {
+  var kind: FallBackKind {
+    switch cause {
+    case .leaderProposed: .leaderProposed
+    case .notOpenToProposer: .notOpenToProposer
+    case .lostIndex: .lostIndex
+    case .splitVote, .unreachableVoters, .silentVoters, .lateVotes, .earlierIndex, .trackClosed: .tooFewVotes
+    case .decidedAlone: .decidedAlone
+    case .recovered: .recovered
+    }
   }
 }

@@ -10,7 +10,9 @@ import Testing
     let driver = try ScreenDriver()
     driver.type(keys)
     let picture = driver.picture(100, 30)
-    #expect(picture.contains("CLASSIC by 36 ms: contention") && picture.contains("overall, classic leads by"), "\(picture)")
+    #expect(
+      picture.contains("CLASSIC by 36 ms") && picture.contains("it lost index 2") && picture.contains("overall, classic leads by"),
+      "\(picture)")
   }
 
   @Test("A lost race is not blamed on the leader's proposing, which both lanes share") func leaderProposes() throws {
@@ -100,6 +102,7 @@ import Testing
     let (six, nine) = (try ScreenDriver(nodes: 6), try ScreenDriver(nodes: 9))
     for driver in [six, nine] { driver.command("propose 2 x") }
     #expect(six.picture(120, 36).contains(/S5 +S6/))
+    nine.press(.tab)
     #expect(nine.picture(80, 24).contains(/S1 +S2 +S3 +S4 +S5 +S6 +S7 +S8 +S9/))
   }
 }

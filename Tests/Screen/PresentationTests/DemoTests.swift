@@ -65,6 +65,8 @@ import Testing
 
   @Test("a split vote shows every candidate at 80x24") func splitVote() throws {
     let driver = try screen("cluster nodes=5 classic\ncampaign 1\ncampaign 3\ncampaign 5")
+    #expect(["◆S1", "◆S3", "◆S5", "of 3 to win"].allSatisfy(driver.picture(80, 24).contains))
+    driver.press(.tab)
     let line = try #require(lines(driver, 80, 24).first { $0.contains("votes, term 1:") })
     #expect(["S1 ◆", "S3 ··◆", "S5 ····◆", "needs 3 votes to win"].allSatisfy(line.contains))
   }
@@ -139,6 +141,8 @@ import Testing
   @Test("one long wait leaves the race's other bars and its logs readable") func longWait() {
     let driver = ScreenDriver.opening()
     driver.type("Fp\nLLKp\nL")
-    #expect(driver.shows("4 answered") && driver.shows("waited") && driver.picture(120, 36).matches(of: /x( t1)? ?✓/).count >= 8)
+    #expect(
+      driver.picture(120, 36).contains(/1 +2 +3 ▲ 4 ✓/) && driver.shows("waited")
+        && driver.picture(120, 36).matches(of: /x( t1)? ?✓/).count >= 8)
   }
 }

@@ -32,11 +32,11 @@ import Testing
     #expect(driver.shows(":propose 2 x"))
     driver.type("U")
     #expect(driver.shows("FAST by 10 ms"))
-    #expect(driver.keyBar.contains("Z back  l step  Space play  U finish  z propose"))
+    #expect(driver.keyBar.contains("Z back  } next delay  l step  Space play  U finish  z propose"))
     driver.type("?")
     #expect(driver.shows("Help · a race") && driver.shows("z           Propose a value") && driver.shows("d           Rerun the race"))
     driver.press(.escape)
-    #expect(driver.shows("until the client is answered"), "closing the help returns to the race")
+    #expect(driver.shows("FAST by 10 ms"), "closing the help returns to the race")
     driver.type("Z")
     #expect(driver.shows("─ Messages"))
   }

@@ -46,7 +46,12 @@ import Testing
       let frame = driver.application.frame(size: Size(width: width, height: height), glyphs: .unicode)
       return (0..<(width < 108 ? 7 : 13)).map { Array(frame.row($0)) }
     }
-    let before = Self.sizes.map(logs)
+    // The overview gives way to logs of full width, as it does for Tab.
+    _ = logs(80, 24)
+    driver.press(.tab)
+    let fullWidth = logs(80, 24)
+    driver.press(.escape)
+    let before = Self.sizes.map { $0 < 108 ? fullWidth : logs($0, $1) }
     driver.type(key)
     #expect(driver.application.topOverlayName != nil && Self.sizes.map(logs) == before)
   }

@@ -232,10 +232,10 @@ extension ScreenDriver {
     #expect((50_000...75_000).contains(milliseconds))
   }
 
-  @Test("In free play at 80×24, Tab reaches the cluster") func compactCluster() {
+  @Test("Free play at 80×24 opens on the cluster, and the messages are one Tab away") func compactCluster() {
     let driver = ScreenDriver.opening()
-    #expect(!driver.picture(80, 24).contains("╭─ Cluster"))
-    driver.press(.tab, .tab, .tab, .tab)
-    #expect(driver.picture(80, 24).contains("╭─ Cluster"))
+    #expect(["╭─ Cluster", "╭─ Logs", "╭─ Votes", "╭─ Results"].allSatisfy(driver.picture(80, 24).contains))
+    driver.press(.tab)
+    #expect(driver.picture(80, 24).contains("╭─ Messages"))
   }
 }

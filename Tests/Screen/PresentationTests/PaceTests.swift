@@ -18,7 +18,7 @@ import Testing
   func commit(isAnimated: Bool) throws {
     let driver = playingProposal(isAnimated: isAnimated)
     var frames: [(time: Int, showsCommit: Bool)] = []
-    driver.wait(6000) { frames.append(($0, driver.shows("S1 commits ‘x’ on the fast track."))) }
+    driver.wait(6000) { frames.append(($0, driver.shows("S1 commits ‘x’ on the fast track after 2 delays."))) }
     let first = try #require(frames.first { $0.showsCommit }).time
     let end = try #require(frames.first { $0.time > first && !$0.showsCommit }).time
     #expect((1600...2400).contains(first) && end - first >= 2000)
@@ -41,9 +41,9 @@ import Testing
     driver.wait(8000)
     #expect(driver.application.run.cursor > 3000)
     #expect(driver.shows("learns from S1 that the log is committed up to index 2"))
-    #expect(driver.shows("S1 commits x FAST, 2 delays"))
+    #expect(driver.picture(180, 50).contains("S1 commits x FAST, 2 delays"))
     driver.type(" hl")
-    #expect(driver.shows("S1 commits x FAST, 2 delays"))
+    #expect(driver.picture(180, 50).contains("S1 commits x FAST, 2 delays"))
   }
 
   @Test("the wait for an election takes seconds, and the timers run down") func idleTime() {

@@ -82,7 +82,7 @@ import Testing
     #expect(drawings { driver.type("j") } == 3)
     #expect(drawings { driver.type("l") } == 2)
     for _ in 0..<3 { #expect(drawings { _ = driver.application.elapse(milliseconds: 40) } == 1) }
-    #expect(drawings { _ = driver.application.elapse(milliseconds: 400) } == 4)
+    #expect(drawings { _ = driver.application.elapse(milliseconds: 400) } == 5)
   }
 
   @Test("cached frames equal uncached ones in a lesson") func lessons() throws {

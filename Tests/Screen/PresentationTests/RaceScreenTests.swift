@@ -3,12 +3,13 @@ import RaftSession
 import Testing
 
 @Suite("The race's bars") struct RaceScreenTests {
-  @Test("A bar ends at the answer and marks the leader's commit, with and without direct commits") func direct() {
+  @Test("A bar ends at the answer and marks the commit, with and without direct commits") func direct() {
     let driver = ScreenDriver.opening()
     driver.type("FL")
-    #expect(driver.picture(120, 36).contains(/fast +1 +2 +▲ *3 answered/) && driver.picture(120, 36).contains(/3 +▲ *4 answered/))
+    #expect(driver.picture(120, 36).contains(/fast +1 +2 +▲ *3 *✓/) && driver.picture(120, 36).contains(/3 +▲ *4 *✓/))
+    #expect(driver.shows("committed 2, answered 3") && driver.shows("committed 3, answered 4"))
     driver.type("D")
-    #expect(driver.picture(120, 36).contains(/fast +1 +2 answered *▲/) && driver.shows("fast 2, classic 4"))
+    #expect(driver.picture(120, 36).contains(/fast +1 +2 *▲✓.*direct/) && driver.shows("committed 2, answered 2"))
     #expect(driver.picture(80, 24).contains("D direct: on"))
   }
 
@@ -17,6 +18,6 @@ import Testing
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
     #expect(["Ash", "Bay 2", "Cay"].allSatisfy(driver.shows))
     driver.type("FL")
-    #expect(driver.picture(80, 24).contains(/Bay 2 +classic.*1\.20 ms/) && driver.shows("FAST by 0.60 ms"))
+    #expect(driver.picture(80, 24).contains(/classic.*1\.20 ms/) && driver.shows("from Bay 2: FAST by 0.60 ms"))
   }
 }

@@ -28,14 +28,30 @@ import Testing
       let run = try randomRun(seed: seed)
       var screen = ClusterScreen(run: run)
       screen.use(.etcd)
-      let reader = ScreenReader(screen.frame(size: Self.sizes[Int(seed % 3)], glyphs: .unicode))
+      let size = Self.sizes[Int(seed % 3)]
+      let isSmall = size == Self.sizes[0]
+      if isSmall {
+        let overview = ScreenReader(screen.frame(size: size, glyphs: .unicode))
+        #expect(overview.overviewLogs.count == run.cluster.nodes.count, "seed \(seed)\n\(overview.buffer.picture())")
+        _ = checkEntries(overview.overviewLogs, overview, run.cluster, seed: seed)
+      }
+      let reader = ScreenReader(Self.withFullLogs(screen, size: size))
       shapes.formUnion(checkLogs(reader, run.cluster, seed: seed))
-      guard checkMessages(reader, run.cluster, seed: seed) > 0 else { continue }
+      guard isSmall || checkMessages(reader, run.cluster, seed: seed) > 0 else { continue }
       screen.handle(.character("E"))
       let tall = ScreenReader(screen.frame(size: Size(width: 100, height: 10 + run.cluster.network.messages.count + 14), glyphs: .unicode))
       #expect(checkMessages(tall, run.cluster, seed: seed) == 0, "seed \(seed)")
     }
     if Sample.isFull { #expect(shapes == ["empty", "self-approved", "leader-approved", "committed", "conflict"]) }
+  }
+
+  /// The smallest screen shows the roles beside the logs once Tab has left the overview.
+  private static func withFullLogs(_ screen: ClusterScreen, size: Size) -> CellBuffer {
+    var screen = screen
+    let first = screen.frame(size: size, glyphs: .unicode)
+    guard size == sizes[0] else { return first }
+    screen.handle(.tab)
+    return screen.frame(size: size, glyphs: .unicode)
   }
 
   /// Checks the drawn messages against those in flight, and returns the number that did not fit on the screen.
@@ -57,16 +73,25 @@ import Testing
 
   /// Checks the drawn roles and logs against the cluster, and returns the entry states that occurred, such as "conflict".
   private func checkLogs(_ reader: ScreenReader, _ cluster: Cluster, seed: UInt64) -> Set<String> {
-    var seen: Set<String> = []
     let logs = reader.logs
     #expect(Set(logs.keys) == Set(cluster.nodes.map(\.id)), "seed \(seed)\n\(reader.buffer.picture())")
-    let winner = cluster.elections.elections.filter { if case .won = $0.outcome { true } else { false } }.max { $0.term < $1.term }
+    let winner = cluster.latestWin
     for node in cluster.nodes {
-      guard let (role, blocks) = logs[node.id] else { continue }
+      guard let role = logs[node.id]?.role else { continue }
       let leads = node.raft?.replica.role == .leader
       #expect((role == "LEADER") == (leads && node.raft?.replica.term == winner?.term), "seed \(seed), S\(node.id) is \(role)")
       #expect((role == "crashed") == !node.isAlive, "seed \(seed), S\(node.id) is \(role)")
-      for (index, block) in blocks {
+    }
+    return checkEntries(logs.mapValues(\.blocks), reader, cluster, seed: seed)
+  }
+
+  private func checkEntries(_ logs: [NodeID: [LogIndex: ScreenReader.Block]], _ reader: ScreenReader, _ cluster: Cluster, seed: UInt64)
+    -> Set<String>
+  {
+    var seen: Set<String> = []
+    let winner = cluster.latestWin
+    for node in cluster.nodes {
+      for (index, block) in logs[node.id] ?? [:] {
         let reference = cluster.commits[index]?.entry ?? winner.flatMap { cluster.node($0.candidate)?.approved(at: index) }
         let (state, texts) = expectation(node, index, reference: reference)
         seen.insert(state)
@@ -95,8 +120,7 @@ import Testing
   private func reader(_ lines: [String], nodes: Int = 5, size: Size = sizes[1]) throws -> ScreenReader {
     var run = Run(settings: ClusterSettings(nodeCount: nodes, fastPath: false))
     for line in lines { _ = try run.perform(line: line) }
-    var screen = ClusterScreen(run: run)
-    return ScreenReader(screen.frame(size: size, glyphs: .unicode))
+    return ScreenReader(Self.withFullLogs(ClusterScreen(run: run), size: size))
   }
 
   @Test(arguments: sizes) func aStaleLeadersEntryConflictsEvenAfterTheNewLeaderCrashed(size: Size) throws {
@@ -131,4 +155,11 @@ import Testing
 
 extension SimulatedNode {
   fileprivate func approved(at index: LogIndex) -> Entry? { raft.map { $0.replica.log.entry(at: index) } ?? disk.entry(at: index) }
+}
+
+extension Cluster {
+  fileprivate var latestWin: (candidate: NodeID, term: Term)? {
+    let won = elections.elections.filter { if case .won = $0.outcome { true } else { false } }
+    return won.max { $0.term < $1.term }.map { ($0.candidate, $0.term) }
+  }
 }

@@ -46,6 +46,18 @@ struct ScreenReader {
     return result
   }
 
+  /// Each node's log entries by index, as drawn in the narrow logs of the overview. Rows that are scrolled out of view are missing.
+  var overviewLogs: [NodeID: [LogIndex: Block]] {
+    guard let title = find("─ Logs"), let end = rows[title.y][title.x...].firstIndex(of: "╮") else { return [:] }
+    let columns = words(title.y + 1, title.x..<end).compactMap { word in LogIndex(word.text).map { (index: $0, x: word.x) } }
+    var result: [NodeID: [LogIndex: Block]] = [:]
+    for y in (title.y + 2..<rows.count).prefix(while: { rows[$0][title.x - 1] != "╰" }) {
+      guard let label = words(y, title.x..<end).first?.text, let node = NodeID(label.filter(\.isNumber)) else { continue }
+      result[node] = Dictionary(uniqueKeysWithValues: columns.map { ($0.index, block(x: $0.x, y: y)) })
+    }
+    return result
+  }
+
   private func block(x: Int, y: Int) -> Block {
     let style = buffer[x, y].style
     guard style != .text else { return Block(text: "", style: style) }

@@ -295,7 +295,9 @@ import UserFiles
   @Test("values are shown in full while there is room, and shortened as the log grows") func room() throws {
     let driver = try ScreenDriver()
     for line in ["propose 2 a-value-that-is-rather-long", "settle"] { driver.command(line) }
-    #expect(driver.block(1, 2) == "a-value-that-is-rather-longt1✓" && driver.picture(80, 24).contains("a-value-that-is-rather-long t1 ✓"))
+    #expect(driver.block(1, 2) == "a-value-that-is-rather-longt1✓")
+    driver.press(.tab)
+    #expect(driver.picture(80, 24).contains("a-value-that-is-rather-long t1 ✓"))
     for _ in 0..<9 { driver.command("propose leader another-long-value") }
     driver.command("settle")
     #expect(driver.block(1, 11) == "another-lon…t1✓" && driver.shows("index ←1-8 "))

@@ -168,7 +168,7 @@ import Testing
       driver.command("deliver all MsgAppResp")
       driver.command("deliver all to 6")
       let text = driver.picture(width, height)
-      #expect(text.contains("learners: S6; fast track waits for index 3"))
+      #expect(text.contains("learners: S6;") && text.contains("fast track waits for index 3"))
       driver.command("settle")
       #expect(!driver.picture(width, height).contains("waits for index"))
       #expect(driver.picture(width, height).contains("S6 learner"))
@@ -224,7 +224,7 @@ import Testing
     #expect(text.contains("the last 2 of 3") && text.contains("CLASSIC by 47 ms") && driver.shows("FAST by 10 ms"))
     // Switch the comparison of the two tracks from milliseconds to message delays, then rerun it from the start.
     driver.type("a")
-    #expect(driver.picture(80, 24).contains("Message delays until") && driver.shows("FAST by 1 delay"))
+    #expect(driver.picture(80, 24).contains("Results in message delays:") && driver.shows("FAST by 1 delay"))
     driver.type("ag")
     #expect(driver.picture(80, 24).contains("Press Space or l to start."))
     driver.type("LLL")

@@ -198,7 +198,7 @@ extension Trait where Self == ConditionTrait {
       """
     let seen = try Browser.report(from: WebPageExport.text(of: run), script: script)
     #expect(seen[0] == "event \(election) of \(run.eventCount)" && seen[1].hasPrefix("event 2 of"))
-    #expect(seen[2].hasPrefix("S1 commits ‘x’ on the fast track."))
+    #expect(seen[2].hasPrefix("S1 commits ‘x’ on the fast track after 2 delays."))
     #expect(seen[3].contains("LEADER") && seen[3].hasSuffix("x t1 ✓") && seen[4].hasSuffix("( x )"))
     #expect(seen[5].contains("enough equal votes to commit fast ✓") && seen[6].contains("S3→all propose x, index 2"))
     // Playing has gone on from the commit, and the tokens move.

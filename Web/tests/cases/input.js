@@ -45,7 +45,7 @@ export const cases = {
     await tab.touch(await tab.locate("Leader election"));
     assert.equal(await tab.run(() => location.hash), "#lesson/leader-election");
     await tab.command("open fast-commit");
-    const hint = await tab.locate("→ step");
+    const hint = await tab.locate("l step");
     await tab.touch(hint);
     const [event, eventCount] = await tab.position();
     assert.equal(event, 1);

@@ -155,12 +155,17 @@ extension RaceLane {
 extension RaceLane {
   func firstAttempt(of submission: Submission) -> ProposalMeter.Proposal { lane.proposals[submission.attempts[0]] }
 
-  /// Returns the result of the attempt that committed, or of the latest attempt if none did. Times are measured from the first attempt.
+  /// The attempt that committed, or the latest one if none did.
+  private func decisiveAttempt(of submission: Submission) -> ProposalMeter.Proposal {
+    lane.proposals[submission.committedAttempt ?? submission.attempts[submission.attempts.count - 1]]
+  }
+
+  /// Returns the result of the decisive attempt. Times are measured from the first attempt.
   func result(of submission: Submission) -> ProposalResult {
     let first: ProposalMeter.Proposal = firstAttempt(of: submission)
-    let attempt: ProposalMeter.Proposal = lane.proposals[submission.committedAttempt ?? submission.attempts[submission.attempts.count - 1]]
+    let attempt: ProposalMeter.Proposal = decisiveAttempt(of: submission)
     var result: ProposalResult = attempt.result
-    if dropped.contains(attempt.request) { result.fallBacks = [] }
+    if !dropped.contains(attempt.request) { result.fallBacks = cluster.requestHistory.record(of: attempt.request)?.fallBacks ?? [] }
     if attempt.request == first.request { return result }
     let waited: UInt64 = attempt.proposedAt - first.proposedAt
     result.proposedByEvent = first.result.proposedByEvent
@@ -180,7 +185,8 @@ extension RaceLane {
     let elapsed: UInt64 = cluster.time - min(first.proposedAt, cluster.time)
     let wait: RaceWait? = wait(of: submission, outcome)
     return RaceProgress(
-      isAnswered: outcome.isAnswered, delays: outcome.isAnswered ? outcome.delaysAtProposer : inFlight.map { max($0 - 1, 0) },
+      attempt: decisiveAttempt(of: submission).request, isAnswered: outcome.isAnswered,
+      delays: outcome.isAnswered ? outcome.delaysAtProposer : inFlight.map { max($0 - 1, 0) },
       microseconds: outcome.microsecondsAtProposer ?? elapsed, delaysAtLeader: outcome.delaysToCommit,
       microsecondsAtLeader: outcome.microseconds, retryCount: submission.attempts.count - 1, wait: wait,
       isWaiting: !outcome.isAnswered && isOngoing(wait, at: submission.node))
@@ -207,11 +213,19 @@ extension RaceLane {
     if submission.attempts.count > 1 { return .retry }
     // Backing off and waiting for votes are inherent costs of the fast track. Don't report them as a `RaceWait`, because that would exclude
     // the proposal from the race's score.
-    let ownCosts: [FallBack.Kind] = [.lostIndex, .splitVote, .decidedAlone]
-    if result.fallBacks.contains(where: { ownCosts.contains($0.kind) }) { return nil }
+    if result.fallBacks.contains(where: { $0.isOwnCost }) { return nil }
     // `delaysAtProposer` is nil if a tick or another request triggered the answer. If such a proposal also took at least one tick,
     // assume that a message was retransmitted.
     guard let microseconds = result.microsecondsAtProposer, result.delaysAtProposer == nil else { return nil }
     return microseconds >= cluster.settings.tickMicroseconds ? .retry : nil
+  }
+}
+
+extension FallBack {
+  fileprivate var isOwnCost: Bool {
+    switch cause {
+    case .lostIndex, .splitVote, .decidedAlone: true
+    default: false
+    }
   }
 }

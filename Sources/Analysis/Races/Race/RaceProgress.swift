@@ -1,5 +1,9 @@
+import RaftSimulation
+
 /// The progress of a proposal in one of the two clusters of a race.
 public struct RaceProgress: Hashable, Sendable {
+  /// The attempt that committed, or the latest one if none did.
+  public var attempt: RequestID
   /// Whether the proposer knows of the commit, and so has answered its client.
   public var isAnswered: Bool
   /// The number of message delays (network hops) from the proposal until its answer, or until now. Nil if the client had to retry, if a

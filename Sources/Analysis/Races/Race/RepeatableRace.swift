@@ -16,6 +16,9 @@ public struct RepeatableRace: Sendable {
     var followedIdle: Bool
   }
 
+  /// How long to wait for the next message in a race that makes no progress.
+  private static let idleEventCountMax: Int = 2000
+
   public private(set) var race: Race
   public private(set) var options: RaceOptions
   /// The number of the original run's inputs that the race cannot repeat.
@@ -82,6 +85,21 @@ public struct RepeatableRace: Sendable {
     }
     take(pending.removeFirst())
     return taken.last?.step.command
+  }
+
+  /// Plays until the messages in flight in both clusters have arrived. If there are none, plays until there are, or all is over.
+  public mutating func playWave() {
+    let wave = [race.fast, race.classic].map { $0.cluster.network.sentCount }
+    func isMoving(sentUpTo numbers: [MessageNumber]) -> Bool {
+      zip([race.fast.cluster, race.classic.cluster], numbers).contains { cluster, last in
+        cluster.network.messages.contains { $0.number <= last && !$0.isHeartbeat && cluster.network.status(of: $0) == .inFlight }
+      }
+    }
+    guard isMoving(sentUpTo: wave) else {
+      for _ in 0..<Self.idleEventCountMax where !isFinished && !isMoving(sentUpTo: [.max, .max]) { _ = playForward() }
+      return
+    }
+    while isMoving(sentUpTo: wave) { _ = playForward() }
   }
 
   /// Undoes the last event or step by replaying the race from its start.

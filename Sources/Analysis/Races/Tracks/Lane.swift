@@ -3,19 +3,9 @@ import RaftSimulation
 
 /// One of the clusters in a race or comparison. It runs on a lossy network and records the result of each proposal.
 struct Lane<Backend: LaneBackend>: Sendable {
-  struct Vote: Hashable, Sendable {
-    let voter: NodeID
-    let content: ContentID
-  }
-
   var backend: Backend
   var meter = ProposalMeter()
   var losses: MessageLosses
-  /// The content ID of each proposal, keyed by its position in ``proposals``.
-  var contents: [Int: ContentID] = [:]
-  /// Every value that was proposed on the fast track, including a client's retries.
-  var fastProposals: Set<ContentID> = []
-  var votes: [LogIndex: [Vote]] = [:]
   /// Whether a client at S1 proposes another value whenever the log is committed.
   var isLeaderBusy: Bool = false
   /// The number of messages lost so far.
@@ -50,14 +40,9 @@ struct Lane<Backend: LaneBackend>: Sendable {
 
   /// Applies an input and records its effects.
   mutating func apply(_ input: Input) {
-    let record = backend.apply(input)
+    _ = backend.apply(input)
     meter.noteProposals(cluster)
     losses.draw(cluster)
-    for fact in record.facts { note(fact, record) }
-    let commits = meter.note(cluster)
-    guard cluster.settings.fastPath else { return }
-    for (position, commit) in commits where commit.track == .classic && meter.proposals[position].result.fallBacks.isEmpty {
-      meter.proposals[position].result.fallBacks.append(reason(for: commit))
-    }
+    meter.note(cluster)
   }
 }

@@ -34,16 +34,12 @@ struct ProposalMeter: Sendable {
   }
 
   /// Records the effects of the last event.
-  ///
-  /// - Returns: The newly committed proposals, each with its position in ``proposals``.
-  @discardableResult
-  mutating func note(_ cluster: Cluster) -> [(position: Int, record: CommitRecord)] {
+  mutating func note(_ cluster: Cluster) {
     noteProposals(cluster)
     countSent(cluster)
-    let commits = cluster.commits.records.dropFirst(notedCommits).compactMap { noteCommit($0, at: cluster.time) }
+    for commit in cluster.commits.records.dropFirst(notedCommits) { noteCommit(commit, at: cluster.time) }
     notedCommits = cluster.commits.records.count
     noteKnowledge(cluster)
-    return commits
   }
 
   /// Resets the message and byte counts.
@@ -58,14 +54,13 @@ struct ProposalMeter: Sendable {
     lastSeen = cluster.network.sentCount
   }
 
-  private mutating func noteCommit(_ record: CommitRecord, at time: UInt64) -> (position: Int, record: CommitRecord)? {
-    guard let position = proposals.firstIndex(where: { $0.request == record.request && !$0.result.isCommitted }) else { return nil }
+  private mutating func noteCommit(_ record: CommitRecord, at time: UInt64) {
+    guard let position = proposals.firstIndex(where: { $0.request == record.request && !$0.result.isCommitted }) else { return }
     proposals[position].result.index = record.index
     proposals[position].result.track = record.track
     proposals[position].result.committedByEvent = record.event
     proposals[position].result.delaysToCommit = record.delaysAtLeader
     if !record.isDirect { proposals[position].result.microseconds = time - proposals[position].proposedAt }
-    return (position, record)
   }
 
   /// Records which nodes have learned of each commit.
@@ -86,9 +81,6 @@ struct ProposalMeter: Sendable {
         result.answeredByEvent = cluster.eventCount
         result.microsecondsAtProposer = elapsed
         result.delaysAtProposer = cluster.commits.delays(of: index, at: [proposer])
-        // Whether the leader had acknowledgements first is irrelevant if the proposer's own count of votes answered the client.
-        let isByVotes = cluster.running(proposer).map { $0.replica.directCommit }.map { $0.acknowledged < index && index <= $0.index }
-        if isByVotes == true { result.fallBacks.removeAll { $0.kind == .acknowledgedFirst || $0.kind == .missingVotes } }
       }
       if known >= index && result.microsecondsEverywhere == nil { result.microsecondsEverywhere = elapsed }
       result.delaysEverywhere = result.delaysEverywhere ?? cluster.commits.delays(of: index, at: live.map { $0.id })

@@ -13,14 +13,14 @@ extension SimulatedNode {
   var hasWrittenLog: Bool { (try? disk.term(at: lastLogIndex)) == lastLogPosition.term }
   package var slotEntries: [Entry] { raft?.replica.slots.entries ?? disk.slots }
   /// The fast proposals whose outcome the node is waiting for.
-  var proposedEntries: [Entry] { raft?.replica.proposer.pending.map { $0.entry } ?? [] }
+  package var proposedEntries: [Entry] { raft?.replica.proposer.pending.map { $0.entry } ?? [] }
 
   /// Whether the node is running with direct commits.
   var commitsDirectly: Bool { raft?.replica.config.commitsDirectly == true }
   /// The values of the handovers that the node can neither append nor forward yet (rule E7.2).
-  var heldEntries: [Entry] { raft?.replica.direct.heldHandovers.flatMap { $0.entries } ?? [] }
+  package var heldEntries: [Entry] { raft?.replica.direct.heldHandovers.flatMap { $0.entries } ?? [] }
 
-  func logEntries(from first: LogIndex) -> [Entry] {
+  package func logEntries(from first: LogIndex) -> [Entry] {
     let start: LogIndex = max(first, firstLogIndex)
     return start > lastLogIndex ? [] : (start...lastLogIndex).compactMap(logEntry)
   }

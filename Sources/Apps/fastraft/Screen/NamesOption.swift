@@ -14,7 +14,9 @@ struct NamesOption: ParsableArguments {
   var names: MessageNames?
 
   private static func names(_ text: String) throws -> MessageNames {
-    guard let names = MessageNames(rawValue: text.lowercased()) else { throw ValidationError(hint(for: text)) }
+    guard let names = MessageNames.allCases.first(where: { $0.rawValue == text.lowercased() }) else {
+      throw ValidationError(hint(for: text))
+    }
     return names
   }
 
@@ -25,7 +27,7 @@ struct NamesOption: ParsableArguments {
   /// Returns the value given on the command line, or else the one in the configuration file.
   func with(_ configuration: Configuration) throws -> MessageNames? {
     guard names == nil, let word = configuration.names else { return names }
-    guard let names = MessageNames(rawValue: word.lowercased()) else {
+    guard let names = MessageNames.allCases.first(where: { $0.rawValue == word.lowercased() }) else {
       throw Failure.unusable(configuration.error(of: "names", "names is \"\(word)\"; \(Self.hint(for: word))").description)
     }
     return names

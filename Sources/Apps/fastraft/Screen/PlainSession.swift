@@ -1,4 +1,6 @@
 import ArgumentParser
+import ClusterView
+import ClusterViewBuilder
 import Presentation
 import RaftExplanation
 import RaftLessons
@@ -63,6 +65,7 @@ struct PlainSession {
     }
     guard run.cursor > before else { return holds }
     try printLines(of: (before + 1)...run.cursor)
+    for result in run.results(answeredAfter: before) { try Output.line("result  " + result.text) }
     return holds && run.violation(after: before) == nil
   }
 

@@ -17,7 +17,12 @@ struct ClusterCaption {
     wave = look.isOnStage ? nil : WaveCaption(view, drawn: tokens.items.map { $0.token.message })
   }
 
-  var titleSuffix: String { wave?.delay.map { ": delay \($0)" } ?? "" }
+  private var showsLastWave: Bool { tokens.items.contains { $0.token.message.status == .received } }
+
+  var titleSuffix: String {
+    if let delay = wave?.delay { return ": delay \(delay) in flight" }
+    return showsLastWave ? ": last wave" : ""
+  }
 
   /// The entries of the bottom border, most important first.
   func entries(width: Int) -> [StyledText] {
@@ -34,7 +39,7 @@ struct ClusterCaption {
 
   private var tokenSymbols: [StyledText] {
     let moving = tokens.items.filter { $0.symbol == nil }
-    var keys: [StyledText] = []
+    var keys: [StyledText] = showsLastWave ? [StyledText("faded = delivered", .dim)] : []
     if tokens.items.contains(where: { $0.symbol == "ø" }) { keys.append(key("ø", .linkCut, "blocked")) }
     if tokens.items.contains(where: { $0.symbol == "×" }) { keys.append(key("×", .linkCut, "lost")) }
     if moving.contains(where: { $0.token.message.status == .held && !$0.isDot }) { keys.append(key("■", .text, "held")) }

@@ -35,7 +35,7 @@ package struct ClusterDrawing {
     drawFrame(title + caption.titleSuffix, legend, in: rect, on: &canvas)
     for (row, line) in readouts.rows.enumerated() { canvas.buffer.write(line, row: row, aligned: .center, in: readouts.area) }
     for dot in layout.trails { canvas.put(dot.symbol, dot.style, column: dot.point.x - room.x, in: room.row(dot.point.y - room.y)) }
-    SiteLabels.draw(view.nodes, layout.geometry, in: room, on: &canvas)
+    SiteLabels.draw(view.nodes, layout, in: room, on: &canvas)
     drawSides(layout.geometry.slots.sides, on: &canvas)
     drawPointers(at: layout.tokens.items, on: &canvas)
     drawNodes(layout.geometry, on: &canvas)
@@ -51,8 +51,10 @@ package struct ClusterDrawing {
   /// The stage has no status line, so the title reports a safety violation or a joint configuration there.
   private func heading(_ title: String) -> StyledText {
     let plain = StyledText(title, .title, .bold)
-    guard look.isOnStage else { return plain }
-    if let property = view.violatedProperty { return plain + " " + StyledText("VIOLATED: \(property)", .error, [.bold, .reverse]) }
+    guard look.stage != nil else { return plain }
+    if let property = view.violatedProperty, look.isOnStage {
+      return plain + " " + StyledText("VIOLATED: \(property)", .error, [.bold, .reverse])
+    }
     guard let voters = view.voters, !view.outgoingVoters.isEmpty else { return plain }
     return plain + StyledText(": old \(view.list(view.outgoingVoters)), new \(view.list(voters))", .milestone)
   }

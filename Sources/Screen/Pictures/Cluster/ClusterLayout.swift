@@ -21,7 +21,11 @@ struct ClusterLayout {
   init?(_ view: ClusterView, _ look: ClusterLook, at moment: PictureMoment, in room: Rect, after places: TokenPlaces, glyphs: GlyphSet) {
     guard let geometry = ClusterGeometry(view, look, in: room, glyphs: glyphs) else { return nil }
     self.geometry = geometry
-    labels = LinkLabels(view, look, geometry, in: room, glyphs: glyphs).labels
+    let clients = look.isOnStage ? [] : ClientLabels.labels(view.nodes, geometry, in: room, glyphs: glyphs)
+    labels = LinkLabels(view, look, geometry, after: clients, in: room, glyphs: glyphs).labels
+    var view = view
+    // While time passes, the last wave would come and go with every heartbeat.
+    if moment.isPlaying || look.isOnStage { view.lastWave = [] }
     let motion = TokenMotion(moment, eventTime: view.time, slots: geometry.slots, after: places)
     tokens = TokenLayout(view, look, geometry, motion, in: room, avoiding: labels.map { $0.rect }, glyphs: glyphs)
   }
@@ -34,13 +38,13 @@ struct ClusterLayout {
     for item in tokens.items {
       let message = item.token.message
       let reached = item.lane.distance(of: item.rect)
-      let showsWayAhead = !item.isDot && item.symbol == nil
+      let isFaint = item.isDot || item.symbol != nil || message.status == .received
       let brightStyle = Style(message.content.role)
       for point in item.lane.spacedPoints {
         let dim = Dot(point: point, symbol: "·", style: Style(.dim))
         if item.lane.distance(of: point) < reached {
-          behind.append(item.isDot || item.symbol != nil ? dim : Dot(point: point, symbol: "•", style: brightStyle))
-        } else if showsWayAhead {
+          behind.append(isFaint ? dim : Dot(point: point, symbol: "•", style: brightStyle))
+        } else if !isFaint {
           ahead.append(dim)
         }
       }

@@ -15,7 +15,8 @@ package struct ClusterLook {
     self.stage = stage
   }
 
-  var isOnStage: Bool { stage != nil }
+  /// Whether the picture is part of a lesson's page.
+  var isOnStage: Bool { stage?.isLesson == true }
   var showsTerms: Bool { stage?.showsTerms ?? true }
   var showsTimers: Bool { stage?.showsTimers ?? true }
   var hiddenMessages: Set<Int> { stage?.hiddenMessages ?? [] }
@@ -28,6 +29,8 @@ package struct ClusterLook {
     if !hiddenMessages.isEmpty { view.messages.removeAll { hiddenMessages.contains($0.number) } }
     if let start = stage?.firstEvent { view.messages.removeAll { $0.status == .blocked && $0.sentIn <= start && !pointsAt($0) } }
     view.lostMessages.removeAll { stage?.showsLatestLoss == false || hiddenMessages.contains($0.number) }
+    let busyLinks = view.lastWave.isEmpty ? [] : (view.messages + view.lostMessages).map { $0.link }
+    view.messages += view.lastWave.filter { !busyLinks.contains($0.link) }
     var tokens = view.tokens
     guard selectedMessage != nil || !highlights.isEmpty else { return tokens }
     let preferred = view.messages.filter { $0.number == selectedMessage } + view.messages.filter(pointsAt)

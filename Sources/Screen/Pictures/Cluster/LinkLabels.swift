@@ -15,14 +15,16 @@ struct LinkLabels {
     case omitted, fromSender, wholeLink
   }
 
-  private(set) var labels: [Label] = []
+  private(set) var labels: [Label]
   private let geometry: ClusterGeometry
   private let room: Rect
   private let glyphs: GlyphSet
 
   private static let cutCountMax: Int = 6
 
-  init(_ view: ClusterView, _ look: ClusterLook, _ geometry: ClusterGeometry, in room: Rect, glyphs: GlyphSet) {
+  /// - Parameter placed: Labels that already have their places.
+  init(_ view: ClusterView, _ look: ClusterLook, _ geometry: ClusterGeometry, after placed: [Label], in room: Rect, glyphs: GlyphSet) {
+    labels = placed
     self.geometry = geometry
     self.room = room
     self.glyphs = glyphs

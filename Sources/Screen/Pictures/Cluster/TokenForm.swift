@@ -29,7 +29,8 @@ enum TokenForm: CaseIterable, Comparable, Sendable {
     let words = message.isRoutine ? Self.heartbeatWord(message.content) : words(for: message.content, isOnStage: look.isOnStage)
     let space = self <= .word ? " " : ""
     let text = lane.pointsLeft ? arrow + space + words : words + space + arrow
-    return StyledText(glyphs.show(space + text + space), message.content.role, [.bold, .reverse])
+    let style = message.status == .received ? Style(.dim) : Style(message.content.role, [.bold, .reverse])
+    return StyledText(glyphs.show(space + text + space), style)
   }
 
   /// Whether the token has a second arrow, which stands for the other messages on its link.
@@ -41,7 +42,9 @@ enum TokenForm: CaseIterable, Comparable, Sendable {
     switch self {
     case .sentence where !content.isForeign:
       if hasValue { return (paperName ?? content.verb) + " " + content.value }
-      return paperName ?? (content.hasEntries && content.kind.isResponse ? content.word : content.verb)
+      // An append without entries is called `commit` in every form.
+      let prefersWord = content.hasEntries ? content.kind.isResponse : content.kind == .append
+      return paperName ?? (prefersWord ? content.word : content.verb)
     case .name where !hasValue: return paperName ?? Self.word(for: content, width: Self.valueWidthMax)
     case .sentence, .name, .word: return Self.word(for: content, width: Self.valueWidthMax)
     case .tight: return Self.word(for: content, width: Self.tightWidthMax)

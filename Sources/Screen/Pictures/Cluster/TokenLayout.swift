@@ -174,7 +174,7 @@ struct TokenLayout {
     for item in wave {
       if let item = squeezedIn(item) {
         items.append(item)
-      } else if item.token.message.canArrive {
+      } else if item.token.message.canArrive && item.token.message.status != .received {
         hiddenCount += 1 + item.token.otherCount
       }
     }

@@ -60,7 +60,7 @@ struct LogBlock {
     return switch cell.state {
     case .empty, .compacted: Style(.missing)
     case .selfApproved: Style(MessageView.Purpose.fastTrack.role(rivalRank: cell.rivalRank), .bold, on: .slot)
-    case .leaderApproved: termRole.map { Style($0, .bold) } ?? Style(.leaderApproved, .reverse)
+    case .leaderApproved: termRole.map { Style($0, .bold) } ?? .leaderApprovedBlock
     case .committed: Style(termRole ?? .committedFast, [.bold, .reverse])
     case .conflict: Style(.conflict, .reverse)
     }

@@ -111,7 +111,7 @@ package struct LogsDrawing {
     if cells.contains(where: { $0.isViolation }) { parts.append(StyledText("!! unsafe", .error, [.bold, .reverse])) }
     if cells.contains(where: { !$0.isKnown || (!view.isComplete && $0.value == "?") }) { parts.append(StyledText("? not reported", .dim)) }
     if !isClassic { parts.append(StyledText("(self-approved)", Style(.selfApproved, .bold, on: .slot))) }
-    parts.append(coloursByTerm ? StyledText("[not known to be committed]") : StyledText("[leader-approved]", .leaderApproved, .reverse))
+    parts.append(coloursByTerm ? StyledText("[not known to be committed]") : StyledText("[leader-approved]", .leaderApprovedBlock))
     parts.append(StyledText(" committed \(glyphs.tick) ", coloursByTerm ? .text : .committedFast, [.bold, .reverse]))
     if cells.contains(where: { $0.state == .conflict }) { parts.append(StyledText("conflict ≠", .conflict, .reverse)) }
     if cells.contains(where: { !$0.isDurable }) { parts.append(StyledText("{ not on disk", .dim)) }

@@ -57,6 +57,7 @@ struct LogsHeader {
 
   private func trackText(_ column: LogColumn, width: Int, _ glyphs: GlyphSet) -> StyledText {
     guard let track = column.track else { return StyledText() }
+    if column.isRetried { return StyledText(["retried", "retry", "R"].first { $0.columns <= width } ?? "", .rival) }
     let names = track == .fast ? ["FAST", "F"] : ["classic", "clas.", "C"]
     let forms = view.fastTrack == .unsupported ? [glyphs.tick] : names
     return StyledText(forms.first { $0.columns <= width } ?? "", track == .fast ? .committedFast : .committedClassic)

@@ -148,6 +148,7 @@ struct StageLogColumns {
   private func track(of column: Column) -> StyledText {
     let hasValue = column.blocks.contains { $0.cell.hasEntry && $0.cell.value != Self.noOp }
     guard let track = view.columns[column.position].track, hasValue, view.fastTrack != .unsupported else { return StyledText() }
+    if view.columns[column.position].isRetried { return StyledText(" retried", .rival) }
     return track == .fast ? StyledText(" FAST", .committedFast) : StyledText(" classic", .committedClassic)
   }
 

@@ -10,6 +10,8 @@ package struct SequenceDrawing {
   /// The key that gives the diagram the whole screen.
   private let enlargeKey: String
   package var prefersNames: Bool = false
+  /// False for an audience, which gets neither message numbers nor type names.
+  package var isTechnical: Bool = true
   package var mode: SequenceLines.Mode = .grouped
   /// The selected message or disk write. A broadcast that contains it is expanded to one line per message.
   package var selected: SequenceItem?
@@ -139,7 +141,8 @@ package struct SequenceDrawing {
   private func draw(_ group: MessageGroup, isSingle: Bool, _ lanes: Lanes, walls: [Int], in row: Rect, on canvas: inout PictureCanvas) {
     if let delay = group.knownDelay { canvas.write(StyledText(lanes.gutter >= 8 ? "delay \(delay)" : "\(delay)", .dim), row: 0, in: row) }
     let label: Rect = row.columns(lanes.labelColumn)
-    let words: SequenceLabel = SequenceLabel(view: view, nameOfKind: nameOfKind, prefersNames: prefersNames, glyphs: canvas.glyphs)
+    let words: SequenceLabel = SequenceLabel(
+      view: view, nameOfKind: nameOfKind, prefersNames: prefersNames, isTechnical: isTechnical, glyphs: canvas.glyphs)
     canvas.write(words.text(group, isSingle: isSingle, width: label.width), row: 0, in: label)
     canvas.hit(row, .message((group.messages.first { $0.status.isPending } ?? group.messages[0]).number))
 

@@ -9,14 +9,16 @@ struct SequenceLabel {
   /// Whether the user explicitly chose a naming scheme for message types. If so, labels show the type name instead of a plain verb such
   /// as `append`. Otherwise, labels show the verb, followed by the type name if there is room.
   let prefersNames: Bool
+  /// False for an audience, which gets neither message numbers nor type names.
+  let isTechnical: Bool
   let glyphs: GlyphSet
 
   /// Returns the most detailed label that fits in `width`.
   func text(_ group: MessageGroup, isSingle: Bool, width: Int) -> StyledText {
     let content: MessageView.Content = group.content
     let kind: String = nameOfKind(content.kind)
-    let prefersNames: Bool = prefersNames && !content.isForeign
-    let number: String = isSingle ? "#\(group.messages[0].number) " : ""
+    let prefersNames: Bool = prefersNames && isTechnical && !content.isForeign
+    let number: String = isSingle && isTechnical ? "#\(group.messages[0].number) " : ""
     let style: Style = Style(content.role)
     var head: StyledText = StyledText(number, .dim) + StyledText(group.route(in: view) + " ", content.role)
     // A reply's message type doesn't show whether the request was accepted or rejected, so add the verb after the type name.
@@ -27,7 +29,7 @@ struct SequenceLabel {
     if group.messages[0].isLate { head.append(" (late)", .text) }
     let detail: StyledText = StyledText(content.detail.isEmpty ? "" : ", " + content.detail, style)
     let status: StyledText = StyledText(status(of: group, among: [.lost, .blocked, .waited, .held, .inFlight, .unknown]), .text)
-    let name: StyledText = StyledText(prefersNames || content.isForeign ? "" : "  " + kind, .dim)
+    let name: StyledText = StyledText(prefersNames || content.isForeign || !isTechnical ? "" : "  " + kind, .dim)
     func fitting(_ form: StyledText) -> StyledText? {
       let shown: StyledText = glyphs.show(form)
       return shown.columns <= width ? shown : nil

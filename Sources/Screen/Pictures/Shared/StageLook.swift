@@ -7,7 +7,7 @@ package struct StageLook: Hashable, Sendable {
   /// Whether the logs show the leader's next and match index for each follower.
   package var showsProgress: Bool
   package var showsSelection: Bool
-  /// False in presenter mode, where the user types commands and does not choose messages in the picture.
+  /// False outside a lesson, where the user types commands and does not choose messages in the picture.
   package var isLesson: Bool
   /// Messages that are in flight, but belong to a later page.
   package var hiddenMessages: Set<Int>
@@ -20,7 +20,7 @@ package struct StageLook: Hashable, Sendable {
   /// The stores leave out the reads that were answered up to this event.
   package var lastHiddenReadEvent: Int = 0
 
-  /// Presenter mode on a small screen.
+  /// Presenter mode and free play on a small screen.
   package static let presenting = StageLook(showsTimers: true, showsTerms: true, showsSelection: true, isLesson: false)
 
   package init(

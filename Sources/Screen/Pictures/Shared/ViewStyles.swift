@@ -7,6 +7,8 @@ import TerminalUI
 extension Style {
   /// The style of the markers around an element that a lesson refers to.
   package static let pointer: Style = Style(.text, [.bold, .reverse])
+  /// Without colour, only committed entries are filled.
+  static let leaderApprovedBlock = Style(.leaderApproved, [.reverse, .plainWithoutColor])
 }
 
 extension NodeView.Role {

@@ -47,7 +47,8 @@ package struct VotesDrawing {
       var block = rows(of: [tally], columns)
       guard position == 0 || tally.outcome == .open else { return block }
       let hasNewThresholds = explained.insert(tally.thresholds.map { $0.text }).inserted
-      if hasNewThresholds { block += tally.thresholds.map { StyledText("  ") + text(of: $0) } }
+      let verdicts = (hasNewThresholds ? tally.thresholds.map(text) : []) + obstacle(of: tally)
+      block += verdicts.flatMap { glyphs.show(StyledText("  ") + $0).wrapped(toColumns: width, hangingIndent: 4) }
       if let note = tally.note { block += glyphs.show(StyledText("  " + note, .dim)).wrapped(toColumns: width, hangingIndent: 2) }
       return block
     }
@@ -92,7 +93,7 @@ package struct VotesDrawing {
       switch mark {
       case .missing: .dim
       case .refused, .unreachable: .linkCut
-      case .counted, .own, .inFlight: role
+      case .counted, .own, .inFlight, .holding: role
       }
     return glyphs.show(StyledText(mark.symbol, colour))
   }
@@ -100,6 +101,8 @@ package struct VotesDrawing {
   private func text(of threshold: VoteTally.Threshold) -> StyledText {
     threshold.isReached ? StyledText("\(threshold.text) \(glyphs.tick)", .reached) : StyledText(threshold.text, .text)
   }
+
+  private func obstacle(of tally: VoteTally) -> [StyledText] { tally.obstacle.map { [StyledText($0, .warning)] } ?? [] }
 
   /// The legend entries for the vote symbols that are in use.
   package var key: [StyledText] { key(of: Array(view.tallies.prefix(4))) }
@@ -110,7 +113,7 @@ package struct VotesDrawing {
   private func key(of tallies: [VoteTally]) -> [StyledText] {
     let used: Set<VoteTally.Mark> = Set(tallies.flatMap { $0.options }.flatMap { $0.marks.values })
     let words: [(VoteTally.Mark, String)] = [
-      (.counted, "counted"), (.own, "own"), (.inFlight, "in flight"), (.refused, "no"), (.unreachable, "unreachable"),
+      (.counted, "counted"), (.own, "own"), (.inFlight, "in flight"), (.holding, "has it"), (.refused, "no"), (.unreachable, "unreachable"),
     ]
     return words.filter { used.contains($0.0) }.map { StyledText("\($0.0.symbol) \($0.1)", .dim) }
   }
@@ -127,9 +130,9 @@ package struct VotesDrawing {
     guard let tally = contest.first else { return lines(width: width, height: height) }
     let columns = VoteColumns(contest, nodeCount: view.nodes.count, width: width, isSpacious: true)
     let lines = [header(columns.titleWidth == 0 ? tally.title : "", columns)] + rows(of: contest, columns)
-    let leading = contest.max { ($0.thresholds.first?.count ?? 0) < ($1.thresholds.first?.count ?? 0) } ?? tally
+    let leading = leadingTally ?? tally
     let note: [StyledText] = leading.note.map { glyphs.show(StyledText($0, .dim)).wrapped(toColumns: width) } ?? []
-    let gauges = gauges(of: leading, width: width)
+    let gauges = gauges(of: leading, width: width) + obstacle(of: leading)
     let spare = height - lines.count - gauges.count - note.count
     // Half a note would mislead. The last threshold normally determines the outcome.
     guard spare >= 0 else { return lines + gauges.suffix(max(height - lines.count, 0)) }
@@ -137,8 +140,48 @@ package struct VotesDrawing {
     return lines + gauges.flatMap { gap + [$0] } + note
   }
 
+  /// The number of values or candidates in the first contest.
+  package var contestantCount: Int { contest.reduce(0) { $0 + $1.options.count } }
+
+  private var leadingTally: VoteTally? { contest.max { ($0.thresholds.first?.count ?? 0) < ($1.thresholds.first?.count ?? 0) } }
+
+  /// Formats the first contest for a pane that is too low for ``stageLines(width:height:)``: its title, a line for each value with the
+  /// nodes' names at their marks, and a verdict. Returns nil if there is no contest.
+  package func briefLines(width: Int) -> (title: String, lines: [StyledText], verdict: StyledText)? {
+    guard let tally = leadingTally else { return nil }
+    let longestName = view.nodes.map { $0.name.columns }.max() ?? 0
+    let showsNames = view.nodes.count * (longestName + 2) + VoteColumns.resultWidth < width
+    let marksWidth = view.nodes.count * (showsNames ? longestName + 2 : 1) + (showsNames ? 0 : 1)
+    let longestLabel = contest.flatMap { $0.options }.map { $0.label.columns }.max() ?? 0
+    let room = width - marksWidth - 1
+    // A label matters more than the word for the outcome, which the verdict repeats.
+    let showsResult = longestLabel + VoteColumns.resultWidth <= room
+    let labelWidth = max(min(longestLabel, room), 1)
+    var lines: [StyledText] = []
+    for tally in contest {
+      for option in tally.options {
+        let role = tally.purpose.role(rivalRank: option.rivalRank)
+        var line = StyledText(glyphs.show(option.label).padded(toColumns: labelWidth, ellipsis: glyphs.ellipsis) + " ", role, .bold)
+        for node in view.nodes {
+          line += mark(option.marks[node.id], role: role).padded(toColumns: 1)
+          if showsNames { line.append(node.name.padded(toColumns: longestName + 1), .dim) }
+        }
+        if showsResult { line += StyledText(showsNames ? "" : " ") + result(option, of: tally) }
+        lines.append(line)
+      }
+    }
+    // The last threshold that is not reached normally determines the outcome.
+    let threshold = tally.thresholds.last { !$0.isReached } ?? tally.thresholds.last
+    let progress = threshold.map { StyledText(Self.progress(to: $0), $0.isReached ? .reached : .text) }
+    return (tally.title, lines, obstacle(of: tally).first ?? progress ?? StyledText(tally.note ?? "", .dim))
+  }
+
+  private static func progress(to threshold: VoteTally.Threshold) -> String {
+    "\(min(threshold.count, threshold.needed)) of \(threshold.needed) to \(threshold.effect)"
+  }
+
   private func gauges(of tally: VoteTally, width: Int) -> [StyledText] {
-    let labels: [String] = tally.thresholds.map { "\(min($0.count, $0.needed)) of \($0.needed) to \($0.effect)" }
+    let labels: [String] = tally.thresholds.map(Self.progress)
     let longest: Int = max(tally.thresholds.map { $0.needed }.max() ?? 1, 1)
     let cells: Int = max((width - 3 - (labels.map { $0.count }.max() ?? 0)) / longest, 1)
     let rank: Int = tally.options.max { $0.count < $1.count }?.rivalRank ?? 0
@@ -166,7 +209,8 @@ package struct VotesDrawing {
     }
     // There may not be room for every quorum threshold, so show the unmet ones first. The last one normally determines the outcome.
     return StyledText.joining(
-      parts + (thresholds.filter { !$0.isReached } + thresholds.filter { $0.isReached }).map(text), within: width, glyphs)
+      parts + obstacle(of: tally) + (thresholds.filter { !$0.isReached } + thresholds.filter { $0.isReached }).map(text), within: width,
+      glyphs)
   }
 
   private func summary(of option: VoteTally.Option, in tally: VoteTally, optionCount: Int) -> StyledText {
@@ -185,6 +229,7 @@ extension VoteTally.Mark {
     case .counted: "●"
     case .own: "◆"
     case .inFlight: "○"
+    case .holding: "■"
     case .refused: "n"
     case .unreachable: "×"
     case .missing: "·"

@@ -69,7 +69,13 @@ extension HeadlineText {
     }
     if view.messages.contains(where: { $0.status == .inFlight && !$0.isRoutine }) {
       let isWrite: Bool = if case .persist = run.nextStepInput() { true } else { false }
-      return "Press \(keys.name(of: .forward)) to \(isWrite ? "complete the next write" : "deliver the next message")."
+      if isWrite { return "Press \(keys.name(of: .forward)) to complete the next write." }
+      if keys.keys(of: .nextWave).isEmpty { return "Press \(keys.name(of: .forward)) to deliver the next message." }
+      return "Press \(keys.name(of: .nextWave)) for the next message delay."
+    }
+    let isClientWaiting = view.nodes.contains { $0.client?.state == .waiting && $0.isRunning }
+    if isClientWaiting && view.leader != nil && view.network.sides.isEmpty && run.cluster.isQuorumAlive {
+      return "Press \(keys.name(of: .nextWave)) to wait for the next timer."
     }
     guard let node = run.cluster.running(context.ui.selectedNode) else { return "Press \(keys.name(of: .restart)) to restart \(selected)." }
     if view.leader == nil && node.role != .leader && node.replica.campaignRejectionReason() == nil && run.cluster.mayWin(node.replica.id) {

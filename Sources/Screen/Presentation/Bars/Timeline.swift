@@ -50,11 +50,11 @@ struct Timeline {
 extension TimelineView.Kind {
   fileprivate var role: StyleRole {
     switch self {
-    case .fastCommit: .committedFast
+    case .fastCommit, .directCommit: .committedFast
     case .classicCommit: .committedClassic
     case .fault: .fault
     case .violation: .error
-    case .decision: .dim
+    case .decision, .replacement: .dim
     case .election, .heal, .membership, .recovery, .snapshot: .milestone
     }
   }

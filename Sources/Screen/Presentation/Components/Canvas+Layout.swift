@@ -3,7 +3,7 @@ import TerminalUI
 // Notices for a terminal that is too small to show every pane.
 extension Canvas {
   /// Draws the names of the hidden panes as tabs on the visible pane's border.
-  mutating func drawTabs(_ panes: [Pane] = Pane.lower, besides visible: Pane, on frame: Rect) {
+  mutating func drawTabs(_ panes: [Pane], besides visible: Pane, on frame: Rect) {
     let hidden: [Pane] = panes.filter { $0 != visible }
     let key: String = " \(keys.name(of: .nextPane)):"
     var column: Int = frame.width - 3 - hidden.reduce(key.columns) { $0 + $1.title.count + 1 }

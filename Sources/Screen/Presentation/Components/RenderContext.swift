@@ -56,7 +56,7 @@ struct RenderContext: Sendable {
   var course: Course = Course()
   @Boxed var ui: UIState
   private let viewModel: CachedViewModel?
-  /// The headline of an earlier event that is still being read.
+  /// The headline of an earlier event that is still being read, or that matters more than the current one.
   var playingHeadline: Headline?
 
   /// Creates a context with the default UI state.

@@ -32,6 +32,10 @@ struct ScreenLayout: Hashable, Sendable {
 
   var kind: Kind = .tiny
   private var panes: [Rect] = Pane.allCases.map { _ in .empty }
+  /// Whether a compact screen shows the cluster, the logs, the tally and the results, all drawn sparsely.
+  var isOverview: Bool = false
+  /// The panes that take turns in the lower part of a compact screen.
+  var lowerPanes: [Pane] = []
   var status: Rect = .empty
   var banner: Rect = .empty
   /// The one-line summary of the votes.

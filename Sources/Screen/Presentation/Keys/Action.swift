@@ -1,6 +1,7 @@
 /// An action that a key can be bound to. Each one is listed in ``ScreenKey/all`` or in the bindings of the component that handles it.
 enum Action: String, Hashable, Sendable {
   case forward, back, nextMilestone, previousMilestone, start, end, undo, redo
+  case nextWave, previousWave
   case playPause, slower, faster
   case rowDown, rowUp, nextPane, previousPane, olderIndexes, newerIndexes
   case propose, contend, read, campaign, campaignWith, killLeader, crash, restart, tick, stepNode, fastSwitch, race, members

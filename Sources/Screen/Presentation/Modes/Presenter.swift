@@ -16,13 +16,18 @@ struct Presenter: Hashable, Sendable {
 
   static let openingKey = KeyBinding(
     [.character("v")], .present, .program, "present",
-    "Toggle presenter mode, which shows a large cluster, one sentence and the keys you press.")
+    "Toggle presenter mode, which shows a large cluster, the results, one sentence and the keys you press.")
 
   var isOn = false
   /// The most recent keys, oldest first.
   private(set) var keys: [ShownKey] = []
 
   private static let keyCountMax = 12
+  private static let keyHints: [KeyHintSpec] = [
+    KeyHintSpec(.nextWave, label: "next delay"), KeyHintSpec(.propose, label: "propose"), KeyHintSpec(.help, label: "help"),
+    KeyHintSpec(.present, label: "leave"),
+  ]
+  private static let hintSeparator: String = "  "
 
   /// Records a key before it is dispatched.
   ///
@@ -64,7 +69,8 @@ extension Presenter {
   func draw(in rect: Rect, on canvas: inout Canvas, _ autoplay: Autoplay) {
     let glyphs = canvas.glyphs
     canvas.buffer.fill(rect, surface: .keyHint)
-    let state = state(of: autoplay, canvas.keys)
+    let hints = canvas.hints(Self.keyHints).map { $0.text }.joined(separator: Self.hintSeparator)
+    let state = state(of: autoplay, canvas.keys) ?? hints
     let room = rect.width - 3 - glyphs.show(state).columns
     var text = StyledText()
     for key in self.keys.reversed() {
@@ -76,12 +82,14 @@ extension Presenter {
     let keys = StyledText(text.isEmpty ? "" : "keys", .keyHint) + text
     canvas.buffer.write(keys, row: 0, column: 1, in: rect)
     canvas.buffer.write(glyphs.show(StyledText(state, .keyHint)), row: 0, aligned: .right, in: rect.columns(0, count: rect.width - 1))
-    canvas.hit(rect.columns(max(rect.width - state.columns - 1, 0)), .action(autoplay.isOn ? .playPause : .present))
+    let statePlace = rect.columns(max(rect.width - state.columns - 1, 0))
+    guard autoplay.isOn else { return canvas.hitHints(Self.keyHints, separator: Self.hintSeparator, at: statePlace.origin) }
+    canvas.hit(statePlace, .action(.playPause))
   }
 
-  private func state(of autoplay: Autoplay, _ keys: KeyMap) -> String {
+  private func state(of autoplay: Autoplay, _ keys: KeyMap) -> String? {
     if let seconds = autoplay.secondsLeft { return "next in \(seconds) s   \(keys.name(of: .playPause)) pause" }
     if autoplay.isOn { return "\(keys.name(of: .playPause)) \(autoplay.isPaused ? "resume" : "pause")" }
-    return "\(keys.name(of: .present)) leave presenter mode"
+    return nil
   }
 }

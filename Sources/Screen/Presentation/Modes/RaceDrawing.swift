@@ -44,7 +44,8 @@ struct RaceDrawing {
       for (row, line) in lines.enumerated() { canvas.write(line, row: row, column: 1, in: room) }
     }
     drawRace(in: free)
-    canvas.write(StyledText(" " + mode.notice, .prompt), row: whole.height - 2, in: whole)
+    let isEcho = mode.notice.utf8.first == UInt8(ascii: ":")
+    if !(mode.isPresented && isEcho) { canvas.write(StyledText(" " + mode.notice, .prompt), row: whole.height - 2, in: whole) }
   }
 
   /// Draws the result bars, and above them as many views of the two clusters as fit, beginning with the one that the user chose.
@@ -92,7 +93,8 @@ struct RaceDrawing {
       }
       view.sequence = view.sequence[...end] + later
     }
-    let drawing = SequenceDrawing(view: view, enlargeKey: canvas.keys.name(of: .enlarge), nameOfKind: MessageNames.etcd.name(of:))
+    var drawing = SequenceDrawing(view: view, enlargeKey: canvas.keys.name(of: .enlarge), nameOfKind: MessageNames.etcd.name(of:))
+    drawing.isTechnical = !mode.isPresented
     canvas.paint { drawing.draw(in: room, framedBy: place, on: &$0) }
   }
 
@@ -127,28 +129,27 @@ struct RaceDrawing {
     let rows = mode.race.rows
     let width = frame.inset(columns: 2).width
     var lines: [StyledText] = []
-    var title: String = mode.unit == .time ? "Time until the client is answered" : "Message delays until the client is answered"
+    var title: String = mode.unit == .time ? "Results in message delays, to scale in time" : "Results in message delays"
+    var marks: [StyledText] = []
     if rows.isEmpty {
       lines = [StyledText(wording.invitation(keys: canvas.keys))]
     } else {
       if !overallResultFitsInStatus && rows.count > 1 {
         lines = glyphs.show(StyledText(wording.overallResultText, .title, .bold)).wrapped(toColumns: width)
       }
-      let bars = RaceBars(rows: rows, unit: mode.unit, settings: mode.race.fast.settings, glyphs: glyphs)
-      let pairs: [[StyledText]] = bars.pairs(width: width, height: frame.height - 2 - lines.count)
-      lines += pairs.joined()
+      let pairs = RaceResults(mode: mode, glyphs: glyphs).lines(size: Size(width: width, height: frame.height - 2 - lines.count))
+      lines += pairs.lines
+      marks = pairs.legend
       if pairs.count < rows.count { title += ": the last \(pairs.count) of \(rows.count)" }
     }
     let room: Rect = Panel(title).draw(in: frame, glyphs: glyphs, on: &canvas.buffer)
     for (row, line) in lines.enumerated() { canvas.write(line, row: row, in: room) }
     let traffic: (fast: RaceTraffic, classic: RaceTraffic) = mode.race.traffic
     let unit: String = "\(canvas.keys.name(of: .changeLook)) \(mode.unit == .time ? "for delays" : "for time")"
-    let mark = "\(RaceBar.mark) leader commits"
     var sent = "total sent: fast \(traffic.fast.text); classic \(traffic.classic.text)"
-    if "\(mark)  \(sent)".columns > frame.width - PictureCanvas.legendMargin {
+    if marks.reduce(sent.columns, { $0 + $1.columns + 2 }) > frame.width - PictureCanvas.legendMargin {
       sent = "messages: fast \(traffic.fast.messageCount), classic \(traffic.classic.messageCount)"
     }
-    let notes: [String] = [mark, sent, unit]
-    canvas.writeLegend(notes.map { StyledText($0, .dim) }, below: frame)
+    canvas.writeLegend(marks + [sent, unit].map { StyledText($0, .dim) }, below: frame)
   }
 }

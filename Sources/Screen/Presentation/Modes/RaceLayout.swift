@@ -7,7 +7,7 @@ struct RaceLayout {
   private(set) var views: [(view: RaceMode.View, rect: Rect)] = []
   let bars: Rect
 
-  private static let barsHeightMin: Int = 6
+  private static let barsHeightMin: Int = 7
   /// The bars take this many spare rows, and then half of the rest, up to as many again.
   private static let barsGrowth: Int = 4
   /// A view that the user did not choose is added only if this many rows stay spare.

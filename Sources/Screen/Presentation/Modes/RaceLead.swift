@@ -8,14 +8,14 @@ import TextFormats
 struct RaceLead {
   private let ahead: Int64
   private let precision: RacePrecision
-  private let unit: RaceBars.Unit
+  private let unit: RaceUnit
 
   /// Computes the fast track's total lead. Only proposals that both clusters answered without waiting for an election or a retry are
   /// counted. Returns nil if there are no such proposals.
   ///
   /// If the number of message delays is unknown for any counted proposal, the total is measured in milliseconds instead. Omitting those
   /// proposals would hide the worst losses.
-  init?(_ rows: [RaceRow], unit: RaceBars.Unit) {
+  init?(_ rows: [RaceRow], unit: RaceUnit) {
     let margins: [Int64] = rows.compactMap { $0.marginMicroseconds }
     let delays: [Int] = rows.compactMap { $0.delaysAhead }
     if margins.isEmpty { return nil }
@@ -32,7 +32,7 @@ struct RaceLead {
 
   /// Returns the most recent proposal's value and lead. If several proposals were made simultaneously, uses the one with the
   /// largest margin. Returns nil until both clusters have answered all of those proposals.
-  static func latest(_ rows: [RaceRow], unit: RaceBars.Unit) -> (lead: RaceLead, tag: String)? {
+  static func latest(_ rows: [RaceRow], unit: RaceUnit) -> (lead: RaceLead, tag: String)? {
     let last: [RaceRow] = rows.filter { $0.proposedAt == rows.last?.proposedAt }
     guard last.allSatisfy({ $0.marginMicroseconds != nil }) else { return nil }
     guard let row = last.max(by: { abs($0.marginMicroseconds ?? 0) < abs($1.marginMicroseconds ?? 0) }) else { return nil }

@@ -16,6 +16,8 @@ struct RaceMode: Component {
   static let place = "a race"
   static let allKeyHints = [
     KeyHintSpec(.leave, label: "back", help: "Leave the race and return to your run, which is unchanged."),
+    KeyHintSpec(.nextWave, label: "next delay", help: "Play one message delay in both clusters."),
+    KeyHintSpec(.previousWave, label: "previous delay", help: "Go back one message delay.", place: .help),
     KeyHintSpec(.forward, label: "step", help: "Step to the next event in either cluster."),
     KeyHintSpec(.back, label: "step back", help: "Go back one event.", place: .help),
     KeyHintSpec(.playPause, label: "play", help: "Play or pause both clusters."),
@@ -58,12 +60,15 @@ struct RaceMode: Component {
   }
 
   private(set) var script: RepeatableRace
+  let originalResults: [OriginalResult]
+  /// The race before each wave that has been played since any other key changed it.
+  private var beforeWaves: [RepeatableRace] = []
   /// The node that makes the next proposal.
   private(set) var selectedNode: NodeID
   /// The last command, or the reason it failed.
   private(set) var notice: String
   /// Whether the result bars measure time or message delays.
-  private(set) var unit = RaceBars.Unit.time
+  private(set) var unit = RaceUnit.time
   /// Whether presenter mode is on.
   private(set) var isPresented = false
   /// The number of times that the user has asked for the next view.
@@ -87,6 +92,7 @@ struct RaceMode: Component {
 
   init(_ run: Run, _ context: RenderContext) {
     script = RepeatableRace(replaying: run)
+    originalResults = OriginalResult.all(in: run)
     selectedNode = context.ui.selectedNode
     isAnimated = context.ui.isAnimated
     let keys = context.keys
@@ -152,8 +158,13 @@ struct RaceMode: Component {
     let node = NodeSelector.id(press.nodes.first ?? selectedNode)
     let playCount: Int = race.playCount
     defer { if race.playCount != playCount || press.action == .start { pace = nil } }
+    if press.action != .nextWave && press.action != .previousWave { beforeWaves = [] }
     switch press.action {
     case .leave, .race: return [.close]
+    case .nextWave:
+      beforeWaves.append(script)
+      if script.isEmpty { proposeFirst() } else { script.playWave() }
+    case .previousWave: if let earlier = beforeWaves.popLast() { script = earlier } else { script.stepBack() }
     case .forward:
       proposeFirst()
       for _ in 0..<min(press.count ?? 1, 10_000) { playForward() }

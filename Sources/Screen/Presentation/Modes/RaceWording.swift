@@ -18,8 +18,11 @@ struct RaceWording {
       let classic = row.classic.delaysAtProposer, mode.race.rows.count(where: { $0.proposedAt == row.proposedAt }) == 1
     else { return "" }
     let scope: String = mode.race.rows.count > 1 ? " for the last proposal" : ""
-    return fast == classic
-      ? "Both took \(counted(fast, "message delay"))\(scope)." : "Message delays\(scope): fast \(fast), classic \(classic)."
+    let answered = fast == classic ? "after \(counted(fast, "delay")) in both" : "after \(counted(fast, "delay")) against \(classic)"
+    guard let fastCommit = row.fast.delaysToCommit, let classicCommit = row.classic.delaysToCommit, fastCommit <= fast else {
+      return "Answered \(answered)\(scope)."
+    }
+    return "Answered \(answered), and committed after \(fastCommit) against \(classicCommit)\(scope)."
   }
 
   var headline: Banner {

@@ -47,6 +47,15 @@ package enum Legend {
         LegendEntry("!!", "This entry violates a safety property.", Style(.error, [.bold, .reverse])),
       ]),
     Group(
+      title: "Results",
+      entries: [
+        LegendEntry("1 2 3", sign: "▲", "The message delays that a request has taken, one after another."),
+        LegendEntry("▲", "Committed: the first node knew that the value was committed."),
+        LegendEntry("✓", sign: "✓ answered", "Answered: the client's own node knew it, and told the client."),
+        LegendEntry("~", sign: "~ waited", "A wait for a timer, which takes much longer than a message delay."),
+        LegendEntry("client: x", sign: "client:", "A client beside its node. A check mark means that it has its answer."),
+      ]),
+    Group(
       title: "Messages",
       entries: [
         LegendEntry("●───▶", sign: "received", "A received message. A broadcast is drawn on a single row."),

@@ -52,6 +52,7 @@ struct LogsPane: Component, Hashable {
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     if let stage = context.ui.stage {
       let drawing = StageLogsDrawing(view: context.cluster, stage: stage, highlights: context.ui.highlights)
+      if !stage.isLesson { canvas.hit(rect, .pane(.logs)) }
       return canvas.paint { drawing.drawPane(in: rect, on: &$0) }
     }
     let isBesideCluster = context.ui.layout.map { $0.kind != .compact && !$0[.cluster].isEmpty } ?? false

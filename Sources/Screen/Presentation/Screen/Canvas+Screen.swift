@@ -36,6 +36,6 @@ extension Canvas {
         in: layout.votesLine)
       hit(layout.votesLine, .pane(.votes))
     }
-    if layout.kind == .compact, let lowerPane { drawTabs(besides: lowerPane, on: layout[lowerPane]) }
+    if layout.kind == .compact, let lowerPane { drawTabs(layout.lowerPanes, besides: lowerPane, on: layout[lowerPane]) }
   }
 }

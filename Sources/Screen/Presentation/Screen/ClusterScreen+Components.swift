@@ -36,7 +36,7 @@ extension ClusterScreen {
     context.ui.lessonProgress = progress
     context.ui.isPresented = presenter.isOn
     context.ui.isAnimated = playback.isAnimated
-    context.playingHeadline = playback.scene(at: place)?.headline
+    context.playingHeadline = playback.summary(at: place) ?? (presenter.isOn ? nil : playback.scene(at: place)?.headline)
     context.ui.restProgress = playback.scene(at: place)?.restProgress ?? 1
     return context
   }
@@ -60,6 +60,7 @@ extension ClusterScreen {
   /// Scrolls the event list to its newest line and revalidates the selections. Called after an action or after the cursor moves.
   mutating func showNewest() {
     panes.events.showNewest()
+    panes.results.showNewest()
     revalidateSelection()
   }
 

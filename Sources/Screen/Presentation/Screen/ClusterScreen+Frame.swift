@@ -49,13 +49,19 @@ extension ClusterScreen {
     if drawStage(&context, on: &canvas) { return context }
     let onlyPane = source.traits.panes.count == 1 ? focus.pane : nil
     focus.isCompact = onlyPane == nil && ScreenLayout.Kind(canvas.buffer.size, isPresenting: presenter.isOn) == .compact
+    // A dialog that refers to the logs needs them at full width, and the rows below them.
+    let hasDockedDialog = stack.contains { $0.backdrop == .logs }
+    let lowerPane: Pane = hasDockedDialog && focus.lowerPane == .results ? .messages : focus.lowerPane
     let needs = ScreenLayout.Requirements(
-      nodeCount: viewModel.cluster.nodes.count, logRows: LogsDrawing.height(for: viewModel.cluster), lowerPane: focus.lowerPane,
-      focusedPane: focus.pane, isPresenting: presenter.isOn, enlargesMessages: focus.enlargesMessages, onlyPane: onlyPane)
+      nodeCount: viewModel.cluster.nodes.count, logRows: LogsDrawing.height(for: viewModel.cluster), lowerPane: lowerPane,
+      focusedPane: focus.pane, hasMembershipNote: viewModel.cluster.membership != nil,
+      tallyOptionCount: VotesDrawing(view: viewModel.cluster, glyphs: canvas.glyphs).contestantCount, hasResults: focus.hasResults,
+      isPresenting: presenter.isOn, enlargesMessages: focus.enlargesMessages, onlyPane: onlyPane)
     var layout = ScreenLayout(stacking: self, size: canvas.buffer.size, needs) ?? ScreenLayout(size: canvas.buffer.size, needs)
     if trace?.hasVerdict == true {
       layout.growHeadline(to: HeadlineText(context).height(inWidth: layout.headline.width, glyphs: canvas.glyphs))
     }
+    if presenter.isOn && context.playingHeadline == nil { context.playingHeadline = latestNews() }
     context.ui.layout = layout
     context.ui.stage = layout.isSmallStage ? .presenting : nil
     let modeText = playback.status ?? liveText ?? "paused"
@@ -72,9 +78,30 @@ extension ClusterScreen {
       return context
     }
     if focus.showsWelcome { WelcomePanel.draw(in: layout.lower, context, on: &canvas) } else { drawLines(layout, context, on: &canvas) }
-    let line = (notice ?? standingNotice).map { StyledText(" " + $0.text, $0.role) } ?? trace?.sourceLine.map { StyledText(" " + $0, .dim) }
-    if let line { canvas.write(line, row: 0, in: layout.notice) }
+    drawNoticeLine(layout, context, on: &canvas)
     return context
+  }
+
+  /// The notice to show. An audience is not shown the commands behind the keys.
+  private var shownNotice: Notice? { presenter.isOn && notice?.kind == .command ? standingNotice : notice ?? standingNotice }
+
+  private func drawNoticeLine(_ layout: ScreenLayout, _ context: RenderContext, on canvas: inout Canvas) {
+    if let notice = shownNotice {
+      canvas.write(StyledText(" " + notice.text, notice.role), row: 0, in: layout.notice)
+    } else if let line = trace?.sourceLine {
+      canvas.write(StyledText(" " + line, .dim), row: 0, in: layout.notice)
+    } else if !layout.banner.isEmpty && layout.headline.isEmpty {
+      HeadlineText(context).draw(in: layout.notice, includesLead: false, on: &canvas)
+    }
+  }
+
+  /// The headline for an audience: the last event that was more than bookkeeping.
+  private mutating func latestNews() -> Headline? {
+    guard let run = simulatedRun, run.cursor > 0 else { return nil }
+    if let known = cache.news, known.position == run.position { return known.headline }
+    let headline = run.latestNews.flatMap(run.audienceHeadline) ?? Headline(.neutral, "Nothing has changed for a while.")
+    cache.news = (run.position, headline)
+    return headline
   }
 
   /// Draws a lesson's stage, if it has the focus and fits, and returns whether it did.
@@ -91,13 +118,13 @@ extension ClusterScreen {
     drawing?.drawHeader(in: layout.status, on: &canvas)
     drawing?.draw(in: layout[.lesson], scroll: &reader.scroll, on: &canvas)
     lesson = reader
-    if let notice = notice ?? standingNotice { canvas.write(StyledText(" " + notice.text, notice.role), row: 0, in: layout.notice) }
+    if let notice = shownNotice { canvas.write(StyledText(" " + notice.text, notice.role), row: 0, in: layout.notice) }
     return true
   }
 
   private mutating func drawPanes(_ layout: ScreenLayout, _ context: RenderContext, on canvas: inout Canvas) {
     playback.hasAnimatedPane = !layout[.cluster].isEmpty || !layout[.messages].isEmpty
-    let shown: [Pane] = focus.showsWelcome ? [.logs, .cluster] : Pane.allCases
+    let shown: [Pane] = focus.showsWelcome ? [.logs, .cluster] + (layout.isOverview ? [.votes] : []) : Pane.allCases
     for pane in shown where pane != .lesson { draw(pane, in: layout[pane], context, on: &canvas) }
   }
 
@@ -154,7 +181,7 @@ extension ClusterScreen {
 
   /// Draws everything outside the panes: the vote summary, the banner, the headline and the timeline.
   private mutating func drawLines(_ layout: ScreenLayout, _ context: RenderContext, on canvas: inout Canvas) {
-    canvas.drawPaneSummaries(context, layout, lowerPane: focus.enlargesMessages ? nil : focus.lowerPane)
+    canvas.drawPaneSummaries(context, layout, lowerPane: focus.enlargesMessages ? nil : layout.lowerPanes.last { !layout[$0].isEmpty })
     let text: HeadlineText = HeadlineText(context)
     Banner(text: text.headline.lead, role: text.headline.tone.role).draw(in: layout.banner, on: &canvas)
     text.draw(in: layout.headline, includesLead: layout.banner.isEmpty, on: &canvas)

@@ -21,7 +21,7 @@ extension ClusterScreen {
     case .mouse(let event): handle(event)
     case .resize: return
     case .paste(let text): take(pasted: text)
-    default: press(keyMap.meant(key))
+    default: press(clickerKey(for: key) ?? keyMap.meant(key))
     }
   }
 

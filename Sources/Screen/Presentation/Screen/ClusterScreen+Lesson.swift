@@ -16,6 +16,8 @@ extension ClusterScreen {
   private init(lesson playback: LessonPlayback, _ item: Course.Item?, _ preferences: Preferences) {
     self.init(SimulationSource(playback.run), preferences, title: playback.lesson.title)
     let course = preferences.course
+    // The results could give away the answer to a question.
+    focus.hasResults = false
     origin = item.map { .lesson($0.name) }
     lesson = LessonReader(playback, chapter: item.flatMap(course.chapterTitle), next: item.flatMap(course.lesson(after:)))
     show(stop: 0)

@@ -1,11 +1,50 @@
+import ClusterViewBuilder
 import RaftSession
+import TerminalUI
 
 extension ClusterScreen {
   private static let milestoneCountMax: (forward: Int, back: Int) = (100, 10_000)
 
+  private static let waveCountMax: Int = 100
+
   mutating func stepForward(_ times: Int) {
     if isReadOnly { return seek(to: cursor + times) }
     animatingStep { screen in screen.inSimulation { $0.stepForward(times: times) } }
+  }
+
+  mutating func playWaves(_ count: Int) {
+    animatingStep(isWave: true) { screen in
+      for _ in 0..<min(count, Self.waveCountMax) {
+        let start = screen.bookmark
+        screen.inSimulation { $0.playWave() }
+        if screen.bookmark == start || screen.notice?.kind == .problem { break }
+      }
+    }
+    summarizeWave()
+  }
+
+  mutating func goBack(waves count: Int) {
+    for _ in 0..<min(count, Self.waveCountMax) where cursor > 0 { inSimulation { $0.goBackOneWave() } }
+    summarizeWave()
+  }
+
+  /// A clicker sends Page Down and Page Up. In presenter mode they stand for the wave keys, unless the user has rebound them.
+  func clickerKey(for key: KeyEvent) -> KeyEvent? {
+    let isOnMainScreen = stack.isEmpty && !isOnStage
+    guard presenter.isOn, !isReadOnly, isOnMainScreen || stack.last?.isFullScreen == true else { return nil }
+    switch (key, keyMap.action(for: key, in: .logs)) {
+    case (.pageDown, .newerIndexes): return keyMap.keys(of: .nextWave).first
+    case (.pageUp, .olderIndexes): return keyMap.keys(of: .previousWave).first
+    default: return nil
+    }
+  }
+
+  private mutating func summarizeWave() { playback.summary = content.simulation?.waveHeadline.map { (bookmark, $0) } }
+
+  /// After a jump that ends on bookkeeping, shows the last news instead.
+  mutating func summarizeJump(from start: Bookmark) {
+    guard cursor > start.event + 1, let run = simulatedRun, let news = run.latestNews, news > start.event, news < cursor else { return }
+    playback.summary = run.audienceHeadline(of: news).map { (bookmark, $0) }
   }
 
   /// Goes to a later milestone. A simulation runs on past its last event to reach it.

@@ -59,13 +59,13 @@ extension ClusterScreen {
     perform([feedback])
   }
 
-  /// Runs `act`. If that takes a single step, animates the delivery.
-  mutating func animatingStep(_ act: (inout ClusterScreen) -> Void) {
+  /// Runs `act`. If that takes a single step or a wave, animates the deliveries.
+  mutating func animatingStep(isWave: Bool = false, _ act: (inout ClusterScreen) -> Void) {
     // The screen draws this copy of the run until the animation ends.
     guard playback.isMovingPicture, stack.isEmpty, !playback.play.isPlaying, let before = simulatedRun else { return act(&self) }
     let time = playback.shownTime(at: before.bookmark) ?? before.cluster.time
     act(&self)
-    guard cursor == before.cursor + 1, let record = simulatedRun?.record(of: cursor) else { return }
-    playback.motion = Motion(before: before, from: time, record)
+    guard isWave ? cursor > before.cursor : cursor == before.cursor + 1, let record = simulatedRun?.record(of: cursor) else { return }
+    playback.motion = isWave ? Motion(waveAfter: before, from: time, endingWith: record) : Motion(before: before, from: time, record)
   }
 }

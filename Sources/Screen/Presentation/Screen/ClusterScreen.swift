@@ -54,6 +54,8 @@ public struct ClusterScreen: Sendable {
     let warning = source.run.flatMap { GivenWarning($0.settings) }
     standingNotice = warning.map { Notice(text: "Warning: \($0.summary).", kind: .problem) }
     scenarioTitle = title
+    // The recordings of real nodes do not say which entry belongs to which request.
+    focus.hasResults = source.run.map { !$0.settings.isRecorded } ?? false
     focus.pane = source.traits.panes[0]
     // Select a follower initially, because the fast track only speeds up proposals that are made at a follower.
     focus.node = source.nodeIDs.first { $0 != source.run?.leaderID } ?? 1
@@ -92,7 +94,7 @@ public struct ClusterScreen: Sendable {
   public mutating func present(_ isOn: Bool) {
     presenter = Presenter()
     presenter.isOn = isOn
-    notice = isOn ? Notice(text: "Presenter mode shows the keys that you press.", kind: .information) : nil
+    notice = isOn ? Notice(text: "Presenter mode. Page Down and Page Up step by message delay.", kind: .information) : nil
     focus.showsWelcome = false
   }
 

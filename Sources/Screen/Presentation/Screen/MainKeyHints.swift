@@ -1,4 +1,5 @@
 import ClusterView
+import ClusterViewBuilder
 import RaftSession
 import RaftSimulation
 import TerminalUI
@@ -11,9 +12,12 @@ enum MainKeyHints {
     let hasFaultyLinks = view.network != NetworkView()
     let canRace = view.fastTrack != .unsupported && context.source.run?.settings.isRecorded == false
     var actions: [Action] = pane == .logs ? [] : [.nextPane]
-    actions += [.forward, .back, .propose, view.leader == nil ? .campaign : .killLeader, hasFaultyLinks ? .heal : .partition]
+    // Once there is a result, the next question is how classic Raft would have done.
+    let offersComparison = canRace && context.source.run?.hasCommittedRequest == true
+    actions += offersComparison ? [.nextWave, .forward, .propose, .race] : [.nextWave, .forward, .back, .propose]
+    actions += [view.leader == nil ? .campaign : .killLeader, hasFaultyLinks ? .heal : .partition]
     if view.nodes.contains(where: { $0.role == .crashed }) { actions.append(.restart) }
-    actions += [.playPause, .why]
+    actions += [.playPause, .why, .back]
     if canRace { actions.append(.race) }
     actions += [.command, .nextPane]
 
@@ -22,10 +26,7 @@ enum MainKeyHints {
     for action in actions where !keyHints.contains(where: { $0.actions.contains(action) }) {
       // Searching by position avoids copying every binding on the way.
       guard let position = bindings.indices.first(where: { bindings[$0].action == action }) else { continue }
-      let binding: KeyBinding = bindings[position]
-      // An arrow key is self-explanatory, except in ASCII, where its replacement would be mistaken for another key.
-      let arrow = context.ui.glyphs.isASCII ? nil : binding.keys.first { $0 == .left || $0 == .right }
-      keyHints.append(arrow.map { KeyHintSpec(fixed: KeyName.text($0), label: binding.hint) } ?? KeyHintSpec(action, label: binding.hint))
+      keyHints.append(KeyHintSpec(action, label: action == .race && offersComparison ? "vs classic Raft" : bindings[position].hint))
     }
     return keyHints
   }
@@ -33,7 +34,8 @@ enum MainKeyHints {
   /// The buttons that move through time.
   static func time(isPlaying: Bool) -> [KeyHintSpec] {
     [
-      KeyHintSpec(.back, label: "back"), KeyHintSpec(.forward, label: "step"), KeyHintSpec(.playPause, label: isPlaying ? "pause" : "play"),
+      KeyHintSpec(.back, label: "back"), KeyHintSpec(.forward, label: "step"), KeyHintSpec(.nextWave, label: "next delay"),
+      KeyHintSpec(.playPause, label: isPlaying ? "pause" : "play"),
       KeyHintSpec(.why, label: "why"),
     ]
   }

@@ -22,12 +22,20 @@ extension ScreenKey {
     KeyBinding([.character("h"), .left], .back, .time, "back", "Step back one event. Type a number first to go back that many events.")
       .navigating { $0.seek(to: $0.cursor - ($1 ?? 1)) },
     KeyBinding(
+      [.character("}")], .nextWave, .time, "next delay",
+      "Play one message delay: deliver the whole wave of messages in flight. If there is none, wait for the next timer that matters."
+    )
+    .onlyInSimulations.navigating { $0.playWaves($1 ?? 1) },
+    KeyBinding([.character("{")], .previousWave, .time, "previous delay", "Go back one message delay, or one wave of messages.")
+      .onlyInSimulations.navigating { $0.goBack(waves: $1 ?? 1) },
+    KeyBinding(
       [.character("L")], .nextMilestone, .time, "next milestone",
-      "Jump to the next election, decision, commit or fault. At the end of the run, simulate until one occurs."
+      "Jump to the next election, decision, commit, replaced entry or fault. At the end of the run, simulate until one occurs."
     )
     .navigating { $0.goForward(milestones: $1 ?? 1) },
     KeyBinding(
-      [.character("H")], .previousMilestone, .time, "previous milestone", "Jump to the previous election, decision, commit or fault."
+      [.character("H")], .previousMilestone, .time, "previous milestone",
+      "Jump to the previous election, decision, commit, replaced entry or fault."
     )
     .navigating { $0.goBack(milestones: $1 ?? 1) },
     KeyBinding([.character("g"), .home], .start, .time, "start", "Go to the start of the run. Type a number N first to go to event N.")

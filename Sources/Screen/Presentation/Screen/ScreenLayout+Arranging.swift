@@ -10,14 +10,26 @@ extension ScreenLayout {
     /// The pane to show in the largest area below the logs.
     var lowerPane: Pane = .messages
     var focusedPane: Pane = .logs
+    /// Whether the logs have a note about the membership.
+    var hasMembershipNote: Bool = false
+    /// The number of values or candidates that compete in the tally.
+    var tallyOptionCount: Int = 0
+    var hasResults: Bool = false
     var isPresenting: Bool = false
     var enlargesMessages: Bool = false
     /// The pane that fills the screen, if the source has only one.
     var onlyPane: Pane?
+
+    /// The height of sparse logs: the nodes, a header and the frame, and three narrow lines for a note.
+    var sparseLogRows: Int { nodeCount + 3 + (hasMembershipNote ? 3 : 0) }
   }
 
   /// The preferred minimum height of the pane below the logs: its frame, a header and six rows of messages.
   private static let lowerPaneRows: Int = 9
+  /// The height of the results, with their frame, on the smallest screen: in free play, beside the messages, and for an audience.
+  private static let resultRowsMin: (overview: Int, withMessages: Int, presented: Int) = (6, 4, 8)
+  /// The least height of a tally that has no header.
+  private static let briefTallyRows: Int = 4
 
   init(size: Size, _ needs: Requirements) {
     self.init()
@@ -44,9 +56,11 @@ extension ScreenLayout {
       return
     }
     // Cap the height of the logs, so that a very large cluster still leaves room for the messages. The logs then scroll.
+    lowerPanes = Pane.lower(hasResults: needs.hasResults)
     var needs: Requirements = needs
     needs.logRows = min(needs.logRows, free.height - (kind == .compact || isSmallStage ? 7 : 13))
     switch kind {
+    case .compact where needs.lowerPane == .results: arrangeOverview(free, needs)
     case .compact: arrangeCompact(free, needs)
     case .stage: arrangeStage(free, needs)
     default: arrangeWide(free, needs)
@@ -68,10 +82,33 @@ extension ScreenLayout {
   private mutating func arrangeStage(_ area: Rect, _ needs: Requirements) {
     // The messages and the event list take the cluster's place while they have the focus.
     let lead: Pane = [.messages, .events].contains(needs.focusedPane) ? needs.focusedPane : .cluster
-    // Besides its frame, the logs pane needs a row for its legend. A narrow one needs two instead, for notes that wrap.
-    let extraRows = isSmallStage ? 4 : 3
-    place([lead, .logs, .votes], in: area, tableRows: needs.logRows + extraRows)
+    var pictures = area
+    if needs.hasResults { self[.results] = pictures.takeBottom(max(Self.resultRowsMin.presented, area.height * 3 / 10)) }
+    // Besides its frame, a detailed logs pane needs a row for its legend.
+    let tableRows = isSmallStage ? needs.sparseLogRows : needs.logRows + 3
+    placeWithTally(lead, in: pictures, tableRows: tableRows, needs)
     lower = area.rows(self[.logs].height)
+  }
+
+  private mutating func arrangeOverview(_ area: Rect, _ needs: Requirements) {
+    isOverview = true
+    var free = area
+    timeline = free.takeBottom(1)
+    headline = free.takeBottom(2)
+    self[.results] = free.takeBottom(max(Self.resultRowsMin.overview, area.height * 3 / 10))
+    placeWithTally(.cluster, in: free, tableRows: needs.sparseLogRows, needs)
+    lower = area.rows(free.height)
+  }
+
+  /// Places a picture beside the logs and the tally. The results give up rows, so that neither a log nor a candidate is cut off.
+  private mutating func placeWithTally(_ lead: Pane, in area: Rect, tableRows: Int, _ needs: Requirements) {
+    var area = area
+    let hasRoomForTally = area.height >= tableRows + Self.briefTallyRows
+    let tallyRows = hasRoomForTally ? needs.tallyOptionCount + 2 : 1
+    let missingRows = tableRows + tallyRows - area.height
+    let spareRows = self[.results].height - Self.resultRowsMin.withMessages
+    area.height += self[.results].takeTop(max(min(missingRows, spareRows), 0)).height
+    place([lead, .logs, .votes], in: area, tableRows: tableRows, tallyRowsMin: Self.briefTallyRows)
   }
 
   private mutating func arrangeCompact(_ area: Rect, _ needs: Requirements) {
@@ -98,8 +135,12 @@ extension ScreenLayout {
     headline = free.takeBottom(2)
 
     let votesWidth = needs.nodeCount > 5 ? 44 : 41
+    // A wide screen keeps its right column whole. On a medium one, a focused list needs the results' rows.
+    let hasFocusedList = [.messages, .events].contains(needs.focusedPane)
+    if kind == .medium && !hasFocusedList { takeResults(from: &free, needs) }
     let sideWidth = kind == .wide ? free.width * 21 / 50 : votesWidth
-    let bottom: [Rect] = free.splitColumns([.share(1), .exactly(sideWidth)])
+    var bottom: [Rect] = free.splitColumns([.share(1), .exactly(sideWidth)])
+    if kind == .wide { takeResults(from: &bottom[0], needs) }
     if kind == .wide {
       var side: Rect = bottom[1]
       self[.votes] = side.takeTop(side.height * 2 / 5)
@@ -109,5 +150,11 @@ extension ScreenLayout {
       self[needs.lowerPane == .events ? .events : .messages] = bottom[0]
       self[.votes] = bottom[1]
     }
+  }
+
+  private mutating func takeResults(from area: inout Rect, _ needs: Requirements) {
+    guard needs.hasResults else { return }
+    let share = needs.focusedPane == .results ? area.height / 2 : area.height * 3 / 8
+    self[.results] = area.takeBottom(max(Self.resultRowsMin.withMessages, share))
   }
 }

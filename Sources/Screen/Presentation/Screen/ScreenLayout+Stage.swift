@@ -36,7 +36,7 @@ extension ScreenLayout {
   private static let barRows: Int = 3
   private static let cardRowsMin: Int = 6
 
-  var isSmallStage: Bool { kind == .stage && notice.width < Self.detailedWidthMin }
+  var isSmallStage: Bool { isOverview || (kind == .stage && notice.width < Self.detailedWidthMin) }
 
   /// Returns nil if the screen is too small for a stage.
   init?(size: Size, _ page: Page) {
@@ -79,7 +79,8 @@ extension ScreenLayout {
   private static func narrowLeadWidth(of width: Int) -> Int { width / 3 }
 
   /// Puts the first picture on the left, and the others above one another on the right.
-  mutating func place(_ pictures: [Pane], in area: Rect, tableRows: Int, hasNarrowLead: Bool = false) {
+  mutating func place(_ pictures: [Pane], in area: Rect, tableRows: Int, tallyRowsMin: Int = Self.tallyRowsMin, hasNarrowLead: Bool = false)
+  {
     guard let lead = pictures.first else { return }
     let leadWidth = hasNarrowLead ? Self.narrowLeadWidth(of: area.width) : Self.leadWidth(of: area.width)
     var side = area.columns(pictures.count == 1 ? area.width : leadWidth)
@@ -89,7 +90,7 @@ extension ScreenLayout {
       let last = pictures[2]
       let upperRows = max(min(side.height * 3 / 5, side.height - Self.tallyRowsWanted), tableRows)
       let lowerRows = side.height - upperRows
-      if lowerRows >= (last == .votes ? Self.tallyRowsMin : tableRows) {
+      if lowerRows >= (last == .votes ? tallyRowsMin : tableRows) {
         self[last] = side.takeBottom(lowerRows)
       } else if last == .votes {
         votesLine = area.row(area.height - 1)

@@ -47,7 +47,7 @@ extension ScreenVerb {
       $0.effects.append(.mouse($0.preferences.isMouseOn))
     },
     ScreenVerb(usage: "names paper|etcd", help: "Switch between the message names of the Raft paper and of etcd/raft.") { screen, word in
-      guard let names = MessageNames(rawValue: word) else { return false }
+      guard let names = MessageNames.allCases.first(where: { $0.rawValue == word }) else { return false }
       screen.use(names)
       return true
     }.completing { $0.one(of: MessageNames.allCases.map { ($0.rawValue, "") }) }.inSimulations,

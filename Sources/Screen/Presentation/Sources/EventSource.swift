@@ -73,7 +73,7 @@ struct SourceTraits: Sendable {
     case .names: "The messages in \(name) keep the names that its program gave them."
     case .share: "Only a simulation can be shared. Send the file instead, or export it."
     case .undo, .redo: "Nothing can be changed in \(name), so there is nothing to undo."
-    case .recovery, .race: "That key works only in a simulation, not in \(name)."
+    case .recovery, .race, .nextWave, .previousWave: "That key works only in a simulation, not in \(name)."
     default: cannotAct
     }
   }

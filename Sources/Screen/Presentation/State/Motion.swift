@@ -12,23 +12,35 @@ struct Motion: Sendable {
   private let times: ClosedRange<UInt64>
   private var elapsed = 0
 
-  private static let milliseconds = 240
+  private let milliseconds: Int
+
+  private static let stepMilliseconds: Int = 240
+  private static let waveMilliseconds: Int = 480
 
   /// Returns nil if the event delivered no message or only a heartbeat, or took no time.
   init?(before: Run, from time: UInt64, _ record: EventRecord) {
     guard record.delivered?.isHeartbeat == false, time < record.time else { return nil }
     self.before = before
     times = time...record.time
+    milliseconds = Self.stepMilliseconds
+  }
+
+  /// Returns nil if no message was in flight, or no time has passed.
+  init?(waveAfter before: Run, from time: UInt64, endingWith record: EventRecord) {
+    guard before.cluster.network.nextDeliverable != nil, time < record.time else { return nil }
+    self.before = before
+    times = time...record.time
+    milliseconds = Self.waveMilliseconds
   }
 
   /// The simulated time on the screen.
-  var time: UInt64 { times.lowerBound + (times.upperBound - times.lowerBound) * UInt64(elapsed) / UInt64(Self.milliseconds) }
+  var time: UInt64 { times.lowerBound + (times.upperBound - times.lowerBound) * UInt64(elapsed) / UInt64(milliseconds) }
 
   /// Advances the animation.
   ///
   /// - Returns: Whether the message has arrived.
   mutating func elapse(milliseconds: Int) -> Bool {
     elapsed += milliseconds
-    return elapsed >= Self.milliseconds
+    return elapsed >= self.milliseconds
   }
 }

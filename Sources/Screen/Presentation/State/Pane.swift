@@ -9,11 +9,14 @@ public enum Pane: Int, CaseIterable, Hashable, Sendable {
   case transcript
   /// The nodes' key-value stores, which only a lesson shows.
   case stores
+  /// What has become of the clients' requests. Only a simulation has it.
+  case results
 
   /// The panes of a cluster that Tab visits.
   static let focusable: [Pane] = [.logs, .messages, .votes, .events]
-  /// The panes that take turns below the logs when only one fits there.
-  static let lower: [Pane] = [.messages, .votes, .events, .cluster]
+
+  /// The panes that take turns below the logs when only one fits there. The results come with the cluster.
+  static func lower(hasResults: Bool) -> [Pane] { [.messages, .votes, .events, hasResults ? .results : .cluster] }
 
   public var title: String {
     switch self {
@@ -25,6 +28,7 @@ public enum Pane: Int, CaseIterable, Hashable, Sendable {
     case .cluster: "Cluster"
     case .transcript: "Transcript"
     case .stores: "Stores"
+    case .results: "Results"
     }
   }
 }

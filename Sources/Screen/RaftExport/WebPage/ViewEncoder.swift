@@ -168,6 +168,7 @@ extension VoteTally.Mark {
     case .counted: "●"
     case .own: "◆"
     case .inFlight: "○"
+    case .holding: "■"
     case .refused: "n"
     case .unreachable: "×"
     case .missing: "·"

@@ -11,6 +11,8 @@ public struct Attributes: OptionSet, Hashable, Sendable {
   /// Swaps the foreground and background colours.
   public static let reverse = Attributes(rawValue: 4)
   public static let dim = Attributes(rawValue: 8)
+  /// Cancels ``reverse`` where the text has no colour, for a block that only its colour would tell from another.
+  public static let plainWithoutColor = Attributes(rawValue: 16)
 
   /// The attribute names used in theme files, in bit order.
   public static let named: [(name: String, attribute: Attributes)] = [

@@ -32,6 +32,8 @@ public struct Theme: Hashable, Sendable {
     if style.surface != nil { attributes.formUnion(ground.attributes(at: depth).intersection([.reverse, .underline])) }
     let foreground = [look.foreground, ground.foreground, plain.foreground].first { $0 != .terminalDefault }
     let background = [ground.background, plain.background].first { $0 != .terminalDefault }
+    let hasColor = depth != .monochrome && foreground != nil
+    if attributes.remove(.plainWithoutColor) != nil && !hasColor { attributes.remove(.reverse) }
     return ResolvedStyle(
       foreground: (foreground ?? .terminalDefault).resolved(at: depth), background: (background ?? .terminalDefault).resolved(at: depth),
       attributes: attributes)

@@ -8,6 +8,11 @@ public enum MessageNames: String, CaseIterable, Sendable {
   case etcd
   /// The RPC names used in the Raft paper, such as `AppendEntries`, `RequestVote` and `InstallSnapshot`.
   case paper
+  /// The words of the pictures, such as `append` and `ack`. Only sentences for an audience use them, and those omit message numbers.
+  case plain
+
+  /// The schemes that the user can choose.
+  public static let allCases: [MessageNames] = [.etcd, .paper]
 
   #if hasFeature(Embedded)
     /// Embedded Swift has no task-local values, and the browser runs the module on one thread.
@@ -33,6 +38,7 @@ public enum MessageNames: String, CaseIterable, Sendable {
   }
 
   public func name(of kind: MessageKind) -> String {
+    if self == .plain { return Self.plainName(of: kind) }
     guard self == .paper else { return "\(kind)" }
     // The paper describes RPCs and has no names for responses, so those get the suffix `Reply`.
     return switch kind {
@@ -49,8 +55,30 @@ public enum MessageNames: String, CaseIterable, Sendable {
     }
   }
 
+  private static func plainName(of kind: MessageKind) -> String {
+    switch kind {
+    case .propose: "forward"
+    case .fastProposal: "proposal"
+    case .fastVote: "vote"
+    case .append: "append"
+    case .appendResponse: "ack"
+    case .vote: "vote request"
+    case .voteResponse: "vote reply"
+    case .preVote: "pre-vote"
+    case .preVoteResponse: "pre-vote reply"
+    case .snapshot: "snapshot"
+    case .heartbeat: "heartbeat"
+    case .heartbeatResponse: "heartbeat ack"
+    case .readIndex: "read request"
+    case .readIndexResponse: "read reply"
+    case .timeoutNow: "campaign now"
+    case .transferLeader: "transfer"
+    default: "\(kind)"
+    }
+  }
+
   /// Maps etcd/raft's message names to their equivalents in this naming scheme. Used to translate static text, such as the help text.
-  public var replacements: [String: String] { self == .etcd ? [:] : Self.paperReplacements }
+  public var replacements: [String: String] { self == .paper ? Self.paperReplacements : [:] }
 
   /// Replaces etcd/raft's message names in `text` with the names of this naming scheme. Use it for text produced by a lower layer. The text
   /// must not contain user-supplied values, because a value that looks like a message name would be replaced too.

@@ -53,7 +53,7 @@ extension ApplicationCommand {
   }
 
   /// Decodes only the request ID from a payload. Returns nil if the payload is not a command.
-  static func request(in bytes: [UInt8]) -> RequestID? {
+  package static func request(in bytes: [UInt8]) -> RequestID? {
     var reader = ByteReader(bytes)
     guard let code = reader.readByte(), code == recordCode || code == putCode, let client = reader.readNumber(),
       let number = reader.readNumber()

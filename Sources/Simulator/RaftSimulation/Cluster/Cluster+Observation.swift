@@ -114,6 +114,8 @@ extension Cluster {
       draft.mark(track == .fast ? .commitFast : .commitClassic)
     } else if let before = commits[entry.index], !entry.hasSameValue(as: before.entry) {
       draft.add(.committedConflictingValue(id, entry.index, EntryValue(entry)))
+    } else if isDirect {
+      draft.mark(.directCommit)
     }
   }
 

@@ -17,7 +17,7 @@ extension Cluster {
   package var waitingCount: Int { nodes.indices.reduce(network.messages.count) { $0 + nodes[$1].waitingWrites.count } }
 
   /// Returns whether messages can pass in both directions between two nodes.
-  func isConnected(_ one: NodeID, _ other: NodeID) -> Bool {
+  package func isConnected(_ one: NodeID, _ other: NodeID) -> Bool {
     one == other || !(network.losesEverything(on: Link(from: one, to: other)) || network.losesEverything(on: Link(from: other, to: one)))
   }
 
@@ -28,7 +28,7 @@ extension Cluster {
 
   /// Returns whether a leader or voter can reach a quorum of its own configuration. A leader that has removed itself still qualifies,
   /// because it keeps leading until it is replaced, as in etcd/raft.
-  private func reachesQuorum(_ node: SimulatedNode) -> Bool {
+  package func reachesQuorum(_ node: SimulatedNode) -> Bool {
     guard let replica = node.raft?.replica else { return false }
     let voters = replica.tracker.config.voters
     guard voters.contains(node.id) || replica.role == .leader else { return false }

@@ -20,6 +20,8 @@ public struct Cluster: Sendable {
   @Boxed package internal(set) var values = ValueRegistry()
   /// The clients' proposals, in order.
   package internal(set) var requests = PagedArray<Request>()
+  /// What has become of each write and read.
+  @Boxed package internal(set) var requestHistory = RequestHistory()
   /// The answers to reads, in order.
   package internal(set) var readAnswers = PagedArray<ReadAnswer>()
   /// The most recent heartbeat round that confirmed a read.
@@ -162,7 +164,7 @@ extension Cluster {
     execute(input)
     noteSplitVote()
     captureContextAfter()
-    let record = EventRecord(number: eventCount, input: input, time: time, draft: exchange(&draft, with: EventDraft()))
+    var record = EventRecord(number: eventCount, input: input, time: time, draft: exchange(&draft, with: EventDraft()))
     elections.note(record)
     if settings.recordsDecisions && !record.isRoutine { activity.add(record.number) }
     noteReadRound(record)
@@ -170,6 +172,7 @@ extension Cluster {
     commits.noteCounts(of: record) { id in
       nodes.first { $0.id == id }?.raft?.replica.tracker.config.voters.incoming.voters.ids ?? []
     }
+    noteRequests(in: &record)
     return record
   }
 

@@ -6,6 +6,7 @@ extension Decision {
   var milestone: MilestoneKind? {
     switch self {
     case .decided: .decision
+    case .slotReplaced: .replacement
     case .recovered: .recovery
     case .snapshotRestored: .snapshot
     case .halted: .violation

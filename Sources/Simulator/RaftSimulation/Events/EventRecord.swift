@@ -17,6 +17,10 @@ public struct EventRecord: Hashable, Sendable {
   public var violations: [Violation] = []
   /// The context needed to explain the event.
   public var context = EventContext()
+  /// The positions in ``RequestHistory/records`` of the writes that the event committed first.
+  package internal(set) var committedRequests: [Int] = []
+  /// The positions of the requests that it answered.
+  package internal(set) var answeredRequests: [Int] = []
 
   package init(number: Int, input: Input, time: UInt64, facts: [Fact]) {
     self.number = number

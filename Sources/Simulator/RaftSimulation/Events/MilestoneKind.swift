@@ -20,6 +20,10 @@ public enum MilestoneKind: UInt8, Hashable, Sendable, CaseIterable {
   case membership
   /// An invariant was violated or a node halted.
   case violation
+  /// A node replaced a self-approved entry with another value from the leader.
+  case replacement
+  /// A proposer committed an index on its own count, after another node had committed it.
+  case directCommit
 
   /// The name shown for this kind of milestone, such as `fast commit`.
   public var name: String {
@@ -27,6 +31,7 @@ public enum MilestoneKind: UInt8, Hashable, Sendable, CaseIterable {
     case .commitFast: "fast commit"
     case .commitClassic: "classic commit"
     case .heal: "repair"
+    case .directCommit: "direct commit"
     default: identifier
     }
   }
@@ -44,6 +49,8 @@ public enum MilestoneKind: UInt8, Hashable, Sendable, CaseIterable {
     case .snapshot: "snapshot"
     case .membership: "membership"
     case .violation: "violation"
+    case .replacement: "replacement"
+    case .directCommit: "directCommit"
     }
   }
 
@@ -60,6 +67,8 @@ public enum MilestoneKind: UInt8, Hashable, Sendable, CaseIterable {
     case .snapshot: "s"
     case .membership: "M"
     case .violation: "V"
+    case .replacement: "r"
+    case .directCommit: "D"
     }
   }
 }

@@ -40,7 +40,7 @@ enum NotEncoded {
     "Cluster.readAnswers": record, "Cluster.lastReadRound": record, "Cluster.violations": record, "Cluster.unpromised": record,
     "Cluster.diskFaults": record, "Cluster.activity": record, "Cluster.recentTicks": record,
     "Cluster.elections": record, "Cluster.summaries": record,
-    "Cluster.clientHistory": record,
+    "Cluster.clientHistory": record, "Cluster.requestHistory": record,
     "Cluster.invariants": record, "Cluster.newestLeader": record, "Cluster.draft": record, "Cluster.cause": record,
   ]
 

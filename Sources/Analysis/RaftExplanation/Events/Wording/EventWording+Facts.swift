@@ -1,4 +1,5 @@
 import Raft
+import RaftSession
 import RaftSimulation
 import TextFormats
 
@@ -11,7 +12,7 @@ extension EventWording {
     func messageFault(_ text: String, _ kind: LineKind = .fault) -> Line { network(text, kind).about(.messageFault) }
     func admin(_ node: NodeID?, _ text: String, _ kind: LineKind) -> Line { external("an operator's action", node, text, kind) }
     func host(_ node: NodeID, _ text: String, _ kind: LineKind) -> Line { external("a fault or its repair", node, text, kind) }
-    func name(_ item: InFlightMessage) -> String { "\(item.message.kind) #\(item.number) \(item.link.phrase)" }
+    func name(_ item: InFlightMessage) -> String { "\(item.message.kind.name(number: item.number)) \(item.link.phrase)" }
     func names(_ links: [Link]) -> String { Explainer.words(for: links) }
     func noun(_ links: [Link]) -> String { Set(links.flatMap { [$0.from, $0.to] }).count == 2 ? "link" : "links" }
     switch fact {
@@ -59,7 +60,8 @@ extension EventWording {
       let isCut: Bool = claims.details.contains(.afterwards(.fault(fault: .cut(item.link))))
       return lost(item, "\(name(item)) is lost: the link \(isCut ? "is cut" : "blocks \(item.message.kind)")")
     case .duplicated(let item):
-      return messageFault("\(item.message.kind) #\(item.copyOf ?? 0) \(item.link.phrase) is duplicated as #\(item.number)")
+      let copy = MessageNames.current == .plain ? "" : " as #\(item.number)"
+      return messageFault("\(item.message.kind.name(number: item.copyOf ?? 0)) \(item.link.phrase) is duplicated\(copy)")
     case .held(let item): return messageFault("\(name(item)) is held back. Contents: \(explainer.text(of: item.message))")
     case .released(let item): return messageFault("\(name(item)) is released", .heal)
     case .reordered(let item, let place):

@@ -4,7 +4,8 @@ import RaftSimulation
 /// The event-log lines for messages that are delivered, lost, rejected or ignored.
 extension EventWording {
   func delivered(_ item: InFlightMessage) -> Line {
-    let text: String = "receives \(item.message.kind) #\(item.number) from \(nodeName(item.sender)): \(explainer.text(of: item.message))"
+    let name = item.message.kind.name(number: item.number)
+    let text: String = "receives \(name) from \(nodeName(item.sender)): \(explainer.text(of: item.message))"
     guard let last = claims.facts.last, case .progressed(_, _, let from, let to) = last else {
       return line(item.message.to, text).because(purpose(of: item))
     }

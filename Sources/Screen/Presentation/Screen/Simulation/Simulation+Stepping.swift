@@ -7,7 +7,7 @@ extension Simulation {
   /// How far to simulate in search of the next milestone: many election timeouts, but few enough events to feel instant.
   private static let eventCountToMilestoneMax: Int = 500
   private static let stepCountMax: Int = 10_000
-  private static let waitingForCluster: [ScreenAction] = [.pause, .inform("This is the latest event. Waiting for the cluster.")]
+  static let waitingForCluster: [ScreenAction] = [.pause, .inform("This is the latest event. Waiting for the cluster.")]
 
   mutating func stepForward(times: Int) -> [ScreenAction] {
     var feedback: [ScreenAction] = []
@@ -41,7 +41,7 @@ extension Simulation {
   }
 
   /// Says why no milestone lies ahead.
-  private var standstillText: String {
+  var standstillText: String {
     if run.cluster.isSettled && run.waitingRequests(countMax: 0).omittedCount == 0 {
       return "The cluster is idle. Press \(keys.name(of: .propose)) to propose a value."
     }

@@ -4,14 +4,19 @@ import Raft
 struct Focus: Sendable {
   var pane: Pane = .logs {
     didSet {
-      if Pane.lower.contains(pane) { lowerPane = pane }
+      if Pane.lower(hasResults: hasResults).contains(pane) { lowerPane = pane }
       // The event list replaces the messages pane only while the event list has the focus.
       if lowerPane == .events && pane != .events { lowerPane = .messages }
+      if hasResults && pane == .logs { lowerPane = .results }
       if pane != .messages { enlargesMessages = false }
     }
   }
   /// The pane that is shown below the logs when only one pane fits there.
   var lowerPane: Pane = .messages
+  /// Whether the screen has a pane for the results. A small screen then opens on it.
+  var hasResults: Bool = false {
+    didSet { lowerPane = hasResults ? .results : .messages }
+  }
   var node: NodeID = 1
   /// Whether the reader of a lesson has moved the selection on this page. Until then, the stage does not show it.
   var hasSelectedNode: Bool = false
@@ -28,10 +33,14 @@ struct Focus: Sendable {
   /// The pane that regains the focus when the user leaves the enlarged messages pane or the event list.
   private var previous: Pane = .logs
 
-  /// Moves through a source's panes, and then to the cluster and a lesson's stage where those apply.
+  /// Moves through a source's panes, and then to the results, the cluster and a lesson's stage where those apply.
   mutating func move(by steps: Int, among panes: [Pane], hasLesson: Bool) {
     var order = panes
-    if isCompact { order.append(.cluster) }
+    if hasResults {
+      order.append(.results)
+    } else if isCompact {
+      order.append(.cluster)
+    }
     if hasLesson { order.append(.lesson) }
     let current = order.firstIndex(of: pane) ?? 0
     pane = order[(current + steps + order.count) % order.count]

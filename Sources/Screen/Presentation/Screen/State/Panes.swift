@@ -3,6 +3,7 @@ struct Panes: Sendable {
   var logs = LogsPane()
   var messages = MessagesPane()
   var events = EventsPane()
+  var results = ResultsPane()
   private var cluster = ClusterPane()
   private var transcript = TranscriptPane()
 
@@ -15,6 +16,7 @@ struct Panes: Sendable {
       case .votes: AnyComponent(VotesPane())
       case .stores: AnyComponent(StoresPane())
       case .events: AnyComponent(events)
+      case .results: AnyComponent(results)
       case .cluster: AnyComponent(cluster)
       case .transcript: AnyComponent(transcript)
       }
@@ -23,6 +25,7 @@ struct Panes: Sendable {
       logs = newValue.unwrapped() ?? logs
       messages = newValue.unwrapped() ?? messages
       events = newValue.unwrapped() ?? events
+      results = newValue.unwrapped() ?? results
       cluster = newValue.unwrapped() ?? cluster
       transcript = newValue.unwrapped() ?? transcript
     }

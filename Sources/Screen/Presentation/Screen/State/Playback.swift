@@ -43,6 +43,8 @@ struct Playback: Sendable {
   var autoplay = Autoplay()
   var movement: Movement?
   var scene: Scene?
+  /// The main news of the events that one key has played. It lapses when anything else moves the cursor.
+  var summary: (position: Bookmark, headline: Headline)?
   /// Whether messages move between events. The executable sets this, because only it knows whether the terminal is suitable.
   var isAnimated: Bool = false
   /// The single step that is being animated.
@@ -54,6 +56,8 @@ struct Playback: Sendable {
   var isRunning: Bool { play.isPlaying || autoplay.isRunning || movement != nil }
 
   func scene(at place: Bookmark) -> Scene? { scene?.position == place ? scene : nil }
+
+  func summary(at place: Bookmark) -> Headline? { summary?.position == place ? summary?.headline : nil }
 
   /// The simulated time to draw. Nil for a still picture of the current event.
   func shownTime(at place: Bookmark) -> UInt64? { motion?.time ?? (isAnimated ? scene(at: place)?.pace.time : nil) }

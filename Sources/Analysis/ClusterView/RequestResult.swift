@@ -1,0 +1,91 @@
+/// What has become of one client request: a row of the results.
+public struct RequestResult: Hashable, Sendable {
+  /// The raw value is the word on the screen. It tells the whole trip, so a value that lost an index is `retried` however it committed.
+  public enum Outcome: String, Hashable, Sendable {
+    case fast = "FAST"
+    /// The client's node counted the votes or acknowledgements itself.
+    case direct
+    /// The value was never on the fast track.
+    case classic
+    case fellBack = "fell back"
+    case retried
+    case recovered
+    case read
+    case lost
+    case waiting
+  }
+
+  /// A message delay, or a wait for a timer.
+  public struct Step: Hashable, Sendable {
+    /// Nil for a timer.
+    public var purpose: MessageView.Purpose?
+    /// How long the step took.
+    public var microseconds: UInt64
+
+    public init(_ purpose: MessageView.Purpose?, microseconds: UInt64) {
+      self.purpose = purpose
+      self.microseconds = microseconds
+    }
+
+    public var isTimer: Bool { purpose == nil }
+  }
+
+  /// The value, or `read k`.
+  public var label: String
+  /// Where the request was made: the node's name or, in a race, the lane's.
+  public var place: String
+  public var outcome: Outcome = .waiting
+  /// What the client has waited for, until its answer or until now.
+  public var steps: [Step] = []
+  /// The number of message delays until the commit. Nil for a read, and until the value is committed.
+  public var committedAfter: Int?
+  public var isAnswered: Bool = false
+  /// The ways to give the reason for the outcome, longest first.
+  public var reasons: [String] = []
+  /// The time that the client has waited, where it is shown.
+  public var timeText: String = ""
+
+  public init(label: String, place: String) {
+    self.label = label
+    self.place = place
+  }
+
+  public var delayCount: Int { steps.count { !$0.isTimer } }
+  public var answeredAfter: Int? { isAnswered ? delayCount : nil }
+
+  /// The ways to name both counts, longest first.
+  public var counts: [String] {
+    let hasWaited = steps.contains { $0.isTimer }
+    let timer = hasWaited ? " and a timer" : ""
+    switch (committedAfter, answeredAfter) {
+    case (let committed?, let answered?):
+      let start = "committed after \(Self.delays(committed)), answered after \(answered)"
+      return [start + (hasWaited ? ", with a wait for a timer" : ""), start, "committed \(committed), answered \(answered)"]
+    case (let committed?, nil):
+      return ["committed after \(Self.delays(committed))\(timer), not answered", "committed \(committed), unanswered"]
+    case (nil, let answered?): return ["answered after \(Self.delays(answered))\(timer)", "answered \(answered)"]
+    case (nil, nil): return [outcome == .lost ? "never answered" : "\(Self.delays(delayCount)) so far"]
+    }
+  }
+
+  /// The whole row as a line of text.
+  public var text: String { "\(label) at \(place): \(outcome.rawValue), \(counts[0]); \(reasons.first ?? "")" }
+
+  private static func delays(_ count: Int) -> String { count == 1 ? "1 delay" : "\(count) delays" }
+}
+
+/// The client of a node, with its current request.
+public struct ClientView: Hashable, Sendable {
+  public enum State: Hashable, Sendable {
+    case waiting, answered, lost
+  }
+
+  /// The value, or `read k`.
+  public var label: String
+  public var state: State
+
+  public init(label: String, state: State) {
+    self.label = label
+    self.state = state
+  }
+}

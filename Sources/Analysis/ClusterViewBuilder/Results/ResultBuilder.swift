@@ -1,0 +1,132 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSimulation
+
+/// Builds the row of the results for a request: its outcome, its cost and the reason.
+struct ResultBuilder {
+  let cluster: Cluster
+  let request: RequestRecord
+
+  private var name: String { nodeName(request.node) }
+  private var commit: CommitRecord? { request.commit == nil ? nil : cluster.commits[request.index] }
+
+  func result(label: String) -> RequestResult {
+    var result = RequestResult(label: label, place: name)
+    result.outcome = outcome
+    result.committedAfter = request.commit?.path.count
+    result.isAnswered = request.answer != nil
+    result.reasons = reasons(for: result.outcome)
+    // What happened after a value was lost is not its cost.
+    guard result.outcome != .lost else { return result }
+    let path = request.answer?.path ?? request.commit?.path ?? cluster.requestHistory.pathSoFar(of: request)
+    var start = request.time
+    for step in path.steps {
+      result.steps.append(RequestResult.Step(step.message?.purpose, microseconds: max(step.time, start) - start))
+      start = max(step.time, start)
+    }
+    return result
+  }
+
+  var outcome: RequestResult.Outcome {
+    if request.isRead && request.answer != nil { return .read }
+    guard let commit else { return cluster.isLost(request) ? .lost : .waiting }
+    if lostIndex != nil { return .retried }
+    if request.keptBy != nil { return .recovered }
+    if request.directTrack != nil { return .direct }
+    if commit.track == .fast { return .fast }
+    return request.isFastProposal ? .fellBack : .classic
+  }
+
+  /// Why a committed value did not simply take the fast track, longest first. Empty if it did, or if nothing offered it.
+  var detour: [String] {
+    if let lostIndex { return lostIndex.wordings }
+    if let leader = request.keptBy {
+      let name = nodeName(leader)
+      let wasReported = request.fallBacks.contains { $0.cause == .recovered(by: leader) }
+      let how = wasReported ? "voters reported it to the new leader \(name)" : "the new leader \(name) had it in its log"
+      return [how, "the new leader \(name) kept it"]
+    }
+    // The last cause is the one that says what became of the votes.
+    let isFast = commit?.track == .fast || request.directTrack == .fast
+    return isFast ? [] : request.fallBacks.last?.wordings ?? []
+  }
+
+  private var lostIndex: FallBack? { request.lostIndex }
+
+  private func reasons(for outcome: RequestResult.Outcome) -> [String] {
+    switch outcome {
+    case .read: return [request.readValue.map { "it returned \(FallBack.label(.text($0)))" } ?? "the key has no value"]
+    case .lost: return [lossReason]
+    case .waiting: return [waitReason]
+    case .fast: return joined(["\(voteCount) voted for it"], answerDelay)
+    case .direct:
+      let counted = "\(name) counted the \(request.directTrack == .fast ? "votes" : "acks") itself"
+      return detour.suffix(1).map { "\(counted); \($0)" } + [counted]
+    case .classic, .fellBack, .retried, .recovered: return joined(detour.isEmpty ? [classicRoute] : detour, answerDelay)
+    }
+  }
+
+  /// Adds a remark to each reason, for where there is room.
+  private func joined(_ reasons: [String], _ remark: String?) -> [String] {
+    guard let remark else { return reasons }
+    return reasons.map { "\($0); \(remark)" } + reasons
+  }
+
+  private var voteCount: String {
+    guard let half = commit?.count?.incoming else { return "a fast quorum" }
+    return "\(half.agreeing.count) of \(half.voters.count)"
+  }
+
+  private var classicRoute: String { commit?.committedBy == request.node ? "it was proposed at the leader" : "it went through the leader" }
+
+  /// Why the answer to a committed value is late or missing.
+  private var answerDelay: String? {
+    guard request.answer == nil else {
+      if request.isAnswerAfterElection { return "the leader changed" }
+      if case .crash? = request.mishap { return "\(name) had crashed" }
+      return nil
+    }
+    guard cluster.running(request.node) != nil else { return "\(name) is down" }
+    guard let leader = cluster.leader else { return "no leader now" }
+    return cluster.isConnected(request.node, leader) ? "\(name) doesn't know yet" : "\(name) is cut off"
+  }
+
+  /// The value that was committed at the index where this one was.
+  private var rival: String? { request.index == 0 ? nil : cluster.commits[request.index].map { FallBack.label($0.value) } }
+
+  private var waitReason: String {
+    guard let leader = cluster.actingLeader, let leaderNode = cluster.node(leader) else { return "there is no leader" }
+    if !cluster.reachesQuorum(leaderNode) { return "the leader \(nodeName(leader)) has no majority" }
+    if cluster.running(request.node) == nil { return "\(name) is down" }
+    if !cluster.isConnected(request.node, leader) { return "\(name) is cut off from the leader" }
+    if let rival { return "it lost index \(request.index) to \(rival)" }
+    let isMoving = cluster.network.messages.contains { !$0.isHeartbeat && cluster.network.status(of: $0) == .inFlight }
+    if isMoving { return lostIndex?.text ?? "messages are in flight" }
+    return cluster.nodes.contains { !$0.waitingWrites.isEmpty } ? "it waits for a disk" : "nothing is in flight"
+  }
+
+  private var lossReason: String {
+    // A value that was handed to the leader outlived the index that it lost.
+    let wasHandedOver = lostIndex != nil && !request.isFastProposal
+    if let rival, !wasHandedOver || request.mishap == nil { return "index \(request.index) went to \(rival) instead" }
+    switch request.mishap {
+    case .rejected(let node, let reason)?: return "\(nodeName(node)) \(Self.words(for: reason))"
+    case .messageLost(let node)?: return "it never reached \(nodeName(node))"
+    case .crash?: return "\(name) crashed with it"
+    case nil:
+      let isStuck = cluster.network.messages.contains { $0.message.kind == .propose && $0.isDroppedByLink }
+      return request.index == 0 || isStuck ? "it never reached a leader" : "a new leader did not have it"
+    }
+  }
+
+  private static func words(for reason: RejectionReason?) -> String {
+    switch reason {
+    case .noLeader?: "dropped it: it knew no leader"
+    case .handingOver?: "dropped it during a transfer"
+    case .removed?: "dropped it: it had been removed"
+    case .tailFull?: "dropped it: its log was full"
+    default: "dropped it"
+    }
+  }
+}

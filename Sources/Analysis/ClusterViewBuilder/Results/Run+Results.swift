@@ -1,0 +1,66 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+
+extension Run {
+  /// The number of writes and reads that clients have made up to the cursor.
+  public var requestCount: Int { cluster.requestHistory.records.count }
+
+  public var hasCommittedRequest: Bool { cluster.requestHistory.records.contains { $0.commit != nil } }
+
+  /// What has become of some requests, which are counted from 0 in the order in which they were made.
+  public func results(_ positions: Range<Int>) -> [RequestResult] {
+    let requests = positions.clamped(to: 0..<requestCount).map { cluster.requestHistory.records[$0] }
+    let labels = ValueLabels(requests.map { $0.value.displayText }, length: ValueNames.labelLength)
+    return requests.map { ResultBuilder(cluster: cluster, request: $0).result(label: $0.label(labels[$0.value.displayText])) }
+  }
+
+  /// The results of the requests that were answered after an event.
+  public func results(answeredAfter event: Int) -> [RequestResult] {
+    let records = cluster.requestHistory.records
+    return records.indices.filter { records[$0].answer?.event ?? 0 > event }.flatMap { results($0..<$0 + 1) }
+  }
+
+  public func result(of write: RequestID) -> RequestResult? {
+    cluster.requestHistory.records.lastIndex { $0.subject == .write(write) }.flatMap { results($0..<$0 + 1).first }
+  }
+}
+
+extension Cluster {
+  /// How many of the latest requests are searched for each node's client.
+  private static let recentRequestCount: Int = 64
+
+  func recentRequest(committedAt index: LogIndex) -> RequestRecord? {
+    guard commits[index]?.request != nil else { return nil }
+    let records = requestHistory.records
+    let position = records.indices.suffix(Self.recentRequestCount).last { records[$0].index == index && records[$0].commit != nil }
+    return position.map { records[$0] }
+  }
+
+  /// The client to draw at each node: one that is waiting, or else one whose request ended since the latest request was made.
+  func clients(_ values: ValueNames) -> [NodeID: ClientView] {
+    var clients: [NodeID: ClientView] = [:]
+    guard let latestEvent = requestHistory.records.last?.event else { return clients }
+    for request in requestHistory.records.suffix(Self.recentRequestCount).reversed() where clients[request.node]?.state != .waiting {
+      var state = ClientView.State.waiting
+      if request.answer != nil {
+        state = .answered
+      } else if request.commit == nil && isLost(request) {
+        state = .lost
+      }
+      let isRecent = request.answer?.event ?? request.event >= latestEvent
+      guard state == .waiting || (isRecent && clients[request.node] == nil) else { continue }
+      clients[request.node] = ClientView(label: request.label(values.label(request.value.displayText)), state: state)
+    }
+    return clients
+  }
+}
+
+extension RequestRecord {
+  /// The last time that another value won the index that this one was proposed for.
+  var lostIndex: FallBack? { fallBacks.last { if case .lostIndex = $0.cause { true } else { false } } }
+
+  fileprivate func label(_ value: String) -> String { isRead ? "read " + value : value }
+}

@@ -1,0 +1,103 @@
+import ClusterView
+import ClusterViewBuilder
+import Pictures
+import Races
+import Raft
+import RaftSession
+import RaftSimulation
+import TerminalUI
+
+/// What a race's bars and margins measure.
+enum RaceUnit: Hashable, Sendable {
+  case time, delays
+}
+
+/// Formats each proposal of a race as a pair of results, with the winner and the margin.
+struct RaceResults {
+  let mode: RaceMode
+  let glyphs: GlyphSet
+
+  /// Returns the lines of as many recent proposals as fit, how many those are, and the legend. The latest is always included.
+  func lines(size: Size) -> (lines: [StyledText], count: Int, legend: [StyledText]) {
+    let rows = mode.race.rows
+    let linesPerPair = 2 * size.height / max(ResultsDrawing.capacity(of: size), 1)
+    var pairs: [(results: [RequestResult], notes: [StyledText])] = []
+    var noteCount = 0
+    for position in rows.indices.reversed() {
+      let results = results(of: rows[position])
+      let notes = notes(on: position, of: rows, fast: results.first, width: size.width)
+      if !pairs.isEmpty && (pairs.count + 1) * linesPerPair + noteCount + notes.count > size.height { break }
+      pairs.insert((results, notes), at: 0)
+      noteCount += notes.count
+    }
+    let room = Size(width: size.width, height: size.height - noteCount)
+    let drawing = ResultsDrawing(pairs.flatMap { $0.results }, size: room, isTimeScale: mode.unit == .time, glyphs: glyphs)
+    var remaining = drawing.rows[...]
+    var lines: [StyledText] = []
+    for pair in pairs {
+      lines += remaining.prefix(pair.results.count).joined() + pair.notes
+      remaining = remaining.dropFirst(pair.results.count)
+    }
+    return (lines, pairs.count, drawing.legend)
+  }
+
+  private func results(of row: RaceRow) -> [RequestResult] {
+    let lanes = [("fast", mode.race.fast, row.fastProgress), ("classic", mode.race.classic, row.classicProgress)]
+    return lanes.compactMap { name, run, progress in
+      guard var result = run.result(of: progress.attempt) else { return nil }
+      result.place = name
+      result.timeText = row.precision.text(progress.microseconds)
+      guard progress.retryCount > 0 || result.outcome == .lost else { return result }
+      // A race's client does not give up on a value that was lost.
+      result.steps.insert(RequestResult.Step(nil, microseconds: 0), at: 0)
+      result.outcome = result.committedAfter == nil ? .waiting : .retried
+      result.reasons = [progress.retryCount > 0 ? "the client sent it again" : "the client will send it again"]
+      return result
+    }
+  }
+
+  /// The line under a pair says where it was proposed and who won. Another says if the user's own run turned out differently.
+  private func notes(on position: Int, of rows: [RaceRow], fast: RequestResult?, width: Int) -> [StyledText] {
+    let row = rows[position]
+    let origin = mode.race.fast.settings.siteName(of: row.request.client) ?? nodeName(row.request.client)
+    var notes = [StyledText("  from \(origin): ", .dim) + verdict(on: row)]
+    let earlierCount = rows[..<position].count { $0.tag == row.tag && $0.request.client == row.request.client }
+    let originals = mode.originalResults.filter { $0.tag == row.tag && $0.node == row.request.client }
+    if let original = originals.dropFirst(earlierCount).first?.result, let fast, fast.isAnswered, original.differs(from: fast) {
+      notes.append(StyledText("  Your run differed: \(original.outcome.rawValue), \(original.counts[0]).", .warning))
+    }
+    return notes.flatMap { glyphs.show($0).wrapped(toColumns: max(width, 1), hangingIndent: 4) }
+  }
+
+  private func verdict(on row: RaceRow) -> StyledText {
+    if let lead = RaceLead([row], unit: mode.unit) { return StyledText(lead.text, lead.style) }
+    if let waitText = row.waitText { return StyledText("no winner, because " + waitText, .dim) }
+    if row.fast.isAnswered { return StyledText("classic pending", .dim) }
+    return StyledText(row.classic.isAnswered ? "fast pending" : "both pending", .dim)
+  }
+}
+
+/// What became of a write in the run that a race replays.
+struct OriginalResult: Sendable {
+  let tag: String
+  let node: NodeID
+  let result: RequestResult
+
+  /// The results of a run's writes at the end of its branch.
+  static func all(in run: Run) -> [OriginalResult] {
+    var end = run
+    end.seek(to: end.eventCount)
+    return zip(end.cluster.requestHistory.records, end.results(0..<end.requestCount)).compactMap { request, result in
+      request.isRead ? nil : OriginalResult(tag: request.value.tag, node: request.node, result: result)
+    }
+  }
+}
+
+extension RequestResult {
+  /// Whether this result, as far as it has come, contradicts a finished one.
+  fileprivate func differs(from finished: RequestResult) -> Bool {
+    if outcome == .waiting { return false }
+    if outcome != finished.outcome || committedAfter != finished.committedAfter { return true }
+    return isAnswered && answeredAfter != finished.answeredAfter
+  }
+}

@@ -1,0 +1,48 @@
+import ClusterView
+import ClusterViewBuilder
+import Pictures
+import RaftSession
+import TerminalUI
+
+/// Shows what has become of each client request, newest last.
+struct ResultsPane: Component, Hashable {
+  static let place: String = "the results"
+  static let observedAspects: RenderContext.Aspects = []
+  static let allKeyHints: [KeyHintSpec] = [KeyHintSpec.rows("scroll").listedInKeyTable]
+
+  /// How many of the newest requests are scrolled out of view.
+  private var hiddenCount: Int = 0
+
+  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    switch press.action {
+    case .rowDown: hiddenCount -= press.count ?? 1
+    case .rowUp: hiddenCount += press.count ?? 1
+    default: return nil
+    }
+    let capacity = context.ui.layout.map { Self.capacity(of: $0[.results]) } ?? 1
+    hiddenCount = max(min(hiddenCount, (context.source.run?.requestCount ?? 0) - capacity), 0)
+    return []
+  }
+
+  mutating func showNewest() { hiddenCount = 0 }
+
+  private static func capacity(of frame: Rect) -> Int { max(ResultsDrawing.capacity(of: frame.inset(columns: 2).size), 1) }
+
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    let count = context.source.run?.requestCount ?? 0
+    let capacity = Self.capacity(of: rect)
+    hiddenCount = max(min(hiddenCount, count - capacity), 0)
+    let end = count - hiddenCount
+    let shown = max(end - capacity, 0)..<end
+    let range = shown.count < count ? ": \(shown.lowerBound + 1) to \(end) of \(count)" : ""
+    let room = canvas.panel(
+      .results, StyledText("Results in message delays" + range, .title, .bold), isFocused: context.ui.isFocused, in: rect)
+    guard let results = context.source.run?.results(shown), !results.isEmpty else {
+      let invitation = "Each request gets a row here. Press \(context.keys.name(of: .propose)) to propose a value."
+      return canvas.write(StyledText(invitation, .dim), row: 0, in: room)
+    }
+    let drawing = ResultsDrawing(results, size: room.size, glyphs: canvas.glyphs)
+    for (row, line) in drawing.rows.joined().enumerated() { canvas.write(line, row: row, in: room) }
+    canvas.writeLegend(drawing.legend, below: rect)
+  }
+}

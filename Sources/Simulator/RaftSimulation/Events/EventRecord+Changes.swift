@@ -1,0 +1,28 @@
+import Raft
+
+extension EventRecord {
+  /// Whether the event changed what a node stores, knows or has counted. Ticks, heartbeats and resent messages usually do not.
+  package var changesState: Bool { !milestones.isEmpty || !touched.isEmpty || facts.contains { $0.changesState } }
+}
+
+extension Fact {
+  fileprivate var changesState: Bool {
+    switch self {
+    case .decision(_, let decision): decision.changesState
+    case .progressed(_, _, let from, let to): from.match != to.match
+    case .direct, .handedOver, .applied, .readAnswered, .writeWaits, .confirming, .transferGivenUp: true
+    default: false
+    }
+  }
+}
+
+extension Decision {
+  fileprivate var changesState: Bool {
+    switch self {
+    case .roleChanged, .campaignStarted, .voteGranted, .pollCounted, .appendRejected, .appended, .fastProposed, .fastVoteCounted,
+      .committedClassic, .frontiersLearned, .proposalSettled, .readIndexed, .quorumLost:
+      true
+    default: false
+    }
+  }
+}

@@ -1,0 +1,59 @@
+import Raft
+
+extension FallBack {
+  private static let valueLengthMax: Int = 12
+  /// More nodes than this are counted rather than named.
+  private static let namedNodeCountMax: Int = 2
+
+  public var text: String { wordings[0] }
+
+  /// The ways to give the reason, longest first.
+  public var wordings: [String] {
+    switch cause {
+    case .leaderProposed: return ["it was proposed at the leader"]
+    case .notOpenToProposer(let reason): return [Self.words(for: reason)]
+    case .lostIndex(let index, let winner):
+      let rival = winner.map(Self.label) ?? "another value"
+      return ["it lost index \(index) to \(rival) and was sent again", "it lost index \(index) to \(rival)"]
+    case .splitVote(let votes, let needed):
+      return ["fast needs \(needed) votes; a collision left it \(votes)", "a collision split the votes"]
+    case .unreachableVoters(let down, let cutOff, let needed):
+      let state = [down.isEmpty ? nil : "down", cutOff.isEmpty ? nil : "cut off"].compactMap { $0 }.joined(separator: " or ")
+      let voters = (down + cutOff).sorted()
+      let words = "\(Self.names(voters)) \(voters.count == 1 ? "was" : "were") \(state)"
+      return ["fast needs \(needed) votes; \(words)", words]
+    case .silentVoters(let voters, let needed):
+      let words = "no vote came from \(Self.names(voters))"
+      return ["fast needs \(needed) votes; \(words)", words]
+    case .lateVotes(let votes, let needed):
+      return ["only \(votes) of \(needed) votes came before the acks", "the acks came before the votes"]
+    case .earlierIndex: return ["an earlier index had to commit first", "an earlier index held it up"]
+    case .trackClosed, .decidedAlone(.fastTrackClosed): return ["the leader's fast track was closed"]
+    case .decidedAlone(.classicFollows): return ["a classic entry had to follow it"]
+    case .decidedAlone(.askedAlone): return ["it was resent to the leader only"]
+    case .decidedAlone: return ["the leader stopped waiting for votes"]
+    case .recovered(let leader): return ["the new leader \(nodeName(leader)) recovered it"]
+    }
+  }
+
+  private static func words(for reason: ClassicReason) -> String {
+    switch reason {
+    case .off: "the fast track was switched off"
+    case .gateClosed: "its node had no entry of this term"
+    case .windowFull: "too many entries were unapproved"
+    case .proposalsFull: "too many proposals were in flight"
+    case .confChange: "it changes the membership"
+    case .noLeader: "its node knew no leader"
+    case .contention: "its node was avoiding a collision"
+    }
+  }
+
+  private static func names(_ nodes: [NodeID]) -> String { nodes.count > namedNodeCountMax ? "\(nodes.count) nodes" : nodeNames(nodes) }
+
+  /// A value as a reason names it.
+  package static func label(_ value: EntryValue) -> String {
+    if value == .noop { return "a no-op" }
+    let tag = value.tag
+    return tag.count > valueLengthMax ? "‘\(tag.prefix(valueLengthMax - 1))…’" : "‘\(tag)’"
+  }
+}

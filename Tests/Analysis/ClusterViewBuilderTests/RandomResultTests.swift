@@ -1,0 +1,61 @@
+import ClusterView
+import ClusterViewBuilder
+import Raft
+import RaftSession
+import RaftSimulation
+import TestSupport
+import Testing
+
+@Suite("The results of random runs") struct RandomResultTests {
+  private static func schedule(seed: UInt64) -> RandomSchedule {
+    var options: OptionalSettings = []
+    // Multiplying by an odd number spreads consecutive seeds over the combinations of settings.
+    let bits = (seed &* 0x9E37_79B9_7F4A_7C15) >> 40
+    for (position, setting) in OptionalSetting.allCases.enumerated() { options[setting] = bits >> position & 1 == 1 }
+    var schedule = RandomSchedule(seed: seed, fastPath: seed % 5 != 0, options: options)
+    schedule.run(eventCount: 300)
+    return schedule
+  }
+
+  @Test("Every row agrees with a count from the journal, and a lost request stays lost") func rows() {
+    var outcomes: Set<RequestResult.Outcome> = []
+    let seeds = Seeds.range(usual: 120, sample: 30)
+    for seed in seeds {
+      let schedule = Self.schedule(seed: seed)
+      var run = Run(settings: schedule.cluster.settings)
+      var journal = JournalCount()
+      var lost: Set<Int> = []
+      for input in schedule.inputs {
+        journal.add(run.apply(input), after: run.cluster)
+        guard run.cursor % 16 == 0 || run.cursor == schedule.inputs.count else { continue }
+        let results = run.results(0..<run.requestCount)
+        #expect(results.count == journal.fates.count)
+        for (position, (result, fate)) in zip(results, journal.fates).enumerated() {
+          if result.outcome == .lost { lost.insert(position) }
+          outcomes.insert(result.outcome)
+          guard let problem = problem(with: result, fate, journal, run, wasLost: lost.contains(position)) else { continue }
+          Issue.record("seed \(seed), event \(run.cursor), \(result.text): \(problem)")
+          return
+        }
+      }
+    }
+    if seeds.count >= 30 { #expect(outcomes.count == 9, "\(outcomes)") }
+  }
+
+  private func problem(with result: RequestResult, _ fate: JournalCount.Fate, _ journal: JournalCount, _ run: Run, wasLost: Bool) -> String?
+  {
+    let counts = journal.counts(of: fate)
+    if result.committedAfter != counts.committed || result.answeredAfter != counts.answered { return "the journal counts \(counts)" }
+    if wasLost && result.outcome != .lost { return "it was lost earlier" }
+    if result.reasons.isEmpty { return "it has no reason" }
+    if let answer = fate.answer, journal.count(to: answer, since: fate.request.event).hasTimer, fate.commit == nil {
+      if !result.steps.contains(where: \.isTimer) { return "it waited for a timer" }
+    }
+    guard let commit = fate.index.flatMap({ run.cluster.commits[$0] }) else { return nil }
+    if (result.outcome == .retried) != fate.hasLostAnIndex { return "it \(fate.hasLostAnIndex ? "lost an" : "kept its") index" }
+    if result.outcome == .fast && commit.track != .fast { return "it was committed on the classic track" }
+    if [.classic, .fellBack].contains(result.outcome) && commit.track == .fast { return "it was committed on the fast track" }
+    if result.outcome == .direct && !fate.isDirect { return "its node did not count" }
+    return nil
+  }
+}

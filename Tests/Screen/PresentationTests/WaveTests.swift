@@ -1,0 +1,127 @@
+import Presentation
+import RaftSession
+import RaftSimulation
+import TerminalUI
+import Testing
+
+@Suite("Stepping by message delay") struct WaveTests {
+  private func presenter(_ cluster: String = "fast") throws -> ScreenDriver {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=1 " + cluster)).run))
+    driver.type("v")
+    return driver
+  }
+
+  private func banner(_ driver: ScreenDriver) -> String { String(driver.picture(80, 24).split(separator: "\n")[1]) }
+
+  @Test(arguments: [("fast", 2), ("classic", 3), ("fast slow-disks", 2), ("fast nodes=9", 2), ("classic nodes=3 slow-disks", 3)])
+  func pressesUntilTheCommit(cluster: String, pressCount: Int) throws {
+    let driver = try presenter(cluster)
+    driver.type("p\n" + String(repeating: "}", count: pressCount - 1))
+    #expect(driver.application.run.cluster.commits.lastIndex == 1)
+    driver.type("}")
+    #expect(banner(driver).contains("commits ‘x’"))
+    #expect(banner(driver).contains("after \(pressCount) delays"))
+    driver.type("}")
+    #expect(banner(driver).contains("S2 answers its client for ‘x’ after \(pressCount + 1) delays."))
+  }
+
+  @Test(
+    "Going back and forth visits the same events", arguments: ["p\n", "P", "p\nK", ":crash 4\n:crash 5\no\n"], ["fast", "fast direct"])
+  func backAndForth(opening: String, cluster: String) throws {
+    let driver = try presenter(cluster)
+    driver.type(opening)
+    var visited = [driver.application.cursor]
+    for _ in 0..<12 {
+      driver.type("}")
+      if driver.application.cursor != visited.last { visited.append(driver.application.cursor) }
+    }
+    #expect(visited.count > 3)
+    for event in visited.dropLast().reversed() {
+      driver.press(.pageUp)
+      #expect(driver.application.cursor == event)
+    }
+    for event in visited.dropFirst() {
+      driver.press(.pageDown)
+      #expect(driver.application.cursor == event)
+    }
+  }
+
+  @Test("With nothing in flight, one press waits for the timer that matters") func timers() throws {
+    let driver = try presenter()
+    driver.type("K}")
+    #expect(banner(driver).contains("starts an election"))
+    driver.type("}}")
+    #expect(banner(driver).contains("is elected leader"))
+    driver.type("20}")
+    #expect(driver.shows("The cluster is idle."))
+  }
+
+  @Test("A collision's headlines, and the loser's row") func collision() throws {
+    let driver = try presenter()
+    driver.type("P")
+    var banners = ""
+    for _ in 0..<14 {
+      driver.type("}")
+      banners += banner(driver)
+    }
+    for news in ["replaces its self-approved", "not fast: a collision split", "retries", "it lost index 2"] {
+      #expect(banners.contains(news))
+    }
+    #expect(driver.picture(80, 24).contains(/~\d \d▲\d✓ +retried +it lost index 2/))
+  }
+
+  @Test("The milestone key stops where an entry is replaced, and at a direct commit") func milestones() throws {
+    for (cluster, opening, news) in [("fast", "P", "replaces its self-approved"), ("fast direct", "p\n", "irect")] {
+      let driver = try presenter(cluster)
+      driver.type(opening)
+      let banners = (0..<4).map { _ in
+        driver.type("L")
+        return banner(driver)
+      }
+      #expect(banners.contains { $0.contains(news) })
+    }
+  }
+
+  @Test("An audience sees no message numbers, type names or commands", arguments: ["l", "L", "}"])
+  func audience(key: String) throws {
+    let driver = try presenter()
+    driver.type("P")
+    for step in 0..<40 {
+      driver.type(step == 20 ? "K" : key)
+      #expect(!driver.picture(80, 24).contains(/#\d|Msg[A-Z]|AppendEntries|\n :[a-z]/))
+    }
+  }
+
+  @Test("At rest, the picture keeps the last wave, the client and the result") func rest() throws {
+    let driver = try presenter()
+    driver.type("p\nLLL")
+    let picture = driver.picture(80, 24)
+    for text in ["last wave", "client: x ✓", "S2 answers its client", "FAST", "committed after 2 delays, answered after 3"] {
+      #expect(picture.contains(text))
+    }
+  }
+
+  @Test("A small screen opens on the cluster, the logs, the tally and the results") func overview() {
+    let driver = ScreenDriver.opening()
+    for title in ["Cluster", "Logs", "Votes", "Results"] { #expect(driver.picture(80, 24).contains("╭─ " + title)) }
+    driver.type("p\n}}")
+    #expect(driver.picture(80, 24).contains("F vs classic Raft"))
+    driver.press(.tab)
+    #expect(driver.picture(80, 24).contains("╭─ Messages"))
+  }
+
+  @Test("A configuration that binds the new keys keeps them") func rebound() throws {
+    let driver = try ScreenDriver(keys: [("kill-leader", ["}"])])
+    driver.type("}")
+    #expect(driver.application.run.cluster.leader == nil)
+  }
+
+  @Test("A race says where it differs from the user's run") func race() {
+    let same = ScreenDriver.opening()
+    same.type("p\n6}FL")
+    #expect(!same.shows("Your run differed"))
+    let different = ScreenDriver.opening()
+    different.type("p\n6}FDL")
+    #expect(different.shows("Your run differed: FAST, committed after 2 delays, answered after 3."))
+  }
+}
