@@ -304,6 +304,9 @@ END
 BEGIN("what-is-a-log.lesson")
 #embed "../../Course/Lessons/what-is-a-log.lesson"
 END
+BEGIN("why-consensus.lesson")
+#embed "../../Course/Lessons/why-consensus.lesson"
+END
 BEGIN("why-the-new-leader-must-ask.lesson")
 #embed "../../Course/Lessons/why-the-new-leader-must-ask.lesson"
 END

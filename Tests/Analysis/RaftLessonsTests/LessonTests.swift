@@ -17,9 +17,9 @@ import Testing
   }
 
   @Test("Lessons on classic Raft come first, and each has a summary, a question and claims") func catalogue() throws {
-    #expect(BuiltInLesson.all.count == 28)
-    #expect(Self.names.first == "tour")
-    let isFast = try BuiltInLesson.all.dropFirst().map { try $0.lesson().settings.fastPath }
+    #expect(BuiltInLesson.all.count == 29)
+    #expect(Self.names.first == "why-consensus" && BuiltInLesson.all.last?.name == "tour")
+    let isFast = try BuiltInLesson.all.map { try $0.lesson().settings.fastPath }
     #expect(isFast == isFast.sorted { !$0 && $1 }, "lessons on Raft itself come first")
     for builtIn in BuiltInLesson.all {
       let lesson = try builtIn.lesson()
@@ -28,6 +28,9 @@ import Testing
       #expect(lesson.claimCount >= (builtIn.name == "tour" ? 10 : 15))
       let questions = lesson.pages.flatMap(\.items).filter { if case .question = $0 { true } else { false } }
       #expect(questions.isEmpty == (builtIn.name == "tour"))
+      for case .question(let question) in questions {
+        #expect(question.options.allSatisfy { $0.isRight || !$0.explanation.isEmpty }, "\(builtIn.name): \(question.text)")
+      }
     }
   }
 

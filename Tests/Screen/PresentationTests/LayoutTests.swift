@@ -65,7 +65,7 @@ import Testing
     let (tour, lessons) = (ScreenDriver(driver.application), ScreenDriver(driver.application))
     tour.type("a")
     lessons.type("b")
-    #expect(tour.application.wakeAfterMilliseconds != nil && lessons.shows("What is a log"))
+    #expect(tour.application.wakeAfterMilliseconds != nil && lessons.shows("Why consensus?"))
     driver.press(.character("p"), .enter, .character("l"))
     #expect(driver.shows("S2→all propose x") && !driver.shows("Welcome"))
   }

@@ -52,6 +52,7 @@ extension ScreenDriver {
     show votes
     ? delays: How many delays?
     - one
+    because The votes must travel too.
     + two
     deliver all MsgFastVote
     | The commit took {two|delays}.
@@ -111,6 +112,7 @@ extension ScreenDriver {
     #expect(driver.shows("How many delays?") && driver.shows("Your answer: one") && !driver.shows("The commit took"))
     driver.wait(20_000)
     #expect(driver.shows("✗ You chose: one. Answer: two") && driver.shows("The commit took two."))
+    #expect(driver.shows("The votes must travel too."))
   }
 
   @Test("An open question hides the votes, W and R until the reader answers or experiments") func covers() throws {
@@ -137,6 +139,52 @@ extension ScreenDriver {
     try driver.tap(inCluster: .node(1))
     try driver.tap("Answer S1")
     #expect(driver.shows("✓ Right: S1") && driver.shows("╭─ Stores") && !driver.shows("╭─ Logs"))
+  }
+
+  @Test("The main button submits no node that the reader has not selected") func notPointing() throws {
+    let driver = try story()
+    driver.type("GH")
+    try driver.tap("Show me")
+    #expect(driver.shows("Answer: S1") && !driver.shows("Right") && !driver.shows("You chose"))
+  }
+
+  @Test("Why explains what the page is about, not its last event") func why() throws {
+    let driver = try ScreenDriver(lessonText: Self.story + "\npage Later\npropose 2 y\nsettle\n| ‘{y|committed 3}’")
+    driver.type("Gw")
+    #expect(driver.picture(120, 36).contains(/▸ \S+ +S1 commits/), "\(driver.picture(120, 36))")
+  }
+
+  @Test("A message's menu leads to its fields") func fields() throws {
+    let driver = try story()
+    driver.type("L")
+    let vote = try #require(driver.application.run.messagesInFlight.last { $0.message.kind == .fastVote })
+    try driver.tap(inCluster: .message(vote.number))
+    try driver.tap("Show the fields of")
+    #expect(driver.application.topOverlayName == InspectorOverlay.place && driver.shows("#\(vote.number)"))
+  }
+
+  @Test("A page that speaks of a client draws it, and the page's last wave stays") func clients() throws {
+    let driver = try ScreenDriver(
+      lessonText: Self.story + "\npage Later\npropose 2 y\nsettle\n| A client sends ‘{y|committed 3}’.\npage End\n| No client.")
+    driver.type("GH")
+    #expect(driver.picture(80, 24).contains("client: y ✓") && driver.picture(80, 24).contains("faded = delivered"))
+    driver.type("G")
+    #expect(!driver.picture(80, 24).contains("client: y") && !driver.picture(80, 24).contains("faded = delivered"))
+  }
+
+  @Test("Nodes keep one shape through a lesson", arguments: Sample.take(2, of: BuiltInLesson.all.map(\.name)))
+  func shapes(name: String) throws {
+    let driver = try ScreenDriver(lesson: name)
+    for (width, height) in [(80, 24), (100, 30), (120, 36), (180, 50)] {
+      var areBoxes: Set<Bool> = []
+      for position in try #require(driver.application.lesson).stops.indices {
+        driver.application.show(stop: position)
+        _ = driver.picture(width, height)
+        let nodes = driver.application.input.hits.filter { $0.owner == .pane(.cluster) && $0.target == .node(1) }
+        areBoxes.formUnion(nodes.map { $0.rect.height == 3 })
+      }
+      #expect(areBoxes.count == 1, "\(width)×\(height)")
+    }
   }
 
   @Test("An experiment replaces the page's text, and Enter returns to the page") func experimenting() throws {
@@ -194,7 +242,7 @@ extension ScreenDriver {
         if case .message(let number) = hit.target { .message(number) } else { nil }
       }
       let pointsAtAllTokens = !tokens.isEmpty && stop.highlights.isSuperset(of: tokens)
-      #expect(stop.highlights.isEmpty || pointsAtAllTokens || page.contains("»") || page.contains("«"), "\(page)")
+      #expect(stop.highlights.isEmpty || pointsAtAllTokens || page.contains("▐") || page.contains("▌"), "\(page)")
       let narrow = driver.picture(44, 28)
       for picture in stop.pictures where picture != .votes {
         let title = "╭─ " + picture.rawValue

@@ -40,7 +40,7 @@ export const cases = {
   async "the mouse works on hints, lists and the timeline"(open) {
     const tab = await open();
     await tab.touch(await tab.locate("Start the lessons"));
-    assert.equal(await tab.hash(), "#lesson/what-is-a-log");
+    assert.equal(await tab.hash(), "#lesson/why-consensus");
     await tab.click("Lessons");
     await tab.touch(await tab.locate("Leader election"));
     assert.equal(await tab.run(() => location.hash), "#lesson/leader-election");

@@ -8,7 +8,7 @@ public struct CourseChapter: Hashable, Sendable {
     CourseChapter(
       title: "Electing a leader",
       lessons: [
-        BuiltInLesson("tour"),
+        BuiltInLesson("why-consensus"),
         BuiltInLesson("what-is-a-log"),
         BuiltInLesson("leader-election"),
         BuiltInLesson("elect-a-leader", difficulty: .easy),
@@ -73,5 +73,6 @@ public struct CourseChapter: Hashable, Sendable {
         BuiltInLesson("a-rule-switched-off"),
         BuiltInLesson("lose-a-fast-commit", difficulty: .hard),
       ]),
+    CourseChapter(title: "All of it in a minute", lessons: [BuiltInLesson("tour")]),
   ]
 }

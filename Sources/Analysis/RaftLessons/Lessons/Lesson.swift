@@ -84,6 +84,8 @@ public struct LessonQuestion: Hashable, Sendable {
     public var text: String
     /// Whether this option is the correct answer. The flag is checked when the lesson runs.
     public var isRight: Bool
+    /// What a reader who chooses this option is told. May be empty.
+    public var explanation: String = ""
   }
 
   public var line: Int

@@ -40,6 +40,7 @@ struct LessonParser {
     "sets": { parser, groups throws(CommandSyntaxError) in
       try parser.add(.paragraph(Lesson.Paragraph(spans: [], sets: try LessonSets.parse(parser.plainText(groups)))))
     },
+    "because": { parser, text throws(CommandSyntaxError) in try parser.explainOption(parser.plainText(text)) },
     "goal": { parser, goal throws(CommandSyntaxError) in try parser.readGoal(goal) },
     "allow": { parser, verbs throws(CommandSyntaxError) in try parser.editTask { task throws(CommandSyntaxError) in try task.allow(verbs) }
     },
@@ -250,6 +251,18 @@ extension LessonParser {
     lesson.pages[lesson.pages.count - 1].items.removeLast()
     question.options.append(LessonQuestion.Option(text: text, isRight: isRight))
     question.isAnsweredByNode = false
+    try add(.question(question))
+  }
+
+  /// Adds a `because` line to the option above it.
+  private mutating func explainOption(_ text: String) throws(CommandSyntaxError) {
+    guard case .question(var question)? = lesson.pages.last?.items.last, let last = question.options.indices.last else {
+      throw CommandSyntaxError("this explanation does not follow an answer", expected: "- ANSWER or + ANSWER before it")
+    }
+    if text.isEmpty { throw CommandSyntaxError("the explanation is empty", expected: "because TEXT") }
+    lesson.pages[lesson.pages.count - 1].items.removeLast()
+    let separator = question.options[last].explanation.isEmpty ? "" : " "
+    question.options[last].explanation += separator + text
     try add(.question(question))
   }
 }

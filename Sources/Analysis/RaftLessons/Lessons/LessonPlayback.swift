@@ -128,7 +128,7 @@ extension LessonPlayback {
     if question.isAnsweredByNode { question.options = run.nodeIDs.map { LessonQuestion.Option(text: nodeName($0), isRight: false) } }
     pending = question
     if case .log? = question.query {
-      question.options = question.options.map { LessonQuestion.Option(text: PrintedForms.blocks(typed: $0.text), isRight: $0.isRight) }
+      for (position, option) in question.options.enumerated() { question.options[position].text = PrintedForms.blocks(typed: option.text) }
     }
     stop.question = question
   }
@@ -173,6 +173,8 @@ extension LessonPlayback {
     if readouts.contains(.latency) { stop.linkMarks = LinkMark.latencies(in: run.cluster) }
     let answersRead = run.cluster.readAnswers.contains { $0.event > stop.firstEvent }
     stop.showsEarlierReads = stop.question == nil && !answersRead && (records.isEmpty || stop.citesRead)
+    stop.showsClients = readouts.contains(.client) || !stop.words.isDisjoint(with: ["client", "clients"])
+    stop.showsAnsweredClients = records.contains { !$0.answeredRequests.isEmpty }
     if stop.details.contains(.losses) {
       stop.linkMarks += LinkMark.losses(in: records)
     } else {

@@ -35,6 +35,10 @@ public struct LessonStop: Hashable, Sendable {
   public var linkMarks: [LinkMark] = []
   /// Whether the stores show reads that were answered before the page. Without them, a new read stands out even if its answer is the same.
   public var showsEarlierReads: Bool = false
+  /// Whether clients are drawn beside their nodes.
+  public var showsClients: Bool = false
+  /// False if the page answers no client. One that has its answer then belongs to an earlier page.
+  public var showsAnsweredClients: Bool = false
 }
 
 extension LessonStop {

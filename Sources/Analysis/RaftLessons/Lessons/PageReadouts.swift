@@ -41,6 +41,8 @@ public struct PageReadouts: Hashable, Sendable {
   /// One line for each readout but the forecast, at the run's cursor. A line is empty while there is nothing to say.
   public func lines(in run: Run) -> [String] { readouts.flatMap { $0 == .forecast ? forecast : [line($0, in: run) ?? ""] } }
 
+  public var count: Int { readouts.count }
+
   private func line(_ readout: LessonReadout, in run: Run) -> String? {
     let cluster = run.cluster
     switch readout {

@@ -22,7 +22,8 @@ package struct ClusterDrawing {
   ///
   /// - Parameter places: Where the tokens were in the last frame. On return, where they are now.
   package func drawPane(title: String = "Cluster", in rect: Rect, places: inout TokenPlaces, on canvas: inout PictureCanvas) {
-    let readouts = ReadoutLayout(self.readouts, in: rect.inset(), glyphs: canvas.glyphs)
+    let blanks = [String](repeating: "", count: max((look.stage?.readoutRows ?? 0) - self.readouts.count, 0))
+    let readouts = ReadoutLayout(self.readouts + blanks, in: rect.inset(), glyphs: canvas.glyphs)
     let room = readouts.picture
     guard let layout = ClusterLayout(view, look, at: moment, in: room, after: places, glyphs: canvas.glyphs) else {
       let messageCount = view.messages.count { $0.status != .blocked && $0.status != .lost && !look.hiddenMessages.contains($0.number) }

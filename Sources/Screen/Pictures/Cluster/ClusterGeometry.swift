@@ -44,8 +44,9 @@ struct ClusterGeometry {
   }
 
   private static func largestFit(_ view: ClusterView, _ look: ClusterLook, in room: Rect) -> (shape: Shape, slots: NodeSlots)? {
-    let allowsBoxes = !look.isOnStage || room.size.holds(stageRoomForBoxes)
-    for (shape, width, needed) in choices where room.size.holds(needed) {
+    let deciding = look.roomForShapes(in: room.size)
+    let allowsBoxes = !look.isOnStage || deciding.holds(stageRoomForBoxes)
+    for (shape, width, needed) in choices where deciding.holds(needed) {
       if shape == .box && !allowsBoxes { continue }
       if shape == .labelOverTimer && !look.showsTimers { continue }
       if let slots = NodeSlots(view, size: Size(width: width, height: shape.rawValue), in: room) { return (shape, slots) }

@@ -21,11 +21,11 @@ struct ClusterLayout {
   init?(_ view: ClusterView, _ look: ClusterLook, at moment: PictureMoment, in room: Rect, after places: TokenPlaces, glyphs: GlyphSet) {
     guard let geometry = ClusterGeometry(view, look, in: room, glyphs: glyphs) else { return nil }
     self.geometry = geometry
-    let clients = look.isOnStage ? [] : ClientLabels.labels(view.nodes, geometry, in: room, glyphs: glyphs)
+    let clients = ClientLabels.labels(look.nodesWithClients(in: view), geometry, in: room, glyphs: glyphs)
     labels = LinkLabels(view, look, geometry, after: clients, in: room, glyphs: glyphs).labels
     var view = view
     // While time passes, the last wave would come and go with every heartbeat.
-    if moment.isPlaying || look.isOnStage { view.lastWave = [] }
+    view.lastWave = moment.isPlaying ? [] : look.lastWave(of: view)
     let motion = TokenMotion(moment, eventTime: view.time, slots: geometry.slots, after: places)
     tokens = TokenLayout(view, look, geometry, motion, in: room, avoiding: labels.map { $0.rect }, glyphs: glyphs)
   }

@@ -21,6 +21,26 @@ package struct ClusterLook {
   var showsTimers: Bool { stage?.showsTimers ?? true }
   var hiddenMessages: Set<Int> { stage?.hiddenMessages ?? [] }
 
+  /// The room that decides the shape of the nodes. In a lesson it is the least that any page has.
+  func roomForShapes(in room: Size) -> Size {
+    guard let stage, let pane = stage.smallestPane else { return room }
+    let frame = 2
+    return Size(width: min(room.width, pane.width - frame), height: min(room.height, pane.height - frame - stage.readoutRows))
+  }
+
+  /// The nodes whose clients are drawn.
+  func nodesWithClients(in view: ClusterView) -> [NodeView] {
+    guard let stage, stage.isLesson else { return view.nodes }
+    return view.nodes.filter { node in stage.clientStates.contains { $0 == node.client?.state } }
+  }
+
+  /// The delivered messages that stay drawn. A lesson keeps only those of its page, once that has come to rest.
+  func lastWave(of view: ClusterView) -> [MessageView] {
+    guard let stage, stage.isLesson else { return view.lastWave }
+    guard let start = stage.firstEvent, stage.isAtRest else { return [] }
+    return view.lastWave.filter { $0.sentIn > start }
+  }
+
   func pointsAt(_ message: MessageView) -> Bool { highlights.contains(.message(message.number)) }
 
   /// The tokens to draw. Of the messages on a link, a token shows the one that is selected or pointed at, if there is one.

@@ -92,7 +92,7 @@ package struct LogsDrawing {
     let node = view.nodes[position]
     let row = area.row(area.height / 2)
     canvas.hit(area, .node(node.id))
-    grid.drawLog(at: position, of: view, highlights: highlights, coloursByTerm: coloursByTerm, in: area, on: &canvas)
+    grid.drawLog(at: position, of: view, highlights: highlights, colouring: coloursByTerm ? .term : .state, in: area, on: &canvas)
     if highlights.contains(.node(node.id)) { canvas.point(at: 1..<1 + node.name.columns, in: row) }
     if isFocused && node.id == selectedNode { canvas.buffer.select(row.columns(1, count: node.name.columns)) }
   }

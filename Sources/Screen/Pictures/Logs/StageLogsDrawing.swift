@@ -8,7 +8,7 @@ package struct StageLogsDrawing {
   private let stage: StageLook
   private let highlights: Set<Highlight>
 
-  private var coloursByTerm: Bool { view.fastTrack == .unsupported }
+  private var isClassic: Bool { view.fastTrack == .unsupported }
 
   package init(view: ClusterView, stage: StageLook, highlights: Set<Highlight>) {
     self.view = view
@@ -21,14 +21,25 @@ package struct StageLogsDrawing {
     let layout = StageLogsLayout(view, stage, highlights: highlights, in: rect.inset(), glyphs: canvas.glyphs)
     layout.rows.drawNames(highlights: highlights, on: &canvas)
     drawHeader(layout, on: &canvas)
+    let colouring = colouring(of: layout.columns)
     for (position, row) in layout.rows.rects.enumerated() {
-      layout.grid.drawLog(at: position, of: view, highlights: highlights, coloursByTerm: coloursByTerm, in: row, on: &canvas)
+      layout.grid.drawLog(at: position, of: view, highlights: highlights, colouring: colouring, in: row, on: &canvas)
       guard stage.showsProgress, view.leader != nil, let progress = view.nodes[position].progress else { continue }
       let place = layout.place(progress, of: row)
       canvas.write(StyledText(place.text, .leader), row: 0, in: place.rect)
     }
     for (row, line) in layout.note.enumerated() { canvas.write(line, row: row, in: layout.noteArea) }
     canvas.writeLegend(layout.rows.notes + key(layout.columns, canvas.glyphs), below: rect)
+  }
+
+  /// Colours mean the same in every lesson. Only entries that are known by their terms alone need a colour for each term.
+  private func colouring(of columns: [StageLogColumns.Column]) -> LogColouring {
+    guard isClassic else { return .state }
+    guard stage.isLesson else { return .term }
+    let hasBareTerms = columns.contains { column in
+      column.blocks.contains { $0.cell.bareTerm(at: view.columns[column.position].index) != nil }
+    }
+    return hasBareTerms ? .termUntilCommitted : .state
   }
 
   private func drawHeader(_ layout: StageLogsLayout, on canvas: inout PictureCanvas) {
@@ -68,9 +79,9 @@ package struct StageLogsDrawing {
     add("≠ conflict", Style(.conflict)) { $0.cell.state == .conflict }
     add("{ not on disk", Style(.dim)) { !$0.cell.isDurable }
     add("( ) self-approved", Style(.selfApproved)) { $0.cell.state == .selfApproved }
-    if !coloursByTerm { add("[ ] leader-approved", Style(.leaderApproved)) { $0.cell.state == .leaderApproved } }
+    if !isClassic { add("[ ] leader-approved", Style(.leaderApproved)) { $0.cell.state == .leaderApproved } }
     add("\(glyphs.tick) committed", Style(.dim)) { $0.cell.state == .committed }
-    if let term = blocks.last(where: { $0.showsTerm && $0.cell.term != nil })?.cell.term, coloursByTerm || stage.showsTerms {
+    if let term = blocks.last(where: { $0.showsTerm && $0.cell.term != nil })?.cell.term, isClassic || stage.showsTerms {
       keys.append(StyledText("t\(term) = term \(term)", .dim))
     }
     return keys

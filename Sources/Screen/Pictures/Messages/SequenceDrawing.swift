@@ -121,7 +121,7 @@ package struct SequenceDrawing {
     }
     if line.followsGap { canvas.write(StyledText("⋮", .dim), row: 0, column: lanes.gutter - 1, in: row) }
     if line.isOld && dimsOldRows { canvas.buffer.restyle(row) { $0 = Style(.dim) } }
-    if line.isHighlighted(by: highlights) { canvas.put("»", .pointer, column: lanes.labelColumn - 1, in: row) }
+    if line.isHighlighted(by: highlights) { canvas.put("▐", .pointer, column: lanes.labelColumn - 1, in: row) }
     if let selected, line.items == [selected] { canvas.buffer.select(label) }
   }
 

@@ -39,10 +39,10 @@ package struct PictureCanvas: Sendable {
     buffer.write(glyphs.hasHalfBlocks ? symbol : glyphs.show(symbol), style, row: 0, column: column, in: rect)
   }
 
-  /// Highlights a span in the first row of a rectangle by drawing pointers on both sides of it.
+  /// Highlights a span in the first row of a rectangle by framing it with bright bars.
   mutating func point(at columns: Range<Int>, in rect: Rect) {
-    put("»", .pointer, column: columns.lowerBound - 1, in: rect)
-    put("«", .pointer, column: columns.upperBound, in: rect)
+    put("▐", .pointer, column: columns.lowerBound - 1, in: rect)
+    put("▌", .pointer, column: columns.upperBound, in: rect)
   }
 
   /// Writes as many legend entries as fit on the bottom edge of a pane's frame.

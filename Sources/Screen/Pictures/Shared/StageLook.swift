@@ -1,4 +1,5 @@
 import ClusterView
+import TerminalUI
 
 /// What the pictures show on a lesson's stage. They leave out every detail that the page does not talk about.
 package struct StageLook: Hashable, Sendable {
@@ -19,6 +20,14 @@ package struct StageLook: Hashable, Sendable {
   package var firstEvent: Int?
   /// The stores leave out the reads that were answered up to this event.
   package var lastHiddenReadEvent: Int = 0
+  /// The clients that a lesson's page draws.
+  package var clientStates: [ClientView.State] = []
+  /// Whether the page's movement has ended.
+  package var isAtRest: Bool = false
+  /// The rows to keep for readouts even if this page has fewer, so that the nodes stay in their places.
+  package var readoutRows: Int = 0
+  /// The smallest cluster pane of the lesson. The nodes have the shape that suits it on every page.
+  package var smallestPane: Size?
 
   /// Presenter mode and free play on a small screen.
   package static let presenting = StageLook(showsTimers: true, showsTerms: true, showsSelection: true, isLesson: false)

@@ -5,8 +5,8 @@ import TerminalUI
 // The styles that all panes share, so that a colour means the same thing everywhere.
 
 extension Style {
-  /// The style of the markers around an element that a lesson refers to.
-  package static let pointer: Style = Style(.text, [.bold, .reverse])
+  /// The style of the bars around an element that a lesson refers to.
+  package static let pointer: Style = Style(.title, .bold)
   /// Without colour, only committed entries are filled.
   static let leaderApprovedBlock = Style(.leaderApproved, [.reverse, .plainWithoutColor])
 }

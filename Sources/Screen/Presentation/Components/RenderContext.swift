@@ -40,6 +40,8 @@ struct RenderContext: Sendable {
     /// Whether a lesson question is unanswered. Anything that would reveal the answer is hidden until then.
     var isQuestionOpen = false
     var isInExercise: Bool = false
+    /// Whether the reader has selected a node on the lesson's current page.
+    var hasSelectedNode: Bool = false
     /// The screen elements that the lesson's text refers to.
     var highlights: Set<Highlight> = []
     /// Nil outside a lesson's stage.

@@ -30,7 +30,7 @@ extension WebPageExport {
     }
     members.append(("pointed", pointed.sorted().jsonArray { $0.json }))
     if let question = stop.question {
-      let options: String = question.options.jsonArray { JSONText.array([$0.text.json, "\($0.isRight)"]) }
+      let options: String = question.options.jsonArray { JSONText.array([$0.text.json, "\($0.isRight)", $0.explanation.json]) }
       members.append(("question", JSONText.object([("text", question.text.json), ("options", options)])))
     }
     return JSONText.object(members)

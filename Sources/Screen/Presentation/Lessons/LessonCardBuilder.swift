@@ -77,7 +77,7 @@ struct LessonCardBuilder {
 
   private var onwardLabel: String {
     let question = reader.question(at: run.bookmark)
-    if question?.isAnsweredByNode == true { return "Answer \(nodeName(context.ui.selectedNode))" }
+    if question?.isAnsweredByNode == true && context.ui.hasSelectedNode { return "Answer \(nodeName(context.ui.selectedNode))" }
     if reader.phase(at: run.bookmark) == .moving { return "Continue" }
     if question != nil { return "Show me" }
     guard reader.isLastPage else { return "Continue" }
@@ -107,8 +107,9 @@ extension LessonCardBuilder {
     guard let right = reader.revealedQuestion?.options.first(where: { $0.isRight }) else { return [] }
     let answer = StyledText("Answer: \(right.text)", .success, .bold)
     guard let chosen = chosenOption else { return [Block(.verdict, answer)] }
-    if chosen.isRight { return [Block(.verdict, StyledText("\(glyphs.check) Right: \(right.text)", .success, .bold))] }
-    return [Block(.verdict, StyledText("\(glyphs.crossMark) You chose: \(chosen.text). ", .warning, .bold) + answer)]
+    let explanation = chosen.explanation.isEmpty ? [] : [Block(.text, StyledText(chosen.explanation, chosen.isRight ? .success : .warning))]
+    if chosen.isRight { return [Block(.verdict, StyledText("\(glyphs.check) Right: \(right.text)", .success, .bold))] + explanation }
+    return [Block(.verdict, StyledText("\(glyphs.crossMark) You chose: \(chosen.text). ", .warning, .bold) + answer)] + explanation
   }
 }
 

@@ -137,9 +137,9 @@ extension LessonReader {
     return choices + [MenuOverlay.Choice("Skip this exercise", .read(.nextPage))]
   }
 
-  /// Returns the answer that a key selects: by letter or number, or with Enter the selected node.
+  /// Returns the answer that a key selects: by letter or number, or with Enter the node that the reader has selected.
   private static func option(_ press: KeyPress, _ question: LessonQuestion, _ context: RenderContext) -> Int? {
-    if question.isAnsweredByNode, press.action == .choose {
+    if question.isAnsweredByNode, press.action == .choose, context.ui.hasSelectedNode {
       return question.options.firstIndex { $0.text == nodeName(context.ui.selectedNode) }
     }
     return question.options.indices.first { question.key(of: $0) == press.key || $0 + 1 == press.digit }

@@ -21,16 +21,18 @@ extension LessonReader {
   /// - Parameter hasSelected: Whether the reader has selected a node on this page.
   func look(at place: Bookmark, hasSelected: Bool) -> StageLook {
     let isReadersTurn = phase(at: place) == .away || attempt != nil
-    let asksForNode = question(at: place)?.isAnsweredByNode == true
     var look = StageLook(
       showsTimers: stop.details.contains(.timers), showsTerms: stop.details.contains(.terms) || isReadersTurn,
-      showsProgress: stop.details.contains(.progress), showsSelection: isReadersTurn || asksForNode || hasSelected)
+      showsProgress: stop.details.contains(.progress), showsSelection: isReadersTurn || hasSelected)
+    look.isAtRest = place.event == stop.event
+    look.readoutRows = steadiness.readoutRows
     if isReadersTurn {
       look.showsLatestLoss = place.event != stop.event
       return look
     }
     look.namesFollowers = stop.details.contains(.roles)
     look.firstEvent = stop.firstEvent
+    if stop.showsClients { look.clientStates = stop.showsAnsweredClients ? [.waiting, .lost, .answered] : [.waiting, .lost] }
     look.hiddenMessages = stop.hiddenMessages
     look.linkMarks = stop.linkMarks.filter { $0.event <= place.event }
     let isUnderWay = stop.firstEvent < place.event && place.event < stop.event

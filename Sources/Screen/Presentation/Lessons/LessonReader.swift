@@ -19,6 +19,7 @@ struct LessonReader: Sendable {
   /// The chapter of the course that the lesson belongs to.
   let chapter: String?
   let stops: [LessonStop]
+  let steadiness: LessonSteadiness
   /// The lesson's events, without the reader's branches.
   let recordedRun: Run
   /// Nil after the last lesson of the course, and for a lesson that is not in it.
@@ -33,6 +34,7 @@ struct LessonReader: Sendable {
   init(_ playback: LessonPlayback, chapter: String?, next: Course.Item?) {
     title = playback.lesson.title
     stops = playback.stops
+    steadiness = LessonSteadiness(playback.stops)
     recordedRun = playback.run
     self.chapter = chapter
     nextLesson = next

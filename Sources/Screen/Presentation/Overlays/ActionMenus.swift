@@ -86,9 +86,12 @@ struct ActionMenus {
   private func menu(of link: Link, subject: HitArea.Target?) -> ScreenAction {
     let messages = run.messagesInFlight.filter { $0.link == link }
     let choices = messages.flatMap(choices(for:))
-    if !choices.isEmpty { return .open(MenuOverlay(title: link.routeText, choices: choices, subject: subject)) }
     let obstacle = messages.first.flatMap { run.details(ofMessage: $0.number)?.obstacleText }
-    return .inform(obstacle.map { "The message cannot arrive: \($0)." } ?? "This exercise allows no action on a message.")
+    if let obstacle, choices.isEmpty { return .inform("The message cannot arrive: \(obstacle).") }
+    let inspections = messages.map { message in
+      Choice("Show the fields of \(context.ui.names.name(of: message.message.kind))", .open(InspectorOverlay(message: message.number)))
+    }
+    return .open(MenuOverlay(title: link.routeText, choices: choices + inspections, subject: subject))
   }
 
   private func choices(for message: InFlightMessage) -> [Choice] {

@@ -13,9 +13,15 @@ struct InspectorOverlay: ReadingComponent {
   static let width = 70
 
   var scrolling = Scrolling()
+  /// A message in flight to show alone, in place of the selection.
+  var message: Int?
 
   func title(_ glyphs: GlyphSet) -> String { "Inspector" }
   func lines(width: Int, _ context: RenderContext) -> [StyledText] {
-    InspectorDrawing(view: context.inspector(isBrief: false)).lines(width: width, context.ui.glyphs)
+    var context = context
+    if let message { context.ui.selectedMessage = message }
+    var view = context.inspector(isBrief: false)
+    if message != nil { view.sections = Array(view.sections.suffix(1)) }
+    return InspectorDrawing(view: view).lines(width: width, context.ui.glyphs)
   }
 }

@@ -1,4 +1,5 @@
 import ClusterViewBuilder
+import Pictures
 import Raft
 import RaftExplanation
 import RaftSession
@@ -18,7 +19,13 @@ struct WhyOverlay: Component {
     [.character("w")], .why, .view, "why", "Explain this event: its cause, the rule that applied and the values that were compared."
   ) { context in
     if let trace = context.source as? TraceSource { return [.open(TextOverlay(title: "Report", text: trace.report))] }
-    return context.source.run.map { open(at: $0.cursor, $0, context.keys) } ?? []
+    return context.source.run.map { open(at: subject(in: $0, stage: context.ui.stage), $0, context.keys) } ?? []
+  }
+
+  /// The event to explain. A lesson's page at rest is about the most important event of its movement, which is seldom the last.
+  private static func subject(in run: Run, stage: StageLook?) -> Int {
+    guard let stage, stage.isAtRest, let start = stage.firstEvent else { return run.cursor }
+    return run.mainEvent(after: start) ?? run.latestNews ?? run.cursor
   }
 
   private let whys: [Why]

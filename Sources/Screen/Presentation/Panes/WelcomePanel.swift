@@ -8,7 +8,7 @@ enum WelcomePanel {
   private static let introduction: String =
     "fastraft shows how a Raft cluster elects a leader, commits values and recovers from failures, one message at a time."
   private static let choices: [(key: Character, command: String, text: String)] = [
-    ("a", "tour", "Watch a 60-second tour"), ("b", "lesson what-is-a-log", "Start the lessons"),
+    ("a", "tour", "Watch a 60-second tour"), ("b", "lesson why-consensus", "Start the lessons"),
   ]
 
   /// Returns the command that a key runs in the welcome panel. Returns nil if the user has bound the key to another action.

@@ -29,6 +29,7 @@ extension ClusterScreen {
     context.ui.highlights = lesson?.highlights(at: place) ?? []
     if isOnStage, let lesson, let run = source.run {
       context.ui.stage = lesson.look(at: place, hasSelected: focus.hasSelectedNode)
+      context.ui.hasSelectedNode = focus.hasSelectedNode
       context.ui.readouts = lesson.readouts(at: place)
       context.ui.selectedMessage = lesson.attempt?.selectedMessage(in: run)
     }

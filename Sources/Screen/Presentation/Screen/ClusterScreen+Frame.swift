@@ -111,7 +111,9 @@ extension ClusterScreen {
     let drawing = card.map { LessonCardDrawing($0, screenWidth: canvas.bounds.width, glyphs: canvas.glyphs) }
     var page = ScreenLayout.Page(pictures: reader.pictures(at: bookmark), nodeCount: context.cluster.nodes.count, cardRows: drawing?.height)
     page.widensLogs = reader.widensLogs(at: bookmark)
+    page.keepsSecondPlace = reader.steadiness.keepsSecondPlace(at: reader.position)
     guard let layout = ScreenLayout(size: canvas.buffer.size, page) else { return false }
+    context.ui.stage?.smallestPane = ScreenLayout.smallestClusterPane(in: canvas.buffer.size, page, reader.steadiness)
     context.ui.layout = layout
     drawPanes(layout, context, on: &canvas)
     canvas.drawPaneSummaries(context, layout, lowerPane: nil)

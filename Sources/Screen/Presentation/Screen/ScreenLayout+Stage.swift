@@ -10,6 +10,8 @@ extension ScreenLayout {
     /// The height of the card, or nil if the host shows the card, the header and the footer itself.
     var cardRows: Int?
     var widensLogs: Bool = false
+    /// Whether a single picture is as wide as it would be beside another.
+    var keepsSecondPlace: Bool = false
 
     /// The height of the logs or the stores: a row per node, a header and the frame.
     var tableRows: Int { nodeCount + 3 }
@@ -29,6 +31,8 @@ extension ScreenLayout {
   /// From this height on, the card has a margin above it, and room for a question as well.
   private static let roomyHeight: Int = 32
   private static let questionRows: Int = 1
+  /// A card with a text, a question and its answers.
+  private static let longCardRows: Int = 10
 
   /// A stage that is narrower than this draws its pictures sparsely, in presenter mode too.
   private static let detailedWidthMin: Int = 100
@@ -54,9 +58,20 @@ extension ScreenLayout {
     if let rows = page.cardRows { self[.lesson] = Self.takeCard(wanting: rows, from: &free, page) }
     if size.width < Self.sideBySideWidthMin {
       stack(page.pictures, in: free, tableRows: page.tableRows)
+    } else if page.pictures == [.cluster] && page.keepsSecondPlace {
+      self[.cluster] = free.columns(0, count: Self.leadWidth(of: free.width))
     } else {
       place(page.pictures, in: free, tableRows: page.tableRows, hasNarrowLead: page.widensLogs && page.pictures.first == .cluster)
     }
+  }
+
+  /// The smallest pane that the cluster gets on any page of a lesson, on a screen of this size.
+  static func smallestClusterPane(in size: Size, _ page: Page, _ lesson: LessonSteadiness) -> Size? {
+    var page = page
+    page.pictures = lesson.sharesWidth ? [.cluster, .logs] : [.cluster]
+    page.widensLogs = lesson.widensLogs
+    page.cardRows = page.cardRows.map { _ in longCardRows }
+    return ScreenLayout(size: size, page)?[.cluster].size
   }
 
   /// Gives the card its usual height, or more for a long page, as far as the pictures can spare it.

@@ -104,8 +104,10 @@ public struct Course: Sendable {
 
   /// The lesson or exercise after `lesson` in the contents. The user's own lessons don't lead on to the built-in ones.
   func lesson(after lesson: Item) -> Item? {
-    let series: [Item] =
-      own.contains(lesson) ? own.filter { $0.kind == .lesson } : Self.builtInLessons
+    let isOwn = own.contains(lesson)
+    // The tour is a preview, so it leads to the first lesson, and no lesson leads to it.
+    if !isOwn && lesson.name == "tour" { return Self.builtInLessons.first }
+    let series: [Item] = isOwn ? own.filter { $0.kind == .lesson } : Self.builtInLessons.filter { $0.name != "tour" }
     return series.drop { $0 != lesson }.dropFirst().first
   }
 }

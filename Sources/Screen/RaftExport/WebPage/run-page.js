@@ -363,7 +363,8 @@ function drawAnswers(question, chosen, isRevealed) {
     const attributes = { class: verdict || "", "aria-pressed": position === chosen, ...(isRevealed && { disabled: "" }) };
     return button(`${letters[position] ?? ""}  ${text}${{ right: " ✓", wrong: " ✗" }[verdict] ?? ""}`, () => choose(position), attributes);
   });
-  return [html("p", { class: "bold" }, question.text), html("div", { class: "answers" }, options)];
+  const explanation = isRevealed && question.options[chosen]?.[2];
+  return [html("p", { class: "bold" }, question.text), html("div", { class: "answers" }, options), explanation ? html("p", {}, explanation) : []];
 }
 
 function drawLesson() {

@@ -1,0 +1,28 @@
+import RaftLessons
+
+/// What the pages of a lesson must agree on, so that the nodes keep their places and shapes when a page is turned.
+struct LessonSteadiness: Sendable {
+  /// The most readouts on any page.
+  let readoutRows: Int
+  /// Whether any page has a picture beside the cluster.
+  let sharesWidth: Bool
+  let widensLogs: Bool
+  private let isAlone: [Bool]
+
+  /// Fewer pages in a row than this are not worth moving the nodes for.
+  private static let pagesForFullWidth: Int = 3
+
+  init(_ stops: [LessonStop]) {
+    readoutRows = stops.map { $0.readouts?.count ?? 0 }.max() ?? 0
+    isAlone = stops.map { $0.pictures == [.cluster] }
+    sharesWidth = isAlone.contains(false)
+    widensLogs = stops.contains { $0.details.contains(.wide) && $0.pictures.contains(.cluster) }
+  }
+
+  /// Whether a page that shows only the cluster leaves room for the second picture of the pages around it.
+  func keepsSecondPlace(at position: Int) -> Bool {
+    let pagesBefore = isAlone[..<position].reversed().prefix { $0 }.count
+    let pagesFromHere = isAlone[position...].prefix { $0 }.count
+    return sharesWidth && (pagesFromHere == 0 || pagesBefore + pagesFromHere < Self.pagesForFullWidth)
+  }
+}
