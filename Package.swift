@@ -111,7 +111,7 @@ let analysis: [Target] = [
   Layer.analysis.module("ClusterView", ["Raft"]),
   Layer.analysis.module("ClusterViewBuilder", session + ["ClusterView", "RaftExplanation", "TextFormats"]),
   Layer.analysis.module("LatencyTables", ["RaftSimulation", "Tables", "TextFormats"]),
-  Layer.analysis.module("Races", session + ["LatencyTables", "TextFormats"]),
+  Layer.analysis.module("Races", session + ["LatencyTables", "RaftCoding", "TextFormats"]),
   Layer.analysis.module("RaftExplanation", session + ["TextFormats"]),
   Layer.analysis.module("RaftLessons", session + ["BuiltInFiles", "ClusterView", "RaftExplanation", "Tables", "TextFormats"]),
   Layer.analysis.module("RaftTraces", ["ClusterView", "Raft", "RaftSimulation", "TextFormats"]),

@@ -1,4 +1,5 @@
 import Raft
+import RaftCoding
 import RaftSimulation
 
 /// Measures a cluster's proposals by inspecting it after each event.
@@ -49,7 +50,7 @@ struct ProposalMeter: Sendable {
     guard cluster.network.sentCount > lastSeen else { return }
     for item in cluster.network.messages where item.number > lastSeen && !item.isHeartbeat {
       messageCount += 1
-      byteCount += item.message.encodedByteCount
+      byteCount += item.message.wireByteCount
     }
     lastSeen = cluster.network.sentCount
   }

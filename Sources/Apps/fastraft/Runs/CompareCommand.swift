@@ -27,7 +27,7 @@ struct Compare: ParsableCommand {
 
       Latency is measured until the leader commits, until the proposer learns of the commit, and until every node has learned of it. It is \
       reported in simulated milliseconds and in message delays. Clients retry after an election timeout. Messages and bytes are per \
-      proposal and exclude heartbeats. Byte counts assume etcd/raft's encoding plus the fast-track fields.
+      proposal and exclude heartbeats. Bytes are those of the encoded messages, without the transport's framing.
 
       The same seeds give the same output. Exit status: 0 success; 1 a proposal was not committed; 2 the file is unusable; \
       64 a bad argument.
