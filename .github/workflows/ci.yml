@@ -21,9 +21,9 @@ jobs:
       options: --init
     timeout-minutes: 75
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       - name: Get etcd/raft's test data
-        uses: actions/checkout@v4
+        uses: actions/checkout@v5
         with:
           repository: etcd-io/raft
           ref: cdfbeed3149e6dd1c7881853d8ed5993ffcd6be2
@@ -34,7 +34,7 @@ jobs:
           mkdir .build/site
           cp .build/packages/fastraft.html .build/site/fastraft.html
           cp .build/packages/fastraft.html .build/site/index.html
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: .build/site
           retention-days: 30
@@ -52,7 +52,7 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
 
   upgrades:
     runs-on: ubuntu-24.04
@@ -61,7 +61,7 @@ jobs:
       options: --init
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
@@ -73,7 +73,7 @@ jobs:
     container: swift:6.3-bookworm
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: apt-get update && apt-get install -y curl dpkg-dev libncurses-dev lintian
       - name: Build the node without TLS
@@ -93,9 +93,9 @@ jobs:
     runs-on: macos-26
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       - name: Get etcd/raft's test data
-        uses: actions/checkout@v4
+        uses: actions/checkout@v5
         with:
           repository: etcd-io/raft
           ref: cdfbeed3149e6dd1c7881853d8ed5993ffcd6be2

@@ -56,11 +56,16 @@ public struct NetworkPlan: Hashable, Sendable {
   /// Returns the settings of a cluster on this network.
   func settings(seed: UInt64, mode: TrackMode) -> ClusterSettings {
     var settings = mode.settings
-    settings.nodeCount = microseconds.count
     settings.seed = seed
+    apply(to: &settings)
+    return settings
+  }
+
+  /// Puts a cluster on this network, with a node at each of its places.
+  public func apply(to settings: inout ClusterSettings) {
+    settings.nodeCount = microseconds.count
     settings.latencyMatrix = microseconds
     settings.jitterMicroseconds = jitterMicroseconds
     settings.tickMicroseconds = tickMicroseconds
-    return settings
   }
 }

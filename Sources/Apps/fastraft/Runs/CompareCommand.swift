@@ -83,7 +83,7 @@ struct Compare: ParsableCommand {
   /// The value of `--network`, unless it is meant as the name of a built-in network.
   private var networkFile: String? {
     guard let network, sites == nil else { return network }
-    if Keyword.match(network, in: NetworkPlan.all.map(\.name)) != nil { return nil }
+    if NetworkPlan.named(network, sites: sites) != nil { return nil }
     let isPath = network.contains(text: ".") || network.contains(text: "/")
     return isPath || TextFile.exists(network) ? network : nil
   }

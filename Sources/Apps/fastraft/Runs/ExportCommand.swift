@@ -81,7 +81,7 @@ struct ExportCommand: ParsableCommand {
   var page: String?
 
   @Option(
-    name: .long,
+    name: [.customLong("first-event"), .long],
     help: ArgumentHelp(
       """
       The first event to include. Applies to asciicast and mermaid output, which otherwise covers the whole run, and to \
@@ -108,7 +108,7 @@ struct ExportCommand: ParsableCommand {
 
   @OptionGroup var naming: NamesOption
 
-  @OptionGroup var look: DisplayOptions
+  @OptionGroup var look: PictureOptions
 
   func validate() throws {
     guard (80...400).contains(width), (24...200).contains(height) else {
@@ -122,9 +122,6 @@ struct ExportCommand: ParsableCommand {
     }
     if from != nil && part == .race { throw ValidationError("export: --from does not apply to --part race") }
     if page != nil && at != nil { throw ValidationError("export: --page and --at both choose an event; expected one of them") }
-    if look.mouse || look.color != nil {
-      throw ValidationError("export: --mouse and --color only apply to terminals; use --theme or --ascii")
-    }
   }
 
   func run() throws {
@@ -181,7 +178,7 @@ struct ExportCommand: ParsableCommand {
 
   /// Exports a trace, by default at the run and the event that `fastraft open` would show first.
   private func exportTrace(_ runs: [TraceRun]) throws {
-    let setting: ScreenSetting = try ScreenSetting(look)
+    let setting: ScreenSetting = try ScreenSetting(look.displayOptions())
     var screen = ClusterScreen(trace: runs, title: file)
     screen.seek(to: try lastEvent(default: screen.cursor, count: screen.eventCount))
     switch format {
@@ -222,7 +219,7 @@ struct ExportCommand: ParsableCommand {
   }
 
   private func picture(of shown: ClusterScreen, as format: PictureFormat) throws -> ExportedText {
-    let setting: ScreenSetting = try ScreenSetting(look)
+    let setting: ScreenSetting = try ScreenSetting(look.displayOptions())
     var screen: ClusterScreen = shown
     let size: Size = Size(width: width, height: height)
     let glyphs: GlyphSet = setting.options.ascii ? .ascii : .unicode

@@ -25,7 +25,8 @@ struct ShareCommand: ParsableCommand {
   var at: Int?
 
   @Option(
-    name: .long, help: ArgumentHelp("Decode a token that fastraft share printed, and print its run as a scenario.", valueName: "token"))
+    name: [.customLong("decode"), .long],
+    help: ArgumentHelp("Decode a token that fastraft share printed, and print its run as a scenario.", valueName: "token"))
   var open: String?
 
   func validate() throws {

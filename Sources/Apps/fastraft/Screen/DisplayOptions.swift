@@ -5,16 +5,7 @@ import UserFiles
 
 /// The display options of every command that opens a screen.
 struct DisplayOptions: ParsableArguments {
-  @Flag(name: .long, help: "Draw with ASCII characters only.")
-  var ascii = false
-
-  @Option(
-    name: .long,
-    help: ArgumentHelp(
-      "A theme: auto, dark, light, colorblind, high-contrast, mono, the name of your own theme, or a path. (default: auto)",
-      valueName: "name|path"),
-    completion: .file())
-  var theme: String?
+  @OptionGroup var picture: PictureOptions
 
   @Option(
     name: .long,
@@ -27,14 +18,17 @@ struct DisplayOptions: ParsableArguments {
   @Flag(name: .long, help: "Enable mouse support on the interactive screen. To select text in the terminal, hold Shift.")
   var mouse = false
 
+  var ascii: Bool { picture.ascii }
+  var theme: String? { picture.theme }
+
   /// Whether any of these options was given.
   var isGiven: Bool { ascii || mouse || theme != nil || color != nil }
 
   /// Fills in missing options from the configuration.
   func with(_ configuration: Configuration) throws -> DisplayOptions {
     var options = self
-    options.theme = theme ?? configuration.theme ?? ThemeLibrary.automaticName
-    options.ascii = ascii || configuration.ascii == true
+    options.picture.theme = theme ?? configuration.theme ?? ThemeLibrary.automaticName
+    options.picture.ascii = ascii || configuration.ascii == true
     options.mouse = mouse || configuration.mouse == true
     if color == nil, let word = configuration.color {
       do { options.color = try Self.color(word) } catch {

@@ -31,7 +31,10 @@ struct ScreenOptions: ParsableArguments {
   var direct: Bool = false
 
   @Option(
-    name: .long, help: ArgumentHelp("A table of round trips in milliseconds. Each of its sites gets a node.", valueName: "file"),
+    name: .long,
+    help: ArgumentHelp(
+      "A table of round trips in milliseconds, whose sites get a node each, or a built-in network: datacenter, regions or far.",
+      valueName: "network"),
     completion: .file())
   var network: String?
 
@@ -65,7 +68,9 @@ struct ScreenOptions: ParsableArguments {
     if tuned { settings.options = .tuned }
     settings.options[.direct] = direct
     if recommended { settings.adoptRecommended() }
-    if let network {
+    if let network, let plan = NetworkPlan.named(network, sites: sites), !TextFile.exists(network) {
+      plan.apply(to: &settings)
+    } else if let network {
       let reading = try SiteNetwork.load(network, sites: sites)
       Output.error("fastraft: note: \(network): \(reading.summary)")
       let comparison = try SiteComparison(reading.network, modes: [.classic])

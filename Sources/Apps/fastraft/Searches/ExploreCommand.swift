@@ -19,7 +19,7 @@ struct Explore: ParsableCommand {
       leader S1 appends it without waiting for votes. "S3→S2" means that S3 answers S2's vote request, and "win S2{S2 S3}" that S2 wins \
       with those votes. "AE2>1≤3→S3" means that S3 receives the entries after index 1, up to index 3, from the leader of term 2.
 
-      With --from, the search starts at the end of a scenario, whose commands are converted to macro steps. The scenario must use the fast \
+      With --scenario, the search starts at the end of a scenario, whose commands are converted to macro steps. The scenario must use the fast \
       track, and S1 must lead term 1. It must not use membership changes, leadership transfers, pre-vote or slow disks.
 
       With --change, leaders may make one membership change. Joining nodes start as learners, and are included in --nodes.
@@ -42,12 +42,12 @@ struct Explore: ParsableCommand {
       is not complete; 64 a bad argument.
       """)
 
-  @OptionGroup var limits: ExploreLimits
+  @OptionGroup(title: "Bounds and faults") var limits: ExploreLimits
 
-  @OptionGroup var clocks: ClockLimits
+  @OptionGroup(title: "Clocks") var clocks: ClockLimits
 
   @Option(
-    name: .long,
+    name: [.customLong("scenario"), .long],
     help: ArgumentHelp("Start from the end of this scenario, given as a file or the name of a built-in scenario.", valueName: "scenario"))
   var from: String?
 
@@ -109,7 +109,7 @@ struct Explore: ParsableCommand {
       valueName: "row|table"))
   var markdown: ExploreTable.Extent?
 
-  @OptionGroup var options: SearchOptions
+  @OptionGroup(title: "Running the search") var options: SearchOptions
 
   func validate() throws {
     if let validationError = limits.bounds.validationError { throw ValidationError("--\(validationError)") }

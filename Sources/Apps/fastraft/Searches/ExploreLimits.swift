@@ -6,7 +6,7 @@ import RaftVerification
 struct ExploreLimits: ParsableArguments {
   @Option(
     name: .long,
-    help: ArgumentHelp("The number of nodes. (default: 3, or the scenario's node count if you use --from)", valueName: "count"))
+    help: ArgumentHelp("The number of nodes. (default: 3, or the scenario's node count if you use --scenario)", valueName: "count"))
   var nodes: Int?
 
   @Option(
@@ -56,7 +56,7 @@ struct ExploreLimits: ParsableArguments {
   @Flag(name: .long, help: "Use classic Raft, without the fast track.")
   var classic = false
 
-  @OptionGroup var optional: OptionalSettingFlags
+  @OptionGroup(title: "Protocol settings") var optional: OptionalSettingFlags<SettingsWithoutTimeouts>
 
   @Flag(
     name: .long,

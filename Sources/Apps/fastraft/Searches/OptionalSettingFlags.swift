@@ -2,14 +2,16 @@ import ArgumentParser
 import RaftSimulation
 
 /// A flag for each optional setting, `--tuned` and `--recommended`.
-struct OptionalSettingFlags: ParsableArguments {
+struct OptionalSettingFlags<Listing: SettingListing>: ParsableArguments {
   @Flag(name: .long, help: "Use the settings of real nodes, which are those of Config.recommended(id:).")
   var recommended: Bool = false
 
   @Flag(name: .long, help: "Use the next five settings.")
   var tuned: Bool = false
 
-  @Flag var named: [OptionalSetting] = []
+  @Flag var flags: [SettingFlag<Listing>] = []
+
+  var named: [OptionalSetting] { flags.map(\.setting) }
 
   var options: OptionalSettings {
     var options = OptionalSettings(named)
@@ -27,8 +29,28 @@ struct OptionalSettingFlags: ParsableArguments {
   }
 }
 
-extension OptionalSetting: EnumerableFlag {
-  public static func name(for value: OptionalSetting) -> NameSpecification { .customLong(value.declaration.name) }
+/// Chooses the settings that a command's help lists. The others are still parsed, so that the command can say why it refuses them.
+protocol SettingListing: Sendable {
+  static func lists(_ setting: OptionalSetting.Declaration) -> Bool
+}
 
-  public static func help(for value: OptionalSetting) -> ArgumentHelp? { ArgumentHelp(value.declaration.help) }
+enum AllSettings: SettingListing {
+  static func lists(_ setting: OptionalSetting.Declaration) -> Bool { true }
+}
+
+enum SettingsWithoutTimeouts: SettingListing {
+  static func lists(_ setting: OptionalSetting.Declaration) -> Bool { !setting.needsTimeouts }
+}
+
+struct SettingFlag<Listing: SettingListing>: EnumerableFlag {
+  let setting: OptionalSetting
+
+  static var allCases: [SettingFlag] { OptionalSetting.allCases.map { SettingFlag(setting: $0) } }
+
+  static func name(for value: SettingFlag) -> NameSpecification { .customLong(value.setting.declaration.name) }
+
+  static func help(for value: SettingFlag) -> ArgumentHelp? {
+    let declaration = value.setting.declaration
+    return ArgumentHelp(declaration.help, visibility: Listing.lists(declaration) ? .default : .hidden)
+  }
 }

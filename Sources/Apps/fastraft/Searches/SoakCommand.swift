@@ -32,7 +32,7 @@ struct Soak: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("The number of random schedules to run, one per seed.", valueName: "count"))
   var seeds = 1000
 
-  @Option(name: .long, help: ArgumentHelp("The seed of the first random schedule.", valueName: "number"))
+  @Option(name: [.customLong("first-seed"), .long], help: ArgumentHelp("The seed of the first random schedule.", valueName: "number"))
   var from: UInt64 = 1
 
   @Option(
@@ -49,7 +49,7 @@ struct Soak: ParsableCommand {
   @Flag(name: .long, help: "Use Fast Raft. This is the default.")
   var fast = false
 
-  @OptionGroup var optional: OptionalSettingFlags
+  @OptionGroup var optional: OptionalSettingFlags<AllSettings>
 
   @Option(name: .long, help: ArgumentHelp("The number of seeds to run in parallel. (default: one per core)", valueName: "count"))
   var jobs: Int?

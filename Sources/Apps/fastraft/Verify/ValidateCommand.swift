@@ -27,7 +27,7 @@ struct ValidateCommand: ParsableCommand {
     help: ArgumentHelp("Generate this many random schedules, as fastraft soak does, and validate them.", valueName: "count"))
   var seeds = 0
 
-  @Option(name: .long, help: ArgumentHelp("The seed of the first random schedule.", valueName: "number"))
+  @Option(name: [.customLong("first-seed"), .long], help: ArgumentHelp("The seed of the first random schedule.", valueName: "number"))
   var from: UInt32 = 1
 
   @Option(name: .long, help: ArgumentHelp("The number of events per schedule.", valueName: "count"))
@@ -36,7 +36,7 @@ struct ValidateCommand: ParsableCommand {
   @Flag(name: .long, help: "Use classic Raft in the random schedules.")
   var classic = false
 
-  @OptionGroup var optional: OptionalSettingFlags
+  @OptionGroup var optional: OptionalSettingFlags<AllSettings>
 
   @Option(
     name: .long,

@@ -1,3 +1,4 @@
+import ClusterView
 import Pictures
 import TerminalUI
 
