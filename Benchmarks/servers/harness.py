@@ -27,7 +27,7 @@ def call(port, path, body=None, headers=None, method=None, timeout=10):
 
 def require_program(program):
     if not shutil.which(program):
-        sys.exit(f"{program}: no such program; see Documentation/Performance.md")
+        sys.exit(f"{program}: no such program; see Documentation/Reference/Performance.md")
 
 
 class Cluster:

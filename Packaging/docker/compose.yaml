@@ -1,4 +1,4 @@
-# Three nodes with TLS. Create ./keys first; see Documentation/Installation.md.
+# Three nodes with TLS. Create ./keys first; see Documentation/Start/Installation.md.
 name: fastraft
 
 x-node: &node

@@ -26,7 +26,7 @@ import Testing
     }
     let git = ["git", "-C", repository.path, "-c", "user.name=test", "-c", "user.email=test@invalid", "-c", "commit.gpgsign=false"]
     for command in [["init", "-b", "main"], ["add", "."], ["commit", "-qm", "Test"]] { _ = try run(git + command, in: directory) }
-    let documented = try swiftBlock(in: "Documentation/Installation.md", below: "## As a library")
+    let documented = try swiftBlock(in: "Documentation/Start/Installation.md", below: "## As a library")
     return documented.replacing("…/fastraft", with: "file://\(repository.path)")
   }
 
@@ -46,7 +46,7 @@ import Testing
     defer { try? FileManager.default.removeItem(at: directory) }
     try FileManager.default.createDirectory(at: directory.appending(path: "Sources/hello"), withIntermediateDirectories: true)
     try manifest(in: directory).write(to: directory.appending(path: "Package.swift"), atomically: true, encoding: .utf8)
-    let example = try swiftBlock(in: "README.md", below: "### Use the library")
+    let example = try swiftBlock(in: "README.md", below: "## Use the library")
     try example.write(to: directory.appending(path: "Sources/hello/main.swift"), atomically: true, encoding: .utf8)
     let output = try run(["swift", "run", "--disable-dependency-cache", "--quiet", "hello"], in: directory)
     #expect(Set(output.split(separator: "\n")).isSuperset(of: ["node 1: hello", "node 2: hello", "node 3: hello"]))

@@ -4,7 +4,7 @@ import RaftSession
 import TextFormats
 
 extension WhyExport {
-  /// Returns a forecast as one JSON object on one line. Documentation/JSON.md lists its fields.
+  /// Returns a forecast as one JSON object on one line. Documentation/Reference/JSON.md lists its fields.
   package static func json(of forecast: ElectionForecast) -> String {
     let untried = forecast.untried.map { JSONText.object(fields(of: $0.ballot) + [("reason", JSONText.string($0.reason))]) }
     return JSONText.object([

@@ -37,7 +37,7 @@ import Testing
         table += "| \(heading) | \(title) | \(lesson.effort) | `\(lesson.name)` |\n"
       }
     }
-    let path = "Documentation/Teaching.md"
+    let path = "Documentation/Guides/Teaching.md"
     var text = try SourceTree.text(path)
     let start = try #require(text.range(of: "<!-- contents -->")).upperBound
     let end = try #require(text.range(of: "\n<!-- end of contents -->")).lowerBound

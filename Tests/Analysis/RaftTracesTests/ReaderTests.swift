@@ -87,7 +87,7 @@ struct ReaderTests {
 
   @Test("The manual states the limits and names every rule")
   func manual() throws {
-    let text = try SourceTree.text("Documentation/Traces.md")
+    let text = try SourceTree.text("Documentation/Guides/Traces.md")
     let limits = [
       "together | \(TraceLimits.totalBytes >> 20) MiB", "notes | \(TraceLimits.events / 1_000_000) million", "run | \(TraceLimits.nodes) ",
       "line | \(TraceLimits.lineBytes >> 20) MiB", "JSON | \(TraceLimits.nesting) ",

@@ -142,7 +142,7 @@ struct OpenTraceTests {
 
   @Test("The manual's recipe suits any declaration", .enabled(if: program("go") != nil, "go is not installed"), arguments: declarations)
   func recipe(types: String, vote: String) throws {
-    let manual = try SourceTree.text("Documentation/Traces.md")
+    let manual = try SourceTree.text("Documentation/Guides/Traces.md")
     let recipe = try #require(manual.firstMatch(of: /(?s)func \(rf \*Raft\) traceState.*?\n\}\n/)).output
     let files = try TemporaryFiles()
     try files.write(

@@ -69,7 +69,7 @@ import Testing
 
   @Test("The demo in Teaching.md shows what the page says") func demo() throws {
     let driver = ScreenDriver.opening()
-    let rows = try SourceTree.text("Documentation/Teaching.md").matches(of: /\n\| \d \| (`[^|]+`) \| “([^”]+)”/)
+    let rows = try SourceTree.text("Documentation/Guides/Teaching.md").matches(of: /\n\| \d \| (`[^|]+`) \| “([^”]+)”/)
     #expect(rows.count >= 5)
     for row in rows {
       for key in row.1.split(separator: " ") { driver.press(try #require(KeyName.key(String(key.dropFirst().dropLast())))) }
@@ -105,7 +105,7 @@ import Testing
   }
 
   @Test("The clicker's keys in Teaching.md turn a lesson's pages") func clicker() throws {
-    let text = try #require(try SourceTree.text("Documentation/Teaching.md").firstMatch(of: /```toml\n([^`]+)```/)).1
+    let text = try #require(try SourceTree.text("Documentation/Guides/Teaching.md").firstMatch(of: /```toml\n([^`]+)```/)).1
     var keys = KeyMap.standard
     for line in text.matches(of: /([a-z-]+) = \[(.+)\]/) {
       try keys.rebind(String(line.1), to: line.2.matches(of: /"([^"]+)"/).map { String($0.1) })

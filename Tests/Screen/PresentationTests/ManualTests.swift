@@ -45,7 +45,7 @@ import UserFiles
     let picture = try labelled(driver.application.frame(size: Self.size, glyphs: .unicode))
     let theme = try ThemeLibrary { _ in nil }.theme(named: ThemeLibrary.defaultName)
     let svg = SVGExport.text(of: picture, theme: theme, ground: .dark, title: "The parts of fastraft's screen")
-    let file = Recording.root.appendingPathComponent("Documentation/screen.svg")
+    let file = Recording.root.appendingPathComponent("Documentation/Pictures/screen.svg")
     if Recording.isOn { try Data(svg.utf8).write(to: file) }
     #expect(try String(contentsOf: file, encoding: .utf8) == svg, "screen.svg is outdated; FASTRAFT_RECORD=1 regenerates it")
   }

@@ -3,13 +3,14 @@ import Presentation
 import RaftSession
 import RaftSimulation
 import TerminalUI
+import TestSupport
 import Testing
 import UserFiles
 
 @Suite("The README and the documentation match the program") struct ReadmeTests {
   @Test("the key table is the program's")
   func keys() throws {
-    let file = Recording.root.appendingPathComponent("Documentation/UsingFastraft.md")
+    let file = Recording.root.appendingPathComponent("Documentation/Start/UsingFastraft.md")
     var text = try String(contentsOf: file, encoding: .utf8)
     let start = try #require(text.range(of: "writes it anew -->\n"))
     let end = try #require(text.range(of: "<!-- end of keys -->"))
@@ -22,24 +23,31 @@ import UserFiles
     #expect(String(text[start.upperBound..<end.lowerBound]) == expected)
   }
 
-  /// A picture in the README.
+  /// A picture in the README or the manual.
   enum Picture: String, CaseIterable {
-    case fastCommit = "fast-commit"
-    case demo, lesson, race, recovery, messages, violation
+    case demo, lesson, election, safety, collision, race, recovery, violation
+    case classicMessages = "messages-classic"
+    case fastMessages = "messages-fast"
 
-    /// Presses the keys that produce this README picture, and exports the screen as SVG.
+    private static let size = Size(width: 100, height: 30)
+
+    /// Presses the keys that produce this picture, and exports the screen as SVG.
     func svg(theme: Theme) throws -> String? {
-      let driver = self == .messages ? try ScreenDriver() : ScreenDriver.opening()
+      let driver = ScreenDriver.opening()
       switch self {
-      case .demo: return try Self.demo(theme: theme)
-      case .fastCommit:
-        driver.type("p")
-        driver.press(.enter)
-        driver.type("7l")
+      case .demo: return Self.demo(theme: theme)
+      case .classicMessages, .fastMessages: return try Self.messages(isFast: self == .fastMessages, theme: theme)
       case .lesson:
         driver.command("lesson the-fast-track")
         driver.press(.enter)
-      case .race: driver.type("FpLPL")
+      case .election: driver.command("lesson leader-election 3")
+      case .safety: driver.command("lesson safety-in-one-picture 2")
+      case .collision:
+        driver.type("vP12}")
+        #expect(driver.shows("retried"))
+      case .race:
+        driver.type("FpL")
+        #expect(driver.shows("The fast track wins"))
       case .recovery:
         driver.type("p")
         driver.press(.enter)
@@ -47,67 +55,72 @@ import UserFiles
         for line in ["drop all", "campaign 5", "deliver all MsgVote", "deliver all MsgVoteResp"] { driver.command(line) }
         driver.type("R")
         #expect(driver.application.run.cluster.elections.elections.last?.recoveries.count == 1)
-      case .messages:
-        driver.command("propose 1 x")
-        driver.command("settle")
-        return driver.application.picture(
-          .svg, of: .messages, from: 26, size: Size(width: 80, height: 24), glyphs: .unicode, theme: theme)
       case .violation:
-        let scenario = try #require(BuiltInScenario.named("break-m4"))
+        let scenario = try #require(BuiltInScenario.named("break-m8"))
         try driver.application.load(scenario: scenario.text, from: scenario.name)
-        driver.type("G")
+        driver.type("Gv")
       }
-      let size = self == .fastCommit ? Size(width: 120, height: 36) : Size(width: 100, height: 30)
-      return driver.application.picture(.svg, of: nil, size: size, glyphs: .unicode, theme: theme)
+      return driver.application.picture(.svg, of: nil, size: Self.size, glyphs: .unicode, theme: theme)
     }
 
-    /// Returns an animation of a fast commit, with one message delivery per frame.
-    private static func demo(theme: Theme) throws -> String {
-      var run = ScreenDriver.opening().application.run
+    /// The messages of one proposal at a follower.
+    private static func messages(isFast: Bool, theme: Theme) throws -> String? {
+      let driver = try ScreenDriver(isFast: isFast)
+      let first = driver.application.cursor + 1
+      driver.command("propose 2 x")
+      driver.command("settle")
+      return driver.application.picture(.svg, of: .messages, from: first, size: Size(width: 80, height: 24), glyphs: .unicode, theme: theme)
+    }
+
+    /// An animation of a fast and a classic commit, with one message delay per frame.
+    private static func demo(theme: Theme) -> String {
+      let driver = ScreenDriver.opening()
       var frames: [(buffer: CellBuffer, milliseconds: Int)] = []
-      func capture(_ milliseconds: Int) {
-        var screen = ClusterScreen(run: run)
-        frames.append((screen.frame(size: Size(width: 120, height: 36), glyphs: .unicode), milliseconds))
+      for keys in ["vp\n", "}", "}", "}", "fp\n", "}", "}", "}", "}"] {
+        driver.type(keys)
+        frames.append((driver.application.frame(size: size, glyphs: .unicode), 2000))
       }
-      try run.perform(line: "propose 2 x")
-      capture(2500)
-      while !run.stepForward().milestones.contains(.commitFast) {
-        try #require(frames.count < 12)
-        capture(1300)
-      }
-      capture(5000)
-      return SVGExport.animation(of: frames, theme: theme, ground: .dark, title: "fastraft: a fast commit, step by step")
+      frames[frames.count - 1].milliseconds = 6000
+      #expect(driver.shows("committed after 2 delays") && driver.shows("committed after 3 delays"))
+      return SVGExport.animation(of: frames, theme: theme, ground: .dark, title: "fastraft: a fast commit and a classic one")
     }
   }
 
-  @Test("the README's pictures are what the program shows after the keys that the README names", arguments: Picture.allCases)
+  private func pages() throws -> [String] {
+    try ["README.md", "CONTRIBUTING.md"] + SourceTree.files(below: "Documentation", suffix: ".md")
+  }
+
+  @Test("each picture is what the program shows, and some page uses it", arguments: Picture.allCases)
   func picture(_ picture: Picture) throws {
     let theme = try ThemeLibrary { _ in nil }.theme(named: ThemeLibrary.defaultName)
     let made = try picture.svg(theme: theme)
     let svg = try #require(made)
     #expect(svg.utf8.count < 150_000)
-    let name = "Documentation/\(picture.rawValue).svg"
-    let file = Recording.root.appendingPathComponent(name)
+    let name = "Pictures/\(picture.rawValue).svg"
+    let file = Recording.root.appendingPathComponent("Documentation/" + name)
     if Recording.isOn {
       try Data(svg.utf8).write(to: file)
       return
     }
     #expect(try String(contentsOf: file, encoding: .utf8) == svg, "\(name) is outdated; FASTRAFT_RECORD=1 regenerates it")
-    let readme = try String(contentsOf: Recording.root.appendingPathComponent("README.md"), encoding: .utf8)
-    #expect(readme.contains("](\(name))"))
+    #expect(try pages().contains { try SourceTree.text($0).contains(name + ")") })
   }
 
-  @Test("every file that README and documentation link to exists", arguments: ["README.md", "Documentation"])
-  func links(_ name: String) throws {
-    let place = Recording.root.appendingPathComponent(name)
-    let files = name.hasSuffix(".md") ? [place] : try FileManager.default.contentsOfDirectory(at: place, includingPropertiesForKeys: nil)
-    for file in files where file.pathExtension == "md" {
-      let text = try String(contentsOf: file, encoding: .utf8)
-      for match in text.matches(of: /\]\(([^)#]+)\)/) where !match.output.1.hasPrefix("http") {
-        let target = file.deletingLastPathComponent().appendingPathComponent(String(match.output.1))
-        #expect(FileManager.default.fileExists(atPath: target.path), "\(file.lastPathComponent) links to \(match.output.1)")
+  @Test("every file that a page links to exists") func links() throws {
+    for page in try pages() {
+      let folder = Recording.root.appendingPathComponent(page).deletingLastPathComponent()
+      for match in try SourceTree.text(page).matches(of: /\]\(([^)#]+)[)#]/) where !match.output.1.hasPrefix("http") {
+        let target = folder.appendingPathComponent(String(match.output.1))
+        #expect(FileManager.default.fileExists(atPath: target.path), "\(page) links to \(match.output.1)")
       }
     }
+  }
+
+  @Test("the index lists every page of the manual") func index() throws {
+    let index = try SourceTree.text("Documentation/README.md")
+    let names = try SourceTree.files(below: "Documentation", suffix: ".md").map { $0.dropFirst("Documentation/".count) }
+    #expect(names.count > 10)
+    for name in names where name != "README.md" { #expect(index.contains("(\(name))")) }
   }
 
   private var table: String {

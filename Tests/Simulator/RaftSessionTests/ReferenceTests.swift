@@ -6,7 +6,7 @@ import TextFormats
 
 /// To update the page: `FASTRAFT_RECORD=1 swift test --filter ReferenceTests`.
 @Suite("The scenario reference is generated from the tables that the parser uses") struct ReferenceTests {
-  private static let path = "Documentation/Scenarios.md"
+  private static let path = "Documentation/Reference/Scenarios.md"
   /// The arguments whose grammar the page states once, above the commands.
   private static let arguments = [
     ("MESSAGE", "NUMBER | FROM>TO [KIND] [INDEX] [nth N] | all [but] [KIND] [INDEX] [from NODE] [to NODE]"),

@@ -17,7 +17,7 @@ import Testing
   }
 
   @Test("The manual explains every mutant number that it uses") func key() throws {
-    let page = try SourceTree.text("Documentation/Verification.md")
+    let page = try SourceTree.text("Documentation/Internals/Verification.md")
     let numbers = Set(page.matches(of: /\bM\d+[a-z]?/).map { String($0.output) })
     #expect(numbers.contains("M4"))
     for number in numbers {

@@ -1,7 +1,7 @@
 import Raft
 import RaftServer
 
-/// The routes of the client port. `Documentation/RealNodes.md` lists them.
+/// The routes of the client port. `Documentation/Operating/RealNodes.md` lists them.
 struct ClientAPI {
   typealias Response = HTTPListener.Response
 

@@ -1,4 +1,4 @@
-/// Limits on the size of a trace. A test checks that they match the table in Documentation/Traces.md.
+/// Limits on the size of a trace. A test checks that they match the table in Documentation/Guides/Traces.md.
 public enum TraceLimits {
   /// The maximum combined size of all files.
   public static let totalBytes: Int = 512 << 20

@@ -1,7 +1,7 @@
 #if RealNodes
   import Raft
 
-  /// Decides who may stop a node. The rules are listed under "Who may stop whom" in Documentation/RealNodes.md.
+  /// Decides who may stop a node. The rules are listed under "Who may stop whom" in Documentation/Internals/NodeIdentity.md.
   ///
   /// A *witness* is a peer that remembers another data directory for this node's ID. Either this node has lost its directory, or the
   /// witness is left over from an earlier cluster at the same addresses. Their handshakes are identical in both cases.

@@ -1,4 +1,4 @@
-/// Size limits for the files and commands that the program reads. A test checks that the table in Documentation/Scenarios.md matches them.
+/// Size limits for the files and commands that the program reads. A test checks that the table in Documentation/Reference/Scenarios.md matches them.
 package enum InputLimits {
   /// The maximum size of a scenario, lesson or transcript file.
   package static let fileBytes: Int = 16 << 20
