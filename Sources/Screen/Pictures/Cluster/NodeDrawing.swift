@@ -56,6 +56,8 @@ struct NodeDrawing {
     let place = rect.row(0).centered(Size(width: label.columns, height: 1))
     canvas.buffer.write(label, row: 0, in: place)
     if isSelected && look.isOnStage { canvas.buffer.select(place) }
+    // Narrow logs mark no selection, so a screen reader has to follow it here.
+    if isSelected && look.stage?.isLesson == false { canvas.buffer.select(place.columns(0, count: 1)) }
     if isPointedAt { canvas.point(at: place.x..<place.maxX, in: canvas.bounds.row(place.y)) }
     if rect.height > 1, let timer = node.timerBar(width: Self.timerWidth, emptyRole: .dim) {
       canvas.buffer.write(canvas.glyphs.show(timer), row: 1, aligned: .center, in: rect)

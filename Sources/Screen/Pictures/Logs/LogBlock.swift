@@ -42,10 +42,8 @@ struct LogBlock {
     return max(core.columns + 2 * brackets.open.count, stable) + (isPadded ? 2 : 0)
   }
 
-  /// - Parameter isFaded: Whether a lesson is pointing at other entries.
-  func text(width: Int, isRunning: Bool, coloursByTerm: Bool, isFaded: Bool) -> StyledText {
+  func text(width: Int, isRunning: Bool, coloursByTerm: Bool) -> StyledText {
     var style: Style = style(isRunning: isRunning, coloursByTerm: coloursByTerm)
-    if isFaded && isRunning && !cell.isViolation { style.attributes = style.attributes.subtracting(.bold).union(.dim) }
     guard showsMarks else {
       if cell.state == .conflict { style = Self.unmarkedConflictStyle }
       return StyledText(label.padded(toColumns: width, .center), style.attributes.contains(.reverse) ? style : style.on(.statusBar))

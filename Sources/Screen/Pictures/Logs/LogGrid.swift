@@ -36,7 +36,6 @@ struct LogGrid {
   ) {
     let node = view.nodes[position]
     let row = area.row(area.height / 2)
-    let pointsAtEntries = highlights.contains { if case .cell = $0 { true } else { false } }
     drawSnapshot(at: position, of: view, highlights: highlights, in: area, on: &canvas)
     for (column, x) in zip(columns, offsets) {
       let block = column.blocks[position]
@@ -44,16 +43,13 @@ struct LogGrid {
       let place = area.columns(x, count: column.width)
       canvas.hit(place, .cell(node.id, index))
       if block.cell.state == .compacted { continue }
-      let isPointedAt = pointsAtEntries && highlights.contains(.cell(node.id, index))
-      let text = block.text(
-        width: column.width, isRunning: node.isRunning, coloursByTerm: colouring.showsTerm(of: block.cell),
-        isFaded: pointsAtEntries && !isPointedAt)
+      let text = block.text(width: column.width, isRunning: node.isRunning, coloursByTerm: colouring.showsTerm(of: block.cell))
       if area.height > 1, var style = text.spans.first?.style {
         style.attributes.remove(.underline)
         canvas.buffer.fill(place, style)
       }
       canvas.buffer.write(text, row: area.height / 2, in: place)
-      if isPointedAt { canvas.point(at: x..<x + column.width, in: row) }
+      if !highlights.isEmpty, highlights.contains(.cell(node.id, index)) { canvas.point(at: x..<x + column.width, in: row) }
     }
   }
 

@@ -19,10 +19,18 @@ struct InspectorOverlay: ReadingComponent {
 
   func title(_ glyphs: GlyphSet) -> String { "Inspector" }
   func lines(width: Int, _ context: RenderContext) -> [StyledText] {
-    var context = context
-    if let message { context.ui.selectedMessage = message }
-    var view = context.inspector(isBrief: false)
-    if message != nil { view.sections = Array(view.sections.suffix(1)) }
+    let view = message.map { Self.fields(of: $0, context) } ?? context.inspector(isBrief: false)
     return InspectorDrawing(view: view).lines(width: width, context.ui.glyphs)
+  }
+
+  /// The sections that selecting the message adds to the inspector.
+  private static func fields(of message: Int, _ context: RenderContext) -> InspectorView {
+    var context = context
+    context.ui.selectedMessage = nil
+    let otherTitles = context.inspector(isBrief: false).sections.map { $0.title }
+    context.ui.selectedMessage = message
+    var view = context.inspector(isBrief: false)
+    view.sections.removeAll { otherTitles.contains($0.title) }
+    return view
   }
 }

@@ -2,6 +2,7 @@ import ClusterView
 import Pictures
 import Raft
 import RaftLessons
+import RaftSession
 import TerminalUI
 
 /// Shows the cluster's current state.

@@ -116,7 +116,9 @@ extension ClusterScreen {
     case .followAdvice(let advice): inSimulation { $0.follow(advice) }
     case .holdElection(let commands): inSimulation { $0.holdElection(commands) }
     case .follow(let found): inSimulation { $0.follow(found) }
-    case .select(let node): focus.node = node
+    case .select(let node):
+      focus.node = node
+      focus.hasSelectedNode = true
     case .openNodeMenu:
       if let run = simulatedRun { dispatch(ActionMenus(run: run, context: context(), task: lesson?.attempt?.task).node(focus.node)) }
     case .selectMessage(let number):

@@ -1,3 +1,4 @@
+import ClusterView
 import ClusterViewBuilder
 import RaftSession
 import TerminalUI

@@ -16,7 +16,7 @@ extension FallBack {
       let rival = winner.map(Self.label) ?? "another value"
       return ["it lost index \(index) to \(rival) and was sent again", "it lost index \(index) to \(rival)"]
     case .splitVote(let votes, let needed):
-      return ["fast needs \(needed) votes; a collision left it \(votes)", "a collision split the votes"]
+      return ["a collision split the votes: it got \(votes), and fast needs \(needed)", "a collision split the votes"]
     case .unreachableVoters(let down, let cutOff, let needed):
       let state = [down.isEmpty ? nil : "down", cutOff.isEmpty ? nil : "cut off"].compactMap { $0 }.joined(separator: " or ")
       let voters = (down + cutOff).sorted()
