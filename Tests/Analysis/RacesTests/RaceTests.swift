@@ -100,7 +100,9 @@ import Testing
     settings.options = .tuned
     var race = Race(settings: settings)
     for line in ["campaign 1", "settle", "remove 2", "settle", "propose 2 x", "play 200"] { try race.perform(line: line) }
-    #expect(try #require(race.rows.last).fast.fallBacks.map(\.kind) == [.notOpenToProposer])
+    let result = try #require(race.rows.last).fast
+    #expect(result.delaysToCommit == 3)
+    #expect(result.fallBacks == [])
   }
 
   @Test("Competing proposals fall back to the classic track, each with a reason") func contention() throws {

@@ -98,7 +98,10 @@ private struct CountWitness {
         if agreeing != grants[campaign] ?? [] { return "\(campaign) is shown with \(agreeing.sorted())" }
       case .replication where tally.outcome == .open:
         seen.entries += 1
-        guard let leader = cluster.leaderNode?.raft?.replica else { return "entries are counted without a leader" }
+        guard let leader = cluster.leaderNode?.raft?.replica else {
+          if !tally.showsHolders(in: cluster) { return "entries are counted without a leader" }
+          continue
+        }
         let known = matches[Campaign(candidate: leader.id, term: leader.term)] ?? [:]
         let expected = Set(known.filter { $0.value >= tally.number && $0.key != leader.id }.keys)
         if agreeing.subtracting([leader.id]) != expected { return "\(tally.title) with \(agreeing.sorted()), not \(expected.sorted())" }

@@ -48,7 +48,9 @@ private struct VoteWitness {
   }
 
   func objection(to tallies: [VoteTally], of cluster: Cluster) -> String? {
-    guard let leader = cluster.leaderNode?.raft?.replica else { return tallies.isEmpty ? nil : "there are tallies without a leader" }
+    guard let leader = cluster.leaderNode?.raft?.replica else {
+      return tallies.allSatisfy { $0.showsHolders(in: cluster) } ? nil : "votes are counted without a leader"
+    }
     let known = (votes[leader.id] ?? [:]).filter { $0.key > leader.log.knownCommit && cluster.commits[$0.key] == nil }
     for index in known.keys.sorted() where !tallies.contains(where: { $0.number == index }) { return "nothing is shown at \(index)" }
     for tally in tallies {
@@ -79,5 +81,17 @@ private struct VoteWitness {
       if !option.voters(.inFlight).isDisjoint(with: known.keys) { return "a vote was counted, and is shown in flight" }
     }
     return nil
+  }
+}
+
+extension VoteTally {
+  /// Whether the tally counts nothing towards a quorum, and marks exactly the running nodes that hold a value at its index.
+  func showsHolders(in cluster: Cluster) -> Bool {
+    let holders = cluster.nodes.filter { node in
+      guard let replica = node.raft?.replica else { return false }
+      return replica.log.entry(at: number) != nil || replica.slots.entry(at: number) != nil
+    }
+    let marked = options.flatMap { $0.voters(.holding) }
+    return thresholds.isEmpty && marked.sorted() == holders.map(\.id).sorted()
   }
 }

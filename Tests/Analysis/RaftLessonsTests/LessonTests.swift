@@ -86,7 +86,7 @@ import Testing
   }
 
   @Test("Marking the wrong option as right fails the check", arguments: names) func wrongOption(name: String) throws {
-    let lines = try lines(of: name)
+    let lines = try lines(of: name).filter { !$0.hasPrefix("because ") }
     for (position, line) in lines.enumerated() where line.hasPrefix("- ") {
       // Corrupt the quiz by marking an adjacent option as the correct answer.
       var wrong = lines

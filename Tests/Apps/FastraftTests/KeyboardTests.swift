@@ -185,11 +185,12 @@ struct KeyboardTests {
   @Test("The hidden cursor follows the selection, for screen readers and braille displays")
   func cursor() throws {
     let terminal = try LiveScreen(width: 80, height: 24).terminal
-    for _ in 0..<3 {
-      let row = try terminal.cursorRow()
-      #expect(try terminal.screen().split(separator: "\n", omittingEmptySubsequences: false)[row].hasPrefix("▸S"))
+    for node in 2...4 {
+      let _: Bool = try terminal.poll("the cursor to be at S\(node)") {
+        let lines = try terminal.screen().split(separator: "\n", omittingEmptySubsequences: false)
+        return lines[try terminal.cursorRow()].contains("▸S\(node)") ? true : nil
+      }
       try terminal.press("j")
-      let _: Bool = try terminal.poll("the cursor to go down") { try terminal.cursorRow() == row + 1 ? true : nil }
     }
     try terminal.press("Q")
   }

@@ -12,6 +12,8 @@ struct StoryTests {
     let screen = try LiveScreen(width: width, height: height)
     let terminal = screen.terminal
     try terminal.wait(for: "leader S1")
+    // The smallest screen names the roles beside the logs once Tab has left the overview.
+    if width == 80 { try terminal.press("Tab") }
 
     // A follower proposes. Enter accepts the suggested value.
     try terminal.press("p")
@@ -80,7 +82,7 @@ struct StoryTests {
     try terminal.wait(for: ":contend")
     let before = try terminal.settledScreen()
     try terminal.resize(width: 80, height: 24)
-    try terminal.wait(for: "Tab: Votes")
+    try terminal.wait(for: "Tab: Messages")
     try terminal.resize(width: 40, height: 10)
     try terminal.wait(for: "80x24")
     for node in ["S1", "S5"] { _ = try screen.row(node) }
@@ -143,15 +145,15 @@ struct StoryTests {
   func mouse() throws {
     let screen = try LiveScreen(width: 80, height: 24, "--mouse")
     // tmux uses X10 mouse reports, which have one byte each for the button, the column and the row. Coordinates are 1-based, and 32 is
-    // added to each byte.
+    // added to each byte. `P` is column 48, where the logs name the nodes.
     let lines = try screen.terminal.screen().split(separator: "\n", omittingEmptySubsequences: false)
-    let row = try #require(lines.firstIndex { $0.dropFirst().hasPrefix("S3 ") })
+    let row = try #require(lines.firstIndex { $0.contains("││ S3 ") })
     let code = try #require(Unicode.Scalar(UInt32(row + 1 + 32)))
-    try screen.terminal.send("\u{1B}[M %\(Character(code))")
+    try screen.terminal.send("\u{1B}[M P\(Character(code))")
     try screen.terminal.wait(for: "▸S3")
     // Send a mouse press and its release together, as a tap on a touchpad does.
-    let below = try #require(lines.firstIndex { $0.dropFirst().hasPrefix("S4 ") }.flatMap { Unicode.Scalar(UInt32($0 + 1 + 32)) })
-    try screen.terminal.send("\u{1B}[M %\(Character(below))\u{1B}[M#%\(Character(below))")
+    let below = try #require(lines.firstIndex { $0.contains("││ S4 ") }.flatMap { Unicode.Scalar(UInt32($0 + 1 + 32)) })
+    try screen.terminal.send("\u{1B}[M P\(Character(below))\u{1B}[M#P\(Character(below))")
     try screen.terminal.wait(for: "▸S4")
     try screen.terminal.press("q")
     #expect(try screen.terminal.exitStatus() == 0)

@@ -111,13 +111,14 @@ import WebScreen
 
   @Test func buttonsFollowTheScreen() throws {
     let page = try PageDriver(columns: 80, rows: 24)
-    #expect(page.labels == ["Back", "Step", "Play", "Why", "Propose", "Restart", "Crash leader", "Crash S2", "Partition", "Heal"])
+    let actions = ["Propose", "Restart", "Crash leader", "Crash S2", "Partition", "Heal"]
+    #expect(page.labels == ["Back", "Step", "Next delay", "Play", "Why"] + actions)
     try page.tap("Partition")
     #expect(page.labels == ["Cancel", "Split", "1", "2", "3", "4", "5", "Next side"])
     try page.tap("2", "4", "Split")
     #expect(page.text.contains(":partition 2 4 | 1 3 5"))
     try page.tap("Crash leader")
-    #expect(page.labels[6] == "Elect")
+    #expect(page.labels[7] == "Elect")
   }
 
   @Test func buttonsAloneFinishALesson() throws {

@@ -22,7 +22,7 @@ import Testing
     let driver = ScreenDriver(ClusterScreen(run: run))
     driver.type("FLLLLLL")
     let picture = driver.picture(180, 50)
-    #expect(picture.contains(/CLASSIC by \d+ ms +│/) && picture.contains("classic track: S1 is the leader"), "\(picture)")
+    #expect(picture.contains(/CLASSIC by \d+ ms +│/) && picture.contains("it was proposed at the leader"), "\(picture)")
   }
 
   @Test("A side of a partition counts only its voters") func learnerSide() throws {

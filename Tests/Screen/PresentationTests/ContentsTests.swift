@@ -29,7 +29,8 @@ import Testing
   @Test func eachLessonLeadsToTheNextItemOfTheContents() {
     let course = Course()
     let path = sequence(first: Course.builtInLessons[0]) { course.lesson(after: $0) }
-    #expect(path.map(\.name) == BuiltInLesson.course.map(\.name))
+    #expect(path.map(\.name) == BuiltInLesson.course.map(\.name).filter { $0 != "tour" })
+    #expect(course.item(.lesson, named: "tour").flatMap(course.lesson(after:))?.name == "why-consensus")
   }
 
   @Test func progressSurvivesAChangeOfThePageCount() {

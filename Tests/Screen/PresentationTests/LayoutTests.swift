@@ -42,18 +42,19 @@ import Testing
   @Test("explanations leave the logs visible", arguments: ["w", "W", "R", "i"]) func explanations(key: String) throws {
     let driver = try ScreenDriver()
     driver.type("P5l")
-    func logs(_ width: Int, _ height: Int) -> [[Cell]] {
-      let frame = driver.application.frame(size: Size(width: width, height: height), glyphs: .unicode)
-      return (0..<(width < 108 ? 7 : 13)).map { Array(frame.row($0)) }
+    func logs(of driver: ScreenDriver, _ width: Int, _ height: Int) -> [String] {
+      driver.picture(width, height).split(separator: "\n").prefix(width < 108 ? 7 : 13).map(String.init)
     }
-    // The overview gives way to logs of full width, as it does for Tab.
-    _ = logs(80, 24)
-    driver.press(.tab)
-    let fullWidth = logs(80, 24)
-    driver.press(.escape)
-    let before = Self.sizes.map { $0 < 108 ? fullWidth : logs($0, $1) }
-    driver.type(key)
-    #expect(driver.application.topOverlayName != nil && Self.sizes.map(logs) == before)
+    for (width, height) in Self.sizes {
+      let explained = ScreenDriver(driver.application)
+      let plain = ScreenDriver(driver.application)
+      // The overview gives way to logs of full width, as it does for Tab.
+      _ = plain.picture(width, height)
+      if width < 108 { plain.press(.tab) }
+      explained.type(key)
+      #expect(explained.application.topOverlayName != nil)
+      #expect(logs(of: explained, width, height) == logs(of: plain, width, height))
+    }
   }
 
   @Test("the welcome screen offers three ways to start, and any other key works at once") func welcome() throws {

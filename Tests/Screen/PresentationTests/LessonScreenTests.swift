@@ -160,7 +160,9 @@ extension ScreenDriver {
     let vote = try #require(driver.application.run.messagesInFlight.last { $0.message.kind == .fastVote })
     try driver.tap(inCluster: .message(vote.number))
     try driver.tap("Show the fields of")
-    #expect(driver.application.topOverlayName == InspectorOverlay.place && driver.shows("#\(vote.number)"))
+    #expect(
+      driver.application.topOverlayName == InspectorOverlay.place && driver.shows("content") && !driver.shows("configuration"),
+      "\(driver.picture(120, 36))")
   }
 
   @Test("A page that speaks of a client draws it, and the page's last wave stays") func clients() throws {

@@ -95,7 +95,10 @@ import Testing
         let reference = cluster.commits[index]?.entry ?? winner.flatMap { cluster.node($0.candidate)?.approved(at: index) }
         let (state, texts) = expectation(node, index, reference: reference)
         seen.insert(state)
-        #expect(texts.contains(block.text), "seed \(seed), S\(node.id) at \(index)\n\(reader.buffer.picture())")
+        // Narrow logs write a no-op as a dash, and say so in their legend.
+        let explainsDash = block.text.contains("-") && !block.text.contains("no-op") && reader.buffer.picture().contains("- no-op")
+        let text = explainsDash ? block.text.replacing("-", with: "no-op") : block.text
+        #expect(texts.contains(text), "seed \(seed), S\(node.id) at \(index)\n\(reader.buffer.picture())")
         #expect((block.style.role == .conflict) == (state == "conflict" && node.isAlive), "seed \(seed), S\(node.id) at \(index)")
       }
     }

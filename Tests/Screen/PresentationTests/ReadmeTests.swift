@@ -81,7 +81,8 @@ import UserFiles
         frames.append((driver.application.frame(size: size, glyphs: .unicode), 2000))
       }
       frames[frames.count - 1].milliseconds = 6000
-      #expect(driver.shows("committed after 2 delays") && driver.shows("committed after 3 delays"))
+      let last = driver.picture(size.width, size.height)
+      #expect(["committed after 2 delays", "committed after 3 delays"].allSatisfy(last.contains))
       return SVGExport.animation(of: frames, theme: theme, ground: .dark, title: "fastraft: a fast commit and a classic one")
     }
   }

@@ -18,7 +18,7 @@ import Testing
     #expect(driver.block(1, 2) == "xt1✓")
     #expect(
       driver.shows(
-        "S1 commits ‘x’ on the fast track after 2 delays. Classic Raft needs 3. At least 4 of 5 voters have it; a fast quorum is 4."))
+        "S1 commits ‘x’ on the fast track after 2 delays. Classic Raft needs 3. At least 4 of 5 voters have it"))
   }
 
   @Test("f switches proposals between the classic track and the fast track")

@@ -52,7 +52,7 @@ export const cases = {
     await tab.shows("Contents: ");
     for (const page of [2, 1]) {
       await travel(tab, -1);
-      assert.deepEqual([await tab.run(() => document.title), await pageNumber(tab)], ["What is a log? – fastraft", page]);
+      assert.deepEqual([await tab.run(() => document.title), await pageNumber(tab)], ["Why consensus? – fastraft", page]);
     }
     await travel(tab, -1);
     await tab.shows("Start the lessons");
@@ -141,7 +141,7 @@ export const cases = {
       const tab = await open(fragment);
       assert.deepEqual(await tab.problems(), [problem]);
       await tab.press("b");
-      assert.equal(await tab.hash(), "#lesson/what-is-a-log");
+      assert.equal(await tab.hash(), "#lesson/why-consensus");
       assert.deepEqual(await tab.texts("#messages span"), []);
     }
   },
