@@ -63,7 +63,7 @@ import Testing
       try await screen.type("K")
       let second = try await leader(besides: first)
       try await screen.type("R")
-      try await screen.see("must be chosen")
+      try await screen.see("kept ‘x’ at index")
       try await screen.type("qCX")
       try await screen.see("S\(first) follower.* x( t\\d)? ?✓ +no-op t\\d ?✓")
       try await screen.type(":pause \(second)\r")
