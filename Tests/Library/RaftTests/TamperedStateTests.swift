@@ -43,8 +43,8 @@ import Testing
     let value = ScriptedCluster.entry("2x").content
     #expect(try violation(to: tally) == nil)
     #expect(try violation(to: tampered(tally, "index", LogIndex(3)), tally) == "the votes at index 2 come after those at a higher index")
-    #expect(try violation(to: tampered(tally, "values", [Entry]())) == "node 2 votes at index 2 for \(value), which is not known there")
-    #expect(try violation(to: tampered(tally, "votes", [PossibleEntries.Vote]())) == "no node votes at index 2 for \(value)")
+    #expect(try violation(to: tampered(tally, "values", ValueList())) == "node 2 votes at index 2 for \(value), which is not known there")
+    #expect(try violation(to: tampered(tally, "votes", VoteList())) == "no node votes at index 2 for \(value)")
   }
 
   @Test func roles() throws {

@@ -29,6 +29,8 @@ extension RawNode: StateArchivable where Store == MemoryStorage {
     archive.serialize(&replica)
     archive.serialize(&previousSoftState)
     archive.serialize(&previousHardState)
-    archive.serialize(&stepsOnAdvance)
+    var steps = stepsOnAdvance.allMessages(to: replica.id, fastPath: replica.fastPath)
+    archive.serialize(&steps)
+    if archive.isReading { stepsOnAdvance = StepsOnAdvance(messages: steps) }
   }
 }

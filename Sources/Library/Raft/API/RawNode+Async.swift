@@ -7,7 +7,7 @@ extension RawNode {
     if !ready.committedEntries.isEmpty {
       var message = Message(
         kind: .storageApply, to: .localApplyThread, from: replica.id, entries: ready.committedEntries, fastPath: replica.fastPath)
-      message.responses = [applyResponse(to: ready.committedEntries)]
+      message.responses = [Message(acknowledgingApplied: ready.committedEntries, to: replica.id, fastPath: replica.fastPath)]
       ready.messages.append(message)
     }
   }
@@ -31,36 +31,28 @@ extension RawNode {
     // Attach the responses that must wait for this write. The storage acknowledgement goes last, because it removes entries from the
     // unstable log, and the leader should still find their terms in memory when it handles the append responses that it sent to itself.
     var responses = replica.messagesAfterAppend
-    if needsAppendResponse(snapshot: ready.snapshot) { responses.append(appendResponse(snapshot: ready.snapshot)) }
+    if hasUnstableState || ready.snapshot != nil { responses.append(appendResponse(snapshot: ready.snapshot)) }
     if !responses.isEmpty { message.responses = responses }
     return message
   }
 
-  /// Whether the node needs an acknowledgement when the write completes.
+  /// Whether the node needs an acknowledgement when a write completes, even if the write has no snapshot.
   @inline(__always)
-  mutating func needsAppendResponse(snapshot: Snapshot?) -> Bool {
-    if !replica.log.unstable.entries.isEmpty || snapshot != nil { return true }
+  var hasUnstableState: Bool {
+    if !replica.log.unstable.entries.isEmpty { return true }
     return replica.fastPath && (replica.slots.hasUnstableWrites || !replica.proposer.isIncarnationStable)
   }
 
-  /// Builds the acknowledgement of a write. It carries the current term to avoid the ABA problem: after a term change, the entries may have
-  /// been overwritten and even restored, so an acknowledgement from an older term doesn't prove that they are stable. Ignoring that
-  /// acknowledgement is safe, because a later one covers all unstable entries.
-  mutating func appendResponse(snapshot: Snapshot?) -> Message {
+  /// Builds the acknowledgement of a write of all unstable state.
+  @inline(__always)
+  mutating func writeAcknowledgement() -> WriteAcknowledgement {
     let last = replica.log.unstable.entries.isEmpty ? EntryPosition(term: 0, index: 0) : replica.log.lastPosition
-    let message = Message(
-      kind: .storageAppendResponse, to: replica.id, from: .localAppendThread, term: replica.term, logTerm: last.term, index: last.index,
-      fastPath: replica.fastPath)
-    guard replica.fastPath || snapshot != nil else { return message }
-    return message.attaching(
-      replica.fastPath
-        ? MessageAttachments(snapshot: snapshot, incarnation: replica.proposer.incarnation, slotSequence: replica.slots.sequence)
-        : MessageAttachments(snapshot: snapshot))
+    return WriteAcknowledgement(
+      term: replica.term, last: last, incarnation: replica.proposer.incarnation, slotSequence: replica.fastPath ? replica.slots.sequence : 0
+    )
   }
 
-  /// Builds the response that acknowledges applied entries. The response needs no term, because an applied entry is never rolled back.
-  @inline(__always)
-  mutating func applyResponse(to entries: [Entry]) -> Message {
-    Message(kind: .storageApplyResponse, to: replica.id, from: .localApplyThread, entries: entries, fastPath: replica.fastPath)
+  mutating func appendResponse(snapshot: Snapshot?) -> Message {
+    writeAcknowledgement().message(to: replica.id, fastPath: replica.fastPath, snapshot: snapshot)
   }
 }

@@ -5,24 +5,28 @@ extension RawNode {
     var ready = Ready()
     collect(into: &ready)
     if slotCheck.isActive || !slotCheck.heldVotes.isEmpty { exchangeHeldVotes(in: &ready) }
-    if replica.traces(.full) {
-      let isWritten = !isAsync || ready.messages.contains { $0.kind == .storageAppend }
-      replica.trace(.ready, in: .full, .work(committed: ready.committedEntries, isWritten: isWritten))
-    }
+    if replica.traces(.full) { trace(&ready) }
     noteInput(.ready)
-    return ready
+    return consume ready
+  }
+
+  /// The `Ready` is passed `inout` only to avoid copying it.
+  @inline(never)
+  private mutating func trace(_ ready: inout Ready) {
+    let isWritten = !isAsync || ready.messages.contains { $0.kind == .storageAppend }
+    replica.trace(.ready, in: .full, .work(committed: ready.committedEntries, isWritten: isWritten))
   }
 
   private mutating func collect(into ready: inout Ready) {
     replica.trace(.ready, in: .etcd)
-    ready.entries = replica.log.unstable.nextEntries
+    if replica.log.unstable.hasNextEntries { ready.entries = replica.log.unstable.nextEntries }
     let delaysSlots = replica.broken.contains(.slotsWrittenAfterEntries) && !ready.entries.isEmpty
-    if !delaysSlots { ready.slotWrites = replica.slots.nextWrites }
+    if !delaysSlots && replica.slots.hasNextWrites { ready.slotWrites = replica.slots.nextWrites }
     do { ready.committedEntries = try replica.log.nextCommittedEntries(allowUnstable: appliesUnstable) } catch {
       replica.handleReadFailure("the entries to apply", error)
     }
     if ready.committedEntries.isEmpty && hasEntriesToApply { replica.halt("storage has none of the entries to apply") }
-    ready.snapshot = replica.log.unstable.nextSnapshot
+    if replica.log.hasNextOrInProgressSnapshot { ready.snapshot = replica.log.unstable.nextSnapshot }
     takeState(into: &ready)
     takeResults(into: &ready)
     takeMessages(into: &ready)
@@ -89,8 +93,12 @@ extension RawNode {
     }
     precondition(stepsOnAdvance.isEmpty, "two readies were taken without advance() between them")
     takeMessagesAfterAppend(into: &ready)
-    if needsAppendResponse(snapshot: ready.snapshot) { stepsOnAdvance.append(appendResponse(snapshot: ready.snapshot)) }
-    if !ready.committedEntries.isEmpty { stepsOnAdvance.append(applyResponse(to: ready.committedEntries)) }
+    if ready.snapshot != nil {
+      stepsOnAdvance.messages.append(appendResponse(snapshot: ready.snapshot))
+    } else if hasUnstableState {
+      stepsOnAdvance.write = writeAcknowledgement()
+    }
+    if !ready.committedEntries.isEmpty { stepsOnAdvance.applied = ready.committedEntries }
   }
 
   /// Routes the messages that must wait for the storage write. Messages for peers go into `ready`, and messages that the node sends to
@@ -103,13 +111,13 @@ extension RawNode {
     var ownCount = 0
     for position in 0..<count where replica.messagesAfterAppend[position].to == id { ownCount += 1 }
     if ownCount == count {
-      swap(&stepsOnAdvance, &replica.messagesAfterAppend)
+      swap(&stepsOnAdvance.messages, &replica.messagesAfterAppend)
     } else if ownCount == 0 && ready.messages.isEmpty {
       swap(&ready.messages, &replica.messagesAfterAppend)
     } else {
       for position in 0..<count {
         let message = replica.messagesAfterAppend[position]
-        if message.to == id { stepsOnAdvance.append(message) } else { ready.messages.append(message) }
+        if message.to == id { stepsOnAdvance.messages.append(message) } else { ready.messages.append(message) }
       }
       replica.messagesAfterAppend.removeAll(keepingCapacity: true)
     }
@@ -119,12 +127,7 @@ extension RawNode {
   public mutating func advance() {
     precondition(!isAsync, "advance() must not be called with asynchronous storage writes")
     if slotCheck.isWaiting { checkSlotIsStored(through: replica.slots.sequence) }
-    var steps: [Message] = []
-    swap(&steps, &stepsOnAdvance)
-    // Reverse the messages and pop them from the end, which processes them in order without copying them.
-    if steps.count > 1 { steps.reverse() }
-    while let step = steps.popLast() { try? replica.step(step) }
-    swap(&steps, &stepsOnAdvance)
+    stepsOnAdvance.drain(into: &replica)
     if replica.snapshotOutgrown > 0 { replica.sendAwaitedSnapshot() }
     replica.checkInvariantsIfEnabled()
     noteInput(.advance)

@@ -20,7 +20,7 @@ public struct RawNode<Store: Storage>: Sendable {
   let isAsync: Bool
   var previousSoftState: SoftState
   var previousHardState: HardState
-  package internal(set) var stepsOnAdvance: [Message] = []
+  var stepsOnAdvance = StepsOnAdvance()
   var slotCheck = SlotStorageCheck()
 
   #if !hasFeature(Embedded)
@@ -410,6 +410,6 @@ extension RawNode: StateEncodable {
     encoder.encode(replica)
     encoder.encode(previousSoftState)
     encoder.encode(previousHardState)
-    encoder.encode(stepsOnAdvance)
+    encoder.encode(stepsOnAdvance.allMessages(to: replica.id, fastPath: replica.fastPath))
   }
 }

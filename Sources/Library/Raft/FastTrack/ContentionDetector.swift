@@ -46,16 +46,21 @@ package struct ContentionDetector: Hashable, Sendable {
     for _ in 0..<min(count, Self.cautionMax - forwarded.count) { forwarded.append(Forwarded(foreignEntryCountBefore: foreignEntryCount)) }
   }
 
-  /// Records an entry appended by the leader. The leader assigns the content ID of a forwarded proposal, so this node cannot recognize
-  /// its forwarded proposals by ID. Instead, it assumes that each entry with a leader-assigned ID is the oldest forwarded proposal that
-  /// has not been appended yet.
-  mutating func note(_ entry: Entry, of node: NodeID, leader: NodeID) {
-    if entry.data.isEmpty || entry.kind.isConfChange { return }
-    if entry.content.node == node {
+  /// Records entries appended by the leader.
+  mutating func note(_ entries: [Entry], of node: NodeID, leader: NodeID) {
+    for position in entries.indices where !entries[position].data.isEmpty && !entries[position].kind.isConfChange {
+      noteValue(at: entries[position].index, namedBy: entries[position].content.node, of: node, leader: leader)
+    }
+  }
+
+  /// The leader assigns the content ID of a forwarded proposal, so this node cannot recognize its forwarded proposals by ID. Instead, it
+  /// assumes that each entry with a leader-assigned ID is the oldest forwarded proposal that has not been appended yet.
+  private mutating func noteValue(at index: LogIndex, namedBy origin: NodeID, of node: NodeID, leader: NodeID) {
+    if origin == node {
       // This node's own fast proposal was appended, so any earlier forwarded proposals that are still missing must have been lost.
       while unplacedCount > 0 { forwarded.remove(at: placedCount) }
-    } else if entry.content.node == leader && unplacedCount > 0 {
-      forwarded[placedCount].index = entry.index
+    } else if origin == leader && unplacedCount > 0 {
+      forwarded[placedCount].index = index
       placedCount += 1
     } else {
       foreignEntryCount += 1

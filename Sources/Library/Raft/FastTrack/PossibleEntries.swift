@@ -4,45 +4,34 @@ package struct PossibleEntries: Hashable, Sendable {
   package struct Tally: Hashable, Sendable, AtIndex {
     package fileprivate(set) var index: LogIndex
     /// The votes in arrival order. Only a voter's first vote counts.
-    package fileprivate(set) var votes: [Vote] = []
+    package fileprivate(set) var votes = VoteList()
     /// One entry for each value that received a vote. The entry has no payload if none of those votes carried one (rule E2).
-    package fileprivate(set) var values: [Entry] = []
+    package fileprivate(set) var values = ValueList()
     /// The ticks for which the index has been undecided. They are counted only for rule E7.1.
     fileprivate var age: Int = 0
 
-    init(index: LogIndex, votersMax: Int = 0) {
-      self.index = index
-      votes.reserveCapacity(votersMax)
-    }
+    init(index: LogIndex) { self.index = index }
 
     mutating func count(voter: NodeID, entry: Entry, digest: PayloadDigest, countsRepeats: Bool) -> VoteCount {
-      var isKnown = false
-      for position in values.indices where values[position].content == entry.content {
-        isKnown = true
-        if entry.lacksPayload && values[position].payloadDigest == entry.payloadDigest { continue }
-        if !entry.content.isNone && !digest.matches(values[position], entry) { return .conflicting(values[position]) }
-        if values[position].lacksPayload && !entry.lacksPayload { values[position] = entry }
+      let position = values.position(of: entry.content)
+      if let position {
+        let matches = entry.content.isNone || values.read(at: position) { digest.matches($0, entry) }
+        if !matches { return .conflicting(values[position]) }
+        if !entry.lacksPayload && values.read(at: position, { $0.lacksPayload }) { values[position] = entry }
       }
-      for position in votes.indices where votes[position].voter == voter && !countsRepeats { return .repeated }
+      if vote(of: voter) != nil && !countsRepeats { return .repeated }
       votes.append(Vote(voter: voter, content: entry.content))
-      if !isKnown { values.append(entry) }
-      return .counted(isNewValue: !isKnown)
+      if position == nil { values.append(entry) }
+      return .counted(isNewValue: position == nil)
     }
 
     /// Returns the value that `voter` voted for, if any.
-    package func vote(of voter: NodeID) -> ContentID? {
-      for position in votes.indices where votes[position].voter == voter { return votes[position].content }
-      return nil
-    }
+    @inline(__always)
+    package func vote(of voter: NodeID) -> ContentID? { votes.content(of: voter) }
 
     /// Returns how many of `voters` voted for `content`, or for any value if it is nil.
-    func voteCount(for content: ContentID? = nil, among voters: NodeIDSet) -> Int {
-      var count = 0
-      for position in votes.indices where voters.contains(votes[position].voter) {
-        if content == nil || votes[position].content == content { count += 1 }
-      }
-      return count
-    }
+    @inline(__always)
+    func voteCount(for content: ContentID? = nil, among voters: NodeIDSet) -> Int { votes.count(for: content, among: voters) }
   }
 
   /// A voter's statement that it holds a value at the tally's index.
@@ -76,27 +65,39 @@ package struct PossibleEntries: Hashable, Sendable {
 
   package func tally(at index: LogIndex) -> Tally? { counted.position(at: index).map { counted[$0] } }
 
+  /// The values that received votes at `index`.
+  func values(at index: LogIndex) -> ValueList {
+    guard let position = counted.position(at: index) else { return ValueList() }
+    return counted[position].values
+  }
+
   /// Returns how many of `voters` voted for `content` at `index`, without copying the tally. If `content` is nil, counts votes for any
   /// value.
   func voteCount(at index: LogIndex, for content: ContentID? = nil, among voters: NodeIDSet) -> Int {
-    counted.position(at: index).map { counted[$0].voteCount(for: content, among: voters) } ?? 0
+    guard let position = counted.position(at: index) else { return 0 }
+    return counted[position].voteCount(for: content, among: voters)
+  }
+
+  /// The number of votes at `index`, whoever cast them.
+  func voteCount(at index: LogIndex) -> Int {
+    guard let position = counted.position(at: index) else { return 0 }
+    return counted[position].votes.count
   }
 
   /// Returns the value that `voter` voted for at `index`, if any.
   func vote(of voter: NodeID, at index: LogIndex) -> ContentID? {
-    counted.position(at: index).flatMap { counted[$0].vote(of: voter) }
+    guard let position = counted.position(at: index) else { return nil }
+    return counted[position].vote(of: voter)
   }
 
   /// Whether this vote has already been counted. Duplicates are common, because votes are retransmitted (rule L4).
   func contains(_ content: ContentID, at index: LogIndex, of voter: NodeID) -> Bool { vote(of: voter, at: index) == content }
 
   /// Counts a vote.
-  ///
-  /// - Parameter votersMax: The approximate number of voters, used to reserve capacity.
-  mutating func count(voter: NodeID, entry: Entry, votersMax: Int, digest: PayloadDigest, countsRepeats: Bool) -> VoteCount {
+  mutating func count(voter: NodeID, entry: Entry, digest: PayloadDigest, countsRepeats: Bool) -> VoteCount {
     let position = counted.position(of: entry.index)
     if position == counted.count || counted[position].index != entry.index {
-      counted.insert(Tally(index: entry.index, votersMax: votersMax), at: position)
+      counted.insert(Tally(index: entry.index), at: position)
     }
     return counted[position].count(voter: voter, entry: entry, digest: digest, countsRepeats: countsRepeats)
   }
@@ -132,7 +133,7 @@ extension PossibleEntries: StateEncodable {
 extension PossibleEntries.Tally: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
     encoder.encode(index)
-    encoder.encode(unordered: encoder.known(votes) { $0.voter })
+    encoder.encode(unordered: encoder.known(Array(votes)) { $0.voter })
     encoder.encode(unordered: values)
     if age > 0 && !encoder.omits(.clocks) { encoder.encode(age) }
   }
@@ -154,8 +155,12 @@ extension PossibleEntries: StateArchivable {
 extension PossibleEntries.Tally: StateArchivable {
   package mutating func serialize(with archive: inout some StateArchive) {
     archive.serialize(counter: &index)
-    archive.serialize(&votes, blank: PossibleEntries.Vote(voter: noNode, content: .none))
-    archive.serialize(&values)
+    var archivedVotes = Array(votes)
+    var archivedValues = Array(values)
+    archive.serialize(&archivedVotes, blank: PossibleEntries.Vote(voter: noNode, content: .none))
+    archive.serialize(&archivedValues)
+    votes = VoteList(archivedVotes)
+    values = ValueList(archivedValues)
   }
 }
 

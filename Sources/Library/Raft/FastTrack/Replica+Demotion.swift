@@ -27,14 +27,11 @@ extension Replica {
   }
 
   /// Halts the node if a new leader-approved entry has the same content ID as the entry already held at its index, but a different payload.
-  mutating func requireSamePayloads(_ entries: ArraySlice<Entry>) throws(RaftError) {
-    let last: LogIndex = log.lastIndex
-    for position in entries.indices {
-      // Most entries are beyond the end of the log and don't conflict with a self-approved entry. Check for that case first, because it
-      // needs no copies.
-      let index: LogIndex = entries[position].index
-      if index > last && !slots.conflicts(at: index, content: entries[position].content, data: entries[position].data) { continue }
-      let entry: Entry = entries[position]
+  mutating func requireSamePayloads(_ entries: [Entry]) throws(RaftError) {
+    // Most entries are beyond the end of the log and don't conflict with a self-approved entry. Check for that case first, because it needs
+    // no copies.
+    if entries[0].index > log.lastIndex && !slots.conflicts(with: entries) { return }
+    for entry in entries {
       if let held = entry.index <= log.lastIndex ? log.entry(at: entry.index) : slots.entry(at: entry.index) {
         requireSamePayload(held, entry)
       }

@@ -26,7 +26,7 @@ extension Replica {
     for vote in copy.entries where vote.content.node == id {
       guard vote.index > log.knownCommit, vote.index <= windowEnd(behind: log.lastIndex) else { continue }
       let result: PossibleEntries.VoteCount = direct.evidence.votes.count(
-        voter: copy.from, entry: vote, votersMax: tracker.progress.count, digest: digest, countsRepeats: false)
+        voter: copy.from, entry: vote, digest: digest, countsRepeats: false)
       if broken.contains(.votesCountAsAcknowledgements) { direct.evidence.acknowledge(vote.index, by: copy.from) }
       guard config.recordsDecisions, case .counted = result else { continue }
       record(direct: .voteCounted(index: vote.index, voter: copy.from, count: directVotes(for: vote.content, at: vote.index)))

@@ -30,11 +30,16 @@ extension Replica {
     for position in message.entries.indices {
       let index = message.entries[position].index
       let lacksPayload: Bool = message.entries[position].lacksPayload
-      let isKnown = leadership.fast.possibleEntries.contains(message.entries[position].content, at: index, of: message.from)
       let countsRepeats = broken.contains(.repeatedVoteCounts)
+      // A late vote is common, because the last voters are not needed for a fast quorum.
+      if index <= log.knownCommit {
+        record(.fastVoteIgnored(voter: message.from, index: index, reason: .outOfRange))
+        continue
+      }
+      let isKnown = leadership.fast.possibleEntries.contains(message.entries[position].content, at: index, of: message.from)
       // Skip a duplicate vote unless it carries a payload, which the leader may have requested because the first vote omitted it (rule E2).
       if isKnown && !countsRepeats && (lacksPayload || !config.votesByContentID) {
-        record(.fastVoteIgnored(voter: message.from, index: index, reason: index > log.knownCommit ? .repeated : .outOfRange))
+        record(.fastVoteIgnored(voter: message.from, index: index, reason: .repeated))
         continue
       }
       count(message.entries[position], from: message.from, countsRepeats: countsRepeats, &leadership)
@@ -45,16 +50,14 @@ extension Replica {
     if !withoutPayloads.isEmpty { requestPayloads(of: withoutPayloads, from: message.from, &leadership) }
   }
 
-  /// Counts a voter's vote at one index (rules R2, R4, R14.6). Votes from other terms have already been filtered out.
+  /// Counts a voter's vote at one index (rules R2, R4, R14.6). Votes from other terms and at committed indexes are already
+  /// filtered out.
   private mutating func count(_ entry: Entry, from voter: NodeID, countsRepeats: Bool, _ leadership: inout Leadership) {
-    guard entry.index > log.knownCommit, entry.index <= max(windowEnd(behind: log.lastIndex), slots.lastIndex) else {
+    guard entry.index <= max(windowEnd(behind: log.lastIndex), slots.lastIndex) else {
       record(.fastVoteIgnored(voter: voter, index: entry.index, reason: .outOfRange))
       return
     }
-    let votersMax = tracker.progress.count
-    switch leadership.fast.possibleEntries.count(
-      voter: voter, entry: entry, votersMax: votersMax, digest: digest, countsRepeats: countsRepeats)
-    {
+    switch leadership.fast.possibleEntries.count(voter: voter, entry: entry, digest: digest, countsRepeats: countsRepeats) {
     case .counted(let isNewValue):
       // On the first vote for a value, check the vote's payload against the leader's own entry. Later votes skip this check, because the
       // tally compares them with the first vote. The leader's own vote skips it too, because that vote is a copy of the leader's entry.
@@ -176,47 +179,55 @@ extension Replica {
     at index: LogIndex, cause: DecisionCause, needsValue: Bool = false, proposal: Entry? = nil, _ leadership: inout Leadership
   ) -> Bool {
     guard leadership.transferee == noNode || broken.contains(.decidesDuringTransfer) else { return false }
-    let choice = choice(at: index, proposal: proposal, &leadership)
-    if haltReason != nil || needsValue && choice.entry.content.isNone && choice.votes == 0 { return false }
+    var choice = choice(at: index, proposal: proposal, &leadership)
+    if haltReason != nil || needsValue && !choice.hasValue { return false }
     guard increaseUncommittedSize(by: choice.entry.payloadSizeInBytes, &leadership) else { return false }
-    var entry = choice.entry
-    if entry.content.isNone { entry.content = proposer.nextContent() }
-    entry = stamped(entry, index: index)
-    if config.recordsDecisions {
-      let own = choice.ownSlot
-      record(
-        .decided(
-          index: index, content: entry.content, votesForContent: choice.supporters - (own == entry.content ? 1 : 0),
-          votes: choice.votes - (own.isNone ? 0 : 1), ownSlot: own, voters: tracker.voterNodes.count, cause: cause))
-    }
-    appendStamped([entry], tracedAs: .decide)
-    if guardsProposalEndings { leadership.fast.noteDecided(entry.content) }
-    if leadership.direct.askers.contains(entry.content.node) { releaseLastEntry(to: entry.content.node, &leadership) }
+    let content = choice.entry.content.isNone ? proposer.nextContent() : choice.entry.content
+    if config.recordsDecisions { record(choice, at: index, as: content, cause: cause, leadership.fast.possibleEntries) }
+    choice.entry.content = content
+    appendStamped(CollectionOfOne(stamped(choice.entry, index: index)), tracedAs: .decide)
+    if guardsProposalEndings { leadership.fast.noteDecided(content) }
+    if leadership.direct.askers.contains(content.node) { releaseLastEntry(to: content.node, &leadership) }
     return true
   }
 
-  private mutating func choice(
-    at index: LogIndex, proposal: Entry?, _ leadership: inout Leadership
-  ) -> (entry: Entry, supporters: Int, votes: Int, ownSlot: ContentID) {
-    let slot: Entry? = proposal ?? slots.entry(at: index)
-    let isEligible: Bool = proposal != nil || isFresh(at: index)
-    guard let tally: PossibleEntries.Tally = leadership.fast.possibleEntries.tally(at: index) else {
-      guard let slot, isEligible else { return (Entry(), 0, 0, .none) }
-      return (Entry(content: slot.content, data: slot.data), 1, 1, slot.content)
+  private mutating func record(_ choice: Choice, at index: LogIndex, as content: ContentID, cause: DecisionCause, _ votes: PossibleEntries)
+  {
+    let voters = choice.hasValue ? tracker.config.voters.voters : []
+    record(
+      .decided(
+        index: index, content: content, votesForContent: votes.voteCount(at: index, for: choice.entry.content, among: voters),
+        votes: votes.voteCount(at: index, among: voters), ownSlot: choice.ownSlot, voters: tracker.voterNodes.count, cause: cause))
+  }
+
+  /// What the leader chooses for an index.
+  private struct Choice {
+    /// False if the leader has the payload of no value at the index. The entry is then empty.
+    var hasValue: Bool = false
+    var entry = Entry()
+    /// The leader's self-approved entry, if it counted as a vote.
+    var ownSlot: ContentID = .none
+  }
+
+  private mutating func choice(at index: LogIndex, proposal: Entry?, _ leadership: inout Leadership) -> Choice {
+    var values = leadership.fast.possibleEntries.values(at: index)
+    if values.lacksPayloads { values = withPayloads(values, slot: proposal ?? slots.entry(at: index)) }
+    let isEligible = proposal != nil || isFresh(at: index)
+    let countsOwnSlot = isEligible && leadership.fast.possibleEntries.vote(of: id, at: index) == nil
+    var own: ContentID?
+    if countsOwnSlot, let slot = proposal ?? slots.entry(at: index) {
+      own = slot.content
+      if values.position(of: slot.content) == nil { values.append(slot) }
     }
-    let own: Entry? = isEligible && tally.vote(of: id) == nil ? slot : nil
     let voters = tracker.config.voters.voters
-    var values: [Entry] = withPayloads(tally.values, slot: slot)
-    if let own, !values.contains(where: { $0.content == own.content }) { values.append(own) }
-    let best = Plurality(of: values, at: index, tieBreaks: broken) { content in
-      tally.voteCount(for: content, among: voters) + (own?.content == content ? 1 : 0)
+    let best = Plurality(count: values.count, at: index, tieBreaks: broken) { position in
+      values.read(at: position) { $0.content }
+    } supporters: { content in
+      leadership.fast.possibleEntries.voteCount(at: index, for: content, among: voters) + (own == content ? 1 : 0)
     }
-    guard let best else { return (Entry(), 0, 0, .none) }
-    let value = values[best.position]
-    return (
-      Entry(content: value.content, data: value.data), best.supporters, tally.voteCount(among: voters) + (own == nil ? 0 : 1),
-      own?.content ?? .none
-    )
+    guard let best else { return Choice() }
+    let entry = values.read(at: best.position) { Entry(content: $0.content, data: $0.data) }
+    return Choice(hasValue: true, entry: entry, ownSlot: own ?? .none)
   }
 
   /// Rule R5: commits the next index if a fast quorum of voters holds the leader's value there. Indexes always commit in order.
@@ -226,15 +237,15 @@ extension Replica {
     let index =
       (broken.contains(.fastCommitOutOfOrder) ? indexCommittedOutOfOrder(leadership.fast.possibleEntries) : nil) ?? log.knownCommit + 1
     guard index <= log.lastIndex else { return false }
-    let voters = fastVoters
     let quorum = fastCommitQuorum(voters: tracker.config.voters.incoming.voters.count)
     // Avoid reading the entry if the votes, plus one for the leader, fall short of a fast quorum. This is the common case.
-    guard leadership.fast.possibleEntries.voteCount(at: index, among: voters) + 1 >= quorum || !broken.isSound else { return false }
-    guard let entry = reader.entry(at: index, in: &log), !entry.content.isNone else { return false }
+    guard leadership.fast.possibleEntries.voteCount(at: index) + 1 >= quorum || !broken.isSound else { return false }
+    let voters = fastVoters
+    guard let entry = reader.label(at: index, in: &log), !entry.content.isNone else { return false }
     guard entry.term == term || broken.contains(.fastCommitOfOlderTerm) else { return false }
     guard holderCount(of: entry.content, at: index, among: voters, &leadership) >= quorum else { return false }
-    if checksItself {
-      do throws(BrokenInvariant) { try checkFastCommit(of: entry, leadership.fast.possibleEntries) } catch {
+    if checksItself, let whole = log.entry(at: index) {
+      do throws(BrokenInvariant) { try checkFastCommit(of: whole, leadership.fast.possibleEntries) } catch {
         haltOnViolation(error)
         return false
       }

@@ -227,7 +227,7 @@ extension Replica {
     if index < first && role != .leader && looksBeyondCompaction { return }
     if index < first { return resolve(position, winner: nil) }
     // If the entry is temporarily unreadable, ``resumeReading()`` will retry.
-    if let winner: Entry = reader.entry(at: index, in: &log) { resolve(position, winner: winner.content) }
+    if let winner = reader.label(at: index, in: &log) { resolve(position, winner: winner.content) }
   }
 
   /// Completes a proposal whose target index has committed, or schedules its retry or handover if another value was committed there.

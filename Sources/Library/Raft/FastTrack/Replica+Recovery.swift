@@ -91,7 +91,9 @@ extension Replica {
       if let same = entries.first(where: { $0.content == entry.content }) { requireSamePayload(same, entry) }
     }
     guard let index = entries.first?.index else { return nil }
-    let best = Plurality(of: entries, at: index, tieBreaks: broken) { content in
+    let best = Plurality(count: entries.count, at: index, tieBreaks: broken) { position in
+      entries[position].content
+    } supporters: { content in
       entries.count { $0.content == content }
     }
     return best.map { (entries[$0.position], $0.supporters) }

@@ -12,6 +12,17 @@ struct FrontTrimmedArray<Element> {
 
   mutating func append(_ element: consuming Element) { storage.append(element) }
 
+  /// Appends elements. An empty array shares their storage instead of copying them.
+  mutating func append(contentsOf elements: [Element]) {
+    if storage.isEmpty {
+      storage = elements
+    } else if elements.count == 1 {
+      storage.append(elements[0])
+    } else {
+      storage.append(contentsOf: elements)
+    }
+  }
+
   /// Inserts an element. Complexity: linear in the number of elements after `position`.
   @inline(__always)
   mutating func insert(_ element: consuming Element, at position: Int) {

@@ -3,23 +3,39 @@
 /// The caller doesn't know in advance how many entries it needs, so each storage read fetches twice as many entries as the previous one.
 /// This reads at most twice as many entries as are used.
 struct LogReader {
+  /// What identifies an entry's value. Unlike the entry, it costs nothing to copy.
+  struct Label {
+    var term: Term
+    var content: ContentID
+
+    @inline(__always)
+    init(_ entry: Entry) {
+      term = entry.term
+      content = entry.content
+    }
+  }
+
   private static let readBytesMax: UInt64 = 1 << 20
 
   private var buffer: [Entry] = []
 
-  /// Returns the entry at `index`, like ``RaftLog/entry(at:)``. The log is passed `inout` only to avoid copying it.
-  mutating func entry(at index: LogIndex, in log: inout RaftLog) -> Entry? {
-    if index >= log.unstable.offset { return log.entry(at: index) }
+  /// Returns the label of the entry that ``RaftLog/entry(at:)`` would return. The log is passed `inout` only to avoid copying it.
+  mutating func label(at index: LogIndex, in log: inout RaftLog) -> Label? {
+    if index >= log.unstable.offset {
+      let position = Int(index - log.unstable.offset)
+      return position < log.unstable.entries.count ? Label(log.unstable.entries[position]) : nil
+    }
     var count: LogIndex = 1
     if !buffer.isEmpty && index >= buffer[0].index {
       let position: LogIndex = index - buffer[0].index
-      if position < LogIndex(buffer.count) { return buffer[Int(position)] }
+      if position < LogIndex(buffer.count) { return Label(buffer[Int(position)]) }
       if position == LogIndex(buffer.count) { count = 2 * position }
     }
     guard index >= log.firstIndex, index <= log.lastIndex else { return nil }
     let end: LogIndex = min(index + count, log.unstable.offset, log.lastIndex + 1)
     buffer = (try? log.slice(from: index, to: end, sizeInBytesMax: Self.readBytesMax)) ?? []
+    if !buffer.isEmpty { return Label(buffer[0]) }
     // If reading several entries at once failed, try to read only the requested entry.
-    return buffer.first ?? (count > 1 ? log.entry(at: index) : nil)
+    return count > 1 ? log.entry(at: index).map(Label.init) : nil
   }
 }

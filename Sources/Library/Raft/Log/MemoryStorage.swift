@@ -76,7 +76,7 @@ extension MemoryStorage {
     if let snapshot = write.snapshot, snapshot.index > latest.index { try applySnapshot(snapshot) }
     if let state = write.hardState { hardState = state }
     try append(write.entries)
-    for change in write.slotWrites { apply(change) }
+    if !write.slotWrites.isEmpty { held.apply(write.slotWrites) }
   }
 
   /// Stores a hard state.
@@ -128,15 +128,16 @@ extension MemoryStorage {
   ///
   /// - Throws: ``StorageError/gap(last:first:)``.
   public mutating func append(_ entries: [Entry]) throws(StorageError) {
-    guard let firstNew = entries.first, let lastNew = entries.last else { return }
+    if entries.isEmpty { return }
+    let firstNew = entries[0].index
     let first = firstIndex()
-    if lastNew.index < first { return }
-    if firstNew.index > lastIndex() + 1 { throw .gap(last: lastIndex(), first: firstNew.index) }
-    let skipped = firstNew.index < first ? Int(first - firstNew.index) : 0
-    let start = max(firstNew.index, first)
+    if entries[entries.count - 1].index < first { return }
+    if firstNew > lastIndex() + 1 { throw .gap(last: lastIndex(), first: firstNew) }
+    let skipped = firstNew < first ? Int(first - firstNew) : 0
+    let start = max(firstNew, first)
     let position = Int(start - log[0].index)
     log.truncate(to: position)
-    if entries.count == 1 { log.append(firstNew) } else { log.append(contentsOf: entries[skipped...]) }
+    if entries.count == 1 { log.append(entries[0]) } else { log.append(contentsOf: entries[skipped...]) }
   }
 
   /// Rule R12: with the fast track on, entries beyond the classic commit index must not be compacted or snapshotted, because they may still
@@ -146,18 +147,37 @@ extension MemoryStorage {
       throw .beyondCommit(index: index, commit: hardState.commit)
     }
   }
+}
 
-  private mutating func apply(_ change: SlotWrite) {
-    switch change {
+extension FrontTrimmedArray<Entry> {
+  /// Makes changes to stored self-approved entries, in order.
+  fileprivate mutating func apply(_ changes: [SlotWrite]) {
+    // Slots are usually removed from the lowest index up, and such a run is cheaper to remove at once.
+    var runLength = 0
+    for position in changes.indices {
+      if case .remove(let index) = changes[position], runLength < count, self[runLength].index == index {
+        runLength += 1
+        continue
+      }
+      if runLength > 0 { removeFirst(runLength) }
+      runLength = 0
+      apply(changes[position])
+    }
+    if runLength > 0 { removeFirst(runLength) }
+  }
+
+  @inline(__always)
+  private mutating func apply(_ change: consuming SlotWrite) {
+    switch consume change {
     case .insert(let entry):
-      let position = held.position(of: entry.index)
-      if position < held.count && held[position].index == entry.index {
-        held[position] = entry
+      let position = position(of: entry.index)
+      if position < count && self[position].index == entry.index {
+        self[position] = entry
       } else {
-        held.insert(entry, at: position)
+        insert(entry, at: position)
       }
     case .remove(let index):
-      if let position = held.position(at: index) { held.remove(at: position) }
+      if let position = position(at: index) { remove(at: position) }
     }
   }
 }

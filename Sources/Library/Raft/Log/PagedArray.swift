@@ -23,7 +23,7 @@ package struct PagedArray<Element> {
 
   /// Appends an element. Complexity: constant, or linear in the page size if the last page is shared.
   @inlinable
-  package mutating func append(_ element: Element) {
+  package mutating func append(_ element: consuming Element) {
     let position = skipped + count
     if position & Self.pageMask == 0 {
       pages.append([element])

@@ -12,6 +12,8 @@ package struct RaftLog: Sendable {
   /// The stable part of the log, which the application writes.
   package internal(set) var storage: AnyStorage
   var unstable: Unstable
+  /// A cache of the end of `storage`, which is dropped once its entries are applied or replaced.
+  private var lastWritten = WrittenBatch()
   /// The highest index known to be committed on the classic track.
   package var committed: LogIndex
   /// The highest index known to be committed on the fast track. It is not persisted.
@@ -101,7 +103,7 @@ extension RaftLog {
   func entries(from first: LogIndex, sizeInBytesMax: UInt64) throws(StorageError) -> [Entry] {
     let last = lastIndex
     if first > last { return [] }
-    if first >= unstable.offset { return Array(unstable.slice(from: first, to: last + 1)).prefix(sizeInBytesMax: sizeInBytesMax) }
+    if first >= unstable.offset { return unstable.slice(from: first, to: last + 1).prefix(sizeInBytesMax: sizeInBytesMax) }
     return try slice(from: first, to: last + 1, sizeInBytesMax: sizeInBytesMax)
   }
 
@@ -122,18 +124,27 @@ extension RaftLog {
   func slice(from first: LogIndex, to end: LogIndex, sizeInBytesMax sizeMax: UInt64) throws(StorageError) -> [Entry] {
     if let firstIndex = unstable.firstIndex, first < firstIndex { throw .compacted }
     if first >= end { return [] }
-    if first >= unstable.offset { return Array(unstable.slice(from: first, to: end)).prefix(sizeInBytesMax: sizeMax) }
+    if first >= unstable.offset { return unstable.slice(from: first, to: end).prefix(sizeInBytesMax: sizeMax) }
     let cut = min(end, unstable.offset)
     if readPause.isActive { throw readPause.error }
-    let stored = try storage.entries(from: first, to: cut, sizeInBytesMax: sizeMax)
+    let stored = try storedEntries(from: first, to: cut, sizeInBytesMax: sizeMax)
     if end <= unstable.offset || LogIndex(stored.count) < cut - first { return stored }
     let size = stored.reduce(0) { $0 + $1.sizeInBytes }
     if size >= sizeMax { return stored }
-    let rest = Array(unstable.slice(from: unstable.offset, to: end)).prefix(sizeInBytesMax: sizeMax - size)
+    let rest = unstable.slice(from: unstable.offset, to: end).prefix(sizeInBytesMax: sizeMax - size)
     // `prefix` always returns at least one entry, even if that entry exceeds the limit. Drop such an entry, because `stored` already gives
     // the caller at least one entry.
     if rest.count == 1 && size + rest[0].sizeInBytes > sizeMax { return stored }
     return stored + rest
+  }
+
+  @inline(__always)
+  private func storedEntries(from first: LogIndex, to end: LogIndex, sizeInBytesMax sizeMax: UInt64) throws(StorageError) -> [Entry] {
+    // The application may have compacted the cached entries.
+    guard let cached = lastWritten.entries(from: first, to: end), first >= storage.firstIndex() else {
+      return try storage.entries(from: first, to: end, sizeInBytesMax: sizeMax)
+    }
+    return cached.prefix(sizeInBytesMax: sizeMax)
   }
 }
 
@@ -142,7 +153,15 @@ extension RaftLog {
   @discardableResult
   mutating func append(_ entries: some Collection<Entry>) -> LogIndex {
     unstable.truncateAndAppend(entries)
+    if unstable.offset < lastWritten.end { lastWritten = WrittenBatch() }
     return lastIndex
+  }
+
+  /// Records that storage has the entries up to `position`. The acknowledgement must have been validated first.
+  mutating func stable(to position: EntryPosition) {
+    let isWholeBatch = position.index == unstable.lastIndex
+    if isWholeBatch && position.index > applying { lastWritten = WrittenBatch(unstable.entries) }
+    unstable.stable(to: position)
   }
 
   /// Returns the index of the first of `entries` that is missing or conflicts, or nil if the log contains them all.
@@ -182,6 +201,7 @@ extension RaftLog {
   /// Resets the log to start after `snapshot`.
   mutating func restore(_ snapshot: Snapshot) {
     committed = snapshot.index
+    lastWritten = WrittenBatch()
     unstable.restore(snapshot)
   }
 
@@ -196,6 +216,9 @@ extension RaftLog {
   /// Whether a snapshot is pending or being installed.
   @inline(__always)
   package var hasNextOrInProgressSnapshot: Bool { unstable.snapshot != nil }
+
+  /// The last index of the entries and snapshots that the application has been given, whether or not it has finished with them.
+  package var lastHandedOut: LogIndex { max(applying, unstable.snapshotInProgress ? unstable.snapshot?.index ?? 0 : 0) }
 
   /// The highest index that may be delivered to the application. The entry must be committed on either track and present in the log. It
   /// must also be durable unless `allowUnstable` is set, which means that the application persists entries before applying them.
@@ -225,6 +248,7 @@ extension RaftLog {
   mutating func acceptApplying(to index: LogIndex, sizeInBytes: UInt64, allowUnstable: Bool) {
     applying = index
     applyingSize += sizeInBytes
+    if index + 1 >= lastWritten.end { lastWritten = WrittenBatch() }
     // Pause delivery if the size limit is reached. Also pause if the limit cut this batch short, because then the next entry doesn't fit.
     applyingPaused = applyingSize >= applyingSizeMax || index < appliableIndexMax(allowUnstable: allowUnstable)
   }

@@ -60,8 +60,10 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     return start..<max(held.position(of: last + 1), start)
   }
 
-  /// Returns the entries at the positions in `first`, followed by those in `second`.
+  /// Returns the entries at the positions in `first`, followed by the later ones in `second`.
   func entries(at first: Range<Int>, _ second: Range<Int>) -> [Entry] {
+    // Usually a vote is for all of the entries, and can share their array.
+    if first.count + second.count == held.count { return held.elements }
     var entries: [Entry] = []
     entries.reserveCapacity(first.count + second.count)
     for position in first { entries.append(held[position]) }
@@ -78,20 +80,28 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     return entries
   }
 
-  /// Whether there is a self-approved entry at `index` that has the given content ID but a different payload.
-  @inline(__always)
-  func conflicts(at index: LogIndex, content: ContentID, data: [UInt8]) -> Bool {
-    guard let position: Int = held.position(at: index) else { return false }
-    return held[position].content == content && held[position].data != data
+  /// Whether one of `entries`, which are in index order, has the content ID of the self-approved entry at its index, but another payload.
+  func conflicts(with entries: [Entry]) -> Bool {
+    var own = entries.isEmpty ? 0 : held.position(of: entries[0].index)
+    for position in entries.indices {
+      while own < held.count && held[own].index < entries[position].index { own += 1 }
+      if own == held.count { return false }
+      let isSameValue = held[own].index == entries[position].index && held[own].content == entries[position].content
+      if isSameValue && held[own].data != entries[position].data { return true }
+      if isSameValue { own += 1 }
+    }
+    return false
   }
 
-  /// Stores a self-approved entry. There must not already be one at its index.
-  mutating func insert(_ entry: consuming Entry) {
-    let index: LogIndex = entry.index
-    let position = held.position(of: index)
-    precondition(position == held.count || held[position].index != index, "a slot is never overwritten (R2)")
-    note(.insert(copy entry))
-    held.insert(entry, at: position)
+  /// Stores self-approved entries, which are in index order. There must not already be one at any of their indexes.
+  mutating func insert(_ entries: [Entry]) {
+    reserveWrites(entries.count)
+    for position in entries.indices { writes.append(.insert(entries[position])) }
+    if entries[0].index > lastIndex { return held.append(contentsOf: entries) }
+    for entry in entries {
+      precondition(!isFilled(at: entry.index), "a slot is never overwritten (R2)")
+      held.insert(entry, at: held.position(of: entry.index))
+    }
   }
 
   /// Removes the self-approved entries at or below `index`, because the log or a snapshot now covers those indexes.
@@ -99,8 +109,10 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     guard !held.isEmpty, held[0].index <= index else { return }
     let end = held.position(of: index + 1)
     if keepsFormer { formerEntries.append(contentsOf: (0..<end).map { held[$0] }) }
-    for position in 0..<end { note(.remove(held[position].index)) }
-    held.removeFirst(end)
+    reserveWrites(end)
+    for position in 0..<end { writes.append(.remove(held[position].index)) }
+    // An empty array can adopt the next batch.
+    if end == held.count { held = FrontTrimmedArray() } else { held.removeFirst(end) }
     fresh.remove(through: index)
   }
 
@@ -109,7 +121,7 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     guard let position = held.position(at: index) else { return }
     held.remove(at: position)
     fresh.remove(index)
-    note(.remove(index))
+    writes.append(.remove(index))
   }
 
   /// Removes the self-approved entry at the same index as `entry` if their values differ. Used only by mutants.
@@ -125,13 +137,12 @@ package struct SelfApprovedSlots: Hashable, Sendable {
   mutating func insert(demoted entry: Entry) {
     var kept = formerEntries.last { $0.index == entry.index } ?? entry
     kept.insertedBy = .self
-    insert(kept)
+    insert([kept])
   }
 
   @inline(__always)
-  private mutating func note(_ write: consuming SlotWrite) {
-    if writes.capacity == 0 { writes.reserveCapacity(writeCountLast) }
-    writes.append(write)
+  private mutating func reserveWrites(_ count: Int) {
+    if writes.capacity == 0 { writes.reserveCapacity(max(count, writeCountLast)) }
   }
 
   /// Records that all pending changes have been passed to storage.

@@ -55,10 +55,7 @@ package struct Unstable: Hashable, Sendable {
   }
 
   /// The entries that are not being written yet.
-  var nextEntries: [Entry] {
-    let position = Int(offsetInProgress - offset)
-    return position == 0 ? entries : Array(entries[position...])
-  }
+  var nextEntries: [Entry] { entries.part(Int(offsetInProgress - offset)..<entries.count) }
 
   /// Whether there are entries that are not being written yet.
   var hasNextEntries: Bool { Int(offsetInProgress - offset) < entries.count }
@@ -89,11 +86,9 @@ package struct Unstable: Hashable, Sendable {
     let count = Int(position.index + 1 - offset)
     if count < entries.count {
       entries.removeFirst(count)
-    } else if count == 1 {
-      // Entries are arriving one at a time, so release the buffer. The next append can then adopt the incoming array without copying.
-      entries = []
     } else {
-      entries.removeAll(keepingCapacity: true)
+      // Release the buffer, so that the next append can adopt the incoming array without copying it.
+      entries = []
     }
     offset = position.index + 1
     termBefore = position.term
@@ -119,13 +114,14 @@ package struct Unstable: Hashable, Sendable {
 
   /// Appends entries, truncating from their first index onward.
   mutating func truncateAndAppend(_ new: some Collection<Entry>) {
-    guard let first = new.first?.index else { return }
+    if new.isEmpty { return }
+    let first = new[new.startIndex].index
     if first == offset + LogIndex(entries.count) {
-      if entries.capacity == 0 {
+      if entries.isEmpty {
         // If `new` is already an array, this adopts its buffer without copying.
         entries = Array(new)
-      } else if new.count == 1, let only = new.first {
-        entries.append(only)
+      } else if new.count == 1 {
+        entries.append(new[new.startIndex])
       } else {
         entries.append(contentsOf: new)
       }
@@ -142,8 +138,9 @@ package struct Unstable: Hashable, Sendable {
   }
 
   /// Returns the entries in `first..<end`, all of which must be unstable.
-  func slice(from first: LogIndex, to end: LogIndex) -> ArraySlice<Entry> {
-    entries[Int(first - offset)..<Int(end - offset)]
+  @inline(__always)
+  func slice(from first: LogIndex, to end: LogIndex) -> [Entry] {
+    entries.part(Int(first - offset)..<Int(end - offset))
   }
 }
 

@@ -79,6 +79,10 @@ extension Array where Element == Entry {
     return self
   }
 
+  /// Returns the entries at `positions`. If that is all of them, the result shares this array's storage.
+  @inline(__always)
+  func part(_ positions: Range<Int>) -> [Entry] { positions.count == count ? self : Array(self[positions]) }
+
   package var payloadSizeInBytes: UInt64 {
     var size: UInt64 = 0
     for position in indices { size += UInt64(self[position].data.count) }

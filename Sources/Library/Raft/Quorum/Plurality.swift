@@ -6,26 +6,27 @@ struct Plurality {
   /// The winner's vote count.
   var supporters: Int
 
-  /// Picks the winner, or returns nil if `values` is empty. `values` may contain duplicates.
+  /// Picks the winner among `count` values, or returns nil if there is none. The values may contain duplicates.
   ///
   /// - Parameters:
   ///   - tieBreaks: Can override how ties are broken at this index. Any tie-break is safe, and model checking tries the alternatives.
+  ///   - value: Returns the value at a position.
   ///   - supporters: Returns the vote count of a value.
-  init?(of values: [Entry], at index: LogIndex, tieBreaks: BrokenRules, supporters: (ContentID) -> Int) {
-    guard let first = values.first else { return nil }
-    self.init(position: 0, supporters: supporters(first.content))
-    for candidate in values.indices.dropFirst() {
-      let content = values[candidate].content
-      let count = supporters(content)
-      let winsTie = (content < values[position].content) != tieBreaks.highestWins(at: index)
-      if count > self.supporters || (count == self.supporters && winsTie) { self = Plurality(position: candidate, supporters: count) }
+  @inline(__always)
+  init?(count: Int, at index: LogIndex, tieBreaks: BrokenRules, value: (Int) -> ContentID, supporters: (ContentID) -> Int) {
+    if count == 0 { return nil }
+    self.init(position: 0, supporters: supporters(value(0)))
+    for candidate in 1..<count {
+      let votes = supporters(value(candidate))
+      let winsTie = (value(candidate) < value(position)) != tieBreaks.highestWins(at: index)
+      if votes > self.supporters || (votes == self.supporters && winsTie) { self = Plurality(position: candidate, supporters: votes) }
     }
-    if tieBreaks.middleWins(at: index) { chooseMiddle(of: values, supporters) }
+    if tieBreaks.middleWins(at: index) { chooseMiddle(of: (0..<count).map(value), supporters) }
   }
 
-  private mutating func chooseMiddle(of values: [Entry], _ supporters: (ContentID) -> Int) {
-    let tied = Set(values.map { $0.content }).filter { supporters($0) == self.supporters }.sorted()
-    if tied.count > 2, let middle = values.firstIndex(where: { $0.content == tied[1] }) { position = middle }
+  private mutating func chooseMiddle(of values: [ContentID], _ supporters: (ContentID) -> Int) {
+    let tied = Set(values).filter { supporters($0) == self.supporters }.sorted()
+    if tied.count > 2, let middle = values.firstIndex(of: tied[1]) { position = middle }
   }
 
   private init(position: Int, supporters: Int) {

@@ -186,18 +186,16 @@ extension Replica {
       note(.info, "found conflict at index \(conflict) [existing term: \(existing), conflicting term: \(conflicting)]")
     }
     let isConflict = conflict <= log.lastIndex
-    let known = Int(conflict - entries[0].index)
-    if config.sharesCommitInElections && conflict <= log.applied { try requireNoConfChangeAtAppliedIndex(entries[known...]) }
-    if fastPath && (isConflict || !slots.isEmpty) { try requireSamePayloads(entries[known...]) }
+    let new = entries.part(Int(conflict - entries[0].index)..<entries.count)
+    if config.sharesCommitInElections && conflict <= log.applied { try requireNoConfChangeAtAppliedIndex(new) }
+    if fastPath && (isConflict || !slots.isEmpty) { try requireSamePayloads(new) }
     let cut = try entriesToDemote(above: lastNew)
-    if isConflict && config.recordsDecisions { recordTruncation(from: conflict, by: leader, keeping: cut, taking: entries[known...]) }
+    if isConflict && config.recordsDecisions { recordTruncation(from: conflict, by: leader, keeping: cut, taking: new) }
     logTruncation(before: conflict)
-    if known == 0 { log.append(entries) } else { log.append(entries[known...]) }
+    log.append(new)
     defer { trace(.accept, demoting: cut) }
     guard fastPath else { return }
-    if config.yieldsUnderContention {
-      for position in known..<entries.count { proposer.contention.note(entries[position], of: id, leader: leader) }
-    }
+    if config.yieldsUnderContention { proposer.contention.note(new, of: id, leader: leader) }
     recordReplacedSlots(through: lastNew, by: leader)
     slots.removeCovered(through: lastNew)
     // Rule R7: keep the truncated entries as self-approved entries. Also keep the existing self-approved entries after the conflict.
@@ -207,7 +205,7 @@ extension Replica {
 
   /// Records a `Decision` that lists the entries discarded by a log truncation. An entry is not listed if it is kept as a self-approved
   /// entry, or if the leader replaces it with the same value in a newer term.
-  private mutating func recordTruncation(from first: LogIndex, by leader: NodeID, keeping kept: [Entry], taking new: ArraySlice<Entry>) {
+  private mutating func recordTruncation(from first: LogIndex, by leader: NodeID, keeping kept: [Entry], taking new: [Entry]) {
     guard let entries = try? log.entries(from: max(first, log.firstIndex), sizeInBytesMax: .max) else { return }
     let lost = entries.filter { entry in
       let isRestamped = !entry.content.isNone && new.contains { $0.index == entry.index && $0.content == entry.content }

@@ -133,12 +133,12 @@ extension Replica {
   }
 
   /// Appends entries whose index and term are already set. The leader acknowledges them to itself once they are durable.
-  mutating func appendStamped(_ entries: [Entry], tracedAs event: TraceEventName = .replicate) {
+  mutating func appendStamped(_ entries: some Collection<Entry>, tracedAs event: TraceEventName = .replicate) {
     trace(replicating: entries)
     let last = log.append(entries)
     recordReplacedSlots(through: last, by: id)
     slots.removeCovered(through: last)
-    trace(event, in: .full, .entries(entries))
+    trace(event, in: .full, .entries(Array(entries)))
     if broken.contains(.leaderCountsUnwritten) { tracker.progress.withProgress(id) { _ = $0.maybeUpdate(last) } }
     send(Message(kind: .appendResponse, to: id, index: last))
   }

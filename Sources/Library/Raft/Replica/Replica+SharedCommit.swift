@@ -42,7 +42,7 @@ extension Replica {
 
   /// Rejects new entries that put a membership change at an applied index, where the next restart would take it for committed. Only a
   /// deposed leader sends one, to a node that has crashed between applying an entry and storing the term in which it was committed.
-  func requireNoConfChangeAtAppliedIndex(_ entries: ArraySlice<Entry>) throws(RaftError) {
+  func requireNoConfChangeAtAppliedIndex(_ entries: [Entry]) throws(RaftError) {
     guard let change: Entry = entries.first(where: { $0.kind.isConfChange }), change.index <= log.applied else { return }
     throw .malformedMessage("the membership change at index \(change.index) conflicts with an applied entry [applied(\(log.applied))]")
   }

@@ -19,8 +19,10 @@ extension Replica {
     }
     switch message.kind {
     case .hup: hup(config.preVote ? .preElection : .election)
-    case .storageAppendResponse: handleStorageAppendResponse(message)
-    case .storageApplyResponse: handleStorageApplyResponse(message)
+    case .storageAppendResponse:
+      handleWritten(WriteAcknowledgement(message))
+      handleWrittenSnapshot(in: message)
+    case .storageApplyResponse: handleApplied(message.entries)
     case .vote, .preVote:
       // Rule T1: a promise still holds if another message has already brought this node into the candidate's term.
       if promiseTicks > 0 && refusesDuringLease(message) { return }
@@ -31,7 +33,11 @@ extension Replica {
     default: try stepByRole(message)
     }
     // Append nothing after a proposal, because its receipt is computed from the end of the log.
-    if message.kind == .propose { return }
+    if message.kind != .propose { submitHandovers() }
+  }
+
+  @inline(__always)
+  mutating func submitHandovers() {
     if !proposer.lost.isEmpty { handOverLostProposals() }
     if !direct.heldHandovers.isEmpty { submitHeldHandovers() }
   }
@@ -112,76 +118,14 @@ extension Replica {
           "\(name) [term: \(term)] ignored entry appends from a \(message.kind) message with lower term [term: \(message.term)]")
         if broken.contains(.olderWritesCountByIndex) { countAsWritten(through: message.index) }
       }
-      acknowledgeWrites(message)
+      acknowledgeInAnyTerm(WriteAcknowledgement(message))
+      handleWrittenSnapshot(in: message)
     default:
       note(
         .info,
         "\(name) [term: \(term)] ignored a \(message.kind) message with lower term from \(message.from.hexadecimalName) "
           + "[term: \(message.term)]")
       record(.ignored(message, .staleTerm(message.term, own: term, isAnswered: false)))
-    }
-  }
-
-  private mutating func handleStorageAppendResponse(_ message: Message) {
-    if message.index != 0 {
-      let position = EntryPosition(term: message.logTerm, index: message.index)
-      if broken.contains(.replacedEntriesCountAsWritten) {
-        countAsWritten(through: message.index)
-      } else if let problem = log.unstable.problem(toStable: position) {
-        note(.info, problem)
-      } else {
-        log.unstable.stable(to: position)
-      }
-    }
-    acknowledgeWrites(message)
-  }
-
-  /// Acknowledges the parts of a write that are valid in any term: the snapshot, the changes to self-approved entries and the node's start
-  /// count (incarnation).
-  private mutating func acknowledgeWrites(_ message: Message) {
-    slots.stable(to: message.slotSequence)
-    if fastPath && message.incarnation == proposer.incarnation { proposer.isIncarnationStable = true }
-    if let snapshot = message.snapshot {
-      log.unstable.stable(snapshotAt: snapshot.index)
-      log.applied(to: snapshot.index, sizeInBytes: 0)
-      withLeadership { $0.noteApplied(&$1) }
-    }
-  }
-
-  private mutating func handleStorageApplyResponse(_ message: Message) {
-    guard let last = message.entries.last else { return }
-    // With synchronous writes, only one batch is applied at a time, so no bytes are outstanding once that batch is done. Passing `.max`
-    // resets the count of bytes being applied to zero without recomputing the batch's size.
-    let isAll: Bool = !config.asyncStorageWrites && last.index == log.applying
-    log.applied(to: last.index, sizeInBytes: isAll ? .max : message.entries.sizeInBytes)
-    // The node may have been waiting to apply a configuration change (rule E6.3).
-    if config.commitsDirectly { commitDirectly() }
-    withLeadership { replica, leadership in
-      replica.noteApplied(&leadership)
-      leadership.reduceUncommittedSize(by: message.entries.payloadSizeInBytes)
-      // Resume deciding the fast-track indexes that were blocked by the uncommitted size limit or an unapplied configuration change (rule
-      // L4).
-      if replica.fastPath { replica.advanceFastTrack(&leadership) }
-    }
-  }
-
-  /// Called on the leader when the applied index advances. Leaves the joint configuration if `autoLeave` is set.
-  private mutating func noteApplied(_ leadership: inout Leadership) {
-    if tracker.config.autoLeave && log.applied >= leadership.pendingConfIndex { leaveJointAutomatically(&leadership) }
-    noteFastTrackState(&leadership)
-  }
-
-  private mutating func leaveJointAutomatically(_ leadership: inout Leadership) {
-    // On the fast track, a configuration change is rejected until the leader's no-op commits (rule R14.1). The leader tries again when the
-    // next entry is applied.
-    if fastPath && !leadership.fast.isNoopCommitted(log.committed) { return }
-    // Propose an entry with an empty payload. An empty payload never exceeds a size limit, and it decodes as a change that leaves the joint
-    // configuration. If a leadership transfer blocks the proposal, the leader tries again when the next entry is applied.
-    do throws(RaftError) {
-      try handleProposal([Entry(kind: .confChangeV2)], &leadership)
-      note(.info, "initiating automatic transition out of joint configuration \(tracker.config)")
-    } catch {
-      note(.debug, "not initiating automatic transition out of joint configuration \(tracker.config): \(error.etcdDescription)")
     }
   }
 }

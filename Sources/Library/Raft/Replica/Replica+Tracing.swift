@@ -50,7 +50,7 @@ extension Replica {
 
   /// Traces entries that the leader is about to append, except for configuration changes, which ``trace(changing:)`` covers.
   @inline(__always)
-  mutating func trace(replicating entries: [Entry]) {
+  mutating func trace(replicating entries: some Collection<Entry>) {
     guard traces(.etcd) else { return }
     for entry in entries where !entry.kind.isConfChange { emit(.replicate) }
   }

@@ -18,6 +18,7 @@ enum NotInNodeFingerprint {
     "raft.replica.isRecorded": listener,
     // The log and the self-approved entries.
     "raft.replica.log.storage": together, "raft.replica.log.unstable": together,
+    "raft.replica.log.lastWritten": "a cache of the storage",
     "raft.replica.log.applyingSizeMax": setting, "raft.replica.log.applyingSize": bytes, "raft.replica.log.applyingPaused": bytes,
     "raft.replica.slots.stableSequence": written, "raft.replica.slots.acceptedSequence": written,
     "raft.replica.slots.writes": settled, "raft.replica.slots.writeCountLast": room,
