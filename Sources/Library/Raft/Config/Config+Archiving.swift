@@ -50,6 +50,7 @@ extension Config: StateArchivable {
     visit(&usesTimedLeases)
     visit(&commitsDirectly)
     visit(&sharesCommitInElections)
+    visit(&confirmsReadsAlone)
   }
 
   private mutating func serializeLimits(through archive: inout some StateArchive) {

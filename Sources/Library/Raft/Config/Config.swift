@@ -125,6 +125,9 @@ public struct Config: Hashable, Sendable {
   /// With ``tune()``, it also keeps transfers, compactions and a full log from losing or reviving a proposal (rule E7). Nodes with different
   /// settings or older versions can be mixed. It has no effect without ``enableFastPath``. See <doc:DirectCommits>.
   public var commitsDirectly: Bool = false
+  /// Whether a leader that is the only voter answers its pending reads at the next tick. It is false only in recordings of release 0.5 and
+  /// earlier, whose leaders waited for a learner's response.
+  package var confirmsReadsAlone: Bool = true
   /// Whether the node is replaying a recording with redacted payloads. If so, the node cannot compute the digests of the original payloads.
   package var hasRedactedPayloads: Bool = false
   /// Fast track: the maximum number of this node's fast proposals in flight. Further proposals use the classic track (rule L6).

@@ -162,7 +162,7 @@ extension Replica {
       leadership.heartbeatElapsed = 0
       broadcastHeartbeat(leadership)
     }
-    if !leadership.readOnly.pending.isEmpty { confirmReadsAlone(&leadership) }
+    if config.confirmsReadsAlone && !leadership.readOnly.pending.isEmpty { confirmReadsAlone(&leadership) }
     if guardsProposalEndings { ageVotes(&leadership) }
     if fastPath { tickUndecided(&leadership) }
   }
