@@ -100,6 +100,35 @@ import Testing
     #expect(cluster.violations.isEmpty)
   }
 
+  @Test("An observer that arrives while entries are being applied sees no gap in them") func duringApply() throws {
+    var config = Config(id: 1)
+    config.asyncStorageWrites = true
+    let snapshot = Snapshot(confState: ConfState(voters: [1]), index: 1, term: 1)
+    var node = try RawNode(config: config, storage: MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 1)))
+    var inputs: [NodeInput] = []
+    // Takes an input and completes the writes that follow. The state machine never answers.
+    func take(_ input: NodeInput) throws {
+      inputs.append(input)
+      for write in node.take(input)?.messages ?? [] where write.kind == .storageAppend {
+        try node.storage.write(write.storageWrite)
+        for response in write.responses { try take(.step(response)) }
+      }
+      if node.hasReady() { try take(.ready) }
+    }
+    try take(.campaign)
+    let start = node
+    try #require(start.replica.log.applying == start.replica.log.applied + 1)
+    inputs = []
+    try take(.propose([[1]]))
+    var settings = ClusterSettings(nodeCount: 1)
+    settings.isRecorded = true
+    var run = Run(settings: settings)
+    run.follow(RecordedStep(node: 1, time: 1, event: .begins(RecordedNode(start), .first)))
+    run.follow(RecordedStep(node: 1, time: 2, event: .takes(inputs)))
+    #expect(run.cluster.node(1)?.application.appliedIndex == 3)
+    #expect(run.cluster.violations.isEmpty)
+  }
+
   @Test("The observer does not keep the data of a large snapshot", arguments: [RecorderOptions.Payloads.kept, .hashed])
   func largeSnapshot(payloads: RecorderOptions.Payloads) throws {
     var node = try leader(snapshotByteCount: (1 << 20) + 1)

@@ -72,7 +72,7 @@ package struct LiveHistory: Sendable {
     let nodes: [NodeID] = Set(members).filter { (1...ClusterSettings.nodeIDMax).contains($0) }.sorted()
     var next: Run = Run(settings: cluster.settings.showing(nodes))
     for node in cluster.nodes {
-      for event in node.openingEvents { next.follow(RecordedStep(node: node.id, time: cluster.time, event: event)) }
+      if let event = node.openingEvent { next.follow(RecordedStep(node: node.id, time: cluster.time, event: event)) }
     }
     for step in linkFaults { next.follow(step) }
     (successor, successorByteCount) = (next, 0)
@@ -80,21 +80,12 @@ package struct LiveHistory: Sendable {
 }
 
 extension SimulatedNode {
-  /// The events that recreate this node's current state in a new run. Empty if the state is unknown.
-  fileprivate var openingEvents: [RecordedStep.Event] {
-    guard var node: RawNode<MemoryStorage> = raft?.raw else { return [] }
+  /// The event that recreates this node's current state in a new run, or nil if the state is unknown.
+  fileprivate var openingEvent: RecordedStep.Event? {
+    guard var node: RawNode<MemoryStorage> = raft?.raw else { return nil }
     // Apply the pending writes to the node's storage now, because the new run won't see the `Ready`s that started them.
-    var applied: LogIndex = application.appliedIndex
-    for write in waitingWrites {
-      try? node.storage.write(write.storageWrite)
-      applied = max(applied, write.snapshot?.index ?? 0)
-    }
-    guard applied != node.replica.log.applied else { return [.begins(RecordedNode(node), .first)] }
-    // The application's applied index is ahead of the Raft node's, so two events are needed. The first event sets the application's
-    // applied index, and the second restores the Raft node's actual state.
-    var ahead: RawNode<MemoryStorage> = node
-    ahead.replica.log.applied = applied
-    return [.begins(RecordedNode(ahead), .first), .begins(RecordedNode(node), .continues)]
+    for write in waitingWrites { try? node.storage.write(write.storageWrite) }
+    return .begins(RecordedNode(node), .first)
   }
 }
 

@@ -99,7 +99,7 @@ extension SimulatedNode {
     if continuesRecording { return }
     startCount += 1
     (waitingWrites, waitingApplies) = ([], [])
-    application = Application(unknownAt: node.replica.log.applied)
+    application = Application(unknownAt: node.replica.log.lastHandedOut)
     confState = node.replica.tracker.confState
     observed = ObservedState()
     observed.commit = node.replica.log.committed
