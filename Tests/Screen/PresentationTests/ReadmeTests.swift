@@ -126,7 +126,7 @@ import UserFiles
 
   private var table: String {
     var lines = ["", "| keys | what they do |", "| --- | --- |"]
-    for group in KeyBinding.Group.allCases {
+    for group in KeyBinding.Group.allCases where group != .overlays {
       lines.append("| **\(group.rawValue)** | |")
       for binding in KeyBinding.table where binding.group == group {
         lines.append("| `\(binding.keyText.replacing("|", with: "\\|"))` | \(binding.help)\(binding.placeText) |")
