@@ -1,13 +1,26 @@
 import Foundation
-import RaftLessons
 import RaftSession
 import RaftSimulation
 import TestSupport
 import Testing
 
+@testable import RaftLessons
+
 @Suite("The built-in course") struct CourseTests {
   private func play(_ name: String) throws -> LessonPlayback {
     try LessonPlayback(try #require(BuiltInLesson.named(name)).lesson(), file: name)
+  }
+
+  /// Gives an input of release 0.4, whose lessons named some values after colours, today's names.
+  private func renamed(_ input: Input, in lesson: String) -> Input {
+    let pets = ["colour": "pet", "red": "cat", "green": "dog", "blue": "fox", "white": "owl"]
+    let letters = lesson == "partitions-and-stale-leaders" ? ["red": "y", "blue": "z"] : ["red": "u", "green": "v", "blue": "w"]
+    switch input {
+    case .propose(let node, let value): return .propose(node: node, value: letters[value] ?? value)
+    case .put(let node, let key, let value): return .put(node: node, key: pets[key] ?? key, value: pets[value] ?? value)
+    case .read(let node, let key): return .read(node: node, key: pets[key] ?? key)
+    default: return input
+    }
   }
 
   /// Work that the web page has saved refers to a lesson's events by number, so a lesson may be cut differently but must keep its events.
@@ -20,11 +33,28 @@ import Testing
       let earlier = try ShareToken.open(fields[1]).run
       if playback.exercisePages.isEmpty {
         #expect(earlier.settings == playback.run.settings, "\(fields[0])")
-        #expect(earlier.branches[0].inputs == playback.run.branches[0].inputs, "\(fields[0])")
+        let inputs = earlier.branches[0].inputs.map { renamed($0, in: fields[0]) }
+        #expect(inputs == playback.run.branches[0].inputs, "\(fields[0])")
       } else {
         #expect(playback.grade(earlier, pages: [1]).result == .solved, "\(fields[0])")
       }
       for page in fields.dropFirst(2) { #expect(throws: Never.self) { try playback.stop(named: page) } }
+    }
+  }
+
+  @Test("Every page has a show line that chooses its pictures") func explicitPictures() throws {
+    for builtIn in BuiltInLesson.course {
+      for page in try builtIn.lesson().pages {
+        var scene = LessonScene()
+        for item in page.items {
+          switch item {
+          case .cue(let cue):
+            if case .scene(let shown) = cue.target { scene = shown }
+          case .paragraph, .question, .task: #expect(scene.choosesPictures, "\(builtIn.name): \(page.title)")
+          case .step: break
+          }
+        }
+      }
     }
   }
 

@@ -50,6 +50,9 @@ struct LessonScene: Hashable, Sendable {
     return scene
   }
 
+  /// Whether the scene names the cluster, the logs or the stores, so that its pictures are not guessed from the page's words.
+  var choosesPictures: Bool { !pictures.isDisjoint(with: [.cluster, .logs, .stores]) }
+
   /// The lower pane to show when the reader brings back all the panes.
   var pane: LessonPaneChoice {
     if pictures.contains(.votes) { return .votes }
@@ -64,7 +67,7 @@ struct LessonScene: Hashable, Sendable {
     for query in stop.queries { topics.add(query) }
     var details = details
     if stop.paragraphs.flatMap({ $0.spans }).contains(where: { $0.claim != nil && $0.text == "follower" }) { details.insert(.roles) }
-    if !pictures.isDisjoint(with: [.cluster, .logs, .stores]) {
+    if choosesPictures {
       return LessonScene(pictures: pictures, details: details.union(topics.details))
     }
     topics.addWords(of: stop)
