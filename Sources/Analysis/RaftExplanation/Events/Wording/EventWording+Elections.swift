@@ -159,6 +159,48 @@ extension EventWording {
     let text: String = "no candidate can win term \(split.term): \(shares.joined(separator: isJoint ? "; " : ", "))\(needed)"
     return line(nil, text, .election, isJoint ? .jointQuorums : .oneVote)
   }
+
+  func campaignStarted(_ node: NodeID, _ term: Term, _ preVote: Bool, _ last: EntryPosition) -> Line {
+    let text: String = "\(preVote ? "starts a pre-vote" : "campaigns") for term \(term); its \(explainer.log) \(logEnd(last))"
+    return line(node, text, .election, preVote ? .preVote : facts.hasTick ? .electionTimeout : nil).about(preVote ? nil : .campaign)
+      .because(causeOfElection(nodeName(node)))
+  }
+
+  func quorumLost(_ node: NodeID, _ count: QuorumCount) -> Line {
+    let heard: String = count.words(joinedBy: ", ") { half, voter in
+      count.outgoing == nil
+        ? "only \(half.agreeing.count) of \(half.voters.count) voters"
+        : "\(half.agreeing.count) of the \(half.voters.count) \(voter)s (\(half.needed) needed)"
+    }
+    return line(node, "loses its quorum: it has heard from \(heard)", .fault, .checkQuorum)
+      .comparing(count.comparisons)
+  }
+
+  func transferStarted(_ node: NodeID, _ to: NodeID) -> Line {
+    line(node, "starts transferring leadership to \(nodeName(to))", .election, .leadershipTransfer)
+      .because("The transfer is abandoned if it takes longer than an election timeout.")
+  }
+
+  func transferRefused(_ node: NodeID, _ to: NodeID, _ reason: TransferRefusal) -> Line {
+    if let rejection = reason.rejection(of: to) { return rejected(node, rejection) }
+    return reason == .noLeader
+      ? line(node, "drops the transfer request: it does not know of a leader", .refused, .throughLeader)
+      : line(node, "is already the leader, so there is nothing to transfer", .refused)
+  }
+
+  func leaseGivenUp(_ node: NodeID, _ leader: NodeID, _ ticks: Int) -> Line {
+    line(node, "forgets that \(nodeName(leader)) is the leader and may now vote for another node", .election, .leaderLease)
+      .because("It gives up \(nodeName(leader))'s lease, which had \(counted(ticks, "tick")) left.")
+  }
+
+  func transferGivenUp(_ node: NodeID, _ successor: NodeID, _ ticks: Int) -> Line {
+    abandons(node, successor, ", which did not take over within \(counted(ticks, "tick"))")
+      .because("A leader appends no proposals during a transfer, so it waits at most one election timeout.")
+  }
+
+  func abandons(_ node: NodeID, _ successor: NodeID, _ clause: String) -> Line {
+    line(node, "abandons the transfer to \(nodeName(successor))\(clause)", .refused, .leadershipTransfer)
+  }
 }
 
 extension NodeStateSummary {

@@ -257,4 +257,67 @@ extension EventWording {
       .inGeneral("\(principle) The recovered entry gets the new leader's term.")
       .comparing([comparison(supporters.count, majority)])
   }
+
+  func slotReplaced(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ leader: NodeID) -> Line {
+    let winner: String = leader == node ? "it has chosen" : "\(nodeName(leader)), \(leaderTitle), has chosen"
+    let text: String = "discards its self-approved \(explainer.quoted(content)) at index \(index): \(winner) another value for that index"
+    return line(node, text, .selfApproved, .r7)
+  }
+
+  func demoted(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ term: Term) -> Line {
+    let text: String =
+      "truncates \(explainer.quoted(content)) (term \(term)) from its log after a conflict, but keeps a self-approved copy at index \(index)"
+    return line(node, text, .selfApproved, .r7)
+      .because("A fast commit may have relied on this copy, so \(nodeName(node)) keeps it to report to the next candidate.")
+  }
+
+  func fastVoteSent(_ node: NodeID, _ leader: NodeID, _ first: LogIndex, _ last: LogIndex) -> Line {
+    let verb: String = claims.details.contains(.voteNotSent(node: node)) ? "prepares to send" : "sends"
+    guard isVoter else {
+      return line(node, "reports what it has at \(indexRange(first, last)) to \(nodeName(leader))", .selfApproved).because(
+        nonVoting(node))
+    }
+    let text: String = leader == node ? "votes" : "\(verb) its \(first < last ? "votes" : "vote")"
+    let receiver: String = leader == node ? "" : " to \(nodeName(leader))"
+    return line(node, "\(text) for \(indexRange(first, last))\(receiver)", .selfApproved, .r2)
+  }
+
+  func fastVoteIgnored(_ node: NodeID, _ voter: NodeID, _ index: LogIndex, _ reason: FastVoteRefusal) -> Line {
+    let cause: String =
+      switch reason {
+      case .notVoter: "the sender is not a voter"
+      case .repeated: "the first one is already counted"
+      case .outOfRange: claims.details.isEmpty ? "that index is too far ahead of its log" : "that index is already committed"
+      }
+    let vote: String = reason == .repeated ? "repeated vote" : "vote"
+    return line(node, "ignores \(whose(voter, at: node)) \(vote) at index \(index): \(cause)", .refused)
+  }
+
+  func recoveryEndedWithoutMajority(_ node: NodeID, _ index: LogIndex) -> Line {
+    line(node, "ends recovery at index \(index): no value has a majority of the reports, so it appends its no-op", .recovery, .e5)
+      .inGeneral(
+        "A majority of the nodes that elected \(nodeName(node)) would have reported any value that was committed at index \(index).")
+  }
+
+  func recoveryEnded(_ node: NodeID, _ index: LogIndex) -> Line {
+    let cause: String =
+      explainer.isOff(.recoveryStopsWithoutMajority)
+      ? ", where its no-op will go" : ": no node reported a value for that index, so it appends its no-op there"
+    return line(node, "ends recovery at index \(index)\(cause)", .recovery, .r10)
+      .inGeneral("The nodes that elected \(nodeName(node)) would have reported any value that was committed at index \(index).")
+  }
+
+  func fastTrackOpened(_ node: NodeID, _ commit: LogIndex, _ barrier: LogIndex) -> Line {
+    let noop: String = barrier == 0 ? "its no-op" : "the no-op at index \(barrier), which follows the membership change,"
+    let isSafe: Bool = !settings.mutants.contains(where: Assumptions(.r3, .r14).areBroken)
+    let text: String = "opens the fast track\(isSafe ? ": \(noop) is committed" : " (commit index \(commit))")"
+    return line(node, text, .leaderApproved, barrier == 0 || !isSafe ? .r3 : .r14)
+  }
+
+  func fastTrackClosed(_ node: NodeID, _ reason: FastTrackClosedReason) -> Line {
+    line(node, "closes the fast track: \(reason.phrase)", .refused, reason.rule)
+      .because(
+        "Until the fast track reopens, fast votes cannot commit anything, so \(nodeName(node)) chooses each value without waiting for votes."
+      )
+  }
 }

@@ -127,4 +127,16 @@ extension EventWording {
       return line(node, "ignores the rejection: \(cause)", .refused, .flowControl)
     }
   }
+
+  func messageIgnored(_ node: NodeID, _ kind: MessageKind, _ from: NodeID, _ reason: String) -> Line {
+    let isFastPathOff: Bool = [IgnoreCause.fastPathOff, .senderHasFastPathOff].contains { $0.reason == reason }
+    let isStale: Bool = !isFastPathOff && reason != message.map { IgnoreCause.notLeader($0.term).reason }
+    return line(node, "ignores \(kind) from \(nodeName(from)): \(reason)", .refused, isFastPathOff ? .r17 : isStale ? .terms : nil)
+  }
+
+  func forwarded(_ node: NodeID, _ leader: NodeID, _ request: LeaderRequest) -> Line {
+    if request == .read { return line(node, "asks its leader, \(nodeName(leader)), for a read index", .read, .throughLeader) }
+    let what: String = request == .proposal ? "proposal" : "transfer request"
+    return line(node, "forwards the \(what) to its leader, \(nodeName(leader))", .neutral, .throughLeader)
+  }
 }

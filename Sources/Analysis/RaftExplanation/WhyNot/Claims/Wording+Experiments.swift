@@ -25,4 +25,36 @@ extension Wording {
       return "\(value) can still be lost from index \(entry.index): \(election). To see that, run \(list(commands.map { "`\($0)`" }))"
     }
   }
+
+  func wouldRespond(_ node: NodeID, _ verdict: Verdict, _ overtaking: MessageNumber?) -> Phrase {
+    (
+      node,
+      Self.response(verdict, of: node)
+        + (overtaking == nil ? "" : " if the vote request arrived before the messages now in flight")
+    )
+  }
+
+  func wouldCommit(_ entry: Entry, _ commits: Bool) -> Phrase {
+    (
+      nil,
+      "if the cluster then keeps running, \(valuesAt([entry])) would \(commits ? "still commit" : "lose that index to another entry")"
+    )
+  }
+
+  static func response(_ verdict: Verdict, of node: NodeID) -> String {
+    switch verdict {
+    case .grants(let candidate, let term, let isPreVote):
+      "would grant \(nodeName(candidate)) its \(isPreVote ? "pre-vote" : "vote") for term \(term)"
+    case .refuses(_, _, .leaseNotExpired, _, _): "would ignore the request, because the leader's lease has not expired"
+    case .refuses(let candidate, _, let reason, let candidateLast, let ownLast):
+      "would refuse, because \(reason.phrase(voter: node, candidate: candidate, candidateLast, ownLast))"
+    case .rejectsAppend(_, let previous):
+      "would reject an append that starts after index \(previous), because it has no matching entry there"
+    case .follows(let leader, let term): "would hear from \(nodeName(leader)), the leader of term \(term), and give up its campaign"
+    case .refusesProposal(_, .gateClosed(_, let term)): "cannot cast a fast vote, because it has no entry from term \(term) yet"
+    case .refusesProposal(let index, .covered): "would not vote, because it would already have the leader's entry at index \(index)"
+    case .keepsSlot(let index): "would not vote for a new proposal at index \(index), because it would already have another value there"
+    case .refusesProposal(_, .beyondWindow(let last)): "would not vote, because it accepts proposals only up to index \(last)"
+    }
+  }
 }

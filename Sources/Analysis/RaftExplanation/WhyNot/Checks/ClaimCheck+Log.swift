@@ -1,0 +1,48 @@
+import Raft
+import RaftSession
+import RaftSimulation
+
+extension ClaimCheck {
+  func unaware(_ leader: NodeID, _ first: LogIndex, _ last: LogIndex) -> Bool {
+    first <= last && last <= cluster.commits.lastIndex
+      && cluster.running(leader).map { $0.role == .leader && $0.knownCommit < first } == true
+  }
+
+  func unknownToRunningNodes(_ index: LogIndex) -> Bool {
+    cluster.commits[index] != nil
+      && !cluster.nodes.contains { $0.isUnknown || $0.isAlive && max($0.knownCommit, $0.application.appliedIndex) >= index }
+  }
+
+  func olderTerm(_ leader: NodeID, _ index: LogIndex, _ term: Term, _ own: LogIndex) -> Bool {
+    guard let replica = cluster.replica(of: leader), replica.role == .leader else { return false }
+    return replica.log.entry(at: index)?.term == term && term < replica.term && own > max(index, replica.log.committed)
+      && replica.log.entry(at: own)?.term == replica.term
+  }
+
+  func nothingProposed(_ leader: NodeID, _ index: LogIndex) -> Bool {
+    Claim.nothingAt(leader: leader, index: index).holds(in: cluster) && cluster.requests.last.map(cluster.isAlive) != false
+      && cluster.pendingProposals.allSatisfy { $0.place == .leaderLog }
+      && !cluster.network.messages.contains { $0.message.carries(index: index) }
+  }
+
+  func appendLost(_ id: NodeID, _ leader: NodeID, _ index: LogIndex) -> Bool {
+    // In the replicate state, the leader has already sent every entry between `match` and `next`.
+    guard let progress = cluster.progress(of: id, at: leader), let node = cluster.node(id), id != leader else { return false }
+    return progress.state == .replicate && progress.match < index && index < progress.next && node.lastLogIndex < index
+      && !cluster.network.messages.contains {
+        $0.link == Link(from: leader, to: id) && Quorum.acknowledgements(index: index).concerns($0.message)
+      }
+  }
+
+  func proposalLost(_ request: Request) -> Bool {
+    cluster.requests.last == request && !cluster.isAlive(request)
+      && !cluster.nodes.contains {
+        cluster.conflictingEntries(of: $0, with: cluster.actingLeader).map(EntryValue.init).contains(request.value)
+      }
+  }
+
+  func proposalStranded(_ request: Request, _ id: NodeID, _ index: LogIndex) -> Bool {
+    let entries: [Entry] = cluster.node(id).map { cluster.conflictingEntries(of: $0, with: cluster.actingLeader) } ?? []
+    return !cluster.isAlive(request) && entries.contains { $0.index == index && EntryValue($0) == request.value }
+  }
+}

@@ -1,0 +1,31 @@
+import Raft
+import RaftSimulation
+
+extension ClaimCheck {
+  func wouldWin(_ candidates: [NodeID], _ winner: NodeID?) -> Bool {
+    let forecast: Forecast = Forecast(cluster)
+    return forecast.isComplete && forecast.winner(among: candidates) == winner
+  }
+
+  func enough(_ goal: Goal, _ opening: [Input], _ way: WhyNot.Solution) -> Bool {
+    var end: Cluster = cluster.applying(opening)
+    return way.steps.allSatisfy { end.complete($0) } && goal.isReached(in: end) && goal.outcome(from: cluster, to: end) == way.result
+  }
+
+  func notEnough(_ goal: Goal, _ opening: [Input]) -> Bool {
+    var end: Cluster = cluster.applying(opening)
+    end.deliverEverything()
+    return !goal.isReached(in: end)
+  }
+
+  func wait(_ goal: Goal, _ wait: WhyNot.Wait) -> Bool {
+    var end: Cluster = cluster
+    end.run(ticks: wait.ticks)
+    return goal.outcome(from: cluster, to: end) == wait.result
+  }
+
+  func cause(_ goal: Goal, _ faults: [Fault], _ isOnlyDelayed: Bool, _ proposer: NodeID?) -> Bool {
+    let search = CauseSearch(goal, in: cluster)
+    return search.helpsToRemove(faults) && isOnlyDelayed == (search.usualTicks != nil) && proposer == cluster.latestProposingFollower
+  }
+}
