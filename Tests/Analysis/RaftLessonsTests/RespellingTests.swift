@@ -169,7 +169,7 @@ private struct Respeller {
       let text = "#\(word)\nteaches \(word)\npage \(word)\n|\(word){\(word)|index \(word)}\(word)\n? voters:\(word)\n-\(word)\n+\(word)\n|x"
       let lesson = try Lesson.parse(text, file: "l")
       guard case .paragraph(let paragraph) = lesson.pages[0].items[0], case .question(let question) = lesson.pages[0].items[1],
-        case .index(let asked)? = paragraph.spans.compactMap(\.claim).first
+        case .cluster(.index(let asked))? = paragraph.spans.compactMap(\.claim).first
       else { throw CommandFailure(.expectation, "seed \(seed) lost a line") }
       let texts = [lesson.title, lesson.teaches, lesson.pages[0].title, asked, question.text] + paragraph.spans.map(\.text)
       #expect(

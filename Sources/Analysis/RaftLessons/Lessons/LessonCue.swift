@@ -57,7 +57,7 @@ public struct LessonCue: Hashable, Sendable {
       return [.cell(id, index)]
     case .entry(nil, let index):
       var holders: [Highlight] = []
-      for id in run.nodeIDs where try run.answer(.held(.id(id), index)) != "nothing" { holders.append(.cell(id, index)) }
+      for id in run.nodeIDs where try run.answer(.cluster(.held(.id(id), index))) != "nothing" { holders.append(.cell(id, index)) }
       guard !holders.isEmpty else { throw CommandFailure(.impossible, "no node has an entry at index \(index)") }
       return holders
     case .messages(let pattern):

@@ -199,9 +199,10 @@ extension LessonParser {
     let query: LessonQuery = try LessonQuery.parse(String(String.UnicodeScalarView(text)), warnings: &warnings)
     guard warnings.isEmpty else { return query }
     switch query {
-    case .holders(_, let value), .index(let value), .votes(_, let value?), .reports(_, let value):
+    case .cluster(.holders(_, let value)), .cluster(.index(let value)), .cluster(.votes(_, let value?)), .reports(_, let value):
       commands.checkValues(of: .committed(CommitExpectation(index: nil, tag: value)), line: lineNumber)
-    case .value(let node, let key), .read(let node, let key): commands.checkValues(of: .value(node, key: key, value: nil), line: lineNumber)
+    case .cluster(.value(let node, let key)), .cluster(.read(let node, let key)):
+      commands.checkValues(of: .value(node, key: key, value: nil), line: lineNumber)
     default: break
     }
     return query

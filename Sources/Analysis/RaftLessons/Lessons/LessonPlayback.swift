@@ -127,7 +127,7 @@ extension LessonPlayback {
     }
     if question.isAnsweredByNode { question.options = run.nodeIDs.map { LessonQuestion.Option(text: nodeName($0), isRight: false) } }
     pending = question
-    if case .log? = question.query {
+    if case .cluster(.log)? = question.query {
       for (position, option) in question.options.enumerated() { question.options[position].text = PrintedForms.blocks(typed: option.text) }
     }
     stop.question = question
@@ -203,7 +203,7 @@ extension LessonPlayback {
   private func agrees(_ text: String, with answer: String, to query: LessonQuery) -> Bool {
     if LessonClaim.agrees(text, with: answer) { return true }
     // Also accept a log that the lesson writes in the screen's notation, such as `[x t1]`.
-    guard case .log(let node) = query, case .holds = run.check(.log(node, text)) else { return false }
+    guard case .cluster(.log(let node)) = query, case .holds = run.check(.log(node, text)) else { return false }
     return true
   }
 

@@ -40,11 +40,11 @@ enum LessonReadout: String, Hashable, Sendable, CaseIterable {
     switch query {
     case .reports: self = .reports
     case .grants: self = .ballots
-    case .commitIndexes: self = .commits
-    case .delays, .delaysAt: self = .delays
+    case .cluster(.commitIndexes): self = .commits
+    case .cluster(.delays), .cluster(.delaysAt): self = .delays
     case .members: self = .members
     case .quorum(_, voters: nil): self = .quorums
-    case .broken: self = .checks
+    case .cluster(.broken): self = .checks
     default: return nil
     }
   }

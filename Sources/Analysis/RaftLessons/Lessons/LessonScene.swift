@@ -90,16 +90,24 @@ struct LessonScene: Hashable, Sendable {
 
   private mutating func add(_ query: LessonQuery) {
     switch query {
+    case .cluster(let query): add(query)
+    case .reports, .recovered: pictures.insert(.logs)
+    case .quorum, .voters, .members, .grants, .majority: break
+    }
+  }
+
+  private mutating func add(_ query: ClusterQuery) {
+    switch query {
     case .term: details.insert(.terms)
     case .timer: details.insert(.timers)
     case .nextIndex, .matchIndex:
       details.insert(.progress)
       pictures.insert(.logs)
     case .value, .read: pictures.insert(.stores)
-    case .log, .slot, .held, .holders, .committed, .track, .aware, .index, .commit, .applied, .commitIndexes, .compacted, .delays, .votes,
-      .delaysAt, .reports, .recovered:
+    case .log, .slot, .held, .holders, .committed, .track, .aware, .index, .knownCommit, .classicCommit, .applied, .commitIndexes,
+      .compacted, .delays, .votes, .delaysAt:
       pictures.insert(.logs)
-    case .leader, .role, .state, .messages, .quorum, .voters, .members, .grants, .majority, .fastTrack, .broken: break
+    case .leader, .role, .state, .messages, .fastTrack, .broken: break
     }
   }
 

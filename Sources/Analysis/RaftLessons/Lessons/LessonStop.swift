@@ -56,7 +56,7 @@ extension LessonStop {
   /// The words of the prose, in lower case.
   var words: Set<String> { Set(prose.lowercased().split(whereSeparator: { !$0.isLetter }).map { String($0) }) }
 
-  var citesRead: Bool { queries.contains { if case .read = $0 { true } else { false } } }
+  var citesRead: Bool { queries.contains { if case .cluster(.read) = $0 { true } else { false } } }
 
   var pointsAtEntries: Bool { highlights.contains { if case .cell = $0 { true } else { false } } }
 }

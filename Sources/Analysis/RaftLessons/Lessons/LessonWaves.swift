@@ -46,7 +46,7 @@ struct LessonWaves: Sendable {
     if stop.exercise != nil || stop.pictures.contains(.messages) { return inFlight }
     var named: Set<MessageNumber> = []
     for case .message(let number) in stop.highlights { named.insert(number) }
-    for case .messages(let pattern) in stop.queries {
+    for case .cluster(.messages(let pattern)) in stop.queries {
       let matches = (try? run.messages(matching: pattern)) ?? []
       named.formUnion(matches.map { $0.number })
     }

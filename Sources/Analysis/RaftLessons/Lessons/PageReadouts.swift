@@ -58,7 +58,7 @@ public struct PageReadouts: Hashable, Sendable {
     case .members: return Self.members(run.membership)
     case .quorums: return Self.quorums(run.membership, isFast: run.settings.fastPath)
     case .snapshots: return Self.snapshots(in: cluster)
-    case .checks: return "Failed safety checks: " + ((try? run.answer(.broken)) ?? "")
+    case .checks: return "Failed safety checks: " + ((try? run.answer(.cluster(.broken))) ?? "")
     case .rules: return Self.list("Broken on purpose: ", run.settings.mutants.map { $0.title })
     case .forecast: return nil
     case .client: return request(in: run)?.clientAction.map { "A client " + $0 }
@@ -77,11 +77,11 @@ public struct PageReadouts: Hashable, Sendable {
       let current = run.cluster.network.messages.filter { $0.request == request }.map { $0.delay }.max()
       return current.map { "Message delays so far: \($0 - 1)" }
     }
-    for case .delaysAt(let selector) in queries {
+    for case .cluster(.delaysAt(let selector)) in queries {
       guard let node = try? run.node(selector).id else { continue }
       return commit.delays(at: node).map { "Known to \(nodeName(node)) after \(Self.count($0, "message delay"))" }
     }
-    let isEverywhere = queries.contains(.delays(isEverywhere: true))
+    let isEverywhere = queries.contains(.cluster(.delays(isEverywhere: true)))
     let outcome = isEverywhere ? "Known to all" : "Committed"
     return run.delays(of: commit, isEverywhere: isEverywhere).map { "\(outcome) after \(Self.count($0, "message delay"))" }
   }
@@ -99,7 +99,7 @@ public struct PageReadouts: Hashable, Sendable {
   /// The commit indexes of the node that the page cites, or else of the leader.
   private func commitIndexes(in run: Run) -> String? {
     var selector = NodeSelector.leader
-    for case .commitIndexes(let cited) in queries { selector = cited }
+    for case .cluster(.commitIndexes(let cited)) in queries { selector = cited }
     guard let node = try? run.node(selector), let log = node.raft?.replica.log else { return nil }
     guard run.settings.fastPath else { return "\(nodeName(node.id))'s commit index: \(log.committed)" }
     return "\(nodeName(node.id))'s commit indexes: fast \(log.knownCommit), classic \(log.committed)"

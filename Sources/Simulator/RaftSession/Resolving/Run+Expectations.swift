@@ -22,50 +22,42 @@ extension Run {
     case .messages(let count, let pattern):
       let found = try messages(matching: pattern).count
       return .when(found == count, "\(counted(found, "such message is", "such messages are")) in flight")
-    case .fastTrack(let isOpen): return checkFastTrack(isOpen)
+    case .fastTrack(let isOpen): return try checkFastTrack(isOpen)
     case .violation(let name): return checkViolation(name)
-    case .role(let selector, let role): return try checkRole(selector, role)
-    case .term(let selector, let term): return try checkTerm(selector, term)
+    case .role(let selector, let role):
+      let name = nodeName(try known(selector))
+      guard let found = try value(of: .role(selector)) else { throw impossible("\(name) is down") }
+      return .when(found == role.word, "\(name) is a \(found)")
+    case .term(let selector, let term): return try compare(.term(selector), with: "\(term)") { "its term is \($0)" }
     case .alive(let selector, let isAlive):
-      let node = try node(selector)
-      return .when(node.isAlive == isAlive, "\(nodeName(node.id)) is \(node.isAlive ? "up" : "down")")
+      let name = nodeName(try known(selector))
+      return try compare(.state(selector), with: isAlive ? "up" : "down") { "\(name) is \($0)" }
     case .members(let selector, let voters): return try checkMembers(selector, voters)
-    case .commit(let selector, let index): return try checkCommit(selector, index)
-    case .progress(let selector, let index): return try checkProgress(try node(selector).id, index)
+    case .commit(let selector, let index): return try compare(.classicCommit(selector), with: "\(index)") { "its commit index is \($0)" }
+    case .progress(let selector, let index):
+      return try compare(.matchIndex(selector), with: "\(index)") { "\(nodeName(cluster.leader ?? noNode)) has match index \($0) for it" }
     case .unanswered(let selector, let key): return try checkUnanswered(selector, key)
-    case .slot(let selector, let index, let tag): return checkSlot(try node(selector), index, tag)
+    case .slot(let selector, let index, let tag): return checkSlot(try value(of: .slot(selector, index)), index, tag)
     case .log(let selector, let text):
       let node: SimulatedNode = try node(selector)
       return .when(PrintedForms.log(text, is: node, in: cluster), PrintedForms.describeLog(of: node, in: cluster, like: text))
-    case .applied(let selector, let index):
-      let found = try node(selector).application.appliedIndex
-      return .when(found == index, "its applied index is \(found)")
-    case .value(let selector, let key, let value):
-      return checkFound(try node(selector).application.value(of: key), value, "it stores")
-    case .read(let selector, let key, let value): return try checkRead(selector, key, value)
+    case .applied(let selector, let index): return try compare(.applied(selector), with: "\(index)") { "its applied index is \($0)" }
+    case .value(let selector, let key, let expected): return checkFound(try value(of: .value(selector, key)), expected, "it stores")
+    case .read(let selector, let key, let expected): return try checkRead(selector, key, expected)
     }
   }
 
-  private func checkRole(_ selector: NodeSelector, _ role: Role) throws(CommandFailure) -> ExpectationOutcome {
-    let node = try node(selector)
-    guard let present = node.raft?.replica.role else { throw CommandFailure(.impossible, "\(nodeName(node.id)) is down") }
-    return .when(present == role, "\(nodeName(node.id)) is a \(present.word)")
-  }
-
-  private func checkTerm(_ selector: NodeSelector, _ term: Term) throws(CommandFailure) -> ExpectationOutcome {
-    let found = try node(selector).currentTerm
-    return .when(found == term, "its term is \(found)")
+  /// Checks the answer to a query that always has one. `seen` puts the answer into words.
+  private func compare(_ query: ClusterQuery, with expected: String, seen: (String) -> String) throws(CommandFailure) -> ExpectationOutcome
+  {
+    let found = try value(of: query) ?? ""
+    return .when(found == expected, seen(found))
   }
 
   private func checkMembers(_ selector: NodeSelector, _ voters: [NodeID]) throws(CommandFailure) -> ExpectationOutcome {
     let node = try node(selector)
     let found = (node.raft?.replica.tracker.config.confState ?? node.confState).voters
     return .when(found == voters, "its voters are \(nodeNames(found))")
-  }
-
-  private func checkCommit(_ selector: NodeSelector, _ index: LogIndex) throws(CommandFailure) -> ExpectationOutcome {
-    let found = try node(selector).classicCommit
-    return .when(found == index, "its commit index is \(found)")
   }
 
   private func checkUnanswered(_ selector: NodeSelector, _ key: String) throws(CommandFailure) -> ExpectationOutcome {
@@ -77,19 +69,13 @@ extension Run {
 
 extension Run {
   private func checkLeader(_ selector: NodeSelector?) throws(CommandFailure) -> ExpectationOutcome {
-    let seen = cluster.leader.map { "\(nodeName($0)) leads" } ?? "there is no leader"
-    guard let selector else { return .when(cluster.leader == nil, seen) }
-    return .when(cluster.leader == (try known(selector)), seen)
+    let found = try value(of: .leader)
+    let seen = found.map { "\($0) leads" } ?? "there is no leader"
+    guard let selector else { return .when(found == nil, seen) }
+    return .when(found == nodeName(try known(selector)), seen)
   }
 
-  private func checkProgress(_ id: NodeID, _ index: LogIndex) throws(CommandFailure) -> ExpectationOutcome {
-    guard let leader = cluster.leader, let replica = cluster.running(leader)?.replica else { throw impossible("there is no leader") }
-    guard let found = replica.tracker.progress[id]?.match else { throw impossible("\(nodeName(id)) is not a member") }
-    return .when(found == index, "\(nodeName(leader)) has match index \(found) for it")
-  }
-
-  private func checkSlot(_ node: SimulatedNode, _ index: LogIndex, _ tag: String?) -> ExpectationOutcome {
-    let found = node.slotValue(at: index)
+  private func checkSlot(_ found: String?, _ index: LogIndex, _ tag: String?) -> ExpectationOutcome {
     if let found, let tag, PrintedForms.value(tag, is: found) { return .holds("slot \(index) holds \(quoted(found))") }
     return checkFound(found, tag, "slot \(index) holds")
   }
@@ -106,10 +92,10 @@ extension Run {
     return checkFound(answer.value, value, "it read")
   }
 
-  private func checkFastTrack(_ isOpen: Bool) -> ExpectationOutcome {
+  private func checkFastTrack(_ isOpen: Bool) throws(CommandFailure) -> ExpectationOutcome {
     guard let status = leaderFastStatus else { return .fails("there is no leader") }
     let seen = status.closedReason.map { "the fast track is closed: \($0.words)" } ?? "it is open"
-    return .when(isFastTrackOpen == isOpen, settings.fastPath ? seen : "the fast track is off")
+    return try compare(.fastTrack, with: isOpen ? "open" : "closed") { _ in settings.fastPath ? seen : "the fast track is off" }
   }
 
   private func checkViolation(_ name: String) -> ExpectationOutcome {
