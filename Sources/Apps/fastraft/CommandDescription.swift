@@ -18,7 +18,6 @@ struct CommandDescription: Decodable {
     var isRepeating: Bool
     var names: [Name]?
     var valueName: String?
-    var defaultValue: String?
     var abstract: String?
     var allValues: [String]?
 

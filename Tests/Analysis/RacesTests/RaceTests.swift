@@ -44,12 +44,11 @@ import Testing
     #expect(row.fast.track == .fast && row.classic.track == .classic)
     #expect(row.fast.delaysToCommit == 2 && row.classic.delaysToCommit == 3)
     #expect(row.fast.delaysEverywhere == 3 && row.classic.delaysEverywhere == 4)
-    #expect(row.delaysAhead == 1 && row.leader == .fast)
+    #expect(row.delaysAhead == 1)
     #expect(row.fast.fallBacks.isEmpty)
     #expect(try #require(row.fast.microseconds) < #require(row.classic.microseconds))
-    #expect(
-      row.text == "x (S3): fast lane committed at index 2 (fast track) and answered after 3 message delays; "
-        + "classic lane committed at index 2 (classic track) and answered after 4 message delays; fast leads by 1 message delay")
+    #expect([row.fast.index, row.classic.index] == [2, 2])
+    #expect([row.fast.delaysAtProposer, row.classic.delaysAtProposer] == [3, 4])
     #expect(race.standing.text == "the fast lane committed 1 of 1, the classic lane 1; fast leads by 1 message delay over 1 proposal")
   }
 
@@ -91,7 +90,7 @@ import Testing
       """)
     let row = try #require(race.rows.first)
     #expect(row.fast.delaysToCommit == 2 && row.classic.delaysToCommit == 2)
-    #expect(row.leader == nil)
+    #expect(row.delaysAhead == 0)
     #expect(row.fast.fallBacks.map(\.kind) == [.leaderProposed])
   }
 
@@ -179,7 +178,7 @@ import Testing
             (row.fast, row.fastProgress, random.fast), (row.classic, row.classicProgress, random.classic),
           ] {
             if let problem = witness.violation(to: result, isRetried: progress.retryCount > 0) {
-              Issue.record("seed \(seed), step \(random.stepCount), \(row.tag): \(problem); shown is \(result.text)")
+              Issue.record("seed \(seed), step \(random.stepCount), \(row.tag): \(problem); shown is \(result)")
               return
             }
           }
@@ -210,7 +209,7 @@ import Testing
     for line in ["campaign 1", "settle", "crash 1", "propose 2 x", "settle", "propose 2 y", "settle"] { try race.perform(line: line) }
     let row = try #require(race.rows.first)
     #expect(row.classicProgress.retryCount > 0)
-    #expect(row.leader == nil && row.marginMicroseconds == nil)
+    #expect(row.marginMicroseconds == nil)
     #expect(row.verdict == "No winner: both lanes waited for an election.")
     #expect(race.rows.map(\.tag) == ["x", "y"])
     #expect(race.rows.last?.marginMicroseconds != nil)
@@ -281,5 +280,11 @@ private struct RandomRace {
     case 13 where stepCount > 40: return "campaign \(node)"
     default: return nil
     }
+  }
+}
+
+extension Race {
+  fileprivate mutating func perform(line: String) throws {
+    if let command = try Command.parse(line) { try perform(command) }
   }
 }

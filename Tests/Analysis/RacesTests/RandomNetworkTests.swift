@@ -1,6 +1,8 @@
-import Races
 import Raft
+import RaftSimulation
 import Testing
+
+@testable import Races
 
 @Suite("The tracks on random networks") struct RandomNetworkTests {
   @Test("With eager append, no proposer on any network waits longer than in classic Raft", arguments: [3, 4, 5, 7])
@@ -27,10 +29,21 @@ import Testing
   @Test("A tuned proposer that collides with a busy leader waits at most twice as long as in classic Raft", arguments: [3, 4, 5])
   func busyLeader(nodeCount: Int) {
     let rows = (UInt64(1)...2).map {
-      TrackComparison(plan: .random(seed: $0, nodeCount: nodeCount), workload: .busy, lossPermille: 0, seeds: 1...1, rounds: 1)
+      TrackComparison.measure([.busy], plan: .random(seed: $0, nodeCount: nodeCount), lossPermille: 0, seeds: 1...1, rounds: 1)[0]
     }
     #expect(rows.allSatisfy { $0[.tuned].committedCount == nodeCount - 1 && $0[.classic].worstProposer == nil })
     let worst = rows.compactMap { $0[.tuned].worstProposer?.ratio }.max() ?? 0
     #expect(worst > 1.2 && worst <= 2)
+  }
+}
+
+extension NetworkPlan {
+  /// Returns a random network without jitter. Each direction of each link has its own latency, so a detour may beat the direct link.
+  fileprivate static func random(seed: UInt64, nodeCount: Int) -> NetworkPlan {
+    let microseconds: [[UInt64]] = (0..<UInt64(nodeCount)).map { from in
+      (0..<UInt64(nodeCount)).map { to in from == to ? 0 : 100 + UInt64.drawn(seed: seed, ordinal: from, subject: to) % 100_000 }
+    }
+    return NetworkPlan(
+      name: "random", title: "random network \(seed)", microseconds: microseconds, jitterMicroseconds: 0, tickMicroseconds: 400_000)
   }
 }

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Track comparison") struct TrackComparisonTests {
   private func compare(_ plan: NetworkPlan, _ workload: TrackWorkload, loss: Int = 0, rounds: Int = 6) -> TrackComparison {
-    TrackComparison(plan: plan, workload: workload, lossPermille: loss, seeds: 1...2, rounds: rounds)
+    TrackComparison.measure([workload], plan: plan, lossPermille: loss, seeds: 1...2, rounds: rounds)[0]
   }
 
   @Test(

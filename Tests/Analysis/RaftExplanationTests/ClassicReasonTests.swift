@@ -75,7 +75,8 @@ import Testing
     for index: LogIndex in [2, 3] {
       let answer = run.whyNot(.commit(index: index, content: nil))
       #expect(answer.headline.contains("once index 4 commits"), "\(answer.headline)")
-      #expect(answer.needs[0].text.contains("Acknowledgements of index 4") && answer.needs[0].short > 0)
+      #expect(answer.needs[0].text.contains("Acknowledgements of index 4"))
+      #expect(answer.needs[0].nodes.count < answer.needs[0].needed)
     }
   }
 

@@ -17,9 +17,9 @@ import Testing
     let first = try #require(comparison.differences.first)
     #expect(first.text == "S3 slot 2: nothing vs. (a1)")
     #expect(comparison.branchDivergence == nil)
-    #expect(comparison.headline.hasPrefix("event \(run.cursor - 1) of main vs. event \(run.cursor) of main: S3 slot 2: nothing"))
+    #expect(comparison.one.text == "event \(run.cursor - 1) of main")
+    #expect(comparison.other.text == "event \(run.cursor) of main")
     #expect(run.compare(5, 5).differences.isEmpty)
-    #expect(run.compare(5, 5).headline == "event 5 of main and event 5 of main are identical")
   }
 
   @Test("Two branches diverge at the first event after which their states differ") func branches() throws {

@@ -26,7 +26,7 @@ import Testing
     #expect(!answer.hasHappened)
     #expect(answer.headline == "Index 2 is not committed.")
     #expect(answer.needs[0].text == "Fast votes for ‘x’: 2 of the 4 needed (S1 and S3)")
-    #expect(answer.needs[0].short == 2)
+    #expect(answer.needs[0].needed - answer.needs[0].nodes.count == 2)
     #expect(answer.isComplete)
     // Three votes are in flight, and any two of them are enough.
     #expect(answer.ways.count == 3)

@@ -9,7 +9,8 @@ import Testing
   private func play(_ task: String) throws -> LessonPlayback { try LessonPlayback(Lesson.parse(Self.head + task, file: "l"), file: "l") }
 
   @Test(
-    "A built-in exercise is solved by its solution, and by the commands of its last hint", arguments: BuiltInLesson.exercises.map(\.name))
+    "A built-in exercise is solved by its solution, and by the commands of its last hint",
+    arguments: BuiltInLesson.course.filter { $0.difficulty != nil }.map(\.name))
   func builtIn(name: String) throws {
     let lesson = try #require(BuiltInLesson.named(name)).lesson()
     let playback = try LessonPlayback(lesson, file: name, checksProse: true)

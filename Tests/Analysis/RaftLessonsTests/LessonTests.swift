@@ -127,7 +127,6 @@ import Testing
       run.checkout(0, at: stop.event)
       #expect(run.stateDigest() == digest)
     }
-    #expect(playback.stop(at: playback.stops[3].event) == 3)
   }
 
   @Test("A lesson stops after text and at questions, and the next stop reveals the answer") func stops() throws {

@@ -1,5 +1,4 @@
 import Raft
-import RaftLessons
 import RaftSession
 import RaftSimulation
 import TerminalUI
@@ -7,6 +6,7 @@ import TestSupport
 import Testing
 
 @testable import Presentation
+@testable import RaftLessons
 
 @Suite("Exercises and teaching on the screen") struct ExerciseScreenTests {
   private func driver(_ command: String) throws -> ScreenDriver {
@@ -25,7 +25,8 @@ import Testing
     driver.type("jjtllllllll")
     #expect(driver.shows("[✓] S3 wins an election") && driver.shows("Copy the token"))
     let playback = try LessonPlayback(try #require(BuiltInLesson.named("elect-a-leader")).lesson(), file: "l")
-    #expect(playback.grade(try ShareToken.open(try #require(driver.application.lesson?.attempt?.token)).run, pages: [1]).result == .solved)
+    let attempt = try ShareToken.open(try #require(driver.application.lesson?.attempt?.token)).run
+    #expect(playback.stops[0].exercise?.grade(attempt, page: 1).result == .solved)
     driver.type("b")
     #expect(driver.shows("[ ] S3 wins an election") && driver.application.run.eventCount == 0)
   }

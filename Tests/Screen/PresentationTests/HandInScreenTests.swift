@@ -1,10 +1,10 @@
-import RaftLessons
 import RaftSession
 import TerminalUI
 import TestSupport
 import Testing
 
 @testable import Presentation
+@testable import RaftLessons
 
 @Suite("Handing in on the screen") struct HandInScreenTests {
   private let playback: LessonPlayback
@@ -43,6 +43,7 @@ import Testing
     let driver = start(page: 3, progress: try solve(page: 3, with: "campaign 3"))
     #expect(driver.shows("You solved this earlier"))
     driver.type("y")
-    #expect(playback.grade(try ShareToken.open(driver.picture(width, 28)).run, pages: [3]).result == .solved)
+    let attempt = try ShareToken.open(driver.picture(width, 28)).run
+    #expect(playback.stops[2].exercise?.grade(attempt, page: 3).result == .solved)
   }
 }

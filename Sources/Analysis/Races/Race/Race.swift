@@ -72,19 +72,10 @@ extension Race {
   /// Whether both clusters are idle, so that only clock ticks remain.
   public var isAtRest: Bool { fastLane.isIdle && classicLane.isIdle }
 
-  /// Parses a command and runs it in both clusters.
-  ///
-  /// - Throws: ``CommandFailure`` if the command is invalid, is impossible in either cluster, or names a message (the clusters send
-  ///   different messages).
-  public mutating func perform(line: String) throws(CommandFailure) {
-    let command: Command?
-    do throws(CommandSyntaxError) { command = try Command.parse(line) } catch { throw CommandFailure(.syntax, error.description) }
-    if let command { try perform(command) }
-  }
-
   /// Advances both clusters to the same time and runs a command in both.
   ///
-  /// - Throws: ``CommandFailure``, in which case the command has no effect.
+  /// - Throws: ``CommandFailure`` if the command is impossible in either cluster, or names a message (the clusters send different
+  ///   messages). The command then has no effect.
   public mutating func perform(_ command: Command) throws(CommandFailure) {
     if case .settle = command.request {
       settle()
@@ -192,6 +183,6 @@ extension Race {
     return RaceScore(
       proposalCount: rows.count, fastCommitCount: rows.count { $0.fast.isCommitted },
       classicCommitCount: rows.count { $0.classic.isCommitted }, comparedCount: compared.count, delaysAhead: compared.reduce(0, +),
-      microsecondsAhead: rows.compactMap { $0.microsecondsAhead }.reduce(0, +), fallBackCount: rows.count { !$0.fast.fallBacks.isEmpty })
+      fallBackCount: rows.count { !$0.fast.fallBacks.isEmpty })
   }
 }

@@ -56,37 +56,11 @@ public struct RaceRow: Hashable, Sendable {
     return "\(margin > 0 ? fastLaneName : "Classic Raft") wins by \(precision.text(margin.magnitude))."
   }
 
-  /// How much sooner the fast-track cluster answered. Negative if it was slower, and nil until both clusters have answered.
-  public var microsecondsAhead: Int64? {
-    guard let one = fast.microsecondsAtProposer, let other = classic.microsecondsAtProposer else { return nil }
-    return Int64(other) - Int64(one)
-  }
-
   /// The number of message delays that the fast track saved, negative if it needed more. Nil if either cluster waited for an election or a
   /// retry, or has no delay count.
   public var delaysAhead: Int? {
     guard !hasWaited, let one = fast.delaysAtProposer, let other = classic.delaysAtProposer else { return nil }
     return other - one
-  }
-
-  /// The track that answered this proposal sooner. The comparison uses message delays if both clusters have a delay count, and elapsed
-  /// time otherwise. Nil for a tie, or if either cluster waited for an election or a retry.
-  public var leader: CommitTrack? {
-    if hasWaited { return nil }
-    switch (fast.isAnswered, classic.isAnswered) {
-    case (true, false): return .fast
-    case (false, true): return .classic
-    case (false, false): return nil
-    case (true, true):
-      let difference: Int = delaysAhead ?? Int(clamping: marginMicroseconds ?? 0)
-      return difference == 0 ? nil : difference > 0 ? .fast : .classic
-    }
-  }
-
-  /// A one-line description.
-  public var text: String {
-    "\(tag) (\(nodeName(request.client))): fast lane \(fast.text); classic lane \(classic.text)"
-      + (delaysAhead.map { "; " + Self.words(ahead: $0) } ?? "")
   }
 
   static func words(ahead delays: Int) -> String {
@@ -105,16 +79,8 @@ public struct RaceScore: Hashable, Sendable {
   public var comparedCount: Int
   /// The total number of message delays that the fast track saved on the proposals counted in ``comparedCount``.
   public var delaysAhead: Int
-  /// The total time that the fast track saved on the proposals that both clusters answered. Negative if it was slower.
-  public var microsecondsAhead: Int64
   /// The number of proposals that fell back to the classic track.
   public var fallBackCount: Int
-
-  /// The track that is winning the race: the one with more commits or, if those are equal, fewer message delays. Nil for a tie.
-  public var leader: CommitTrack? {
-    if fastCommitCount != classicCommitCount { return fastCommitCount > classicCommitCount ? .fast : .classic }
-    return delaysAhead == 0 ? nil : delaysAhead > 0 ? .fast : .classic
-  }
 
   /// A one-line description.
   public var text: String {

@@ -36,15 +36,6 @@ public struct NetworkPlan: Hashable, Sendable {
 
   public static let all = [datacenter, regions, farProposer]
 
-  /// Returns a random network without jitter. Each direction of each link has its own latency, so a detour may beat the direct link.
-  public static func random(seed: UInt64, nodeCount: Int) -> NetworkPlan {
-    let microseconds: [[UInt64]] = (0..<UInt64(nodeCount)).map { from in
-      (0..<UInt64(nodeCount)).map { to in from == to ? 0 : 100 + UInt64.drawn(seed: seed, ordinal: from, subject: to) % 100_000 }
-    }
-    return NetworkPlan(
-      name: "random", title: "random network \(seed)", microseconds: microseconds, jitterMicroseconds: 0, tickMicroseconds: 400_000)
-  }
-
   /// Returns the latencies of `count` equidistant nodes.
   static func even(_ count: Int, _ microseconds: UInt64) -> [[UInt64]] {
     (0..<count).map { from in (0..<count).map { $0 == from ? 0 : microseconds } }

@@ -1,6 +1,5 @@
 import Raft
 import RaftSimulation
-import TextFormats
 
 /// The result of a proposal in one cluster.
 public struct ProposalResult: Hashable, Sendable {
@@ -33,14 +32,4 @@ public struct ProposalResult: Hashable, Sendable {
 
   public var isCommitted: Bool { index != nil }
   public var isAnswered: Bool { answeredByEvent != nil }
-
-  /// A one-line description.
-  public var text: String {
-    guard let index, let track else { return "has not committed yet" + reasons }
-    let delays = delaysAtProposer.map { counted($0, "message delay") } ?? "an unknown number of message delays"
-    let answer = isAnswered ? "answered after \(delays)" : "has not answered yet"
-    return "committed at index \(index) (\(track == .fast ? "fast" : "classic") track) and \(answer)" + reasons
-  }
-
-  private var reasons: String { fallBacks.isEmpty ? "" : " (" + fallBacks.map { $0.text }.joined(separator: "; ") + ")" }
 }

@@ -10,19 +10,8 @@ public struct TrackComparison: Hashable, Sendable {
   public let figures: [TrackMode: TrackFigures]
 
   /// Measures one cluster for each combination of seed, mode and group of proposers. In each round, every proposer in the group proposes
-  /// one value. The next round starts when every node knows that those values are committed.
-  public init(plan: NetworkPlan, workload: TrackWorkload, lossPermille: Int, seeds: ClosedRange<UInt64>, rounds: Int) {
-    self = Self.measure([workload], plan: plan, lossPermille: lossPermille, seeds: seeds, rounds: rounds)[0]
-  }
-
-  private init(plan: NetworkPlan, workload: TrackWorkload, lossPermille: Int, figures: [TrackMode: TrackFigures]) {
-    self.plan = plan
-    self.workload = workload
-    self.lossPermille = lossPermille
-    self.figures = figures
-  }
-
-  /// Measures several workloads. If two workloads have a group of proposers in common, that group is simulated only once.
+  /// one value. The next round starts when every node knows that those values are committed. If two workloads have a group of proposers
+  /// in common, that group is simulated only once.
   public static func measure(
     _ workloads: [TrackWorkload], plan: NetworkPlan, lossPermille: Int, seeds: ClosedRange<UInt64>, rounds: Int,
     modes: [TrackMode] = TrackMode.indirect

@@ -1,6 +1,5 @@
 import RaftSession
 import RaftSimulation
-import TextFormats
 
 /// The differences between two states of a run. If the states are on different branches, this includes where the branches diverge.
 public struct StateComparison: Hashable, Sendable {
@@ -54,12 +53,5 @@ public struct StateComparison: Hashable, Sendable {
     case .lastOfBoth: "both at event \(one.event), the last one they both have"
     case nil: nil
     }
-  }
-
-  /// A one-line summary that names the first difference.
-  public var headline: String {
-    guard let first = differences.first else { return "\(one.text) and \(other.text) are identical" }
-    let others = differences.count == 1 ? "" : ", and \(counted(differences.count - 1, "other difference"))"
-    return "\(one.text) vs. \(other.text): \(first.text)\(others)"
   }
 }

@@ -15,8 +15,6 @@ public struct MessageDetails: Hashable, Sendable {
   public var from: NodeID { item.sender }
   public var to: NodeID { item.message.to }
   public var kind: MessageKind { item.message.kind }
-  /// Whether the message is a heartbeat or a reply to one. Lists of messages collapse these.
-  public var isHeartbeat: Bool { item.isHeartbeat }
   /// The length of the causal chain of messages that ends with this one, as text such as `in message delay 2`.
   public var delayText: String { "in message delay \(item.delay)" }
 

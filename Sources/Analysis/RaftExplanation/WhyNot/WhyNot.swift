@@ -68,9 +68,6 @@ public struct WhyNot: Hashable, Sendable {
     public var nodes: [NodeID] = []
     public var needed: Int = 1
     public var text: String
-
-    /// The number of additional nodes that are needed.
-    public var short: Int { max(0, needed - nodes.count) }
   }
 
   /// The reason why one node has not been counted toward the quorum yet.

@@ -29,24 +29,6 @@ public struct Grade: Hashable, Sendable {
   }
 }
 
-extension LessonPlayback {
-  /// The pages that set a task, as the screen numbers them.
-  public var exercisePages: [Int] { stops.indices.filter { stops[$0].exercise != nil }.map { $0 + 1 } }
-
-  /// Grades a run against the exercises on some pages. It is solved if it solves one of them. Otherwise the result is that for the last
-  /// exercise that it leads up to.
-  public func grade(_ attempt: Run, pages: [Int]) -> Grade {
-    let grades = pages.compactMap { page in stops[page - 1].exercise?.grade(attempt, page: page) }
-    return Grade.best(of: grades).map { grades[$0] } ?? Grade(unusable: "the lesson sets no task")
-  }
-
-  /// Grades a scenario by its events. Its expectations are ignored.
-  public func grade(_ attempt: Scenario, pages: [Int]) -> Grade {
-    let replayed = ReplayedAttempt(.scenario(attempt))
-    return replayed.grade { grade($0, pages: pages) }
-  }
-}
-
 extension Grade {
   init(unusable reason: String) { self.init(.unusable, "unusable: \(reason)") }
 

@@ -39,8 +39,5 @@ public struct BuiltInLesson: Hashable, Sendable {
   /// The lessons that set no task.
   public static let all: [BuiltInLesson] = course.filter { $0.difficulty == nil }
 
-  /// The lessons that consist of one task.
-  public static let exercises: [BuiltInLesson] = course.filter { $0.difficulty != nil }
-
   public static func named(_ name: String) -> BuiltInLesson? { course.first { $0.name == name } }
 }

@@ -49,19 +49,6 @@ public struct Lesson: Hashable, Sendable {
   /// Likely mistakes that the parser found.
   public var warnings: [FileWarning] = []
 
-  /// The number of statements in the lesson's text, expectations, questions and goals that are checked when the lesson runs.
-  public var claimCount: Int {
-    pages.flatMap { $0.items }.reduce(0) { count, item in
-      switch item {
-      case .paragraph(let paragraph): count + paragraph.spans.count { $0.claim != nil }
-      case .step(let step): if step.command.expectation != nil { count + 1 } else { count }
-      case .question(let question): count + (question.query == nil ? 0 : 1) + question.claims.count
-      case .cue: count
-      case .task(let task): count + task.goals.count
-      }
-    }
-  }
-
   private static let wordsPerMinute: Int = 120
   /// Thinking about a question takes as long as reading this many words.
   private static let wordsPerQuestion: Int = 90

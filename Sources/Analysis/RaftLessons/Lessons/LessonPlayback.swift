@@ -43,9 +43,6 @@ public struct LessonPlayback: Sendable {
     run.seek(to: stops.first?.event ?? 0)
   }
 
-  /// Returns the position in ``stops`` of the last stop at or before `event`, which is an event number on the lesson's branch.
-  public func stop(at event: Int) -> Int? { stops.lastIndex { $0.event <= event } }
-
   /// Returns the position in ``stops`` of a page, given by the number that the screen shows or by its title.
   public func stop(named page: String) throws(CommandSyntaxError) -> Int {
     if let number: Int = Int(clampingText: page), (1...stops.count).contains(number) { return number - 1 }

@@ -56,8 +56,6 @@ extension Scenario {
     return comment.isEmpty ? nil : comment
   }
 
-  package static func trimmed(_ line: String) -> String { SourceText.trimmed(line) }
-
   /// The scenario as the text of a file. Parsing that text gives the same settings and commands.
   public var text: String {
     // A line break in the title would start a command, and a NUL would make the file unreadable.

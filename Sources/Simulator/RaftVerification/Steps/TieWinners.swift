@@ -13,7 +13,7 @@ public struct TieWinners: OptionSet, Hashable, Sendable {
   /// The log indexes at which the middle of three content IDs can win a tie. Searches with three values never propose at a higher index,
   /// and the packed encoding of a step has no bits left for more indexes.
   static let middleIndexes = 2...4
-  private static let highestIndexes = 1...ExplorationBounds.numberMax
+  static let highestIndexes = 1...ExplorationBounds.numberMax
 
   public init(rawValue: UInt16) {
     self.rawValue = rawValue
@@ -52,24 +52,5 @@ extension TieWinners: CustomStringConvertible {
       "\(winner) at \(indexes.map(String.init).joined(separator: " "))"
     }
     return " (ties: \(parts.joined(separator: ", ")))"
-  }
-
-  /// Parses and removes the tie-break suffix of a step's text. Returns nil if the suffix is malformed.
-  static func cut(from text: inout Substring) -> TieWinners? {
-    guard let start = text.firstRange(of: " (ties: ") else { return [] }
-    let rest = text[start.upperBound...]
-    text = text[..<start.lowerBound]
-    if rest == "highest)" { return .everywhere }
-    let parts = rest.dropLast().split(separator: ", ", omittingEmptySubsequences: false).map(TieWinners.init(words:))
-    return rest.hasSuffix(")") && !parts.contains(nil) ? TieWinners(parts.compactMap { $0 }) : nil
-  }
-
-  /// Parses text such as `middle at 2 3`.
-  private init?(words: Substring) {
-    let isMiddle = words.hasPrefix("middle at ")
-    let indexes = words.split(separator: " ").dropFirst(2).map { Int($0) ?? 0 }
-    let possible = isMiddle ? Self.middleIndexes : Self.highestIndexes
-    guard isMiddle || words.hasPrefix("highest at "), !indexes.isEmpty, indexes.allSatisfy({ possible.contains($0) }) else { return nil }
-    self.init(indexes.map { isMiddle ? Self.middle(at: $0) : Self.highest(at: $0) })
   }
 }

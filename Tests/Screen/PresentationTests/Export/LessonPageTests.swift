@@ -46,7 +46,9 @@ struct LessonPageTests {
 
   @Test("A race opens with its result, and plays from the start") func race() throws {
     var race = Race(settings: ClusterSettings(nodeCount: 5, seed: 1))
-    for line in ["campaign 1", "settle", "propose 2 x", "settle", "contend 2 y 3 z", "settle"] { try race.perform(line: line) }
+    for line in ["campaign 1", "settle", "propose 2 x", "settle", "contend 2 y 3 z", "settle"] {
+      try race.perform(try #require(try Command.parse(line)))
+    }
     let script = """
       const seen = [text("#proposals")];
       press("Home"); seen.push(text("#proposals"), ...[...document.querySelectorAll(".lane")].map((lane) => lane.textContent));

@@ -37,29 +37,8 @@ enum Contrast: Hashable, Sendable {
     self = .without(event: needed + 1, command: "\(commands[needed])")
   }
 
-  /// Verifies this contrast by replaying the safe run that it describes. The check is independent of the search that found the contrast.
-  func holds(in run: Run, brokenAt event: Int) -> Bool {
-    let (broken, all): (Run, [Command]) = Self.replay(run, upTo: event)
-    var commands: [Command] = all
-    switch self {
-    case .without(let omitted, let command):
-      return (1..<event).contains(omitted) && "\(commands.remove(at: omitted - 1))" == command
-        && Self.safeRun(commands, run.settings) != nil
-    case .withAllRules(let isComplete, let divergence):
-      guard let safe = Self.safeRun(commands, run.settings.withAllRules), isComplete == (safe.impossible == nil) else { return false }
-      func records(_ event: Int) -> (EventRecord?, EventRecord?) {
-        (broken.record(of: event), event == safe.impossible ? nil : safe.run.record(of: event))
-      }
-      let first: Int? = (1...event).first { Set(Self.texts(records($0).0, broken)) != Set(Self.texts(records($0).1, broken)) }
-      guard let divergence, divergence.event == first else { return divergence == nil && first == nil }
-      let (own, other): (EventRecord?, EventRecord?) = records(divergence.event)
-      return divergence.here.map { Self.texts(own, broken).contains($0) && !Self.texts(other, broken).contains($0) } != false
-        && divergence.there.map { Self.texts(other, safe.run).contains($0) && !Self.texts(own, safe.run).contains($0) } != false
-    }
-  }
-
   /// Replays a run up to an event. Returns the replayed run, and its inputs as commands that do not depend on message numbers.
-  private static func replay(_ run: Run, upTo event: Int) -> (Run, [Command]) {
+  static func replay(_ run: Run, upTo event: Int) -> (Run, [Command]) {
     var copy: Run = Run(settings: run.settings)
     let commands: [Command] = (1...event).compactMap(run.input).map { input in
       defer { copy.apply(input) }
@@ -84,14 +63,14 @@ enum Contrast: Hashable, Sendable {
 
   /// Runs the commands, skipping any that fail, and returns the run and the number of the first failed command. Returns nil if the run
   /// violates safety.
-  private static func safeRun(_ commands: [Command], _ settings: ClusterSettings) -> (run: Run, impossible: Int?)? {
+  static func safeRun(_ commands: [Command], _ settings: ClusterSettings) -> (run: Run, impossible: Int?)? {
     var run: Run = Run(settings: settings)
     let impossible: [Int] = commands.indices.filter { (try? run.perform(commands[$0])) == nil }
     return run.cluster.violations.isEmpty ? (run, impossible.first.map { $0 + 1 }) : nil
   }
 
   /// Returns the event's lines in the event log, plus one line for each message that the event sent.
-  private static func texts(_ record: EventRecord?, _ run: Run) -> [String] {
+  static func texts(_ record: EventRecord?, _ run: Run) -> [String] {
     guard let record else { return [] }
     return run.lines(of: record).filter { $0.kind != .violation }.map { $0.sentence }
       + record.context.sent.map { "\(nodeName($0.link.from)) sends \($0.kind) to \(nodeName($0.link.to))" }
@@ -99,7 +78,7 @@ enum Contrast: Hashable, Sendable {
 }
 
 extension ClusterSettings {
-  fileprivate var withAllRules: ClusterSettings {
+  var withAllRules: ClusterSettings {
     var settings: ClusterSettings = self
     settings.mutants = []
     return settings

@@ -1,17 +1,19 @@
 import Raft
 import RaftSimulation
 
+@testable import RaftVerification
+
 extension ScheduleStep {
   /// Parses a step in the notation of ``description``, such as `P(S2,2x)` or `win S1{S1 S3} (ties: highest at 2)`. Returns nil if the text
   /// is invalid.
-  public init?(_ text: String) {
+  init?(_ text: String) {
     var text = Substring(text)
     guard let ties = TieWinners.cut(from: &text), let step = MacroStep(String(text)) else { return nil }
     self.init(step, ties: ties)
   }
 
   /// Parses a schedule with one step per line.
-  public static func schedule(_ text: String) -> [ScheduleStep]? {
+  static func schedule(_ text: String) -> [ScheduleStep]? {
     let lines = text.split(separator: "\n")
     let steps = lines.compactMap { ScheduleStep(String($0)) }
     return steps.count == lines.count ? steps : nil
@@ -67,5 +69,26 @@ extension MacroStep {
       return nil
     }
     return (index, value)
+  }
+}
+
+extension TieWinners {
+  /// Parses and removes the tie-break suffix of a step's text. Returns nil if the suffix is malformed.
+  static func cut(from text: inout Substring) -> TieWinners? {
+    guard let start = text.firstRange(of: " (ties: ") else { return [] }
+    let rest = text[start.upperBound...]
+    text = text[..<start.lowerBound]
+    if rest == "highest)" { return .everywhere }
+    let parts = rest.dropLast().split(separator: ", ", omittingEmptySubsequences: false).map(TieWinners.init(words:))
+    return rest.hasSuffix(")") && !parts.contains(nil) ? TieWinners(parts.compactMap { $0 }) : nil
+  }
+
+  /// Parses text such as `middle at 2 3`.
+  private init?(words: Substring) {
+    let isMiddle = words.hasPrefix("middle at ")
+    let indexes = words.split(separator: " ").dropFirst(2).map { Int($0) ?? 0 }
+    let possible = isMiddle ? Self.middleIndexes : Self.highestIndexes
+    guard isMiddle || words.hasPrefix("highest at "), !indexes.isEmpty, indexes.allSatisfy({ possible.contains($0) }) else { return nil }
+    self.init(indexes.map { isMiddle ? Self.middle(at: $0) : Self.highest(at: $0) })
   }
 }

@@ -1,0 +1,27 @@
+import RaftSession
+import RaftSimulation
+
+@testable import RaftExplanation
+
+extension Contrast {
+  /// Verifies this contrast by replaying the safe run that it describes. The check is independent of the search that found the contrast.
+  func holds(in run: Run, brokenAt event: Int) -> Bool {
+    let (broken, all): (Run, [Command]) = Self.replay(run, upTo: event)
+    var commands: [Command] = all
+    switch self {
+    case .without(let omitted, let command):
+      return (1..<event).contains(omitted) && "\(commands.remove(at: omitted - 1))" == command
+        && Self.safeRun(commands, run.settings) != nil
+    case .withAllRules(let isComplete, let divergence):
+      guard let safe = Self.safeRun(commands, run.settings.withAllRules), isComplete == (safe.impossible == nil) else { return false }
+      func records(_ event: Int) -> (EventRecord?, EventRecord?) {
+        (broken.record(of: event), event == safe.impossible ? nil : safe.run.record(of: event))
+      }
+      let first: Int? = (1...event).first { Set(Self.texts(records($0).0, broken)) != Set(Self.texts(records($0).1, broken)) }
+      guard let divergence, divergence.event == first else { return divergence == nil && first == nil }
+      let (own, other): (EventRecord?, EventRecord?) = records(divergence.event)
+      return divergence.here.map { Self.texts(own, broken).contains($0) && !Self.texts(other, broken).contains($0) } != false
+        && divergence.there.map { Self.texts(other, safe.run).contains($0) && !Self.texts(own, safe.run).contains($0) } != false
+    }
+  }
+}
