@@ -51,6 +51,12 @@ private struct FailingStorage: Storage {
       node.advance()
     }
     #expect(node.basicStatus.applied == 1)
+    // Until it restarts, the node has the last write in memory, and does not read it back.
+    config.applied = 1
+    node = try RawNode(underTest: config, storage: node.storage)
+    try node.step(Message(kind: .heartbeat, to: 2, from: 1, term: 1, commit: 1, fastPath: true))
+    try node.storage.disk.write(node.ready().storageWrite)
+    node.advance()
     return node
   }
 

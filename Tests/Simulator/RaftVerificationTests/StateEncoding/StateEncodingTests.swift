@@ -61,6 +61,14 @@ struct StateEncodingTests {
     return watch
   }
 
+  /// A node between `ready()` and `advance()`, which a simulated node never is between events.
+  private static func nodeWithOutstandingWrite() throws -> RawNode<MemoryStorage> {
+    var node = try RawNode(config: Config(id: 1), storage: MemoryStorage())
+    try node.bootstrap(peers: [Peer(id: 1)])
+    _ = node.ready()
+    return node
+  }
+
   private static var freshSlot: FreshSlots {
     var fresh = FreshSlots()
     fresh.refresh(2, ticks: 1)
@@ -86,6 +94,7 @@ struct StateEncodingTests {
     var values = FoundValues(skipping: NotEncoded.always.keys)
     for value in rareValues { values.search(value) }
     values.search(try leaseholder())
+    values.search(try nodeWithOutstandingWrite())
     for state in try directStates() { values.search(state) }
     for cluster in try intermediateStates() { values.search(cluster) }
     for cluster in randomStates { values.search(cluster) }
