@@ -36,6 +36,12 @@ import Testing
     #expect(text.hasPrefix(start))
   }
 
+  @Test("A sole voter commits at a tick, without any message") func commitAtTick() throws {
+    let run = try run("nodes=1", "crash 1 after-write; propose 1 x; settle; restart 1; tick 30")
+    let text = try #require(run.results(0..<1).first).text
+    #expect(text.contains("committed after 0 delays"))
+  }
+
   @Test("A client is at its node from the request until the next one") func clients() throws {
     func clients(_ commands: String) throws -> [ClientView?] { try run("fast", commands).clusterView().nodes.map(\.client) }
     #expect(try clients("propose 2 x") == [nil, ClientView(label: "x", state: .waiting), nil, nil, nil])

@@ -52,7 +52,9 @@ struct CausalChains: Sendable {
 
   /// The path from event `start` to what a node did in the event that was noted last.
   mutating func path(to node: NodeID, in record: EventRecord, since start: Int) -> DelayPath {
-    path(endingAt: cause(at: node, in: record), since: start)
+    // This may add a link. As an argument it would be evaluated after `self` has been copied.
+    let end = cause(at: node, in: record)
+    return path(endingAt: end, since: start)
   }
 
   /// The longest path from event `start` to any node's last change.
