@@ -42,6 +42,9 @@ public struct MessageGroup: Hashable, Sendable {
   /// The messages in the order in which they were sent. Never empty, and has at most one message per peer.
   public private(set) var messages: [MessageView]
 
+  /// The size of a broadcast in a cluster of five.
+  private static let usualCount: Int = 4
+
   public init(_ message: MessageView) { messages = [message] }
 
   public var content: MessageView.Content { messages[0].content }
@@ -86,7 +89,10 @@ public struct MessageGroup: Hashable, Sendable {
     return message.content == messages[0].content && !messages.contains { $0.from == message.from && $0.to == message.to }
   }
 
-  fileprivate mutating func append(_ message: MessageView) { messages.append(message) }
+  fileprivate mutating func append(_ message: MessageView) {
+    messages.reserveCapacity(Self.usualCount)
+    messages.append(message)
+  }
 }
 
 extension ClusterView {
@@ -127,12 +133,14 @@ extension SequenceRow {
     var notes: ArraySlice<SequenceNote> = notes[...]
     // Sort small tuples rather than the messages themselves, which are much more expensive to move.
     let order: [(sentIn: Int, number: Int, position: Int)] = messages.indices.map { (messages[$0].sentIn, messages[$0].number, $0) }
-    var last: (message: MessageView, hash: Int)?
+    var previous: Int?
+    var contentHash = 0
     for key in order.sorted(by: <) {
-      let message: MessageView = messages[key.position]
-      while let note = notes.first, note.event <= message.sentIn { insert(notes.removeFirst(), into: &rows, &outlines) }
-      if last.map({ $0.message.content != message.content }) ?? true { last = (message, message.content.hashValue) }
-      add(message, contentHash: last?.hash ?? 0, to: &rows, &outlines)
+      while !notes.isEmpty && notes[notes.startIndex].event <= key.sentIn { insert(notes.removeFirst(), into: &rows, &outlines) }
+      let repeatsContent = previous.map { messages[$0].content == messages[key.position].content } ?? false
+      if !repeatsContent { contentHash = messages[key.position].content.hashValue }
+      previous = key.position
+      add(messages[key.position], contentHash: contentHash, to: &rows, &outlines)
     }
     for note in notes { insert(note, into: &rows, &outlines) }
     rows.removeAll { $0.group?.messages.allSatisfy { $0.isRoutine && !$0.status.isPending } == true }
@@ -147,10 +155,11 @@ extension SequenceRow {
       // Stop searching at a fault's row, because a message that was sent after the fault must not be drawn above that row.
       if case .fault = outlines[position] { break }
       guard outlines[position] == outline, case .messages(var group) = rows[position], group.accepts(message) else { continue }
-      // Remove the group from the array first, so that appending to it doesn't trigger a copy.
-      rows.remove(at: position)
+      // Take the group out of the array first, so that appending to it doesn't trigger a copy.
+      rows[position] = .note(SequenceNote(.other, event: 0, node: nil, text: ""))
       group.append(message)
-      return rows.insert(.messages(group), at: position)
+      rows[position] = .messages(group)
+      return
     }
     rows.append(.messages(MessageGroup(message)))
     outlines.append(outline)

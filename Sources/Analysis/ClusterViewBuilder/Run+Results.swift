@@ -43,7 +43,12 @@ extension Cluster {
   func clients(_ values: ValueNames) -> [NodeID: ClientView] {
     var clients: [NodeID: ClientView] = [:]
     guard let latestEvent = requestHistory.records.last?.event else { return clients }
-    for request in requestHistory.records.suffix(Self.recentRequestCount).reversed() where clients[request.node]?.state != .waiting {
+    let records = requestHistory.records
+    for position in records.indices.suffix(Self.recentRequestCount).reversed() {
+      // Most requests were answered long ago, and copying one is slow.
+      if let answerEvent = records[position].answer?.event, answerEvent < latestEvent { continue }
+      let request = records[position]
+      if clients[request.node]?.state == .waiting { continue }
       var state = ClientView.State.waiting
       if request.answer != nil {
         state = .answered

@@ -3,7 +3,7 @@ import RaftSimulation
 
 /// A node's state, read from memory while it is up and from its disk while it is down.
 extension SimulatedNode {
-  package var currentHardState: HardState { raft?.basicStatus.hardState ?? disk.hardState }
+  package var currentHardState: HardState { raft?.replica.hardState ?? disk.hardState }
   package var firstLogIndex: LogIndex { raft?.replica.log.firstIndex ?? disk.firstIndex() }
   package var lastLogIndex: LogIndex { raft?.replica.log.lastIndex ?? disk.lastIndex() }
   var lastLogPosition: EntryPosition {

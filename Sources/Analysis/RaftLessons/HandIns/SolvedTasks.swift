@@ -19,7 +19,9 @@ package struct SolvedTasks: Hashable, Sendable {
   package var count: Int { entries.count }
 
   /// Reads what ``storedText`` wrote, and skips all other lines.
-  package init(storedText: String = "") {
+  package init() {}
+
+  package init(storedText: String) {
     for line in SourceText.lines(of: storedText) {
       let fields = line.split(atText: "\t", omittingEmptySubsequences: false).map { String($0) }
       if fields.count == 2 && fields[0] == "student" { student = fields[1] }

@@ -174,8 +174,15 @@ extension HelpOverlay {
   }
 
   private mutating func leaveOutAbsentSymbols(_ canvas: Canvas) {
-    let screen = canvas.buffer.picture()
-    absentSigns = Legend.groups.flatMap { $0.entries }.map { $0.sign }.filter { !screen.contains(text: canvas.glyphs.show($0)) }
+    // An array is many times faster to search than a string.
+    let screen: [UInt32] = canvas.buffer.picture().unicodeScalars.map { $0.value }
+    let present = Set(screen)
+    func isOnScreen(_ sign: String) -> Bool {
+      let wanted: [UInt32] = sign.unicodeScalars.map { $0.value }
+      guard let first = wanted.first else { return true }
+      return present.isSuperset(of: wanted) && screen.indices.contains { screen[$0] == first && screen[$0...].starts(with: wanted) }
+    }
+    absentSigns = Legend.groups.flatMap { $0.entries }.map { $0.sign }.filter { !isOnScreen(canvas.glyphs.show($0)) }
     guard searchText == nil, let current = selection, current.part != .actions else { return }
     listAll { current.part == .legend ? $0.part == .legend : $0.term == current.term }
   }

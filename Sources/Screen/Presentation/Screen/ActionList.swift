@@ -115,8 +115,9 @@ struct ActionList {
 
   private var commandRows: [HelpRow] {
     let verbs = screen.isReadOnly ? [] : Verbs.all.filter { $0.name != Command.recorded.name }
+    let keyNames = Set(keys.bindings.filter { $0.group != .overlays }.map { $0.action.name })
     let screenVerbs = ScreenVerb.all.filter { verb in
-      let hasKey = keys.bindings.contains { $0.group != .overlays && $0.action.name == verb.name }
+      let hasKey = keyNames.contains(verb.name)
       let lacksRealNodes = verb.needsRealNodes && screen.live == nil
       return verb.isAvailable(screen.source) && !hasKey && !lacksRealNodes
     }

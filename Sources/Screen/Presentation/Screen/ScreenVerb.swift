@@ -1,4 +1,5 @@
 import RaftSession
+import TextFormats
 
 /// A command in the command palette that the screen handles, rather than the simulation. Holds its syntax, completions and handler.
 package struct ScreenVerb: Sendable {
@@ -44,8 +45,10 @@ package struct ScreenVerb: Sendable {
 
   static func named(_ name: some StringProtocol) -> ScreenVerb? {
     let name = name.lowercased()
-    return all.first { $0.name == (name == "q" ? "quit" : name) }
+    return positions[name == "q" ? "quit" : name].map { all[$0] }
   }
+
+  private static let positions: [String: Int] = Dictionary(keepingFirst: all.indices.map { (all[$0].name, $0) })
 }
 
 extension ScreenVerb {

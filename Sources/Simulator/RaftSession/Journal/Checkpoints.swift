@@ -71,6 +71,13 @@ struct Checkpoints: Sendable {
   mutating func offerNear(_ cluster: Boxed<Cluster>, target: Int) {
     let event = cluster.wrappedValue.eventCount
     guard event % Self.eventsApartNear == 0, target - event < Self.countNearMax * Self.eventsApartNear else { return }
+    keepNear(cluster, on: near.branch)
+  }
+
+  /// Saves an extra checkpoint at any event.
+  mutating func keepNear(_ cluster: Boxed<Cluster>, on branch: Branch.ID) {
+    if branch != near.branch { near = (branch, []) }
+    let event = cluster.wrappedValue.eventCount
     guard event > near.kept.last?.event ?? 0 else { return }
     near.kept.append(Checkpoint(event: event, cluster: cluster.wrappedValue))
     if near.kept.count > 2 * Self.countNearMax { near.kept.removeFirst(Self.countNearMax) }

@@ -67,6 +67,11 @@ extension Run {
     return record
   }
 
+  /// Makes it cheap to go back to the events that follow the cursor.
+  package mutating func keepCheckpoint() {
+    if !settings.isRecorded { checkpoints.keepNear(box, on: branch) }
+  }
+
   /// Starts an empty branch at the cursor.
   package mutating func fork() {
     keepLiveHead()

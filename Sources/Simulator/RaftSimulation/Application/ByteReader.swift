@@ -27,6 +27,8 @@ package struct ByteReader {
 
   package mutating func readText() -> String? {
     guard let text = readBytes() else { return nil }
+    // Validating is slow, and ASCII needs none.
+    if text.allSatisfy({ $0 < 0x80 }) { return String(decoding: text, as: UTF8.self) }
     return String(validating: text, as: UTF8.self)
   }
 }
