@@ -78,7 +78,8 @@ let apps: [Target] = [
   Layer.apps.module("NcursesTerminal", ["CCrashGuard", "CNcurses", "TerminalUI"]),
   Layer.apps.module("UserFiles", ["Platform", "TerminalUI", "TextFormats", "Themes"]),
   Layer.apps.module(
-    "WebScreen", session + ["Presentation", "RaftLessons", "RaftRecording", "RaftTraces", "TerminalUI", "TextFormats", "Themes"]),
+    "WebScreen",
+    session + ["Pictures", "Presentation", "RaftLessons", "RaftRecording", "RaftTraces", "TerminalUI", "TextFormats", "Themes"]),
   .executableTarget(
     name: "fastraft",
     dependencies: session + [
@@ -100,9 +101,13 @@ let screen: [Target] = [
       "RaftTraces", "RaftTranscripts", "TerminalUI", "TextFormats",
     ]),
   Layer.screen.module(
-    "RaftExport", session + ["BuiltInFiles", "ClusterView", "ClusterViewBuilder", "RaftExplanation", "RaftTraces", "TextFormats"],
-    exclude: ["page.css", "page.html", "pictures.js", "race-page.html", "race-page.js", "run-page.html", "run-page.js"]
-      .map { "WebPage/\($0)" }),
+    "RaftExport",
+    session + ["BuiltInFiles", "ClusterView", "ClusterViewBuilder", "Pictures", "RaftExplanation", "RaftTraces", "TextFormats"],
+    exclude: [
+      "lesson-page.html", "lesson-page.js", "page.css", "page.html", "pictures.js", "race-page.html", "race-page.js", "run-page.html",
+      "run-page.js",
+    ]
+    .map { "WebPage/\($0)" }),
   Layer.screen.module("TerminalUI", [], settings: explicitImports + optimized),
   Layer.screen.module("Themes", ["BuiltInFiles", "TerminalUI", "TextFormats"]),
 ]

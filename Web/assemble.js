@@ -18,7 +18,7 @@ const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base
 const escaped = (text) => text.replace(/&/g, "&amp;").replace(/</g, "&lt;");
 
 const script = bundle("Web/src/main.js");
-const style = ["Web/page.css", "Web/stage.css"].map((path) => readFileSync(path, "utf8")).join("\n");
+const style = ["Web/page.css", "Web/stage.css", "Web/lists.css"].map((path) => readFileSync(path, "utf8")).join("\n");
 const parts = {
   script,
   style,

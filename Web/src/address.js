@@ -15,6 +15,8 @@ export class Address {
     this.shown = {};
     /** Whether the screen is catching up with the address. What it opens then belongs to the current entry, not to a new one. */
     this.isFollowed = true;
+    /** The link to the open lesson, if it has one. */
+    this.lessonLink = "";
     addEventListener("popstate", ({ state }) => this.open(Boolean(state && state.isContents)));
   }
 
@@ -34,9 +36,9 @@ export class Address {
   }
 
   /** `isLatest` is whether the frame answers the last request. */
-  follow({ place, layout, mode }, isLatest) {
+  follow({ place, showsContents: isContents, mode }, isLatest) {
     const { kind, name, title, pageNumber } = describePlace(place);
-    const isContents = layout === "contents";
+    this.lessonLink = kind === "lesson" ? linkTo(kind, name) : "";
     // A dialog may be asking whether to leave unsaved changes for the new address.
     const isAsking = mode !== "main" && !isContents;
     if (this.isFollowed && (!isLatest || isAsking)) return;

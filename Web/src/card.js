@@ -1,6 +1,6 @@
 // A lesson's text and buttons, as HTML. Sources/Apps/WebScreen/CardEncoder.swift describes the data.
 import { keepFocusOut, showButtons } from "./buttons.js";
-import { create, cssColor, element, setText } from "./dom.js";
+import { create, cssColor, element, focusScreen, setText } from "./dom.js";
 
 /** The kinds of block that are code or drawings, which must be neither translated nor reordered. */
 const LITERAL_KINDS = ["diagram", "commands"];
@@ -39,8 +39,8 @@ export class Card {
     keepFocusOut(element("card"));
   }
 
-  /** `card` is null if there is none. */
-  show(card) {
+  /** `card` is null if there is none. `link` leads to its lesson. */
+  show(card, link) {
     element("card").hidden = card === null;
     element("heading").hidden = card === null;
     element("progress").hidden = card === null || card.pageCount < 2;
@@ -55,7 +55,7 @@ export class Card {
     const changed = this.showBlocks(card.blocks);
     const page = `${card.lessonTitle} ${card.pageNumber}/${card.pageCount}`;
     if (page !== this.page) {
-      this.showProgress(card);
+      this.showProgress(card, link);
       element("story").scrollTop = 0;
     } else {
       this.reveal(changed.find((block) => block.matches(".hint, .verdict")));
@@ -83,9 +83,21 @@ export class Card {
     if (block) element("story").scrollTop = block.offsetTop;
   }
 
-  showProgress({ pageNumber, pageCount }) {
+  showProgress({ pageNumber, pageCount }, link) {
     setText(element("page-number"), `${pageNumber} of ${pageCount}`);
-    const dots = Array.from({ length: pageCount }, (_, position) => create("i", { className: position < pageNumber ? "read" : "" }));
+    const dots = Array.from({ length: pageCount }, (_, position) => {
+      const number = position + 1;
+      const dot = create("a", { className: number <= pageNumber ? "read" : "", title: `Page ${number}`, tabIndex: -1 });
+      dot.href = link ? `${link}/${number}` : "#";
+      // Following the link would open the lesson anew, and forget the reader's answers.
+      dot.onclick = (event) => {
+        if (event.ctrlKey || event.metaKey) return;
+        event.preventDefault();
+        this.send("page", number);
+        focusScreen();
+      };
+      return dot;
+    });
     element("dots").replaceChildren(...dots);
   }
 }

@@ -13,6 +13,8 @@ export class Display {
   constructor(onResize, onCurrent) {
     this.onResize = onResize;
     this.onCurrent = onCurrent;
+    /** Called when the cells have changed their size. */
+    this.onNewCells = () => {};
     /** The rows whose text is out of date. */
     this.staleRows = new Set();
     this.text = element("text");
@@ -51,6 +53,7 @@ export class Display {
     if (!before || ["cellWidth", "cellHeight", "scale"].some((name) => before[name] !== grid[name])) {
       this.fitFont();
       this.paintAll();
+      this.onNewCells();
     }
     if (before && (before.columns !== grid.columns || before.rows !== grid.rows)) this.onResize(grid.columns, grid.rows);
   }

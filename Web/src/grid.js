@@ -24,16 +24,15 @@ const COMPACT_WIDTH = 8;
 const READABLE_WIDTH = 7.25;
 /** The width of a cell on the stage, as a fraction of the size of the lesson's text. */
 const STAGE_WIDTH = 0.58;
-/** Heights of a cell, in widths. The rows of a list are tall, so that a finger can hit them. */
+/** Heights of a cell, in widths. */
 const USUAL_HEIGHT = 2;
-const LIST_HEIGHT = 3;
 const TIGHT_HEIGHT = 1.85;
 
 /** The grid with the largest cells, up to `widest`, that has at least `size`. */
-function fit({ width, height }, size, widest, lineHeight = USUAL_HEIGHT) {
+function fit({ width, height }, size, widest) {
   const tallest = Math.floor(height / size.rows);
   const cellWidth = Math.max(3, Math.floor(Math.min(width / size.columns, tallest / TIGHT_HEIGHT, Math.round(widest))));
-  const cellHeight = Math.max(5, Math.min(tallest, Math.floor(cellWidth * lineHeight)));
+  const cellHeight = Math.max(5, Math.min(tallest, Math.floor(cellWidth * USUAL_HEIGHT)));
   return {
     cellWidth,
     cellHeight,
@@ -68,7 +67,6 @@ export function chooseGrid(area, { layout, canStack }, textSize) {
   const isNarrow = area.width < ALL_PANES.columns * READABLE_WIDTH * area.scale;
   if (layout === "stage" && isUpright) return stageGrid(area, Math.max(large, area.width / UPRIGHT_COLUMNS));
   if (layout === "stage") return stageGrid(area, Math.min(large, Math.max(area.width / WIDE_COLUMNS, USUAL_WIDTH * area.scale)));
-  if (layout === "contents") return fit(area, STACKED, large, isUpright ? LIST_HEIGHT : USUAL_HEIGHT);
   if (canStack && isUpright && isNarrow) return fit(area, STACKED_PANES, COMPACT_WIDTH * area.scale);
   return layout === "presenter" ? fit(area, ALL_PANES, large) : panesGrid(area, USUAL_WIDTH * area.scale);
 }

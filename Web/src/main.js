@@ -11,14 +11,18 @@ import { Engine } from "./engine.js";
 import { chooseFiles, copy, download, receiveFiles } from "./files.js";
 import { Grades } from "./grades.js";
 import { Keyboard } from "./keyboard.js";
+import { Lists } from "./lists.js";
 import { removeMessage, removePassingMessages, showMessage, showProblem } from "./messages.js";
 import { Pointer } from "./pointer.js";
 import { Session } from "./session.js";
+import { Stage } from "./stage.js";
 import { lastingStorage } from "./storage.js";
 import { Tools } from "./tools.js";
 
 const engine = new Engine({ onResponse, onBusy, onSlow, onFailure });
 const display = new Display((columns, rows) => engine.sendLatest("resize", "resize", columns, rows), showState);
+const stage = new Stage(display);
+const lists = new Lists(stage, send);
 const keyboard = new Keyboard(engine, send);
 const pointer = new Pointer(display, engine, send);
 const controlBar = new ControlBar(send, keyboard);
@@ -100,10 +104,12 @@ function showFrame(frame) {
   controlBar.follow(frame);
   tools.follow(frame);
   const hasNewCard = "card" in frame;
-  if (hasNewCard) card.show(frame.card);
+  if (hasNewCard) card.show(frame.card, address.lessonLink);
   display.arrange(frame);
   if (hasNewCard) display.measure();
   display.show(frame);
+  stage.follow(frame);
+  if ("dialog" in frame) lists.show(frame.dialog);
   if (frame.areas) pointer.areas = frame.areas;
   keyboard.follow(frame.mode);
   announcer.follow(frame);
@@ -144,7 +150,10 @@ function onFailure(reason, hasLoaded) {
 
 function connectButtons() {
   element("open").onclick = chooseFiles;
-  element("picture").onclick = async () => download("fastraft.png", await display.png());
+  element("picture").onclick = async () => {
+    if (stage.isShown) download("fastraft.svg", stage.file());
+    else download("fastraft.png", await display.png());
+  };
   for (const dialog of document.querySelectorAll("dialog")) dialog.addEventListener("close", focusScreen);
   element("trap-dialog").addEventListener("close", ({ target }) => (target.returnValue === "new" ? start([]) : goBack()));
 }
@@ -159,6 +168,7 @@ function greet() {
   showMessage("resume", "Your last visit ended with unsaved changes.", { choices: { Resume: resume, Discard: discard } });
 }
 
+display.onNewCells = () => stage.fit();
 connectButtons();
 receiveFiles((fields, files) => {
   if (editor.dialog.open) return editor.receive(...fields);

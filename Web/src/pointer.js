@@ -8,6 +8,22 @@ const WHEEL_PIXELS = 50;
 /** How far a tap may miss its target, in CSS pixels. A row is much smaller than a finger. */
 const TAP_PIXELS = 14;
 
+/** The name of the painted thing at a point, if there is one. */
+function paintedAt({ clientX, clientY }) {
+  const node = document.elementFromPoint(clientX, clientY)?.closest("#scene [data-target]");
+  return node ? node.dataset.target : null;
+}
+
+/** Keeps the wheel from scrolling the page that embeds this one, once nothing here can scroll any further. */
+function keepWheelInFrame(event) {
+  const canScroll = (node) => {
+    if (!node.scrollHeight || !/auto|scroll/.test(getComputedStyle(node).overflowY)) return false;
+    return event.deltaY < 0 ? node.scrollTop > 0 : node.scrollTop + node.clientHeight < node.scrollHeight - 1;
+  };
+  const isVertical = Math.abs(event.deltaY) >= Math.abs(event.deltaX);
+  if (isVertical && !event.ctrlKey && !event.composedPath().some(canScroll)) event.preventDefault();
+}
+
 /** Delivers clicks, drags, swipes and the wheel. A drag selects text, except on the timeline. */
 export class Pointer {
   constructor(display, engine, send) {
@@ -28,9 +44,11 @@ export class Pointer {
       if (this.isDragging || (event.detail > 1 && this.useAt(event) === CLICKABLE)) event.preventDefault();
     });
     screen.addEventListener("wheel", (event) => this.turnWheel(event), { passive: true });
+    if (window !== window.top) addEventListener("wheel", keepWheelInFrame, { passive: false });
   }
 
   useAt(event) {
+    if (paintedAt(event)) return CLICKABLE;
     const [column, row] = this.display.cellAt(event);
     const area = this.areas.findLast(([x, y, width, height]) => column >= x && column < x + width && row >= y && row < y + height);
     return area ? area[4] : INERT;
@@ -41,7 +59,7 @@ export class Pointer {
     if (event.pointerType === "mouse") return event;
     const points = [0, TAP_PIXELS / 2, TAP_PIXELS].flatMap((reach) => [[0, -reach], [0, reach], [-reach, 0], [reach, 0]])
       .map(([right, down]) => ({ clientX: event.clientX + right, clientY: event.clientY + down }));
-    return points.find((point) => this.useAt(point) === CLICKABLE) || event;
+    return points.find(paintedAt) || points.find((point) => this.useAt(point) === CLICKABLE) || event;
   }
 
   down(event) {
@@ -80,7 +98,10 @@ export class Pointer {
     if (!start || event.type === "pointercancel" || this.isSwiping) return;
     const hasMoved = Math.hypot(event.clientX - start.clientX, event.clientY - start.clientY) > 4;
     if (hasMoved && !getSelection().isCollapsed) return;
-    for (const action of ["press", "release"]) this.send("mouse", action, ...this.display.cellAt(this.aim(start)));
+    const point = this.aim(start);
+    const painted = paintedAt(point);
+    if (painted) this.send("pick", painted);
+    else for (const action of ["press", "release"]) this.send("mouse", action, ...this.display.cellAt(point));
   }
 
   turnWheel(event) {

@@ -1,4 +1,4 @@
-// Measures how soon the page paints its first screen, and each step, in headless Chromium.
+// Measures how soon the page paints its first screen and each step, and what an animation frame costs, in headless Chromium.
 //
 // usage: node Web/tests/benchmark.js
 import { cpus } from "node:os";
@@ -7,6 +7,7 @@ import { DESKTOP, PHONE, Tab } from "./tab.js";
 
 const OPENING_COUNT = 5;
 const STEP_COUNT = 1000;
+const LESSON_PAGE_COUNT = 11;
 const DEVICES = { laptop: DESKTOP, monitor: { ...DESKTOP, width: 1920, height: 1080 }, phone: PHONE };
 
 /**
@@ -59,12 +60,49 @@ async function measureSteps(tab) {
   return times;
 }
 
+/** Runs in the page. Records how long the worker and the page's script took for each frame that moved the pictures. */
+function recordScenes() {
+  window.sceneTimes = [];
+  window.Worker = class extends Worker {
+    postMessage(request) {
+      this.sentAt = request[0] === "wait" ? performance.now() : null;
+      super.postMessage(request);
+    }
+
+    set onmessage(receive) {
+      super.onmessage = receive && ((event) => {
+        const { sentAt } = this;
+        receive(event);
+        // The browser would lay the pictures out before it paints them.
+        document.getElementById("scene").getBBox();
+        if (sentAt !== null && event.data.response.includes("\"scene\":")) window.sceneTimes.push(performance.now() - sentAt);
+      });
+    }
+  };
+}
+
+/** Plays the pages of a lesson, and returns the time of each frame. */
+async function measureAnimation(browser, device) {
+  const tab = await Tab.create(browser, { device, isStill: false });
+  for (const domain of ["Network", "Log"]) await tab.call(`${domain}.disable`);
+  await tab.call("Page.addScriptToEvaluateOnNewDocument", { source: `(${recordScenes})()` });
+  await tab.open("#lesson/the-fast-track");
+  for (let count = 0; count < LESSON_PAGE_COUNT; count++) {
+    await tab.press("PageDown");
+    await tab.run(() => new Promise((done) => setTimeout(done, 1500)));
+  }
+  return tab.run(() => window.sceneTimes);
+}
+
 async function main() {
   console.log(`${cpus().length} cores: ${cpus()[0].model}. All times are in milliseconds.\n`);
-  console.log("| window | cells | first screen, median | first screen, slowest | step, median | step, p99 |\n|---|---|---|---|---|---|");
+  console.log("| window | cells | first screen, median | slowest | step, median | p99 | animation frame, median | p99 |");
+  console.log("|---|---|---|---|---|---|---|---|");
   for (const [name, device] of Object.entries(DEVICES)) {
     const openings = [];
-    let [steps, rows] = [[], []];
+    let steps = [];
+    let rows = [];
+    let frames = [];
     for (let count = 1; count <= OPENING_COUNT; count++) {
       // A new browser has nothing in its caches.
       const browser = new Chromium();
@@ -76,12 +114,17 @@ async function main() {
         await tab.run(() => new Promise((done) => setTimeout(done, 2000)));
         await tab.open();
         openings.push((await recorded(tab, 1))[0]);
-        if (count === OPENING_COUNT) [steps, rows] = [await measureSteps(tab), await tab.rows()];
+        if (count < OPENING_COUNT) continue;
+        steps = await measureSteps(tab);
+        rows = await tab.rows();
+        await tab.close();
+        frames = await measureAnimation(browser, device);
       } finally {
         await browser.close();
       }
     }
-    const figures = [percentile(openings, 0.5), percentile(openings, 1), percentile(steps, 0.5), percentile(steps, 0.99)];
+    const spreads = [steps, frames].flatMap((times) => [percentile(times, 0.5), percentile(times, 0.99)]);
+    const figures = [percentile(openings, 0.5), percentile(openings, 1), ...spreads];
     console.log(`| ${name}, ${device.width}x${device.height} | ${rows[0].length}x${rows.length} | ${figures.join(" | ")} |`);
   }
 }

@@ -83,7 +83,10 @@ export class RandomInputs {
     return key === "Q" ? "q" : key;
   }
 
-  click({ size }, areas) {
+  click({ size, scene, dialog }, areas) {
+    const painted = [...JSON.stringify(scene).matchAll(/"target":"([^"]*)"/g)].map(([, name]) => name);
+    const names = dialog ? ["beside", ...dialog.rows.map((_, row) => `choice ${row}`)] : painted;
+    if (names.length > 0 && this.below(4) > 0) return [["pick", this.pick(names)]];
     const [x, y, width, height] = areas.length > 0 && this.below(4) > 0 ? this.pick(areas) : [0, 0, ...size];
     const point = [x + this.below(Math.max(width, 1)), y + this.below(Math.max(height, 1))];
     const action = this.pick(["press", "press", "press", "press", "wheelUp", "wheelDown"]);
@@ -96,6 +99,7 @@ export class RandomInputs {
     if (mode === "typing" && this.below(8) === 0) return [[this.pick(["type", "paste"]), this.pick(TEXTS)]];
     const draw = this.below(100);
     if (draw === 0) return [["resize", ...this.pick(this.sizes)]];
+    if (draw === 1 && card) return [["page", this.below(card.pageCount + 2)]];
     if (draw <= 2) return [["command", this.pick(COMMANDS)]];
     const buttons = card ? [...controls, ...card.answers, ...card.buttons] : controls;
     return draw <= 6 && buttons.length > 0 ? [["control", this.pick(buttons)[0]]] : [];

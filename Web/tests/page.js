@@ -18,13 +18,14 @@ import * as links from "./cases/links.js";
 import * as mouse from "./cases/mouse.js";
 import * as stage from "./cases/stage.js";
 import * as touch from "./cases/touch.js";
+import * as vectors from "./cases/vectors.js";
 import { Chromium } from "./chromium.js";
 import { PAGE, Tab } from "./tab.js";
 
 assert.ok(existsSync(PAGE), `${PAGE} is missing; build it with Packaging/make-web`);
 const screenshots = process.env.FASTRAFT_SCREENSHOTS;
 if (screenshots) mkdirSync(screenshots, { recursive: true });
-const cases = [display, stage, input, mouse, touch, chapter, links, files, homework, failures]
+const cases = [display, stage, vectors, input, mouse, touch, chapter, links, files, homework, failures]
   .flatMap((group) => Object.entries(group.cases))
   .filter(([name]) => new RegExp(process.argv[2]).test(name));
 assert.ok(cases.length > 0, "no test has such a name");

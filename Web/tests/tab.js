@@ -102,9 +102,9 @@ export class Tab {
     return this.run(() => [...document.getElementById("text").children].map((row) => row.textContent));
   }
 
-  /** The text of the grid, and of a lesson's card. */
+  /** The text of the grid, of the vector pictures, of a lesson's card and of an open list. */
   async text() {
-    return [...await this.rows(), ...await this.texts("#card :is(h1, p, button)")].join("\n");
+    return [...await this.rows(), ...await this.texts("#scene text, #card :is(h1, p, button), #list :is(h1, button)")].join("\n");
   }
 
   hash() {
@@ -146,10 +146,22 @@ export class Tab {
     await this.press("Enter");
   }
 
-  /** The centre of the cell where some text starts on the screen. */
+  /** The centre of the first visible element that has some text. It is scrolled into view. */
+  centreOf(selector, part = "") {
+    return this.run((query, wanted) => {
+      const visible = [...document.querySelectorAll(query)].filter((node) => node.getClientRects().length > 0);
+      const found = visible.find((node) => node.textContent.includes(wanted));
+      if (!found) return null;
+      found.scrollIntoView({ block: "nearest" });
+      const { left, top, width, height } = found.getBoundingClientRect();
+      return { x: left + width / 2, y: top + height / 2 };
+    }, selector, part);
+  }
+
+  /** Where some text is on the screen: in a row of a list, in a vector picture, or else the centre of the cell where it starts. */
   async locate(part) {
     await this.shows(part);
-    return this.run((wanted) => {
+    return await this.centreOf("#list-rows button", part) || await this.centreOf("#scene text", part) || this.run((wanted) => {
       const rows = [...document.getElementById("text").children];
       const row = rows.find(({ textContent }) => textContent.includes(wanted));
       const { left, width } = document.getElementById("shapes").getBoundingClientRect();

@@ -78,8 +78,8 @@ function countColors() {
 
 async function readLesson(browser) {
   await browser.shows("#page-number", /^1 of/);
-  await browser.shows("#text", /Cluster[^]*S3/);
-  assert.ok(await browser.run(countColors) > 10);
+  await browser.shows("#scene", /S3/);
+  assert.ok(await browser.run(() => document.querySelector("#scene circle").getBoundingClientRect().width) > 30);
   await browser.click("#card-buttons .primary");
   await browser.shows("#page-number", /^2 of/);
   await browser.call("POST", "/refresh", {});
@@ -101,6 +101,7 @@ async function proposeInNewCluster(browser) {
   await browser.shows("#text", /propose at S2/);
   await browser.press(`milk${ENTER}`);
   await browser.shows("#text", /:propose 2 milk/);
+  assert.ok(await browser.run(countColors) > 10);
 }
 
 test("a lesson, the history, a reload and typing work in WebKit", async () => {

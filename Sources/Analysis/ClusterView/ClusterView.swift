@@ -18,7 +18,7 @@ public struct ClusterView: Hashable, Sendable {
   public var messages: [MessageView] = []
   /// The messages that were lost in the current event.
   public var lostMessages: [MessageView] = []
-  /// The last messages that changed anything. Empty while any message is in flight.
+  /// The last messages that changed anything. A picture shows them while it has none in flight.
   public var lastWave: [MessageView] = []
   /// The simulated time of the current event, in microseconds.
   public var time: UInt64 = 0

@@ -83,7 +83,6 @@ extension Run {
 extension ClusterView {
   /// The last messages that changed anything, as far as they can still be drawn where they went.
   fileprivate func lastWave(among ended: [MessageView]) -> [MessageView] {
-    guard !messages.contains(where: { $0.status == .inFlight }) else { return [] }
     let news = ended.filter { $0.status == .received && !$0.isRoutine }
     let wave = news.reversed().prefix { $0.delay == news.last?.delay }
     let running = nodes.filter { $0.isRunning }.map { $0.id }

@@ -43,7 +43,7 @@ extension Run {
 extension CommitHistory {
   /// Returns the record of the highest index that was newly committed in `event`, or nil if there is none.
   func last(madeIn event: Int) -> CommitRecord? {
-    guard let newest: Int = records.last?.event, event <= newest else { return nil }
+    guard !records.isEmpty, event <= records[records.count - 1].event else { return nil }
     var low: Int = records.startIndex
     var high: Int = records.endIndex
     while low < high {

@@ -9,6 +9,12 @@ extension Appearance {
     let attributes: Attributes
   }
 
+  /// A role's own colour, whether or not the theme shows it reversed.
+  func ink(of role: StyleRole) -> RGB {
+    let look = look(of: Style(role))
+    return look.attributes.contains(.reverse) ? look.background : look.color
+  }
+
   func look(of style: Style) -> Look {
     let resolved: ResolvedStyle = theme.resolve(style, at: .trueColor)
     var color: RGB = resolved.foreground.rgb ?? ground.foreground

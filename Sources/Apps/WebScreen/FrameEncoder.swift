@@ -17,6 +17,7 @@ struct FrameEncoder {
   }
 
   var card = CardEncoder()
+  var hosted = HostedPartsEncoder()
   private var previous: CellBuffer?
   private var previousAreas: [PointerArea]?
   private var paints: [Style: Paint] = [:]

@@ -2,16 +2,13 @@ import Presentation
 
 /// What kind of screen is showing. The page arranges itself and chooses the size of its cells to suit it.
 enum PageLayout: String {
-  case panes, presenter, stage, contents
+  case panes, presenter, stage
 
   init(of screen: ClusterScreen) {
-    let hosted = HostedScreen(screen)
-    if hosted.showsContents {
-      self = .contents
-    } else if screen.isOnStage {
+    if screen.isOnStage {
       self = .stage
     } else {
-      self = hosted.isPresenting ? .presenter : .panes
+      self = HostedScreen(screen).isPresenting ? .presenter : .panes
     }
   }
 }

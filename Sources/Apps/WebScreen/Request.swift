@@ -12,6 +12,10 @@ struct Request {
     case paste
     /// `press`, `release`, `drag`, `wheelUp` or `wheelDown`, a column and a row.
     case mouse
+    /// A click on something that the page has painted or listed, by its name in the scene.
+    case pick
+    /// The number of a page of the open lesson.
+    case page
     /// The number of columns and rows. Nothing is drawn before the first such request.
     case resize
     /// Only lets time pass.

@@ -19,10 +19,10 @@ extension WebScreen {
     case .mouse(let isOn): isMouseOn = isOn
     case .save(let path, let text), .replace(let path, let text): download(path, text)
     case .picture(let path, let format, let part):
-      // A file has no HTML beside it, so it gets the terminal's screen, with the lesson's text.
-      screen.hostShowsLessonCard = false
+      // A file has no HTML beside it, so it gets the terminal's screen, with the pictures and the lesson's text.
+      screen.isHosted = false
       let text: String? = screen.picture(format, of: part, size: pictureSize, glyphs: .unicode, theme: appearance.theme)
-      screen.hostShowsLessonCard = true
+      screen.isHosted = true
       if let text { download(path, text) }
     case .saveProgress(let text): effects.append(.saveProgress(text))
     case .copy(let text): effects.append(.copy(text))

@@ -23,7 +23,7 @@ public struct WebScreen {
     screen = ClusterScreen(
       run: Self.newCluster, themeName: appearance.name, themeNames: appearance.names, isMouseOn: true, keyMap: .page)
     screen.pageAddress = "fastraft.html"
-    screen.hostShowsLessonCard = true
+    screen.isHosted = true
     screen.welcome()
   }
 
@@ -50,6 +50,8 @@ public struct WebScreen {
     case .type: for key in request.typedKeys { screen.handle(key) }
     case .paste: try paste(request.pasted)
     case .mouse: if isMouseOn, let event = request.mouse { screen.handle(.mouse(event)) }
+    case .pick: screen.click(on: request.text(0))
+    case .page: turn(toPage: request.number(0, in: 1...Int(Int32.max)))
     case .resize: size = request.size
     case .wait: break
     case .action: screen.interrupt(withActionNamed: request.text(0))
@@ -71,6 +73,11 @@ public struct WebScreen {
     }
   }
 
+  private mutating func turn(toPage number: Int) {
+    screen.interrupt()
+    screen.show(stop: number - 1)
+  }
+
   private mutating func frame() -> [(String, String)] {
     guard let size else { return [] }
     if appearance.theme.name.isEmpty { appearance.follow(isSystemLight: false) }
@@ -88,11 +95,12 @@ public struct WebScreen {
       ("layout", JSONText.string(layout.rawValue)),
       ("canStack", hosted.canStackPanes ? "true" : "false"),
       ("speed", JSONText.string(hosted.speedText)),
+      ("showsContents", hosted.showsContents ? "true" : "false"),
       ("isPresenting", hosted.isPresenting ? "true" : "false"),
       ("spoken", JSONText.string(screen.spokenText(of: buffer))),
       ("place", Place(of: screen).json),
     ]
     if let card: String = encoder.card.changed(layout == .stage ? screen.lessonCard : nil, appearance) { members.append(("card", card)) }
-    return members
+    return members + encoder.hosted.changes(in: screen.hostedParts, appearance)
   }
 }

@@ -316,6 +316,30 @@ END
 BEGIN("wipe-out-a-commit.lesson")
 #embed "../../Course/Lessons/wipe-out-a-commit.lesson"
 END
+BEGIN("cluster.js")
+#embed "../../../Web/src/painter/cluster.js"
+END
+BEGIN("counts.js")
+#embed "../../../Web/src/painter/counts.js"
+END
+BEGIN("painter.js")
+#embed "../../../Web/src/painter/painter.js"
+END
+BEGIN("pen.js")
+#embed "../../../Web/src/painter/pen.js"
+END
+BEGIN("ring.js")
+#embed "../../../Web/src/painter/ring.js"
+END
+BEGIN("table.js")
+#embed "../../../Web/src/painter/table.js"
+END
+BEGIN("lesson-page.html")
+#embed "../../Screen/RaftExport/WebPage/lesson-page.html"
+END
+BEGIN("lesson-page.js")
+#embed "../../Screen/RaftExport/WebPage/lesson-page.js"
+END
 BEGIN("page.css")
 #embed "../../Screen/RaftExport/WebPage/page.css"
 END

@@ -17,7 +17,6 @@ struct BuiltInThemesTests {
     #expect(!text.contains("\ninherits"))
     let theme = try theme(name)
     #expect(theme.name == name && !theme.summary.isEmpty)
-    #expect(roles.allSatisfy(theme.defines))
   }
 
   @Test("The embedded themes equal the files in the repository", arguments: ThemeLibrary.builtInNames)

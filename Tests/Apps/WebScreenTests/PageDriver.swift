@@ -9,6 +9,8 @@ final class PageDriver {
   private(set) var response: [String: Any] = [:]
   private(set) var card: [String: Any] = [:]
   private(set) var work = ""
+  private(set) var dialog: [String: Any] = [:]
+  private(set) var scene: [String: Any] = [:]
 
   init(columns: Int = 120, rows: Int = 36) throws { try send("resize", "\(columns)", "\(rows)") }
 
@@ -42,6 +44,8 @@ final class PageDriver {
       }.joined()
     }
     if let changed = response["card"] { card = changed as? [String: Any] ?? [:] }
+    if let changed = response["dialog"] { dialog = changed as? [String: Any] ?? [:] }
+    if let changed = response["scene"] as? [String: Any] { scene = changed }
     if let new = effects("newWork").last { work = new[0] }
     work += effects("moreWork").map { $0[0] }.joined()
   }
@@ -57,6 +61,21 @@ final class PageDriver {
     let row = try #require(rows.firstIndex { $0.contains(part) }, "no \(part) in\n\(text)")
     let column = rows[row].components(separatedBy: part)[0].count
     try send("mouse", "press", "\(column)", "\(row)")
+  }
+
+  /// The labels of the list that the page shows as HTML.
+  var listed: [String] { (dialog["rows"] as? [[String: Any]] ?? []).compactMap { $0["label"] as? String } }
+
+  func choose(_ label: String) throws {
+    try send("pick", "choice \(try #require(listed.firstIndex(of: label), "no \(label) in \(listed)"))")
+  }
+
+  /// The pictures that the page paints.
+  var pictures: [[String: Any]] { (scene["pictures"] as? [[Any]] ?? []).compactMap { $0[1] as? [String: Any] } }
+
+  /// The objects in a member of the first picture of a kind.
+  func objects(_ member: String, of kind: String) -> [[String: Any]] {
+    pictures.first { $0["kind"] as? String == kind }?[member] as? [[String: Any]] ?? []
   }
 
   /// The link that the screen copies.

@@ -5,8 +5,8 @@ import Testing
     let page = try PageDriver()
     try page.send("paste", "https://example.org/fastraft.html#lesson/elect-a-leader")
     try page.tap("Hint", "Begin again")
-    try page.click("S3")
-    try page.click("Start an election")
+    try page.send("pick", "node 3")
+    try page.choose("Start an election")
     try page.tap("Step")
     let reloaded = try page.reloaded()
     for _ in 0..<7 where reloaded.labels.contains("Step") { try reloaded.tap("Step") }

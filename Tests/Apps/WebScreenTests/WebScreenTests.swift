@@ -102,7 +102,7 @@ import WebScreen
     let page = try PageDriver()
     try page.send("course", "Week 1.fastraft", Self.scenario, "partition.fastraft", Self.scenario)
     try page.send("command", "gallery")
-    #expect(page.text.matches(of: /│[ \d]+(Three nodes|Electing)/).map(\.1) == ["Three nodes", "Three nodes", "Electing"])
+    #expect(page.listed.compactMap { $0.firstMatch(of: /Three nodes|Electing/)?.0 } == ["Three nodes", "Three nodes", "Electing"])
     try page.press("ArrowDown", "Enter")
     #expect(page.place.prefix(3) == ["scenario", "partition", "Three nodes"])
     try page.send("link", "week-1")

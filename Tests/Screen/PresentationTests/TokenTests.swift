@@ -92,12 +92,29 @@ import Testing
     let driver = ScreenDriver.opening()
     driver.type("|\np\nl")
     let buffer = driver.application.frame(size: Size(width: 120, height: 36), glyphs: .unicode)
-    let wall = try #require((0..<47).first { buffer[$0, 2].character == "┃" })
+    let wall = (2..<18).flatMap { y in (1..<46).map { Point(x: $0, y: y) } }.filter { "┃━".contains(buffer[$0.x, $0.y].character) }
     let blocked = driver.application.run.cluster.network.messages.filter { $0.message.to > 2 }
-    let ends = blocked.compactMap { places(driver.application).tokens[$0.number]?.maxX }
-    #expect(ends.count >= 2 && ends.allSatisfy { (wall - 2...wall + 1).contains($0) })
+    let tokens = blocked.compactMap { places(driver.application).tokens[$0.number] }
+    #expect(tokens.count >= 2)
+    for token in tokens {
+      let surroundings = Rect(x: token.x - 3, y: token.y - 1, width: token.width + 6, height: 3)
+      #expect(wall.contains(where: surroundings.contains))
+    }
     driver.command("drop 2>1")
     #expect(driver.picture(120, 36).split(separator: "\n")[2...15].contains { $0.prefix(47).contains("×") })
+  }
+
+  @Test(
+    "a partition leaves the nodes in their places if a wall fits", arguments: ["1 2 | 3 4 5", "1 | 2 3 4 5", "4 5 | 1 2 3", "3 4 | 1 2 5"])
+  func steadyPartition(sides: String) {
+    for (width, height) in [(80, 24), (120, 36)] {
+      let driver = ScreenDriver.opening()
+      _ = driver.picture(width, height)
+      let before = places(driver.application).boxes
+      driver.command("partition \(sides)")
+      #expect(driver.picture(width, height).contains("no quorum"))
+      #expect(places(driver.application).boxes == before)
+    }
   }
 
   @Test("several messages on one link share a token") func merging() throws {

@@ -1,6 +1,7 @@
 import ClusterView
 import ClusterViewBuilder
 import Foundation
+import Pictures
 import Raft
 import RaftExplanation
 import RaftExport
@@ -77,9 +78,7 @@ extension Trait where Self == ConditionTrait {
     let data = try data(of: WebPageExport.text(of: run))
     let logs = try #require(data["logs"] as? [[[Any]]])
     let cells = try #require(data["cells"] as? [[String: Any]]).map { cell -> String in
-      let state = (cell["state"] as? String ?? "").replacing("-a", with: "A")
-      let flags = [cell["volatile"] != nil, cell["violation"] != nil, checksRivals && cell["rival"] != nil]
-      return "\(state) \(cell["value"] ?? "") \(cell["term"] as? Int ?? 0) \(flags)"
+      ["text", "detail", "shape", "meaning", checksRivals ? "ink" : ""].map { cell[$0] as? String ?? "" }.joined(separator: " ")
     }
     var run = run
     run.seek(to: 0)
@@ -90,7 +89,10 @@ extension Trait where Self == ConditionTrait {
         let version = try #require(logs[offset].last { $0[0] as? Int ?? 0 <= event }, "event \(event), index \(column.index)")
         let expected = view.nodes.map { node -> String in
           let cell = node.cells[offset]
-          return "\(cell.state) \(cell.value) \(cell.term ?? 0) \([!cell.isDurable, cell.isViolation, checksRivals && cell.rivalRank > 0])"
+          let object = cell.sceneObject(EntrySpelling(label: cell.value), isClassic: view.fastTrack == .unsupported)
+          let members = Dictionary(uniqueKeysWithValues: object.members)
+          return ["text", "detail", "shape", "meaning", checksRivals ? "ink" : ""].map { String(members[$0]?.dropFirst().dropLast() ?? "") }
+            .joined(separator: " ")
         }
         try #require((version[3] as? [Int])?.map { cells[$0] } == expected, "event \(event), index \(column.index)")
         #expect((version[1] is String) == (column.track != nil) && version[2] as? Int == column.delays)
@@ -125,8 +127,8 @@ extension Trait where Self == ConditionTrait {
       report(seen);
       """
     let seen = try Browser.report(from: WebPageExport.text(of: run), script: script)
-    #expect(seen[0].hasPrefix("indexes 8–31 of 31") && seen[1].contains("v29") && !seen[1].contains("v0"))
-    #expect(seen[2].hasPrefix("indexes 1–24 of 31") && seen[3].contains("v0") && !seen[3].contains("v29"))
+    #expect(seen[0].hasPrefix("indexes 24–31 of 31") && seen[1].contains("v29") && !seen[1].contains("v0"))
+    #expect(seen[2].hasPrefix("indexes 1–8 of 31") && seen[3].contains("v0") && !seen[3].contains("v29"))
     #expect(seen[5].hasPrefix("event \(seen[4]) of") && seen[6].contains("not every event is drawn. The pictures show event"))
   }
 
@@ -135,7 +137,7 @@ extension Trait where Self == ConditionTrait {
     let lines = try String(contentsOf: root.appending(path: "themes/\(theme).toml"), encoding: .utf8).split(separator: "\n")
     let page = WebPageExport.text(of: Run(settings: ClusterSettings()))
     let rules = try #require(page.components(separatedBy: "color-scheme: \(theme);").last).prefix { $0 != "}" }
-    for name in SemanticColor.allCases.filter({ $0 != .text }).map(\.rawValue) + ["slot", "bar", "term-3", "term-4"] {
+    for name in SemanticColor.allCases.filter({ $0 != .text }).map(\.rawValue) + ["bar", "term-3", "term-4"] {
       let line = try #require(lines.first { $0.hasPrefix("\(name) = { true") })
       #expect(rules.contains("--\(name): \(line.split(separator: "\"")[1]);"), "\(name)")
     }
@@ -199,7 +201,7 @@ extension Trait where Self == ConditionTrait {
     let seen = try Browser.report(from: WebPageExport.text(of: run), script: script)
     #expect(seen[0] == "event \(election) of \(run.eventCount)" && seen[1].hasPrefix("event 2 of"))
     #expect(seen[2].hasPrefix("S1 commits ‘x’ on the fast track after 2 delays."))
-    #expect(seen[3].contains("LEADER") && seen[3].hasSuffix("x t1 ✓") && seen[4].hasSuffix("( x )"))
+    #expect(seen[3].hasSuffix("x t1 ✓") && seen[4].hasSuffix("✓x"))
     #expect(seen[5].contains("enough equal votes to commit fast ✓") && seen[6].contains("S3→all propose x, index 2"))
     // Playing has gone on from the commit, and the tokens move.
     #expect(seen[7] != seen[8] && Int(seen[9].split(separator: " ")[1]) ?? 0 > commit)

@@ -44,11 +44,6 @@ struct LineEditorTests {
   func submitting() {
     var line = editor("heal", [])
     #expect(line.handle(.enter) == .submitted("heal"))
-    line.remember()
-    #expect(line.text.isEmpty && line.history == ["heal"])
-    line.replace(with: "heal")
-    line.remember()
-    #expect(line.history == ["heal"])
     #expect(line.handle(.escape) == .cancelled)
     #expect(line.handle(.tab) == .ignored)
   }

@@ -44,9 +44,9 @@ struct TextColumnsTests {
   func glyphSetsAgree() {
     for set in [GlyphSet.unicode, .ascii] {
       let glyphs = [
-        set.arrowRight, set.arrowLeft, set.arrowUp, set.arrowDown, set.pointer, set.check, set.crossMark, set.ellipsis, set.middleDot,
+        set.arrowRight, set.arrowUp, set.arrowDown, set.pointer, set.check, set.crossMark, set.ellipsis, set.middleDot,
         set.barFull,
-        set.barHalf, set.barEmpty, set.timelineLine, set.timelineStart, set.timelineEnd, set.timelineHead, set.branch, set.branchTee,
+        set.barHalf, set.barEmpty, set.timelineLine, set.branch, set.branchTee,
         set.branchThrough, String(set.border.topLeft), String(set.border.horizontal), String(set.border.cross),
       ]
       #expect(glyphs.allSatisfy { $0.columns == 1 })

@@ -81,12 +81,4 @@ struct WidgetTests {
     #expect(buffer.picture() == " l step  h back")
     #expect(places == [Rect(x: 1, y: 0, width: 6, height: 1), Rect(x: 9, y: 0, width: 6, height: 1)])
   }
-
-  @Test("A paragraph scrolls and returns its line count")
-  func paragraph() {
-    var buffer = CellBuffer(size: Size(width: 10, height: 2))
-    let text = Paragraph("one two three four five six")
-    #expect(text.draw(firstLine: 1, in: buffer.bounds, glyphs: .unicode, on: &buffer) == 3)
-    #expect(buffer.picture() == "three four\nfive six")
-  }
 }

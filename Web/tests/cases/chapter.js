@@ -12,7 +12,8 @@ async function pick(tab, ...texts) {
 const OPENING_MOVES = {
   async "elect-a-leader"(tab) {
     await pick(tab, "S3", "Start an election");
-    await pick(tab, "↖", "Deliver RequestVote");
+    await tab.touch(await tab.centreOf("#scene .cluster > :last-child [data-target^=message]"));
+    await pick(tab, "Deliver RequestVote");
   },
   async "split-the-vote"(tab) {
     await pick(tab, "S2", "Start an election", "S1", "Start an election");

@@ -33,6 +33,7 @@ async function handIn(tab, name, pages) {
     await tab.reload();
   }
   await tab.click("Hand in");
+  await tab.touch(await until(() => tab.centreOf("#name-field")));
   await tab.call("Input.insertText", { text: name });
   return tab.download(() => tab.press("Enter"));
 }

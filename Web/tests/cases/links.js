@@ -79,6 +79,7 @@ export const cases = {
     assert.deepEqual([await pageNumber(reader), await reader.texts("#story")], [5, await fresh.texts("#story")]);
     await reader.press("O");
     await reader.shows("Contents: 1 of");
+    await reader.click("×");
     await reader.menu("Theme");
     await until(async () => (await reader.texts("#spoken"))[0].includes("colorblind"));
 
@@ -164,6 +165,6 @@ export const cases = {
     assert.equal(await pageNumber(tab), 3);
     const other = await open("", { context: tab.context });
     await other.press("O");
-    assert.match(await other.text(), /What is a log\? .*3(\/| of )\d/);
+    assert.match(await other.text(), /What is a log\?.*3(\/| of )\d/);
   },
 };

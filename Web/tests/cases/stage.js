@@ -26,6 +26,16 @@ function measureStage() {
   };
 }
 
+/** The texts of the vector pictures that are tiny, or partly outside the screen's area. */
+function findHiddenLabels() {
+  const area = document.getElementById("screen").getBoundingClientRect();
+  return [...document.querySelectorAll("#scene text")].filter((text) => {
+    const { left, top, right, bottom } = text.getBoundingClientRect();
+    const overhang = Math.max(area.left - left, area.top - top, right - area.right, bottom - area.bottom);
+    return overhang > 2 || text.getAttribute("font-size") < 11;
+  }).map((text) => text.textContent);
+}
+
 const lesson = (...paragraphs) =>
   `# Mine\nteaches reading\ncluster nodes=3\npage First\n${paragraphs.map((text) => `| ${text}\n`).join("|\n")}`;
 
@@ -33,8 +43,9 @@ async function checkStage(tab, textSizeMin) {
   const { textSize, covered } = await tab.run(measureStage);
   assert.ok(textSize >= textSizeMin, `${await tab.hash()} has text of ${textSize} px`);
   assert.deepEqual(covered, []);
-  const picture = (await tab.rows()).join("\n");
-  for (const part of ["Cluster", "S1", "S2", "S3"]) assert.ok(picture.includes(part), `no ${part} in\n${picture}`);
+  assert.deepEqual(await tab.run(findHiddenLabels), []);
+  const picture = (await tab.texts("#scene .cluster text")).join("\n");
+  for (const part of ["S1", "S2", "S3"]) assert.ok(picture.includes(part), `no ${part} in\n${picture}`);
 }
 
 async function checkWindow(open, device, textSizeMin) {

@@ -26,6 +26,8 @@ public struct LessonPlayback: Sendable {
   /// The latest `show` line of the page being played.
   private var scene = LessonScene()
   private var waves = LessonWaves()
+  /// The event of the request whose client the last page drew, if that was still waiting.
+  private var followedRequestEvent: Int?
   private let expectedViolations: Set<String>
 
   /// Runs a lesson and checks every claim that it makes.
@@ -156,6 +158,7 @@ extension LessonPlayback {
     stop.details = completed.details
     stop.hiddenMessages = waves.hiddenMessages(at: stop, in: run)
     annotate(&stop)
+    followClient(&stop)
     stops.append(stop)
   }
 
@@ -178,6 +181,13 @@ extension LessonPlayback {
       let leftovers = records.flatMap { $0.lostMessages }.filter { $0.sentByEvent <= stop.firstEvent }
       stop.hiddenMessages.formUnion(leftovers.map { $0.number })
     }
+  }
+
+  /// Keeps a client in the picture until it is answered, or another request takes its place.
+  private mutating func followClient(_ stop: inout LessonStop) {
+    guard let request = run.cluster.requestHistory.records.last else { return }
+    if request.event == followedRequestEvent && run.cluster.running(request.node) != nil { stop.showsClients = true }
+    followedRequestEvent = stop.showsClients && request.answer == nil ? request.event : nil
   }
 
   private mutating func perform(_ step: Scenario.Step) throws(ScenarioFailure) {

@@ -21,7 +21,9 @@ struct ClusterCaption {
 
   var titleSuffix: String {
     if let delay = wave?.delay { return ": delay \(delay) in flight" }
-    return showsLastWave ? ": last wave" : ""
+    // On the stage, the title has to name the halves of a joint configuration.
+    let isTitleTaken = look.stage != nil && view.jointText != nil
+    return showsLastWave && !isTitleTaken ? ": last wave" : ""
   }
 
   /// The entries of the bottom border, most important first.

@@ -32,12 +32,13 @@ package struct ClusterDrawing {
     }
     places = layout.tokens.places
     let caption = ClusterCaption(view, look, layout.tokens)
-    let legend = readouts.overflow + caption.entries(width: rect.width - PictureCanvas.legendMargin)
+    let sides = layout.unplacedSides.map { StyledText(view.list($0.nodes) + ": ", .text) + view.captions(of: $0)[1] }
+    let legend = readouts.overflow + sides + caption.entries(width: rect.width - PictureCanvas.legendMargin)
     drawFrame(title + caption.titleSuffix, legend, in: rect, on: &canvas)
     for (row, line) in readouts.rows.enumerated() { canvas.buffer.write(line, row: row, aligned: .center, in: readouts.area) }
     for dot in layout.trails { canvas.put(dot.symbol, dot.style, column: dot.point.x - room.x, in: room.row(dot.point.y - room.y)) }
     SiteLabels.draw(view.nodes, layout, in: room, on: &canvas)
-    drawSides(layout.geometry.slots.sides, on: &canvas)
+    drawSides(layout.geometry.slots, on: &canvas)
     drawPointers(at: layout.tokens.items, on: &canvas)
     drawNodes(layout.geometry, on: &canvas)
     for label in layout.labels { canvas.buffer.write(label.text, row: 0, in: label.rect) }
@@ -56,17 +57,17 @@ package struct ClusterDrawing {
     if let property = view.violatedProperty, look.isOnStage {
       return plain + " " + StyledText("VIOLATED: \(property)", .error, [.bold, .reverse])
     }
-    guard let voters = view.voters, !view.outgoingVoters.isEmpty else { return plain }
-    return plain + StyledText(": old \(view.list(view.outgoingVoters)), new \(view.list(voters))", .milestone)
+    return view.jointText.map { plain + StyledText(": " + $0, .milestone) } ?? plain
   }
 
-  private func drawSides(_ strips: [Rect], on canvas: inout PictureCanvas) {
-    for (side, strip) in zip(view.network.sides, strips) {
-      let caption = caption(side, width: strip.width)
-      if caption.columns <= strip.width { canvas.buffer.write(caption, row: 0, aligned: .center, in: strip) }
-      guard strip != strips.last else { continue }
-      let wall = Rect(x: strip.maxX, y: strip.y, width: 1, height: strip.height)
-      for row in 0..<wall.height { canvas.write(StyledText("┃", .linkCut, .bold), row: row, in: wall) }
+  private func drawSides(_ slots: NodeSlots, on canvas: inout PictureCanvas) {
+    for (side, strip) in zip(view.network.sides, slots.sides) {
+      guard let caption = view.captions(of: side).first(where: { $0.columns <= strip.width }) else { continue }
+      canvas.buffer.write(caption, row: 0, aligned: .center, in: strip)
+    }
+    for wall in slots.walls {
+      let line = wall.width == 1 ? "┃" : String(repeating: "━", count: wall.width)
+      for row in 0..<wall.height { canvas.write(StyledText(line, .linkCut, .bold), row: row, in: wall) }
     }
   }
 
@@ -108,26 +109,14 @@ package struct ClusterDrawing {
     canvas.hit(item.rect, .message(message.number))
   }
 
-  /// The nodes among which a quorum is counted. Empty if they are unknown, or if a joint configuration makes one count meaningless.
-  private var voters: [NodeID] {
-    if let voters = view.voters { return view.outgoingVoters.isEmpty ? voters : [] }
-    return view.membership == nil ? view.nodes.filter { $0.role != .nonMember && $0.role != .learner }.map { $0.id } : []
-  }
-
-  private func caption(_ side: NetworkView.Side, width: Int) -> StyledText {
-    let verdict: String = side.hasQuorum ? "quorum" : "no quorum"
-    let counted: [NodeID] = voters
-    let running: Int = view.nodes.count { side.nodes.contains($0.id) && $0.isRunning && counted.contains($0.id) }
-    let long: String = counted.isEmpty ? verdict : "\(running) of \(counted.count): \(verdict)"
-    return StyledText(long.count <= width ? long : verdict, side.hasQuorum ? .reached : .linkCut, .bold)
-  }
-
   /// Draws the nodes as a plain list. Used when the pane is too small for a picture.
   private func drawList(in room: Rect, on canvas: inout PictureCanvas) {
     let groups: [[NodeID]] = view.network.sides.isEmpty ? view.nodes.map { [$0.id] } : view.network.sides.map { $0.nodes }
     for (row, group) in groups.enumerated() {
       var line: StyledText = StyledText()
-      if !view.network.sides.isEmpty { line = caption(view.network.sides[row], width: 0).padded(toColumns: 10) + StyledText("┃", .linkCut) }
+      if !view.network.sides.isEmpty {
+        line = view.captions(of: view.network.sides[row])[1].padded(toColumns: 10) + StyledText("┃", .linkCut)
+      }
       for node in view.nodes where group.contains(node.id) {
         line.append(" \(node.name)" + (node.role == .follower ? "" : " \(node.role.rawValue)"), node.role.style)
       }

@@ -13,6 +13,8 @@ struct ClusterLayout {
   let geometry: ClusterGeometry
   let labels: [LinkLabels.Label]
   let tokens: TokenLayout
+  /// The sides of a partition whose captions found no room among the nodes.
+  let unplacedSides: [NetworkView.Side]
 
   /// With more tokens than this, their trails would cross too often to be of use.
   private static let trailCountMax: Int = 12
@@ -21,11 +23,12 @@ struct ClusterLayout {
   init?(_ view: ClusterView, _ look: ClusterLook, at moment: PictureMoment, in room: Rect, after places: TokenPlaces, glyphs: GlyphSet) {
     guard let geometry = ClusterGeometry(view, look, in: room, glyphs: glyphs) else { return nil }
     self.geometry = geometry
-    let clients = ClientLabels.labels(look.nodesWithClients(in: view), geometry, in: room, glyphs: glyphs)
-    labels = LinkLabels(view, look, geometry, after: clients, in: room, glyphs: glyphs).labels
+    var beside = NodeLabels(geometry, in: room, glyphs: glyphs)
+    for node in view.nodes where look.showsClient(of: node) { beside.addClient(of: node) }
+    unplacedSides = geometry.slots.enclosures.isEmpty ? [] : view.network.sides.filter { !beside.add(view.captions(of: $0), at: $0.nodes) }
+    labels = LinkLabels(view, look, geometry, after: beside.labels, in: room, glyphs: glyphs).labels
     var view = view
-    // While time passes, the last wave would come and go with every heartbeat.
-    view.lastWave = moment.isPlaying ? [] : look.lastWave(of: view)
+    view.lastWave = look.lastWave(of: view, at: moment)
     let motion = TokenMotion(moment, eventTime: view.time, slots: geometry.slots, after: places)
     tokens = TokenLayout(view, look, geometry, motion, in: room, avoiding: labels.map { $0.rect }, glyphs: glyphs)
   }

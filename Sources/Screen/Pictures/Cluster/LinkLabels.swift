@@ -35,8 +35,7 @@ struct LinkLabels {
       let link = mark.link
       switch mark.kind {
       case .loss: add(StyledText("× lost", .linkCut, .bold), on: link, trail: .fromSender)
-      // Messages need the links more.
-      case .latency(let text): if look.tokens(of: view).isEmpty { add(StyledText(text, .milestone, .bold), on: link, trail: .wholeLink) }
+      case .latency(let text): if look.hasFreeLinks(in: view) { add(StyledText(text, .milestone, .bold), on: link, trail: .wholeLink) }
       }
     }
   }

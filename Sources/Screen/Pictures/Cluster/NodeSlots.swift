@@ -2,11 +2,14 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Equal places for the nodes: in a ring, or grouped by side while the network is partitioned.
+/// Equal places for the nodes: in a ring. A partition leaves them there if a wall can go between its sides, and otherwise
+/// groups them by side.
 struct NodeSlots: Equatable, Sendable {
   private(set) var rects: [NodeID: Rect] = [:]
-  /// The area of each side of a partition. A vertical line separates adjacent sides.
+  /// The area of each side of a partition, if the nodes are grouped. A vertical line separates adjacent sides.
   private(set) var sides: [Rect] = []
+  /// The frame around each side of a partition but the largest, if the nodes stay in the ring. Edges outside the room are not drawn.
+  private(set) var enclosures: [Rect] = []
   private let size: Size
   private let room: Rect
 
@@ -21,8 +24,27 @@ struct NodeSlots: Equatable, Sendable {
   init?(_ view: ClusterView, size: Size, in room: Rect) {
     self.size = size
     self.room = room
-    let fits = view.network.sides.isEmpty ? placeRing(view.nodes.map { $0.id }) : placeSides(view.network.sides.map { $0.nodes })
-    if !fits { return nil }
+    let groups = view.network.sides.map { $0.nodes }
+    let isInRing = placeRing(view.nodes.map { $0.id })
+    if isInRing, let frames = Enclosures(around: groups, rects, in: room) {
+      enclosures = frames.rects
+      return
+    }
+    rects = [:]
+    guard !groups.isEmpty, placeSides(groups) else { return nil }
+  }
+
+  /// The lines between the sides of a partition.
+  var walls: [Rect] {
+    let dividers = sides.dropLast().map { Rect(x: $0.maxX, y: $0.y, width: 1, height: $0.height) }
+    let edges = enclosures.flatMap { [$0.row(0), $0.row($0.height - 1), $0.columns(0, count: 1), $0.columns($0.width - 1)] }
+    return dividers + edges.map { $0.intersection(room) }.filter { !$0.isEmpty }
+  }
+
+  /// Whether no enclosure's wall is between a point and a node.
+  func isOnSameSide(_ point: Point, as node: NodeID) -> Bool {
+    guard let slot = rects[node] else { return false }
+    return enclosures.allSatisfy { $0.contains(slot.origin) ? $0.contains(point) : !$0.inset().contains(point) }
   }
 
   /// The area of the partition side that contains the node, or nil if there is no partition.

@@ -52,7 +52,7 @@ enum TokenForm: CaseIterable, Comparable, Sendable {
     }
   }
 
-  private static func heartbeatWord(_ content: MessageView.Content) -> String { content.kind.isResponse ? "ok" : "heartbeat" }
+  static func heartbeatWord(_ content: MessageView.Content) -> String { content.kind.isResponse ? "ok" : "heartbeat" }
 
   private static func word(for content: MessageView.Content, width: Int) -> String {
     var words = [content.word, content.verb]
@@ -70,7 +70,7 @@ extension MessageView.Content {
   /// What lessons call the message, if it is not the token's usual word: the name in the Raft paper or thesis.
   var paperName: String? {
     switch kind {
-    case .append: "AppendEntries"
+    case .append: hasEntries ? "AppendEntries" : nil
     case .vote: "RequestVote"
     case .snapshot: "InstallSnapshot"
     case .heartbeat: "heartbeat"

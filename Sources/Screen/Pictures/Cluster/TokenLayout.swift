@@ -56,7 +56,7 @@ struct TokenLayout {
     self.motion = motion
     self.glyphs = glyphs
     self.labels = labels
-    let all = look.tokens(of: view).compactMap { token in
+    let all = look.tokens(of: view, lastWave: view.lastWave).compactMap { token in
       TokenLane(token.message.link, geometry, in: room).map { Item(token: token, lane: $0) }
     }
     let new = all.filter { !keep($0) }
@@ -247,8 +247,10 @@ struct TokenLayout {
 
   /// A message stops at the wall of a partition, in the middle of a link that is cut or holds it, or in front of a node that is down.
   private func reachable(_ stops: [Rect], by message: MessageView) -> [Rect] {
-    if view.network.isPartitioned(between: message.from, and: message.to), let side = geometry.slots.side(of: message.from) {
-      return stops.filter { $0.x >= side.x - 1 && $0.maxX <= side.maxX + 1 }
+    if view.network.isPartitioned(between: message.from, and: message.to) {
+      if let side = geometry.slots.side(of: message.from) { return stops.filter { $0.x >= side.x - 1 && $0.maxX <= side.maxX + 1 } }
+      let beforeWall = stops.prefix { geometry.slots.isOnSameSide(Point(x: $0.x + $0.width / 2, y: $0.y), as: message.from) }
+      return Array(stops.prefix(max(beforeWall.count, 1)))
     }
     let isStoppedByLink = message.status == .blocked && view.nodes.contains { $0.id == message.to && $0.isRunning }
     return message.status == .held || isStoppedByLink ? Array(stops.prefix(stops.count / 2 + 1)) : stops

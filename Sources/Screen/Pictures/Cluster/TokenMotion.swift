@@ -51,9 +51,9 @@ struct TokenMotion {
   /// Where a message rests that has just been sent. Just short of the middle, it has a stop left on even the shortest lane.
   private static let restingStart: Double = 0.49
   /// Where a message is when it is due. It stops short, so that replies don't pile up against their receiver.
-  private static let end: Double = 0.85
+  static let end: Double = 0.85
 
-  init(_ moment: PictureMoment, eventTime: UInt64, slots: NodeSlots, after last: TokenPlaces) {
+  init(_ moment: PictureMoment, eventTime: UInt64, slots: NodeSlots?, after last: TokenPlaces) {
     let time = moment.time ?? eventTime
     let isRewound = moment.event < last.event || time < last.time
     let followsOn = last.slots == slots && !isRewound
@@ -67,6 +67,15 @@ struct TokenMotion {
   }
 
   func hasRested(_ message: MessageView) -> Bool { isResting || previous[message.number]?.hasRested == true }
+
+  /// What the next frame needs to know, in a picture whose tokens have no cells.
+  func places(of messages: [MessageView]) -> TokenPlaces {
+    var places = TokenPlaces()
+    places.event = event
+    places.time = time
+    for message in messages { places.tokens[message.number] = TokenPlaces.Place(rect: .empty, form: .arrow, hasRested: hasRested(message)) }
+    return places
+  }
 
   /// Where a token belongs now, and where it would rest.
   ///

@@ -6,10 +6,10 @@ import TerminalUI
 /// indexes that the page points at in view.
 struct StageLogColumns {
   /// How the entries of one column are written.
-  struct Form {
+  struct Form: Equatable {
     var isPadded: Bool = true
     var showsTerm: Bool = true
-    var valueLength: Int = 24
+    var valueLength: Int = StageLogColumns.longValueLength
     /// Whether a no-op is written as ``StageLogColumns/noOpMark``.
     var abbreviatesNoOp: Bool = false
     /// If set, an entry is only its term, in a block this wide, as in the Raft paper's figures.
@@ -33,6 +33,8 @@ struct StageLogColumns {
   private let width: Int
   private let glyphs: GlyphSet
   private let values: [String]
+  /// The values' labels at each length that has been tried.
+  private var labelsByLength: [Int: ValueLabels] = [:]
   /// The positions of the columns that the page points at.
   private let pointed: [Int]
 
@@ -41,11 +43,11 @@ struct StageLogColumns {
   /// The width of a term with its mark, such as `t4≠`.
   static let markedFigureWidth: Int = 3
   private static let paddedWidthMin: Int = 10
+  private static let longValueLength: Int = 24
   private static let shortValueLength: Int = 12
   private static let shortestValueLength: Int = 7
 
-  /// - Parameter needsTerms: Whether the page is about terms, which are then the last detail to go.
-  init(_ view: ClusterView, width: Int, needsTerms: Bool, highlights: Set<Highlight>, glyphs: GlyphSet) {
+  init(_ view: ClusterView, width: Int, stage: StageLook, highlights: Set<Highlight>, glyphs: GlyphSet) {
     self.view = view
     self.width = width
     self.glyphs = glyphs
@@ -53,9 +55,13 @@ struct StageLogColumns {
     pointed = view.columns.indices.filter { position in
       view.nodes.contains { highlights.contains(.cell($0.id, view.columns[position].index)) }
     }
-    columns = view.columns.indices.map { column($0, Form()) }
+    let mayFitPadded = view.columns.count * (Self.paddedWidthMin + 1) - 1 <= width
+    for position in view.columns.indices {
+      let showsTerm = stage.spellsTerms || view.hasSeveralTerms(at: position)
+      columns.append(column(position, Form(isPadded: mayFitPadded, showsTerm: showsTerm)))
+    }
     if spareWidth < 0 { reform { $0.isPadded = false } }
-    if isFigure { fitFigure() } else { fitValues(needsTerms: needsTerms) }
+    if isFigure { fitFigure() } else { fitValues(needsTerms: stage.showsTerms) }
     scroll()
     restoreValues()
   }
@@ -73,6 +79,7 @@ struct StageLogColumns {
     for figureWidth in [Self.markedFigureWidth, 2, 1] where spareWidth < 0 { reform { $0.figureWidth = figureWidth } }
   }
 
+  /// - Parameter needsTerms: Whether the page is about terms, which are then the last detail to go.
   private mutating func fitValues(needsTerms: Bool) {
     if !needsTerms { narrow(where: { $0.hasOneTerm }, by: { $0.showsTerm = false }) }
     narrow(where: { $0.isBackground }, by: { $0.showsTerm = false })
@@ -103,7 +110,7 @@ struct StageLogColumns {
   private mutating func reform(at place: Int, _ change: (inout Form) -> Void) {
     var form = columns[place].form
     change(&form)
-    columns[place] = column(columns[place].position, form)
+    if form != columns[place].form { columns[place] = column(columns[place].position, form) }
   }
 
   /// Leaves out the oldest indexes, up to the first one that the page points at, and then the newest.
@@ -122,9 +129,10 @@ struct StageLogColumns {
     }
   }
 
-  private func column(_ position: Int, _ form: Form) -> Column {
+  private mutating func column(_ position: Int, _ form: Form) -> Column {
     let index = view.columns[position].index
-    let labels = ValueLabels(values, length: form.valueLength)
+    let labels = labelsByLength[form.valueLength] ?? ValueLabels(values, length: form.valueLength)
+    labelsByLength[form.valueLength] = labels
     let widthMin = form.figureWidth ?? (form.isPadded ? Self.paddedWidthMin : 2)
     var column = Column(position: position, form: form, width: max("\(index)".count, widthMin), blocks: [])
     column.isPointedAt = pointed.contains(position)
@@ -139,17 +147,10 @@ struct StageLogColumns {
       column.blocks.append(block)
       column.width = max(column.width, block.width(latestTerm: view.term))
     }
-    column.track = track(of: column)
+    if let track = view.track(at: position) { column.track = StyledText(" " + track.word, track.role) }
     let isSubject = column.isPointedAt || position == view.columns.count - 1
     if isSubject { column.width = max(column.width, "\(index)".count + column.track.columns) }
     return column
-  }
-
-  private func track(of column: Column) -> StyledText {
-    let hasValue = column.blocks.contains { $0.cell.hasEntry && $0.cell.value != Self.noOp }
-    guard let track = view.columns[column.position].track, hasValue, view.fastTrack != .unsupported else { return StyledText() }
-    if view.columns[column.position].isRetried { return StyledText(" retried", .rival) }
-    return track == .fast ? StyledText(" FAST", .committedFast) : StyledText(" classic", .committedClassic)
   }
 
   private func mark(of cell: LogCell) -> String {

@@ -21,7 +21,7 @@ package struct StageLogsDrawing {
     let layout = StageLogsLayout(view, stage, highlights: highlights, in: rect.inset(), glyphs: canvas.glyphs)
     layout.rows.drawNames(highlights: highlights, on: &canvas)
     drawHeader(layout, on: &canvas)
-    let colouring = colouring(of: layout.columns)
+    let colouring = colouring
     for (position, row) in layout.rows.rects.enumerated() {
       layout.grid.drawLog(at: position, of: view, highlights: highlights, colouring: colouring, in: row, on: &canvas)
       guard stage.showsProgress, view.leader != nil, let progress = view.nodes[position].progress else { continue }
@@ -32,15 +32,8 @@ package struct StageLogsDrawing {
     canvas.writeLegend(layout.rows.notes + key(layout.columns, canvas.glyphs), below: rect)
   }
 
-  /// Colours mean the same in every lesson. Only entries that are known by their terms alone need a colour for each term.
-  private func colouring(of columns: [StageLogColumns.Column]) -> LogColouring {
-    guard isClassic else { return .state }
-    guard stage.isLesson else { return .term }
-    let hasBareTerms = columns.contains { column in
-      column.blocks.contains { $0.cell.bareTerm(at: view.columns[column.position].index) != nil }
-    }
-    return hasBareTerms ? .termUntilCommitted : .state
-  }
+  /// Colours mean the same in classic and fast clusters. Only entries that are known by their terms alone need a colour for each term.
+  private var colouring: LogColouring { view.hasBareTerms ? .termUntilCommitted : .state }
 
   private func drawHeader(_ layout: StageLogsLayout, on canvas: inout PictureCanvas) {
     let row = layout.rows.header

@@ -28,7 +28,7 @@ struct StageLogsLayout {
     let reserved = hasProgressColumns ? NodeView.Progress.title.count : 1
     progressOffset = hasProgressColumns ? room.width - reserved : nil
     let width = rows.contentWidth - reserved
-    columns = StageLogColumns(view, width: width, needsTerms: stage.showsTerms, highlights: highlights, glyphs: glyphs).columns
+    columns = StageLogColumns(view, width: width, stage: stage, highlights: highlights, glyphs: glyphs).columns
     let plain = columns.map { LogGrid.Column(position: $0.position, width: $0.width, blocks: $0.blocks) }
     grid = LogGrid(plain, startingAt: rows.nameWidth)
   }

@@ -94,9 +94,14 @@ struct DelayBar {
     return StyledText(Self.timerMark + "timer" + Self.timerMark, .text)
   }
 
+  static func endingMark(of result: RequestResult) -> String {
+    if result.isAnswered { return "✓" }
+    return result.outcome == .lost ? "×" : "..."
+  }
+
   private var ending: StyledText {
     if result.isAnswered { return StyledText(glyphs.tick, .committedFast, .bold) }
-    if result.outcome == .lost { return glyphs.show(StyledText("×", .fault, .bold)) }
-    return StyledText("...", .dim)
+    let style = result.outcome == .lost ? Style(.fault, .bold) : Style(.dim)
+    return glyphs.show(StyledText(Self.endingMark(of: result), style))
   }
 }

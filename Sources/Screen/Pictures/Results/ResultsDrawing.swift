@@ -105,7 +105,7 @@ package struct ResultsDrawing {
 }
 
 extension RequestResult.Outcome {
-  fileprivate var style: Style {
+  var style: Style {
     switch self {
     case .fast, .direct: Style(.selfApproved, .bold)
     case .classic, .fellBack: Style(.leaderApproved, .bold)

@@ -28,6 +28,13 @@ package struct StageLook: Hashable, Sendable {
   package var readoutRows: Int = 0
   /// The smallest cluster pane of the lesson. The nodes have the shape that suits it on every page.
   package var smallestPane: Size?
+  /// Whether a cluster that is alone on its page is as wide as it would be beside another picture.
+  package var keepsSecondPlace: Bool = false
+  package var widensLogs: Bool = false
+  /// Whether entries are written with their terms. If not, only those are that differ in their terms.
+  package var spellsTerms: Bool = true
+  /// The number of log indexes to keep room for, so that the columns stay in their places.
+  package var logLength: Int = 0
 
   /// Presenter mode and free play on a small screen.
   package static let presenting = StageLook(showsTimers: true, showsTerms: true, showsSelection: true, isLesson: false)

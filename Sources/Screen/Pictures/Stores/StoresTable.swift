@@ -36,6 +36,7 @@ struct StoresTable {
   ]
   /// No pane is wide enough for more keys than this.
   private static let keyCountMax: Int = 24
+  static let staleStyle = Style(.conflict, [.bold, .underline])
 
   init(_ view: StoresView, hidingAnswersUpTo lastHiddenEvent: Int, width: Int, glyphs: GlyphSet) {
     let keys = Set(view.stores.flatMap { $0.pairs }.map { $0.key }).sorted()
@@ -56,8 +57,8 @@ struct StoresTable {
     if let onlyReadKey { notes.append(StyledText("reads of \(onlyReadKey)", .dim)) }
     if keys.isEmpty { notes.append(StyledText("no keys yet", .dim)) }
     if keyCount < keys.count { notes.append(StyledText("\(keyCount) of \(keys.count) keys", .warning)) }
-    let hasStaleValue = columns.contains { column in column.cells.contains { $0.spans.first?.style == Builder.staleStyle } }
-    if hasStaleValue { notes.append(StyledText("out of date", Builder.staleStyle)) }
+    let hasStaleValue = columns.contains { column in column.cells.contains { $0.spans.first?.style == Self.staleStyle } }
+    if hasStaleValue { notes.append(StyledText("out of date", Self.staleStyle)) }
   }
 
   var totalWidth: Int { columns.reduce(-gap) { $0 + $1.width + gap } }
@@ -75,8 +76,6 @@ struct StoresTable {
     let onlyReadKey: String?
     let lastHiddenEvent: Int
     let glyphs: GlyphSet
-
-    static let staleStyle = Style(.conflict, [.bold, .underline])
 
     func columns(keys: [String]) -> [Column] {
       let titles = ValueLabels(keys, length: density.textLength)
@@ -107,7 +106,7 @@ struct StoresTable {
       guard store.isRunning else { return Style(.crashed) }
       let newest = stores.max { $0.appliedIndex < $1.appliedIndex } ?? store
       let isStale = store.appliedIndex < newest.appliedIndex && store.value(of: key) != newest.value(of: key)
-      return isStale ? Self.staleStyle : Style(.committedFast, [.bold, .reverse])
+      return isStale ? StoresTable.staleStyle : Style(.committedFast, [.bold, .reverse])
     }
 
     private func latestRead(at store: StoresView.Store) -> StyledText {

@@ -119,7 +119,7 @@ package struct VotesDrawing {
   }
 
   /// The first tally and those that compete with it, such as the tallies of the candidates in one term.
-  private var contest: [VoteTally] {
+  var contest: [VoteTally] {
     guard let first = view.tallies.first else { return [] }
     return [first]
       + view.tallies.dropFirst().filter { $0.title == first.title && $0.purpose == first.purpose && $0.proposer == first.proposer }
@@ -129,7 +129,8 @@ package struct VotesDrawing {
   package func stageLines(width: Int, height: Int) -> [StyledText] {
     guard let tally = contest.first else { return lines(width: width, height: height) }
     let columns = VoteColumns(contest, nodeCount: view.nodes.count, width: width, isSpacious: true)
-    let lines = [header(columns.titleWidth == 0 ? tally.title : "", columns)] + rows(of: contest, columns)
+    let hasTitle = columns.titleWidth == 0 && tally.title.columns < columns.labelWidth
+    let lines = [header(hasTitle ? tally.title : "", columns)] + rows(of: contest, columns)
     let leading = leadingTally ?? tally
     let note: [StyledText] = leading.note.map { glyphs.show(StyledText($0, .dim)).wrapped(toColumns: width) } ?? []
     let gauges = gauges(of: leading, width: width) + obstacle(of: leading)
@@ -143,7 +144,7 @@ package struct VotesDrawing {
   /// The number of values or candidates in the first contest.
   package var contestantCount: Int { contest.reduce(0) { $0 + $1.options.count } }
 
-  private var leadingTally: VoteTally? { contest.max { ($0.thresholds.first?.count ?? 0) < ($1.thresholds.first?.count ?? 0) } }
+  var leadingTally: VoteTally? { contest.max { ($0.thresholds.first?.count ?? 0) < ($1.thresholds.first?.count ?? 0) } }
 
   /// Formats the first contest for a pane that is too low for ``stageLines(width:height:)``: its title, a line for each value with the
   /// nodes' names at their marks, and a verdict. Returns nil if there is no contest.
@@ -176,7 +177,7 @@ package struct VotesDrawing {
     return (tally.title, lines, obstacle(of: tally).first ?? progress ?? StyledText(tally.note ?? "", .dim))
   }
 
-  private static func progress(to threshold: VoteTally.Threshold) -> String {
+  static func progress(to threshold: VoteTally.Threshold) -> String {
     "\(min(threshold.count, threshold.needed)) of \(threshold.needed) to \(threshold.effect)"
   }
 
@@ -224,7 +225,7 @@ package struct VotesDrawing {
 }
 
 extension VoteTally.Mark {
-  fileprivate var symbol: String {
+  package var symbol: String {
     switch self {
     case .counted: "●"
     case .own: "◆"

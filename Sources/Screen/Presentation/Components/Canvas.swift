@@ -10,6 +10,9 @@ struct Canvas: Sendable {
   var owner = HitArea.Owner.main
   /// If set, dialogs fill this area instead of being centred on the screen.
   var dock: Rect?
+  /// Whether a web page shows the lists.
+  var isHosted: Bool = false
+  var hosted = HostedParts()
   let keys: KeyMap
 
   init(size: Size, glyphs: GlyphSet, keys: KeyMap) {
@@ -44,6 +47,12 @@ struct Canvas: Sendable {
   /// Registers a clickable area.
   mutating func hit(_ rect: Rect, _ target: HitArea.Target) { hits.append(HitArea(rect: rect, target: target, owner: owner)) }
 
+  /// Clears the place of a dialog.
+  mutating func cover(_ rect: Rect) {
+    buffer.fill(rect)
+    hosted.covers.append(rect)
+  }
+
   /// Draws a pane's frame and returns its interior. Clicking the pane focuses it.
   mutating func panel(_ pane: Pane, _ title: StyledText, note: StyledText = StyledText(), isFocused: Bool, in rect: Rect) -> Rect {
     hit(rect, .pane(pane))
@@ -53,7 +62,7 @@ struct Canvas: Sendable {
   /// Draws an empty dialog with key hints on its bottom edge, and returns its interior.
   mutating func box(_ title: String, note: String? = nil, _ keyHints: [KeyHintSpec] = [], width: Int, height: Int) -> Rect {
     let rect = dock ?? bounds.centered(Size(width: min(width, buffer.size.width), height: min(height, buffer.size.height)))
-    buffer.fill(rect)
+    cover(rect)
     hit(rect, .nothing)
     let text = note ?? hintText(keyHints)
     let room = Panel(StyledText(title, .title, .bold), note: StyledText(text, .dim), isFocused: true).draw(
@@ -94,6 +103,9 @@ struct Canvas: Sendable {
 
   /// Draws a dialog that contains a selectable list.
   mutating func choice(_ title: String, _ rows: [StyledText], _ cursor: ListCursor, _ keyHints: [KeyHintSpec]) {
+    if isHosted {
+      return show(HostedDialog(kind: .table, title: title, rows: rows.map { HostedDialog.Row(label: $0.plain) }, selected: cursor.selected))
+    }
     let width = max(rows.map { $0.columns }.max() ?? 0, title.columns + hintText(keyHints).columns + 4) + 4
     list(rows, cursor, in: box(title, keyHints, width: width, height: rows.count + 2))
   }

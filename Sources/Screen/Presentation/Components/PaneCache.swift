@@ -27,6 +27,7 @@ struct PaneCache: Sendable {
     var key: Key
     var cells: CellBuffer
     var hits: [HitArea]
+    var scenes: [HostedParts.PlacedPicture]
   }
 
   private var pictures: [Pane: Picture] = [:]
@@ -42,12 +43,15 @@ struct PaneCache: Sendable {
     guard let picture = pictures[pane], picture.key.isSame(as: key) else { return false }
     canvas.buffer.put(picture.cells, at: key.rect.origin)
     canvas.hits += picture.hits
+    canvas.hosted.pictures += picture.scenes
     return true
   }
 
   /// Caches a pane's cells and clickable areas.
-  mutating func keep(_ pane: Pane, from key: Key, on canvas: Canvas, hits: ArraySlice<HitArea>) {
-    pictures[pane] = Picture(key: key, cells: canvas.buffer.part(key.rect), hits: Array(hits))
+  mutating func keep(
+    _ pane: Pane, from key: Key, on canvas: Canvas, hits: ArraySlice<HitArea>, scenes: ArraySlice<HostedParts.PlacedPicture>
+  ) {
+    pictures[pane] = Picture(key: key, cells: canvas.buffer.part(key.rect), hits: Array(hits), scenes: Array(scenes))
   }
 }
 

@@ -46,6 +46,8 @@ struct RenderContext: Sendable {
     var highlights: Set<Highlight> = []
     /// Nil outside a lesson's stage.
     var stage: StageLook?
+    /// Whether a web page paints the pictures.
+    var paintsVectors: Bool = false
     /// The figures that the stage states under the cluster.
     var readouts: PageReadouts?
     /// How far the tokens have glided toward their resting places since simulated time stopped, from 0 to 1.

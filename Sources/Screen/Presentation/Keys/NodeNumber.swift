@@ -19,7 +19,7 @@ struct NodeNumber {
     return readings.count == 1 ? readings[0] : []
   }
 
-  /// The nodes that an action is to be performed at. Only a collision takes more than one.
+  /// The nodes that an action is to be performed at. Some actions take only one.
   func nodes(for action: Action) throws(CommandFailure) -> [NodeID] {
     let readings = readings
     if action == .contend && readings.count > 1 {
@@ -30,6 +30,7 @@ struct NodeNumber {
     }
     if action == .contend { return readings[0] }
     if known.contains(NodeID(number)) { return [NodeID(number)] }
+    if readings.count == 1 && action.repeatsAtNodes { return readings[0] }
     if readings.isEmpty { throw CommandFailure(.impossible, Self.absence(of: NodeID(number), among: known)) }
     throw CommandFailure(.impossible, "There is no \(nodeName(NodeID(number))). Name one node at a time.")
   }
@@ -71,6 +72,11 @@ extension NodeNumber {
     }
     return mentioned
   }
+}
+
+extension Action {
+  /// Whether naming several nodes performs the action at each.
+  var repeatsAtNodes: Bool { self == .crash || self == .restart || self == .campaign }
 }
 
 extension String {

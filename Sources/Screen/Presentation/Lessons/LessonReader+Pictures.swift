@@ -26,6 +26,8 @@ extension LessonReader {
       showsProgress: stop.details.contains(.progress), showsSelection: isReadersTurn || hasSelected)
     look.isAtRest = place.event == stop.event
     look.readoutRows = steadiness.readoutRows
+    look.logLength = steadiness.logLength
+    look.spellsTerms = steadiness.spellsTerms || isReadersTurn
     if isReadersTurn {
       look.showsLatestLoss = place.event != stop.event
       return look

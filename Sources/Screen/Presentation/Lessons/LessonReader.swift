@@ -34,7 +34,7 @@ struct LessonReader: Sendable {
   init(_ playback: LessonPlayback, chapter: String?, next: Course.Item?) {
     title = playback.lesson.title
     stops = playback.stops
-    steadiness = LessonSteadiness(playback.stops)
+    steadiness = LessonSteadiness(playback)
     recordedRun = playback.run
     self.chapter = chapter
     nextLesson = next

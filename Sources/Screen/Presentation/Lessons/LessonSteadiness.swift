@@ -1,4 +1,7 @@
+import Raft
+import RaftExplanation
 import RaftLessons
+import RaftSession
 
 /// What the pages of a lesson must agree on, so that the nodes keep their places and shapes when a page is turned.
 struct LessonSteadiness: Sendable {
@@ -7,12 +10,22 @@ struct LessonSteadiness: Sendable {
   /// Whether any page has a picture beside the cluster.
   let sharesWidth: Bool
   let widensLogs: Bool
+  /// Whether some page that shows the logs is about terms.
+  let spellsTerms: Bool
+  /// The length of the logs at the end, as far as it is worth keeping room for.
+  let logLength: Int
   private let isAlone: [Bool]
 
   /// Fewer pages in a row than this are not worth moving the nodes for.
   private static let pagesForFullWidth: Int = 3
+  private static let logLengthMax: LogIndex = 6
 
-  init(_ stops: [LessonStop]) {
+  init(_ playback: LessonPlayback) {
+    let stops = playback.stops
+    var end = playback.run
+    end.seek(to: end.eventCount)
+    logLength = Int(min(end.indexLast, Self.logLengthMax))
+    spellsTerms = stops.contains { $0.details.contains(.terms) && $0.pictures.contains(.logs) }
     readoutRows = stops.map { $0.readouts?.count ?? 0 }.max() ?? 0
     isAlone = stops.map { $0.pictures == [.cluster] }
     sharesWidth = isAlone.contains(false)

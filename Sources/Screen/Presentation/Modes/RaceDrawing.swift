@@ -14,6 +14,7 @@ struct RaceDrawing {
   let mode: RaceMode
   /// Where the tokens of the fast and the classic cluster are.
   var places: [TokenPlaces]
+  var paintsVectors: Bool = false
   private var glyphs: GlyphSet { canvas.glyphs }
   private var wording: RaceWording { RaceWording(mode: mode) }
 
@@ -70,7 +71,11 @@ struct RaceDrawing {
         let moment = PictureMoment(event: run.cursor, time: mode.shownTime ?? mode.race.time, isPlaying: mode.play.isPlaying)
         let drawing = ClusterDrawing(view: cluster, look: ClusterLook(selectedNode: mode.selectedNode), moment: moment)
         var lanePlaces = places[lane]
-        canvas.paint { drawing.drawPane(title: title, in: halves[lane], places: &lanePlaces, on: &$0) }
+        if paintsVectors {
+          canvas.place(drawing.scene(title: title, places: &lanePlaces), in: halves[lane])
+        } else {
+          canvas.paint { drawing.drawPane(title: title, in: halves[lane], places: &lanePlaces, on: &$0) }
+        }
         places[lane] = lanePlaces
       case .messages: drawDiagram(title, run, from: lane == 0 ? last?.fast : last?.classic, in: halves[lane])
       case .logs: drawLogs(title, run, in: halves[lane])
@@ -119,6 +124,11 @@ struct RaceDrawing {
     let view: ClusterView = run.clusterView(
       indexes: LogsPane().window(width: rect.width, lastIndex: run.indexLast),
       history: run.messageHistory(from: run.cursor - Self.rivalEventCount), tallyCount: 0)
+    if paintsVectors {
+      var scene = TableScene(nodes: view.nodes, stage: .presenting)
+      scene.title = title
+      return canvas.place(scene.picture(ofLogsIn: view), in: rect)
+    }
     let room: Rect = Panel(title, note: "term \(view.term)").draw(in: rect, glyphs: glyphs, on: &canvas.buffer)
     var drawing = LogsDrawing(view: view, selectedNode: mode.selectedNode, scrollKeys: canvas.keys.rowKeysText)
     drawing.allowsTermColours = false
@@ -128,22 +138,19 @@ struct RaceDrawing {
   private mutating func drawBars(in frame: Rect) {
     let rows = mode.race.rows
     let width = frame.inset(columns: 2).width
-    var lines: [StyledText] = []
-    var title: String = mode.unit == .time ? "Results in message delays, to scale in time" : "Results in message delays"
-    var marks: [StyledText] = []
+    var opening: [StyledText] = []
     if rows.isEmpty {
-      lines = [StyledText(wording.invitation(keys: canvas.keys))]
-    } else {
-      if !overallResultFitsInStatus && rows.count > 1 {
-        lines = glyphs.show(StyledText(wording.overallResultText, .title, .bold)).wrapped(toColumns: width)
-      }
-      let pairs = RaceResults(mode: mode, glyphs: glyphs).lines(size: Size(width: width, height: frame.height - 2 - lines.count))
-      lines += pairs.lines
-      marks = pairs.legend
-      if pairs.count < rows.count { title += ": the last \(pairs.count) of \(rows.count)" }
+      opening = [StyledText(wording.invitation(keys: canvas.keys))]
+    } else if !overallResultFitsInStatus && rows.count > 1 {
+      opening = glyphs.show(StyledText(wording.overallResultText, .title, .bold)).wrapped(toColumns: width)
     }
-    let room: Rect = Panel(title).draw(in: frame, glyphs: glyphs, on: &canvas.buffer)
-    for (row, line) in lines.enumerated() { canvas.write(line, row: row, in: room) }
+    let results = RaceResults(mode: mode, size: Size(width: width, height: frame.height - 2 - opening.count), glyphs: glyphs)
+    var title = mode.unit == .time ? "Results in message delays, to scale in time" : "Results in message delays"
+    if results.pairs.count < rows.count { title += ": the last \(results.pairs.count) of \(rows.count)" }
+    if paintsVectors { return canvas.place(results.scene(title: title, opening: opening), in: frame) }
+    let room = Panel(title).draw(in: frame, glyphs: glyphs, on: &canvas.buffer)
+    for (row, line) in (opening + results.lines).enumerated() { canvas.write(line, row: row, in: room) }
+    let marks = rows.isEmpty ? [] : results.drawing.legend
     let traffic: (fast: RaceTraffic, classic: RaceTraffic) = mode.race.traffic
     let unit: String = "\(canvas.keys.name(of: .changeLook)) \(mode.unit == .time ? "for delays" : "for time")"
     var sent = "total sent: fast \(traffic.fast.text); classic \(traffic.classic.text)"

@@ -262,8 +262,10 @@ struct RaceMode: Component {
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     isPresented = context.ui.isPresented
     var drawing = RaceDrawing(self, on: canvas)
+    drawing.paintsVectors = context.ui.paintsVectors
     drawing.draw(in: rect)
-    (canvas, places) = (drawing.canvas, drawing.places)
+    canvas = drawing.canvas
+    places = drawing.places
   }
 }
 

@@ -14,31 +14,50 @@ enum RaceUnit: Hashable, Sendable {
 
 /// Formats each proposal of a race as a pair of results, with the winner and the margin.
 struct RaceResults {
-  let mode: RaceMode
-  let glyphs: GlyphSet
+  private let mode: RaceMode
+  private let glyphs: GlyphSet
+  /// The room for the results, without their notes.
+  private var room: Size
+  /// As many recent proposals as fit. The latest is always included.
+  private(set) var pairs: [(results: [RequestResult], notes: [StyledText])] = []
 
-  /// Returns the lines of as many recent proposals as fit, how many those are, and the legend. The latest is always included.
-  func lines(size: Size) -> (lines: [StyledText], count: Int, legend: [StyledText]) {
+  init(mode: RaceMode, size: Size, glyphs: GlyphSet) {
+    self.mode = mode
+    self.glyphs = glyphs
+    room = size
     let rows = mode.race.rows
     let linesPerPair = 2 * size.height / max(ResultsDrawing.capacity(of: size), 1)
-    var pairs: [(results: [RequestResult], notes: [StyledText])] = []
-    var noteCount = 0
     for position in rows.indices.reversed() {
       let results = results(of: rows[position])
       let notes = notes(on: position, of: rows, fast: results.first, width: size.width)
-      if !pairs.isEmpty && (pairs.count + 1) * linesPerPair + noteCount + notes.count > size.height { break }
+      if !pairs.isEmpty && (pairs.count + 1) * linesPerPair + notes.count > room.height { break }
       pairs.insert((results, notes), at: 0)
-      noteCount += notes.count
+      room.height -= notes.count
     }
-    let room = Size(width: size.width, height: size.height - noteCount)
-    let drawing = ResultsDrawing(pairs.flatMap { $0.results }, size: room, isTimeScale: mode.unit == .time, glyphs: glyphs)
+  }
+
+  var drawing: ResultsDrawing { ResultsDrawing(pairs.flatMap { $0.results }, size: room, isTimeScale: mode.unit == .time, glyphs: glyphs) }
+
+  var lines: [StyledText] {
     var remaining = drawing.rows[...]
     var lines: [StyledText] = []
     for pair in pairs {
       lines += remaining.prefix(pair.results.count).joined() + pair.notes
       remaining = remaining.dropFirst(pair.results.count)
     }
-    return (lines, pairs.count, drawing.legend)
+    return lines
+  }
+
+  /// - Parameter opening: The lines above the first pair.
+  func scene(title: String, opening: [StyledText]) -> ScenePicture {
+    var scene = ResultsScene(title: title, isTimeScale: mode.unit == .time)
+    scene.remark = "messages: fast \(mode.race.traffic.fast.messageCount), classic \(mode.race.traffic.classic.messageCount)"
+    for line in opening { scene.add(note: line) }
+    for pair in pairs {
+      scene.add(pair.results)
+      for note in pair.notes { scene.add(note: note) }
+    }
+    return scene.picture
   }
 
   private func results(of row: RaceRow) -> [RequestResult] {

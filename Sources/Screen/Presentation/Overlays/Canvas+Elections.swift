@@ -12,6 +12,7 @@ extension Canvas {
 
   /// Makes the nodes that the panes have drawn clickable through a prompt, and marks the chosen ones.
   mutating func takeOverNodes(marking chosen: [NodeID]) {
+    hosted.markedNodes += chosen
     for area in hits {
       guard case .node(let node) = area.target else { continue }
       hit(area.rect, area.target)
@@ -31,7 +32,7 @@ extension Canvas {
     guard area.height - logsHeight >= heightMin else { return }
     let logs = area.rows(0, count: logsHeight)
     let drawing = LogsDrawing(view: context.cluster, scrollKeys: context.keys.rowKeysText)
-    buffer.fill(logs)
+    cover(logs)
     paint { drawing.draw(in: logs, on: &$0) }
     dock = area.rows(logsHeight)
   }

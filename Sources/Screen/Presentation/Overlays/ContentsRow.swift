@@ -18,6 +18,19 @@ enum ContentsRow {
     return "\(item.name): \(item.summary)"
   }
 
+  func hosted(_ progress: LessonProgress) -> HostedDialog.Row {
+    HostedDialog.Row(
+      label: label, note: note(progress), summary: item?.summary ?? "", isHeading: item == nil,
+      isDone: item.map(progress.hasFinished) ?? false)
+  }
+
+  private var label: String {
+    switch self {
+    case .chapter(let chapter, _): return (chapter.number.map { "\($0)" } ?? " ") + " " + chapter.title
+    case .item(let item): return (item.isExercise ? "  Exercise: " : "") + (item.title.isEmpty ? item.name : item.title)
+    }
+  }
+
   func line(width: Int, _ progress: LessonProgress, _ glyphs: GlyphSet) -> StyledText {
     let right = StyledText(" " + note(progress), .dim)
     let room = max(width - right.columns, 1)
@@ -28,16 +41,10 @@ enum ContentsRow {
     func fitted(_ text: String, to columns: Int) -> String {
       glyphs.show(text).padded(toColumns: max(columns, 1), ellipsis: glyphs.ellipsis)
     }
-    switch self {
-    case .chapter(let chapter, _):
-      let number = chapter.number.map { "\($0)" } ?? " "
-      return StyledText(fitted("\(number) \(chapter.title)", to: width), .title, .bold)
-    case .item(let item):
-      let mark = progress.hasFinished(item) ? glyphs.check : ""
-      let title = item.title.isEmpty ? item.name : item.title
-      let margin = StyledText("  " + mark.padded(toColumns: glyphs.check.columns + 1), .success, .bold)
-      return margin + StyledText(fitted(item.isExercise ? "  Exercise: \(title)" : title, to: width - margin.columns), .text)
-    }
+    guard let item else { return StyledText(fitted(label, to: width), .title, .bold) }
+    let mark = progress.hasFinished(item) ? glyphs.check : ""
+    let margin = StyledText("  " + mark.padded(toColumns: glyphs.check.columns + 1), .success, .bold)
+    return margin + StyledText(fitted(label, to: width - margin.columns), .text)
   }
 
   private func note(_ progress: LessonProgress) -> String {

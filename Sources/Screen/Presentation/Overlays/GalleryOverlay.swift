@@ -15,7 +15,7 @@ struct GalleryOverlay: Component {
   private static let widthMax: Int = 84
   private static let heightMax: Int = 30
   private static let summaryRows: Int = 2
-  /// The click targets of the two rows that scroll the list. A touch screen has no other way to scroll.
+  /// The click targets of the two rows that scroll the list.
   private static let earlierRows: Int = -1
   private static let laterRows: Int = -2
 
@@ -106,10 +106,13 @@ struct GalleryOverlay: Component {
     start(context)
     let progress = context.ui.lessonProgress
     let title = "Contents" + (filter.text == nil ? ": " + progress.tally(of: context.course.items(.lesson)) : filter.title)
-    // Without the first hint, the others fit on a phone, where they are the buttons.
+    let rows = rows(context)
+    if canvas.isHosted {
+      return canvas.show(HostedDialog(kind: .contents, title: title, rows: rows.map { $0.hosted(progress) }, selected: selected))
+    }
+    // Without the first hint, the others fit in a narrow terminal.
     let hints = Array(keyHints.dropFirst())
     let room = canvas.box(title, hints, width: min(Self.widthMax, rect.width), height: min(Self.heightMax, rect.height - 2))
-    let rows = rows(context)
     guard rows.indices.contains(selected) else { return canvas.write(StyledText("Nothing matches.", .dim), row: 1, in: room) }
     // A row above the list and a row below it say how much is out of view.
     let height = max(room.height - Self.summaryRows - 2, 1)

@@ -1,3 +1,4 @@
+import Pictures
 import TerminalUI
 
 /// A menu of actions, beside the node or message that it belongs to. A row shows the key that does the same, if there is one.
@@ -38,14 +39,21 @@ struct MenuOverlay: ListComponent {
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let labelWidth = choices.reduce(Self.labelWidthMin) { max($0, $1.label.columns + 1) }
-    let lines = choices.map { choice in
+    let anchor = canvas.hits.last { $0.target == subject && $0.owner == .pane(.cluster) }?.rect
+    let rows = choices.map { choice in
       let key: String = if case .main(let action) = choice.action { context.keys.name(of: action) } else { "" }
-      return canvas.glyphs.show(StyledText(choice.label.padded(toColumns: labelWidth)) + StyledText(key, .dim))
+      return HostedDialog.Row(label: choice.label, note: key)
     }
+    if canvas.isHosted {
+      var menu = HostedDialog(kind: .menu, title: title, rows: rows, selected: cursor.selected)
+      menu.subject = subject?.hostedName ?? ""
+      menu.anchor = anchor ?? .empty
+      return canvas.show(menu)
+    }
+    let labelWidth = choices.reduce(Self.labelWidthMin) { max($0, $1.label.columns + 1) }
+    let lines = rows.map { canvas.glyphs.show(StyledText($0.label.padded(toColumns: labelWidth)) + StyledText($0.note, .dim)) }
     let width = lines.reduce(0) { max($0, $1.columns) }
     let size = Size(width: width + Self.frameSize.width, height: lines.count + Self.frameSize.height)
-    let anchor = canvas.hits.last { $0.target == subject && $0.owner == .pane(.cluster) }?.rect
     canvas.dock = Self.place(size, beside: anchor, in: rect.rows(0, count: rect.height - 1))
     canvas.choice(title, lines, cursor, keyHints)
   }

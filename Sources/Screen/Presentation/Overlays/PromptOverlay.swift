@@ -142,6 +142,9 @@ struct PromptOverlay: Component {
   }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    if canvas.isHosted && kind == .studentName {
+      return canvas.show(HostedDialog(kind: .name, title: "Your name", text: editor.text, suggestion: suggestion))
+    }
     let line = context.ui.layout?.notice ?? rect.row(rect.height - 2)
     canvas.buffer.fill(line)
     editor.draw(prompt: " " + label, suggestion: suggestion, in: line, glyphs: canvas.glyphs, on: &canvas.buffer)
@@ -149,7 +152,7 @@ struct PromptOverlay: Component {
     guard !completions.isEmpty || usage != nil else { return }
     let height = min(completions.count, max(line.y - 2, 0))
     let room = Rect(x: 0, y: line.y - height - 1, width: min(rect.width, 90), height: height + 1)
-    canvas.buffer.fill(room)
+    canvas.cover(room)
     for (row, completion) in completions.prefix(height).enumerated() {
       let text =
         StyledText(" " + completion.text.padded(toColumns: 28), row == 0 ? .match : .suggestion) + StyledText(" " + completion.help, .dim)

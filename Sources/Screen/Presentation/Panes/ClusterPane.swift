@@ -27,7 +27,9 @@ struct ClusterPane: Component {
     // A still picture depends only on the current event, not on how the user got there.
     if context.ui.time == nil { places = TokenPlaces() }
     canvas.hit(rect, .pane(.logs))
-    canvas.paint { ClusterDrawing(context).drawPane(in: rect, places: &places, on: &$0) }
+    let drawing = ClusterDrawing(context)
+    if context.ui.paintsVectors { return canvas.place(drawing.scene(places: &places), in: rect) }
+    canvas.paint { drawing.drawPane(in: rect, places: &places, on: &$0) }
   }
 
   /// The tokens' places are a result of drawing, so they don't make a cached picture out of date.

@@ -51,6 +51,10 @@ struct LogsPane: Component, Hashable {
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     if let stage = context.ui.stage {
+      if context.ui.paintsVectors {
+        let scene = TableScene(nodes: context.cluster.nodes, stage: stage, highlights: context.ui.highlights)
+        return canvas.place(scene.picture(ofLogsIn: context.cluster), in: rect)
+      }
       let drawing = StageLogsDrawing(view: context.cluster, stage: stage, highlights: context.ui.highlights)
       if !stage.isLesson { canvas.hit(rect, .pane(.logs)) }
       return canvas.paint { drawing.drawPane(in: rect, on: &$0) }

@@ -35,12 +35,17 @@ struct ResultsPane: Component, Hashable {
     let end = count - hiddenCount
     let shown = max(end - capacity, 0)..<end
     let range = shown.count < count ? ": \(shown.lowerBound + 1) to \(end) of \(count)" : ""
-    let room = canvas.panel(
-      .results, StyledText("Results in message delays" + range, .title, .bold), isFocused: context.ui.isFocused, in: rect)
-    guard let results = context.source.run?.results(shown), !results.isEmpty else {
-      let invitation = "Each request gets a row here. Press \(context.keys.name(of: .propose)) to propose a value."
-      return canvas.write(StyledText(invitation, .dim), row: 0, in: room)
+    let title = "Results in message delays" + range
+    let results = context.source.run?.results(shown) ?? []
+    let invitation = StyledText("Each request gets a row here. Press \(context.keys.name(of: .propose)) to propose a value.", .dim)
+    if context.ui.paintsVectors {
+      var scene = ResultsScene(title: title)
+      if results.isEmpty { scene.add(note: invitation) } else { scene.add(results) }
+      canvas.hit(rect, .pane(.results))
+      return canvas.place(scene.picture, in: rect)
     }
+    let room = canvas.panel(.results, StyledText(title, .title, .bold), isFocused: context.ui.isFocused, in: rect)
+    if results.isEmpty { return canvas.write(invitation, row: 0, in: room) }
     let drawing = ResultsDrawing(results, size: room.size, glyphs: canvas.glyphs)
     for (row, line) in drawing.rows.joined().enumerated() { canvas.write(line, row: row, in: room) }
     canvas.writeLegend(drawing.legend, below: rect)

@@ -14,6 +14,10 @@ struct StoresPane: Component, Hashable {
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     guard let stores = context.source.run?.storesView else { return }
+    if context.ui.paintsVectors, let stage = context.ui.stage {
+      let scene = TableScene(nodes: context.cluster.nodes, stage: stage, highlights: context.ui.highlights)
+      return canvas.place(scene.picture(of: stores), in: rect)
+    }
     let drawing = StoresDrawing(nodes: context.cluster.nodes, stores: stores, stage: context.ui.stage, highlights: context.ui.highlights)
     canvas.paint { drawing.drawPane(in: rect, on: &$0) }
   }

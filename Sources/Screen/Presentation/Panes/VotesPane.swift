@@ -14,6 +14,10 @@ struct VotesPane: Component, Hashable {
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { nil }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    if context.ui.paintsVectors {
+      if !context.ui.isQuestionOpen { canvas.place(VotesDrawing(view: context.cluster, glyphs: canvas.glyphs).scene, in: rect) }
+      return
+    }
     if rect.height < Self.fullHeightMin && context.ui.stage?.isLesson != true && drawBrief(in: rect, on: &canvas, context) { return }
     let room: Rect = canvas.panel(.votes, StyledText("Votes", .title, .bold), isFocused: context.ui.isFocused, in: rect)
     for (row, line) in Self.lines(context, size: room.size).enumerated() { canvas.write(line, row: row, in: room) }

@@ -21,6 +21,7 @@ enum WelcomePanel {
     let offersRace = context.source.run.map { $0.settings.fastPath && !$0.settings.siteNames.isEmpty } == true
     let keys: KeyMap = canvas.keys
     canvas.hit(rect, .nothing)
+    canvas.hosted.covers.append(rect)
     let inside: Rect = Panel(StyledText("Welcome", .title, .bold), isFocused: true).draw(
       in: rect, glyphs: canvas.glyphs, on: &canvas.buffer)
     let width: Int = min(inside.width, widthMax)

@@ -7,16 +7,19 @@ extension Canvas {
   /// - Parameter position: The overlay's index in the stack of open overlays.
   mutating func draw(overlay: inout AnyComponent, at position: Int, _ context: RenderContext) {
     owner = .top(position)
+    hosted.dialog = nil
     if !overlay.isFullScreen {
       hit(bounds, .beside)
       if overlay.backdrop == .logs, let lower = context.ui.layout?.lower, lower.height >= 5 {
         dock = lower
       } else if overlay.backdrop != .visible {
         buffer.restyle(bounds) { $0 = Style(.dim, on: $0.surface) }
+        hosted.isDimmed = true
       }
     }
     overlay.draw(in: bounds, on: &self, context)
-    (owner, dock) = (.main, nil)
+    owner = .main
+    dock = nil
   }
 
   /// Draws an overlay's key hints on the last line of the screen.

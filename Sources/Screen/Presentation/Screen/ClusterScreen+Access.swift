@@ -28,11 +28,12 @@ extension ClusterScreen {
   /// The text of the topmost dialog. Of a list, only the title and the selected row are read.
   private func dialogText(in frame: CellBuffer) -> String? {
     guard focus.showsWelcome || !stack.isEmpty else { return nil }
+    if let dialog = hostedParts.dialog { return dialog.spokenText }
     let owner: HitArea.Owner = stack.isEmpty ? .main : .top(stack.count - 1)
     // A prompt has no box: it is on the notice line.
     let box: Rect =
       input.hits.last { $0.owner == owner && $0.target == .nothing }?.rect
-      ?? (isTyping ? frame.bounds.row(frame.size.height - (isOnStage && hostShowsLessonCard ? 1 : 2)) : frame.bounds)
+      ?? (isTyping ? frame.bounds.row(frame.size.height - (isOnStage && isHosted ? 1 : 2)) : frame.bounds)
     let selected: Point? = frame.selection.flatMap { box.contains($0) && box != frame.bounds ? $0 : nil }
     let rows: [Int] = selected.map { [box.y, $0.y] } ?? Array(box.y..<box.maxY)
     return rows.filter { (0..<frame.size.height).contains($0) }.map { row in

@@ -26,9 +26,11 @@ extension ClusterScreen {
 
   private mutating func picture(size: Size, glyphs: GlyphSet) -> CellBuffer {
     var canvas: Canvas = Canvas(size: size, glyphs: glyphs, keys: keyMap)
+    canvas.isHosted = isHosted
     let lowest: Int? = stack.lastIndex { $0.isFullScreen }
     var context: RenderContext = lowest == nil ? drawMain(on: &canvas) : context()
     context.ui.glyphs = glyphs
+    if lowest != nil { context.ui.paintsVectors = isHosted }
     for position in stack.indices.dropFirst(lowest ?? 0) { canvas.draw(overlay: &stack[position], at: position, context) }
     canvas.mark(markedNodes)
     if stack.last?.isFullScreen == true, let notice {
@@ -36,6 +38,7 @@ extension ClusterScreen {
     }
     drawFooter(context, on: &canvas)
     input.hits = canvas.hits
+    input.hosted = canvas.hosted
     return canvas.buffer
   }
 
@@ -46,6 +49,7 @@ extension ClusterScreen {
     context.ui.selectedNode = shownSelection
     context.ui.glyphs = canvas.glyphs
     context.ui.time = playback.shownTime(at: bookmark)
+    context.ui.paintsVectors = isHosted && (isOnStage || presenter.isOn)
     if drawStage(&context, on: &canvas) { return context }
     let onlyPane = source.traits.panes.count == 1 ? focus.pane : nil
     focus.isCompact = onlyPane == nil && ScreenLayout.Kind(canvas.buffer.size, isPresenting: presenter.isOn) == .compact
@@ -62,8 +66,9 @@ extension ClusterScreen {
       layout.growHeadline(to: HeadlineText(context).height(inWidth: layout.headline.width, glyphs: canvas.glyphs))
     }
     if presenter.isOn && context.playingHeadline == nil { context.playingHeadline = latestNews() }
+    if context.ui.paintsVectors { layout.shareRoomBesideCluster() }
     context.ui.layout = layout
-    context.ui.stage = layout.isSmallStage ? .presenting : nil
+    context.ui.stage = layout.isSmallStage || context.ui.paintsVectors ? .presenting : nil
     let modeText = playback.status ?? liveText ?? "paused"
     StatusLine(
       view: viewModel.cluster, event: cursor, eventCount: eventCount, mode: modeText, isLive: isLive, count: input.count,
@@ -107,11 +112,13 @@ extension ClusterScreen {
   /// Draws a lesson's stage, if it has the focus and fits, and returns whether it did.
   private mutating func drawStage(_ context: inout RenderContext, on canvas: inout Canvas) -> Bool {
     guard isOnStage, var reader = lesson else { return false }
-    let card = hostShowsLessonCard ? nil : lessonCard(context)
+    let card = isHosted ? nil : lessonCard(context)
     let drawing = card.map { LessonCardDrawing($0, screenWidth: canvas.bounds.width, glyphs: canvas.glyphs) }
     var page = ScreenLayout.Page(pictures: reader.pictures(at: bookmark), nodeCount: context.cluster.nodes.count, cardRows: drawing?.height)
     page.widensLogs = reader.widensLogs(at: bookmark)
     page.keepsSecondPlace = reader.steadiness.keepsSecondPlace(at: reader.position)
+    context.ui.stage?.keepsSecondPlace = page.keepsSecondPlace
+    context.ui.stage?.widensLogs = page.widensLogs
     guard let layout = ScreenLayout(size: canvas.buffer.size, page) else { return false }
     context.ui.stage?.smallestPane = ScreenLayout.smallestClusterPane(in: canvas.buffer.size, page, reader.steadiness)
     context.ui.layout = layout
@@ -144,13 +151,14 @@ extension ClusterScreen {
     if let key, cache.panes.put(pane, from: key, on: &canvas) { return }
     cache.panes.drawingCount += 1
     let hitCount: Int = canvas.hits.count
+    let pictureCount = canvas.hosted.pictures.count
     canvas.owner = .pane(pane)
     component.draw(in: rect, on: &canvas, context)
     canvas.owner = .main
     panes[pane] = component
     // Don't cache a pane that changed its own state while drawing, because it would look different the next time.
     if let key, component.isSame(as: key.component) {
-      cache.panes.keep(pane, from: key, on: canvas, hits: canvas.hits[hitCount...])
+      cache.panes.keep(pane, from: key, on: canvas, hits: canvas.hits[hitCount...], scenes: canvas.hosted.pictures[pictureCount...])
     }
   }
 

@@ -18,11 +18,14 @@ extension ClusterScreen {
     set { preferences.pageAddress = newValue }
   }
 
-  /// Whether the host shows ``lessonCard`` itself, so that the stage has only the pictures and a line for notices.
-  package var hostShowsLessonCard: Bool {
-    get { preferences.hostShowsLessonCard }
-    set { preferences.hostShowsLessonCard = newValue }
+  /// Whether the host shows ``lessonCard`` and ``hostedParts`` itself, so that the stage has only a line for notices in cells.
+  package var isHosted: Bool {
+    get { preferences.isHosted }
+    set { preferences.isHosted = newValue }
   }
+
+  /// What the last frame left to the host.
+  package var hostedParts: HostedParts { input.hosted }
 
   package var themeNames: [String] {
     get { preferences.themeNames }

@@ -57,7 +57,8 @@ extension ClusterScreen {
     if addDigit(key) { return }
     let action = mainAction ?? exerciseActions.first { keyMap.keys(of: $0).contains(key) }
     guard let press = takePress(of: key, as: action) else { return }
-    if action == nil { reportUnboundKey(key) } else { perform(press, isKey: true) }
+    guard let action else { return reportUnboundKey(key) }
+    if press.nodes.count > 1 && action.repeatsAtNodes { perform(action, at: press.nodes) } else { perform(press, isKey: true) }
   }
 
   private var exerciseActions: [Action] { lesson?.attempt == nil ? [] : ExerciseAttempt.bindings.map { $0.action } }

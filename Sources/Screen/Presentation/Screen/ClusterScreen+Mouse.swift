@@ -9,7 +9,7 @@ extension ClusterScreen {
     switch event.action {
     case .wheelDown: turnWheel(.down, at: event.position)
     case .wheelUp: turnWheel(.up, at: event.position)
-    case .press(.left): press(at: event.position)
+    case .press(.left): if let hit = target(at: event.position) { press(hit, at: event.position) }
     case .drag: drag(to: event.position)
     case .release: input.dragged = nil
     default: break
@@ -34,8 +34,14 @@ extension ClusterScreen {
     perform(action)
   }
 
-  private mutating func press(at position: Point) {
-    guard let hit = target(at: position) else { return }
+  /// Handles a click on something that the web page has painted or listed. As with cells, an open dialog is in the way.
+  package mutating func click(on name: String) {
+    guard let hit = input.hits.last(where: { $0.target == .beside || $0.target.hostedName == name }) else { return }
+    playback.motion = nil
+    names.render { supervising { $0.press(hit, at: hit.rect.origin) } }
+  }
+
+  private mutating func press(_ hit: HitArea, at position: Point) {
     if case .key(let key) = hit.target { return handle(key) }
     focus.showsWelcome = false
     cancelNumber()

@@ -47,7 +47,7 @@ extension ClusterScreen {
     let nodes = markedNodes
     if nodes.isEmpty { return inform("\(number) is a count for the next key. Esc cancels it.") }
     let atOneNode: [Action] = [.crash, .restart, .campaign, .propose] + (stack.isEmpty ? [.read] : [])
-    let actions = nodes.count == 1 ? atOneNode : [.contend]
+    let actions = nodes.count == 1 ? atOneNode : [.contend] + (stack.isEmpty ? [.crash, .restart] : [])
     let hints = actions.compactMap { action in keyMap.bindings.first { $0.action == action }.map { "\(keyName(of: action)) \($0.hint)" } }
     inform("\(number) names \(nodeNames(nodes)) (\(hints.joined(separator: ", "))), or is a count.")
   }
@@ -60,6 +60,11 @@ extension ClusterScreen {
       problem(error.description)
       return nil
     }
+    // A race takes its faults one at a time.
+    if press.nodes.count > 1 && action.repeatsAtNodes && !stack.isEmpty {
+      problem("Name one node at a time.")
+      return nil
+    }
     return press
   }
 
@@ -69,8 +74,7 @@ extension ClusterScreen {
     if let unknown = nodes.first(where: { !known.contains($0) }) { return problem(NodeNumber.absence(of: unknown, among: known)) }
     if nodes.isEmpty { return problem("Expected a node's number. The cluster has \(nodeNames(known)).") }
     if action == .contend { return perform(KeyPress(key: .enter, action: action, nodes: nodes)) }
-    let isRepeatable = action == .crash || action == .restart || action == .campaign
-    if nodes.count > 1 && !isRepeatable { return problem("Name one node at a time.") }
+    if nodes.count > 1 && !action.repeatsAtNodes { return problem("Name one node at a time.") }
     for node in nodes { perform(KeyPress(key: .enter, action: action, nodes: [node])) }
   }
 
@@ -88,6 +92,7 @@ extension Canvas {
   /// Highlights nodes in every picture that has been drawn.
   mutating func mark(_ nodes: [NodeID]) {
     if nodes.isEmpty { return }
+    hosted.markedNodes += nodes
     for area in hits {
       guard case .node(let node) = area.target, nodes.contains(node) else { continue }
       let isWholeNode = area.owner == .pane(.cluster) || area.rect.height > 1

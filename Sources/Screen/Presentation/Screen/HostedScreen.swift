@@ -14,14 +14,14 @@ package struct HostedScreen {
 
   /// Whether a screen that is too narrow for all the panes shows the cluster above the logs instead.
   package var canStackPanes: Bool {
-    guard screen.hostShowsLessonCard, screen.lesson == nil, !screen.isReadOnly else { return false }
+    guard screen.isHosted, screen.lesson == nil, !screen.isReadOnly else { return false }
     return !screen.stack.contains { $0.isFullScreen }
   }
 
   /// On the page's stage, the last line belongs to notices and prompts. Presenter mode shows its keys there while the line is free.
   var hidesFooter: Bool {
     let showsKeys: Bool = isPresenting && screen.notice == nil && screen.stack.isEmpty
-    return screen.isOnStage && screen.hostShowsLessonCard && !showsKeys
+    return screen.isOnStage && screen.isHosted && !showsKeys
   }
 
   /// The link to the lesson's page. Nil in a terminal, and if the reader has reached a state that the link would not show.

@@ -40,6 +40,9 @@ extension ScreenLayout {
   private static let barRows: Int = 3
   private static let cardRowsMin: Int = 6
 
+  /// The panes of a lesson that the web page paints as vectors.
+  static let vectorPanes: [Pane] = [.cluster, .logs, .stores, .votes]
+
   var isSmallStage: Bool { isOverview || (kind == .stage && notice.width < Self.detailedWidthMin) }
 
   /// Returns nil if the screen is too small for a stage.
@@ -56,13 +59,25 @@ extension ScreenLayout {
     notice = free.takeBottom(1)
     if page.cardRows == nil { hints = notice }
     if let rows = page.cardRows { self[.lesson] = Self.takeCard(wanting: rows, from: &free, page) }
-    if size.width < Self.sideBySideWidthMin {
+    if page.cardRows == nil && page.pictures.allSatisfy(Self.vectorPanes.contains) {
+      for pane in page.pictures { self[pane] = free }
+    } else if size.width < Self.sideBySideWidthMin {
       stack(page.pictures, in: free, tableRows: page.tableRows)
     } else if page.pictures == [.cluster] && page.keepsSecondPlace {
       self[.cluster] = free.columns(0, count: Self.leadWidth(of: free.width))
     } else {
       place(page.pictures, in: free, tableRows: page.tableRows, hasNarrowLead: page.widensLogs && page.pictures.first == .cluster)
     }
+  }
+
+  /// Gives the cluster, the logs and the tally one place, which the web page's painter divides.
+  mutating func shareRoomBesideCluster() {
+    var room = self[.cluster]
+    guard !room.isEmpty, self[.logs].y == room.y else { return }
+    room.width = self[.logs].maxX - room.x
+    room.height += votesLine.height
+    votesLine = .empty
+    for pane in [Pane.cluster, .logs, .votes] { self[pane] = room }
   }
 
   /// The smallest pane that the cluster gets on any page of a lesson, on a screen of this size.

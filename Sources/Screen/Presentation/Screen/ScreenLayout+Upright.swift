@@ -22,7 +22,9 @@ extension ScreenLayout {
     timeline = free.takeBottom(1)
     headline = free.takeBottom(Self.uprightHeadlineRows)
     let logs: Rect = free.takeBottom(min(needs.nodeCount + Self.tableExtraRows, free.height / 2))
-    if !screen.showsWelcome { self[.logs] = logs }
+    // There is room for only one table, and an audience needs the results.
+    let showsResults: Bool = needs.isPresenting && needs.hasResults && needs.focusedPane != .results
+    if !screen.showsWelcome { self[showsResults ? .results : .logs] = logs }
     self[needs.focusedPane == .logs ? .cluster : needs.focusedPane] = free
     lower = body.rows(free.height)
   }

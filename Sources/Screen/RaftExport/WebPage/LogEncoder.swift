@@ -1,4 +1,5 @@
 import ClusterView
+import Pictures
 import Raft
 import TextFormats
 
@@ -19,12 +20,14 @@ struct LogEncoder {
   /// The versions of the entry at each index, oldest first.
   private var versions: [LogIndex: [Version]] = [:]
   private var cells: [LogCell] = []
+  private var isClassic: Bool = false
   private var positions: [LogCell: Int] = [:]
 
   init(base: LogIndex = 0) { self.base = base }
 
   /// Records a new version for each log index whose contents in `view` differ from its last recorded version.
   mutating func add(_ view: ClusterView, event: Int) {
+    isClassic = view.fastTrack == .unsupported
     for (offset, column) in view.columns.enumerated() {
       let latest: Version? = versions[column.index]?.last
       let version: Version = Version(event: event, column: column, cells: view.nodes.map { position(of: $0.cells[offset]) })
@@ -41,13 +44,20 @@ struct LogEncoder {
     let first: LogIndex = versions.keys.min() ?? 1
     let logs: [String] = (first...(versions.keys.max() ?? first)).map { versions[$0, default: []].jsonArray(Self.json(of:)) }
     return [
-      ("firstIndex", "\(first)"), ("logsBase", "\(base)"), ("logs", JSONText.array(logs)),
-      ("cells", cells.jsonArray { Self.json(of: $0, labels) }),
+      ("firstIndex", "\(first)"), ("logsBase", "\(base)"), ("logs", JSONText.array(logs)), ("gaps", gaps),
+      ("cells", cells.jsonArray { $0.sceneObject(EntrySpelling(label: labels[$0.value]), isClassic: isClassic).json }),
     ]
   }
 
+  /// The cells of indexes that have no version: one that is beyond the logs, one that is compacted and one that is left out.
+  private var gaps: String {
+    var unknown = LogCell(.empty)
+    unknown.isKnown = false
+    return [LogCell(.empty), LogCell(.compacted), unknown].jsonArray { $0.sceneObject(EntrySpelling(label: ""), isClassic: isClassic).json }
+  }
+
   private mutating func position(of cell: LogCell) -> Int {
-    // Don't store `isNew` in the cell, because each event already lists the cells that it wrote.
+    // The page does not show which event wrote a cell.
     var cell: LogCell = cell
     cell.isNew = false
     if let position: Int = positions[cell] { return position }
@@ -59,25 +69,5 @@ struct LogEncoder {
   private static func json(of version: Version) -> String {
     let track: String = version.column.track.jsonOrNull { $0 == .fast ? "\"FAST\"" : "\"classic\"" }
     return "[\(version.event),\(track),\(version.column.delays.jsonOrNull { "\($0)" }),\(version.cells.jsonArray { "\($0)" })]"
-  }
-
-  private static func json(of cell: LogCell, _ labels: ValueLabels) -> String {
-    let state: String =
-      switch cell.state {
-      case .empty: "empty"
-      case .compacted: "compacted"
-      case .selfApproved: "self-approved"
-      case .leaderApproved: "leader-approved"
-      case .committed: "committed"
-      case .conflict: "conflict"
-      }
-    let flags: [(name: String, isSet: Bool)] = [
-      ("volatile", !cell.isDurable), ("violation", cell.isViolation), ("unknown", !cell.isKnown),
-    ]
-    let members: [(String, String)] = [
-      ("state", state.json), ("value", labels[cell.value].json), ("term", cell.term.jsonOrNull { "\($0)" }),
-    ]
-    let rival: [(String, String)] = cell.rivalRank > 0 ? [("rival", "\(cell.rivalRank)")] : []
-    return JSONText.object(members + rival + flags.filter { $0.isSet }.map { ($0.name, "true") })
   }
 }

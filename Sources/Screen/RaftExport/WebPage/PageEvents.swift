@@ -7,7 +7,7 @@ import RaftSimulation
 import TextFormats
 
 /// Replays a run and encodes each event for the page, with a bounded amount of work per event.
-package struct PageEvents {
+struct PageEvents {
   private static let rowCount: Int = PageWriter.rowCount
   private static let pendingRowCountMax: Int = 24
   /// When more than this many messages are in flight, some events get no view of the cluster, because each message makes a view slower to
@@ -26,7 +26,7 @@ package struct PageEvents {
   /// Returns the name-value pairs that describe the run in the page's JSON data.
   ///
   /// - Parameter required: The events whose cluster state is always encoded, no matter how many messages are in flight.
-  package static func members(of run: Run, showing required: Set<Int>, names: MessageNames) -> [(String, String)] {
+  static func members(of run: Run, showing required: Set<Int>, names: MessageNames) -> [(String, String)] {
     var page: PageEvents = PageEvents(run: run, writer: PageWriter(names: names))
     page.run.seek(to: 0)
     var milestones: ArraySlice<Milestone> = run.milestones[...]
@@ -57,7 +57,6 @@ package struct PageEvents {
     let lines: [String] = run.lines(of: record.number).map { line in (line.node.map { nodeName($0) + " " } ?? "") + line.text }
     var members: [(String, String)] = []
     if isRoutine { members.append(("routine", "true")) }
-    if !record.touched.isEmpty { members.append(("written", record.touched.jsonArray { "[\($0.node),\($0.index)]" })) }
     if let milestone { members.append(("milestone", run.label(of: milestone).json)) }
     // When many messages or writes are pending, build a view only every few events. The interval grows quadratically with `load`, so
     // the average cost per event stays bounded.

@@ -1,4 +1,5 @@
 import ClusterView
+import Pictures
 import TextFormats
 
 // Shapes are encoded as arrays to save space in long runs. See `drawTimeDiagram` in pictures.js for the meaning of each element.

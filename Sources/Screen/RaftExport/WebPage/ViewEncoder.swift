@@ -1,4 +1,5 @@
 import ClusterView
+import Pictures
 import Raft
 import RaftSession
 import TextFormats
@@ -26,11 +27,13 @@ struct ViewEncoder {
   /// Encodes a view as a JSON object that has only the members that changed since the previous view.
   mutating func changes(in view: ClusterView, headline: Headline) -> String {
     let pending: [Int] = [MessageView.Status.inFlight, .held, .blocked].map { status in view.messages.count { $0.status == status } }
+    let scene = ClusterScene(view: view, look: ClusterLook(selectedNode: nil))
     var members: [(String, String)] = [
       ("headline", part(JSONText.array([SemanticColor(headline.tone).rawValue.json, headline.lead.json, headline.detail.json]))),
-      ("status", part(Self.status(of: view))), ("nodes", view.nodes.jsonArray { node($0) }), ("rows", rows(of: view)),
+      ("status", part(Self.status(of: view))), ("network", part(scene.network.json)), ("nodes", view.nodes.jsonArray { node($0, scene) }),
+      ("rows", rows(of: view)),
       ("pending", JSONText.array(pending.map { "\($0)" })), ("lastIndex", "\(view.lastIndex)"),
-      ("tokens", view.tokens.jsonArray(Self.json)),
+      ("arrows", view.tokens.jsonArray { part(scene.arrow(of: $0).json) }),
       ("hiddenTallies", "\(view.tallies.dropFirst(Self.tallyCount).count { $0.outcome == .open })"),
     ]
     let tallies: ArraySlice<VoteTally> = view.tallies.prefix(Self.tallyCount)
@@ -48,12 +51,12 @@ struct ViewEncoder {
     return String(parts.count - 1)
   }
 
-  private mutating func node(_ node: NodeView) -> String {
+  private mutating func node(_ node: NodeView, _ scene: ClusterScene) -> String {
     var node: NodeView = node
     node.cells = []
-    if !node.pendingWrites.isEmpty { return part(Self.json(of: node)) }
+    if !node.pendingWrites.isEmpty { return part(Self.json(of: node, scene)) }
     if let known: String = knownNodes[node] { return known }
-    let reference: String = part(Self.json(of: node))
+    let reference: String = part(Self.json(of: node, scene))
     knownNodes[node] = reference
     return reference
   }
@@ -97,35 +100,19 @@ struct ViewEncoder {
     if !cuts.isEmpty { faults.append("Cut: " + cuts.joined(separator: ", ")) }
     if view.network.impairedLinkCount > 0 { faults.append("Slow, lossy or filtered links: \(view.network.impairedLinkCount)") }
     if let property = view.violatedProperty { faults.append("VIOLATED: \(property)") }
-    let sides: String = view.network.sides.jsonArray { (side: NetworkView.Side) -> String in
-      JSONText.object([("nodes", side.nodes.jsonArray { "\($0)" }), ("quorum", "\(side.hasQuorum)")])
-    }
     return JSONText.object([
       ("term", view.nodes.contains { $0.isTermKnown } ? "\(view.term)" : "\"?\""),
       ("track", (view.isComplete ? view.fastTrack.text : "trace").json),
-      ("classic", "\(view.fastTrack == .unsupported)"), ("sides", sides),
       ("faults", faults.jsonArray { $0.json }), ("membership", view.membership.jsonOrNull { $0.json }),
     ])
   }
 
-  private static func json(of node: NodeView) -> String {
-    JSONText.object([
-      ("id", "\(node.id)"), ("name", node.name.json), ("role", node.role.rawValue.json),
-      ("term", node.isTermKnown ? "\(node.term)" : "\"?\""),
-      ("timer", node.timer.jsonOrNull { "[\($0.ticksLeft),\($0.scale)]" }),
+  private static func json(of node: NodeView, _ scene: ClusterScene) -> String {
+    let writes = [
       ("writes", node.pendingWrites.prefix(writeCount).jsonArray { $0.json }),
       ("hiddenWrites", "\(node.pendingWrites.dropFirst(writeCount).count)"),
-    ])
-  }
-
-  /// Encodes a token as `[from, to, sent, due, status, ink, text]`. A heartbeat has no text, and a trace has no times.
-  private static func json(of token: MessageToken) -> String {
-    let message: MessageView = token.message
-    return JSONText.array([
-      "\(message.from)", "\(message.to)", message.flight.jsonOrNull { "\($0.lowerBound)" },
-      message.flight.jsonOrNull { "\($0.upperBound)" }, message.status.word.json, message.content.ink.rawValue.json,
-      (message.isRoutine ? "" : message.content.word + token.countText).json,
-    ])
+    ]
+    return JSONText.object(scene.object(of: node).members + writes)
   }
 
   private static func json(of tally: VoteTally) -> String {
@@ -145,33 +132,5 @@ struct ViewEncoder {
       ("title", tally.title.json), ("open", "\(tally.outcome == .open)"), ("options", options), ("note", tally.note.jsonOrNull { $0.json }),
       ("thresholds", tally.thresholds.jsonArray { JSONText.array([$0.text.json, "\($0.isReached)"]) }),
     ])
-  }
-}
-
-extension MessageView.Status {
-  var word: String {
-    switch self {
-    case .inFlight: "in flight"
-    case .held: "held"
-    case .blocked: "blocked"
-    case .waited: "waited"
-    case .received: "received"
-    case .lost: "lost"
-    case .unknown: "arrival unknown"
-    }
-  }
-}
-
-extension VoteTally.Mark {
-  fileprivate var symbol: String {
-    switch self {
-    case .counted: "●"
-    case .own: "◆"
-    case .inFlight: "○"
-    case .holding: "■"
-    case .refused: "n"
-    case .unreachable: "×"
-    case .missing: "·"
-    }
   }
 }

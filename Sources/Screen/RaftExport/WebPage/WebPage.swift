@@ -1,15 +1,26 @@
 import BuiltInFiles
 import TextFormats
 
-/// A template for an exported web page. All pages share the outer HTML, the style sheet and the drawing code in pictures.js.
+/// A template for an exported web page. All pages share the outer HTML, the style sheet, the painter of the web page and pictures.js.
 package struct WebPage: Sendable {
   package static let run: WebPage = WebPage("run-page")
+  package static let lesson: WebPage = WebPage("lesson-page")
   package static let race: WebPage = WebPage("race-page")
 
   private let fixedParts: [String: String]
 
+  /// The modules of `Web/src/painter`, each after those that it imports.
+  private static let painterFiles: [String] = ["pen.js", "ring.js", "cluster.js", "table.js", "counts.js", "painter.js"]
+
+  /// The painter as a plain script, which defines only the class `ScenePainter`.
+  private static var painter: String {
+    let modules = painterFiles.flatMap { BuiltInFile.text($0).split(atText: "\n") }
+    let lines = modules.filter { !$0.hasPrefix("import ") }.map { $0.hasPrefix("export ") ? $0.dropFirst("export ".count) : $0[...] }
+    return "const ScenePainter = (() => {\n" + lines.joined(separator: "\n") + "return ScenePainter;\n})();\n"
+  }
+
   private init(_ name: String) {
-    let script: String = BuiltInFile.text("pictures.js") + BuiltInFile.text("\(name).js")
+    let script: String = "\"use strict\";\n" + Self.painter + BuiltInFile.text("pictures.js") + BuiltInFile.text("\(name).js")
     let style: String = BuiltInFile.text("page.css")
     fixedParts = [
       "body": BuiltInFile.text("\(name).html"), "script": script, "style": style,

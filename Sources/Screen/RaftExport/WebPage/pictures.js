@@ -1,5 +1,4 @@
 
-"use strict";
 // Draws the pictures that all pages share. Strings from the data enter the document only as text nodes.
 const data = JSON.parse(document.getElementById("data").textContent);
 const element = (selector) => document.querySelector(selector);
@@ -109,8 +108,47 @@ function drawTimeDiagram(parent, diagram) {
   };
 }
 
+// The names in the style sheet of the theme's roles that scenes use.
+const inkNames = {
+  ground: "ground", text: "text", title: "text", dim: "quiet", crashed: "quiet", leader: "leader", "leader-approved": "leader", milestone: "leader",
+  "self-approved": "self", rival: "rival", "rival-2": "rival-2", candidate: "election", "committed-fast": "committed",
+  "committed-classic": "committed", reached: "committed", conflict: "conflict", fault: "conflict", error: "conflict", "link-cut": "conflict",
+  "term-1": "leader", "term-2": "election", "term-3": "term-3", "term-4": "term-4",
+};
+
+// Returns a function that paints pictures in an SVG element, at the element's size.
+function stageIn(root) {
+  const painter = new ScenePainter(root);
+  let pictures = [];
+  const paint = () => {
+    const style = getComputedStyle(document.documentElement);
+    painter.inks = Object.fromEntries(Object.entries(inkNames).map(([ink, name]) => [ink, style.getPropertyValue(`--${name}`).trim()]));
+    const { width, height } = root.getBoundingClientRect();
+    const size = Number(root.dataset.textSize) || ScenePainter.textSize({ width, height });
+    painter.paint(pictures.length > 0 ? [{ box: { x: 0, y: 0, width, height }, pictures, size }] : []);
+  };
+  for (const name of ["resize", "themechange"]) window.addEventListener(name, paint);
+  return (newPictures) => {
+    pictures = newPictures;
+    paint();
+  };
+}
+
+// How far along its link a message is drawn that has just been sent, in thousandths, while time stands still.
+const restingShare = 720;
+
+// Places an arrow for a simulated time. `start` is where it was when it was sent.
+function arrowAt(arrow, time, start) {
+  const [sent, due] = arrow.flight ?? [time, time + 1];
+  const progress = time >= due ? 1 : Math.max(0, (time - sent) / (due - sent));
+  return { ...arrow, share: start + (1000 - start) * progress };
+}
+
+const isStill = () => window.matchMedia("(prefers-reduced-motion: reduce)").matches;
+
 function switchTheme() {
   document.documentElement.dataset.theme = document.documentElement.dataset.theme === "dark" ? "light" : "dark";
+  window.dispatchEvent(new Event("themechange"));
 }
 
 function bindControls(keys, buttons) {

@@ -1,27 +1,28 @@
 
-// The page of a run or a lesson. Each event's view lists only what changed, and refers to data.parts by position.
+// The page of a run. Each event's view lists only what changed, and refers to data.parts by position.
 const lastEvent = data.events.length - 1;
-if (!data.stops?.length) delete data.stops;
 data.events.reduce((previous, event, number) => (event.view = event.view ? { ...previous, ...event.view, event: number } : previous), {});
 
 // While hundreds of messages are in flight, the data has a view of the cluster for only some events. The others reuse the latest view.
 function viewAt(event) {
-  const { headline, status, nodes, rows, tallies, ...rest } = data.events[event].view;
+  const { headline, status, network, nodes, arrows, rows, tallies, ...rest } = data.events[event].view;
   const parts = (positions) => positions.map((position) => data.parts[position]);
-  return { ...rest, ...data.parts[status], headline: data.parts[headline], rows: parts(rows), tallies: parts(tallies), nodes: parts(nodes) };
+  return {
+    ...rest, ...data.parts[status], headline: data.parts[headline], network: data.parts[network], rows: parts(rows), tallies: parts(tallies),
+    nodes: parts(nodes), arrows: parts(arrows),
+  };
 }
 
 // One index of all logs, with a cell for each node.
 function columnAt(index, view) {
   const versions = data.logs[index - data.firstIndex] ?? [];
   const [, track = null, delays = null, cells = []] = versions[lastPassing(versions, ([event]) => event <= view.event)] ?? [];
-  const isNew = (node) => data.events[view.event].written?.some(([id, other]) => id === node.id && other === index);
-  const state = index > data.logsBase && index < data.firstIndex ? "compacted" : "empty";
-  return { index, track, delays, cells: view.nodes.map((node, position) => ({ state, unknown: index <= data.logsBase, ...data.cells[cells[position]], new: isNew(node) })) };
+  const [beyond, compacted, leftOut] = data.gaps;
+  const gap = index <= data.logsBase ? leftOut : index < data.firstIndex ? compacted : beyond;
+  const note = [track, delays !== null && `(${delays})`].filter(Boolean).join(" ");
+  return { header: { text: `${index}`, note, ink: "committed-fast" }, cells: view.nodes.map((_, position) => data.cells[cells[position]] ?? gap) };
 }
 
-const roleInks = { leader: "leader", "stale leader": "leader", candidate: "election", "pre-candidate": "election", crashed: "quiet", unknown: "quiet" };
-const roleInk = (node) => roleInks[node.role] ?? "text";
 const isRunning = (node) => !["crashed", "unknown"].includes(node.role);
 const leadersOf = (view) => view.nodes.filter((node) => node.role === "leader").map((node) => node.name);
 const namesOf = (view, ids) => view.nodes.filter((node) => ids.includes(node.id)).map((node) => node.name).join(",");
@@ -37,100 +38,17 @@ function drawStatus(view) {
   show(element("#headline"), span(`${ink} bold`, `${lead} `), detail);
 }
 
-// The nodes are in a ring, or in one strip for each side of a partition.
-function placeNodes(view) {
-  const strips = view.sides.length ? view.sides.map((side) => side.nodes) : [view.nodes.map((node) => node.id)];
-  const radius = (ids) => (ids.length < 3 ? 0 : Math.max(view.sides.length ? 78 : 150, ids.length * 24));
-  const height = Math.max(280, ...strips.map((ids) => ids.length * 42));
-  const [places, edges] = [new Map(), [0]];
-  for (const ids of strips) {
-    const width = Math.max(2 * radius(ids) + 130, 400 / strips.length);
-    const top = view.sides.length ? 26 : 0;
-    ids.forEach((id, position) => {
-      const angle = (2 * Math.PI * position) / ids.length;
-      const y = (height + top) / 2 - (ids.length > 1 ? Math.cos(angle) * ((height - top) / 2 - 26) : 0);
-      places.set(id, { x: edges.at(-1) + width / 2 + Math.sin(angle) * radius(ids), y });
-    });
-    edges.push(edges.at(-1) + width);
-  }
-  return { places, edges, height };
+const paintCluster = stageIn(element("#cluster"));
+const paintLogs = stageIn(element("#logs"));
+
+// Without a time, the picture is still.
+function drawCluster(view, time = null) {
+  const now = time ?? data.events[view.event].time;
+  const arrows = view.arrows.map((arrow) => arrowAt(arrow, now, player === null ? restingShare : 0));
+  paintCluster([{ ...view.network, nodes: view.nodes, arrows, isMoving: time !== null }]);
 }
 
-function drawTimer([ticks, scale], x, y) {
-  const ink = 4 * ticks <= scale ? "election" : "text";
-  return [path(`line thick ${ink}`, `M${x - 43} ${y + 17}h${(66 * ticks) / scale}`), label(`end small ${ink}`, x + 46, y + 16, `${ticks}`)];
-}
-
-function drawNode(node, { x, y }) {
-  const ink = roleInk(node);
-  const role = { leader: "LEADER", "stale leader": "STALE", crashed: "CRASHED" }[node.role] ?? node.role;
-  const border = node.role === "leader" ? "leader thick" : `${ink === "text" ? "quiet" : ink} ${isRunning(node) ? "" : "dashed"}`;
-  return [
-    svg("rect", { class: `hollow ${border}`, x: x - 50, y: y - 22, width: 100, height: 44, rx: 6 }),
-    label("middle", x + 3, y - 11, words([`${ink} bold`, node.name], ["quiet", `term ${node.term}`])),
-    node.role === "leader" ? badge(ink, x, y + 8, role) : label(`middle ${node.role === "crashed" ? "conflict bold" : ink}`, x, y + 6, role),
-    node.timer !== null && drawTimer(node.timer, x, y),
-  ];
-}
-
-// The point at which a line from the centre of one node's box to another leaves the box.
-function boxEdge(from, to) {
-  const share = 1 / Math.max(Math.abs(to.x - from.x) / 54, Math.abs(to.y - from.y) / 26);
-  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
-}
-
-// A message on the line between two boxes, at a simulated time. Opposite directions have their own lanes.
-function drawToken([sender, receiver, sent, due, status, ink, text], time, places, edges) {
-  const [from, to] = [places.get(sender), places.get(receiver)];
-  if (!from || !to) return {};
-  const length = Math.hypot(to.x - from.x, to.y - from.y);
-  const lane = ({ x, y }) => ({ x: x - (9 * (to.y - from.y)) / length, y: y + (9 * (to.x - from.x)) / length });
-  const [start, end] = [lane(boxEdge(from, to)), lane(boxEdge(to, from))];
-  const walls = edges.map((x) => (x - start.x) / (end.x - start.x)).filter((share) => share > 0 && share < 1);
-  const limit = status === "in flight" ? 0.85 : status === "held" ? 0.5 : Math.min(0.85, ...walls.map((share) => share - 0.03));
-  const share = Math.min(limit, 0.15 + 0.7 * (sent === null ? 0.5 : time >= due ? 1 : (time - sent) / (due - sent)));
-  const [x, y] = [start.x + (end.x - start.x) * share, start.y + (end.y - start.y) * share];
-  const behind = path(`${text ? ink : "quiet"} line dashed`, `M${start.x} ${start.y}L${x} ${y}`);
-  if (status === "lost") return { trail: behind, token: cross(x, y) };
-  if (status === "blocked" && share === limit) return { trail: behind, token: label("conflict bold middle halo", x, y, "ø") };
-  if (!text) return { trail: behind, token: dot("quiet", x, y) };
-  const tip = arrowhead(ink, end.x, end.y, Math.atan2(end.y - start.y, end.x - start.x), false);
-  return { trail: [behind, path("frame line dashed", `M${x} ${y}L${end.x} ${end.y}`), tip], token: badge(ink, x, y, status === "held" ? `■ ${text}` : text) };
-}
-
-function drawCluster(view, time = data.events[view.event].time) {
-  const { places, edges, height } = placeNodes(view);
-  const width = edges.at(-1);
-  const tokens = view.tokens.map((token) => drawToken(token, time, places, edges));
-  const sides = view.sides.map((side, position) => {
-    const running = view.nodes.filter((node) => side.nodes.includes(node.id) && isRunning(node)).length;
-    const text = `${running} of ${view.nodes.length}: ${side.quorum ? "quorum" : "no quorum"}`;
-    return [
-      label(`bold middle ${side.quorum ? "committed" : "conflict"}`, (edges[position] + edges[position + 1]) / 2, 10, text),
-      position > 0 && path("conflict line thick", `M${edges[position]} 0V${height}`),
-    ];
-  });
-  element("#cluster").setAttribute("viewBox", `0 0 ${width} ${height}`);
-  show(element("#cluster"), sides, tokens.map(({ trail }) => trail), view.nodes.map((node) => drawNode(node, places.get(node.id))),
-    tokens.map(({ token }) => token));
-}
-
-function drawCell(cell, node, isClassic) {
-  if (["empty", "compacted"].includes(cell.state)) {
-    return cell.violation ? block("conflict filled bold", "missing !!") : cell.state === "compacted" ? span("quiet", "--") : cell.unknown && span("quiet", "?");
-  }
-  const termInk = isClassic && cell.term !== null && `term-${((cell.term + 3) % 4) + 1}`;
-  const looks = {
-    "self-approved": `${["self", "rival", "rival-2"][(cell.rival ?? 0) % 3]} slot bold`, "leader-approved": termInk ? `${termInk} bold` : "leader filled",
-    committed: `${termInk || "committed"} filled bold`, conflict: "conflict filled",
-  };
-  const look = cell.violation ? "conflict filled bold" : isRunning(node) ? looks[cell.state] : "quiet";
-  const brackets = cell.term === null && !cell.unknown ? (cell.volatile ? "{)" : "()") : cell.volatile ? "{}" : cell.state === "committed" ? "" : "[]";
-  const parts = [cell.value, cell.term !== null && `t${cell.term}`, { committed: "✓", conflict: "≠" }[cell.state], cell.violation && "!!"];
-  return block(`${look} ${cell.new ? "new" : ""}`, [brackets[0], ...parts, brackets[1]].filter(Boolean).join(" "));
-}
-
-const indexesShown = 24;
+const indexesShown = 8;
 // The last index that the logs show, or null to follow their end.
 let logsEnd = null;
 
@@ -150,28 +68,9 @@ function drawLogs(view) {
   const first = Math.max(1, last - indexesShown + 1);
   const columns = Array.from({ length: last - first + 1 }, (_, offset) => columnAt(first + offset, view));
   drawLogRange(first, last, view);
-  const header = (title, cell) => html("tr", {}, html("th", { class: "quiet" }, title), columns.map((column) => html("td", {}, cell(column))));
-  const pointed = data.stops?.[reading].event === current ? data.stops[reading].pointed : [];
-  const pointer = (name) => (pointed.includes(name) ? { class: "pointed" } : {});
-  const row = (node) => html(
-    "tr", { "data-node": node.name },
-    html("th", pointer(`${node.id}`), span("bold", `${node.name} `), span(node.role === "follower" ? "quiet" : `${roleInk(node)} bold`, node.role === "leader" ? "LEADER" : node.role)),
-    columns.map(({ index, cells }) => html("td", pointer(`${node.id}:${index}`), drawCell(cells[view.nodes.indexOf(node)], node, view.classic))));
-  const wall = () => html("tr", {}, html("td", { class: "conflict wall", colspan: columns.length + 1 }, "partition"));
-  const sides = view.sides.length ? view.sides.map((side) => view.nodes.filter((node) => side.nodes.includes(node.id))) : [view.nodes];
-  show(element("#logs"), html(
-    "table", {}, header("index", ({ index }) => span("bold", `${index}`)),
-    header("committed", ({ track }) => track && span("committed bold", view.classic ? "✓" : track)),
-    header("delays", ({ delays }) => span("quiet", `${delays ?? ""}`)), sides.map((nodes, position) => [position > 0 && wall(), nodes.map(row)])));
-  if (logsEnd === null) element("#logs").scrollLeft = element("#logs").scrollWidth;
-  const has = (test) => columns.some(({ cells }) => cells.some(test));
-  const key = [
-    has((cell) => cell.violation) && block("conflict filled bold", "!! unsafe"), !view.classic && block("self slot bold", "(self-approved)"),
-    view.classic ? block("text", "[not known to be committed]") : block("leader filled", "[leader-approved]"),
-    block(`${view.classic ? "text" : "committed"} filled bold`, "committed ✓"), has((cell) => cell.state === "conflict") && block("conflict filled", "conflict ≠"),
-    has((cell) => cell.volatile) && "{ not on disk", has((cell) => cell.state === "compacted") && "-- in snapshot", "t1 = term 1", view.classic && "colour = term",
-  ];
-  show(element("#logs-key"), key.filter(Boolean).map((part) => [part, "  "]));
+  const rows = view.nodes.map((node, position) => ({ ...node, isFaded: !isRunning(node), cells: columns.map(({ cells }) => cells[position]) }));
+  element("#logs").style.height = `${rows.length * 40 + 66}px`;
+  paintLogs([{ kind: "logs", title: "index", columns: columns.map(({ header }) => header), rows, firstIndex: first, lastIndex: view.lastIndex }]);
 }
 
 function drawGroup(row, view, xOf, y) {
@@ -275,14 +174,13 @@ function drawEvents() {
   element("#events").scrollTop = element("#events").scrollHeight;
 }
 
-// In a lesson, hide the milestones after the current event, so that they don't give away what happens next.
 function drawMilestones() {
   const width = element("#milestones").clientWidth;
   let free = 0;
   show(element("#milestones"), milestones.map((event) => {
     const text = `▴ ${data.events[event].milestone}`;
     const [left, length] = [(width * event) / lastEvent, text.length * 7];
-    if (left < free || left + length > width + 20 || (data.stops && event > current)) return null;
+    if (left < free || left + length > width + 20) return null;
     free = left + length + 6;
     const mark = button(text, to(event));
     mark.style.left = `${left - 3}px`;
@@ -297,7 +195,7 @@ function go(event) {
   show(element("#place"), `event ${current} of ${lastEvent}`);
   for (const draw of [drawStatus, drawCluster, drawLogs, drawMessages, drawVotes, drawEvents, drawMilestones]) draw(view);
   showDiagram(current, data.events[current].time, leadersOf(view));
-  if (data.stops) drawLesson(); else history.replaceState(null, "", `#event=${current}`);
+  history.replaceState(null, "", `#event=${current}`);
 }
 
 function step(direction, isWanted = isStep) {
@@ -315,27 +213,26 @@ function pause() {
 // The real time in milliseconds from the current event to the next. A message delay takes about a second, and a milestone stays for two.
 function pacing() {
   const [{ time, milestone }, next] = [data.events[current], data.events[current + 1]];
-  const flights = viewAt(current).tokens.filter(([, , sent, due]) => sent !== null && due > time)
-    .map(([, , sent, due, , , text]) => (due - sent) / (text ? 1000 : 300));
+  const flights = viewAt(current).arrows.filter(({ flight }) => flight && flight[1] > time)
+    .map(({ flight: [sent, due], texts }) => (due - sent) / (texts.length > 0 ? 1000 : 300));
   const gap = next.time - time;
   const travel = gap <= 0 ? 0 : flights.length ? Math.min(gap / Math.min(...flights), 1000) : 300;
   return { hold: milestone ? 2000 : travel > 0 || next.routine ? 0 : 250, travel, time, gap };
 }
 
-// Plays up to an event. Between events, only the tokens move.
-function playTo(goal, finish, speed = 1) {
+// Between events, only the arrows move.
+function playToEnd() {
   const frame = 40;
-  const isStill = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
   let elapsed = pacing().hold;
   player = setInterval(() => {
-    elapsed += frame * speed;
-    while (current < goal) {
+    elapsed += frame;
+    while (current < lastEvent) {
       const { hold, travel, time, gap } = pacing();
-      if (elapsed < hold + travel) return isStill || elapsed <= hold || drawCluster(viewAt(current), time + (gap * (elapsed - hold)) / travel);
+      if (elapsed < hold + travel) return isStill() || elapsed <= hold || drawCluster(viewAt(current), time + (gap * (elapsed - hold)) / travel);
       elapsed -= hold + travel;
       go(current + 1);
     }
-    return finish();
+    return pause();
   }, frame);
 }
 
@@ -344,7 +241,7 @@ function play() {
   if (lastEvent === 0) return;
   if (current === lastEvent) go(0);
   show(element("#play"), "Pause");
-  playTo(lastEvent, pause);
+  playToEnd();
 }
 
 function toggleRoutine() {
@@ -353,68 +250,14 @@ function toggleRoutine() {
   drawEvents();
 }
 
-const letters = "abcdefghi";
-const answers = [];
-let reading = 0;
-
-function drawAnswers(question, chosen, isRevealed) {
-  const options = question.options.map(([text, isRight], position) => {
-    const verdict = isRevealed && (isRight ? "right" : position === chosen && "wrong");
-    const attributes = { class: verdict || "", "aria-pressed": position === chosen, ...(isRevealed && { disabled: "" }) };
-    return button(`${letters[position] ?? ""}  ${text}${{ right: " ✓", wrong: " ✗" }[verdict] ?? ""}`, () => choose(position), attributes);
-  });
-  const explanation = isRevealed && question.options[chosen]?.[2];
-  return [html("p", { class: "bold" }, question.text), html("div", { class: "answers" }, options), explanation ? html("p", {}, explanation) : []];
-}
-
-function drawLesson() {
-  const stop = data.stops[reading];
-  const isAway = current !== stop.event && player === null;
-  const next = isAway ? "Back to the lesson" : reading === data.stops.length - 1 ? "Start again" : "Continue";
-  show(
-    element("#lesson"), html("small", {}, `page ${stop.page} of ${data.stops.at(-1).page}`), html("h2", {}, stop.title),
-    stop.commands && html("code", {}, `> ${stop.commands}`), stop.reveals && drawAnswers(data.stops[reading - 1].question, answers[reading - 1], true),
-    stop.paragraphs.map((text) => html(text.includes("\n") ? "pre" : "p", {}, text)), stop.question && drawAnswers(stop.question, answers[reading], false),
-    button(`${next} (Enter)`, readOn), " ", reading > 0 && button("Back", readBack, { title: "Previous step (Backspace)" }));
-}
-
-function choose(position) {
-  if (!data.stops[reading].question?.options[position]) return;
-  answers[reading] = position;
-  readOn();
-}
-
-function readAt(stop) {
-  pause();
-  reading = stop;
-  go(data.stops[stop].event);
-  element("#lesson").scrollTop = 0;
-}
-
-// Plays the events up to the next lesson page. Pressing Enter again skips them.
-function readOn() {
-  if (player !== null || current !== data.stops[reading].event) return readAt(reading);
-  const next = (reading + 1) % data.stops.length;
-  const goal = data.stops[next].event;
-  if (goal <= current || window.matchMedia("(prefers-reduced-motion: reduce)").matches) return readAt(next);
-  reading = next;
-  playTo(goal, () => readAt(next), Math.max(1, (goal - current) / 20));
-  drawLesson();
-}
-
-function readBack() { readAt(Math.max(0, reading - 1)); }
-
 const by = (direction, isWanted) => () => { pause(); step(direction, isWanted); };
-const lessonKeys = { Enter: readOn, Backspace: readBack, ...Object.fromEntries([...letters].map((letter, position) => [letter, () => choose(position)])) };
 bindControls(
   {
-    ...(data.stops && lessonKeys), ArrowRight: by(1), l: by(1), j: by(1), ArrowLeft: by(-1), h: by(-1), k: by(-1), n: by(1, isMilestone),
+    ArrowRight: by(1), l: by(1), j: by(1), ArrowLeft: by(-1), h: by(-1), k: by(-1), n: by(1, isMilestone),
     p: by(-1, isMilestone), Home: to(0), 0: to(0), End: to(lastEvent), $: to(lastEvent), " ": play, t: switchTheme, q: toggleRoutine,
   },
   { first: to(0), previous: by(-1), play, next: by(1), last: to(lastEvent), routine: toggleRoutine, theme: switchTheme });
 element("#scrub").max = lastEvent;
 element("#scrub").addEventListener("input", () => to(Number(element("#scrub").value))());
 window.addEventListener("resize", drawMilestones);
-
-element("#lesson").hidden = !data.stops;
-if (data.stops) readAt(0); else go(Number(/^#event=(\d+)$/.exec(location.hash)?.[1] ?? data.start));
+go(Number(/^#event=(\d+)$/.exec(location.hash)?.[1] ?? data.start));

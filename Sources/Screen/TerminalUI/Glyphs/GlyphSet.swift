@@ -22,7 +22,6 @@ public struct GlyphSet: Hashable, Sendable {
 
   /// `→`, between the sender and receiver of a message.
   public var arrowRight: String { show("→") }
-  public var arrowLeft: String { show("←") }
   public var arrowUp: String { show("↑") }
   public var arrowDown: String { show("↓") }
   /// `▸`, which marks the selected row.
@@ -45,12 +44,6 @@ public struct GlyphSet: Hashable, Sendable {
 
   /// `─`, the timeline's axis.
   public var timelineLine: String { show("─") }
-  /// `├`, the start of the timeline.
-  public var timelineStart: String { show("├") }
-  /// `┤`, the end of the timeline.
-  public var timelineEnd: String { show("┤") }
-  /// `●`, the current position on the timeline.
-  public var timelineHead: String { show("●") }
   /// `└`, the last branch in a tree.
   public var branch: String { show("└") }
   /// `│`, the vertical line leading to later branches.

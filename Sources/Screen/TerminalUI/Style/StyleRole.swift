@@ -129,13 +129,4 @@ public enum StyleRole: String, CaseIterable, Hashable, Sendable {
     default: nil
     }
   }
-
-  /// The letter that represents this role in ``CellBuffer/rolePicture()``: `.` for plain text, then `A…Z`, `a…z` and `0…9` in
-  /// declaration order.
-  public var letter: Character { Self.letters[self]! }
-
-  private static let letters: [StyleRole: Character] = {
-    let alphabet = Array(".ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789")
-    return Dictionary(uniqueKeysWithValues: zip(allCases, alphabet))
-  }()
 }

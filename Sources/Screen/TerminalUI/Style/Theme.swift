@@ -17,9 +17,6 @@ public struct Theme: Hashable, Sendable {
     set { styles[role] = newValue }
   }
 
-  /// Returns whether the theme sets a style for `role` explicitly.
-  public func defines(_ role: StyleRole) -> Bool { styles[role] != nil }
-
   /// Resolves a style to concrete colours and attributes at the given colour depth.
   ///
   /// If the style has a `surface` role, the background comes from that role. The result also inherits the surface's reverse and underline

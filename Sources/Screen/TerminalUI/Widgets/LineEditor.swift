@@ -39,15 +39,7 @@ public struct LineEditor: Hashable, Sendable {
     cursor = characters.count
   }
 
-  /// Adds the current line to the history, then clears the line. Empty lines and consecutive duplicates aren't added.
-  public mutating func remember() {
-    if !characters.isEmpty && history.last != text { history.append(text) }
-    replace(with: "")
-    historyPosition = history.count
-    draft = []
-  }
-
-  /// Handles a key press. Enter submits the line without clearing it. Call ``remember()`` to clear it.
+  /// Handles a key press. Enter submits the line without clearing it.
   public mutating func handle(_ key: KeyEvent) -> Outcome {
     switch key {
     case .character(let character): insert(character)

@@ -16,9 +16,6 @@ public struct ListCursor: Hashable, Sendable {
     selected = clamp(overflowed ? (rows < 0 ? 0 : count - 1) : target, count: count)
   }
 
-  /// Selects `row`, clamped to the list.
-  public mutating func move(to row: Int, count: Int) { selected = clamp(row, count: count) }
-
   /// Returns the rows visible in a viewport of `height` rows, scrolling as little as possible to show the selection.
   public func window(count: Int, height: Int) -> Range<Int> {
     guard count > 0, height > 0 else { return 0..<0 }

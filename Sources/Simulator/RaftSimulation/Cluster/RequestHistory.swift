@@ -19,9 +19,6 @@ package struct RequestHistory: Sendable {
 
   var isIdle: Bool { unanswered.isEmpty }
 
-  /// The positions in ``records`` of the requests without an answer, oldest first. Some may be lost.
-  package var unansweredPositions: [Int] { unanswered.map { $0.position } }
-
   package func record(of request: RequestID) -> RequestRecord? { records.last { $0.subject == .write(request) } }
 
   /// What the client of an unanswered request has waited for so far.

@@ -51,9 +51,6 @@ public struct DiskFault: Hashable, Sendable {
     return first <= former.term ? first...former.term : nil
   }
 
-  /// Returns whether the node may have lost an entry that it acknowledged at `index`.
-  package func concerns(_ index: LogIndex) -> Bool { last < index && index <= lastBefore || !lostSlots.isEmpty }
-
   /// Describes the fault and what was lost: `S2's disk came back empty (see event 12); its last log index went from 5 to 0`.
   ///
   /// - Parameter event: The event being described. The fault's event number is omitted if it is the same.

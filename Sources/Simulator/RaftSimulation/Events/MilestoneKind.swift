@@ -53,22 +53,4 @@ public enum MilestoneKind: UInt8, Hashable, Sendable, CaseIterable {
     case .directCommit: "directCommit"
     }
   }
-
-  /// The character shown on the timeline.
-  public var mark: Character {
-    switch self {
-    case .election: "E"
-    case .decision: "d"
-    case .recovery: "R"
-    case .commitFast: "!"
-    case .commitClassic: "="
-    case .fault: "X"
-    case .heal: "h"
-    case .snapshot: "s"
-    case .membership: "M"
-    case .violation: "V"
-    case .replacement: "r"
-    case .directCommit: "D"
-    }
-  }
 }

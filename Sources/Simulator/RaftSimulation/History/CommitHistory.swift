@@ -10,7 +10,7 @@ public struct CommitHistory: Sendable {
   }
 
   /// The highest committed index, or 0.
-  public var lastIndex: LogIndex { records.last?.index ?? 0 }
+  public var lastIndex: LogIndex { records.isEmpty ? 0 : records[records.count - 1].index }
 
   /// Returns the number of message delays from the proposal until all of `nodes` knew that the index was committed. Returns nil if any of
   /// them does not know yet, or learned it through an unrelated message.
@@ -53,8 +53,9 @@ public struct CommitHistory: Sendable {
   }
 
   private func position(of index: LogIndex) -> Int? {
-    guard let first = records.first?.index, index >= first, index <= lastIndex else { return nil }
-    return Int(index - first)
+    // `records.first` and `records.last` would copy a record.
+    guard !records.isEmpty, index >= records[0].index, index <= lastIndex else { return nil }
+    return Int(index - records[0].index)
   }
 
   /// Records that a node knows the entry is committed. Returns true if it is the first node to know.

@@ -197,7 +197,7 @@ extension Transition {
   }
 
   private func earlierVotes(at index: LogIndex, of leader: NodeID) -> [PossibleEntries.Vote] {
-    before.replica(of: leader)?.leadership?.fast.possibleEntries.tally(at: index)?.votes ?? []
+    Array(before.replica(of: leader)?.leadership?.fast.possibleEntries.tally(at: index)?.votes ?? VoteList())
   }
 
   private func refuses(_ voter: Replica, _ reason: VoteRefusal, _ term: Term, _ last: EntryPosition) -> Bool {

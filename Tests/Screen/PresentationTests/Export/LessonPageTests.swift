@@ -29,19 +29,22 @@ struct LessonPageTests {
       """
     let lesson = try LessonPlayback(Lesson.parse(text, file: "votes"), file: "votes")
     let script = """
-      const count = (selector) => document.querySelectorAll(selector).length;
-      const seen = [text("aside"), count("#cluster path.self.dashed"), count("#diagram .arrow.self.dashed")];
+      const seen = [text("#card"), text("#stage .cluster").match(/vote x/g).length, text("#pages")];
       press("a");
+      seen.push(text("#card"));
       setTimeout(() => {
-        seen.push(text("aside"));
-        press("ArrowLeft"); seen.push(text("aside"));
-        press("Enter"); report([...seen, text("#place")]);
+        seen.push(text("#card"), location.hash);
+        press("ArrowLeft");
+        report([...seen, location.hash]);
       }, 3500);
       """
     let seen = try Browser.report(from: WebPageExport.text(of: lesson), script: script)
-    #expect(seen[0].contains("4 votes are in flight.") && seen[1] == "4" && seen[2] == "4")
-    #expect(seen[3].contains("one ✗") && seen[3].contains("two ✓") && seen[3].contains("It takes two."))
-    #expect(seen[4].contains("Back to the lesson") && seen[5].hasPrefix("event \(lesson.stops[1].event) of"))
+    #expect(seen[0].contains("4 votes are in flight."))
+    #expect(seen[1] == "4")
+    #expect(seen[2] == "1 of \(lesson.stops.count)")
+    #expect(seen[3].hasSuffix("Watch what happens."))
+    #expect(["You chose one.", "The answer: two.", "It takes two."].allSatisfy(seen[4].contains))
+    #expect(seen[5...] == ["#page=2", "#page=1"])
   }
 
   @Test("A race opens with its result, and plays from the start") func race() throws {

@@ -21,6 +21,7 @@ struct InputState: Sendable {
   var commandHistory: [String] = []
   /// The clickable areas of the last frame.
   var hits: [HitArea] = []
+  var hosted = HostedParts()
   var dragged: HitArea?
 
   /// The number as a repeat count.

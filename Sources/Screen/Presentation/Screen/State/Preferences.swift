@@ -11,5 +11,5 @@ struct Preferences: Sendable {
   var course: Course = Course()
   /// The address of the web page that shows the screen, or nil in a terminal.
   var pageAddress: String?
-  var hostShowsLessonCard: Bool = false
+  var isHosted: Bool = false
 }

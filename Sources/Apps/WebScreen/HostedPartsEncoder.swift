@@ -1,0 +1,51 @@
+import Pictures
+import Presentation
+import Raft
+import TerminalUI
+import TextFormats
+
+/// Encodes the parts of a frame that the page paints or lists itself, and the theme's colours for them.
+struct HostedPartsEncoder {
+  private var previous: HostedParts?
+
+  /// Returns the members of the response that have changed. Create a new encoder when the appearance changes.
+  mutating func changes(in parts: HostedParts, _ appearance: Appearance) -> [(String, String)] {
+    defer { previous = parts }
+    var members: [(String, String)] = []
+    if previous == nil { members.append(("inks", Self.inks(of: appearance))) }
+    if previous == nil || parts.dialog != previous?.dialog { members.append(("dialog", parts.dialog.map(Self.json) ?? "null")) }
+    if parts != previous { members.append(("scene", Self.scene(of: parts))) }
+    return members
+  }
+
+  /// The colour of each role of the theme.
+  private static func inks(of appearance: Appearance) -> String {
+    JSONText.object(StyleRole.allCases.map { ($0.rawValue, String(appearance.ink(of: $0).value)) })
+  }
+
+  /// A place is the JSON array `[x, y, width, height]`, in cells.
+  private static func scene(of parts: HostedParts) -> String {
+    JSONText.object([
+      ("pictures", JSONText.array(parts.pictures.map { JSONText.array([json(of: $0.rect), $0.picture.json]) })),
+      ("covers", JSONText.array(parts.covers.map(json))),
+      ("marked", JSONText.array(parts.markedNodes.map { String($0.value) })),
+      ("isDimmed", parts.isDimmed ? "true" : "false"),
+    ])
+  }
+
+  private static func json(of rect: Rect) -> String { "[\(rect.x),\(rect.y),\(rect.width),\(rect.height)]" }
+
+  private static func json(of dialog: HostedDialog) -> String {
+    let rows = dialog.rows.map { row in
+      JSONText.object([
+        ("label", JSONText.string(row.label)), ("note", JSONText.string(row.note)), ("summary", JSONText.string(row.summary)),
+        ("isHeading", row.isHeading ? "true" : "false"), ("isDone", row.isDone ? "true" : "false"),
+      ])
+    }
+    return JSONText.object([
+      ("kind", JSONText.string(dialog.kind.rawValue)), ("title", JSONText.string(dialog.title)), ("rows", JSONText.array(rows)),
+      ("selected", String(dialog.selected)), ("text", JSONText.string(dialog.text)), ("suggestion", JSONText.string(dialog.suggestion)),
+      ("subject", JSONText.string(dialog.subject)), ("anchor", json(of: dialog.anchor)),
+    ])
+  }
+}

@@ -1,0 +1,27 @@
+import ClusterView
+import Raft
+import TerminalUI
+
+// The words about quorums that both painters show.
+extension ClusterView {
+  /// The ways to caption a side of a partition, longest first.
+  func captions(of side: NetworkView.Side) -> [StyledText] {
+    let verdict = side.hasQuorum ? "quorum" : "no quorum"
+    let counted = countedVoters
+    let running = nodes.count { side.nodes.contains($0.id) && $0.isRunning && counted.contains($0.id) }
+    let long = counted.isEmpty ? verdict : "\(running) of \(counted.count): \(verdict)"
+    return [long, verdict].map { StyledText($0, side.hasQuorum ? .reached : .linkCut, .bold) }
+  }
+
+  /// The two halves of a joint configuration, or nil if there is none.
+  var jointText: String? {
+    guard let voters, !outgoingVoters.isEmpty else { return nil }
+    return "old \(list(outgoingVoters)), new \(list(voters))"
+  }
+
+  /// The nodes among which a quorum is counted. Empty if they are unknown, or if a joint configuration makes one count meaningless.
+  private var countedVoters: [NodeID] {
+    if let voters { return outgoingVoters.isEmpty ? voters : [] }
+    return membership == nil ? nodes.filter { $0.role != .nonMember && $0.role != .learner }.map { $0.id } : []
+  }
+}

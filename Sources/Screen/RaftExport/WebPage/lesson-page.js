@@ -1,0 +1,115 @@
+// The page of a lesson. Each of its pages has frames, which refer to data.parts by position. The last frame is the page at rest.
+const paintStage = stageIn(element("#stage"));
+const letters = "abcdefghi";
+// Durations in milliseconds: a message delay, an event with no message on its way, the longest movement, and the glide to rest.
+const [delayTime, idleTime, movementTimeMax, glideTime] = [1000, 70, 7000, 400];
+const answers = [];
+let reading = 0;
+let animation = null;
+
+const picturesOf = ([, positions]) => positions.map((position) => data.parts[position]);
+const arrowsOf = (frame) => picturesOf(frame).find(({ arrows }) => arrows)?.arrows ?? [];
+
+// Paints a frame at a simulated time. `startOf` says where each arrow was when it was sent.
+function paintFrame(frame, time, startOf, isMoving) {
+  const moved = (cluster) => ({ ...cluster, isMoving, arrows: cluster.arrows.map((arrow) => arrowAt(arrow, time, startOf(arrow))) });
+  paintStage(picturesOf(frame).map((picture) => (picture.arrows ? moved(picture) : picture)));
+}
+
+// How long each frame but the last is shown.
+function durations(frames) {
+  const times = frames.slice(0, -1).map((frame, position) => {
+    const flights = arrowsOf(frame).filter(({ flight }) => flight && flight[1] > frame[0]).map(({ flight: [sent, due] }) => due - sent);
+    const gap = frames[position + 1][0] - frame[0];
+    return flights.length > 0 && gap > 0 ? Math.min(gap / Math.min(...flights), 1) * delayTime : idleTime;
+  });
+  const total = times.reduce((all, time) => all + time, 0);
+  return times.map((time) => time * Math.min(1, movementTimeMax / total));
+}
+
+function rest() {
+  clearInterval(animation);
+  animation = null;
+  // The stage gets the height that the text and the buttons leave.
+  drawCard();
+  const last = data.pages[reading].frames.at(-1);
+  paintFrame(last, last[0], () => restingShare, false);
+}
+
+function play() {
+  const { frames } = data.pages[reading];
+  rest();
+  if (frames.length === 1 || isStill()) return;
+  const times = durations(frames);
+  const rested = new Set(arrowsOf(frames[0]).map(({ target }) => target));
+  const began = performance.now();
+  const paint = () => {
+    let [position, elapsed] = [0, performance.now() - began];
+    for (; position < times.length && elapsed >= times[position]; position++) elapsed -= times[position];
+    const glide = position < times.length ? 0 : elapsed / glideTime;
+    if (glide >= 1) return rest();
+    const [time] = frames[position];
+    const now = position < times.length ? time + ((frames[position + 1][0] - time) * elapsed) / times[position] : time;
+    return paintFrame(frames[position], now, ({ target }) => restingShare * (rested.has(target) ? 1 : glide), true);
+  };
+  animation = setInterval(paint, 20);
+  paint();
+  drawCard();
+}
+
+function drawQuestion(question, chosen) {
+  const options = question.options.map(([text], position) =>
+    button(`${letters[position] ?? ""}  ${text}`, () => choose(position), { "aria-pressed": position === chosen }));
+  return [html("p", { class: "bold" }, question.text), html("div", { class: "answers" }, options)];
+}
+
+function drawVerdict(question, chosen) {
+  const [answer] = question.options.find(([, isRight]) => isRight) ?? [];
+  const [text, isRight, explanation] = question.options[chosen] ?? [];
+  if (isRight) return html("p", { class: "verdict right" }, `✓ Right: ${text}`);
+  const mistake = text !== undefined && span("verdict wrong", `✗ You chose ${text}. `);
+  return html("p", {}, mistake, span("verdict", `The answer: ${answer}. `), explanation);
+}
+
+function drawCard() {
+  const page = data.pages[reading];
+  // The text of an answer waits for the movement that shows it.
+  const text = page.reveals && animation !== null ? html("p", {}, "Watch what happens.") : [
+    page.reveals && drawVerdict(data.pages[reading - 1].question, answers[reading - 1]),
+    page.paragraphs.map((paragraph) => html(paragraph.includes("\n") ? "pre" : "p", { dir: "auto" }, paragraph)),
+    page.question && drawQuestion(page.question, answers[reading]),
+  ];
+  show(element("#card"), html("h2", { dir: "auto" }, page.title), text);
+  const isLast = reading === data.pages.length - 1;
+  show(element("#onward"), animation !== null ? "Continue" : page.question ? "Show me" : isLast ? "Start again" : "Continue");
+  const dots = data.pages.map(({ title }, position) => html("a", { href: `#page=${position + 1}`, title, class: position <= reading ? "read" : "" }));
+  show(element("#pages"), dots, html("small", {}, `${reading + 1} of ${data.pages.length}`));
+}
+
+function turnTo(position, arrive) {
+  reading = Math.max(0, Math.min(position, data.pages.length - 1));
+  history.replaceState(null, "", `#page=${reading + 1}`);
+  arrive();
+  element("#card").scrollTop = 0;
+}
+
+function choose(position) {
+  if (!data.pages[reading].question?.options[position]) return;
+  answers[reading] = position;
+  turnTo(reading + 1, play);
+}
+
+const onward = () => (animation === null ? turnTo((reading + 1) % data.pages.length, play) : rest());
+const next = () => turnTo(reading + 1, play);
+const back = () => turnTo(reading - 1, rest);
+const followLink = () => turnTo(Number(/^#page=(\d+)$/.exec(location.hash)?.[1] ?? 1) - 1, rest);
+bindControls(
+  {
+    ...Object.fromEntries([...letters].map((letter, position) => [letter, () => choose(position)])), Enter: onward, " ": onward, ArrowRight: next,
+    PageDown: next, ArrowLeft: back, PageUp: back, Backspace: back, r: play, t: switchTheme, Home: () => turnTo(0, rest),
+    End: () => turnTo(Infinity, rest),
+  },
+  { back, replay: play, onward, theme: switchTheme });
+window.addEventListener("hashchange", followLink);
+document.body.classList.add("lesson");
+followLink();

@@ -1,0 +1,143 @@
+// Paints the scenes of Sources/Screen/Pictures/Scene/CountScenes.swift: a tally, and the results.
+import { clamp, fitting, layer, measure, sum, TEXT_SIZE_MIN, wrapped } from "./pen.js";
+import { paintCell } from "./table.js";
+
+/** Heights, in multiples of the text's size. */
+const OPTION_HEIGHT = 2.1;
+const LINE_HEIGHT = 1.35;
+/** A result of at least this height has its reason on a line of its own. */
+const DOUBLE_HEIGHT = 2.3;
+const VOTER_WIDTH_MAX = 5;
+const DELAY_WIDTH = 2.4;
+
+const voters = (tally) => tally.options.flatMap((option) => option.cells);
+
+export function tallyHeight(tally, width, pen) {
+  if (!tally.options) return 0;
+  const noteCount = tally.note ? wrapped(tally.note, pen.small, width).length : 0;
+  const lineCount = 1 + tally.thresholds.length + noteCount;
+  return tally.options.length * OPTION_HEIGHT * pen.size + lineCount * LINE_HEIGHT * pen.small + pen.small * 0.6;
+}
+
+export function paintTally(tally, box, pen) {
+  if (!tally.options) return [];
+  const size = pen.small;
+  const lineHeight = LINE_HEIGHT * size;
+  const shortfall = Math.max(tallyHeight(tally, box.width, pen) - box.height, 0);
+  const rowHeight = Math.max(OPTION_HEIGHT * pen.size - shortfall / tally.options.length, TEXT_SIZE_MIN * 1.5);
+  const gap = clamp(rowHeight / 7, 2, pen.size / 2.5);
+  const labelWidth = Math.min(Math.max(...tally.options.map(({ text }) => measure(text || "", pen.size))) + pen.size * 0.6, box.width / 3);
+  const left = box.x + labelWidth;
+  const voterCount = Math.max(...tally.options.map(({ cells }) => cells.length), 1);
+  const step = Math.min((box.width - labelWidth) / voterCount, VOTER_WIDTH_MAX * pen.size);
+  const top = box.y + lineHeight + size * 0.3;
+  const rows = tally.options.map((option, row) => {
+    const y = top + row * rowHeight;
+    const label = fitting([option.text || ""], pen.size, labelWidth - 3);
+    return [
+      pen.text(label, { x: box.x, y: y + (rowHeight - gap) / 2 }, { ink: option.ink, anchor: "start", isBold: true }),
+      option.cells.map((cell, column) => paintCell(cell, { x: left + column * step, y, width: step - gap, height: rowHeight - gap }, pen)),
+    ];
+  });
+  let y = top + tally.options.length * rowHeight - lineHeight / 2;
+  const thresholds = tally.thresholds.map(({ text, ink, position }) => {
+    y += lineHeight;
+    const look = { size, ink, isBold: true };
+    const x = left + position * step - gap / 2;
+    if (!position || x - box.x < measure(text, size)) return pen.text(text, { x: box.x, y }, { ...look, anchor: "start" });
+    const line = pen.line({ x, y: top - 3 }, { x, y: y + size / 2 }, ink, 2);
+    return [line, pen.text(text, { x: x - size / 3, y }, { ...look, anchor: "end" })];
+  });
+  const note = (tally.note ? wrapped(tally.note, size, box.width) : []).map((line) =>
+    pen.text(line, { x: box.x, y: (y += lineHeight) }, { size, ink: "text", anchor: "start" }));
+  const titleWidth = measure(tally.title, size) + size * 1.5;
+  const legend = pen.legend(voters(tally), { x: box.x + titleWidth, y: box.y, width: box.width - titleWidth });
+  const title = pen.text(tally.title, { x: box.x, y: box.y + size * 0.7 }, { size, ink: "title", anchor: "start", isBold: true });
+  return [title, legend.height <= lineHeight * 1.1 && legend.shapes, rows, thresholds, note];
+}
+
+/** The widths of a bar's steps, on one scale for all rows. A timer has the width of its word. */
+function stepWidths(rows, room, size) {
+  const timerWidth = measure("timer", size) + size * 0.6;
+  const lengthOf = (step) => step.length ?? 1;
+  const isTimed = rows.some(({ steps }) => steps.some((step) => "length" in step));
+  const scales = rows.map(({ steps }) => {
+    const delays = steps.filter((step) => step.shape === "filled");
+    return Math.max(room - (steps.length - delays.length) * timerWidth, room / 3) / (sum(delays.map(lengthOf)) || 1);
+  });
+  const scale = Math.min(...scales, isTimed ? Infinity : DELAY_WIDTH * size);
+  return ({ steps }) => {
+    const widths = steps.map((step) => (step.shape === "filled" ? lengthOf(step) * scale : timerWidth));
+    return widths.map((width) => width * Math.min(1, room / sum(widths)));
+  };
+}
+
+function paintBar(row, widths, { x, y, height }, pen) {
+  let end = x;
+  const steps = row.steps.map((step, position) => {
+    const place = { x: end, y: y - height / 2, width: Math.max(widths[position] - 2, 1), height };
+    end += widths[position];
+    const size = Math.min(pen.size, height * 0.8);
+    const text = fitting([step.isCommit ? `${step.text}▲` : step.text, step.text], size, place.width).replace(/.*…/, "");
+    return [pen.box(place, step), pen.text(text, { x: place.x + place.width / 2, y }, { size, ink: pen.inkOn(step), isBold: true })];
+  });
+  return [steps, pen.text(row.ending, { x: end + 2, y }, { ink: row.ink, anchor: "start", isBold: true })];
+}
+
+export function paintResults(results, box, pen) {
+  const { size, small } = pen;
+  const start = { anchor: "start" };
+  const requests = results.rows.filter((row) => row.steps);
+  const widest = (name) => Math.max(0, ...requests.map((row) => measure(row[name] || "", size)));
+  const noteHeight = LINE_HEIGHT * small;
+  const free = box.height - (1 + results.rows.length - requests.length) * noteHeight;
+  const rowHeight = clamp(free / (requests.length || 1), size * 1.15, size * 2.8);
+  const isDouble = rowHeight >= size * DOUBLE_HEIGHT;
+  const placeX = box.x + widest("label") + size * 0.6;
+  const barX = placeX + widest("place") + size * 0.6;
+  const barWidth = box.width * (box.width < size * 40 ? 0.36 : 0.26);
+  const timeX = barX + barWidth + size * 1.4;
+  const outcomeX = timeX + (widest("time") > 0 ? widest("time") + size * 0.6 : 0);
+  const wordsX = outcomeX + measure("recovered", size) + size * 0.5;
+  const right = box.x + box.width;
+  const widthsOf = stepWidths(requests, barWidth, size);
+  let y = box.y + noteHeight;
+  const rows = results.rows.map((row) => {
+    const height = row.steps ? rowHeight : noteHeight;
+    const line = y + height / 2;
+    y += height;
+    if (!row.steps) {
+      const note = fitting([(row.note || "").trim()], small, box.width);
+      return pen.text(note, { x: box.x, y: line }, { ...start, size: small, ink: row.ink });
+    }
+    const isBeside = right - wordsX >= size * 16;
+    const hasWordsBelow = isDouble && !isBeside;
+    const upper = hasWordsBelow ? line - size * 0.55 : line;
+    const barHeight = Math.min(hasWordsBelow ? size * 1.2 : height - 3, size * 1.7);
+    return layer(
+      {}, pen.text(row.label, { x: box.x, y: upper }, { ...start, isBold: true }),
+      pen.text(row.place, { x: placeX, y: upper }, { ...start, ink: "dim" }),
+      paintBar(row, widthsOf(row), { x: barX, y: upper, height: barHeight }, pen), pen.text(row.time, { x: timeX, y: upper }, start),
+      pen.text(row.outcome, { x: outcomeX, y: upper }, { ...start, ink: row.ink, isBold: true }),
+      hasWordsBelow && resultWords(row, box.x, right, line + size * 0.65, false, pen),
+      !hasWordsBelow && resultWords(row, wordsX, right, line, isDouble, pen));
+  });
+  const keys = [`${results.remark} · ${results.key}`, results.key].slice(results.remark ? 0 : 1);
+  const key = keys.find((text) => measure(results.title + text, small) < box.width);
+  const header = box.y + small * 0.6;
+  return [
+    pen.text(results.title, { x: box.x, y: header }, { ...start, size: small, ink: "title", isBold: true }),
+    requests.length > 0 && pen.text(key, { x: right, y: header }, { size: small, ink: "dim", anchor: "end" }), rows,
+  ];
+}
+
+/** The counts and the reason. If they share a line, the reason matters more, because the bar has the counts too. */
+function resultWords({ counts, reasons }, x, right, y, isDouble, pen) {
+  const size = isDouble ? Math.max(pen.small, pen.size * 0.9) : pen.small;
+  // Plain text is narrower than the bold text that is measured.
+  const room = (right - x) * 1.08;
+  const write = (texts, offset, ink) => pen.text(fitting(texts, size, room), { x, y: y + offset * size }, { size, ink, anchor: "start" });
+  if (isDouble) return [write(counts, -0.6, "text"), write(reasons, 0.6, "dim")];
+  const both = reasons.flatMap((reason) => counts.map((count) => `${count}; ${reason}`));
+  return write([...both, ...reasons, ...(reasons.length > 0 ? [] : counts)], 0, "text");
+}

@@ -1,0 +1,78 @@
+// Lays the module's scenes over the grid. Sources/Apps/WebScreen/HostedPartsEncoder.swift describes the data.
+import { cssColor, element } from "./dom.js";
+import { ScenePainter } from "./painter/painter.js";
+
+export class Stage {
+  constructor(display) {
+    this.display = display;
+    this.root = element("scene");
+    this.painter = new ScenePainter(this.root);
+    this.scene = { pictures: [], covers: [], marked: [] };
+    /** What the last painting depended on, apart from the scene. */
+    this.painted = "";
+  }
+
+  get isShown() {
+    return this.scene.pictures.length > 0;
+  }
+
+  follow({ inks, ground, scene, size }) {
+    if (inks) {
+      const colours = Object.entries({ ...inks, ground: ground[1] }).map(([role, value]) => [role, cssColor(value)]);
+      this.painter.inks = Object.fromEntries(colours);
+    }
+    if (scene) this.scene = scene;
+    this.size = size;
+    if (scene) this.paint();
+    else this.fit();
+  }
+
+  /** Paints again if the cells have changed their size. */
+  fit() {
+    if (this.size && this.painted !== JSON.stringify([this.size, this.display.cell])) this.paint();
+  }
+
+  /** A place in cells, in CSS pixels. */
+  boxOf([x, y, width, height]) {
+    const { cell } = this.display;
+    return { x: x * cell.width, y: y * cell.height, width: width * cell.width, height: height * cell.height };
+  }
+
+  paint() {
+    const { pictures, covers, marked, isDimmed } = this.scene;
+    this.painted = JSON.stringify([this.size, this.display.cell]);
+    const places = new Map();
+    for (const [rect, picture] of pictures) {
+      if (!places.has(String(rect))) places.set(String(rect), { box: this.boxOf(rect), pictures: [] });
+      places.get(String(rect)).pictures.push(picture);
+    }
+    // All pictures of a screen have one size of text. Beside text in cells, it is about the size of that text.
+    const all = [...places.values()];
+    const size = all.length === 1 ? ScenePainter.textSize(all[0].box) : Math.max(12, this.display.cell.height * 0.7);
+    this.painter.paint(all.map((place) => ({ ...place, size })), marked);
+    const whole = this.boxOf([0, 0, ...this.size]);
+    this.root.setAttribute("width", whole.width);
+    this.root.setAttribute("height", whole.height);
+    this.root.classList.toggle("dimmed", Boolean(isDimmed));
+    this.root.style.clipPath = this.isShown && covers.length > 0 ? `path("${outside(covers.map((rect) => this.boxOf(rect)), whole)}")` : "";
+  }
+
+  /** The pictures as an SVG file. */
+  file() {
+    const boxes = this.scene.pictures.map(([rect]) => this.boxOf(rect));
+    const height = Math.max(...boxes.map((box) => box.y + box.height));
+    return new Blob([this.painter.file(this.boxOf([0, 0, ...this.size]).width, height)], { type: "image/svg+xml" });
+  }
+}
+
+/** A path around what is left of `whole` without the `holes`, which may overlap. */
+function outside(holes, whole) {
+  const ascending = (numbers) => [...new Set(numbers)].sort((one, other) => one - other);
+  const edges = (start, length) => ascending([whole, ...holes].flatMap((box) => [box[start], box[start] + box[length]]));
+  const spans = (numbers) => numbers.slice(1).map((end, position) => [numbers[position], end]);
+  const isFree = (x, y) => !holes.some((box) => x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height);
+  const parts = spans(edges("x", "width")).flatMap(([left, right]) => spans(edges("y", "height"))
+    .filter(([top, bottom]) => isFree((left + right) / 2, (top + bottom) / 2))
+    .map(([top, bottom]) => `M${left} ${top}H${right}V${bottom}H${left}Z`));
+  return parts.join("") || "M0 0Z";
+}
