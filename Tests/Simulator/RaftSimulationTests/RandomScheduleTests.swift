@@ -22,7 +22,7 @@ import Testing
     guard Sample.isFull else { return }
     print(coverage)
     // Guard against a vacuous pass. Situations that are too rare to occur in so few seeds are left to `fastraft soak`.
-    let rare: Set<Sometimes> = [.leaderRemoved, .snapshotRebased, .recoveryOfFastCommit, .learnerPromoted, .leaseRefusal]
+    let rare: Set<Sometimes> = [.snapshotRebased, .recoveryOfFastCommit, .learnerPromoted, .leaseRefusal]
     #expect(coverage.missing().filter { !rare.contains($0) } == [])
     // Exempt `voteBelowCompacted`, which is only defense in depth. Among correct nodes, a candidate's log never ends before a voter's
     // compaction point (rule R12).

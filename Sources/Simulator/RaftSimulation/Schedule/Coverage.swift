@@ -10,6 +10,8 @@ public struct Coverage: Hashable, Sendable {
   private var decidedByVotes: Set<LogIndex> = []
   private var transferTarget: NodeID = noNode
   private var membership: ConfState?
+  /// The leader before the event. One that removes itself steps down in the same event.
+  private var previousLeader: NodeID?
   /// The event in which each node last restarted.
   private var restarts: [NodeID: Int] = [:]
 
@@ -68,6 +70,7 @@ extension Coverage {
       default: break
       }
     }
+    previousLeader = cluster.leader
   }
 
   private mutating func count(_ input: Input, _ record: EventRecord) {
@@ -159,7 +162,7 @@ extension Coverage {
 
   /// Counts a membership change once, when the leader applies it.
   private mutating func countMembership(_ state: ConfState, of node: NodeID, in cluster: Cluster) {
-    guard cluster.leader == node else { return }
+    guard cluster.leader == node || previousLeader == node else { return }
     let before = membership ?? cluster.initialConfState
     membership = state
     count(.confChange)
