@@ -70,7 +70,7 @@ struct LogBlock {
 extension LogCell {
   /// The term of an entry that was given by its term alone, so that its value is made up from its index and term.
   func bareTerm(at index: LogIndex) -> Term? {
-    guard let term, value == "\(index).\(term)" else { return nil }
+    guard let term, value.utf8.contains(UInt8(ascii: ".")), value == "\(index).\(term)" else { return nil }
     return term
   }
 }

@@ -56,7 +56,7 @@ struct StageLogColumns {
       view.nodes.contains { highlights.contains(.cell($0.id, view.columns[position].index)) }
     }
     let mayFitPadded = view.columns.count * (Self.paddedWidthMin + 1) - 1 <= width
-    for position in view.columns.indices {
+    for position in view.columns.indices.dropFirst(hopelessCount) {
       let showsTerm = stage.spellsTerms || view.hasSeveralTerms(at: position)
       columns.append(column(position, Form(isPadded: mayFitPadded, showsTerm: showsTerm)))
     }
@@ -67,6 +67,16 @@ struct StageLogColumns {
   }
 
   var spareWidth: Int { width - columns.reduce(-1) { $0 + $1.width + 1 } }
+
+  /// How many of the oldest indexes would be left out even if each column were only as wide as its number. Measuring those is slow.
+  private var hopelessCount: Int {
+    var needed = -1
+    for position in view.columns.indices.reversed() {
+      needed += "\(view.columns[position].index)".utf8.count + 1
+      if needed > width { return min(position, pointed.first ?? position) }
+    }
+    return 0
+  }
 
   /// Whether most indexes hold entries that were given by their terms alone.
   private var isFigure: Bool { 2 * columns.count(where: hasBareEntry) > columns.count }

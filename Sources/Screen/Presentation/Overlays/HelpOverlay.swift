@@ -31,7 +31,7 @@ struct HelpOverlay: Component {
   private var filter = ListFilter()
   /// The part in which the search began. Its matches come first.
   private var searchedPart: HelpRow.Part = .actions
-  /// The signs of the symbols that are not on the screen. Nil until the first frame, which shows them.
+  /// The signs of the symbols that are not on the screen. Nil until a frame needs them, because looking for them is slow.
   private var absentSigns: [String]?
   /// The height of the list in the last frame.
   private var height: Int = 10
@@ -150,7 +150,7 @@ struct HelpOverlay: Component {
 // Drawing.
 extension HelpOverlay {
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    if absentSigns == nil { leaveOutAbsentSymbols(canvas) }
+    if absentSigns == nil && selection?.part != .actions { leaveOutAbsentSymbols(canvas) }
     let title = dialog.map { "Help \(canvas.glyphs.middleDot) \($0)" } ?? (selection?.part ?? searchedPart).rawValue
     // Besides its rows, the box has a frame, the search line, a heading, and a rule above the description.
     let neededHeight = rows.count + Self.detailRows + 5
@@ -183,7 +183,7 @@ extension HelpOverlay {
       return present.isSuperset(of: wanted) && screen.indices.contains { screen[$0] == first && screen[$0...].starts(with: wanted) }
     }
     absentSigns = Legend.groups.flatMap { $0.entries }.map { $0.sign }.filter { !isOnScreen(canvas.glyphs.show($0)) }
-    guard searchText == nil, let current = selection, current.part != .actions else { return }
+    guard searchText == nil, let current = selection else { return }
     listAll { current.part == .legend ? $0.part == .legend : $0.term == current.term }
   }
 
