@@ -15,10 +15,11 @@ const FADED_OPACITY = 0.45;
 class ClusterPicture {
   constructor(scene, box, pen) {
     this.scene = scene;
-    this.box = box;
+    this.titleBox = { ...box, height: scene.title ? pen.small * 1.3 : 0 };
+    this.box = { ...box, y: box.y + this.titleBox.height, height: box.height - this.titleBox.height };
     this.pen = pen;
     this.footer = this.footerLines();
-    const bounds = { ...box, height: box.height - this.footer.length * pen.size * 1.3 };
+    const bounds = { ...this.box, height: this.box.height - this.footer.length * pen.size * 1.3 };
     this.ring = new Ring(scene.ring, { ...bounds, y: bounds.y + 3, height: bounds.height - 6 }, bounds, pen.size);
     const largest = scene.sides.reduce((one, other) => (other.nodes.length >= one.nodes.length ? other : one), { nodes: [] });
     for (const side of scene.sides) if (side !== largest) this.ring.enclose(side.nodes);
@@ -42,14 +43,28 @@ class ClusterPicture {
     const arrows = this.scene.arrows.map((arrow) => this.arrow(arrow));
     return [
       layer({}, this.ring.walls.map((wall) => this.wall(wall)), links), layer({}, arrows.map(({ line }) => line)),
-      layer({}, this.scene.nodes.map((node) => this.node(node))), layer({}, words, this.footerShapes()),
+      layer({}, this.scene.nodes.map((node) => this.node(node))), layer({}, this.title(), words, this.footerShapes()),
       layer({}, arrows.map(({ label }) => label)),
+    ];
+  }
+
+  /** A title has a line of its own, which the caption shares if it fits. */
+  title() {
+    const { scene, pen, titleBox } = this;
+    if (!scene.title) return [];
+    const look = { size: pen.small, anchor: "start", isBold: true };
+    const { y } = middle(titleBox);
+    const offset = measure(scene.title, pen.small) + pen.small;
+    const hasCaption = scene.caption && offset + measure(scene.caption, pen.small) <= titleBox.width;
+    return [
+      pen.text(scene.title, { x: titleBox.x, y }, { ...look, ink: "title" }),
+      hasCaption && pen.text(scene.caption, { x: titleBox.x + offset, y }, { ...look, ink: "dim" }),
     ];
   }
 
   heading() {
     const { scene, pen, box, ring } = this;
-    const lines = [[scene.title, "title"], [scene.caption, "dim"], [scene.warning, "error"], [scene.note, "milestone"]];
+    const lines = [[!scene.title && scene.caption, "dim"], [scene.warning, "error"], [scene.note, "milestone"]];
     const width = box.width / 2 - ring.reach;
     const parts = lines.filter(([text]) => text).flatMap(([text, ink]) => wrapped(text, pen.small, width).map((line) => [line, ink]));
     const lineHeight = pen.small * 1.3;
@@ -138,6 +153,8 @@ class ClusterPicture {
     const size = pen.small;
     const width = Math.max(measure(client.text, size), measure("answered ✓", size)) + size;
     const place = ring.placeBeside([id], width, size * 2.9, size * 0.8);
+    // A client matters as much as a node.
+    ring.nodeBoxes.push(place);
     const { x, y } = middle(place);
     const node = ring.places.get(id);
     const start = between(node, { x, y }, ring.radius / Math.hypot(x - node.x, y - node.y));

@@ -7,7 +7,9 @@ const OPTION_HEIGHT = 2.1;
 const LINE_HEIGHT = 1.35;
 /** A result of at least this height has its reason on a line of its own. */
 const DOUBLE_HEIGHT = 2.3;
+const OPTION_HEIGHT_MIN_PIXELS = TEXT_SIZE_MIN * 1.5;
 const VOTER_WIDTH_MAX = 5;
+const LEGEND_WIDTH_MIN = 7;
 const DELAY_WIDTH = 2.4;
 
 const voters = (tally) => tally.options.flatMap((option) => option.cells);
@@ -19,12 +21,17 @@ export function tallyHeight(tally, width, pen) {
   return tally.options.length * OPTION_HEIGHT * pen.size + lineCount * LINE_HEIGHT * pen.small + pen.small * 0.6;
 }
 
+export function leastTallyHeight(tally, width, pen) {
+  if (!tally.options) return 0;
+  return tallyHeight(tally, width, pen) - tally.options.length * (OPTION_HEIGHT * pen.size - OPTION_HEIGHT_MIN_PIXELS);
+}
+
 export function paintTally(tally, box, pen) {
   if (!tally.options) return [];
   const size = pen.small;
   const lineHeight = LINE_HEIGHT * size;
   const shortfall = Math.max(tallyHeight(tally, box.width, pen) - box.height, 0);
-  const rowHeight = Math.max(OPTION_HEIGHT * pen.size - shortfall / tally.options.length, TEXT_SIZE_MIN * 1.5);
+  const rowHeight = Math.max(OPTION_HEIGHT * pen.size - shortfall / tally.options.length, OPTION_HEIGHT_MIN_PIXELS);
   const gap = clamp(rowHeight / 7, 2, pen.size / 2.5);
   const labelWidth = Math.min(Math.max(...tally.options.map(({ text }) => measure(text || "", pen.size))) + pen.size * 0.6, box.width / 3);
   const left = box.x + labelWidth;
@@ -53,7 +60,8 @@ export function paintTally(tally, box, pen) {
   const titleWidth = measure(tally.title, size) + size * 1.5;
   const legend = pen.legend(voters(tally), { x: box.x + titleWidth, y: box.y, width: box.width - titleWidth });
   const title = pen.text(tally.title, { x: box.x, y: box.y + size * 0.7 }, { size, ink: "title", anchor: "start", isBold: true });
-  return [title, legend.height <= lineHeight * 1.1 && legend.shapes, rows, thresholds, note];
+  const hasLegend = legend.height <= lineHeight * 1.1 && box.width - titleWidth >= LEGEND_WIDTH_MIN * size;
+  return [title, hasLegend && legend.shapes, rows, thresholds, note];
 }
 
 /** The widths of a bar's steps, on one scale for all rows. A timer has the width of its word. */

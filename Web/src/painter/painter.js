@@ -1,6 +1,6 @@
 // Paints scenes as SVG, for the web page and for exported pages. It decides where things go, and nothing about Raft.
 import { paintCluster } from "./cluster.js";
-import { paintResults, paintTally, tallyHeight } from "./counts.js";
+import { leastTallyHeight, paintResults, paintTally, tallyHeight } from "./counts.js";
 import { clamp, FONT, grown, layer, Pen, sum } from "./pen.js";
 import { leastTableHeight, paintTable, tableHeight } from "./table.js";
 
@@ -16,22 +16,42 @@ const NARROW_LEAD_SHARE = 0.38;
 const STACKED_LEAD_SHARE = 0.52;
 /** The height that a row of a table under the cluster may take, in multiples of the text's size. */
 const STACKED_ROW_HEIGHT = 1.7;
+/** A table shrinks to this share of the height that it would like before a tally shrinks too. */
+const TIGHT_TABLE_SHARE = 0.55;
 
 const wantedHeight = (picture, width, pen) => (picture.kind === "tally" ? tallyHeight : tableHeight)(picture, width, pen);
 const leastHeight = (picture, width, pen) => (picture.kind === "tally" ? tallyHeight(picture, width, pen) : leastTableHeight(picture, pen));
 
-/** Puts pictures above one another. If there is too little room, the tables give it up. */
+/** Moves heights towards their limits, as far as they must go to fit the room. */
+function shrunk(heights, limits, room) {
+  const share = clamp((sum(heights) - room) / (sum(heights) - sum(limits) || 1), 0, 1);
+  return heights.map((height, position) => height - (height - limits[position]) * share);
+}
+
+/** A picture's height if there is room, if room is short, and at the very least. */
+function heightsOf(picture, width, pen) {
+  const wanted = wantedHeight(picture, width, pen);
+  if (picture.kind === "tally") return { wanted, tight: wanted, least: leastTallyHeight(picture, width, pen) };
+  const least = leastTableHeight(picture, pen);
+  return { wanted, tight: Math.max(wanted * TIGHT_TABLE_SHARE, least), least };
+}
+
+/** Puts pictures above one another, or side by side in a place that is too low for that. */
 function stack(pictures, box, pen) {
   const gap = pen.size * 0.6;
-  const wanted = pictures.map((picture) => wantedHeight(picture, box.width, pen));
-  const excess = Math.max(sum(wanted) + gap * (pictures.length - 1) - box.height, 0);
-  const flexible = sum(wanted.filter((_, position) => pictures[position].kind !== "tally")) || sum(wanted);
-  const isFlexible = (picture) => picture.kind !== "tally" || pictures.length === 1;
+  const room = box.height - gap * (pictures.length - 1);
+  const sizes = pictures.map((picture) => heightsOf(picture, box.width, pen));
+  const [wanted, tight, least] = ["wanted", "tight", "least"].map((name) => sizes.map((size) => size[name]));
+  if (pictures.length > 1 && sum(least) > room && box.width >= box.height * SIDE_BY_SIDE_RATIO) {
+    const step = (box.width + gap) / pictures.length;
+    return pictures.map((picture, position) => [picture, { ...box, x: box.x + position * step, width: step - gap }]);
+  }
+  const heights = shrunk(shrunk(wanted, tight, room), least, room);
   let y = box.y;
   return pictures.map((picture, position) => {
-    const height = wanted[position] * (isFlexible(picture) ? 1 - excess / (flexible || 1) : 1);
-    y += height + gap;
-    return [picture, { ...box, y: y - height - gap, height }];
+    const place = { ...box, y, height: heights[position] };
+    y += place.height + gap;
+    return [picture, place];
   });
 }
 

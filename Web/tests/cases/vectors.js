@@ -1,7 +1,7 @@
 // The vector pictures, and the lists and links around them.
 import assert from "node:assert/strict";
 import { pathToFileURL } from "node:url";
-import { PAGE, until, UPRIGHT_PHONE } from "../tab.js";
+import { PAGE, PHONE, until, UPRIGHT_PHONE } from "../tab.js";
 
 const nodePlaces = (tab) => tab.run(() => [...document.querySelectorAll("#scene .cluster [data-target^=node] circle:first-child")]
   .map((circle) => ["cx", "cy", "r"].map((name) => circle.getAttribute(name)).join()));
@@ -28,6 +28,16 @@ export const cases = {
     await tab.menu("Present");
     await tab.press("F");
     await until(async () => (await tab.texts("#scene .cluster")).length >= 2);
+  },
+
+  async "the tally does not cover the logs on a low screen"(open) {
+    const tab = await open("", { device: PHONE });
+    await tab.press("v", "2", "4", "P", "}");
+    const [logs, tally] = await tab.run(() => [".logs", ".tally"].map((name) => {
+      const { right, bottom, left, top } = document.querySelector(`#scene ${name}`).getBoundingClientRect();
+      return { right, bottom, left, top };
+    }));
+    assert.ok(logs.bottom <= tally.top || logs.right <= tally.left, JSON.stringify({ logs, tally }));
   },
 
   async "the pictures follow the theme, and Picture saves them as SVG"(open) {
