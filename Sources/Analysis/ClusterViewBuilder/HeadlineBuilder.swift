@@ -82,7 +82,7 @@ struct HeadlineBuilder {
     // The value has been announced as committed already.
     guard commit.event == record.number else {
       let effect = request == nil ? "knows of the commit" : "answers its client"
-      let lead = "Direct commit: \(name) counts for \(label(commit.value)) itself, and \(effect)\(cost)."
+      let lead = "Direct commit: \(name) counts the \(direct.track.reply)s for \(label(commit.value)) itself, and \(effect)\(cost)."
       return Headline(.commit, lead, sentences.joined(separator: " "))
     }
     if isCurrent && commit.delaysAtNodes.count == 1 { sentences.append("Only \(name) knows about the commit.") }
@@ -98,7 +98,7 @@ struct HeadlineBuilder {
     let lead = "\(nodeName(request.node)) answers \(subject) after \(counted(result.delayCount, "delay"))\(timer)."
     let reason = result.reasons.first ?? ""
     guard let committed = result.committedAfter else { return Headline(.commit, lead, reason.asSentence + ".") }
-    return Headline(.commit, lead, "The commit took \(committed): \(reason).")
+    return Headline(.commit, lead, "The commit took \(counted(committed, "delay")): \(reason).")
   }
 
   /// Describes a value that loses its index, or is tried again because it has.

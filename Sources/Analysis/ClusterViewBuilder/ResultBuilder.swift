@@ -25,6 +25,9 @@ struct ResultBuilder {
       result.steps.append(RequestResult.Step(step.message?.purpose, microseconds: max(step.time, start) - start))
       start = max(step.time, start)
     }
+    // The longest chain so far may be another request's, but a fast proposal's first delay is its own.
+    let isOnFirstAttempt = request.isFastProposal && request.fallBacks.isEmpty && request.commit == nil
+    if isOnFirstAttempt && result.steps.first?.isTimer == false { result.steps[0].purpose = .fastTrack }
     return result
   }
 

@@ -36,6 +36,12 @@ import Testing
     #expect(text.hasPrefix(start))
   }
 
+  @Test("A waiting proposal does not take the colour of an earlier value's messages") func firstDelayIsItsOwn() throws {
+    let run = try run("fast", "propose 2 x; deliver all; deliver all; propose 2 y; deliver all")
+    let result = try #require(run.results(1..<2).first)
+    #expect(result.steps.map(\.purpose) == [.fastTrack])
+  }
+
   @Test("A sole voter commits at a tick, without any message") func commitAtTick() throws {
     let run = try run("nodes=1", "crash 1 after-write; propose 1 x; settle; restart 1; tick 30")
     let text = try #require(run.results(0..<1).first).text

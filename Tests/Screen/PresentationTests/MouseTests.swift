@@ -232,7 +232,8 @@ private struct Pointer {
     let question = try #require(playback.stops.firstIndex { $0.question != nil })
     for _ in 0..<question { pointer.click("Enter Continue") }
     pointer.click("c three")
-    #expect(pointer.picture().contains("✗ You chose: three. Answer: two"))
+    #expect(pointer.picture().contains("✗ You chose: three. That is the classic count."))
+    #expect(pointer.picture().contains("Answer: two"))
     pointer.click("← Back")
     #expect(driver.application.lessonStop == question)
   }

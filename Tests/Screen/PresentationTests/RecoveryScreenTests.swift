@@ -71,6 +71,12 @@ import Testing
     #expect(driver.application.run.cluster.node(1)?.isAlive == false)
   }
 
+  @Test func aCrashedNodeCanWinOnlyIfItRestarts() throws {
+    let driver = try ScreenDriver()
+    driver.type("KR")
+    #expect(small(driver).contains("S2, S3, S4 and S5 can win, and S1 too if S1 restarts."))
+  }
+
   @Test func nineNodesShowProgressAndFitASmallScreen() throws {
     let driver = try contest(nodes: 9)
     driver.type("R")

@@ -23,9 +23,17 @@ extension ElectionForecast {
     guard let position else {
       let refused = losers.isEmpty ? "" : "\(nodeNames(losers)) cannot: every quorum has a voter with a more up-to-date log."
       let calm = isFastPath && indexes.isEmpty ? "There is nothing to recover." : ""
-      return Answer(lead: "\(nodeNames(winners)) can win.", detail: Self.joined(refused, calm, caveat))
+      return Answer(lead: whoCanWin, detail: Self.joined(refused, calm, caveat))
     }
     return Answer(lead: conclusion(at: position), detail: Self.joined(safety(at: position), caveat))
+  }
+
+  private var whoCanWin: String {
+    let ready = winners.filter { winner in rows.contains { $0.ballot.candidate == winner && !$0.needsRepair } }
+    let later = winners.filter { !ready.contains($0) }
+    if later.isEmpty { return "\(nodeNames(ready)) can win." }
+    if ready.isEmpty { return "\(nodeNames(later)) can win \(repairCondition)." }
+    return "\(nodeNames(ready)) can win, and \(nodeNames(later)) too \(repairCondition)."
   }
 
   private static func joined(_ sentences: String...) -> String { sentences.filter { !$0.isEmpty }.joined(separator: " ") }

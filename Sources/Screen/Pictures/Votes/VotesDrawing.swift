@@ -174,7 +174,8 @@ package struct VotesDrawing {
     // The last threshold that is not reached normally determines the outcome.
     let threshold = tally.thresholds.last { !$0.isReached } ?? tally.thresholds.last
     let progress = threshold.map { StyledText(Self.progress(to: $0), $0.isReached ? .reached : .text) }
-    return (tally.title, lines, obstacle(of: tally).first ?? progress ?? StyledText(tally.note ?? "", .dim))
+    let counter = tally.proposer.map { ", at " + view.name(of: $0) } ?? ""
+    return (tally.title + counter, lines, obstacle(of: tally).first ?? progress ?? StyledText(tally.note ?? "", .dim))
   }
 
   static func progress(to threshold: VoteTally.Threshold) -> String {

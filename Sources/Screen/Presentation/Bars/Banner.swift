@@ -10,7 +10,9 @@ struct Banner {
     guard !rect.isEmpty else { return }
     let style: Style = Style(role, [.bold, .reverse])
     canvas.buffer.fill(rect, style)
-    let lines: ArraySlice<StyledText> = StyledText(canvas.glyphs.show(text), style).wrapped(toColumns: rect.width - 2).prefix(rect.height)
+    let whole = StyledText(canvas.glyphs.show(text), style).wrapped(toColumns: rect.width - 2)
+    var lines = Array(whole.prefix(rect.height))
+    if whole.count > lines.count { lines[lines.count - 1].append(canvas.glyphs.ellipsis, style) }
     for (row, line) in lines.enumerated() {
       canvas.buffer.write(line, row: (rect.height - lines.count) / 2 + row, aligned: .center, in: rect)
     }

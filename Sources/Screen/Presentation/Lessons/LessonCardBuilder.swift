@@ -107,9 +107,14 @@ extension LessonCardBuilder {
     guard let right = reader.revealedQuestion?.options.first(where: { $0.isRight }) else { return [] }
     let answer = StyledText("Answer: \(right.text)", .success, .bold)
     guard let chosen = chosenOption else { return [Block(.verdict, answer)] }
-    let explanation = chosen.explanation.isEmpty ? [] : [Block(.text, StyledText(chosen.explanation, chosen.isRight ? .success : .warning))]
-    if chosen.isRight { return [Block(.verdict, StyledText("\(glyphs.check) Right: \(right.text)", .success, .bold))] + explanation }
-    return [Block(.verdict, StyledText("\(glyphs.crossMark) You chose: \(chosen.text). ", .warning, .bold) + answer)] + explanation
+    if chosen.isRight {
+      let explanation = chosen.explanation.isEmpty ? [] : [Block(.text, StyledText(chosen.explanation, .success))]
+      return [Block(.verdict, StyledText("\(glyphs.check) Right: \(right.text)", .success, .bold))] + explanation
+    }
+    let mistake = StyledText("\(glyphs.crossMark) You chose: \(chosen.text). ", .warning, .bold)
+    if chosen.explanation.isEmpty { return [Block(.verdict, mistake + answer)] }
+    // After the right answer, the explanation would seem to be about that one.
+    return [Block(.verdict, mistake + StyledText(chosen.explanation, .warning)), Block(.verdict, answer)]
   }
 }
 

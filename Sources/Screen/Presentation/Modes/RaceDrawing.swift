@@ -140,7 +140,7 @@ struct RaceDrawing {
     let width = frame.inset(columns: 2).width
     var opening: [StyledText] = []
     if rows.isEmpty {
-      opening = [StyledText(wording.invitation(keys: canvas.keys))]
+      opening = glyphs.show(StyledText(wording.invitation(keys: canvas.keys))).wrapped(toColumns: width)
     } else if !overallResultFitsInStatus && rows.count > 1 {
       opening = glyphs.show(StyledText(wording.overallResultText, .title, .bold)).wrapped(toColumns: width)
     }

@@ -36,7 +36,7 @@ struct RaceMode: Component {
     KeyHintSpec(.crash, label: "crash", help: "Crash the selected node in both clusters."),
     KeyHintSpec(.restart, label: "restart", help: "Restart the selected node."),
     KeyHintSpec(.campaign, label: "elect", help: "Start an election at the selected node."), KeyHintSpec.rows("proposer", place: .help),
-    KeyHintSpec(.changeLook, label: "ms/delays", help: "Show the results in milliseconds or in message delays."),
+    KeyHintSpec(.changeLook, label: "time or delays", help: "Show the results in milliseconds or in message delays."),
     KeyHintSpec(.start, label: "again", help: "Go back to before the first proposal."),
     KeyHintSpec(.end, label: "end", help: "Go to the end of the race.", place: .help),
     KeyHintSpec(.heal, label: "heal", help: "Heal all links."),

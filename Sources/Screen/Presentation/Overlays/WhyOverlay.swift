@@ -13,7 +13,8 @@ struct WhyOverlay: Component {
   let backdrop: Backdrop = .logs
   static let allKeyHints =
     [
-      KeyHintSpec.rows("lines"), KeyHintSpec(.pageDown, label: "scroll"), KeyHintSpec(.choose, label: "or 1-9 go to cause"),
+      KeyHintSpec.rows("lines"), KeyHintSpec(.pageDown, label: "scroll"), KeyHintSpec(.choose, label: "go to cause"),
+      KeyHintSpec(fixed: "1-9", label: "by number"),
     ] + KeyHintSpec.close(openedBy: .why) + [KeyHintSpec(.pageUp, label: "scroll up", place: .help)]
   static let openingKey = OpeningKey(
     [.character("w")], .why, .view, "why", "Explain this event: its cause, the rule that applied and the values that were compared."

@@ -68,7 +68,7 @@ function drawVerdict(question, chosen) {
   const [text, isRight, explanation] = question.options[chosen] ?? [];
   if (isRight) return html("p", { class: "verdict right" }, `✓ Right: ${text}`);
   const mistake = text !== undefined && span("verdict wrong", `✗ You chose ${text}. `);
-  return html("p", {}, mistake, span("verdict", `The answer: ${answer}. `), explanation);
+  return html("p", {}, mistake, explanation && `${explanation} `, span("verdict", `The answer: ${answer}.`));
 }
 
 function drawCard() {
