@@ -111,8 +111,9 @@ extension ScreenDriver {
     try driver.tap("a one")
     #expect(driver.shows("How many delays?") && driver.shows("Your answer: one") && !driver.shows("The commit took"))
     driver.wait(20_000)
-    #expect(driver.shows("✗ You chose: one. Answer: two") && driver.shows("The commit took two."))
-    #expect(driver.shows("The votes must travel too."))
+    #expect(driver.shows("✗ You chose: one. The votes must travel too."))
+    #expect(driver.shows("Answer: two"))
+    #expect(driver.shows("The commit took two."))
   }
 
   @Test("An open question hides the votes, W and R until the reader answers or experiments") func covers() throws {
