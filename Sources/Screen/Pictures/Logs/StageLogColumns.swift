@@ -56,9 +56,17 @@ struct StageLogColumns {
       view.nodes.contains { highlights.contains(.cell($0.id, view.columns[position].index)) }
     }
     let mayFitPadded = view.columns.count * (Self.paddedWidthMin + 1) - 1 <= width
+    let hopelessCount = hopelessCount
     for position in view.columns.indices.dropFirst(hopelessCount) {
-      let showsTerm = stage.spellsTerms || view.hasSeveralTerms(at: position)
-      columns.append(column(position, Form(isPadded: mayFitPadded, showsTerm: showsTerm)))
+      var form = Form(isPadded: mayFitPadded, showsTerm: stage.spellsTerms || view.hasSeveralTerms(at: position))
+      // If not every index can fit, each step of narrowing would be taken.
+      if hopelessCount > 0 && !pointed.contains(position) {
+        form.valueLength = Self.shortestValueLength
+        form.abbreviatesNoOp = true
+        let isSettled = view.nodes.allSatisfy { $0.cells[position].isSettled }
+        if isSettled || !stage.showsTerms { form.showsTerm = view.hasSeveralTerms(at: position) }
+      }
+      columns.append(column(position, form))
     }
     if spareWidth < 0 { reform { $0.isPadded = false } }
     if isFigure { fitFigure() } else { fitValues(needsTerms: stage.showsTerms) }
@@ -96,7 +104,7 @@ struct StageLogColumns {
     narrow(where: { !$0.isPointedAt }, by: { $0.abbreviatesNoOp = true })
     if spareWidth < 0 && startsWithDispensableNoOp { columns.removeFirst() }
     narrow(where: { _ in true }, by: { $0.abbreviatesNoOp = true })
-    narrow(where: { !$0.isPointedAt }, by: { $0.valueLength = Self.shortValueLength })
+    narrow(where: { !$0.isPointedAt }, by: { $0.valueLength = min($0.valueLength, Self.shortValueLength) })
     narrow(where: { !$0.isPointedAt }, by: { $0.valueLength = Self.shortestValueLength })
     let pointedWidth = columns.filter { $0.isPointedAt }.reduce(-1) { $0 + $1.width + 1 }
     if pointedWidth > width { narrow(where: { $0.isPointedAt }, by: { $0.valueLength = Self.shortestValueLength }) }
@@ -134,6 +142,7 @@ struct StageLogColumns {
   private mutating func restoreValues() {
     for place in columns.indices.reversed() where columns[place].form.abbreviatesNoOp {
       let narrow = columns[place]
+      guard narrow.form.figureWidth == nil else { continue }
       reform(at: place) { $0 = Form(isPadded: false, showsTerm: narrow.form.showsTerm) }
       if spareWidth < 0 { columns[place] = narrow }
     }
@@ -192,6 +201,10 @@ extension StageLogColumns.Column {
   /// Whether every node knows that this index is committed, and the page does not point at it.
   fileprivate var isBackground: Bool {
     guard hasOneTerm, !isPointedAt else { return false }
-    return blocks.allSatisfy { $0.cell.state == .committed || $0.cell.state == .compacted }
+    return blocks.allSatisfy { $0.cell.isSettled }
   }
+}
+
+extension LogCell {
+  fileprivate var isSettled: Bool { state == .committed || state == .compacted }
 }
