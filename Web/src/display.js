@@ -86,6 +86,7 @@ export class Display {
   show(frame) {
     const [columns, rowCount] = frame.size;
     const isResized = columns !== this.columns || rowCount !== this.rows.length;
+    const isFirst = this.rows.length === 0;
     this.columns = columns;
     this.rows.length = rowCount;
     for (const [row, runs] of frame.rows) {
@@ -93,7 +94,7 @@ export class Display {
       this.rows[row] = decodeRuns(runs);
       if (!isResized) this.paint(row, before);
     }
-    if (isResized) this.paintAll();
+    if (isResized) this.paintAll({ delaysText: isFirst });
     if (columns === this.grid.columns && rowCount === this.grid.rows) element("grid").classList.toggle("outdated", false);
     this.showGround(frame.ground);
     const cursor = element("cursor");
@@ -112,7 +113,7 @@ export class Display {
     document.documentElement.dataset.scheme = style.colorScheme;
   }
 
-  paintAll() {
+  paintAll({ delaysText = false } = {}) {
     const { cellWidth, cellHeight, scale } = this.grid;
     Object.assign(this.canvas, { width: this.columns * cellWidth, height: this.rows.length * cellHeight });
     Object.assign(this.canvas.style, { width: `${this.canvas.width / scale}px`, height: `${this.canvas.height / scale}px` });
@@ -123,13 +124,18 @@ export class Display {
     this.staleRows.clear();
     this.rows.forEach((runs, row) => {
       this.painter.paint(runs, row);
-      this.textRows[row].show(runs);
+      if (delaysText) this.markStale(row);
+      else this.textRows[row].show(runs);
     });
   }
 
   /** `before` are the runs that the row shows now. */
   paint(row, before) {
     this.painter.paint(changedRuns(this.rows[row], before), row);
+    this.markStale(row);
+  }
+
+  markStale(row) {
     if (this.staleRows.size === 0) setTimeout(() => this.updateText(), TEXT_MILLISECONDS);
     this.staleRows.add(row);
   }
