@@ -56,11 +56,11 @@ struct StageLogColumns {
       view.nodes.contains { highlights.contains(.cell($0.id, view.columns[position].index)) }
     }
     let mayFitPadded = view.columns.count * (Self.paddedWidthMin + 1) - 1 <= width
-    let hopelessCount = hopelessCount
-    for position in view.columns.indices.dropFirst(hopelessCount) {
+    let overflowCount = overflowCount
+    for position in view.columns.indices.dropFirst(overflowCount) {
       var form = Form(isPadded: mayFitPadded, showsTerm: stage.spellsTerms || view.hasSeveralTerms(at: position))
-      // If not every index can fit, each step of narrowing would be taken.
-      if hopelessCount > 0 && !pointed.contains(position) {
+      // If some index cannot fit, fitting would take every step of narrowing, so start at the last step.
+      if overflowCount > 0 && !pointed.contains(position) {
         form.valueLength = Self.shortestValueLength
         form.abbreviatesNoOp = true
         let isSettled = view.nodes.allSatisfy { $0.cells[position].isSettled }
@@ -77,7 +77,7 @@ struct StageLogColumns {
   var spareWidth: Int { width - columns.reduce(-1) { $0 + $1.width + 1 } }
 
   /// How many of the oldest indexes would be left out even if each column were only as wide as its number. Measuring those is slow.
-  private var hopelessCount: Int {
+  private var overflowCount: Int {
     var needed = -1
     for position in view.columns.indices.reversed() {
       needed += "\(view.columns[position].index)".utf8.count + 1
