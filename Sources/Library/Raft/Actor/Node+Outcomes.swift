@@ -24,7 +24,9 @@ extension Node {
     let number = proposed.number
     return try await withTaskCancellationHandler {
       try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<ProposalOutcome, any Error>) in
-        guard let waiting = waitingOutcomes[number], waiting.outcome == nil, !Task.isCancelled else {
+        // A proposal that waited for a leader resumes in a later turn of the actor. The node may have ended by then.
+        let canWait: Bool = end == nil && !Task.isCancelled
+        guard let waiting = waitingOutcomes[number], waiting.outcome == nil, canWait else {
           let outcome = waitingOutcomes.removeValue(forKey: number)?.outcome
           proposalTracker.forget(number)
           if let outcome { continuation.resume(returning: outcome) } else { continuation.resume(throwing: end ?? CancellationError()) }

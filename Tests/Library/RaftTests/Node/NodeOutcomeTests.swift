@@ -106,6 +106,21 @@ import Testing
     await #expect(throws: RaftError.stopped) { try await read.value }
   }
 
+  @Test("A proposal that waited for a leader fails if the node stops before its caller resumes", .timeLimit(.minutes(1)))
+  func stoppedBeforeResuming() async throws {
+    let node = try node()
+    let outcome = Task { try await node.commit([7]) }
+    await wait { await node.waitingProposalCount == 1 }
+    func findLeaderAndStop(_ node: isolated Node<MemoryStorage>) throws {
+      try node.step(Message(kind: .heartbeat, to: 1, from: 2, term: 2))
+      node.stop()
+    }
+    try await findLeaderAndStop(node)
+    await #expect(throws: RaftError.stopped) {
+      try await withTaskCancellationHandler(operation: { try await outcome.value }, onCancel: { outcome.cancel() })
+    }
+  }
+
   @Test("A read is retried after an election timeout, and its response does not appear in a Ready") func read() async throws {
     let node = try node()
     try await node.step(Message(kind: .heartbeat, to: 1, from: 2, term: 2))
