@@ -37,10 +37,13 @@ import Testing
       }
     }
     let written = Counter()
+    // The writes overlap, so a read always finds one that waits for the sync after the current one.
     let writer = Task {
-      while !Task.isCancelled {
-        if (try? await follower.propose([1])) != nil { written.add() }
-        try await Task.sleep(for: .milliseconds(20))
+      try await withThrowingDiscardingTaskGroup { writes in
+        while true {
+          writes.addTask { if (try? await follower.propose([1])) != nil { written.add() } }
+          try await Task.sleep(for: .milliseconds(50))
+        }
       }
     }
     try await written.wait(for: 3)
