@@ -35,9 +35,12 @@ extension Action {
 
   /// The action's name in the configuration file, such as `next-milestone`.
   var name: String {
-    rawValue.reduce(into: "") { text, character in
-      if character.isUppercase { text.append("-") }
-      text.append(character.lowercased())
+    var bytes: [UInt8] = []
+    for byte in rawValue.utf8 {
+      let isCapital: Bool = (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte)
+      if isCapital { bytes.append(UInt8(ascii: "-")) }
+      bytes.append(isCapital ? byte - UInt8(ascii: "A") + UInt8(ascii: "a") : byte)
     }
+    return String(decoding: bytes, as: UTF8.self)
   }
 }
