@@ -1,12 +1,14 @@
 import Foundation
 import RaftSession
+import RaftSimulation
 import TestSupport
 import Testing
 import TextFormats
 
-/// To update the page: `FASTRAFT_RECORD=1 swift test --filter ReferenceTests`.
-@Suite("The scenario reference is generated from the tables that the parser uses") struct ReferenceTests {
+/// To update the pages: `FASTRAFT_RECORD=1 swift test --filter ReferenceTests`.
+@Suite("The manual's tables of commands and mutants are generated from the program's") struct ReferenceTests {
   private static let path = "Documentation/Reference/Scenarios.md"
+  private static let verificationPath = "Documentation/Internals/Verification.md"
   /// The arguments whose grammar the page states once, above the commands.
   private static let arguments = [
     ("MESSAGE", "NUMBER | FROM>TO [KIND] [INDEX] [nth N] | all [but] [KIND] [INDEX] [from NODE] [to NODE]"),
@@ -43,18 +45,34 @@ import TextFormats
     ]
   }
 
-  @Test func tablesAreCurrent() throws {
-    let page = try SourceTree.text(Self.path)
+  @Test func tablesAreCurrent() throws { try expect(Self.sections, in: Self.path) }
+
+  @Test func mutantCountsAreCurrent() throws {
+    let kinds: KeyValuePairs<Mutant.Verdict, String> = [
+      .unsafe: "breaks a safety property", .livenessOnly: "slows or stops progress",
+      .robustnessOnly: "matters only with faulty peers, or for memory", .safeWhereSearched: "does no harm that a search has found",
+    ]
+    try #require(kinds.count == Mutant.Verdict.allCases.count)
+    let rows = kinds.map { verdict, effect in
+      let mutants = Mutant.all.filter { $0.verdict == verdict }
+      let shown = mutants.filter { BuiltInScenario.named($0.scenarioName) != nil }
+      return [effect, "\(mutants.count)", "\(shown.count)"]
+    }
+    try expect([("mutants", [["disabling the guard", "mutants", "with a scenario of their own"]] + rows)], in: Self.verificationPath)
+  }
+
+  private func expect(_ sections: [(name: String, rows: [[String]])], in path: String) throws {
+    let page = try SourceTree.text(path)
     var generated = page
-    for (name, rows) in Self.sections {
+    for (name, rows) in sections {
       let start = try #require(generated.firstRange(of: "<!-- \(name) -->\n")).upperBound
       let end = try #require(generated.firstRange(of: "<!-- end of \(name) -->")).lowerBound
       generated.replaceSubrange(start..<end, with: "\n" + Self.table(rows) + "\n")
     }
     if ProcessInfo.processInfo.environment["FASTRAFT_RECORD"] == nil {
-      #expect(generated == page, "the page is out of date")
+      #expect(generated == page, "\(path) is out of date")
     } else {
-      try generated.write(to: SourceTree.root.appending(path: Self.path), atomically: true, encoding: .utf8)
+      try generated.write(to: SourceTree.root.appending(path: path), atomically: true, encoding: .utf8)
     }
   }
 
