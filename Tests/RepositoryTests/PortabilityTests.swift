@@ -65,7 +65,7 @@ struct PortabilityTests {
       found.sorted() == [
         "Sources/Library/Raft/API/RawNode.swift", "Sources/Library/Raft/Log/StorageError.swift",
         "Sources/Library/Raft/Model/EmbeddedSupport.swift",
-        "Sources/Simulator/RaftSearch/Search/InParallel.swift", "Sources/Simulator/RaftSession/Selectors/MessageNames.swift",
+        "Sources/Simulator/RaftSearch/Search/InParallel.swift",
       ])
   }
 

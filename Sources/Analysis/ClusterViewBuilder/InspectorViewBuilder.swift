@@ -12,7 +12,7 @@ extension Run {
   public func inspectorView(node: NodeID, message: MessageNumber?, in view: ClusterView, isBrief: Bool) -> InspectorView {
     let touched: [TouchedEntry] = record(of: cursor)?.touched ?? []
     let changed: [LogIndex] = view.columns.map { $0.index }.filter { touched.contains(TouchedEntry(node: node, index: $0)) }
-    let builder: InspectorViewBuilder = InspectorViewBuilder(view: view, settings: settings, keyLimit: isBrief ? 6 : .max)
+    let builder = InspectorViewBuilder(view: view, settings: settings, messageNames: messageNames, keyLimit: isBrief ? 6 : .max)
     var sections: [InspectorView.Section] = cluster.nodes.filter { $0.id == node }.map {
       builder.section($0, leader: cluster.leaderNode, changed: changed)
     }
@@ -32,6 +32,7 @@ extension Run {
 private struct InspectorViewBuilder {
   let view: ClusterView
   let settings: ClusterSettings
+  let messageNames: MessageNames
   let keyLimit: Int
 
   private var isFast: Bool { settings.fastPath }
@@ -95,7 +96,8 @@ private struct InspectorViewBuilder {
     let drawn = view.sequence.lazy.compactMap { $0.group }.flatMap { $0.messages }.first { $0.number == item.number }
     if drawn?.isDelayKnown ?? item.item.isDelayKnown(with: settings) { rows.append(.field("sent", item.delayText)) }
     if let status = item.statusText { rows.append(.field("status", status)) }
-    return InspectorView.Section("\(item.number) \(item.kind)", subtitle: "\(nodeName(item.from)) → \(nodeName(item.to))", rows: rows)
+    let title: String = "\(item.number) \(messageNames.name(of: item.kind))"
+    return InspectorView.Section(title, subtitle: "\(nodeName(item.from)) → \(nodeName(item.to))", rows: rows)
   }
 
   func section(_ members: MembershipView) -> InspectorView.Section {

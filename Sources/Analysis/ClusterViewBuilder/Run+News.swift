@@ -88,9 +88,9 @@ extension Run {
 
   /// The headline of an event up to the cursor, in words for an audience.
   public func audienceHeadline(of event: Int) -> Headline? {
-    var then = self
+    var then = using(.plain)
     then.seek(to: event)
     let view = then.clusterView(indexes: 1...1, history: MessageHistory(), tallyCount: 0)
-    return MessageNames.plain.render { then.headline(view, isCurrent: event == cursor) }
+    return then.headline(view, isCurrent: event == cursor)
   }
 }

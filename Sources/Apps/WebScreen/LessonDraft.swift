@@ -23,7 +23,8 @@ struct LessonDraft {
     }
     let warnings = (played.lesson.warnings + played.proseWarnings).map { JSONText.string("\(file):\($0.line): \($0.message)") }
     let pages = played.stops.map { stop in
-      JSONText.object([("title", JSONText.string(stop.title)), ("lines", JSONText.array(stop.printedLines.map { JSONText.string($0) }))])
+      let lines: [String] = stop.printedLines(using: .etcd).map { JSONText.string($0) }
+      return JSONText.object([("title", JSONText.string(stop.title)), ("lines", JSONText.array(lines))])
     }
     return JSONText.object([
       ("title", JSONText.string(played.lesson.title)), ("warnings", JSONText.array(warnings)), ("pages", JSONText.array(pages)),

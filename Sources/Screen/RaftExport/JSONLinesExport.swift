@@ -15,9 +15,9 @@ import TextFormats
 /// Times are in microseconds. An element of `lines` has a `rule` field only if it cites a protocol rule.
 public enum JSONLinesExport {
   public static func text(of run: Run, names: MessageNames = .etcd) -> String {
-    var replay: RunReplay = RunReplay(run)
+    var replay = RunReplay(run, names: names)
     var body: String = ""
-    names.render { while let event = replay.next() { body += line(of: event) + "\n" } }
+    while let event = replay.next() { body += line(of: event) + "\n" }
     var header: [(String, String)] = [
       ("format", JSONText.string("fastraft-run")), ("version", "1"), ("cluster", JSONText.string(run.settings.line)),
       ("events", "\(run.eventCount)"), ("digest", JSONText.string(String(replay.run.stateDigest(), radix: 16))),

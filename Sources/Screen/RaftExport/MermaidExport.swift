@@ -17,10 +17,10 @@ public enum MermaidExport {
   /// - Parameter events: The events to draw, or nil for all. Events beyond Mermaid's size limit are left out.
   public static func export(_ run: Run, events: ClosedRange<Int>? = nil, names: MessageNames = .etcd) -> ExportedText {
     let last: Int = min(events?.upperBound ?? .max, run.eventCount)
-    var replay: RunReplay = RunReplay(run, from: events?.lowerBound ?? 1)
+    var replay = RunReplay(run, from: events?.lowerBound ?? 1, names: names)
     var nodes: Set<NodeID> = Set(run.nodeIDs)
     var writer: MermaidWriter = MermaidWriter(lastEvent: last)
-    while writer.truncation == nil && replay.run.cursor < last, let event = names.render({ replay.next() }) {
+    while writer.truncation == nil && replay.run.cursor < last, let event = replay.next() {
       nodes.formUnion(replay.run.nodeIDs)
       writer.add(statements(for: event, nodes: replay.run.nodeIDs, names: names), event: event.record.number)
     }

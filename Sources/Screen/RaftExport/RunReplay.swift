@@ -14,8 +14,8 @@ struct RunReplay {
   /// The run, with its cursor at the event that ``next()`` returned last.
   private(set) var run: Run
 
-  init(_ run: Run, from first: Int = 1) {
-    self.run = run
+  init(_ run: Run, from first: Int = 1, names: MessageNames) {
+    self.run = run.using(names)
     self.run.seek(to: first - 1)
   }
 

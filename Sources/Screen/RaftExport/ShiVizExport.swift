@@ -15,15 +15,13 @@ import TextFormats
 /// The second line has the host and its vector clock. Events that belong to no node, such as cutting a link, are on the host `network`.
 public enum ShiVizExport {
   public static func text(of run: Run, names: MessageNames = .etcd) -> String {
-    var replay: RunReplay = RunReplay(run)
+    var replay = RunReplay(run, names: names)
     var writer: ShiVizWriter = ShiVizWriter { $0 == noNode ? "network" : nodeName($0) }
-    names.render {
-      while let event = replay.next() {
-        if case .delivered(let item)? = event.record.facts.first {
-          writer.receive(at: item.message.to, from: item.sender, sentIn: item.sentByEvent)
-        }
-        for group in groupedByHost(event.lines) { writer.write(group.text, at: group.host, event: event.record.number) }
+    while let event = replay.next() {
+      if case .delivered(let item)? = event.record.facts.first {
+        writer.receive(at: item.message.to, from: item.sender, sentIn: item.sentByEvent)
       }
+      for group in groupedByHost(event.lines) { writer.write(group.text, at: group.host, event: event.record.number) }
     }
     return writer.text
   }

@@ -46,7 +46,7 @@ public enum WhyExport {
     }
     let obstacles = answer.obstacles.map { JSONText.object([("node", "\($0.node)"), ("text", JSONText.string($0.text))]) }
     let ways = answer.ways.map {
-      JSONText.object([("steps", strings($0.steps.map { $0.text })), ("outcome", JSONText.string($0.outcome))])
+      JSONText.object([("steps", strings($0.steps.map { $0.text(using: .etcd) })), ("outcome", JSONText.string($0.outcome))])
     }
     return JSONText.object(
       [

@@ -13,7 +13,7 @@ struct AnswerWitness {
   /// Describes an error in an answer, or returns nil if there is none.
   mutating func objection(to answer: WhyNot, in run: Run) -> String? {
     if let claim = answer.claims.first(where: { !$0.holds(in: run.cluster) }) {
-      return "this is false: \(Wording(explainer: Explainer(run.cluster)).clause(claim))"
+      return "this is false: \(Wording(explainer: Explainer(run.cluster), messageNames: .etcd).clause(claim))"
     }
     counts["claims", default: 0] += answer.claims.count
     if let problem = Self.typing(answer, in: run) { return problem }
@@ -26,12 +26,14 @@ struct AnswerWitness {
       var after = run
       for input in answer.opening { after.apply(input) }
       after.applySteps(way)
-      if !Self.hasHappened(answer.subject, in: after.cluster) { return "\(answer.opening) and \(way.text) is not enough" }
-      if let other = Self.replacement(of: meant, answer.subject, in: after.cluster) { return "\(way.text) commits \(other) instead" }
-      if let lost = Self.loss(by: answer.subject, run.cluster, after.cluster), !way.text.contains(lost),
-        !way.text.contains(", ending with ")
+      if !Self.hasHappened(answer.subject, in: after.cluster) { return "\(answer.opening) and \(way.text(using: .etcd)) is not enough" }
+      if let other = Self.replacement(of: meant, answer.subject, in: after.cluster) {
+        return "\(way.text(using: .etcd)) commits \(other) instead"
+      }
+      if let lost = Self.loss(by: answer.subject, run.cluster, after.cluster), !way.text(using: .etcd).contains(lost),
+        !way.text(using: .etcd).contains(", ending with ")
       {
-        return "\(answer.opening) and \(way.text) loses \(lost), and does not say so"
+        return "\(answer.opening) and \(way.text(using: .etcd)) loses \(lost), and does not say so"
       }
     }
     guard answer.ways.isEmpty else { return nil }

@@ -104,7 +104,7 @@ import Testing
       var after = run
       for input in answer.opening { after.apply(input) }
       after.applySteps(way)
-      if after.cluster.commits[index] == nil { return "\(way.text) does not commit \(index)" }
+      if after.cluster.commits[index] == nil { return "\(way.text(using: .etcd)) does not commit \(index)" }
     }
     guard answer.ways.isEmpty, answer.isComplete, !answer.hasHappened else { return nil }
     answers.none += 1

@@ -21,7 +21,7 @@ import Testing
     #expect(answer.needs.map(\.text) == ["Acknowledgements of index 2: 1 of the 2 needed (S1)"])
     #expect(answer.obstacles.map(\.text) == Array(repeating: "has not written ‘a’ at index 2 to disk yet (1 write queued)", count: 2))
     #expect(
-      answer.ways.map { $0.steps.map(\.text) } == [
+      answer.ways.map { $0.steps.map { $0.text(using: .etcd) } } == [
         ["run `persist 2` (S2 writes ‘a’ at index 2) and deliver the reply"],
         ["run `persist 3` (S3 writes ‘a’ at index 2) and deliver the reply"],
       ])
@@ -38,7 +38,7 @@ import Testing
     let answer = story.run.whyNot(.commit(index: 2, content: nil))
     #expect(answer.needs.map(\.text) == ["Acknowledgements of index 2: 1 of the 2 needed (S2)"])
     #expect(answer.obstacles.first { $0.node == 1 }?.text == "has not written ‘a’ at index 2 to disk yet (1 write queued)")
-    #expect(answer.ways.first?.steps.map(\.text) == ["run `persist 1` (S1 writes ‘a’ at index 2)"])
+    #expect(answer.ways.first?.steps.map { $0.text(using: .etcd) } == ["run `persist 1` (S1 writes ‘a’ at index 2)"])
   }
 
   @Test("A candidate writes its own vote before it sends requests") func candidateWrites() throws {
@@ -71,7 +71,7 @@ import Testing
           var after = run
           for input in answer.opening { after.apply(input) }
           after.applySteps(way)
-          #expect(after.cluster.commits[index] != nil, "seed \(seed), event \(run.cursor): \(way.text)")
+          #expect(after.cluster.commits[index] != nil, "seed \(seed), event \(run.cursor): \(way.text(using: .etcd))")
         }
         if answer.ways.isEmpty && answer.isComplete && !answer.hasHappened {
           noWayCount += 1

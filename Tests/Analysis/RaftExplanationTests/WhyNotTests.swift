@@ -137,7 +137,7 @@ import Testing
           for way in answer.ways {
             wayCount += 1
             kinds["\(subject)".prefix { $0.isLetter }.description, default: 0] += 1
-            #expect(check(way, of: answer, in: run) == nil, "seed \(seed), event \(run.cursor), \(way.text)")
+            #expect(check(way, of: answer, in: run) == nil, "seed \(seed), event \(run.cursor), \(way.text(using: .etcd))")
           }
           if answer.isComplete, case .commit(let index, _) = subject {
             #expect(checkNothingElse(answer, index, in: run) == nil, "seed \(seed), event \(run.cursor), index \(index)")
@@ -168,7 +168,7 @@ import Testing
     for left in way.steps.indices where way.steps.count > 1 {
       var run = prepared
       for position in way.steps.indices where position != left { run.applySteps(way.steps[position]) }
-      if hasHappened(answer.subject, in: run) { return "it happens without \(way.steps[left].text)" }
+      if hasHappened(answer.subject, in: run) { return "it happens without \(way.steps[left].text(using: .etcd))" }
     }
     return nil
   }

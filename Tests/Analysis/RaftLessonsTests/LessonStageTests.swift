@@ -47,7 +47,7 @@ import Testing
 
   @Test func aLabelWordsTheGoalAboveIt() throws {
     let task = try #require(try play("goal leader 2\nlabel Elect S2\ngoal down 3").stops[0].exercise).task
-    #expect(task.goals.map(\.text) == ["Elect S2", "S3 is down"])
+    #expect(task.goals.map { $0.text(using: .paper) } == ["Elect S2", "S3 is down"])
     #expect(throws: ScenarioError.self) { try play("label Elect S2\ngoal leader 2") }
   }
 

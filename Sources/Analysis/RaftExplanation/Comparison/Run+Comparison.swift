@@ -26,7 +26,7 @@ extension Run {
   private func compare(_ one: (branch: Branch.ID, event: Int), _ other: (branch: Branch.ID, event: Int)) -> StateComparison {
     let (left, right) = (at(one), at(other))
     return StateComparison(
-      one: left.place, other: right.place, differences: StateComparer(left.cluster, right.cluster).differences)
+      one: left.place, other: right.place, differences: StateComparer(left.cluster, right.cluster, names: messageNames).differences)
   }
 
   private func at(_ place: (branch: Branch.ID, event: Int)) -> Run {
@@ -46,7 +46,7 @@ extension Run {
       let commands = (one.map { "\(Command(for: $0))" }, two.map { "\(Command(for: $0))" })
       if one != nil { left.stepForward() }
       if two != nil { right.stepForward() }
-      let differences = StateComparer(left.cluster, right.cluster).differences
+      let differences = StateComparer(left.cluster, right.cluster, names: messageNames).differences
       if !differences.isEmpty {
         return StateComparison.Divergence(
           event: max(left.cursor, right.cursor), one: commands.0, other: commands.1, differences: differences)

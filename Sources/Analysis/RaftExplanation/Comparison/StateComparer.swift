@@ -7,14 +7,14 @@ import RaftSimulation
 struct StateComparer {
   private(set) var differences: [StateDifference] = []
 
-  init(_ one: Cluster, _ other: Cluster) {
+  init(_ one: Cluster, _ other: Cluster, names: MessageNames) {
     for id in Set((one.nodes + other.nodes).map { $0.id }).sorted() {
       note(id, "process", one, other) { $0.node(id) == nil ? "not started" : "started" }
       if let left = one.node(id), let right = other.node(id) { compare(left, right) }
     }
     for number in Set((one.network.messages + other.network.messages).map { $0.number }).sorted() {
       let count: Int = differences.count
-      note(nil, "message \(number)", one, other) { Self.text(ofMessage: number, in: $0) }
+      note(nil, "message \(number)", one, other) { Self.text(ofMessage: number, in: $0, names: names) }
       guard differences.count == count else { continue }
       note(nil, "message \(number) is due at", one, other) { milliseconds($0.network.message(number)?.dueAt ?? 0) }
     }
@@ -85,8 +85,9 @@ struct StateComparer {
     tally.candidates.map { "\(EntryValue($0.entry).tag) at index \(tally.index) by \(nodeNames($0.voters))" }.joined(separator: ", ")
   }
 
-  private static func text(ofMessage number: MessageNumber, in cluster: Cluster) -> String {
+  private static func text(ofMessage number: MessageNumber, in cluster: Cluster, names: MessageNames) -> String {
     guard let item = cluster.network.message(number) else { return "not in flight" }
-    return "\(item.link) \(item.message.kind) \(Explainer(cluster).text(of: item.message))\(item.isHeld ? ", held back" : "")"
+    let kind: String = names.name(of: item.message.kind)
+    return "\(item.link) \(kind) \(Explainer(cluster).text(of: item.message))\(item.isHeld ? ", held back" : "")"
   }
 }

@@ -47,7 +47,7 @@ extension Run {
 
   private func wording(_ claims: LineClaims, in record: EventRecord, isDetailed: Bool) -> EventWording {
     EventWording(
-      explainer: Explainer(cluster, explaining: record.facts), claims: claims, event: record.number, facts: record.facts,
-      isDetailed: isDetailed)
+      explainer: Explainer(cluster, explaining: record.facts), messageNames: messageNames, claims: claims, event: record.number,
+      facts: record.facts, isDetailed: isDetailed)
   }
 }

@@ -1,4 +1,5 @@
 import Raft
+import RaftSession
 import RaftSimulation
 
 /// A fault on one direction of a link, other than a cut.
@@ -10,12 +11,12 @@ public struct LinkImpairment: Hashable, Sendable {
 
 extension LinkImpairment {
   /// Returns nil if the link has no message loss, latency override or blocked message types.
-  init?(_ link: Link, in network: Network) {
+  init?(_ link: Link, in network: Network, names: MessageNames) {
     var parts: [String] = []
     let loss = network.lossPercent(on: link)
     if loss > 0 { parts.append("drops \(loss)% of messages") }
     if let microseconds = network.ownLatencyMicroseconds(on: link) { parts.append("takes \(milliseconds(microseconds))") }
-    let kinds = network.blocked.filter { $0.link == link }.map { "\($0.kind)" }.sorted()
+    let kinds = network.blocked.filter { $0.link == link }.map { names.name(of: $0.kind) }.sorted()
     if !kinds.isEmpty { parts.append("blocks \(kinds.joined(separator: ", "))") }
     if parts.isEmpty { return nil }
     self.init(link: link, text: parts.joined(separator: ", "))

@@ -1,4 +1,5 @@
 import Raft
+import RaftSession
 import RaftSimulation
 
 /// The network's faults and the nodes that are down.
@@ -11,11 +12,12 @@ public struct LinkView: Hashable, Sendable {
   /// Other faults, sorted by link: message loss, blocked message types and custom latency.
   public var impairments: [LinkImpairment]
 
-  init(_ cluster: Cluster) {
+  init(_ cluster: Cluster, names: MessageNames) {
     cutLinks = cluster.network.cutLinks
     downNodes = cluster.nodes.filter { !$0.isAlive }.map { $0.id }
     let ids: [NodeID] = cluster.network.isImpaired || !cluster.network.blocked.isEmpty ? cluster.nodes.map { $0.id } : []
-    impairments = ids.flatMap { from in ids.compactMap { to in LinkImpairment(Link(from: from, to: to), in: cluster.network) } }
+    let links: [Link] = ids.flatMap { from in ids.map { to in Link(from: from, to: to) } }
+    impairments = links.compactMap { LinkImpairment($0, in: cluster.network, names: names) }
   }
 
   /// Whether the link is cut in this direction.

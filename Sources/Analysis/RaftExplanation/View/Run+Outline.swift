@@ -17,7 +17,7 @@ extension Run {
   public func firstKey(at node: NodeID) -> String? { cluster.node(node)?.application.pairs.first?.key }
 
   /// The state of the network, and which nodes are down.
-  public var linkView: LinkView { LinkView(cluster) }
+  public var linkView: LinkView { LinkView(cluster, names: messageNames) }
 
   /// The details of a message in flight.
   public func details(ofMessage number: MessageNumber) -> MessageDetails? {

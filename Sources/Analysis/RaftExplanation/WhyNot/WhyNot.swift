@@ -47,7 +47,10 @@ public struct WhyNot: Hashable, Sendable {
 
     /// Describes the result of taking the steps, such as `‘x’ commits at index 2 on the fast track`.
     public var outcome: String { result.text }
-    public var text: String { steps.isEmpty ? outcome : steps.map { $0.text }.joined(separator: ", then ") + ": " + outcome }
+
+    public func text(using names: MessageNames) -> String {
+      steps.isEmpty ? outcome : steps.map { $0.text(using: names) }.joined(separator: ", then ") + ": " + outcome
+    }
   }
 
   /// What happens if the user just lets time pass, with all messages delivered between one tick and the next.

@@ -5,7 +5,7 @@ import TextFormats
 
 extension Expectation {
   /// The expectation in words, for a reader who does not know the command language.
-  var sentence: String { sentence(isNegated: false) }
+  func sentence(using names: MessageNames) -> String { sentence(isNegated: false, names: names) }
 
   /// The nodes that the expectation names by number.
   var nodes: [NodeID] {
@@ -22,10 +22,10 @@ extension Expectation {
     }
   }
 
-  private func sentence(isNegated: Bool) -> String {
+  private func sentence(isNegated: Bool, names: MessageNames) -> String {
     let (be, have): (String, String) = isNegated ? ("is not", "does not have") : ("is", "has")
     return switch self {
-    case .not(let expectation): expectation.sentence(isNegated: !isNegated)
+    case .not(let expectation): expectation.sentence(isNegated: !isNegated, names: names)
     case .committed(let expectation): Self.sentence(expectation, isNegated: isNegated != expectation.isNegated)
     case .leader(let node?): "\(Self.name(node)) \(be) the leader"
     case .leader(nil): isNegated ? "there is a leader" : "there is no leader"
@@ -46,7 +46,7 @@ extension Expectation {
     case .delays(let count, let isEverywhere):
       "the newest proposal \(be) committed \(isEverywhere ? "everywhere " : "")after \(counted(Int(clamping: count), "message delay"))"
     case .messages(0, let pattern) where pattern == MessagePattern(): isNegated ? "a message is in flight" : "no message is in flight"
-    case .messages(let count, _): "\(Self.messages(self, count: count)) \(be) \(count)"
+    case .messages(let count, _): "\(Self.messages(self, count: count, names: names)) \(be) \(count)"
     case .fastTrack(let isOpen): "the fast track \(be) \(isOpen ? "open" : "closed")"
     case .violation(let name): "the safety property \(name) \(be) broken"
     }
@@ -63,9 +63,8 @@ extension Expectation {
     return "\(knows) that \(value(expectation.tag)) is committed\(place)"
   }
 
-  private static func messages(_ expectation: Expectation, count: Int64) -> String {
-    let pattern: String = String(
-      MessageNames.current.translating(command: "expect \(expectation)").droppingPrefix("expect messages \(count)"))
+  private static func messages(_ expectation: Expectation, count: Int64, names: MessageNames) -> String {
+    let pattern: String = String(names.translating(command: "expect \(expectation)").droppingPrefix("expect messages \(count)"))
     return "the number of messages in flight" + (pattern.isEmpty ? "" : " (\(SourceText.trimmed(pattern)))")
   }
 

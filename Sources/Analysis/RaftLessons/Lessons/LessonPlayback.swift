@@ -81,7 +81,7 @@ extension LessonPlayback {
           stop = emptyStop(page, number)
         }
         try perform(step)
-        if step.command.expectation == nil { stop.commandLines.append(step.text) }
+        if step.command.expectation == nil { stop.commands.append(step.text) }
         if skipsOpening && stops.isEmpty && step.command.description == "settle" { stop.firstEvent = run.cursor }
       case .task(let task):
         try checkPending()
@@ -134,7 +134,7 @@ extension LessonPlayback {
 
   private func emptyStop(_ page: Lesson.Page, _ number: Int) -> LessonStop {
     LessonStop(
-      firstEvent: run.cursor, event: run.cursor, title: page.title, pageNumber: number, pageCount: lesson.pages.count, commandLines: [],
+      firstEvent: run.cursor, event: run.cursor, title: page.title, pageNumber: number, pageCount: lesson.pages.count, commands: [],
       paragraphs: [],
       isReveal: false, question: nil, pane: .messages)
   }
@@ -220,7 +220,7 @@ extension LessonPlayback {
     guard numbers != nil else { return }
     numbers?.look(at: run.cluster, groupSizes: run.groupSizes)
     let claimed: [String] = (stop.paragraphs.flatMap { $0.spans } + claims).filter { $0.claim != nil }.map { $0.text }
-    guard let problem: String = numbers?.problem(in: text, beside: stop.commandLines + claimed) else { return }
+    guard let problem: String = numbers?.problem(in: text, beside: stop.commands + claimed) else { return }
     proseWarnings.append(FileWarning(line: line, message: problem))
   }
 

@@ -14,8 +14,7 @@ public struct LessonStop: Hashable, Sendable {
   public var pageNumber: Int
   public var pageCount: Int
   /// The commands that the lesson ran since its previous pause.
-  public var commands: [String] { commandLines.map(MessageNames.current.translating) }
-  var commandLines: [String]
+  package internal(set) var commands: [String]
   public var paragraphs: [Lesson.Paragraph]
   /// Whether the text reveals the answer to the question asked at the previous pause.
   public var isReveal: Bool

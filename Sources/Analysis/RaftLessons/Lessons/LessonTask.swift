@@ -11,7 +11,7 @@ public struct LessonTask: Hashable, Sendable {
     var label: String?
 
     /// The author's wording, or else the expectation in words, such as `S3 is the leader`.
-    public var text: String { label ?? expectation.sentence }
+    public func text(using names: MessageNames) -> String { label ?? expectation.sentence(using: names) }
   }
 
   /// The task's first line.
@@ -30,8 +30,8 @@ public struct LessonTask: Hashable, Sendable {
   public var conclusion: String = ""
 
   /// The goals and the allowed verbs, as lines of text.
-  public var summary: [String] {
-    goals.map { "Goal: \($0.text)" } + (allowed.isEmpty ? [] : ["Allowed: " + allowed.joined(separator: ", ")])
+  public func summary(using names: MessageNames) -> [String] {
+    goals.map { "Goal: \($0.text(using: names))" } + (allowed.isEmpty ? [] : ["Allowed: " + allowed.joined(separator: ", ")])
   }
 
   /// The names of the verbs whose events are allowed. An attempt is judged by its events, because a share token holds nothing else.

@@ -107,7 +107,7 @@ struct LessonCommand: ParsableCommand {
       if check {
         try Output.line("\(source.file): holds; \(playback.claimCount) claims, \(playback.stops.count) stops")
       } else {
-        try (audience.naming.names ?? .etcd).render { try printText(of: playback) }
+        try printText(of: playback, names: audience.naming.names ?? .etcd)
       }
     }
     if hasFailed { throw ExitCode(1) }
@@ -147,11 +147,11 @@ struct LessonCommand: ParsableCommand {
     }
   }
 
-  private func printText(of playback: LessonPlayback) throws {
+  private func printText(of playback: LessonPlayback, names: MessageNames) throws {
     try Output.line(playback.lesson.title)
     for (position, stop) in playback.stops.enumerated() {
       try Output.line("\n\(position + 1). \(stop.title)")
-      for line in stop.printedLines { try Output.line(line) }
+      for line in stop.printedLines(using: names) { try Output.line(line) }
     }
   }
 }

@@ -12,19 +12,15 @@ import TextFormats
 struct PlainSession {
   private var run: Run
   private let start: Start
-  private let names: MessageNames
 
   init(start: Start, names: MessageNames) {
-    self.names = names
     self.start = start
-    run = start.run
+    run = start.run.using(names)
     run.seek(to: run.eventCount)
   }
 
   /// Prints the events so far, then runs commands from standard input.
-  mutating func play() throws { try names.render { try readCommands() } }
-
-  private mutating func readCommands() throws {
+  mutating func play() throws {
     if let title = start.title { try Output.line(title) }
     if run.eventCount > 0 { try printLines(of: 1...run.eventCount) }
     if let problem = start.problem { throw Failure.failed(problem) }

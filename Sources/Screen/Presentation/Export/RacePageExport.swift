@@ -28,7 +28,7 @@ public enum RacePageExport {
         ("diagram", TimeDiagram(source, axis: axis, names: names).json),
       ])
     }
-    let proposals: String = names.render { rows.jsonArray(json(of:)) }
+    let proposals: String = rows.jsonArray(json(of:))
     let data: String = JSONText.object([
       ("start", "\(start)"), ("end", "\(end)"), ("proposals", proposals), ("axis", axis.json), ("lanes", lanes),
       ("precision", "\(RacePrecision(race.fast.settings).rawValue)"), ("sites", race.fast.settings.siteNames.jsonArray { $0.json }),

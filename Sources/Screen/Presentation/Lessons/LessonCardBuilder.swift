@@ -142,8 +142,9 @@ extension LessonCardBuilder {
   }
 
   private func block(of goal: LessonTask.Goal) -> Block {
-    guard case .holds = run.check(goal.expectation) else { return Block(.goal, StyledText("[ ] \(goal.text)", .text, .bold)) }
-    return Block(.goal, StyledText("[\(glyphs.check)] \(goal.text)", .success, .bold))
+    let text: String = goal.text(using: context.ui.names)
+    guard case .holds = run.check(goal.expectation) else { return Block(.goal, StyledText("[ ] \(text)", .text, .bold)) }
+    return Block(.goal, StyledText("[\(glyphs.check)] \(text)", .success, .bold))
   }
 
   private func solution(of task: LessonTask) -> Block {

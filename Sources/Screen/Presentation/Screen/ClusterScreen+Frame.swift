@@ -13,10 +13,6 @@ extension ClusterScreen {
   public mutating func frame(size: Size, glyphs: GlyphSet) -> CellBuffer {
     if cache.panes.names != names { clearCaches() }
     cache.panes.names = names
-    return names.render { currentFrame(size: size, glyphs: glyphs) }
-  }
-
-  private mutating func currentFrame(size: Size, glyphs: GlyphSet) -> CellBuffer {
     guard let motion = playback.motion, stack.isEmpty, let now = simulatedRun else { return picture(size: size, glyphs: glyphs) }
     // While a message delivery is animated, draw the run as it was before that delivery.
     content.simulation?.run = motion.before

@@ -72,13 +72,13 @@ extension ClusterScreen {
   package mutating func interrupt(withActionNamed name: String) {
     guard let action: Action = keyMap.bindings.first(where: { $0.action.name == name })?.action else { return }
     interrupt()
-    names.render { supervising { $0.perform(action) } }
+    supervising { $0.perform(action) }
   }
 
   /// Runs a line of the command palette, whatever dialog is open.
   package mutating func interrupt(withCommand line: String) {
     interrupt()
-    names.render { supervising { $0.performCommand(line) } }
+    supervising { $0.performCommand(line) }
   }
 
   /// Closes all dialogs, and abandons any half-typed key sequence. A race stays open.

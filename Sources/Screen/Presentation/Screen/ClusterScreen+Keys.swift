@@ -8,7 +8,7 @@ import TerminalUI
 
 extension ClusterScreen {
   /// Handles a key press, mouse event or paste.
-  public mutating func handle(_ key: KeyEvent) { names.render { supervising { $0.dispatch(key) } } }
+  public mutating func handle(_ key: KeyEvent) { supervising { $0.dispatch(key) } }
 
   private mutating func dispatch(_ key: KeyEvent) {
     // Any key cancels the animation.

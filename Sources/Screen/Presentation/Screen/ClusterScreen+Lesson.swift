@@ -64,7 +64,7 @@ extension ClusterScreen {
   package var isOnStage: Bool { focus.pane == .lesson && !stack.contains { $0.isFullScreen } }
 
   /// The text and the buttons under the stage's pictures.
-  package var lessonCard: LessonCard? { names.render { lessonCard(context()) } }
+  package var lessonCard: LessonCard? { lessonCard(context()) }
 
   func lessonCard(_ context: RenderContext) -> LessonCard? {
     guard isOnStage, let lesson, let run = simulatedRun else { return nil }
@@ -93,6 +93,9 @@ extension ClusterScreen {
 
   /// Runs `act`. Then ends a page's movement if the reader has left it, or has an exercise review what was done.
   mutating func supervising<Result>(_ act: (inout ClusterScreen) -> Result) -> Result {
+    // An undo, a new run or a page turn may have replaced the run since the last action.
+    let names: MessageNames = names
+    content.simulation?.run.messageNames = names
     let exercise = lesson?.stop.exercise
     let before = exercise == nil ? nil : simulatedRun
     let result = act(&self)

@@ -38,7 +38,7 @@ extension ClusterScreen {
   package mutating func click(on name: String) {
     guard let hit = input.hits.last(where: { $0.target == .beside || $0.target.hostedName == name }) else { return }
     playback.motion = nil
-    names.render { supervising { $0.press(hit, at: hit.rect.origin) } }
+    supervising { $0.press(hit, at: hit.rect.origin) }
   }
 
   private mutating func press(_ hit: HitArea, at position: Point) {

@@ -24,7 +24,7 @@ extension ClusterScreen {
     if format == .svg && part == .messages, let diagram = source.timeDiagram(from: first, names: names) {
       return TimeDiagramSVG(diagram: diagram, theme: theme, ground: .matching(theme)).text(title: title)
     }
-    let buffer: CellBuffer = names.render { self.buffer(of: part, from: first, size: size, glyphs: glyphs) }
+    let buffer: CellBuffer = self.buffer(of: part, from: first, size: size, glyphs: glyphs)
     return format.text(of: buffer, theme: theme, title: title)
   }
 

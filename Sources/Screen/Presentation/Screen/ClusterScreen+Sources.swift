@@ -27,13 +27,13 @@ extension ClusterScreen {
   }
 
   /// The events that the screen shows. Don't keep the result while the run changes, because that would force a copy of the run.
-  var source: any EventSource { content.source(liveHistory: live?.history) }
+  var source: any EventSource { content.source(names: names, liveHistory: live?.history) }
 
   /// Whether the screen shows a trace or a transcript, whose cluster the user cannot act on.
   public var isReadOnly: Bool { content.readOnly != nil }
 
   /// The simulation's run, or nil if the screen is read-only.
-  public var simulatedRun: Run? { content.simulation?.run }
+  public var simulatedRun: Run? { content.simulation?.run.using(names) }
 
   /// Gives a handler the simulation, and performs what it asks for. In a read-only source, says why nothing happens.
   mutating func inSimulation(_ act: (inout Simulation) -> [ScreenAction]) {

@@ -10,8 +10,8 @@ import TextFormats
 extension WebPageExport {
   /// Exports a lesson with the pages, the pictures and the movements that it has on the stage.
   public static func text(of lesson: LessonPlayback, names: MessageNames = .paper) -> String {
-    var encoder = LessonPageEncoder(lesson)
-    let pages = names.render { lesson.stops.indices.jsonArray { encoder.page(at: $0) } }
+    var encoder = LessonPageEncoder(lesson, names: names)
+    let pages = lesson.stops.indices.jsonArray { encoder.page(at: $0) }
     return WebPage.lesson.text(
       title: lesson.lesson.title, data: JSONText.object([("pages", pages), ("parts", JSONText.array(encoder.parts))]))
   }
@@ -30,15 +30,16 @@ private struct LessonPageEncoder {
   /// A longer movement leaves out some of its events.
   private static let frameCountMax: Int = 48
 
-  init(_ lesson: LessonPlayback) {
+  init(_ lesson: LessonPlayback, names: MessageNames) {
     stops = lesson.stops
     screen = ClusterScreen(lesson: lesson, themeName: "", themeNames: [], isMouseOn: false, keyMap: .standard)
     screen.isHosted = true
+    if names != screen.names { screen.use(names) }
   }
 
   mutating func page(at position: Int) -> String {
     let stop = stops[position]
-    let paragraphs = stop.paragraphs.map { $0.plainText } + (stop.exercise?.task.summary ?? [])
+    let paragraphs = stop.paragraphs.map { $0.plainText } + (stop.exercise?.task.summary(using: screen.names) ?? [])
     var members = [
       ("title", stop.title.json), ("paragraphs", paragraphs.jsonArray { $0.json }), ("reveals", stop.isReveal ? "true" : "false"),
       ("frames", JSONText.array(frames(at: position))),

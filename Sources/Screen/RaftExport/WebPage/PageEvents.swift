@@ -27,17 +27,15 @@ struct PageEvents {
   ///
   /// - Parameter required: The events whose cluster state is always encoded, no matter how many messages are in flight.
   static func members(of run: Run, showing required: Set<Int>, names: MessageNames) -> [(String, String)] {
-    var page: PageEvents = PageEvents(run: run, writer: PageWriter(names: names))
+    var page = PageEvents(run: run.using(names), writer: PageWriter(names: names))
     page.run.seek(to: 0)
     var milestones: ArraySlice<Milestone> = run.milestones[...]
-    names.render {
-      page.writer.addEvent(time: 0, lines: [], view: page.view(isRoutine: false))
-      while !page.run.isAtHead {
-        let record: EventRecord = page.run.stepForward()
-        milestones = milestones.drop { $0.event < record.number }
-        let milestone: Milestone? = milestones.first?.event == record.number ? milestones.first : nil
-        page.add(record, milestone: milestone, isRequired: page.run.isAtHead || required.contains(record.number))
-      }
+    page.writer.addEvent(time: 0, lines: [], view: page.view(isRoutine: false))
+    while !page.run.isAtHead {
+      let record: EventRecord = page.run.stepForward()
+      milestones = milestones.drop { $0.event < record.number }
+      let milestone: Milestone? = milestones.first?.event == record.number ? milestones.first : nil
+      page.add(record, milestone: milestone, isRequired: page.run.isAtHead || required.contains(record.number))
     }
     return page.writer.members(diagram: TimeDiagram(page.run, from: 1, names: names))
   }

@@ -13,6 +13,8 @@ public struct Run: Sendable {
   @usableFromInline var box: Boxed<Cluster>
   /// The branch that the cursor is on.
   public private(set) var branch: Branch.ID = 0
+  /// How this run's texts name the kinds of messages. It affects no event, and is not saved.
+  public var messageNames: MessageNames = .etcd
 
   /// Whether the main branch mirrors a live cluster. If so, only ``follow(_:staying:)`` extends it, and any other input forks a branch.
   public private(set) var isLive = false
@@ -28,6 +30,13 @@ public struct Run: Sendable {
     let start = Cluster(settings: settings)
     box = Boxed(wrappedValue: start)
     checkpoints = Checkpoints(start: start)
+  }
+
+  /// The same run, with other names in its texts.
+  public func using(_ names: MessageNames) -> Run {
+    var run: Run = self
+    run.messageNames = names
+    return run
   }
 
   public var settings: ClusterSettings { cluster.settings }

@@ -54,7 +54,7 @@ package struct KindParameter: InputParameter {
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> MessageKind {
     guard let kind = try reader.messageKind() else {
-      throw reader.unexpected("a kind of message, such as \(MessageNames.current.name(of: .append))")
+      throw reader.unexpected("a kind of message, such as \(MessageKind.append)")
     }
     return kind
   }

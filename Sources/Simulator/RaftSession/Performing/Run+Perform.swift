@@ -10,7 +10,7 @@ extension Run {
     do throws(CommandSyntaxError) {
       command = try Command.parse(line)
     } catch {
-      throw CommandFailure(.syntax, error.description)
+      throw CommandFailure(.syntax, error.description(using: messageNames))
     }
     guard let command else { return PerformResult() }
     var result: PerformResult = try perform(command)

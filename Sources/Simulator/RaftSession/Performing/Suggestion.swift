@@ -55,14 +55,14 @@ extension Run {
 
   private func messageCandidates(_ describe: (Message) -> String) -> [Suggestion] {
     let selectable = cluster.network.messages.prefix(32).map { item in
-      Suggestion(text: "\(item.number)", help: "\(item.link) \(MessageNames.current.name(of: item.message.kind)) \(describe(item.message))")
+      Suggestion(text: "\(item.number)", help: "\(item.link) \(messageNames.name(of: item.message.kind)) \(describe(item.message))")
     }
     let kinds = MessageKind.networkKinds.compactMap { kind -> Suggestion? in
       let count = cluster.network.messages.count { $0.message.kind == kind }
       return count == 0
         ? nil
         : Suggestion(
-          text: MessageNames.current.name(of: kind), help: "the oldest of \(counted(count, "such message")), or every one after \"all\"")
+          text: messageNames.name(of: kind), help: "the oldest of \(counted(count, "such message")), or every one after \"all\"")
     }
     return selectable + [Suggestion(text: "all", help: "every message in flight")] + kinds
   }

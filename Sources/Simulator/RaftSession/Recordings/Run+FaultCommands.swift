@@ -21,7 +21,11 @@ extension Run {
       return [fault]
     }
     let command: Command?
-    do throws(CommandSyntaxError) { command = try Command.parse(line) } catch { throw CommandFailure(.syntax, error.description) }
+    do throws(CommandSyntaxError) {
+      command = try Command.parse(line)
+    } catch {
+      throw CommandFailure(.syntax, error.description(using: messageNames))
+    }
     guard let command else { return nil }
     return try faultCommands(for: command)
   }

@@ -25,10 +25,10 @@ extension Run {
 
   private func noSuchMessage(_ selector: MessageSelector, _ count: Int) -> CommandFailure {
     let found = count == 0 ? "no message" : "only \(counted(count, "message"))"
-    let waiting = cluster.network.messages.prefix(4).map { "\($0.number) \($0.link) \(MessageNames.current.name(of: $0.message.kind))" }
+    let waiting = cluster.network.messages.prefix(4).map { "\($0.number) \($0.link) \(messageNames.name(of: $0.message.kind))" }
       .joined(separator: ", ")
     let inFlight = waiting.isEmpty ? "nothing is in flight" : "in flight: \(waiting)" + (cluster.network.messages.count > 4 ? ", …" : "")
-    let wanted: String = MessageNames.current.translatingKinds(in: "\(selector)")
+    let wanted: String = messageNames.translatingKinds(in: "\(selector)")
     return CommandFailure(.impossible, "\(found) \(count > 1 ? "match" : "matches") \"\(wanted)\"; \(inFlight)")
   }
 

@@ -15,7 +15,7 @@ extension Run {
       case .end(.stuck(let ticks)):
         let reasons =
           cluster.unsettledReasons.isEmpty
-          ? "" : ": \(MessageNames.current.translatingKinds(in: cluster.unsettledReasons.joined(separator: "; ")))"
+          ? "" : ": \(messageNames.translatingKinds(in: cluster.unsettledReasons.joined(separator: "; ")))"
         throw CommandFailure(
           .unsettled, "the cluster does not settle: no progress in \(counted(ticks, "tick"))\(reasons)")
       }

@@ -37,4 +37,11 @@ public struct CommandSyntaxError: Error, Hashable, Sendable, CustomStringConvert
   }
 
   public var description: String { suggestion.map { "\(problem); did you mean \"\($0)\"?" } ?? "\(problem); expected \(expected)" }
+
+  /// The description, with other names for the kinds of messages that were expected. What the user typed stays as it is.
+  func description(using names: MessageNames) -> String {
+    var error: CommandSyntaxError = self
+    error.expected = names.translatingKinds(in: expected)
+    return error.description
+  }
 }

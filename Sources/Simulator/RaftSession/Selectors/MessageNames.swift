@@ -14,29 +14,6 @@ public enum MessageNames: String, CaseIterable, Sendable {
   /// The schemes that the user can choose.
   public static let allCases: [MessageNames] = [.etcd, .paper]
 
-  #if hasFeature(Embedded)
-    /// Embedded Swift has no task-local values, and the browser runs the module on one thread.
-    public private(set) nonisolated(unsafe) static var current: MessageNames = .etcd
-
-    private func asCurrent<Value>(_ body: () -> Value) -> Value {
-      let previous: MessageNames = Self.current
-      Self.current = self
-      defer { Self.current = previous }
-      return body()
-    }
-  #else
-    /// The naming scheme in effect for the text that is currently being rendered. Set it with ``render(_:)``.
-    @TaskLocal public static var current: MessageNames = .etcd
-
-    private func asCurrent<Value>(_ body: () -> Value) -> Value { Self.$current.withValue(self, operation: body) }
-  #endif
-
-  /// Runs `body` with ``current`` set to this scheme, so that `body` formats message kinds with this scheme's names. Text written by the
-  /// user is not affected.
-  public func render<Value, Failure: Error>(_ body: () throws(Failure) -> Value) throws(Failure) -> Value {
-    try asCurrent { Result(catching: body) }.get()
-  }
-
   public func name(of kind: MessageKind) -> String {
     if self == .plain { return Self.plainName(of: kind) }
     guard self == .paper else { return "\(kind)" }
@@ -53,6 +30,11 @@ public enum MessageNames: String, CaseIterable, Sendable {
     case .fastProposal: "FastProposal"
     default: String("\(kind)".dropFirst(3)).replacing(text: "Resp", with: "Reply")
     }
+  }
+
+  /// Names one message, such as `MsgApp #12`, or `the append` for an audience.
+  package func name(of kind: MessageKind, number: Int) -> String {
+    self == .plain ? "the \(name(of: kind))" : "\(name(of: kind)) #\(number)"
   }
 
   private static func plainName(of kind: MessageKind) -> String {

@@ -311,7 +311,7 @@ extension TokenReader {
     guard word.hasPrefix("msg") else { return nil }
     throw CommandSyntaxError(
       "unknown message kind \(SourceText.excerpt(tokens[position].text))",
-      expected: "one of \(MessageKind.networkKinds.map(MessageNames.current.name).joined(separator: ", "))",
+      expected: "one of \(MessageKind.networkKinds.map(MessageNames.etcd.name).joined(separator: ", "))",
       suggestion: Keyword.suggestion(for: word, in: MessageNames.networkKindNames))
   }
 }

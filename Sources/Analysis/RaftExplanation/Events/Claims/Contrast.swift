@@ -27,7 +27,8 @@ enum Contrast: Hashable, Sendable {
     guard event <= Self.eventCountMax, !run.settings.isRecorded else { return nil }
     let (broken, commands): (Run, [Command]) = Self.replay(run, upTo: event)
     if !run.settings.mutants.isEmpty, let safe = Self.safeRun(commands, run.settings.withAllRules) {
-      self = .withAllRules(isComplete: safe.impossible == nil, divergence: Self.divergence(broken, safe.run, impossible: safe.impossible))
+      let divergence: Divergence? = Self.divergence(broken, safe.run.using(run.messageNames), impossible: safe.impossible)
+      self = .withAllRules(isComplete: safe.impossible == nil, divergence: divergence)
       return
     }
     let needed: Int? = commands.indices.dropLast().suffix(Self.omissionsMax).last { position in
@@ -39,7 +40,7 @@ enum Contrast: Hashable, Sendable {
 
   /// Replays a run up to an event. Returns the replayed run, and its inputs as commands that do not depend on message numbers.
   static func replay(_ run: Run, upTo event: Int) -> (Run, [Command]) {
-    var copy: Run = Run(settings: run.settings)
+    var copy: Run = Run(settings: run.settings).using(run.messageNames)
     let commands: [Command] = (1...event).compactMap(run.input).map { input in
       defer { copy.apply(input) }
       return copy.stableCommand(for: input)
@@ -73,7 +74,7 @@ enum Contrast: Hashable, Sendable {
   static func texts(_ record: EventRecord?, _ run: Run) -> [String] {
     guard let record else { return [] }
     return run.lines(of: record).filter { $0.kind != .violation }.map { $0.sentence }
-      + record.context.sent.map { "\(nodeName($0.link.from)) sends \($0.kind) to \(nodeName($0.link.to))" }
+      + record.context.sent.map { "\(nodeName($0.link.from)) sends \(run.messageNames.name(of: $0.kind)) to \(nodeName($0.link.to))" }
   }
 }
 

@@ -45,10 +45,10 @@ extension EventWording {
     case .lost(let item, .swallowed): return lost(item, "\(name(item)) is lost: the link is lossy")
     case .lost(let item, _):
       let isCut: Bool = claims.details.contains(.afterwards(.fault(fault: .cut(item.link))))
-      return lost(item, "\(name(item)) is lost: the link \(isCut ? "is cut" : "blocks \(item.message.kind)")")
+      return lost(item, "\(name(item)) is lost: the link \(isCut ? "is cut" : "blocks \(name(of: item.message.kind))")")
     case .duplicated(let item):
-      let copy = MessageNames.current == .plain ? "" : " as #\(item.number)"
-      return messageFault("\(item.message.kind.name(number: item.copyOf ?? 0)) \(item.link.phrase) is duplicated\(copy)")
+      let copy = messageNames == .plain ? "" : " as #\(item.number)"
+      return messageFault("\(messageNames.name(of: item.message.kind, number: item.copyOf ?? 0)) \(item.link.phrase) is duplicated\(copy)")
     case .held(let item): return messageFault("\(name(item)) is held back. Contents: \(explainer.text(of: item.message))")
     case .released(let item): return messageFault("\(name(item)) is released", .heal)
     case .reordered(let item, let place):
@@ -57,8 +57,8 @@ extension EventWording {
       return messageFault("\(name(item)) is delayed by \(milliseconds(time)) and now arrives at \(milliseconds(item.dueAt))")
     case .linksCut(let links): return network("\(noun(links)) cut: \(names(links))")
     case .linksHealed(let links): return network("\(noun(links)) restored: \(names(links))", .heal)
-    case .kindBlocked(let links, let kind, true): return messageFault("\(kind) is blocked on \(names(links))")
-    case .kindBlocked(let links, let kind, false): return messageFault("\(kind) is unblocked on \(names(links))", .heal)
+    case .kindBlocked(let links, let kind, true): return messageFault("\(name(of: kind)) is blocked on \(names(links))")
+    case .kindBlocked(let links, let kind, false): return messageFault("\(name(of: kind)) is unblocked on \(names(links))", .heal)
     case .allKindsUnblocked: return network("all kinds of message are unblocked", .heal)
     case .lossSet(let links, 0): return network("messages are no longer lost on \(names(links))", .heal)
     case .lossSet(let links, let percent): return network("\(percent)% of messages are now lost on \(names(links))")
@@ -142,7 +142,9 @@ extension EventWording {
   private func messageFault(_ text: String, _ kind: LineKind = .fault) -> Line { network(text, kind).about(.messageFault) }
   private func admin(_ node: NodeID?, _ text: String, _ kind: LineKind) -> Line { external("an operator's action", node, text, kind) }
   private func host(_ node: NodeID, _ text: String, _ kind: LineKind) -> Line { external("a fault or its repair", node, text, kind) }
-  private func name(_ item: InFlightMessage) -> String { "\(item.message.kind.name(number: item.number)) \(item.link.phrase)" }
+  private func name(_ item: InFlightMessage) -> String {
+    "\(messageNames.name(of: item.message.kind, number: item.number)) \(item.link.phrase)"
+  }
   private func names(_ links: [Link]) -> String { Explainer.words(for: links) }
   private func noun(_ links: [Link]) -> String { Set(links.flatMap { [$0.from, $0.to] }).count == 2 ? "link" : "links" }
 }

@@ -1,10 +1,11 @@
 import Raft
+import RaftSession
 import RaftSimulation
 
 /// The event-log lines for messages that are delivered, lost, rejected or ignored.
 extension EventWording {
   func delivered(_ item: InFlightMessage) -> Line {
-    let name = item.message.kind.name(number: item.number)
+    let name = messageNames.name(of: item.message.kind, number: item.number)
     let text: String = "receives \(name) from \(nodeName(item.sender)): \(explainer.text(of: item.message))"
     guard let last = claims.facts.last, case .progressed(_, _, let from, let to) = last else {
       return line(item.message.to, text).because(purpose(of: item))
@@ -131,7 +132,8 @@ extension EventWording {
   func messageIgnored(_ node: NodeID, _ kind: MessageKind, _ from: NodeID, _ reason: String) -> Line {
     let isFastPathOff: Bool = [IgnoreCause.fastPathOff, .senderHasFastPathOff].contains { $0.reason == reason }
     let isStale: Bool = !isFastPathOff && reason != message.map { IgnoreCause.notLeader($0.term).reason }
-    return line(node, "ignores \(kind) from \(nodeName(from)): \(reason)", .refused, isFastPathOff ? .r17 : isStale ? .terms : nil)
+    return line(
+      node, "ignores \(name(of: kind)) from \(nodeName(from)): \(reason)", .refused, isFastPathOff ? .r17 : isStale ? .terms : nil)
   }
 
   func forwarded(_ node: NodeID, _ leader: NodeID, _ request: LeaderRequest) -> Line {

@@ -16,7 +16,9 @@ extension EventWording {
     case .appliedChange(let value): line(node, "applies \(value.phrase)", .membership)
     case .readAsked: line(node, "receives a read request", .read)
     case .arrived(let sent):
-      line(node, "receives \(sent.kind) from \(nodeName(sent.from)) (no send was recorded in the last 2 s): \(explainer.text(of: sent))")
+      line(
+        node,
+        "receives \(name(of: sent.kind)) from \(nodeName(sent.from)) (no send was recorded in the last 2 s): \(explainer.text(of: sent))")
     case .ticked(let count): line(node, "advances its clock by \(counted(count, "tick"))")
     case .unreachable(let other): line(node, "learns that a message to \(nodeName(other)) was lost", .fault)
     case .fastProposalsSwitched(let isOn): line(node, isOn ? "may use the fast track again" : "proposes on the classic track from now on")

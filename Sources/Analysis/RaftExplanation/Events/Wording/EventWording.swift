@@ -39,6 +39,7 @@ struct EventWording {
   }
 
   let explainer: Explainer
+  let messageNames: MessageNames
   let claims: LineClaims
   /// The number of the event that the line belongs to.
   let event: Int
@@ -57,6 +58,8 @@ struct EventWording {
 
   /// Whether the node that the line is about is a voter in its own configuration.
   var isVoter: Bool { !claims.details.contains { if case .nonVoter = $0 { true } else { false } } }
+
+  func name(of kind: MessageKind) -> String { messageNames.name(of: kind) }
 
   func whose(_ voter: NodeID, at node: NodeID) -> String { voter == node ? "its own" : "\(nodeName(voter))'s" }
 
@@ -102,7 +105,7 @@ struct EventWording {
     case .fact(let fact): line(for: fact).sentence
     case .input(let input): "\(Command(for: input)): \(Command(for: input).verb.help)"
     case .violation(let violation): line(for: violation).text
-    case .afterwards(let claim): Wording(explainer: explainer).sentences([claim])
+    case .afterwards(let claim): Wording(explainer: explainer, messageNames: messageNames).sentences([claim])
     case .replaced(let node, let other, let term):
       "\(nodeName(other)) has since been elected in term \(term), but \(nodeName(node)) does not know that yet"
     case .formerLeader(let node, let term): "\(nodeName(node)) was the leader of term \(term) when it sent this"
@@ -113,7 +116,7 @@ struct EventWording {
     case .configured(let node, .disk): "\(nodeName(node)) loaded its configuration from disk"
     case .configured(let node, .founding): "\(nodeName(node)) is new, so it starts with the cluster's initial configuration"
     case .configured(let node, .snapshot): "\(nodeName(node)) took its configuration from the snapshot that it restored"
-    case .sent(let node, let kind, let receivers): "\(nodeName(node)) sends \(kind) to \(nodeNames(receivers))"
+    case .sent(let node, let kind, let receivers): "\(nodeName(node)) sends \(name(of: kind)) to \(nodeNames(receivers))"
     case .nothingSent: "This event sends no messages"
     case .proposalSent(let node, _, let only): "\(nodeName(node)) sends the value to \(only.map { "\(nodeName($0)) only" } ?? everyone)"
     case .voteNotSent(let node): "\(nodeName(node)) has not sent the vote"
@@ -186,7 +189,7 @@ struct EventWording {
       return "\(nodeName(voter)) reported \(content.isNone ? "nothing" : explainer.quoted(content)) at index \(index)"
     case .delivered(let item):
       let number: String = item.copyOf.map { "\($0), which the network duplicated as #\(item.number)" } ?? "\(item.number)"
-      return "\(nodeName(item.sender)) sent \(item.message.kind) #\(number)"
+      return "\(nodeName(item.sender)) sent \(name(of: item.message.kind)) #\(number)"
     default: return line(for: fact).sentence
     }
   }

@@ -1,4 +1,5 @@
 import Raft
+import RaftSession
 import RaftSimulation
 import TextFormats
 
@@ -11,7 +12,7 @@ extension Wording {
     )
   }
 
-  static func phrase(_ fault: Fault) -> Phrase {
+  func phrase(_ fault: Fault) -> Phrase {
     let fix: String = " (fix: \(commands(fault.fix)))"
     return switch fault {
     case .down(let node): (node, "is down" + fix)
@@ -19,7 +20,7 @@ extension Wording {
     case .stalledDisk(let node): (node, "has a stalled disk" + fix)
     case .pausedApplication(let node): (node, "has stopped applying entries" + fix)
     case .cut(let link): (nil, "the link \(link.phrase) is cut" + fix)
-    case .blocked(let link, let kind): (nil, "the link \(link.phrase) blocks \(kind)" + fix)
+    case .blocked(let link, let kind): (nil, "the link \(link.phrase) blocks \(messageNames.name(of: kind))" + fix)
     case .lossy(let link, let percent): (nil, "the link \(link.phrase) loses \(percent)% of its messages" + fix)
     case .held(let number, let link): (nil, "message \(number) \(link.phrase) is held back" + fix)
     case .slow(let link, let time, _): (nil, "the link \(link.phrase) takes \(time / 1000) ms" + fix)
@@ -43,7 +44,7 @@ extension Wording {
       case .snapshot: message.snapshot.map { "up to index \($0.index)" }
       default: nil
       }
-    return "\(message.kind) #\(item.number) \(item.link.phrase)" + (content.map { " (\($0))" } ?? "")
+    return "\(messageNames.name(of: message.kind, number: item.number)) \(item.link.phrase)" + (content.map { " (\($0))" } ?? "")
   }
 
   static func messages(_ quorum: Quorum) -> String {

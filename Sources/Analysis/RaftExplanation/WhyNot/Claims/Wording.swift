@@ -11,6 +11,7 @@ struct Wording {
 
   /// Provides the cluster's settings and the names of its values.
   let explainer: Explainer
+  let messageNames: MessageNames
 
   static let inOrder: String = "if delivery continued in order"
 
@@ -61,7 +62,7 @@ struct Wording {
     case .notYet(let subject): notYet(subject)
     case .noSuchNode(let node): (nil, "there is no \(nodeName(node))")
     case .unrecorded(let node): (node, "has no recording for this moment, so its state is unknown")
-    case .fault(let fault): Self.phrase(fault)
+    case .fault(let fault): phrase(fault)
     case .ruleOff(let mutant): (nil, explainer.switchedOff(mutant))
     case .inFlight(let item): (nil, "\(name(item)) is \(item.isHeld ? "held back" : "in flight")")
     case .undeliverable(let item): (nil, "\(name(item)) \(item.isDroppedByLink ? "was lost on the link" : "cannot be delivered")")
@@ -95,7 +96,7 @@ struct Wording {
     case .transferring(let leader, let node):
       (leader, "is transferring leadership to \(nodeName(node)), so no new proposal gets into its \(approval)log meanwhile")
     case .timeoutNowLost(_, let node):
-      (node, "has not campaigned, and no \(MessageKind.timeoutNow) is on its way to it")
+      (node, "has not campaigned, and no \(messageNames.name(of: .timeoutNow)) is on its way to it")
 
     case .committed(let index, let value, _, _, 0): (nil, "index \(index) is committed: the run starts with \(value.phrase) there")
     case .committed(let index, let value, let track, let node, let event):
@@ -205,7 +206,7 @@ struct Wording {
     case .wouldCommit(let entry, let commits): wouldCommit(entry, commits)
     case .wouldEnd(_, let outcome): (nil, "if this event is followed only by deliveries in order, \(outcome.text)")
     case .noFastCommit(let leader, let voters, let needed, let hindrance): noFastCommit(leader, voters, needed, hindrance)
-    case .enough(_, let opening, let way): (nil, Self.after(opening) + way.text)
+    case .enough(_, let opening, let way): (nil, Self.after(opening) + way.text(using: messageNames))
     case .notEnough(_, let opening): (nil, Self.after(opening) + "delivering the messages in flight is not enough")
     case .wait(_, let wait): (nil, wait.isEnough ? "waiting is enough" : "if you only wait, \(wait.outcome)")
     case .slowRoundTrip: (nil, "so a round trip outlasts the election timeout")
@@ -282,7 +283,7 @@ extension Outcome {
 
 extension WhyNot.Step {
   /// The step as an instruction: `deliver MsgFastVote #17 (S5→S1)`.
-  public var text: String {
+  public func text(using names: MessageNames) -> String {
     if isEverything { return "deliver messages until none are in flight" }
     func reply(to node: NodeID) -> String {
       node == link.from ? " and its reply" : " and \(nodeName(link.to))'s response to \(nodeName(node))"
@@ -295,7 +296,7 @@ extension WhyNot.Step {
         + (rest.isEmpty ? "" : includesCascade ? " and deliver all resulting messages" : " and deliver the reply")
     }
     // Omit the number of a message that has not been sent yet, because the user could not look it up.
-    let name: String = "deliver \(kind)\(isSent ? " #\(message)" : "") (\(nodeName(link.from))→\(nodeName(link.to)))"
+    let name: String = "deliver \(names.name(of: kind))\(isSent ? " #\(message)" : "") (\(nodeName(link.from))→\(nodeName(link.to)))"
     guard receiverWriteCount > 0 else { return name + rest }
     return "\(name), run \(commands(Array(repeating: .persist(link.to), count: receiverWriteCount))) and deliver the reply"
   }

@@ -55,7 +55,7 @@ extension Question {
     if findings.goal.subject != .fastTrack { findings.rule = explainer.cited(findings.rule) }
     findings.summary = findings.summary.map { addingHistory(to: $0, from: run) }
     findings.rows = findings.rows.mapValues { claims in claims.map { addingHistory(to: $0, from: run) } }
-    return WhyNot(findings, Wording(explainer: explainer), in: run)
+    return WhyNot(findings, Wording(explainer: explainer, messageNames: run.messageNames), in: run)
   }
 
   /// Adds the earlier event behind a claim, which the present state does not show.
@@ -200,7 +200,7 @@ extension Run {
   ///
   /// - Returns: At most `countMax` descriptions, and the number of requests that were left out.
   public func waitingRequests(countMax: Int) -> (texts: [String], omittedCount: Int) {
-    let wording: Wording = Wording(explainer: Explainer(cluster))
+    let wording = Wording(explainer: Explainer(cluster), messageNames: messageNames)
     let (claims, count): ([[Claim]], Int) = cluster.waitingRequests(countMax: countMax)
     return (claims.map { wording.sentences($0) + "." }, count - claims.count)
   }

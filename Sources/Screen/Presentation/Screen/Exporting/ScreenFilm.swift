@@ -60,7 +60,7 @@ public struct ScreenFilm {
 
   private func frame(of screen: inout ClusterScreen, part: ScreenPart?) -> CellBuffer {
     guard let part else { return screen.frame(size: size, glyphs: glyphs) }
-    return screen.names.render { screen.buffer(of: part, from: nil, size: size, glyphs: glyphs) }
+    return screen.buffer(of: part, from: nil, size: size, glyphs: glyphs)
   }
 
   /// The simulated times at which to draw the way to the next event, if it delivers a message that has far to go.

@@ -14,8 +14,8 @@ struct ScreenContent: Sendable {
   }
 
   /// - Parameter history: The recent messages of a live cluster, which apply only at its latest event.
-  func source(liveHistory history: MessageHistory? = nil) -> any EventSource {
-    if let run = simulation?.run { return SimulationSource(run, history: run.isAtLiveHead ? history : nil) }
+  func source(names: MessageNames, liveHistory history: MessageHistory?) -> any EventSource {
+    if let run = simulation?.run { return SimulationSource(run.using(names), history: run.isAtLiveHead ? history : nil) }
     guard let readOnly else { preconditionFailure("the initializer sets one of the two") }
     return readOnly
   }
