@@ -10,7 +10,7 @@ import TextFormats
 /// This root has no options of its own, which avoids that.
 struct Subcommands: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "fastraft", version: Fastraft.configuration.version, groupedSubcommands: groups)
+    commandName: "fastraft", version: Version.text, groupedSubcommands: groups)
 
   /// The subcommands, grouped by what a user wants to do. The help adds "subcommands" to each group's name.
   static let groups: [CommandGroup] = [
