@@ -127,7 +127,8 @@ let simulator: [Target] = [
   Layer.simulator.module("RaftSession", ["BuiltInFiles", "Raft", "RaftRecording", "RaftSimulation", "TextFormats"]),
   Layer.simulator.module("RaftSimulation", ["Raft", "TextFormats"], settings: explicitImports + optimized),
   Layer.simulator.module("RaftTranscripts", ["Raft"]),
-  Layer.simulator.module("RaftVerification", session + ["BuiltInFiles", "RaftSearch", "TextFormats"]),
+  Layer.simulator.module(
+    "RaftVerification", session + ["BuiltInFiles", "RaftSearch", "TextFormats"], settings: explicitImports + optimized),
 ]
 
 let libraries: [Target] = [
