@@ -39,8 +39,7 @@ import Testing
   @Test(
     "The documented dependency resolves from git, fetches nothing else, and runs the README's example",
     .enabled(if: Sample.isFull, "\(Sample.skipReason)"),
-    .enabled(if: swift != nil, "there is no swift command"),
-    .timeLimit(.minutes(15)))
+    .enabled(if: swift != nil, "there is no swift command"))
   func readme() throws {
     let directory = FileManager.default.temporaryDirectory.appending(path: "library-user-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: directory) }

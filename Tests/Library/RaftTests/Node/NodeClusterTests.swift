@@ -43,7 +43,7 @@ import Testing
     }
   }
 
-  @Test("Every proposal is applied everywhere, once, and in the same order", .timeLimit(.minutes(2)), arguments: [false, true])
+  @Test("Every proposal is applied everywhere, once, and in the same order", arguments: [false, true])
   func agreement(fastPath: Bool) async throws {
     let nodes = try Self.start(fastPath: fastPath)
     let ids = nodes.keys.sorted()

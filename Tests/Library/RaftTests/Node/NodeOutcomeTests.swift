@@ -106,7 +106,7 @@ import Testing
     await #expect(throws: RaftError.stopped) { try await read.value }
   }
 
-  @Test("A proposal that waited for a leader fails if the node stops before its caller resumes", .timeLimit(.minutes(1)))
+  @Test("A proposal that waited for a leader fails if the node stops before its caller resumes")
   func stoppedBeforeResuming() async throws {
     let node = try node()
     let outcome = Task { try await node.commit([7]) }
@@ -116,9 +116,11 @@ import Testing
       node.stop()
     }
     try await findLeaderAndStop(node)
-    await #expect(throws: RaftError.stopped) {
-      try await withTaskCancellationHandler(operation: { try await outcome.value }, onCancel: { outcome.cancel() })
-    }
+    // The caller resumes within a few turns of the actor. If it then waits, cancelling it gives the wrong error instead of a hang.
+    var turnsLeft = 100
+    while turnsLeft > 0, await node.waitingOutcomeCount > 0 { turnsLeft -= 1 }
+    outcome.cancel()
+    await #expect(throws: RaftError.stopped) { try await outcome.value }
   }
 
   @Test("A read is retried after an election timeout, and its response does not appear in a Ready") func read() async throws {
