@@ -149,6 +149,12 @@ import Testing
     #expect(cluster.readStates[0].isEmpty)
   }
 
+  @Test("A dropped proposal's error gives the reason") func droppedProposal() throws {
+    var nodes = try bootstrapped(3) { _ in }
+    let error = #expect(throws: RaftError.self) { try nodes[0].propose([7]) }
+    #expect(error?.description == "raft proposal dropped: there is no leader")
+  }
+
   @Test("A tracker gives up on each proposal after its own time, and only once") func trackerExpires() {
     var tracker = ProposalTracker(ticksMax: 3)
     let first = tracker.follow(.forwarded(leader: 1), payload: [1])
