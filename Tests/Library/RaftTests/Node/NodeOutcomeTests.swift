@@ -116,9 +116,8 @@ import Testing
       node.stop()
     }
     try await findLeaderAndStop(node)
-    // The caller resumes within a few turns of the actor. If it then waits, cancelling it gives the wrong error instead of a hang.
-    var turnsLeft = 100
-    while turnsLeft > 0, await node.waitingOutcomeCount > 0 { turnsLeft -= 1 }
+    // The caller resumes within a few turns. If it then waits, cancelling it gives the wrong error instead of a hang.
+    for _ in 0..<1000 where await node.waitingOutcomeCount > 0 { await Task.yield() }
     outcome.cancel()
     await #expect(throws: RaftError.stopped) { try await outcome.value }
   }
