@@ -59,7 +59,8 @@ import Testing
       try await screen.see(#"(?s)(w t\d ?✓.*){3}"#)
       // With appends blocked, only the fast track can commit, and only the leader learns of the commit.
       try await screen.type(":block \(first)>\(one) \(first)>\(other) MsgApp\r:propose \(one) x\r")
-      try await screen.see("commits x FAST")
+      // The resent appends soon push the commit out of the Messages pane, but the logs keep it.
+      try await screen.see(#"(?s)committed [^\n]* FAST .*LEADER [^\n]* x t\d ?✓"#)
       try await screen.type("K")
       let second = try await leader(besides: first)
       try await screen.type("R")
