@@ -115,6 +115,13 @@ static void put(int row, int column, const wchar_t *text, attr_t attributes, int
 }
 
 void terminal_put(int row, int column, const uint32_t *scalars, int count, int width, int attributes, int pair) {
+  // Most cells hold printable ASCII, which is one column wide in every locale.
+  bool is_printable_ascii = count == 1 && width == 1 && scalars[0] >= ' ' && scalars[0] <= '~';
+  if (is_printable_ascii) {
+    const wchar_t letter[] = {(wchar_t)scalars[0], 0};
+    put(row, column, letter, attributes_of(attributes), pair);
+    return;
+  }
   wchar_t text[CCHARW_MAX + 1] = {0};
   int length = count < CCHARW_MAX ? count : CCHARW_MAX;
   for (int i = 0; i < length; i++) text[i] = (wchar_t)scalars[i];

@@ -22,7 +22,8 @@ struct Painter {
   }
   private let depth: ColorDepth
   private let colors: ColorNumbers
-  private var looks: [Style: Rendition] = [:]
+  /// A screen uses a few dozen styles, and comparing them all is faster than hashing one.
+  private var looks: [(style: Style, rendition: Rendition)] = []
   private var painted: CellBuffer?
 
   init(theme: Theme, depth: ColorDepth, colors: ColorNumbers) {
@@ -33,7 +34,7 @@ struct Painter {
 
   /// Clears the caches so that the next frame is drawn in full. Needed after a resize or theme change.
   mutating func forget() {
-    looks = [:]
+    looks = []
     painted = nil
   }
 
@@ -64,7 +65,8 @@ struct Painter {
       if cell.scalar == " " && rendition.affectsOnlyGlyph {
         if let ink, index < ink.end { rendition = ink.rendition } else if !isChanged(index) && index < first { continue }
       } else {
-        let next: Int? = rendition.affectsOnlyGlyph ? cells[(index + 1)...].prefix(Self.gapLength + 1).firstIndex { $0.scalar != " " } : nil
+        let gap: Range<Int> = index + 1..<min(index + Self.gapLength + 2, cells.endIndex)
+        let next: Int? = rendition.affectsOnlyGlyph ? gap.first { cells[$0].scalar != " " } : nil
         ink = next.map { (rendition, $0) }
         if !isChanged(index) { continue }
       }
@@ -95,7 +97,7 @@ struct Painter {
   }
 
   private mutating func rendition(of style: Style) -> Rendition {
-    if let known = looks[style] { return known }
+    if let known = looks.first(where: { $0.style == style }) { return known.rendition }
     let resolved = theme.resolve(style, at: depth)
     let background = colors.background(resolved.background)
     let foreground = colors.foreground(resolved.foreground, on: background)
@@ -105,7 +107,7 @@ struct Painter {
     let rendition = Rendition(
       attributes: Int32(attributes.rawValue), pair: isPlain ? 0 : terminal_color_pair(foreground.number, background.number),
       affectsOnlyGlyph: background.number < 0 && attributes.isDisjoint(with: [.reverse, .underline]))
-    looks[style] = rendition
+    looks.append((style, rendition))
     return rendition
   }
 }

@@ -15,6 +15,11 @@ public struct Style: Hashable, Sendable {
 
   public static let text = Style(.text)
 
+  /// Written out so that other modules can inline it. The painter compares the styles of every cell.
+  @inlinable public static func == (one: Style, other: Style) -> Bool {
+    one.role == other.role && one.surface == other.surface && one.attributes == other.attributes
+  }
+
   /// Returns this style with a different background role.
   public func on(_ surface: StyleRole?) -> Style { Style(role, attributes, on: surface) }
 }
