@@ -19,7 +19,12 @@ struct JSONReader {
   /// The arrays of arrays that have their own names, as a CSV file does.
   private var grids: [TableRow] = []
 
-  init(_ document: JSONNode) { visit(document, in: Context()) }
+  init(_ document: JSONNode) {
+    let endpoints = document.children.map { Endpoint(heading: $0.key) }
+    let hasSiteColumns = endpoints.contains(.source) && endpoints.contains(.destination)
+    let records = hasSiteColumns ? document.recordsOfColumns : nil
+    visit(records ?? document, in: Context())
+  }
 
   func measurements(wanted: Set<String>) -> [RoundTrip] {
     let blocks = leaves.keys.sorted().map { block(depth: $0) }

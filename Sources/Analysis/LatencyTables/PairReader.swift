@@ -46,7 +46,7 @@ struct PairReader {
   /// The values of the column that is likeliest to hold round trips.
   var measurements: [RoundTrip] {
     var quantities = QuantityCache()
-    let links = block.rows.compactMap { row in link(in: row).map { (row: row, link: $0) } }
+    let links = rowsWithSources.compactMap { row in link(in: row).map { (row: row, link: $0) } }
     let numberColumns = Set(links.flatMap { $0.row.numberColumns }).sorted()
     var trips: [RoundTrip] = []
     for (row, link) in links {
@@ -59,6 +59,18 @@ struct PairReader {
       }
     }
     return (isJSON ? Self.withoutStrayNumbers(trips) : trips).ofBestColumn(title: title.quantity)
+  }
+
+  /// Merged cells and pandas' groups name a source only in its first row. A table that repeats its sources has no such cells.
+  private var rowsWithSources: [TableRow] {
+    guard let column = siteColumns?.source, !isJSON else { return block.rows }
+    let sources = block.rows.compactMap { $0[column].name }
+    guard Set(sources).count == sources.count else { return block.rows }
+    var rows = block.rows
+    for position in rows.indices.dropFirst() where rows[position].cells.indices.contains(column) && rows[position][column].text.isEmpty {
+      rows[position].cells[column] = rows[position - 1][column]
+    }
+    return rows
   }
 
   /// A document may have coordinates or settings at the same depth as its round trips.
@@ -132,6 +144,11 @@ struct PairReader {
       if labels.isEmpty && isKey { quantity.isPlain = label.isPlain }
       if isKey || (label.isDescriptive && (label.isPlain || !namesSubject)) { labels.insert(text, at: 0) }
       quantity = quantity.or(label)
+    }
+    if headings.isEmpty {
+      // As in `Oslo -> Lima: 105 ms each way`.
+      let remark = row.cells.dropFirst(column + 1).compactMap { $0.name?.text }.joined(separator: " ")
+      quantity.path = quantity.path ?? quantities.quantity(of: remark, isColumn: false).path
     }
     let name = (heading.isEmpty ? labels : [heading] + labels).joined(separator: isJSON ? "." : ": ")
     return TableSource(line: block.line, title: title.text, column: name.isEmpty ? nil : name, quantity: quantity)

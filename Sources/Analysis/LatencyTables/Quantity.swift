@@ -29,15 +29,19 @@ struct Quantity: Hashable, Sendable {
     "jitter", "loss", "lost", "throughput", "bandwidth", "bw", "goodput", "bitrate", "speed", "capacity", "bps", "kbps", "mbps", "gbps",
     "mbit", "mbits", "gbit", "gbits", "mb", "gb", "mib", "gib", "distance", "distances", "km", "miles", "cost", "costs", "price", "prices",
     "usd", "hops", "std", "stdev", "stddev", "sd", "mdev", "stderr", "deviation", "variance", "variation", "iqr", "uptime",
+    "success", "availability", "iperf", "retransmits",
   ]
   private static let otherStems: [String] = ["jitter", "bandwidth", "throughput", "packetloss", "stddev"]
   /// These rule out a column, but are harmless in a title such as "Mean of 100 packets".
   private static let otherColumnWords: Set<String> = [
     "count", "n", "num", "number", "samples", "sample", "id", "index", "seq", "run", "port", "ttl", "size", "bytes", "packets", "sent",
-    "received", "timestamp", "ts", "epoch", "date", "year", "month", "day", "hour", "timeout", "interval", "rate", "ratio", "pct",
-    "percent",
-    "latitude", "longitude", "lon", "lng", "dev", "var", "error", "errors", "sum", "version", "dist", "diff",
+    "received", "timestamp", "ts", "epoch", "date", "year", "month", "day", "hour", "rate", "ratio", "pct", "percent",
+    "latitude", "longitude", "lon", "lng", "dev", "var", "error", "errors", "version", "dist", "no", "rank",
   ]
+  /// These rule out a column even if it is a time, as `ping_interval_ms` is.
+  private static let otherTimeWords: Set<String> = ["timeout", "interval", "sum", "diff", "difference", "change", "delta"]
+  /// "Target latency" may be a goal or the way to a target, so it must not win over another column of times.
+  private static let goalWords: Set<String> = ["target", "goal", "sla", "slo", "budget", "limit", "threshold", "expected", "allowed"]
   private static let meanWords: Set<String> = ["avg", "average", "mean", "ave"]
   private static let extremeWords: Set<String> = ["min", "minimum", "max", "maximum", "best", "worst", "wrst", "peak", "tail"]
   private static let fillerWords: Set<String> = [
@@ -58,15 +62,17 @@ struct Quantity: Hashable, Sendable {
   init() {}
 
   init(_ text: String, isColumn: Bool = false) {
-    let words = HeadingWord.words(of: text)
+    let words = TimeUnit.words(of: text)
     subject = Self.subject(of: words)
     statistic = Self.statistic(of: words)
     path = Self.path(of: Array(words.prefix { !$0.gap.contains(text: "(") })) ?? Self.path(of: words)
     unit = TimeUnit(words: words)
     isPlain = words.allSatisfy { Self.isMeasureWord($0) || Self.otherWords.contains($0.text) || TimeUnit(word: $0.text) != nil }
     let isTimedLatency = subject == .latency && unit != nil
-    let namesOtherColumn = text.contains(text: "%") || words.contains { Self.otherColumnWords.contains($0.text) }
+    let namesOtherColumn = text.contains(text: "%") || text.hasSuffix("#") || words.contains { Self.otherColumnWords.contains($0.text) }
     if isColumn && namesOtherColumn && !isTimedLatency && statistic != .median { subject = .other }
+    if isColumn && words.contains(where: { Self.otherTimeWords.contains($0.text) }) { subject = .other }
+    if isColumn && subject == .latency && words.contains(where: { Self.goalWords.contains($0.text) }) { subject = nil }
   }
 
   static func isMeasureWord(_ word: HeadingWord) -> Bool {
@@ -124,8 +130,11 @@ struct Quantity: Hashable, Sendable {
     if has("rtt / 2", "half rtt", "half round trip") { return .oneWay }
     let isRoundTrip = has("rtt", "rtts", "roundtrip", "round trip", "round trips", "two way")
     guard has("one way", "oneway", "1 way", "owd", "unidirectional", "one direction", "each way", "single way", "einweg") else {
+      // This may also mean that each site has pinged the other.
+      if !isRoundTrip && has("each direction", "per direction") { return .unclear }
       return isRoundTrip ? .roundTrip : nil
     }
+    if isRoundTrip && has("not one way") { return .roundTrip }
     let isConverted = words.contains { conversionWords.contains($0.text) && ($0.text != "for" || $0.text == words[0].text) }
     return isRoundTrip || isConverted ? .unclear : .oneWay
   }

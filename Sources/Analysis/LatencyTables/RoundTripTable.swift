@@ -139,8 +139,9 @@ extension RoundTripTable {
     return Problem("\(cause); \(expectedForm)", line: trips[0].source.line)
   }
 
-  /// Looks for YAML, and for rows whose values are more than a number, such as `40 (3)` or `39/40/41 ms`.
+  /// Looks for YAML, for metrics and logs, and for rows whose values are more than a number, such as `40 (3)` or `39/40/41 ms`.
   private static func problem(withFormOf lines: [String]) -> Problem? {
+    if lines.contains(where: { $0.contains(text: "\"resultType\"") }) { return problem(unreadForm: "a Prometheus result") }
     if isYAML(lines) { return problem(unreadForm: "YAML") }
     for syntax in [TableSyntax.routes, .separated(.bars), .separated(.tabs), .separated(.semicolons), .separated(.commas)] {
       let odd: [(line: Int, text: String)] = syntax.rows(of: lines).filter { $0.numberColumns.isEmpty }.compactMap { row in
@@ -153,7 +154,8 @@ extension RoundTripTable {
       guard odd.count > 1 else { continue }
       return Problem("\(SourceText.excerpt(odd[0].text)) is not one number; keep only the round trip, such as 12.5 ms", line: odd[0].line)
     }
-    return nil
+    let assignmentCount = lines.count { line in line.utf8.count { $0 == UInt8(ascii: "=") } > 1 && !line.contains(text: "==") }
+    return assignmentCount > 1 ? problem(unreadForm: "lines of key=value pairs") : nil
   }
 
   private static func isYAML(_ lines: [String]) -> Bool {

@@ -24,7 +24,8 @@ struct SiteColumns {
         let differs = rows.contains { $0[first].name != nil && $0[second].name != nil && $0[first].name != $0[second].name }
         guard differs, isHeaded || !shared.isEmpty else { continue }
         let tests = [shared.contains { wanted.contains($0.looseKey) }, !shared.isEmpty, isHeaded, !shared.contains { $0.isAddress }]
-        let rank = tests.map { $0 ? 1 : 0 } + [shared.count]
+        // Cities have more names than their countries.
+        let rank = tests.map { $0 ? 1 : 0 } + [shared.count, names[first].union(names[second]).count]
         if best.rank.lexicographicallyPrecedes(rank) { best = ([first, second], rank) }
       }
     }

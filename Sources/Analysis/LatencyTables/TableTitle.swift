@@ -20,6 +20,9 @@ struct TableTitle {
   init(above: [String], below: [String] = []) {
     for (distance, line) in above.reversed().enumerated() {
       let found = Self.quantity(in: line, isNear: distance < Self.nearLineCount)
+      // Below the heading "Bandwidth", a sentence may mention the latency in passing.
+      let overrulesSentence = found.subject == .other && distance < Self.nearLineCount && text?.hasSuffix(".") == true
+      if overrulesSentence && !line.hasSuffix(".") { quantity.subject = nil }
       let isHeading = distance == 0 && HeadingWord.words(of: line).count <= Self.headingWordCountMax
       if isHeading || (quantity.subject == nil && found.subject != nil) { text = line }
       quantity = quantity.or(found)

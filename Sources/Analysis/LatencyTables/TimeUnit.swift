@@ -12,7 +12,10 @@ enum TimeUnit: Double, Sendable {
     (.nanoseconds, ["ns", "nsec", "nsecs", "nano", "nanos", "nanosecond", "nanoseconds"]),
     (
       .microseconds,
-      ["us", "µs", "μs", "usec", "usecs", "µsec", "μsec", "micro", "micros", "microsec", "microsecond", "microseconds", "微秒"]
+      [
+        "us", "µs", "μs", "usec", "usecs", "µsec", "μsec", "micro", "micros", "microsec", "microsecs", "microsecond", "microseconds",
+        "mikrosekunden", "microsecondes", "microsegundos", "微秒",
+      ]
     ),
     (.milliseconds, ["ms", "msec", "msecs", "milli", "millis", "millisec", "millisecond", "milliseconds", "毫秒", "мс"]),
     (.seconds, ["s", "sec", "secs", "seconds", "秒"]),
@@ -24,6 +27,40 @@ enum TimeUnit: Double, Sendable {
   private static let wordsBeforeSeconds: Set<String> = [
     "rtt", "latency", "delay", "time", "duration", "avg", "mean", "median", "min", "max",
   ]
+
+  /// A heading may join these to a unit without a mark, as in `rttus`.
+  private static let joinedMeasures: [String] = ["rtt", "latency", "delay", "ping"]
+
+  /// Splits a heading so that a unit is one word, however it is written: `mSec`, `micro-seconds` or `RTTus`.
+  static func words(of heading: String) -> [HeadingWord] {
+    var words: [HeadingWord] = []
+    for word in HeadingWord.words(of: heading) {
+      if let previous = words.last, let whole = respelled(previous, followedBy: word) {
+        words.removeLast()
+        words += HeadingWord.words(of: previous.gap + whole)
+      } else if let parted = partingUnit(from: word.text) {
+        words += HeadingWord.words(of: word.gap + parted)
+      } else {
+        words.append(word)
+      }
+    }
+    return words
+  }
+
+  private static func respelled(_ first: HeadingWord, followedBy second: HeadingWord) -> String? {
+    let whole = first.text + second.text
+    let isOneWord = second.gap.isEmpty || (["-", " ", "_"].contains(second.gap) && second.text.hasPrefix("sec"))
+    guard isOneWord else { return nil }
+    if TimeUnit(lowercased: whole) != nil { return whole }
+    return joinedMeasures.contains(first.text) ? nil : partingUnit(from: whole)
+  }
+
+  private static func partingUnit(from word: String) -> String? {
+    guard let measure = joinedMeasures.first(where: word.hasPrefix) else { return nil }
+    let unit = String(word.unicodeScalars.dropFirst(measure.utf8.count))
+    // In `rtts` and `pings`, the s marks a plural.
+    return unit != "s" && TimeUnit(lowercased: unit) != nil ? "\(measure)_\(unit)" : nil
+  }
 
   private init?(lowercased word: String) {
     guard let found = Self.spellings.first(where: { $0.1.contains(word) }) else { return nil }
