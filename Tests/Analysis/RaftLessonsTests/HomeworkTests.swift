@@ -116,6 +116,16 @@ import TextFormats
     (#"{"students": {"Ada L": ["$1", "$2"], "Ben K": ["$1"]}}"#, "the keys of the object on line 1"),
     (#"{"Task 1": {"Ada L": "$1", "Ben K": "$1"}, "Task 2": {"Ada L": "$2"}}"#, "the headings on line 1, as each student has a column"),
     (#"[["name", "token"], ["Ada L", "$1 $2"], ["Ben K", "$1"]]"#, #"the column "name""#),
+    (#"{"names": ["Ada L", "Ben K"], "tokens": ["$1 $2", "$1"]}"#, #"the column "names""#),
+    (#"{"name": {"0": "Ada L", "1": "Ben K"}, "q1": {"0": "$1", "1": "$1"}, "q2": {"0": "$2", "1": null}}"#, #"the column "name""#),
+    ("Name,Ada L,Ben K\nEmail,a@example.org,b@example.org\nAnswer,$1 $2,$1", "the headings on line 1, as each student has a column"),
+    ("Student,Ada L,Ben K\nFirst token,$1,$1\nSecond token,$2,", "the headings on line 1, as each student has a column"),
+    ("Email,Your TA,,Token\n,First name,Last name,Open-Ended Response\nAda L,Jo,Reed,$1 $2\nBen K,Al,Roe,$1", #"the column "Email""#),
+    (
+      #"[{"user": {"id": 1, "name": "Ada L"}, "body": "$1 $2"}, {"user": {"id": 2, "name": "Ben K"}, "body": "$1"}]"#,
+      #"the column "user.name""#
+    ),
+    ("Your TA,,You,\nName,Room,Name,Token\nDr Reed,1,Ada L,$1 $2\nDr Roe,2,Ben K,$1", #"the column "Name""#),
   ]
 
   @Test(arguments: classLists) func eachStudentGetsTheirOwnWork(list: String, source: String) throws {
@@ -126,7 +136,12 @@ import TextFormats
   }
 
   private static let doubtfulLists: [(String, String)] = [
-    ("Name,Name,Token\nJo,Ada,$1\nAl,Ben,$2", #"the names are from the column "Name", not "Name""#),
+    ("Name,Name,Token\nJo,Ada,$1\nAl,Ben,$2", #"the names are from the column "Name" (column 1), not "Name" (column 2)"#),
+    ("Name,TA,Token\nQuill, Ada,Jo,$1\nQuill, Ben,Jo,$2", "more cells than the header"),
+    ("Name,Response 1,Right answer 1\nAda,$1,$1\nBen,-,$1", #"the work in the column "Right answer 1" counts"#),
+    ("Name,Question 1,Answer 1\nAda,Start from $W,$1", #"the work in the column "Question 1" counts"#),
+    ("Student,Task,Token\nAda,1,$1\n,2,$2", "the row has no name"),
+    (#"{"Monday": {"ada": "$1", "ben": "$2"}, "Friday": {"cy": "$1"}}"#, #""ada" and "ben" are graded as this student's tasks"#),
     ("Name of your coach,Token\nJo,$1\nAl,$2", "may not be the students'"),
     ("Name of your TA,Token\nJo,$1\nAl,$2", "no column names the students"),
     ("Name,Email,Token\nJo,ada@example.org,$1\nJo,ben@example.org,$2", "may be several people"),
@@ -137,7 +152,7 @@ import TextFormats
     ("Ada Quill,Ben Marsh\n$1,$2", "no column names the students"),
     ("Name,Token,Partner,Partner's token\nAda,$1,Ben,$2", "counts for this student"),
     ("Name,Token\nAda,$1\nTA,Name,Token\nJo,Ben,$2", "looks like another header"),
-    (#"{"names": ["Ada", "Ben"], "tokens": ["$1", "$2"]}"#, "it has several names"),
+    (#"{"names": ["Ada", "Ben"], "tokens": ["$1", "$2", "$W"]}"#, "it has several names"),
     ("- token: $1\n  name: Ada\n- token: $2\n  name: Ben", "a token comes before the first name"),
     ("<table><tr><td>Ada</td><td>$1</td></tr><tr><td>Ben</td><td>$2</td></tr>", "HTML is graded as one student"),
   ]
@@ -149,6 +164,7 @@ import TextFormats
 
   @Test func workIsNotCreditedToAStudentWhoHandedInNothing() throws {
     #expect(try marks("Name: Ada\n\nName: Ben\n$1") == ["Ada unusable unusable", "Ben solved -"])
+    #expect(try marks("Name: Ada\n$1\nName:\n$2\nName: Cy\n$1") == ["Ada solved -", "f:3 - solved", "Cy solved -"])
     #expect(try marks(#"{"Ada": [], "Ben": ["$1"]}"#) == ["Ada unusable unusable", "Ben solved -"])
     #expect(try marks("Task,Ada,Ben\nTask 1,,$1") == ["Ada unusable unusable", "Ben solved -"])
   }
@@ -158,7 +174,15 @@ import TextFormats
     #expect(try marks("What is your name?,Please paste your token here\nAnna Link,$1") == ["Anna Link solved -"])
   }
 
+  @Test func anIDIsNotMistakenForATask() throws {
+    #expect(try marks("Student ID,Token\nq1234,$1\nhw5678,$2") == ["q1234 solved -", "hw5678 - solved"])
+  }
+
   @Test func aClassThatIsNotATableGetsAWarning() throws {
+    #expect(try grade("## Ada Quill\n$1\n\n## Ben Marsh\n$2").rows[0].warnings.count == 1)
+    #expect(try grade("From: ada@example.org\n\n$1\n\nFrom: ben@example.org\n\n$2").rows[0].warnings.count == 1)
+    #expect(try grade("9:01 From Ada Quill to Everyone:\n\t$1\n9:02 From Ben Marsh to Everyone:\n\t$2").rows[0].warnings.count == 1)
+    #expect(try grade("From: Ada Quill <ada@example.org>\nSubject: Homework\n\n$1\n$2").rows[0].warnings == [])
     #expect(try grade("Ada wrote $1 and Ben wrote $W").rows[0].warnings.count == 1)
     #expect(try grade("Ada: $1\nBen: $2").rows[0].warnings.count == 1)
     #expect(try grade("Ada Quill\n$1\n\nBen Marsh\n$2").rows[0].warnings.count == 1)

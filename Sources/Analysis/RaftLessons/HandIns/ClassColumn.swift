@@ -22,6 +22,10 @@ struct ClassColumn {
     "collaborator", "collaborators", "buddy", "friend", "parent", "guardian", "leader", "staff", "dozent", "betreuer", "enseignant",
     "professeur", "profesor",
   ]
+  /// A token in such a column is usually not the student's.
+  private static let otherWorkWords: Set<String> = [
+    "feedback", "comment", "comments", "right", "correct", "model", "key", "reference", "example", "sample", "hint", "peer", "reviewed",
+  ]
   private static let otherThingWords: Set<String> = [
     "file", "course", "assignment", "homework", "quiz", "test", "lesson", "section", "group", "team", "class", "middle", "form", "school",
     "lab", "project", "module", "university", "department", "tutorial", "comment", "comments", "note", "notes", "remarks", "status",
@@ -40,6 +44,7 @@ struct ClassColumn {
     "your", "you", "my", "full", "first", "last", "given", "family", "and", "what", "is", "are", "s", "please", "enter", "type", "write",
     "here", "below", "the", "of", "q", "legal", "display", "e", "address", "completo", "complet", "ihr", "dein", "votre", "de", "famille",
   ]
+  private static let taskNumberLengthMax: Int = 2
 
   let heading: String
   let kind: Kind
@@ -61,17 +66,21 @@ struct ClassColumn {
   }
 
   var isAboutOtherPerson: Bool { HeadingWord.words(of: heading).contains { Self.otherPeopleWords.contains($0.text) } }
+  var mayHoldOthersWork: Bool { isAboutOtherPerson || HeadingWord.words(of: heading).contains { Self.otherWorkWords.contains($0.text) } }
+  var firstWord: String? { HeadingWord.words(of: heading).first?.text }
   var isName: Bool { kind == .name || kind == .firstName || kind == .lastName }
   var identifiesStudent: Bool { isName || kind == .identifier || kind == .address }
 
   /// Whether a column with this heading says which task a row is for.
-  var listsTasks: Bool { HeadingWord.words(of: heading).first.map { Self.taskWords.contains($0.text) } ?? false }
+  var listsTasks: Bool { firstWord.map(Self.taskWords.contains) ?? false }
 
-  /// Whether the text is like `Task 2` or `Q2`, and not like the surnames Page and Link.
+  /// Whether the text is like `Task 2` or `Q2`, and not like the surnames Page and Link, or the user name `q1234`.
   static func isTaskLabel(_ text: String) -> Bool {
     let words = HeadingWord.words(of: text)
-    guard words.count > 1, words[1].isNumber || words[1].text.utf8.count == 1 else { return false }
-    return answerWords.contains(words[0].text) || ["q", "ex", "hw"].contains(words[0].text)
+    guard words.count > 1 else { return false }
+    let length = words[1].text.utf8.count
+    if answerWords.contains(words[0].text) { return words[1].isNumber || length == 1 }
+    return ["q", "t", "ex", "hw"].contains(words[0].text) && words[1].isNumber && length <= taskNumberLengthMax
   }
 
   private static func kind(of list: [String]) -> Kind {
@@ -86,10 +95,10 @@ struct ClassColumn {
     let startsWithOwnName = list.starts(with: ["your", "name"]) || list.starts(with: ["your", "full", "name"])
     if has(otherPeopleWords) && !startsWithOwnName { return .unrelated }
     if isFirst != isLast { return isFirst ? .firstName : .lastName }
-    if asksForName { return .name }
+    if asksForName || list == ["you"] || list == ["about", "you"] { return .name }
     if has(answerWords) { return .answer }
     if has(otherThingWords) { return .unrelated }
-    if has(addressWords) { return .address }
+    if has(addressWords) && list.last != "id" { return .address }
     if has(identifierWords) { return .identifier }
     return has(nameWords) ? .name : .other
   }

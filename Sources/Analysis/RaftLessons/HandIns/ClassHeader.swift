@@ -31,9 +31,17 @@ struct ClassHeader {
     let own = [row] + below.map { rows[$0] }.filter { !Self.isImportRow($0) }
     columns = (0..<width).map { column in
       // A merged cell is saved in its first column.
+      let spanning = own[0][column].isEmpty ? own[0].cells[..<column].filter { !$0.isEmpty }.suffix(1) : []
+      let owners = spanning.map { ClassColumn(heading: $0) }.filter { $0.isAboutOtherPerson }
       let groups = above.compactMap { group in group.cells[...column].last { !$0.isEmpty } }.map { ClassColumn(heading: $0) }
-      return Self.merged(own.map { ClassColumn(heading: $0[column]) }, groups: groups)
+      return Self.merged(own.map { ClassColumn(heading: $0[column]) }, groups: groups + owners)
     }
+  }
+
+  /// A quiz's export may also have the question, with the link that it starts from, beside the answer.
+  func mayHoldOthersWork(_ column: ClassColumn) -> Bool {
+    if column.mayHoldOthersWork { return true }
+    return column.firstWord == "question" && columns.contains { $0.firstWord == "answer" || $0.firstWord == "response" }
   }
 
   /// Qualtrics ends its headings with a row such as `{"ImportId":"QID1"}`.

@@ -4,7 +4,9 @@ import TextFormats
 /// Reads a class from JSON: a list of records or of rows, or an object with a member for each student.
 extension ClassTable {
   /// Returns nil if the document does not tell students apart.
-  init?(json document: JSONNode) {
+  init?(json original: JSONNode) {
+    let hasStudentColumn = original.children.contains { ClassColumn(heading: $0.key).identifiesStudent && Self.tokenCount(in: [$0]) == 0 }
+    let document = (hasStudentColumn ? original.recordsOfColumns : nil) ?? original
     let records = Self.records(in: document, isRoot: true)
     let tokenCount = Self.tokenCount(in: [document])
     if !records.isEmpty && Self.tokenCount(in: records) == tokenCount {

@@ -11,6 +11,8 @@ struct ClassTable {
   private let header: ClassHeader?
   private let rows: [CSV.Row]
   private let tokenRows: [CSV.Row]
+  /// For each column, the number of rows that have a token in it.
+  private let tokenCounts: [Int: Int]
   private let students: StudentColumns
   /// Where the names are, if that is not a column.
   var nameSource: String?
@@ -41,6 +43,7 @@ struct ClassTable {
     self.header = header
     rows = filled.dropFirst(header?.end ?? 0).filter { $0.cells != header?.row.cells }
     tokenRows = rows.filter { Self.hasToken($0) }
+    tokenCounts = tokenRows.flatMap { row in row.cells.indices.filter { TokenSearch.hasToken(row[$0]) } }.counts()
     students = StudentColumns(columns: header?.columns ?? [], rows: rows)
   }
 
@@ -71,18 +74,32 @@ struct ClassTable {
     let answerColumns = row.cells.indices.filter { TokenSearch.hasToken(row[$0]) }
     let unknownColumns = answerColumns.filter { !isTaskColumn($0) }
     handIn.mayBeSeveralStudents = unknownColumns.count > 1
+    if let warning = warning(aboutGroupIn: unknownColumns) { handIn.warnings.append(warning) }
+    if handIn.student == nil && !students.isEmpty && !answerColumns.isEmpty {
+      handIn.warnings.append("the row has no name; if it continues the row above, repeat the name")
+    }
     return handIn
+  }
+
+  /// Students share their tasks. If only one row fills some columns, it may be a tutor or a section, and they its students.
+  private func warning(aboutGroupIn columns: [Int]) -> String? {
+    guard let header, columns.count > 1, columns.allSatisfy(header.columns.indices.contains) else { return nil }
+    guard columns.allSatisfy({ tokenCounts[$0] == 1 }) else { return nil }
+    let headings = columns.map { header.columns[$0].heading }
+    guard tokenRows.count > 1 || headings.allSatisfy(HandIn.looksLikeName) else { return nil }
+    let examples = "\(SourceText.excerpt(headings[0])) and \(SourceText.excerpt(headings[1]))"
+    return "\(examples) are graded as this student's tasks; if they are students, give each a row"
   }
 
   private func warnings(about row: CSV.Row) -> [String] {
     guard let header else { return [] }
-    if students.isShifted(row) { return ["the row has more cells than the header, so check its name"] }
     if !Self.hasToken(row) && ClassHeader.hasHeadings(row, tokenColumn: 0) {
       return ["the row looks like another header, but the first one applies below it too; put each table in a file of its own"]
     }
-    let foreign = zip(header.columns, row.cells).first { $0.isAboutOtherPerson && TokenSearch.hasToken($1) }
+    if students.isShifted(row) { return ["the row has more cells than the header, so check its name"] }
+    let foreign = zip(header.columns, row.cells).first { TokenSearch.hasToken($1) && header.mayHoldOthersWork($0) }
     guard let heading = foreign?.0.heading else { return [] }
-    return ["the work in the column \(SourceText.excerpt(heading)) counts for this student; give each student a row"]
+    return ["the work in the column \(SourceText.excerpt(heading)) counts for this student; if it is someone else's, remove the column"]
   }
 
   /// The columns may be separated by single spaces.
@@ -118,7 +135,7 @@ struct ClassTable {
     guard let names = above.first(where: { ClassColumn(heading: $0[0]).isName }) ?? widest else { return nil }
     let listsTasks = names.cells.indices.contains { column in
       guard tokenRows.allSatisfy({ !$0[column].isEmpty && !TokenSearch.hasToken($0[column]) }) else { return false }
-      return ClassColumn(heading: names[column]).listsTasks || tokenRows.allSatisfy { ClassColumn.isTaskLabel($0[column]) }
+      return ClassColumn(heading: names[column]).listsTasks || tokenRows.allSatisfy { namesTaskAlone($0[column]) }
     }
     // An empty column is that of a student who handed in nothing.
     let columns = names.cells.indices.filter { column in
@@ -126,7 +143,7 @@ struct ClassTable {
       return !names[column].isEmpty && (isEmpty || tokenRows.contains { TokenSearch.hasToken($0[column]) })
     }
     let hasStudentColumn = names.cells.indices.contains { column in
-      let isFilled = tokenRows.contains { !$0[column].isEmpty && !ClassColumn.isTaskLabel($0[column]) && !TokenSearch.hasToken($0[column]) }
+      let isFilled = tokenRows.contains { !$0[column].isEmpty && !namesTaskAlone($0[column]) && !TokenSearch.hasToken($0[column]) }
       return isFilled && ClassColumn(heading: names[column]).identifiesStudent
     }
     guard listsTasks, !hasStudentColumn, columns.count > 1, !columns.contains(where: { namesTaskAlone(names[$0]) }) else { return nil }

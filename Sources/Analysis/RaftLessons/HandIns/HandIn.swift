@@ -77,7 +77,9 @@ package struct HandIn: Sendable {
     var starts: [Int] = []
     var name: String?
     for (position, line) in lines.enumerated() {
-      let newName = student(in: line)
+      // After a named hand-in, an empty Name line starts that of a student who forgot to fill it in.
+      let isUnnamed = name != nil && Keyword.folded(singleLine(line)) == "name:"
+      let newName = isUnnamed ? "" : student(in: line)
       let isOtherStudent = name != nil && newName != nil && newName != name
       let isOtherFile = line.contains(text: signature) && name != nil
       if isOtherStudent || isOtherFile {
@@ -94,18 +96,32 @@ package struct HandIn: Sendable {
     let lines = SourceText.lines(of: text).map { singleLine($0) }.filter { !$0.isEmpty }
     let found: [String] = zip([""] + lines, lines).compactMap { above, line in
       guard TokenSearch.hasToken(line) else { return nil }
-      return TokenSearch.label(in: line) ?? (looksLikeName(above) ? above : nil)
+      let heading = SourceText.trimmed(above.unicodeScalars.filter { $0 != "#" && $0 != "*" })
+      return TokenSearch.label(in: line) ?? (looksLikeName(heading) ? heading : nil)
     }
     let labels = found.filter { label in
       let isTask = ClassColumn(heading: label).kind == .answer || ClassColumn.isTaskLabel(label)
       return !isTask && HeadingWord.words(of: label).contains { !$0.isNumber && $0.text != "fastraft" }
     }
-    guard let first = labels.first, let other = labels.first(where: { $0 != first }) else { return [] }
-    let examples = "\(SourceText.excerpt(first)) and \(SourceText.excerpt(other))"
+    guard let examples = twoDifferent(lines.compactMap(sender)) ?? twoDifferent(labels) else { return [] }
     return ["\(examples) are graded as one student; for several, use a CSV table with a Name column"]
   }
 
-  private static func looksLikeName(_ line: String) -> Bool {
+  private static func twoDifferent(_ names: [String]) -> String? {
+    guard let first = names.first, let other = names.first(where: { $0 != first }) else { return nil }
+    return "\(SourceText.excerpt(first)) and \(SourceText.excerpt(other))"
+  }
+
+  /// The name after "From", in the header of an email or in a saved chat.
+  private static func sender(in line: String) -> String? {
+    let words = line.split(atText: " ").map { String($0) }
+    if words.first == "From:" { return words.dropFirst().joined(separator: " ") }
+    guard let start = words.firstIndex(of: "From"), let end = words[start...].firstIndex(of: "to") else { return nil }
+    let name = words[start + 1..<end].joined(separator: " ")
+    return looksLikeName(name) ? name : nil
+  }
+
+  static func looksLikeName(_ line: String) -> Bool {
     let words = line.split(atText: " ")
     let areCapitalized = words.allSatisfy { word in word.unicodeScalars.first.map { ("A"..."Z").contains($0) || !$0.isASCII } ?? false }
     return nameWordCounts.contains(words.count) && areCapitalized && !line.hasSuffix(",")

@@ -87,12 +87,15 @@ struct StudentColumns {
   /// Whether a separator within a cell may have moved other text into the column of names.
   func isShifted(_ row: CSV.Row) -> Bool {
     let isLong = !columns.isEmpty && row.cells.dropFirst(columns.count).contains { !$0.isEmpty }
-    return isLong && chosen.contains { $0 > 0 }
+    let hasMisplacedText = columns.indices.contains { columns[$0].kind == .answer && value($0, in: row) != nil }
+    return isLong && (hasMisplacedText || chosen.contains { $0 > 0 })
   }
 
   private func title(_ column: Int) -> String {
     let heading = columns.indices.contains(column) ? columns[column].heading : ""
-    return heading.isEmpty ? "\(column + 1)" : SourceText.excerpt(heading)
+    if heading.isEmpty { return "\(column + 1)" }
+    let isRepeated = columns.count { $0.heading == heading } > 1
+    return SourceText.excerpt(heading) + (isRepeated ? " (column \(column + 1))" : "")
   }
 
   private func value(_ column: Int?, in row: CSV.Row) -> String? {
