@@ -104,6 +104,11 @@ private struct ElectionWitness {
     #expect(lines.drop { $0 != "If S1 restarts:" }.contains { $0.hasPrefix("  S1, S4 and S5 elect S1, S4 or S5, which keeps ‘y’") })
   }
 
+  @Test func namesRestartsThatAreEnough() throws {
+    let lines = ElectionForecast(completing: try Story("nodes=5 classic", "campaign 1\nsettle\ncrash 2\ncrash 3").run.cluster).lines
+    #expect(lines.contains("If S1, S2 and S3 restart:"), "\(lines)")
+  }
+
   @Test func answersFigure7() throws {
     let shared = "t1 t1 t1 t4 t4 t5 t5 t6 t6"
     let logs = [

@@ -42,6 +42,22 @@ import Testing
     }
   }
 
+  @Test(arguments: [false, true]) func theVerdictNamesAValueInTheWinnersOwnLog(isFast: Bool) {
+    let driver = ScreenDriver.opening(isFast: isFast)
+    for line in ["propose 1 a to 2 3", "crash 1", "campaign 2 with 4 5"] { driver.command(line) }
+    driver.type("R")
+    #expect(small(driver).contains("‘a’ was in S2's own log"), "\(small(driver))")
+    #expect(!small(driver).contains("To stage a recovery"))
+  }
+
+  @Test func aGroupOfQuorumsIsAlikeAtOneIndexOnly() throws {
+    let driver = try ScreenDriver(nodes: 9)
+    for line in ["propose 2 a to 3 4 5", "propose 6 b to 7 8", "propose 3 c to 4 9", "crash 1"] { driver.command(line) }
+    driver.type("R")
+    while driver.application.wakeAfterMilliseconds == 1 { _ = driver.application.elapse(milliseconds: 1) }
+    #expect(small(driver).contains("more quorums end alike at index "), "\(small(driver))")
+  }
+
   @Test func otherVotersAreTriedOnANewBranch() throws {
     let driver = try contest()
     driver.type("R415\n\n")

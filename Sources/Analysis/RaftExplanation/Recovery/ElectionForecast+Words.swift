@@ -60,15 +60,15 @@ extension ElectionForecast {
     return "\(counted(untried.count, "election")) could not be tried (\(first.reason))."
   }
 
-  /// What the rows that need a repair have in common, such as `if S1 restarts`.
+  /// A condition that is enough for all the rows that need a repair, such as `if S1 restarts`.
   package var repairCondition: String {
     let down = start.nodes.filter { !$0.isAlive }.map { $0.id }
-    var conditions = down.isEmpty ? [] : ["\(Self.alternatives(down)) restarts"]
+    var conditions = down.isEmpty ? [] : ["\(nodeNames(down)) \(down.count == 1 ? "restarts" : "restart")"]
     if start.hasLinkFaults { conditions.append("the network heals") }
     if nodeIDs.contains(where: { id in start.faults(of: id).contains { $0 != .down(id) } }) {
-      conditions.append("a node's fault is removed")
+      conditions.append("the nodes' faults are removed")
     }
-    return "if " + conditions.joined(separator: ", or ")
+    return "if " + conditions.joined(separator: ", and ")
   }
 
   static func alternatives(_ nodes: [NodeID]) -> String {
@@ -107,7 +107,8 @@ extension ElectionForecast {
       if group.needsRepair && !isRepairNamed { lines.append(repairCondition.asSentence + ":") }
       isRepairNamed = group.needsRepair
       let outcome = rows[group.rows[0]].outcome
-      let election = "\(nodeNames(outcome.voters)) elect \(Self.alternatives(group.rows.map { rows[$0].ballot.candidate }))"
+      let verb = outcome.voters.count == 1 ? "elects" : "elect"
+      let election = "\(nodeNames(outcome.voters)) \(verb) \(Self.alternatives(group.rows.map { rows[$0].ballot.candidate }))"
       lines.append("  \(election), \(result(of: outcome, at: position))")
     }
     return lines

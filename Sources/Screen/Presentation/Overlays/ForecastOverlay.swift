@@ -204,7 +204,10 @@ struct ForecastOverlay: Component {
     let commands = StyledText(forecast.commands(for: ballot).map { ":" + $0 }.joined(separator: "  "), .prompt)
     guard let selected else { return [StyledText(obstacle(to: ballot), .warning), commands] }
     let otherCount = selectedGroup.map { groups[$0].quorumCount - 1 } ?? 0
-    let others = StyledText(otherCount == 0 ? "" : "   (\(counted(otherCount, "more quorum ends", "more quorums end")) alike)", .dim)
+    var likeness = "\(counted(otherCount, "more quorum ends", "more quorums end")) alike"
+    // The groups are those of one index, but the summary covers them all.
+    if let position, forecast.indexes.count > 1 { likeness += " at index \(forecast.indexes[position].index)" }
+    let others = StyledText(otherCount == 0 ? "" : "   (\(likeness))", .dim)
     guard position != nil else { return [commands + others] }
     return [StyledText(forecast.rows[selected].outcome.summary(forecast.indexes, isPast: false)), commands + others]
   }

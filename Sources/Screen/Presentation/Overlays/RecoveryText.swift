@@ -22,13 +22,16 @@ struct RecoveryText {
     // An index at which something was left behind is what the reader is looking for.
     let contested = verdict.indexes.indices.filter { !verdict.valuesLeft(at: $0).isEmpty }
     let recovered = verdict.indexes.indices.filter { !contested.contains($0) && verdict.outcome.choices[$0].usesReports }
-    for position in contested + recovered {
+    let withValues = verdict.indexes.indices.filter { verdict.indexes[$0].values.contains { !$0.entry.data.isEmpty } }
+    // Otherwise the winner had every value in its own log.
+    let shown = contested.isEmpty && recovered.isEmpty ? withValues : contested + recovered
+    for position in shown {
       lines += [StyledText()] + table(at: position, of: verdict) + reasons(at: position, of: verdict)
     }
     if let safety = verdict.safety, safety.isSafe {
       lines += [StyledText()] + paragraph(StyledText(context.ui.glyphs.check + " ", .success) + StyledText(safety.text), indent: 2)
     }
-    if !context.ui.isInExercise && contested.isEmpty && recovered.isEmpty { lines += [StyledText()] + paragraph(stagingAdvice) }
+    if !context.ui.isInExercise && shown.isEmpty { lines += [StyledText()] + paragraph(stagingAdvice) }
     return lines + [StyledText()] + votes
   }
 
