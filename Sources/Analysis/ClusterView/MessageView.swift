@@ -69,6 +69,8 @@ public struct MessageView: Hashable, Sendable {
   public var delay: Int = 1
   /// False if `delay` may be too low, in which case it serves only to group messages.
   public var isDelayKnown: Bool = true
+  /// Whether the message belongs to a retry whose `delay` does not count from the client's request.
+  public var isOfRetry: Bool = false
   public var status: Status = .inFlight
   /// Whether the message is blocked because its receiver is down.
   public var isReceiverDown: Bool = false

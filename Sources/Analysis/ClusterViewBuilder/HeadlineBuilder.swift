@@ -23,7 +23,9 @@ struct HeadlineBuilder {
     for case .direct(let node, let fact) in record.facts.reversed() {
       if let headline = directCommit(fact.step, at: node) { return headline }
     }
-    if let commit = cluster.commits.last(madeIn: record.number) { return headline(for: commit) }
+    // A new leader's no-op commits the recovered values with it, and they are the news.
+    let lastRequest = record.committedRequests.last.flatMap { cluster.commits[cluster.requestHistory.records[$0].index] }
+    if let commit = lastRequest ?? cluster.commits.last(madeIn: record.number) { return headline(for: commit) }
     // A crash that follows a request is the news, so look at the last fact first.
     for fact in record.facts.reversed() {
       if let headline = headline(for: fact) { return headline }

@@ -36,10 +36,10 @@ struct MessageViewBuilder {
   private var gists: [Gist] = []
   private var labels: [MessageView] = []
 
-  init(values: ValueNames, settings: ClusterSettings, history: MessageHistory) {
+  init(values: ValueNames, settings: ClusterSettings, history: MessageHistory, requests: RequestHistory) {
     self.values = values
     self.settings = settings
-    chains = DelayChains(history)
+    chains = DelayChains(history, requests: requests)
   }
 
   private mutating func labelled(_ item: InFlightMessage) -> MessageView {
@@ -62,6 +62,7 @@ struct MessageViewBuilder {
     var view: MessageView = labelled(item)
     view.delay = item.delay
     view.isDelayKnown = item.isDelayKnown(with: settings) && !chains.isInherited(by: item)
+    view.isOfRetry = chains.isOfRetry(item)
     view.isReceiverDown = status == .receiverDown
     view.sentIn = item.sentByEvent
     view.isRoutine = item.isHeartbeat

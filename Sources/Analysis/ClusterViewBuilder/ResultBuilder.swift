@@ -65,7 +65,9 @@ struct ResultBuilder {
     case .fast: return joined(["\(voteCount) voted for it"], answerDelay)
     case .direct:
       let counted = "\(name) counted the \(request.directTrack == .fast ? "votes" : "acks") itself"
-      return detour.suffix(1).map { "\(counted); \($0)" } + [counted]
+      // Where only one fits, it is the reason that the commit was not fast.
+      guard let reason = detour.last else { return [counted] }
+      return ["\(counted); \(reason)", reason]
     case .classic, .fellBack, .retried, .recovered: return joined(detour.isEmpty ? [classicRoute] : detour, answerDelay)
     }
   }
@@ -99,9 +101,12 @@ struct ResultBuilder {
   private var rival: String? { request.index == 0 ? nil : cluster.commits[request.index].map { FallBack.label($0.value) } }
 
   private var waitReason: String {
-    guard let leader = cluster.actingLeader, let leaderNode = cluster.node(leader) else { return "there is no leader" }
-    if !cluster.reachesQuorum(leaderNode) { return "the leader \(nodeName(leader)) has no majority" }
+    guard let leader = cluster.leader, let leaderNode = cluster.node(leader) else { return "there is no leader" }
+    let hasMajority = cluster.reachesQuorum(leaderNode) && cluster.actingLeader != nil
+    if !hasMajority { return "the leader \(nodeName(leader)) has no majority" }
     if cluster.running(request.node) == nil { return "\(name) is down" }
+    let isMember = leaderNode.raft?.replica.tracker.progress[request.node] != nil
+    if request.isRead && !isMember { return "\(name) is not a member" }
     if !cluster.isConnected(request.node, leader) { return "\(name) is cut off from the leader" }
     if let rival { return "it lost index \(request.index) to \(rival)" }
     let isMoving = cluster.network.messages.contains { !$0.isHeartbeat && cluster.network.status(of: $0) == .inFlight }

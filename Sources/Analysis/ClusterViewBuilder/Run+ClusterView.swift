@@ -18,7 +18,7 @@ extension Run {
     let members: MembershipView = membership
     let values: ValueNames = ValueNames(history: history, cluster: cluster, window: window)
     let logs: LogViewBuilder = LogViewBuilder(cluster: cluster, window: window, touched: record(of: cursor)?.touched ?? [], values: values)
-    var messages = MessageViewBuilder(values: values, settings: settings, history: history)
+    var messages = MessageViewBuilder(values: values, settings: settings, history: history, requests: cluster.requestHistory)
 
     var view: ClusterView = ClusterView()
     view.nodes = logs.nodes(members)

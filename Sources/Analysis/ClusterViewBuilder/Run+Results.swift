@@ -30,7 +30,7 @@ extension Run {
 
 extension Cluster {
   /// How many of the latest requests are searched for each node's client.
-  private static let recentRequestCount: Int = 64
+  fileprivate static let recentRequestCount: Int = 64
 
   func recentRequest(committedAt index: LogIndex) -> RequestRecord? {
     guard commits[index]?.request != nil else { return nil }
@@ -63,9 +63,22 @@ extension Cluster {
   }
 }
 
+extension RequestHistory {
+  /// Whether one of the latest writes had lost an index by `event`.
+  func hasRecentlyRetried(_ write: RequestID, through event: Int) -> Bool {
+    let recent = records.indices.suffix(Cluster.recentRequestCount)
+    guard let position = recent.last(where: { records[$0].subject == .write(write) }) else { return false }
+    return records[position].fallBacks.contains { $0.isLostIndex && $0.event <= event }
+  }
+}
+
+extension FallBack {
+  fileprivate var isLostIndex: Bool { if case .lostIndex = cause { true } else { false } }
+}
+
 extension RequestRecord {
   /// The last time that another value won the index that this one was proposed for.
-  var lostIndex: FallBack? { fallBacks.last { if case .lostIndex = $0.cause { true } else { false } } }
+  var lostIndex: FallBack? { fallBacks.last { $0.isLostIndex } }
 
   fileprivate func label(_ value: String) -> String { isRead ? "read " + value : value }
 }

@@ -25,6 +25,81 @@ import Testing
     #expect(banner(driver).contains("S2 answers its client for ‘x’ after \(pressCount + 1) delays."))
   }
 
+  @Test("The cluster's title never counts a waiting value's delays differently from its result", arguments: ["fast", "fast nodes=7"])
+  func titleOfRetry(cluster: String) throws {
+    let driver = try presenter(cluster)
+    driver.type("24P")
+    var retryCount = 0
+    for _ in 0..<12 {
+      let picture = driver.picture(80, 24)
+      if picture.contains("Cluster: retry in flight") { retryCount += 1 }
+      let soFar = picture.matches(of: #/(\d+) delays? so far/#).compactMap { Int($0.1) }.max()
+      if let soFar, let title = picture.firstMatch(of: #/delay (\d+) in flight/#) { #expect(Int(title.1) == soFar + 1, "\(picture)") }
+      driver.type("}")
+    }
+    #expect(retryCount >= 2)
+  }
+
+  @Test func eachWaveOfAReadCountsAndHasItsOwnHeadline() throws {
+    let driver = try presenter("fast nodes=3")
+    driver.type("3o\n}}")
+    #expect(banner(driver).contains("S1's heartbeats for the read arrive."))
+    #expect(driver.picture(80, 24).contains("2 delays so far"))
+  }
+
+  @Test func aRestartIsNotAnnouncedAgainWhileHeartbeatsTravel() throws {
+    let driver = try presenter()
+    driver.type("4x3p\n}}}}}}4X}}")
+    #expect(banner(driver).contains("S1's heartbeats arrive."))
+  }
+
+  @Test(arguments: ["fast", "fast slow-disks"]) func aWaveAfterUndoLeavesTheActionUndone(cluster: String) throws {
+    let driver = try presenter(cluster)
+    driver.type("p\n}4xu}")
+    #expect(driver.downNodes == [])
+    #expect(banner(driver).contains("commits ‘x’"))
+    driver.press(.control("r"))
+    #expect(driver.downNodes == [4])
+  }
+
+  @Test func aRecoveredValueIsAnnouncedRatherThanTheNoOp() throws {
+    let driver = try presenter()
+    driver.type("p\n}K}}}}}")
+    #expect(banner(driver).contains("commits ‘x’ after 5 delays"))
+  }
+
+  @Test func anEarlierHeadlineDoesNotReturn() throws {
+    let driver = try presenter()
+    driver.type("2p\n}2x")
+    var banners: [String] = []
+    for _ in 0..<4 {
+      driver.type("}")
+      if banner(driver) != banners.last { banners.append(banner(driver)) }
+    }
+    #expect(banners.count { $0.contains("commits ‘x’") } == 1, "\(banners)")
+  }
+
+  @Test(arguments: [("|\n1p\n}}}}", "the leader S1 has no majority"), (":remove 1\n:settle\n:tick 40\n1o\n}}", "S1 is not a member")])
+  func aWaitingRequestHasItsCause(keys: String, cause: String) throws {
+    let driver = try presenter()
+    driver.type(keys)
+    #expect(driver.picture(80, 24).contains(cause))
+  }
+
+  @Test func redoClearsTheNoticeOfTheUndo() throws {
+    let driver = try presenter()
+    driver.type("p\nu")
+    #expect(driver.noticeText.hasPrefix("Undid"))
+    driver.press(.control("r"))
+    #expect(driver.noticeText == "")
+  }
+
+  @Test func aDirectCommitSaysWhyItWasNotFast() throws {
+    let driver = try presenter("recommended")
+    driver.type("3p\n}}}")
+    #expect(driver.picture(80, 24).contains("its node was avoiding a collision"))
+  }
+
   @Test(
     "Going back and forth visits the same events", arguments: ["p\n", "P", "p\nK", ":crash 4\n:crash 5\no\n"], ["fast", "fast direct"])
   func backAndForth(opening: String, cluster: String) throws {
@@ -123,5 +198,8 @@ import Testing
     let different = ScreenDriver.opening()
     different.type("p\n6}FDL")
     #expect(different.shows("Your run differed: FAST, committed after 2 delays, answered after 3."))
+    let hidden = ScreenDriver.opening()
+    hidden.type("p\n6}1p\n6}1p\n6}1p\n6}FDLLLL")
+    #expect(hidden.picture(80, 24).contains("your run differed in an earlier one"))
   }
 }

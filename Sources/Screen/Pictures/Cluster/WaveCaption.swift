@@ -22,6 +22,9 @@ struct WaveCaption {
   /// The message delay that the leading wave belongs to. Nil if nothing is in flight, or the source doesn't count delays.
   var delay: Int? { view.isComplete && waves.first?[0].isDelayKnown == true ? waves.first?[0].delay : nil }
 
+  /// Whether the leading wave belongs to a retry. Its `delay` would then contradict the request's result.
+  var isRetry: Bool { waves.first?[0].isOfRetry == true }
+
   /// The captions of as many waves as fit in `width`. Nil if there is nothing to say.
   func text(width: Int) -> String? {
     guard !waves.isEmpty else { return vacancy }

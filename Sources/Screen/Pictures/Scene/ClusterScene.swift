@@ -47,7 +47,8 @@ package struct ClusterScene {
   private func addWords(about messages: [MessageView], to scene: inout SceneObject) {
     if !look.isOnStage {
       let wave = WaveCaption(view, drawn: messages)
-      scene.set("caption", wave.delay.map { "Message delay \($0)" } ?? "")
+      let count = wave.delay.map { "Message delay \($0)" } ?? ""
+      scene.set("caption", wave.isRetry ? "Retry" : count)
       scene.set("hasFootnote", true)
       scene.set("footnote", wave.text(width: Self.captionLengthMax) ?? "")
     }

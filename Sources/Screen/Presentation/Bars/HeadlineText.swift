@@ -75,7 +75,7 @@ extension HeadlineText {
     }
     let isClientWaiting = view.nodes.contains { $0.client?.state == .waiting && $0.isRunning }
     if isClientWaiting && view.leader != nil && view.network.sides.isEmpty && run.cluster.isQuorumAlive {
-      return "Press \(keys.name(of: .nextWave)) to wait for the next timer."
+      return "Press \(keys.steppingKeyName) to wait for the next timer."
     }
     guard let node = run.cluster.running(context.ui.selectedNode) else { return "Press \(keys.name(of: .restart)) to restart \(selected)." }
     if view.leader == nil && node.role != .leader && node.replica.campaignRejectionReason() == nil && run.cluster.mayWin(node.replica.id) {

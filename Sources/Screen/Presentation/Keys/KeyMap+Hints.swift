@@ -10,6 +10,9 @@ extension KeyMap {
     return KeyName.text(key)
   }
 
+  /// The key for the next message delay. An older configuration may have taken it, which leaves single steps.
+  var steppingKeyName: String { name(of: keys(of: .nextWave).isEmpty ? .forward : .nextWave) }
+
   /// The first action in the hints that is bound to the key.
   func action(for key: KeyEvent, among keyHints: [KeyHintSpec]) -> Action? {
     for spec in keyHints {

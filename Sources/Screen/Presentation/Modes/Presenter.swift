@@ -51,6 +51,7 @@ struct Presenter: Hashable, Sendable {
       return label
     }
     let action = keyMap.action(for: key, in: pane)
+    if key == .escape && action == .leave { return "" }
     return keyMap.bindings.first { $0.action == action }?.hint ?? ""
   }
 

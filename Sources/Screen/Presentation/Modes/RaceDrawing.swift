@@ -146,7 +146,9 @@ struct RaceDrawing {
     }
     let results = RaceResults(mode: mode, size: Size(width: width, height: frame.height - 2 - opening.count), glyphs: glyphs)
     var title = mode.unit == .time ? "Results in message delays, to scale in time" : "Results in message delays"
+    if results.hidesDifference { title = "Results" }
     if results.pairs.count < rows.count { title += ": the last \(results.pairs.count) of \(rows.count)" }
+    if results.hidesDifference { title += "; your run differed in an earlier one" }
     if paintsVectors { return canvas.place(results.scene(title: title, opening: opening), in: frame) }
     let room = Panel(title).draw(in: frame, glyphs: glyphs, on: &canvas.buffer)
     for (row, line) in (opening + results.lines).enumerated() { canvas.write(line, row: row, in: room) }

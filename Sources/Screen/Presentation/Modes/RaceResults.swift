@@ -14,12 +14,17 @@ enum RaceUnit: Hashable, Sendable {
 
 /// Formats each proposal of a race as a pair of results, with the winner and the margin.
 struct RaceResults {
+  /// How many of the proposals that do not fit are compared with the user's run, in every frame.
+  private static let hiddenCountMax: Int = 16
+
   private let mode: RaceMode
   private let glyphs: GlyphSet
   /// The room for the results, without their notes.
   private var room: Size
   /// As many recent proposals as fit. The latest is always included.
   private(set) var pairs: [(results: [RequestResult], notes: [StyledText])] = []
+  /// Whether the user's run differed for a proposal that does not fit.
+  private(set) var hidesDifference: Bool = false
 
   init(mode: RaceMode, size: Size, glyphs: GlyphSet) {
     self.mode = mode
@@ -33,6 +38,9 @@ struct RaceResults {
       if !pairs.isEmpty && (pairs.count + 1) * linesPerPair + notes.count > room.height { break }
       pairs.insert((results, notes), at: 0)
       room.height -= notes.count
+    }
+    hidesDifference = rows.indices.dropLast(pairs.count).suffix(Self.hiddenCountMax).contains { position in
+      differingOriginal(of: position, in: rows, fast: results(of: rows[position]).first) != nil
     }
   }
 
@@ -80,12 +88,18 @@ struct RaceResults {
     let row = rows[position]
     let origin = mode.race.fast.settings.siteName(of: row.request.client) ?? nodeName(row.request.client)
     var notes = [StyledText("  from \(origin): ", .dim) + verdict(on: row)]
-    let earlierCount = rows[..<position].count { $0.tag == row.tag && $0.request.client == row.request.client }
-    let originals = mode.originalResults.filter { $0.tag == row.tag && $0.node == row.request.client }
-    if let original = originals.dropFirst(earlierCount).first?.result, let fast, fast.isAnswered, original.differs(from: fast) {
+    if let original = differingOriginal(of: position, in: rows, fast: fast) {
       notes.append(StyledText("  Your run differed: \(original.outcome.rawValue), \(original.counts[0]).", .warning))
     }
     return notes.flatMap { glyphs.show($0).wrapped(toColumns: max(width, 1), hangingIndent: 4) }
+  }
+
+  private func differingOriginal(of position: Int, in rows: [RaceRow], fast: RequestResult?) -> RequestResult? {
+    let row = rows[position]
+    let earlierCount = rows[..<position].count { $0.tag == row.tag && $0.request.client == row.request.client }
+    let originals = mode.originalResults.filter { $0.tag == row.tag && $0.node == row.request.client }
+    guard let original = originals.dropFirst(earlierCount).first?.result, let fast, fast.isAnswered else { return nil }
+    return original.differs(from: fast) ? original : nil
   }
 
   private func verdict(on row: RaceRow) -> StyledText {

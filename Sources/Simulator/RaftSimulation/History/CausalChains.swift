@@ -17,6 +17,8 @@ struct CausalChains: Sendable {
   private struct NodeChains: Sendable {
     let id: NodeID
     var lastChange: Position?
+    /// Like `lastChange`, but also a heartbeat that confirms a read, which changes nothing.
+    var lastProgress: Position?
     /// What led to each write that is waiting for the disk, oldest first.
     var writes: [Position?] = []
     /// What led to the node's part in event `currentEvent`.
@@ -57,9 +59,9 @@ struct CausalChains: Sendable {
     return path(endingAt: end, since: start)
   }
 
-  /// The longest path from event `start` to any node's last change.
+  /// The longest path from event `start` to any node's last progress.
   func longestPath(since start: Int) -> DelayPath {
-    nodes.map { path(endingAt: $0.lastChange, since: start) }.max { $0.count < $1.count } ?? DelayPath()
+    nodes.map { path(endingAt: $0.lastProgress, since: start) }.max { $0.count < $1.count } ?? DelayPath()
   }
 
   private func path(endingAt end: Position?, since start: Int) -> DelayPath {
@@ -80,6 +82,8 @@ struct CausalChains: Sendable {
     let place = place(of: item.message.to)
     setCause(delivery, at: place, in: record)
     if record.changesState { nodes[place].lastChange = delivery }
+    let confirmsRead = item.message.kind == .heartbeat && !item.isHeartbeat
+    if record.changesState || confirmsRead { nodes[place].lastProgress = delivery }
   }
 
   private mutating func notePersisted(at node: NodeID, waitingCount: Int, in record: EventRecord) {

@@ -75,6 +75,6 @@ extension Simulation {
 
   mutating func redo() -> [ScreenAction] {
     guard let place = undone.popLast() else { return [.problem("Nothing to redo.")] }
-    return [.go(to: place)]
+    return [.clearNotice, .go(to: place)]
   }
 }

@@ -1,5 +1,6 @@
 import ClusterView
 import ClusterViewBuilder
+import Raft
 import RaftExplanation
 import RaftSession
 import RaftSimulation
@@ -13,7 +14,7 @@ extension Simulation {
   mutating func playWave() -> [ScreenAction] {
     if run.isAtLiveHead { return Self.waitingForCluster }
     let start = run.cursor
-    guard run.isAtHead else {
+    guard run.isAtHead || isBeforeUndoneAction else {
       let end = Waves(around: run, looksAhead: true).ends.first { $0 > start } ?? run.eventCount
       run.seek(to: end)
       return [.clearNotice] + ScreenAction.stopping(at: run.violation(after: start))
@@ -26,7 +27,7 @@ extension Simulation {
       let eventCount = eventCountToNextTimer
       if eventCount == nil && !hasMessages { return [.inform(standstillText)] }
       if let eventCount, eventCount > 0 {
-        for _ in 0..<eventCount { run.stepForward() }
+        for _ in 0..<eventCount { run.apply(run.nextStepInput()) }
       } else {
         // The rest of a wave that was begun message by message comes first.
         let isUnderWay = nextMessage(sentUpTo: waveStart, includingHeartbeats: false) != nil
@@ -35,6 +36,12 @@ extension Simulation {
     }
     let feedback: ScreenAction = isInOrder ? .echo(":step \(run.cursor - start)") : .clearNotice
     return [feedback] + ScreenAction.stopping(at: run.violation(after: start))
+  }
+
+  /// Whether replaying the next event would bring back what undo has just taken away.
+  private var isBeforeUndoneAction: Bool {
+    let next = history.entry(containing: run.cursor + 1, in: run)
+    return next.start == run.cursor && next.end == undone.last
   }
 
   mutating func goBackOneWave() -> [ScreenAction] {
@@ -47,8 +54,25 @@ extension Simulation {
     guard let record = run.record(of: run.cursor) else { return nil }
     if record.isTick && record.isRoutine { return Headline(.neutral, "Time passes until the leader's next heartbeat.") }
     if record.isTick || record.isUsersAction { return run.audienceHeadline(of: run.cursor) }
-    let start = Waves(around: run, looksAhead: false).end(before: run.cursor)
-    return (run.mainEvent(after: start) ?? run.latestNews).flatMap(run.audienceHeadline)
+    let waves = Waves(around: run, looksAhead: false)
+    let start = waves.end(before: run.cursor)
+    if let main = run.mainEvent(after: start) { return run.audienceHeadline(of: main) }
+    if let heartbeats = heartbeatHeadline(of: run.records(start + 1...run.cursor)) { return heartbeats }
+    // A wave of bookkeeping keeps the headline of the last wave that had one.
+    let earlier = waves.ends.reversed().lazy.compactMap { run.mainEvent(after: $0) }.first
+    return (earlier ?? run.latestNews).flatMap(run.audienceHeadline)
+  }
+
+  /// Describes a wave of nothing but heartbeats or their replies, after which the last news would seem to be happening again.
+  private func heartbeatHeadline(of wave: [EventRecord]) -> Headline? {
+    let delivered = wave.compactMap { $0.deliveredMessage }
+    guard let last = delivered.last, delivered.allSatisfy({ $0.message.kind == last.message.kind }) else { return nil }
+    let purpose = last.isHeartbeat ? "" : " for the read"
+    switch last.message.kind {
+    case .heartbeat: return Headline(.neutral, "\(nodeName(last.sender))'s heartbeats\(purpose) arrive.")
+    case .heartbeatResponse: return Headline(.neutral, "The replies to \(nodeName(last.message.to))'s heartbeats\(purpose) arrive.")
+    default: return nil
+    }
   }
 
   private func nextMessage(sentUpTo event: Int, includingHeartbeats: Bool) -> MessageNumber? {
@@ -72,7 +96,7 @@ extension Simulation {
 
   /// A write takes no message delay.
   private mutating func finishWrites() {
-    while case .persist = run.nextStepInput() { run.stepForward() }
+    while case .persist = run.nextStepInput() { run.apply(run.nextStepInput()) }
   }
 
   /// The number of events up to the last tick before the next change: 0 if the messages in flight lead to it, and nil if none is in sight.

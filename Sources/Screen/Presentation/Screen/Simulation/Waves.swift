@@ -96,7 +96,7 @@ extension EventRecord {
   /// Whether the event changed something, or a node dropped a request in it.
   var isNews: Bool { changesState || facts.contains { if case .denied = $0 { true } else { false } } }
 
-  fileprivate var deliveredMessage: InFlightMessage? {
+  var deliveredMessage: InFlightMessage? {
     for case .delivered(let item) in facts { return item }
     return nil
   }
