@@ -70,7 +70,7 @@ public struct MessageView: Hashable, Sendable {
   /// False if `delay` may be too low, in which case it serves only to group messages.
   public var isDelayKnown: Bool = true
   /// Whether the message belongs to a retry whose `delay` does not count from the client's request.
-  public var isOfRetry: Bool = false
+  public var belongsToRetry: Bool = false
   public var status: Status = .inFlight
   /// Whether the message is blocked because its receiver is down.
   public var isReceiverDown: Bool = false

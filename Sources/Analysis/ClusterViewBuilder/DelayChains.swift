@@ -19,7 +19,7 @@ struct DelayChains {
     for ended in history.messages where ended.wasReceived {
       let item = ended.item
       let event = ended.event
-      if isOfRetry(item) { retrying.insert(event) }
+      if belongsToRetry(item) { retrying.insert(event) }
       if isInherited(by: item) { inheriting.insert(event) }
       if item.message.kind == .appendResponse && !item.message.reject { acknowledgements.insert(event) }
     }
@@ -32,7 +32,7 @@ struct DelayChains {
     return !carried.isEmpty && !carried.contains(request)
   }
 
-  func isOfRetry(_ item: InFlightMessage) -> Bool {
+  func belongsToRetry(_ item: InFlightMessage) -> Bool {
     if retrying.contains(item.sentByEvent) { return true }
     guard item.message.kind == .fastProposal || item.message.kind == .propose else { return false }
     guard let carried = item.message.entries.first.flatMap({ ApplicationCommand.request(in: $0.data) }) else { return false }

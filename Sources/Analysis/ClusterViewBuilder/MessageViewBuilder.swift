@@ -62,7 +62,7 @@ struct MessageViewBuilder {
     var view: MessageView = labelled(item)
     view.delay = item.delay
     view.isDelayKnown = item.isDelayKnown(with: settings) && !chains.isInherited(by: item)
-    view.isOfRetry = chains.isOfRetry(item)
+    view.belongsToRetry = chains.belongsToRetry(item)
     view.isReceiverDown = status == .receiverDown
     view.sentIn = item.sentByEvent
     view.isRoutine = item.isHeartbeat

@@ -36,7 +36,7 @@ struct Quantity: Hashable, Sendable {
   private static let otherColumnWords: Set<String> = [
     "count", "n", "num", "number", "samples", "sample", "id", "index", "seq", "run", "port", "ttl", "size", "bytes", "packets", "sent",
     "received", "timestamp", "ts", "epoch", "date", "year", "month", "day", "hour", "rate", "ratio", "pct", "percent",
-    "latitude", "longitude", "lon", "lng", "dev", "var", "error", "errors", "version", "dist", "no", "rank",
+    "latitude", "longitude", "lon", "lng", "dev", "var", "error", "errors", "version", "dist", "rank",
   ]
   /// These rule out a column even if it is a time, as `ping_interval_ms` is.
   private static let otherTimeWords: Set<String> = ["timeout", "interval", "sum", "diff", "difference", "change", "delta"]
@@ -69,7 +69,9 @@ struct Quantity: Hashable, Sendable {
     unit = TimeUnit(words: words)
     isPlain = words.allSatisfy { Self.isMeasureWord($0) || Self.otherWords.contains($0.text) || TimeUnit(word: $0.text) != nil }
     let isTimedLatency = subject == .latency && unit != nil
-    let namesOtherColumn = text.contains(text: "%") || text.hasSuffix("#") || words.contains { Self.otherColumnWords.contains($0.text) }
+    // As in "Ping #" and `ping_no`, but not `rtt_no_vpn`.
+    let isCounter = text.hasSuffix("#") || words.last?.text == "no"
+    let namesOtherColumn = text.contains(text: "%") || isCounter || words.contains { Self.otherColumnWords.contains($0.text) }
     if isColumn && namesOtherColumn && !isTimedLatency && statistic != .median { subject = .other }
     if isColumn && words.contains(where: { Self.otherTimeWords.contains($0.text) }) { subject = .other }
     if isColumn && subject == .latency && words.contains(where: { Self.goalWords.contains($0.text) }) { subject = nil }

@@ -38,8 +38,8 @@ enum TimeUnit: Double, Sendable {
       if let previous = words.last, let whole = respelled(previous, followedBy: word) {
         words.removeLast()
         words += HeadingWord.words(of: previous.gap + whole)
-      } else if let parted = partingUnit(from: word.text) {
-        words += HeadingWord.words(of: word.gap + parted)
+      } else if let separated = separatingUnit(from: word.text) {
+        words += HeadingWord.words(of: word.gap + separated)
       } else {
         words.append(word)
       }
@@ -52,10 +52,10 @@ enum TimeUnit: Double, Sendable {
     let isOneWord = second.gap.isEmpty || (["-", " ", "_"].contains(second.gap) && second.text.hasPrefix("sec"))
     guard isOneWord else { return nil }
     if TimeUnit(lowercased: whole) != nil { return whole }
-    return joinedMeasures.contains(first.text) ? nil : partingUnit(from: whole)
+    return joinedMeasures.contains(first.text) ? nil : separatingUnit(from: whole)
   }
 
-  private static func partingUnit(from word: String) -> String? {
+  private static func separatingUnit(from word: String) -> String? {
     guard let measure = joinedMeasures.first(where: word.hasPrefix) else { return nil }
     let unit = String(word.unicodeScalars.dropFirst(measure.utf8.count))
     // In `rtts` and `pings`, the s marks a plural.

@@ -41,6 +41,7 @@ import Testing
     "From,To,RTT\nAster,Birch,40\n,Cedar,120\nBirch,Cedar,90",
     "from,to,Ping #,Time (ms)\n" + pairs("$F,$T,1,$V"), "from,to,latency_change_ms,current_ms\n" + pairs("$F,$T,2,$V"),
     "from_zone,from,to_zone,to,rtt\nEU,Aster,US,Birch,40\nEU,Aster,US,Cedar,120\nUS,Birch,US,Cedar,90",
+    "from,to,ping_no,time_ms\n" + pairs("$F,$T,1,$V"), "from,to,rtt_no_vpn,score\n" + pairs("$F,$T,$V,3"),
     "from,to,country,rtt\n" + pairs("$F,$T,us,$V"),
     "date,sending_region,receiving_region,milliseconds\n" + pairs("2026-01-02,$F,$T,$V"),
     "timestamp,src_ip,src_site,dst_ip,dst_site,time\n" + pairs("1767312000,10.0.0.1,$F,10.0.0.2,$T,$V"),

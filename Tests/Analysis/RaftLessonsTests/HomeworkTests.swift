@@ -105,6 +105,7 @@ import TextFormats
     ),
     ("Task,Ada L,Ben K\nTask 1,$1,$1\nTask 2,$2,", "the headings on line 1, as each student has a column"),
     ("Ada L,Ben K,Task\n$1,$1,One\n$2,,Two", "the headings on line 1, as each student has a column"),
+    (",Ada L,Ben K\nEx A,$1,$1\nEx B,$2,", "the headings on line 1, as each student has a column"),
     (",Ada L,Ben K\nQ1,$1,$1\nQ2,$2,", "the headings on line 1, as each student has a column"),
     ("┌─┬─┐\n│ TA │ Name │ Token │\n├─┼─┤\n│ Jo │ Ada L │ $1 $2 │\n│ Jo │ Ben K │ $1 │\n└─┴─┘", #"the column "Name""#),
     ("TA       Name   Token\nDr Reed  Ada L  $1 $2\n         Ben K  $1", #"the column "Name""#),

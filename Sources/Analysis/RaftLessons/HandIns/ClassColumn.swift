@@ -80,7 +80,10 @@ struct ClassColumn {
     guard words.count > 1 else { return false }
     let length = words[1].text.utf8.count
     if answerWords.contains(words[0].text) { return words[1].isNumber || length == 1 }
-    return ["q", "t", "ex", "hw"].contains(words[0].text) && words[1].isNumber && length <= taskNumberLengthMax
+    let isShortNumber = words[1].isNumber && length <= taskNumberLengthMax
+    // "T J" is more likely a student's initials.
+    if words[0].text == "t" { return isShortNumber }
+    return ["q", "ex", "hw"].contains(words[0].text) && (isShortNumber || length == 1)
   }
 
   private static func kind(of list: [String]) -> Kind {

@@ -81,7 +81,7 @@ struct ClassTable {
     return handIn
   }
 
-  /// Students share their tasks. If only one row fills some columns, it may be a tutor or a section, and they its students.
+  /// Students share their tasks. Columns that only one row fills may instead be the students of a tutor or a section.
   private func warning(aboutGroupIn columns: [Int]) -> String? {
     guard let header, columns.count > 1, columns.allSatisfy(header.columns.indices.contains) else { return nil }
     guard columns.allSatisfy({ tokenCounts[$0] == 1 }) else { return nil }
@@ -153,6 +153,7 @@ struct ClassTable {
 
   /// Unlike ``namesTask(_:)``, this is false for "Anna Link".
   private static func namesTaskAlone(_ text: String) -> Bool {
+    if ClassColumn.isTaskLabel(text) { return true }
     let words = HeadingWord.words(of: text)
     let isPersonal = words.count > 1 && words.allSatisfy { !$0.isNumber && $0.spelling != $0.text } && !namesTask(words[0].text)
     return namesTask(text) && !isPersonal

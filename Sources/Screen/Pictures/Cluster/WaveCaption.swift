@@ -23,7 +23,7 @@ struct WaveCaption {
   var delay: Int? { view.isComplete && waves.first?[0].isDelayKnown == true ? waves.first?[0].delay : nil }
 
   /// Whether the leading wave belongs to a retry. Its `delay` would then contradict the request's result.
-  var isRetry: Bool { waves.first?[0].isOfRetry == true }
+  var isRetry: Bool { waves.first?[0].belongsToRetry == true }
 
   /// The captions of as many waves as fit in `width`. Nil if there is nothing to say.
   func text(width: Int) -> String? {

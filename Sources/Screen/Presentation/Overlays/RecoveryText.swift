@@ -23,7 +23,7 @@ struct RecoveryText {
     let contested = verdict.indexes.indices.filter { !verdict.valuesLeft(at: $0).isEmpty }
     let recovered = verdict.indexes.indices.filter { !contested.contains($0) && verdict.outcome.choices[$0].usesReports }
     let withValues = verdict.indexes.indices.filter { verdict.indexes[$0].values.contains { !$0.entry.data.isEmpty } }
-    // Otherwise the winner had every value in its own log.
+    // If nothing was contested or recovered, the winner had every value in its own log.
     let shown = contested.isEmpty && recovered.isEmpty ? withValues : contested + recovered
     for position in shown {
       lines += [StyledText()] + table(at: position, of: verdict) + reasons(at: position, of: verdict)

@@ -37,7 +37,7 @@ extension ClusterScreen {
       return inSimulation { simulation in
         simulation.perform("direct \(state)") { run in
           run.restartNodes(with: NodeSetting(.direct, isOn ? 1 : 0))
-          return PerformResult(note: "the cluster has settled, and its running nodes have restarted")
+          return PerformResult(note: "the running nodes have restarted with the new setting")
         }
       }
     }
