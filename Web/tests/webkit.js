@@ -14,6 +14,12 @@ import { PAGE, until } from "./tab.js";
 const ENTER = "\ue007";
 const PAGE_DOWN = "\ue00f";
 
+/**
+ * WebKitGTK 2.50 sends the worker a signal after each WebAssembly function that it compiles. On x86-64 a signal can overwrite registers
+ * that the engine keeps below the stack pointer, which crashes the tab. With its compilers off, it interprets the module and sends none.
+ */
+const WITHOUT_COMPILERS = { JSC_useBBQJIT: "false", JSC_useOMGJIT: "false" };
+
 async function listen(handle) {
   const server = createServer(handle).listen(0, "127.0.0.1");
   await once(server, "listening");
@@ -32,7 +38,7 @@ class WebKit {
   async start() {
     const port = await freePort();
     this.address = `http://127.0.0.1:${port}`;
-    this.driver = spawn("WebKitWebDriver", [`--port=${port}`], { stdio: "ignore" });
+    this.driver = spawn("WebKitWebDriver", [`--port=${port}`], { stdio: "ignore", env: { ...process.env, ...WITHOUT_COMPILERS } });
     await once(this.driver, "spawn").catch(() => assert.fail("WebKitWebDriver did not start; install webkit2gtk-driver"));
     await until(() => this.call("GET", "/status").catch(() => false));
     const { sessionId } = await this.call("POST", "/session", { capabilities: {} });
