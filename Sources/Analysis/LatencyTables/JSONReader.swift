@@ -11,7 +11,7 @@ struct JSONReader {
   }
 
   /// The objects whose strings also describe their siblings.
-  private static let descriptionKeys: Set<String> = ["meta", "metadata", "info", "units", "labels", "tags"]
+  static let descriptionKeys: Set<String> = ["meta", "metadata", "info", "units", "labels", "tags"]
   private static let fieldCountMax: Int = 16
 
   /// The numbers, by the length of their path.
@@ -52,7 +52,8 @@ struct JSONReader {
       let cell = TableCell(node.text)
       if cell.number != nil || cell.isMissingValue { leaves[context.keys.count, default: []].append((context, node)) }
     case .object:
-      context.fields += node.children.flatMap(Self.fields)
+      context.fields += node.children.flatMap(Self.fields).filter { !StatedUnit.isUnitKey($0.heading) }
+      if let unit = StatedUnit.best(in: node) { context.fields.append(("unit", unit.cell)) }
       context.nameLists += node.children.compactMap { child in Self.names(in: child).map { (child.key, $0) } }
       for child in node.children where !Self.isNumberedSite(child) {
         context.keys = outer.keys + [child.key]

@@ -101,7 +101,16 @@ import Testing
     "// From Python\n{" + pairs("'$F->$T': $V", separator: ",") + "}",
   ]
 
-  @Test("The round trips are found, without a warning", arguments: columns + units + forms + documents) func read(text: String) throws {
+  private static let statedUnits: [String] = [
+    #""meta": {"units": {"latency": "us", "bandwidth": "Mbps"}}"#, #""units": {"latency": "us", "bandwidth": "Mbps"}"#,
+    #""units": {"latency": "us", "timeout": "s"}"#, #""meta": {"latency": {"unit": "us"}, "jitter": {"unit": "ms"}}"#,
+    #""config": {"unit": "us", "count": 10}"#, #""latency_unit": "us", "warmup_unit": "s""#, #""timeUnit": "us", "warmupUnit": "s""#,
+    #""columns": [{"name": "latency", "unit": "us"}, {"name": "interval", "unit": "s"}]"#,
+    #""unit": "us", "jitter": {"unit": "ns", "Aster": {"Birch": 3}}"#,
+  ].map { #"{"latency": {"Aster": {"Birch": 40000, "Cedar": 120000}, "Birch": {"Cedar": 90000}}, \#($0)}"# }
+
+  @Test("The round trips are found, without a warning", arguments: columns + units + forms + documents + statedUnits)
+  func read(text: String) throws {
     let found = try reading(text)
     #expect(found.network.names == ["Aster", "Birch", "Cedar"])
     #expect(roundTrips(found) == [40, 120, 90])
@@ -114,6 +123,7 @@ import Testing
     (pairs("- $F - $T:  39, $V [Avg: 40 ms]"), "is not one number"), (pairs("$F,$T,$V (3)"), #"f:1: "40 (3)" is not one number"#),
     ("from,to,min,max\n" + pairs("$F,$T,$V,200"), #"any of "min", "max""#),
     ("from,to,jitter\n" + pairs("$F,$T,3"), #"the column "jitter" of the table at line 1 holds something else"#),
+    (#"{"bandwidth_unit": "Mbps", "Aster": {"Birch": 940, "Cedar": 120}, "Birch": {"Cedar": 90}}"#, "holds something else"),
     ("from,to,score,rtt\n" + pairs("$F,$T,3,"), "no round trips found"),
     ("Bandwidth\n" + matrix(), #"the table "Bandwidth" at line 2 holds something else"#),
     ("Durchsatz\n" + matrix(scale: 7) + "\nLaufzeit\n" + matrix(), #"or in the table "Laufzeit" at line 7; remove one"#),
