@@ -13,6 +13,8 @@ package struct HandIn: Sendable {
   }
 
   private static let nameWordCounts: ClosedRange<Int> = 2...4
+  /// What people type between "Name" and their name.
+  private static let keySeparators: [String] = [":", " :", "：", "=", " =", " - ", " – ", " — "]
   static let signature: String = "fastraft hand-in (format "
   static let firstLine: String = signature + "1)"
 
@@ -132,12 +134,13 @@ package struct HandIn: Sendable {
 
   private static func student(in line: String) -> String? { value(of: "name", in: line) ?? value(of: "student name", in: line) }
 
-  /// The text after `key:`, on a line that may be quoted in an email or be an item of a list.
+  /// The text after `key:` or `key -`, on a line that may be quoted in an email or be an item of a list.
   private static func value(of key: String, in line: String) -> String? {
     let scalars = line.unicodeScalars.drop { $0 == ">" || $0 == "-" || SourceText.isSpace($0) }
-    let length = key.utf8.count + 1
-    guard Keyword.folded(String(scalars.prefix(length))) == key + ":", !TokenSearch.hasToken(line) else { return nil }
-    let value = singleLine(String(scalars.dropFirst(length)))
+    guard Keyword.folded(String(scalars.prefix(key.utf8.count))) == key, !TokenSearch.hasToken(line) else { return nil }
+    let rest = scalars.dropFirst(key.utf8.count)
+    guard let separator = keySeparators.first(where: { rest.starts(with: $0.unicodeScalars) }) else { return nil }
+    let value = singleLine(String(rest.dropFirst(separator.unicodeScalars.count)))
     return value.isEmpty ? nil : value
   }
 }
