@@ -13,7 +13,16 @@ extension Run {
   ///   - tallyCount: The number of vote tallies that the caller will draw. Further tallies may be omitted or have only a title.
   public func clusterView(indexes: ClosedRange<LogIndex>? = nil, history: MessageHistory? = nil, tallyCount: Int = .max) -> ClusterView {
     var recent = RecentHistory()
-    let history: MessageHistory = history ?? recent.history(of: self)
+    return clusterView(indexes: indexes, history: history ?? recent.history(of: self), tallyCount: tallyCount, isOverview: false)
+  }
+
+  /// Builds the view model for a screen that shows no sequence diagram and only the first tally. It omits the diagram's rows and the
+  /// tallies of older commits.
+  package func overview(indexes: ClosedRange<LogIndex>?, history: MessageHistory) -> ClusterView {
+    clusterView(indexes: indexes, history: history, tallyCount: .max, isOverview: true)
+  }
+
+  private func clusterView(indexes: ClosedRange<LogIndex>?, history: MessageHistory, tallyCount: Int, isOverview: Bool) -> ClusterView {
     let window: LogWindow = LogWindow(cluster, indexes: indexes)
     let members: MembershipView = membership
     let values: ValueNames = ValueNames(history: history, cluster: cluster, window: window)
@@ -34,8 +43,8 @@ extension Run {
     view.lostMessages = ended.filter { $0.endedIn == cursor && $0.status == .lost }
     view.lastWave = view.lastWave(among: ended)
     view.time = cluster.time
-    view.sequence = SequenceRow.rows(messages: ended + view.messages, notes: history.notes.map { $0.note(values) })
-    view.tallies = TallyViewBuilder(cluster: cluster, values: values, countMax: tallyCount).tallies
+    if !isOverview { view.sequence = SequenceRow.rows(messages: ended + view.messages, notes: history.notes.map { $0.note(values) }) }
+    view.tallies = TallyViewBuilder(cluster: cluster, values: values, countMax: tallyCount, omitsOlderCommits: isOverview).tallies
     view.membership = members.summary(in: view)
     view.voters = members.voters
     view.outgoingVoters = members.votersOutgoing

@@ -9,6 +9,8 @@ struct TallyViewBuilder {
   let values: ValueNames
   /// The number of tallies to build in full. Beyond this limit, undecided tallies have only a title, and decided ones may be omitted.
   var countMax: Int = .max
+  /// Whether to omit the tallies of all commits but the newest.
+  var omitsOlderCommits: Bool = false
 
   private static let recentCommitCount: Int = 12
 
@@ -40,15 +42,27 @@ struct TallyViewBuilder {
   /// Returns the tallies for the recent commits, the last election and the last read, newest first.
   private func decided(_ builder: QuorumTallyBuilder, with reports: [(event: Int, tally: VoteTally)], commitCount: Int) -> [VoteTally] {
     guard commitCount > 0 else { return [] }
+    var commits = recentCommits(count: commitCount)
+    if omitsOlderCommits, let newest = commits.max(by: { $0.event < $1.event }) { commits = [newest] }
     var found: [(event: Int, tally: VoteTally)] = builder.finished + reports
-    var index: LogIndex = cluster.commits.lastIndex
-    let end: Int = found.count + commitCount
-    while cluster.commits.lastIndex - index < LogIndex(Self.recentCommitCount), found.count < end, let commit = cluster.commits[index] {
-      if !commit.isDirect, let tally = tally(commit) { found.append((commit.event, tally)) }
-      if let first = commit.directCommits.first { found.append((first.event, direct.tally(of: first, commit))) }
-      index -= 1
+    for (event, index, isDirect) in commits {
+      guard let commit = cluster.commits[index] else { continue }
+      let tally = isDirect ? commit.directCommits.first.map { direct.tally(of: $0, commit) } : tally(commit)
+      if let tally { found.append((event, tally)) }
     }
     return found.sorted { $0.event > $1.event }.map { $0.tally }
+  }
+
+  /// The last commits that have a tally, from the highest index down. An index can have both a leader's commit and a direct one.
+  private func recentCommits(count: Int) -> [(event: Int, index: LogIndex, isDirect: Bool)] {
+    var found: [(event: Int, index: LogIndex, isDirect: Bool)] = []
+    var index: LogIndex = cluster.commits.lastIndex
+    while cluster.commits.lastIndex - index < LogIndex(Self.recentCommitCount), found.count < count, let commit = cluster.commits[index] {
+      if !commit.isDirect && commit.count != nil { found.append((commit.event, index, false)) }
+      if let first = commit.directCommits.first { found.append((first.event, index, true)) }
+      index -= 1
+    }
+    return found
   }
 
   private func tally(_ commit: CommitRecord) -> VoteTally? {

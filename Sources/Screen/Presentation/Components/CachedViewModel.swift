@@ -11,6 +11,8 @@ struct CachedViewModel: Sendable {
     var position: Position
     /// The log indexes that may be shown.
     var indexes: ClosedRange<LogIndex>
+    /// Whether the view model has only what the overview of a compact screen draws.
+    var isOverview: Bool = false
   }
 
   struct Position: Hashable, Sendable {
@@ -27,7 +29,10 @@ struct CachedViewModel: Sendable {
 
   /// - Parameter first: The first event whose messages are included. If nil, the most recent messages are.
   init(_ source: any EventSource, _ key: Key, messagesFrom first: Int? = nil) {
-    let view = source.clusterView(indexes: key.indexes, messagesFrom: first)
+    self.init(source.clusterView(indexes: key.indexes, messagesFrom: first), of: source, key)
+  }
+
+  init(_ view: ClusterView, of source: any EventSource, _ key: Key) {
     self.key = key
     cluster = view
     headline = source.headline(view)

@@ -11,7 +11,9 @@ extension ClusterScreen {
   /// Builds the read-only render context that is passed to components.
   func context(_ viewModel: CachedViewModel? = nil) -> RenderContext {
     let source = source
-    let cached = cache.viewModel.flatMap { $0.key.position == CachedViewModel.Position(source) ? $0 : nil }
+    var cached = cache.viewModel.flatMap { $0.key.position == CachedViewModel.Position(source) ? $0 : nil }
+    // A key can bring up the messages, and the next one act on them, before another frame is drawn.
+    if cached?.key.isOverview == true && !hidesMessagesIfCompact { cached = nil }
     var context = RenderContext(source, viewModel: viewModel ?? cached, selectedNode: focus.node, keys: keyMap)
     context.course = course
     context.ui.selectedMessage = panes.messages.selectedMessage

@@ -40,7 +40,7 @@ extension ClusterScreen {
 
   /// Draws everything except the overlays and the footer, and returns the render context that it used.
   private mutating func drawMain(on canvas: inout Canvas) -> RenderContext {
-    let viewModel: CachedViewModel = updateViewModel(width: ScreenLayout.logsWidth(in: canvas.buffer.size, isPresenting: presenter.isOn))
+    let viewModel: CachedViewModel = updateViewModel(size: canvas.buffer.size)
     var context: RenderContext = context(viewModel)
     context.ui.selectedNode = shownSelection
     context.ui.glyphs = canvas.glyphs
@@ -169,14 +169,30 @@ extension ClusterScreen {
   }
 
   /// Returns the view model at the cursor, reusing the cached one if nothing has changed.
-  private mutating func updateViewModel(width: Int) -> CachedViewModel {
-    let key: CachedViewModel.Key = viewModelKey(width: width)
+  private mutating func updateViewModel(size: Size) -> CachedViewModel {
+    var key: CachedViewModel.Key = viewModelKey(width: ScreenLayout.logsWidth(in: size, isPresenting: presenter.isOn))
+    // A complete view model also serves the overview.
     if let cached = cache.viewModel, cached.key == key { return cached }
-    var source: any EventSource = source
-    if let run = source.run, !run.isAtLiveHead { source = SimulationSource(run, history: cache.history.history(of: run)) }
-    let viewModel = CachedViewModel(source, key)
+    key.isOverview = hidesMessagesIfCompact && ScreenLayout.Kind(size, isPresenting: presenter.isOn) == .compact
+    if let cached = cache.viewModel, cached.key == key { return cached }
+    let viewModel = makeViewModel(key)
     cache.viewModel = viewModel
     return viewModel
+  }
+
+  private mutating func makeViewModel(_ key: CachedViewModel.Key) -> CachedViewModel {
+    let source = source
+    guard let run = source.run, !run.isAtLiveHead else { return CachedViewModel(source, key) }
+    let history = cache.history.history(of: run)
+    let view =
+      key.isOverview ? run.overview(indexes: key.indexes, history: history) : run.clusterView(indexes: key.indexes, history: history)
+    return CachedViewModel(view, of: source, key)
+  }
+
+  /// Whether a compact screen would show the overview, with no pane or dialog that reads the sequence diagram.
+  var hidesMessagesIfCompact: Bool {
+    let dialogReadsMessages = stack.contains { $0.backdrop == .logs || $0.unwrapped(as: InspectorOverlay.self) != nil }
+    return focus.lowerPane == .results && focus.pane != .messages && !isOnStage && !dialogReadsMessages
   }
 
   /// How many times a pane was drawn instead of copied from the cache.

@@ -1,0 +1,46 @@
+import Raft
+import RaftSession
+import RaftSimulation
+import TerminalUI
+import TestSupport
+import Testing
+
+@testable import Presentation
+
+@Suite("The overview's smaller view model") struct OverviewTests {
+  private static let size = Size(width: 80, height: 24)
+
+  @Test("It draws the same screen as the complete one, on random runs") func frames() throws {
+    for seed in Seeds.range(usual: 6, sample: 2) {
+      var options: OptionalSettings = []
+      let bits = (seed &* 0x9E37_79B9_7F4A_7C15) >> 40
+      for (position, setting) in OptionalSetting.allCases.enumerated() { options[setting] = bits >> position & 1 == 1 }
+      var schedule = RandomSchedule(seed: seed, fastPath: seed % 5 != 0, options: options)
+      schedule.run(eventCount: 300)
+      var run = Run(settings: schedule.cluster.settings)
+      for input in schedule.inputs {
+        _ = run.apply(input)
+        guard run.cursor % 10 == 0 else { continue }
+        var screen = ClusterScreen(run: run)
+        let overview = screen.frame(size: Self.size, glyphs: .unicode)
+        var key = try #require(screen.cache.viewModel?.key)
+        try #require(key.isOverview)
+        key.isOverview = false
+        screen.cache.viewModel = CachedViewModel(screen.source, key)
+        let complete = screen.frame(size: Self.size, glyphs: .unicode)
+        try #require(screen.cache.viewModel?.key == key)
+        try #require(overview.picture() == complete.picture(), "seed \(seed), event \(run.cursor)")
+      }
+    }
+  }
+
+  @Test("Keys that are typed ahead of the next frame still find the messages") func typedAhead() throws {
+    let driver = try ScreenDriver()
+    driver.type("p\n")
+    _ = driver.picture(80, 24)
+    let count = driver.application.run.messagesInFlight.count
+    driver.press(.tab)
+    driver.type("d")
+    #expect(driver.application.run.messagesInFlight.count == count - 1)
+  }
+}
