@@ -39,7 +39,7 @@ struct AttachTests {
     }
   }
 
-  @Test("shows the leader's crash, the election, and the old leader restarting and catching up", .timeLimit(.minutes(2)))
+  @Test("shows the leader's crash, the election, and the old leader restarting and catching up", .hangLimit)
   func killedLeader() async throws {
     let servers = try ServerProcesses(.node)
     do {
@@ -69,7 +69,7 @@ struct AttachTests {
   }
 
   @Test(
-    "presents a certificate to nodes that require one", .timeLimit(.minutes(2)),
+    "presents a certificate to nodes that require one", .hangLimit,
     .enabled(if: Certificates.openssl != nil, "there is no openssl")
   )
   func certificates() async throws {

@@ -4,7 +4,7 @@ import Testing
 
 @testable import RaftServer
 
-@Suite("Slow disks and large states", .serialized, .timeLimit(.minutes(2))) struct BackgroundWorkTests {
+@Suite("Slow disks and large states", .serialized, .hangLimit) struct BackgroundWorkTests {
   private func command(_ number: Int, size: Int) -> [UInt8] { Array("\(number) ".utf8) + [UInt8](repeating: 0x61, count: size) }
 
   private func snapshotFiles(of node: NodeID, _ servers: ServerNodes) throws -> [String] {

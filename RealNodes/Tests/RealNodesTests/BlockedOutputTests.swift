@@ -3,7 +3,7 @@ import Testing
 
 @testable import RaftServer
 
-@Suite("Output that nobody reads", .serialized, .timeLimit(.minutes(2))) struct BlockedOutputTests {
+@Suite("Output that nobody reads", .serialized, .hangLimit) struct BlockedOutputTests {
   /// A pipe that is filled with newlines, so that the next write blocks.
   private func fullPipe() throws -> (reading: Int32, writing: Int32) {
     var ends: [Int32] = [0, 0]

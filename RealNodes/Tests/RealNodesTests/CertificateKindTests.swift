@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("Kinds of certificate", .serialized, .timeLimit(.minutes(2)), .enabled(if: Certificates.openssl != nil, "there is no openssl"))
+@Suite("Kinds of certificate", .serialized, .hangLimit, .enabled(if: Certificates.openssl != nil, "there is no openssl"))
 struct CertificateKindTests {
   private let asAuthority = ["basicConstraints=critical,CA:TRUE"]
 

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("The client API of fastraft-node", .serialized, .timeLimit(.minutes(2))) struct ClientAPITests {
+@Suite("The client API of fastraft-node", .serialized, .hangLimit) struct ClientAPITests {
   private func withNode(_ options: [String] = [], _ body: (ServerProcesses) async throws -> Void) async throws {
     try await ServerProcesses.with(founderCount: 1) { servers in
       await servers.use(options)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import RaftServer
 
-@Suite("Copies of a node's directory", .serialized, .timeLimit(.minutes(2))) struct CopiedDirectoryTests {
+@Suite("Copies of a node's directory", .serialized, .hangLimit) struct CopiedDirectoryTests {
   private let files = FileManager.default
 
   /// Nodes whose leader stays in office on a busy machine.

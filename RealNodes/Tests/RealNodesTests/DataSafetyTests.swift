@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("Acknowledged data", .serialized, .timeLimit(.minutes(2))) struct DataSafetyTests {
+@Suite("Acknowledged data", .serialized, .hangLimit) struct DataSafetyTests {
   private let files = FileManager.default
 
   private func expectDataLossExit(of node: Int, _ servers: ServerProcesses) async throws {

@@ -5,7 +5,7 @@ import Testing
 
 @testable import RaftServer
 
-@Suite("Direct commits on real nodes", .serialized, .timeLimit(.minutes(2))) struct DirectCommitTests {
+@Suite("Direct commits on real nodes", .serialized, .hangLimit) struct DirectCommitTests {
   /// The value of the node's time series whose name or labels contain `text`.
   private func metric(_ text: String, at node: Int, _ servers: ServerProcesses) async throws -> Int {
     let lines = try await servers.retryUntilOK(node, "metrics").split(separator: "\n")

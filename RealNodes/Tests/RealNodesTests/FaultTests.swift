@@ -17,7 +17,7 @@ import Testing
     return "\((response as? HTTPURLResponse)?.statusCode ?? 0) \(String(decoding: data, as: UTF8.self).prefix(24))"
   }
 
-  @Test("A node accepts faults only if they are enabled and the token is right, and never kills a process", .timeLimit(.minutes(2)))
+  @Test("A node accepts faults only if they are enabled and the token is right, and never kills a process", .hangLimit)
   func faultPort() async throws {
     let servers = try ServerProcesses(.node)
     do {
@@ -43,7 +43,7 @@ import Testing
   }
 
   @Test(
-    "The screen shows a fast commit, a leader crash and the recovery, a paused node, and a one-way cut", .timeLimit(.minutes(5)),
+    "The screen shows a fast commit, a leader crash and the recovery, a paused node, and a one-way cut", .hangLimit,
     .enabled(if: hasProgram && Shell.has("tmux"), "fastraft is not built, or there is no tmux"))
   func screen() async throws {
     let screen = try await ServedScreen()
@@ -79,7 +79,7 @@ import Testing
   }
 
   @Test(
-    "Under every kind of fault, the client history is linearizable and the recordings are consistent", .timeLimit(.minutes(5)),
+    "Under every kind of fault, the client history is linearizable and the recordings are consistent", .hangLimit,
     .enabled(if: hasProgram, "fastraft is not built"))
   func chaos() async throws {
     let directory = FileManager.default.temporaryDirectory.appending(path: "chaos-\(UUID().uuidString)")

@@ -2,7 +2,7 @@ import Foundation
 import RaftServer
 import Testing
 
-@Suite("HTTPListener", .serialized, .timeLimit(.minutes(2))) struct HTTPListenerTests {
+@Suite("HTTPListener", .serialized, .hangLimit) struct HTTPListenerTests {
   private typealias Configure = (inout HTTPListener.Options) -> Void
 
   /// Runs a listener that echoes the path and the size of the body.

@@ -3,7 +3,7 @@ import Testing
 
 @testable import RaftServer
 
-@Suite("The handover of a leader that stops", .serialized, .timeLimit(.minutes(2))) struct HandoverTests {
+@Suite("The handover of a leader that stops", .serialized, .hangLimit) struct HandoverTests {
   /// Starts three nodes that can no longer hold an election on their own. A transfer needs no pre-vote, so it still works.
   private func start() async throws -> (servers: ServerNodes, leader: NodeID) {
     let servers = try ServerNodes { config in

@@ -4,7 +4,7 @@ import RaftCoding
 import RaftServer
 import Testing
 
-@Suite("A node with misbehaving peers", .serialized, .timeLimit(.minutes(2))) struct HostilityTests {
+@Suite("A node with misbehaving peers", .serialized, .hangLimit) struct HostilityTests {
   private let greeting = Array("fastraft 1 fastraft 2 1 127.0.0.1:9".utf8)
 
   /// Runs `body` against a node's peer port, then checks that the node still responds.

@@ -29,7 +29,7 @@ import Testing
     return acknowledged
   }
 
-  @Test("loses no acknowledged write when the leader is killed, and all nodes converge", .timeLimit(.minutes(2)))
+  @Test("loses no acknowledged write when the leader is killed, and all nodes converge", .hangLimit)
   func killedLeader() async throws {
     try await withServers { servers in
       _ = try await servers.retryUntilOK(1, "first", put: "write")
@@ -55,7 +55,7 @@ import Testing
     }
   }
 
-  @Test("transfers leadership on shutdown", .timeLimit(.minutes(1))) func handOver() async throws {
+  @Test("transfers leadership on shutdown", .hangLimit) func handOver() async throws {
     try await withServers { servers in
       _ = try await servers.retryUntilOK(1, "key", put: "value")
       let leader = try #require(Int(try await servers.retryUntilOK(1, "?leader")))

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("Lost directories and leftover nodes", .serialized, .timeLimit(.minutes(2))) struct LostDirectoryTests {
+@Suite("Lost directories and leftover nodes", .serialized, .hangLimit) struct LostDirectoryTests {
   private func add(_ nodes: ClosedRange<Int>, _ servers: ServerProcesses) async throws {
     try await servers.start(nodes)
     for node in nodes {

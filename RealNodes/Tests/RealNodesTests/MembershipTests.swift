@@ -1,7 +1,7 @@
 import RaftServer
 import Testing
 
-@Suite("Membership changes", .serialized, .timeLimit(.minutes(2))) struct MembershipTests {
+@Suite("Membership changes", .serialized, .hangLimit) struct MembershipTests {
   @Test("An unreachable node stays a learner, and is promoted when it appears") func unreachable() async throws {
     try await ServerProcesses.with(founderCount: 1) { servers in
       try await servers.start(1)

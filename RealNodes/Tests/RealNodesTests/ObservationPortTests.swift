@@ -6,7 +6,7 @@ import Testing
 @Suite("The port for observers", .serialized) struct ObservationPortTests {
   private func port(of address: String) -> Int { address.split(separator: ":").last.flatMap { Int($0) } ?? 0 }
 
-  @Test("rejects other protocols and excess observers while the node keeps running", .timeLimit(.minutes(1))) func hostile() async throws {
+  @Test("rejects other protocols and excess observers while the node keeps running", .hangLimit) func hostile() async throws {
     let servers = try ServerProcesses(.node)
     do {
       for node in 1...3 { try await servers.start(node) }

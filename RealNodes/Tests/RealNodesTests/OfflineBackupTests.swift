@@ -6,7 +6,7 @@ import Testing
 @testable import RaftServer
 @testable import fastraft_node
 
-@Suite("Backups of a stopped node", .serialized, .timeLimit(.minutes(2))) struct OfflineBackupTests {
+@Suite("Backups of a stopped node", .serialized, .hangLimit) struct OfflineBackupTests {
   private func entry(_ command: String, at index: LogIndex) -> Entry {
     Entry(term: 2, index: index, data: RequestID(session: 1, number: index).bytes + command.utf8)
   }

@@ -3,7 +3,7 @@ import Raft
 import RaftServer
 import Testing
 
-@Suite("Deadlines, status and compaction", .serialized, .timeLimit(.minutes(2))) struct OperationTests {
+@Suite("Deadlines, status and compaction", .serialized, .hangLimit) struct OperationTests {
   @Test("A read times out at a node that gets heartbeats but no entries") func readDeadline() async throws {
     let servers = try ServerNodes { ($0.tick, $0.requestTimeoutTicks) = (.milliseconds(50), 40) }
     let (leader, follower) = try await servers.startCluster()

@@ -10,7 +10,7 @@ import Testing
     for number in numbers { _ = try await servers.retryUntilOK(nodes[number % nodes.count], "keys/key-\(number)", put: "value \(number)") }
   }
 
-  @Test("replay correctly after writes, a leader crash and its restart", .timeLimit(.minutes(2)))
+  @Test("replay correctly after writes, a leader crash and its restart", .hangLimit)
   func killedLeader() async throws {
     let servers = try ServerProcesses(.node)
     for node in 1...3 { try await servers.start(node) }

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("A start that is refused changes nothing", .serialized, .timeLimit(.minutes(3))) struct RefusedStartTests {
+@Suite("A start that is refused changes nothing", .serialized, .hangLimit) struct RefusedStartTests {
   private let files = FileManager.default
 
   /// Runs the program, and checks its status, its message, and that no file below the test's directory has changed.

@@ -2,7 +2,7 @@ import Raft
 import RaftServer
 import Testing
 
-@Suite("Switching off removed nodes", .serialized, .timeLimit(.minutes(2))) struct RemovalTests {
+@Suite("Switching off removed nodes", .serialized, .hangLimit) struct RemovalTests {
   @Test("One of two nodes is killed as soon as its removal is answered, and so is the other", arguments: [true, false], [true, false])
   func oneOfTwo(removesLeader: Bool, asksRemovedNode: Bool) async throws {
     try await ServerProcesses.with(founderCount: 2) { servers in

@@ -3,7 +3,7 @@ import RaftRecording
 import RaftServer
 import Testing
 
-@Suite("A replicated node", .serialized, .timeLimit(.minutes(2))) struct ReplicatedNodeTests {
+@Suite("A replicated node", .serialized, .hangLimit) struct ReplicatedNodeTests {
   private func command(_ number: Int) -> [UInt8] { Array("command \(number)".utf8) }
 
   // With seed 0, each server picks a random seed. With seed 7, all three servers share a seed but must still generate distinct request IDs.

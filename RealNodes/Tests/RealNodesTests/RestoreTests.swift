@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("Restoring a backup", .serialized, .timeLimit(.minutes(2))) struct RestoreTests {
+@Suite("Restoring a backup", .serialized, .hangLimit) struct RestoreTests {
   private struct Expected: Decodable {
     var keys: [String: String]
     var etags: [String: String]

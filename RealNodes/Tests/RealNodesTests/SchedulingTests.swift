@@ -64,7 +64,7 @@ import Testing
     #expect(!distance.isFar)
   }
 
-  @Test("A follower measures both tracks, unless the fast track is forced", .timeLimit(.minutes(2)), arguments: [false, true])
+  @Test("A follower measures both tracks, unless the fast track is forced", .hangLimit, arguments: [false, true])
   func measurement(isForced: Bool) async throws {
     let servers = try ServerNodes { ($0.tick, $0.forcesFastTrack, $0.raft.electionTicks) = (.milliseconds(50), isForced, 20) }
     let follower = try await servers.startCluster().follower

@@ -2,7 +2,7 @@ import Raft
 import RaftServer
 import Testing
 
-@Suite("Reads whose answer is slow or lost", .serialized, .timeLimit(.minutes(2))) struct SlowAnswerTests {
+@Suite("Reads whose answer is slow or lost", .serialized, .hangLimit) struct SlowAnswerTests {
   @Test("A follower reads although its round trip to the leader exceeds the election timeout") func distant() async throws {
     try await ServerProcesses.with { servers in
       await servers.use(["--allow-faults"])

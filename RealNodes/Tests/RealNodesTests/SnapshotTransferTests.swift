@@ -4,7 +4,7 @@ import Testing
 
 @testable import RaftServer
 
-@Suite("Snapshot transfers", .serialized, .timeLimit(.minutes(2))) struct SnapshotTransferTests {
+@Suite("Snapshot transfers", .serialized, .hangLimit) struct SnapshotTransferTests {
   /// A simulated link with an unbounded queue. A tick is 50 ms.
   struct Link: CustomTestStringConvertible {
     let testDescription: String

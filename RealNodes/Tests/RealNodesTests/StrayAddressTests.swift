@@ -11,7 +11,7 @@ import Testing
     return peer.closingReason()
   }
 
-  @Test("rejects the peer, even after a restart or if the node joined later", .timeLimit(.minutes(1))) func refusal() async throws {
+  @Test("rejects the peer, even after a restart or if the node joined later", .hangLimit) func refusal() async throws {
     let (stray, reason) = ("0123456789abcdef", "it belongs to another cluster, which was founded with other members or addresses")
     let servers = try ServerNodes { $0.requestTimeoutTicks = 1000 }
     for count in 1...2 {

@@ -2,7 +2,7 @@ import Foundation
 import Synchronization
 import Testing
 
-@Suite("Child processes", .timeLimit(.minutes(2))) struct SubprogramTests {
+@Suite("Child processes", .hangLimit) struct SubprogramTests {
   /// A child that inherited a listening socket would keep its port in use, and a node could not restart there.
   @Test("An isolated child inherits no file that another thread opens while it starts") func inheritsNothing() async throws {
     let isDone = Atomic(false)

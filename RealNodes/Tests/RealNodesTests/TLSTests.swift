@@ -3,7 +3,7 @@ import RaftServer
 import RaftTLS
 import Testing
 
-@Suite("Connections with certificates", .timeLimit(.minutes(2))) struct TLSTests {
+@Suite("Connections with certificates", .hangLimit) struct TLSTests {
   @Test("accept only peers whose certificate is signed by the authority", .enabled(if: Certificates.openssl != nil, "there is no openssl"))
   func certificates() async throws {
     let servers = try ServerNodes { $0.requestTimeoutTicks = 300 }

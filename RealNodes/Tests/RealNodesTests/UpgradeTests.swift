@@ -2,7 +2,7 @@ import Foundation
 import RaftRecording
 import Testing
 
-@Suite("Upgrading from earlier releases", .serialized, .timeLimit(.minutes(3))) struct UpgradeTests {
+@Suite("Upgrading from earlier releases", .serialized, .hangLimit) struct UpgradeTests {
   private struct Expected: Decodable { var keys: [String: String] }
 
   private static let released = ProcessInfo.processInfo.environment["FASTRAFT_RELEASED_NODE"]

@@ -5,7 +5,7 @@ import Testing
 
 @testable import RaftServer
 
-@Suite("Who may stop whom", .serialized, .timeLimit(.minutes(3))) struct WitnessTests {
+@Suite("Who may stop whom", .serialized, .hangLimit) struct WitnessTests {
   /// The directory that a node starts from. All clusters have the same addresses.
   private enum Directory {
     case intact, wiped, copied, removed
