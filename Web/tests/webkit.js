@@ -16,7 +16,7 @@ const PAGE_DOWN = "\ue00f";
 
 /**
  * WebKitGTK 2.50 sends the worker a signal after each WebAssembly function that it compiles. On x86-64 a signal can overwrite registers
- * that the engine keeps below the stack pointer, which crashes the tab. With its compilers off, it interprets the module and sends none.
+ * that the engine keeps below the stack pointer, which crashes the tab. With its compilers off, it only interprets the module.
  */
 const WITHOUT_COMPILERS = { JSC_useBBQJIT: "false", JSC_useOMGJIT: "false" };
 

@@ -49,8 +49,6 @@ extension ClusterScreen {
     if drawStage(&context, on: &canvas) { return context }
     let onlyPane = source.traits.panes.count == 1 ? focus.pane : nil
     focus.isCompact = onlyPane == nil && ScreenLayout.Kind(canvas.buffer.size, isPresenting: presenter.isOn) == .compact
-    // A dialog that refers to the logs needs them at full width, and the rows below them.
-    let hasDockedDialog = stack.contains { $0.backdrop == .logs }
     let lowerPane: Pane = hasDockedDialog && focus.lowerPane == .results ? .messages : focus.lowerPane
     let needs = ScreenLayout.Requirements(
       nodeCount: viewModel.cluster.nodes.count, logRows: LogsDrawing.height(for: viewModel.cluster), lowerPane: lowerPane,
@@ -191,9 +189,11 @@ extension ClusterScreen {
 
   /// Whether a compact screen would show the overview, with no pane or dialog that reads the sequence diagram.
   var hidesMessagesIfCompact: Bool {
-    let dialogReadsMessages = stack.contains { $0.backdrop == .logs || $0.unwrapped(as: InspectorOverlay.self) != nil }
-    return focus.lowerPane == .results && focus.pane != .messages && !isOnStage && !dialogReadsMessages
+    focus.lowerPane == .results && focus.pane != .messages && !isOnStage && !hasDockedDialog
   }
+
+  /// A dialog that refers to the logs needs them at full width, and the rows below them.
+  private var hasDockedDialog: Bool { stack.contains { $0.backdrop == .logs } }
 
   /// How many times a pane was drawn instead of copied from the cache.
   package var drawingCount: Int { cache.panes.drawingCount }
