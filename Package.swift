@@ -5,9 +5,15 @@ import PackageDescription
 /// CI sets `FASTRAFT_STRICT=1`. Elsewhere a newer compiler's warning must not stop the build, and Xcode rejects the flag in a dependency.
 let strict: [SwiftSetting] = Context.environment["FASTRAFT_STRICT"] == "1" ? [.treatAllWarnings(as: .error)] : []
 
+/// The optimizer needs the whole module, even where the rest of the build compiles file by file.
+let optimizationFlags: [String] = [
+  "-O", "-assert-config", "Debug", "-whole-module-optimization", "-disable-batch-mode", "-no-emit-module-separately-wmo", "-num-threads",
+  "2",
+]
+
 /// With `FASTRAFT_OPTIMIZED=1`, debug builds optimize the modules in which the tests spend most of their time.
 let optimized: [SwiftSetting] =
-  Context.environment["FASTRAFT_OPTIMIZED"] == "1" ? [.unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug))] : []
+  Context.environment["FASTRAFT_OPTIMIZED"] == "1" ? [.unsafeFlags(optimizationFlags, .when(configuration: .debug))] : []
 
 /// Makes each file import what it uses. Embedded Swift requires that, and it keeps all of Foundation from leaking in through a dependency.
 let explicitImports: [SwiftSetting] = strict + [.enableUpcomingFeature("MemberImportVisibility")]
