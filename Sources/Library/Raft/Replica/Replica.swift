@@ -48,7 +48,7 @@ package struct Replica: Sendable {
   /// Read requests that this node received as leader before it had committed an entry in its term (etcd/raft's `pendingReadIndexMessages`).
   /// The requests are kept when the node steps down. If it is re-elected, it answers them after its first commit.
   package internal(set) var postponedReads: [Message] = []
-  var readStates: [ReadState] = []
+  package internal(set) var readStates: [ReadState] = []
   var fastOutcomes: [FastOutcome] = []
   var fastHandovers: [FastHandover] = []
   /// A request for a newer snapshot, to be delivered in the next `Ready`.

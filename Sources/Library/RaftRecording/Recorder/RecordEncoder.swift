@@ -22,6 +22,8 @@ struct RecordEncoder {
   private var rate: PayloadRate?
   private var writer: RecordWriter
   private var inputCount: UInt64 = 0
+  /// The number of answered reads that the node held after the previous input.
+  private var answeredReadCount: Int = 0
   private var time: UInt64 = 0
   private var firstIndex: LogIndex = 0
   private var snapshotIndex: LogIndex = 0
@@ -70,6 +72,7 @@ struct RecordEncoder {
     inputCount += 1
     limitRate(input)
     if isRecording { record(input, &replica) }
+    answeredReadCount = replica.readStates.count
     switch input {
     case .ready: isReadyOutstanding = true
     case .advance: isReadyOutstanding = false
@@ -99,7 +102,10 @@ struct RecordEncoder {
       append(.compacted(firstIndex: first))
     }
     append(input)
-    if inputCount % UInt64(max(options.inputsPerMark, 1)) == 0 { append(StateSummary(of: &replica)) }
+    let isSummaryDue: Bool = inputCount % UInt64(max(options.inputsPerMark, 1)) == 0
+    // The next `Ready` takes the answer away, so a later summary would miss it.
+    let hasAnsweredRead: Bool = replica.readStates.count > answeredReadCount
+    if isSummaryDue || hasAnsweredRead { append(StateSummary(of: &replica)) }
     switch input {
     // The application sends messages after a `Ready`. Flush now, so that inputs reach the file before any message they caused is sent.
     case .ready, .tick: flush()

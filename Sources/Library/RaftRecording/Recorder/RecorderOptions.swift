@@ -1,6 +1,7 @@
 /// Settings for a ``FlightRecorder``.
 public struct RecorderOptions: Sendable {
-  /// The number of inputs between state summaries (term, indexes, role and timers), which are used to verify a replay.
+  /// The number of inputs between state summaries (term, indexes, role and timers), which are used to verify a replay. An input
+  /// that answers a read is always followed by a summary.
   public var inputsPerMark = 32
   /// How application payloads are recorded.
   public enum Payloads: Sendable {
