@@ -88,7 +88,7 @@ import Testing
     "The directories and the backup of each release serve every key with its ETag",
     arguments: [
       ("cd5349e2", PortBlock.compatibilityClusterPort), ("0fb69db9", PortBlock.secondCompatibilityClusterPort),
-      ("a8df16e9", PortBlock.thirdCompatibilityClusterPort),
+      ("a8df16e9", PortBlock.thirdCompatibilityClusterPort), ("a613b046", PortBlock.fourthCompatibilityClusterPort),
     ])
   func released(commit: String, port: Int) async throws {
     try await ServerProcesses.with(port: port) { servers in
@@ -115,36 +115,69 @@ import Testing
       }
       try await servers.start(1...2)
       var etagsInBackup = expected.etags
-      // The backup of 0.5 was taken before its last write, which repeats the key's value.
+      // From 0.5 on, the backup was taken before the last write, which repeats the key's value.
       if commit == "a8df16e9" { etagsInBackup["direct"] = "\"67\"" }
+      if commit == "a613b046" { etagsInBackup["direct"] = "\"69\"" }
       try await expectKeys(at: 1, etags: etagsInBackup)
     }
   }
 
-  @Test("In the data of 0.5, a direct commit that the leader never learned of survives, and the removed node disturbs nobody")
-  func directCommitAndRemovedNode() async throws {
-    try await ServerProcesses.with(founderCount: 4, port: PortBlock.thirdCompatibilityClusterPort) { servers in
-      _ = try await releasedBackup(servers, commit: "a8df16e9")
+  /// Node 5 knows that it was removed. Node 6 removed itself as the leader, and was killed at the answer.
+  @Test(
+    "In released data, a direct commit that the leader never learned of survives, and removed nodes disturb nobody",
+    arguments: [
+      ("a8df16e9", PortBlock.thirdCompatibilityClusterPort, 5...5), ("a613b046", PortBlock.fourthCompatibilityClusterPort, 5...6),
+    ])
+  func directCommitAndRemovedNodes(commit: String, port: Int, removed: ClosedRange<Int>) async throws {
+    try await ServerProcesses.with(founderCount: 4, port: port) { servers in
+      _ = try await releasedBackup(servers, commit: commit)
       let expected = try JSONDecoder().decode(Expected.self, from: Data(contentsOf: servers.directory.appending(path: "expected.json")))
       let etag = try #require(expected.etags["direct"])
-      for node in 1...5 { try files.moveItem(at: servers.directory.appending(path: "fastraft-data/\(node)"), to: servers.data(of: node)) }
+      for node in 1...removed.upperBound {
+        try files.moveItem(at: servers.directory.appending(path: "fastraft-data/\(node)"), to: servers.data(of: node))
+      }
       try await servers.start(1...4)
       try await servers.leader(of: 1...4)
       for node in 1...4 { #expect(try await servers.request("GET", node, "keys/direct").headers["etag"] == etag) }
 
       let voters = try await servers.status(of: 1).voters
-      try await servers.start(5)
-      try await eventually("node 5 knows of its removal") { try await servers.status(of: 5).problem?.contains("not a member") == true }
-      #expect(try await servers.request("PUT", 5, "keys/direct", "from node 5").headers["raft-outcome"] == "not-applied")
+      try await servers.start(removed)
+      for node in removed {
+        try await eventually("node \(node) knows of its removal") {
+          try await servers.status(of: node).problem?.contains("not a member") == true
+        }
+        #expect(try await servers.request("PUT", node, "keys/direct", "from a removed node").headers["raft-outcome"] == "not-applied")
+      }
       // This is longer than two election timeouts.
       try await Task.sleep(for: .milliseconds(2500))
-      #expect(!servers.log(of: 5).contains("starting a new election"))
+      for node in removed { #expect(!servers.log(of: node).contains("starting a new election")) }
       for node in 1...4 {
         try await servers.retryUntilOK(node, "health")
         #expect(try await servers.status(of: node).voters == voters)
         #expect(try await servers.request("GET", node, "keys/direct").headers["etag"] == etag)
         try await servers.retryUntilOK(node, "keys/after", put: "\(node)")
       }
+    }
+  }
+
+  @Test("In the data of 0.6, the survivor of a pair serves its keys alone") func survivor() async throws {
+    struct ExpectedPair: Decodable {
+      struct Pair: Decodable {
+        let survivor: Int
+        let keys: [String: String]
+      }
+
+      let pair: Pair
+    }
+    try await ServerProcesses.with(port: PortBlock.fourthCompatibilityClusterPort) { servers in
+      _ = try await releasedBackup(servers, commit: "a613b046")
+      let pair = try JSONDecoder().decode(ExpectedPair.self, from: Data(contentsOf: servers.directory.appending(path: "expected.json")))
+        .pair
+      try files.moveItem(at: servers.directory.appending(path: "pair-data/\(pair.survivor)"), to: servers.data(of: pair.survivor))
+      try await servers.start(pair.survivor)
+      let keys = try await servers.retryUntilOK(pair.survivor, "keys")
+      #expect(try JSONDecoder().decode([String: String].self, from: Data(keys.utf8)) == pair.keys)
+      try await servers.retryUntilOK(pair.survivor, "keys/after", put: "value")
     }
   }
 }

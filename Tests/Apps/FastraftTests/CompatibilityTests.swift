@@ -1,5 +1,6 @@
 import Foundation
 import RaftLessons
+import RaftRecording
 import TestSupport
 import Testing
 
@@ -62,28 +63,46 @@ import Testing
   @Test(
     "Recordings replay to the states that the released nodes had",
     arguments: [
-      ("f82a46a", "cluster", 2803, [2707, 2065, 2064, 627], [84, 64, 64, 19]),
-      ("cd5349e2", "data", 915, [721, 850, 650, 220], [21, 26, 20, 6]),
-      ("0fb69db9", "data", 867, [715, 819, 639, 214], [22, 25, 19, 6]),
-      ("a8df16e9", "data", 2806, [2383, 1655, 1728, 870, 232], [74, 51, 53, 27, 7]),
+      ("f82a46a", "cluster", "fastraft-data", 2803, [2707, 2065, 2064, 627], [84, 64, 64, 19]),
+      ("cd5349e2", "data", "fastraft-data", 915, [721, 850, 650, 220], [21, 26, 20, 6]),
+      ("0fb69db9", "data", "fastraft-data", 867, [715, 819, 639, 214], [22, 25, 19, 6]),
+      ("a8df16e9", "data", "fastraft-data", 2806, [2383, 1655, 1728, 870, 232], [74, 51, 53, 27, 7]),
+      ("a613b046", "data", "fastraft-data", 1827, [1401, 1120, 1393, 621, 122, 109], [43, 35, 43, 19, 3, 3]),
+      ("a613b046", "data", "pair-data", 170, [331, 473, 136], [10, 14, 4]),
     ])
-  func recordings(release: String, archive: String, arrivedCount: Int, inputCounts: [Int], comparedCounts: [Int]) throws {
-    _ = try unpack("fastraft-data", of: release, archive: archive)
-    let json = try output(of: ["open", files.file("fastraft-data").path, "--check", "--json"])
+  func recordings(release: String, archive: String, folder: String, arrivedCount: Int, inputCounts: [Int], comparedCounts: [Int]) throws {
+    _ = try unpack(folder, of: release, archive: archive)
+    let json = try output(of: ["open", files.file(folder).path, "--check", "--json"])
     let report = try #require(try JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any])
     let nodes = try #require(report["nodes"] as? [[String: Any]])
     #expect(report["agrees"] as? Bool == true && report["arrived"] as? Int == arrivedCount)
     #expect(nodes.compactMap { $0["inputs"] as? Int } == inputCounts && nodes.compactMap { $0["compared"] as? Int } == comparedCounts)
   }
 
-  /// Opening a token checks its digest. Its scenario must also still produce the same run, and so the same token.
-  @Test("Tokens with optional settings replay unchanged", arguments: [("cd5349e2", 5), ("0fb69db9", 8), ("a8df16e9", 13)])
+  /// The summaries of 0.6 have no reads, so `--check` cannot compare them. The expected values are what that release replays.
+  @Test("In a recording of 0.6, the sole voter answers each read at the same input and with the same index") func reads() throws {
+    _ = try unpack("pair-data", of: "a613b046", archive: "data")
+    var recording = try Recording(path: files.file("pair-data/12/recordings/node-12.000001.frlog").path)
+    var replay = NodeReplay(recording.header)
+    var indexesByInput: [UInt64: [UInt64]] = [:]
+    while let item = try recording.next() {
+      guard case .input(let input) = item, let ready = try replay.take(input), !ready.readStates.isEmpty else { continue }
+      indexesByInput[replay.inputCount] = ready.readStates.map(\.index)
+    }
+    #expect(indexesByInput == [407: [16], 436: [16]])
+  }
+
+  /// Opening a token checks its digest. Its scenario must also still produce the same run, and so the same token, unless the scenario says
+  /// `recommended`, which may gain settings.
+  @Test(
+    "Tokens with optional settings replay unchanged", arguments: [("cd5349e2", 5), ("0fb69db9", 8), ("a8df16e9", 13), ("a613b046", 21)])
   func tokensWithSettings(release: String, count: Int) throws {
     struct Expected: Decodable {
       struct Token: Decodable {
         let token: String
         let scenario: String
         let commands: [String]
+        let scenarioMayDiffer: Bool?
       }
 
       let tokens: [Token]
@@ -95,26 +114,35 @@ import Testing
       let lines = try output(of: ["share", "--open", stored.token]).split(separator: "\n")
       #expect(lines.count { !$0.hasPrefix("given ") } == stored.commands.count + 2)
       try files.write(stored.scenario, to: "scenario")
-      #expect(try output(of: ["share", files.file("scenario").path]) == stored.token + "\n")
+      if stored.scenarioMayDiffer == true {
+        #expect(try output(of: ["run", "--quiet", files.file("scenario").path]).contains(": holds;"))
+      } else {
+        #expect(try output(of: ["share", files.file("scenario").path]) == stored.token + "\n")
+      }
     }
   }
 
-  @Test("A hand-in of release 0.5 still solves its tasks", arguments: ["homework.lesson", "commit-a-value"])
-  func handIn(lesson: String) throws {
-    _ = try unpack("fastraft-data", of: "a8df16e9", archive: "data")
+  @Test(
+    "A released hand-in still solves its tasks",
+    arguments: [
+      ("a8df16e9", "homework.lesson"), ("a8df16e9", "commit-a-value"), ("a613b046", "homework.lesson"), ("a613b046", "commit-a-value"),
+      ("a613b046", "recommended.lesson"),
+    ])
+  func handIn(release: String, lesson: String) throws {
+    _ = try unpack("fastraft-data", of: release, archive: "data")
     let source = lesson.hasSuffix(".lesson") ? files.file(lesson).path : lesson
     #expect(try output(of: ["lesson", source, "--grade", files.file("hand-in.txt").path]).contains("Zoë Example: solved page 1"))
   }
 
-  @Test("The progress file of release 0.5 gives the same hand-in") func progress() throws {
-    _ = try unpack("fastraft-data", of: "a8df16e9", archive: "data")
+  @Test("A released progress file gives the same hand-in", arguments: ["a8df16e9", "a613b046"]) func progress(release: String) throws {
+    _ = try unpack("fastraft-data", of: release, archive: "data")
     let solved = SolvedTasks(storedText: try String(contentsOf: files.file("progress"), encoding: .utf8))
     #expect(try solved.handInText == String(contentsOf: files.file("hand-in.txt"), encoding: .utf8))
   }
 
   @Test(
     "A trace that a released build exported still passes its checks",
-    arguments: [("cd5349e2", 569), ("0fb69db9", 578), ("a8df16e9", 576)])
+    arguments: [("cd5349e2", 569), ("0fb69db9", 578), ("a8df16e9", 576), ("a613b046", 572)])
   func trace(release: String, eventCount: Int) throws {
     _ = try unpack("fastraft-data", of: release, archive: "data")
     #expect(

@@ -30,6 +30,19 @@ async function openWithStorage(open, areas, fragment) {
   return tab;
 }
 
+const releasedStorage = (commit) => Object.values(JSON.parse(readFileSync(`Tests/Compatibility/${commit}/browser-storage.json`)));
+const savedSession = async (tab) => String((await tab.download(() => tab.menu("Save"))).bytes);
+
+/** Opens the two states that every release has stored since 0.5. */
+async function resumeLessonAndWork(open, [reading, working]) {
+  const reader = await openWithStorage(open, reading, "#lesson/direct-commits/4");
+  const fresh = await open("#lesson/direct-commits/4");
+  assert.deepEqual([await pageNumber(reader), await reader.texts("#story")], [4, await fresh.texts("#story")]);
+  await reader.press("O");
+  await reader.shows("Contents: 1 of");
+  assert.match(await savedSession(await openWithStorage(open, working, "#fast-commit")), /propose 3 kept\ncrash 5/);
+}
+
 export const cases = {
   async "the address and Copy link keep a lesson's page, which Page Down and Page Up turn"(open) {
     const tab = await open("#lesson/figure-8");
@@ -92,15 +105,14 @@ export const cases = {
   },
 
   async "the storage of release 0.5 still opens"(open) {
-    const [reading, working] = Object.values(JSON.parse(readFileSync("Tests/Compatibility/a8df16e9/browser-storage.json")));
-    const reader = await openWithStorage(open, reading, "#lesson/direct-commits/4");
-    const fresh = await open("#lesson/direct-commits/4");
-    assert.deepEqual([await pageNumber(reader), await reader.texts("#story")], [4, await fresh.texts("#story")]);
-    await reader.press("O");
-    await reader.shows("Contents: 1 of");
+    await resumeLessonAndWork(open, releasedStorage("a8df16e9"));
+  },
 
-    const reloaded = await openWithStorage(open, working, "#fast-commit");
-    assert.match(String((await reloaded.download(() => reloaded.menu("Save"))).bytes), /propose 3 kept\ncrash 5/);
+  async "the storage of release 0.6 still opens"(open) {
+    const [reading, working, staged] = releasedStorage("a613b046");
+    await resumeLessonAndWork(open, [reading, working]);
+    const saved = await savedSession(await openWithStorage(open, staged, ""));
+    assert.match(saved, /^cluster .* share-commit[^]*\npropose 2 kept\n[^]*\nconfigure 5 direct=off\n[^]*\ncampaign 4\n/m);
   },
 
   async "links open lessons and scenarios, and the address follows the screen"(open) {
