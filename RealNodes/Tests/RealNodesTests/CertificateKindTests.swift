@@ -58,7 +58,9 @@ struct CertificateKindTests {
       try Certificates.issue("server", by: "root", extensions: ["extendedKeyUsage=serverAuth"], in: directory)
       try Certificates.issue("client", by: "root", extensions: ["extendedKeyUsage=clientAuth"], in: directory)
       try Certificates.issue("unsigning", by: "root", extensions: ["keyUsage=keyAgreement"], in: directory)
-      try Certificates.issue("expired", by: "root", days: -1, in: directory)
+      // OpenSSL 3.4 and later refuse a negative number of days, so wait until a certificate of zero days has expired.
+      try Certificates.issue("expired", by: "root", days: 0, in: directory)
+      try await Task.sleep(for: .seconds(2))
       try Certificates.issue("small", by: "root", key: "ec -pkeyopt ec_paramgen_curve:secp224r1", in: directory)
       try Certificates.issue("ed448", by: "root", key: "ed448", in: directory)
       try Certificates.issue("stranger", in: directory)
