@@ -74,24 +74,34 @@ node_manual() {
   printf '%s\n' '.fi' '.SH SEE ALSO' '.BR fastraft (1)'
 }
 
-# copy_files FASTRAFT FASTRAFT_NODE PREFIX ZSH_DIRECTORY: installs both programs and their supporting files under PREFIX.
-copy_files() {
-  local share=$3/share name theme notices
+# copy_program PROGRAM NAME PREFIX ZSH_DIRECTORY: installs a program as NAME, with its shell completions.
+copy_program() {
+  local installed=$3/bin/$2 share=$3/share
   umask 022
-  mkdir -p "$3/bin" "$share/doc/fastraft/examples"
-  install -m 755 "$1" "$3/bin/fastraft"
-  install -m 755 "$2" "$3/bin/fastraft-node"
-  "$3/bin/fastraft" manual | put "$share/man/man1/fastraft.1"
-  node_manual "$3/bin/fastraft-node" | put "$share/man/man1/fastraft-node.1"
-  for name in fastraft fastraft-node; do
-    "$3/bin/$name" --generate-completion-script bash | sed '1{/^#!/d;}' | put "$share/bash-completion/completions/$name"
-    "$3/bin/$name" --generate-completion-script zsh | put "$share/zsh/$4/_$name"
-    "$3/bin/$name" --generate-completion-script fish | put "$share/fish/vendor_completions.d/$name.fish"
-  done
-  for theme in themes/*.toml; do put "$share/doc/fastraft/$theme" <"$theme"; done
-  install -m 644 Packaging/examples/fastraft-node.service Packaging/examples/node.env "$share/doc/fastraft/examples"
-  install -m 755 Packaging/examples/make-certificates "$share/doc/fastraft/examples"
-  put "$share/doc/fastraft/copyright" <Packaging/copyright
+  mkdir -p "$3/bin"
+  install -m 755 "$1" "$installed"
+  "$installed" --generate-completion-script bash | sed '1{/^#!/d;}' | put "$share/bash-completion/completions/$2"
+  "$installed" --generate-completion-script zsh | put "$share/zsh/$4/_$2"
+  "$installed" --generate-completion-script fish | put "$share/fish/vendor_completions.d/$2.fish"
+}
+
+# copy_fastraft PROGRAM PREFIX ZSH_DIRECTORY: installs fastraft with its manual page, the themes and the licences.
+copy_fastraft() {
+  local doc=$2/share/doc/fastraft theme notices
+  copy_program "$1" fastraft "$2" "$3"
+  "$2/bin/fastraft" manual | put "$2/share/man/man1/fastraft.1"
+  for theme in themes/*.toml; do put "$doc/$theme" <"$theme"; done
+  put "$doc/copyright" <Packaging/copyright
   notices=$(dirname "$1")/third-party-notices
-  [ ! -s "$notices" ] || put "$share/doc/fastraft/third-party-notices" <"$notices"
+  [ ! -s "$notices" ] || put "$doc/third-party-notices" <"$notices"
+}
+
+# copy_node PROGRAM PREFIX ZSH_DIRECTORY: installs fastraft-node with its manual page and its examples.
+copy_node() {
+  local examples=$2/share/doc/fastraft/examples
+  copy_program "$1" fastraft-node "$2" "$3"
+  node_manual "$2/bin/fastraft-node" | put "$2/share/man/man1/fastraft-node.1"
+  mkdir -p "$examples"
+  install -m 644 Packaging/examples/fastraft-node.service Packaging/examples/node.env "$examples"
+  install -m 755 Packaging/examples/make-certificates "$examples"
 }

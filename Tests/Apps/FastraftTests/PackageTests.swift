@@ -53,6 +53,14 @@ import Testing
     #expect(try run("\(root)/bin/fastraft-node", ["--id", "1"]).output == "node --id 1\n")
   }
 
+  @Test("install --no-server needs no fastraft-node, and installs none of its files") func withoutServer() throws {
+    try FileManager.default.removeItem(at: files.file("fastraft-node"))
+    let result = try run("install", ["--no-server", "--from", "."])
+    #expect(result.status == 0, "\(result.errors)")
+    let expected = expectedContents(zsh: "site-functions", manual: "1").filter { !$0.contains("fastraft-node") && !$0.contains("examples") }
+    #expect(try contents(of: files.file(".local").path) == expected)
+  }
+
   @Test("The Debian package contains both programs and names its dependencies", .enabled(if: has("dpkg-deb"), "dpkg-deb is not installed"))
   func debianPackage() throws {
     let made = try run("make-deb", [files.file("fastraft").path], ["DEPENDS": "libc6, libncursesw6"])
@@ -95,7 +103,8 @@ import Testing
       (["install", "--prefix"], "--prefix needs a directory"),
       (["install", "--prefix", "/dev/null/x"], "cannot write to /dev/null/x/bin; choose another --prefix"),
       (["install", "--from", "/nowhere"], "/nowhere/fastraft is missing; build it with Packaging/build-release"),
-      (["install", "--fast"], "unknown option --fast; expected --prefix DIR, --no-tls or --from DIR"),
+      (["install", "--fast"], "unknown option --fast; expected --prefix DIR, --no-server, --no-tls or --from DIR"),
+      (["install", "--no-server", "--no-tls"], "--no-tls applies to fastraft-node, and --no-server leaves it out"),
     ])
   func mistakes(command: [String], message: String) throws {
     let result = try run(command[0], Array(command.dropFirst()))
