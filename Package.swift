@@ -6,10 +6,8 @@ import PackageDescription
 let strict: [SwiftSetting] = Context.environment["FASTRAFT_STRICT"] == "1" ? [.treatAllWarnings(as: .error)] : []
 
 /// The optimizer needs the whole module, even where the rest of the build compiles file by file.
-let optimizationFlags: [String] = [
-  "-O", "-assert-config", "Debug", "-whole-module-optimization", "-disable-batch-mode", "-no-emit-module-separately-wmo", "-num-threads",
-  "2",
-]
+let wholeModule: [String] = ["-whole-module-optimization", "-disable-batch-mode", "-no-emit-module-separately-wmo", "-num-threads", "2"]
+let optimizationFlags: [String] = ["-O", "-assert-config", "Debug"] + wholeModule
 
 /// With `FASTRAFT_OPTIMIZED=1`, debug builds optimize the modules in which the tests spend most of their time.
 let optimized: [SwiftSetting] =

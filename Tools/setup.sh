@@ -36,8 +36,11 @@ if [ "$(uname)" = Linux ]; then
   # These only save time. The index cannot be disabled altogether, because SwiftPM discovers tests with it.
   build_options+=(-debug-info-format none -Xswiftc -index-ignore-system-modules)
   if has ld.lld; then build_options+=(-Xswiftc -use-ld=lld); fi
-  # Compiling each module as a whole shortens the first build, but lengthens a rebuild after a small change.
-  if [ "${FASTRAFT_INCREMENTAL:-}" != 1 ]; then
+  if [ "${FASTRAFT_INCREMENTAL:-1}" = 1 ]; then
+    # Every batch of files repeats some work, so make only one for each core.
+    build_options+=(-Xswiftc -driver-batch-size-limit -Xswiftc 1000)
+  else
+    # Compiling each module as a whole saves up to a fifth of the first build, but a small change then rebuilds whole modules.
     for flag in -whole-module-optimization -disable-batch-mode -no-emit-module-separately-wmo -num-threads "$(nproc)"; do
       build_options+=(-Xswiftc "$flag")
     done
