@@ -1,24 +1,15 @@
-// A short test of the built page in WebKitGTK, which has Safari's engine. It needs Debian's webkit2gtk-driver, and a display.
-//
-// usage: xvfb-run -a node Web/tests/webkit.js
+// A short test of the built page, for any browser that has a WebDriver server.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
-import test from "node:test";
 import { PAGE, until } from "./tab.js";
 
 /** WebDriver's codes for keys. */
 const ENTER = "\ue007";
 const PAGE_DOWN = "\ue00f";
-
-/**
- * WebKitGTK 2.50 sends the worker a signal after each WebAssembly function that it compiles. On x86-64 a signal can overwrite registers
- * that the engine keeps below the stack pointer, which crashes the tab. With its compilers off, it only interprets the module.
- */
-const WITHOUT_COMPILERS = { JSC_useBBQJIT: "false", JSC_useOMGJIT: "false" };
 
 async function listen(handle) {
   const server = createServer(handle).listen(0, "127.0.0.1");
@@ -34,14 +25,14 @@ async function freePort() {
 }
 
 /** A browser window, driven through the WebDriver protocol. */
-class WebKit {
-  async start() {
+class Browser {
+  async start({ program, portArguments, advice, environment = {}, capabilities = {} }) {
     const port = await freePort();
     this.address = `http://127.0.0.1:${port}`;
-    this.driver = spawn("WebKitWebDriver", [`--port=${port}`], { stdio: "ignore", env: { ...process.env, ...WITHOUT_COMPILERS } });
-    await once(this.driver, "spawn").catch(() => assert.fail("WebKitWebDriver did not start; install webkit2gtk-driver"));
+    this.driver = spawn(program, portArguments(port), { stdio: "ignore", env: { ...process.env, ...environment } });
+    await once(this.driver, "spawn").catch(() => assert.fail(`${program} did not start; ${advice}`));
     await until(() => this.call("GET", "/status").catch(() => false));
-    const { sessionId } = await this.call("POST", "/session", { capabilities: {} });
+    const { sessionId } = await this.call("POST", "/session", { capabilities });
     this.address += `/session/${sessionId}`;
   }
 
@@ -110,12 +101,13 @@ async function proposeInNewCluster(browser) {
   assert.ok(await browser.run(countColors) > 10);
 }
 
-test("a lesson, the history, a reload and typing work in WebKit", async () => {
+/** Reads a lesson, reloads, goes back and types a proposal, in the browser that `driver` describes. */
+export async function tryPage(driver) {
   const page = readFileSync(PAGE);
   const server = await listen((_, response) => response.setHeader("Content-Type", "text/html").end(page));
-  const browser = new WebKit();
+  const browser = new Browser();
   try {
-    await browser.start();
+    await browser.start(driver);
     await browser.call("POST", "/url", { url: `http://127.0.0.1:${server.address().port}/fastraft.html#lesson/what-is-a-log` });
     await readLesson(browser);
     await proposeInNewCluster(browser);
@@ -124,4 +116,4 @@ test("a lesson, the history, a reload and typing work in WebKit", async () => {
     server.close();
     server.closeAllConnections();
   }
-});
+}
