@@ -1,23 +1,39 @@
 // Sends the same requests to the WebAssembly module and to the native screen, and fails at the first response that differs or traps.
 //
-// usage: node Web/tests/compare.js MODULE.wasm NATIVE-PAGE [INPUTS [FIRST-SEED]]
+// usage: node Web/tests/compare.js [--sample] MODULE.wasm NATIVE-PAGE [INPUTS [FIRST-SEED]]
+//
+// With --sample, it takes only some of the scenarios, lessons and large numbers, and fewer random inputs.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
+import { cpus } from "node:os";
 import { createInterface } from "node:readline";
 import { encodeFields, instantiate } from "../src/module.js";
 import { LARGE_NUMBER_COMMANDS, largeNumberFiles, OVERSIZED_TRACES, RandomInputs } from "./inputs.js";
 
-const [modulePath, nativePath, inputCount = 20000, firstSeed = 1] = process.argv.slice(2);
+const isSample = process.argv[2] === "--sample";
+const [modulePath, nativePath, inputCount = isSample ? 500 : 20000, firstSeed = 1] = process.argv.slice(isSample ? 3 : 2);
 if (!nativePath) {
-  console.error("usage: node Web/tests/compare.js MODULE.wasm NATIVE-PAGE [INPUTS [FIRST-SEED]]");
+  console.error("usage: node Web/tests/compare.js [--sample] MODULE.wasm NATIVE-PAGE [INPUTS [FIRST-SEED]]");
   process.exit(2);
 }
 const compiled = new WebAssembly.Module(readFileSync(modulePath));
 const SIZES = [[80, 24], [108, 30], [120, 36], [160, 44]];
 const STAGE_SIZES = [[44, 18], [70, 12], [64, 30], [126, 24]];
 const INPUTS_PER_SEED = 250;
+/** It is coprime to the lengths of the lists of sizes and of large numbers, so that a sample has each of them. */
+const SAMPLE_STRIDE = 11;
 let frameCount = 0;
+
+const sampled = (cases) => [...cases].filter((_, index) => !isSample || index % SAMPLE_STRIDE === 0);
+
+/** Runs `act` on as many cases at once as there are cores. Each case has its own native screen, which is a process. */
+async function inParallel(cases, act) {
+  const waiting = [...cases];
+  await Promise.all(cpus().map(async () => {
+    while (waiting.length > 0) await act(waiting.shift());
+  }));
+}
 
 /** The two screens, in step. */
 class Pair {
@@ -112,7 +128,7 @@ const scenarios = builtIn("Scenarios", ".fastraft");
 const lessons = builtIn("Lessons", ".lesson");
 
 async function compareBuiltIn() {
-  for (const [number, name] of scenarios.entries()) {
+  await inParallel(sampled(scenarios.entries()), async ([number, name]) => {
     await compare(name, SIZES[number % SIZES.length], async (pair) => {
       await pair.open("link", name);
       await pair.send("key", "G");
@@ -121,13 +137,13 @@ async function compareBuiltIn() {
       await pair.send("key", "g");
       await pair.repeat("l", eventCount);
     });
-  }
-  for (const [number, name] of lessons.entries()) {
+  });
+  await inParallel(sampled(lessons.entries()), async ([number, name]) => {
     await compare(name, STAGE_SIZES[number % STAGE_SIZES.length], async (pair) => {
       await pair.open("link", `lesson/${name}`);
       await pair.readLesson();
     });
-  }
+  });
 }
 
 /** Returns the text of the trace. */
@@ -154,12 +170,12 @@ async function compareExportsAndTrace() {
 
 async function compareLargeNumbers() {
   await compare("large numbers", SIZES[0], async (pair) => {
-    for (const command of LARGE_NUMBER_COMMANDS) {
+    for (const command of sampled(LARGE_NUMBER_COMMANDS)) {
       await pair.send("key", "Q");
       await pair.send("command", command);
       await pair.look("l");
     }
-    for (const file of largeNumberFiles()) {
+    for (const file of sampled(largeNumberFiles())) {
       await pair.send("key", "Q");
       await pair.send("open", ...file);
       await pair.look("Gw");
@@ -172,7 +188,8 @@ async function compareLargeNumbers() {
 }
 
 async function compareRandom(trace) {
-  for (let seed = Number(firstSeed); seed < Number(firstSeed) + inputCount / INPUTS_PER_SEED; seed++) {
+  const seeds = Array.from({ length: Math.ceil(inputCount / INPUTS_PER_SEED) }, (_, index) => Number(firstSeed) + index);
+  await inParallel(seeds, async (seed) => {
     const random = new RandomInputs(seed, [...SIZES, ...STAGE_SIZES]);
     await compare(`seed ${seed}`, random.pick(SIZES), async (pair) => {
       await pair.send("system", random.pick(["light", "dark"]), random.pick(["motion", "still"]));
@@ -192,7 +209,7 @@ async function compareRandom(trace) {
       if (String(links).includes("#lesson/")) place[4] = Math.max(place[4], pair.frame.place[4]);
       assert.deepEqual([pair.frame.place, await pair.effects("copy", "action", "share")], [place, links]);
     });
-  }
+  });
 }
 
 async function main() {
@@ -200,8 +217,8 @@ async function main() {
   await compareLargeNumbers();
   await compareRandom(await compareExportsAndTrace());
   if (process.exitCode) return;
-  console.log(`${frameCount} frames are equal: ${scenarios.length} scenarios, ${lessons.length} lessons, a trace, the exports, large `
-    + `numbers and ${inputCount} random keys and clicks`);
+  console.log(`${frameCount} frames are equal: ${sampled(scenarios).length} scenarios, ${sampled(lessons).length} lessons, a trace, `
+    + `the exports, large numbers and ${inputCount} random keys and clicks`);
 }
 
 main();

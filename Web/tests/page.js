@@ -1,7 +1,8 @@
 // Tests the built page in headless Chromium.
 //
-// usage: node Web/tests/page.js [PATTERN]
+// usage: node Web/tests/page.js [--sample | PATTERN]
 //
+// With --sample, it runs every fourth test of each group, and those that open the storage of earlier releases.
 // FASTRAFT_PAGE names another page, FASTRAFT_PROGRAM the terminal program, and FASTRAFT_SCREENSHOTS a folder for each test's last screen.
 // FASTRAFT_PATIENCE is the number of seconds to wait for a condition.
 import assert from "node:assert/strict";
@@ -25,9 +26,11 @@ import { PAGE, Tab } from "./tab.js";
 assert.ok(existsSync(PAGE), `${PAGE} is missing; build it with Packaging/make-web`);
 const screenshots = process.env.FASTRAFT_SCREENSHOTS;
 if (screenshots) mkdirSync(screenshots, { recursive: true });
+const SAMPLE_STRIDE = 4;
+const isInSample = ([name], index) => index % SAMPLE_STRIDE === 0 || name.startsWith("the storage of release");
+const matchesPattern = ([name]) => new RegExp(process.argv[2]).test(name);
 const cases = [display, stage, vectors, input, mouse, touch, chapter, links, files, homework, failures]
-  .flatMap((group) => Object.entries(group.cases))
-  .filter(([name]) => new RegExp(process.argv[2]).test(name));
+  .flatMap((group) => Object.entries(group.cases).filter(process.argv[2] === "--sample" ? isInSample : matchesPattern));
 assert.ok(cases.length > 0, "no test has such a name");
 
 async function check(browser, name, act, context) {

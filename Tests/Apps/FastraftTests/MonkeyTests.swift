@@ -11,6 +11,8 @@ struct MonkeyTests {
   private static let actsPerSeed = 300
   /// The approximate number of events per seed.
   private static let eventsPerSeed = 1300
+  /// The seeds are split among this many processes, which can run at the same time.
+  private static let partCount = 4
 
   /// For a long run, set `FASTRAFT_MONKEY=10000000`. `FASTRAFT_MONKEY_FIRST` sets the first seed.
   private static let eventCount = number("FASTRAFT_MONKEY") ?? Sample.size(8_000, full: 200_000)
@@ -26,9 +28,12 @@ struct MonkeyTests {
     return try Invocation(program: Self.program, arguments: arguments, environment: environment).run()
   }
 
-  @Test("Without a terminal, in every mode, overlay, lesson, race and transcript")
-  func screens() throws {
-    let result = try play(seed: Self.firstSeed, seeds: max(Self.eventCount / Self.eventsPerSeed, 1))
+  @Test("Without a terminal, in every mode, overlay, lesson, race and transcript", arguments: 0..<partCount)
+  func screens(part: Int) throws {
+    let seedCount = max(Self.eventCount / Self.eventsPerSeed, 1)
+    let start = seedCount * part / Self.partCount
+    let end = seedCount * (part + 1) / Self.partCount
+    let result = try play(seed: Self.firstSeed + start, seeds: end - start)
     guard result.status != 0 else { return }
     let seed = try #require(result.output.split(separator: "\n").last { $0.hasPrefix("seed ") }.flatMap { Int($0.dropFirst(5)) })
     let acts = try shortest(seed: seed)
