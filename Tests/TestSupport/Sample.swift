@@ -1,6 +1,6 @@
 import Foundation
 
-/// Slow tests take a small, fixed sample of their cases, unless `FASTRAFT_FULL=1` is set, as it is in CI.
+/// Slow tests take a small, fixed sample of their cases, unless `FASTRAFT_FULL=1` is set, as it is in `.ci/full`.
 package enum Sample {
   package static let isFull: Bool = ProcessInfo.processInfo.environment["FASTRAFT_FULL"] == "1"
 

@@ -1,0 +1,122 @@
+# shellcheck shell=bash
+# Shared by .ci/run and .ci/full: it runs their steps, and reports the times and the skipped tests. It needs Debian 12.
+
+# Everything is built only once.
+export FASTRAFT_INCREMENTAL=${FASTRAFT_INCREMENTAL:-0}
+# shellcheck source=Tools/setup.sh
+source "$(dirname "$0")/../Tools/setup.sh"
+cd "$root" || exit
+
+.ci/install
+export FASTRAFT_STRICT=1
+
+toolchain=$(dirname "$(readlink -f "$(command -v swift)")")
+work=$(mktemp -d)
+touch "$work"/{skipped,times,tests}
+declare -A background_steps=()
+
+report() {
+  local job
+  for job in $(jobs -pr); do kill "$job" 2>/dev/null || true; done
+  echo "Slowest tests, in seconds; in a parallel run, that includes the wait for a thread:"
+  sort -rn "$work/tests" | awk -F '\t' 'shown[$2]++ < 5 { printf "%7.0f  %s: %s\n", $1, $2, $3 }' | sort -s -k 2,3
+  echo "Steps, in seconds of wall and CPU time; some overlap:"
+  awk -F '\t' '{ printf "%7.0f %6.0f  %s\n", $1, $2 + $3, $4 }' "$work/times"
+  printf '%7d         In all\n' "$SECONDS"
+  if [ -s "$work/skipped" ]; then
+    echo "Skipped:"
+    sort -u "$work/skipped" | sed 's/^/  /'
+  else
+    echo "Nothing was skipped."
+  fi
+  rm -rf "$work"
+}
+trap report EXIT
+
+skip() { echo "$1" >>"$work/skipped"; }
+
+# timed NAME SECONDS COMMAND...: replaces this shell with COMMAND, under a timeout, and records its time.
+timed() {
+  local name=$1 seconds=$2
+  shift 2
+  exec timeout "$seconds" /usr/bin/time --quiet --append --output "$work/times" --format "%e\t%U\t%S\t$name" "$@" </dev/null 2>&1
+}
+
+# conclude NAME STATUS: says why a step failed, and returns its status.
+conclude() {
+  case $2 in
+    0) ;;
+    124) echo "Timed out: $1" ;;
+    *) echo "Failed with status $2: $1" ;;
+  esac
+  return "$2"
+}
+
+# step NAME SECONDS COMMAND...: runs a step, and keeps its output in $work/output.
+step() {
+  local status=0
+  echo "== $1 (at $SECONDS s)"
+  timed "$@" | LC_ALL=C sed -u "$drop_remark" | tee "$work/output" || status=$?
+  conclude "$1" "$status"
+}
+
+# start NAME SECONDS COMMAND...: starts a step in the background.
+start() {
+  timed "$@" >"$work/$1.log" &
+  background_steps[$1]=$!
+}
+
+# await NAME: waits for a background step, and prints its output.
+await() {
+  local status=0
+  echo "== $1 (waiting from $SECONDS s)"
+  wait "${background_steps[$1]}" || status=$?
+  LC_ALL=C sed "$drop_remark" "$work/$1.log"
+  conclude "$1" "$status"
+}
+
+# swift_tests NAME SECONDS OPTION...: runs the README's test command as a step.
+swift_tests() {
+  local name=$1 seconds=$2 status=0
+  shift 2
+  step "$name" "$seconds" Tools/test "$@" || status=$?
+  grep -aE '(Test|Suite) .* skipped(:|\.)' .build/test.log >>"$work/skipped" || true
+  LC_ALL=C sed -nE "/ Test run /d; s/^[^ ]+ +Test (.*) (passed|failed) after ([0-9.]+) seconds.*/\3\t$name\t\1/p" .build/test.log \
+    >>"$work/tests"
+  if [ "$status" -eq 124 ]; then tail -n 30 .build/test.log; fi
+  return "$status"
+}
+
+# browser_tests NAME SECONDS COMMAND...: runs tests that print Node's TAP format as a step.
+browser_tests() {
+  local status=0
+  step "$@" || status=$?
+  awk -v step="$1" '
+    sub(/^(not )?ok [0-9]+ - /, "") { name = $0 }
+    $1 == "duration_ms:" { print $2 / 1000 "\t" step "\t" name }' "$work/output" >>"$work/tests"
+  return "$status"
+}
+
+# The tests of the TLA+ specification skip without TLC.
+fetch_tlc() {
+  [ -e .build/tla2tools.jar ] || timeout 120 Specification/check --install || skip "TLC could not be fetched"
+}
+
+lint() {
+  step Lint 900 .ci/lint
+  if has actionlint; then
+    step "Lint of the workflows" 300 actionlint .github/workflows/*.yml
+  else
+    skip "The GitHub workflows were not linted: actionlint is not installed"
+  fi
+  step "ncurses as a module" 300 .ci/check-ncurses
+}
+
+# Only this step builds swift-nio and BoringSSL. The user's ccache keeps BoringSSL from one clone to the next. The main package must not
+# use it, because it does not see the files that CBuiltInFiles embeds.
+start_server_build() {
+  mkdir -p .build/ccache
+  ln -sf "$(command -v ccache)" .build/ccache/clang
+  start "Building the server" 5000 nice -n 19 env CC="$root/.build/ccache/clang" CCACHE_PATH="$toolchain" CCACHE_BASEDIR="$root" \
+    CCACHE_NOHASHDIR=1 swift build "${build_options[@]}" --quiet --package-path RealNodes --build-tests
+}
