@@ -27,22 +27,63 @@ jobs:
         with:
           repository: etcd-io/raft
           ref: cdfbeed3149e6dd1c7881853d8ed5993ffcd6be2
-          path: .build/etcd-raft
-      - run: FASTRAFT_ETCD_DATA="$PWD/.build/etcd-raft" .ci/run
+          path: .build-etcd-raft
+      # A checkout gives the sources new dates, so only the builds of the dependencies are reused.
+      - uses: actions/cache@v4
+        with:
+          path: |
+            .build
+            RealNodes/.build
+          key: linux-${{ hashFiles('Package.swift', 'RealNodes/Package.swift', 'Tools/setup.sh') }}
+      - run: FASTRAFT_ETCD_DATA="$PWD/.build-etcd-raft" .ci/run
+
+  page:
+    runs-on: ubuntu-24.04
+    container:
+      image: swift:6.3-bookworm
+      options: --init
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      # The page's build compares the contents of its sources, so it reuses every module below the first changed one.
+      - uses: actions/cache@v4
+        with:
+          path: .build/web
+          key: page-${{ hashFiles('Sources/**/*.swift', 'Packaging/make-web-module') }}
+          restore-keys: page-
+      - run: .ci/install
+      - run: Packaging/make-web
+      - run: node Web/tests/page.js
+      - run: xvfb-run -a node Web/tests/webkit.js
       - name: Lay out the website
         run: |
-          mkdir .build/site
-          cp .build/packages/fastraft.html .build/site/fastraft.html
-          cp .build/packages/fastraft.html .build/site/index.html
+          mkdir site
+          cp .build/packages/fastraft.html site/fastraft.html
+          cp .build/packages/fastraft.html site/index.html
       - uses: actions/upload-pages-artifact@v5
         with:
-          path: .build/site
+          path: site
           retention-days: 30
 
-  # Publishes the page that passed the tests. In the repository's settings, the source of Pages must be GitHub Actions.
+  # This job has never run, because the project has no Mac. Until it has passed once, its failure does not fail the workflow.
+  safari:
+    needs: page
+    runs-on: macos-26
+    continue-on-error: true
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/download-artifact@v5
+        with:
+          name: github-pages
+      - run: tar -xf artifact.tar
+      - run: sudo safaridriver --enable
+      - run: FASTRAFT_PAGE=fastraft.html node Web/tests/safari.js
+
+  # Publishes the page that passed the tests.
   pages:
     if: github.event_name == 'push'
-    needs: linux
+    needs: [linux, page]
     runs-on: ubuntu-24.04
     permissions:
       pages: write
@@ -51,7 +92,21 @@ jobs:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
+      - id: settings
+        name: Check that Pages is enabled
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          if ! source=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .build_type 2>errors); then
+            grep -q 'HTTP 404' errors || { cat errors; exit 1; }
+          fi
+          if [ "$source" = workflow ]; then
+            echo enabled=true >>"$GITHUB_OUTPUT"
+          else
+            echo "::notice::The page was not published. In the repository's settings, set the source of Pages to GitHub Actions."
+          fi
       - id: deployment
+        if: steps.settings.outputs.enabled == 'true'
         uses: actions/deploy-pages@v5
 
   upgrades:
@@ -65,6 +120,10 @@ jobs:
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/cache@v4
+        with:
+          path: .build/releases
+          key: releases-${{ hashFiles('.ci/test-upgrades') }}
       - run: .ci/test-upgrades
       - run: .ci/test-chaos
 
@@ -76,6 +135,12 @@ jobs:
       - uses: actions/checkout@v5
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: apt-get update && apt-get install -y curl dpkg-dev libncurses-dev lintian
+      - uses: actions/cache@v4
+        with:
+          path: |
+            .build
+            RealNodes/.build
+          key: packages-${{ hashFiles('Package.swift', 'RealNodes/Package.swift', 'Tools/setup.sh') }}
       - name: Build the node without TLS
         run: swift build --package-path RealNodes --disable-default-traits --product fastraft-node
       - run: Packaging/install --prefix "$RUNNER_TEMP/prefix"
@@ -99,8 +164,14 @@ jobs:
         with:
           repository: etcd-io/raft
           ref: cdfbeed3149e6dd1c7881853d8ed5993ffcd6be2
-          path: .build/etcd-raft
+          path: .build-etcd-raft
+      - uses: actions/cache@v4
+        with:
+          path: |
+            .build
+            RealNodes/.build
+          key: macos-${{ hashFiles('Package.swift', 'RealNodes/Package.swift', 'Tools/setup.sh') }}
       - run: brew install tmux
-      - run: FASTRAFT_FULL=1 FASTRAFT_ETCD_DATA="$PWD/.build/etcd-raft" Tools/test
+      - run: FASTRAFT_FULL=1 FASTRAFT_ETCD_DATA="$PWD/.build-etcd-raft" Tools/test
       - run: Tools/test --package-path RealNodes
       - run: Packaging/install --prefix "$RUNNER_TEMP/prefix"

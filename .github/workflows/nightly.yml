@@ -1,0 +1,42 @@
+name: Nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  full:
+    runs-on: ubuntu-24.04
+    container:
+      image: swift:6.3-bookworm
+      # Reaps the node processes that the tests orphan.
+      options: --init
+    timeout-minutes: 150
+    steps:
+      - uses: actions/checkout@v5
+      - name: Get etcd/raft's test data
+        uses: actions/checkout@v5
+        with:
+          repository: etcd-io/raft
+          ref: cdfbeed3149e6dd1c7881853d8ed5993ffcd6be2
+          path: .build-etcd-raft
+      # Nothing is cached, so that this job also shows that a new machine builds everything.
+      - run: FASTRAFT_ETCD_DATA="$PWD/.build-etcd-raft" .ci/full
+
+  soak:
+    runs-on: ubuntu-24.04
+    container: swift:6.3-bookworm
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+      - run: .ci/soak
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: failing-schedules
+          path: .build/soak
+          include-hidden-files: true
