@@ -126,7 +126,7 @@ extension RawNode {
   /// Notifies the node that the last ``Ready`` has been processed. Must not be called with asynchronous storage writes.
   public mutating func advance() {
     precondition(!isAsync, "advance() must not be called with asynchronous storage writes")
-    if slotCheck.isWaiting { checkSlotIsStored(through: replica.slots.sequence) }
+    if slotCheck.isWaiting { checkSlotIsStored(through: replica.slots.acceptedSequence) }
     stepsOnAdvance.drain(into: &replica)
     if replica.snapshotOutgrown > 0 { replica.sendAwaitedSnapshot() }
     replica.checkInvariantsIfEnabled()

@@ -343,7 +343,7 @@ extension RawNode {
     if replica.softState != previousSoftState { return true }
     if replica.hardState != previousHardState && !replica.hardState.isEmpty { return true }
     return replica.log.unstable.nextSnapshot != nil || !replica.readStates.isEmpty || replica.slots.hasNextWrites
-      || !replica.fastOutcomes.isEmpty || !replica.fastHandovers.isEmpty || replica.snapshotRequest != nil || slotCheck.hasVotesToRelease
+      || !replica.fastOutcomes.isEmpty || !replica.fastHandovers.isEmpty || replica.snapshotRequest != nil || hasVotesToRelease
   }
 }
 

@@ -1,13 +1,16 @@
 /// Detects an application that does not store ``Ready/slotWrites``, such as one that keeps etcd/raft's loop. Its votes would promise entries
-/// that a restart loses (rule R11), so the node holds its first votes back until it has found their slot in the storage.
+/// that a restart loses (rule R11).
 ///
-/// Only nodes from the public initializer do this. It delays those votes by one `Ready`, which a replay need not repeat.
+/// Until the node has found a slot in its storage, votes leave only with a write after which it has no slots. Whatever they promise is then
+/// in the log. Only nodes from the public initializer do this. It delays messages but changes no state, so a replay need not repeat it.
 struct SlotStorageCheck: Sendable {
-  /// A slot, and the sequence number of the write that stores it.
+  /// A slot to look for.
   struct Probe: Sendable {
     var index: LogIndex
-    var content: ContentID
+    /// The sequence number of a write after which the node has the slot.
     var sequence: UInt64
+    /// The node's term at that write.
+    var term: Term
   }
 
   /// Whether the storage has yet to show that it keeps slots.
@@ -17,50 +20,77 @@ struct SlotStorageCheck: Sendable {
   var heldVotes: [Message] = []
 
   var isWaiting: Bool { probe != nil }
-  var hasVotesToRelease: Bool { !heldVotes.isEmpty && !isWaiting }
 
-  /// Moves the fast votes out of `messages`, except for the node's own.
+  mutating func finish() {
+    isActive = false
+    probe = nil
+  }
+
   mutating func holdVotes(in messages: inout [Message]) {
-    let isHeld: (Message) -> Bool = { $0.kind == .fastVote && !$0.reject && $0.to != $0.from }
-    heldVotes += messages.filter(isHeld)
-    messages.removeAll(where: isHeld)
+    let isVote: (Message) -> Bool = { $0.kind == .fastVote && !$0.reject }
+    heldVotes += messages.filter(isVote)
+    messages.removeAll(where: isVote)
   }
 }
 
 extension RawNode {
-  /// Releases the votes whose slot was found, and holds those of `ready` if a slot is still being written.
+  /// Whether the next `Ready` may release votes.
+  var hasVotesToRelease: Bool {
+    if slotCheck.heldVotes.isEmpty || replica.haltReason != nil { return false }
+    if !slotCheck.isWaiting { return true }
+    // A storage may show a write before it is synced. The votes can then follow that write, instead of a later one.
+    return isAsync && (try? replica.log.storage.initialState())?.slots.isEmpty == false
+  }
+
+  /// Holds the votes of `ready` back while a slot has not been found, and otherwise adds the held ones to it.
   mutating func exchangeHeldVotes(in ready: inout Ready) {
-    var released: [Message] = []
+    if slotCheck.isWaiting { checkSlotIsStored(through: replica.slots.stableSequence) }
+    if slotCheck.isActive && !slotCheck.isWaiting && !replica.slots.isEmpty {
+      slotCheck.probe = SlotStorageCheck.Probe(index: replica.slots.lastIndex, sequence: replica.slots.sequence, term: replica.term)
+    }
     if slotCheck.isWaiting {
-      // A slow write can be acknowledged after the log has covered its slot, so look for slots meanwhile.
-      if (try? replica.log.storage.initialState())?.slots.isEmpty == false { slotCheck.isActive = false }
+      holdVotes(in: &ready)
+    } else if !slotCheck.heldVotes.isEmpty {
+      releaseVotes(into: &ready)
+    }
+  }
+
+  /// With synchronous writes, the node's own votes are not in `ready`. It counts them in `advance()`, after the check.
+  private mutating func holdVotes(in ready: inout Ready) {
+    slotCheck.holdVotes(in: &ready.messages)
+    for position in ready.messages.indices where ready.messages[position].kind == .storageAppend {
+      slotCheck.holdVotes(in: &ready.messages[position].responses)
+    }
+  }
+
+  /// A vote may depend on any write so far, so the votes wait for the write of `ready`, even if that is empty.
+  private mutating func releaseVotes(into ready: inout Ready) {
+    let votes: [Message] = slotCheck.heldVotes
+    slotCheck.heldVotes = []
+    if !isAsync {
+      ready.messages.insert(contentsOf: votes, at: 0)
+    } else if let position: Int = ready.messages.firstIndex(where: { $0.kind == .storageAppend }) {
+      ready.messages[position].responses.insert(contentsOf: votes, at: 0)
     } else {
-      swap(&released, &slotCheck.heldVotes)
-      if slotCheck.isActive && !ready.slotWrites.isEmpty { probeHighestSlot() }
+      var write = Message(kind: .storageAppend, to: .localAppendThread, from: replica.id, fastPath: true)
+      write.responses = votes
+      ready.messages.append(write)
     }
-    if slotCheck.isActive && slotCheck.isWaiting {
-      slotCheck.holdVotes(in: &ready.messages)
-      for position in ready.messages.indices where ready.messages[position].kind == .storageAppend {
-        slotCheck.holdVotes(in: &ready.messages[position].responses)
-      }
-    }
-    if !released.isEmpty { ready.messages.insert(contentsOf: released, at: 0) }
   }
 
-  private mutating func probeHighestSlot() {
-    guard let slot: Entry = replica.slots.entry(at: replica.slots.lastIndex) else { return }
-    slotCheck.probe = SlotStorageCheck.Probe(index: slot.index, content: slot.content, sequence: replica.slots.sequence)
-  }
-
-  /// Looks for the probed slot once the application has done the writes up to `sequence`, and halts the node if the slot is missing.
+  /// Looks for the probed slot, and halts the node if it is missing although the application has done the writes up to `sequence`.
+  ///
+  /// The storage may already show later writes. The node's memory says nothing about which, so only the storage is consulted.
   mutating func checkSlotIsStored(through sequence: UInt64) {
-    guard let probe: SlotStorageCheck.Probe = slotCheck.probe, sequence >= probe.sequence else { return }
-    if slotCheck.isActive, let stored: InitialState = try? replica.log.storage.initialState() {
-      // Nothing can be learned from a storage that always returns the state in which it was opened.
-      slotCheck.isActive = stored.slots.isEmpty && stored.hardState != slotCheck.hardStateAtStart
-      let isNeeded: Bool = replica.log.storage.lastIndex() < probe.index && replica.slots.entry(at: probe.index)?.content == probe.content
-      if slotCheck.isActive && isNeeded { return haltWithoutSlot(at: probe.index) }
-    }
+    guard let probe: SlotStorageCheck.Probe = slotCheck.probe, replica.haltReason == nil else { return }
+    let stored: InitialState? = try? replica.log.storage.initialState()
+    if stored?.slots.isEmpty == false { return slotCheck.finish() }
+    if sequence < probe.sequence { return }
+    // Nothing can be learned from a storage that always returns the state in which it was opened.
+    if stored?.hardState == slotCheck.hardStateAtStart { return slotCheck.finish() }
+    // A later write may have covered the slot, and only the leader of a later term can have truncated the log again.
+    let mayHaveBeenCovered: Bool = replica.log.storage.lastIndex() >= probe.index || replica.term != probe.term
+    if stored != nil && !mayHaveBeenCovered { return haltWithoutSlot(at: probe.index) }
     slotCheck.probe = nil
   }
 

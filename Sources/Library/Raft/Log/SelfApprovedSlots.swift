@@ -9,7 +9,8 @@ package struct SelfApprovedSlots: Hashable, Sendable {
   package var fresh: FreshSlots = FreshSlots()
   /// The sequence number of the last durable change.
   private(set) var stableSequence: UInt64 = 0
-  private var acceptedSequence: UInt64 = 0
+  /// The sequence number of the last change that was passed to storage.
+  private(set) var acceptedSequence: UInt64 = 0
   private var writes: [SlotWrite] = []
   /// Whether removed self-approved entries are saved in `formerEntries`. Only the `formerSlotContentWins` mutant sets this.
   var keepsFormer = false
