@@ -55,6 +55,23 @@ struct BuiltInThemesTests {
     }
   }
 
+  @Test("The eight terms of Figure 7 have distinct colours", arguments: ThemeLibrary.builtInNames.filter { $0 != "mono" })
+  func terms(name: String) throws {
+    let theme = try theme(name)
+    for depth in ColorDepth.allCases where depth > .monochrome {
+      let colors = (StyleRole.terms + [.committedFast, .conflict]).map { theme.resolve(Style($0), at: depth).foreground }
+      #expect(Set(colors).count == 10, "\(depth)")
+    }
+  }
+
+  @Test("A crashed node's log is legible", arguments: ThemeLibrary.builtInNames)
+  func crashed(name: String) throws {
+    let theme = try theme(name)
+    for depth in ColorDepth.allCases { #expect(!theme.resolve(Style(.crashed), at: depth).attributes.contains(.dim)) }
+    guard let color = theme[.crashed].foreground.trueColor else { return }
+    #expect(Contrast.ratio(color, theme[.text].background.trueColor ?? RGB(hex: "#282C34")!) >= 4.5)
+  }
+
   @Test("The default theme uses the documented palette")
   func palette() throws {
     let dark = try theme("dark")

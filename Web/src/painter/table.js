@@ -49,6 +49,12 @@ export function paintCell(cell, place, pen) {
     pen.box(place, cell), cell.text && cellText(cell, place, pen), cell.isPointedAt && pen.highlight(place, pen.size / 2.5));
 }
 
+/** A cell of a node that is down loses its colour, but not its contrast. A violation stays as it is. */
+function greyed(cell) {
+  if (cell.ink === "error") return cell;
+  return { ...cell, ink: "crashed", shape: cell.shape === "filled" ? "outlined" : cell.shape };
+}
+
 class TablePicture {
   constructor(table, box, pen) {
     this.table = table;
@@ -166,7 +172,7 @@ class TablePicture {
     name.isPointedAt = row.isPointedAt || pen.marked.includes(row.id);
     return layer(
       { "data-node": row.name }, paintCell(name, { x: this.box.x + 3, y, width: nameWidth, height }, pen),
-      layer({ opacity: row.isFaded ? 0.5 : 1 }, cells.map(({ cell, place }) => paintCell(cell, place, pen))),
+      cells.map(({ cell, place }) => paintCell(row.isDown ? greyed(cell) : cell, place, pen)),
       this.figures(row.figures, y + height / 2, { ink: "leader", isBold: true, size: Math.min(pen.size, height) }));
   }
 }

@@ -113,7 +113,8 @@ const inkNames = {
   ground: "ground", text: "text", title: "text", dim: "quiet", crashed: "quiet", leader: "leader", "leader-approved": "leader", milestone: "leader",
   "self-approved": "self", rival: "rival", "rival-2": "rival-2", candidate: "election", "committed-fast": "committed",
   "committed-classic": "committed", reached: "committed", conflict: "conflict", fault: "conflict", error: "conflict", "link-cut": "conflict",
-  "term-1": "leader", "term-2": "election", "term-3": "term-3", "term-4": "term-4",
+  "term-1": "leader", "term-2": "election", "term-3": "term-3", "term-4": "term-4", "term-5": "term-5", "term-6": "term-6",
+  "term-7": "term-7", "term-8": "term-8",
 };
 
 // Returns a function that paints pictures in an SVG element, at the element's size.

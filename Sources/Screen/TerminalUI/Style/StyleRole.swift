@@ -109,15 +109,19 @@ public enum StyleRole: String, CaseIterable, Hashable, Sendable {
   case slot
   /// A second value that competes for an index on the fast track.
   case rival
-  /// Log entries in a classic Raft cluster are coloured by term. The colours repeat every four terms.
+  /// Log entries in a classic Raft cluster are coloured by term. The colours repeat every eight terms, which is enough for Figure 7.
   case term1 = "term-1"
   case term2 = "term-2"
   case term3 = "term-3"
   case term4 = "term-4"
+  case term5 = "term-5"
+  case term6 = "term-6"
+  case term7 = "term-7"
+  case term8 = "term-8"
   /// A third value that competes for an index on the fast track.
   case rival2 = "rival-2"
 
-  public static let terms: [StyleRole] = [.term1, .term2, .term3, .term4]
+  public static let terms: [StyleRole] = [.term1, .term2, .term3, .term4, .term5, .term6, .term7, .term8]
 
   /// The role whose style applies if a theme does not define this one, so that older themes keep working.
   public var fallback: StyleRole? {
@@ -126,6 +130,10 @@ public enum StyleRole: String, CaseIterable, Hashable, Sendable {
     case .term1: .leaderApproved
     case .term2: .candidate
     case .term4, .rival2: .text
+    case .term5: .term1
+    case .term6: .term2
+    case .term7: .term3
+    case .term8: .term4
     default: nil
     }
   }

@@ -13,7 +13,7 @@ public struct Theme: Hashable, Sendable {
   }
 
   public subscript(role: StyleRole) -> RoleStyle {
-    get { styles[role] ?? role.fallback.flatMap { styles[$0] } ?? RoleStyle() }
+    get { styles[role] ?? role.fallback.map { self[$0] } ?? RoleStyle() }
     set { styles[role] = newValue }
   }
 
