@@ -83,7 +83,7 @@ public struct MessageView: Hashable, Sendable {
   /// The simulated times of sending and of the scheduled arrival, in microseconds. Nil if the source has no times.
   public var flight: ClosedRange<UInt64>?
   /// Whether the message had to wait for its receiver to restart or its link to heal.
-  public var isLate: Bool = false
+  public var isResumed: Bool = false
 
   public init(number: Int, from: NodeID, to: NodeID, content: Content) {
     self.number = number

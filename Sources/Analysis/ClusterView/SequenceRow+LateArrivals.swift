@@ -13,7 +13,7 @@ extension SequenceRow {
       for position in result.indices {
         guard let group = result[position].group, let freed = group.filter(note.frees) else { continue }
         result[position] = .messages(group.updating { if note.frees($0) { $0.status = .waited } })
-        late.append(.messages(freed.updating { $0.isLate = true }))
+        late.append(.messages(freed.updating { $0.isResumed = true }))
       }
       result += [row] + late
     }

@@ -9,7 +9,9 @@ public struct VoteTally: Hashable, Sendable {
     /// The vote of the node that counts, for which no message is sent.
     case own
     case inFlight
-    /// The node has the value, but no leader is counting.
+    /// The vote arrived after the choice, the commit or the win, and can no longer change anything.
+    case late
+    /// The node has the value, but has not voted for it, or no leader is counting.
     case holding
     case refused
     /// The voter is down or cut off.
@@ -27,6 +29,8 @@ public struct VoteTally: Hashable, Sendable {
     public var rivalRank: Int = 0
     /// Whether this value or candidate lost to another one.
     public var hasLost: Bool = false
+    /// Whether the leader has put this value in its log.
+    public var isChosen: Bool = false
 
     public init(label: String, marks: [NodeID: Mark]) {
       self.label = label
@@ -45,6 +49,8 @@ public struct VoteTally: Hashable, Sendable {
     /// What the threshold allows, such as `commit fast`.
     public var effect: String
     public var isReached: Bool
+    /// Whether the number would mislead without its unit, as for one half of a joint quorum.
+    public var needsUnit: Bool = false
 
     public init(_ count: Int, of needed: Int, _ unit: String, plural: String? = nil, to effect: String, isReached: Bool) {
       self.count = count
@@ -58,6 +64,12 @@ public struct VoteTally: Hashable, Sendable {
     /// A phrase that cannot be mistaken for a count, such as `needs 4 equal votes to commit fast`.
     public var text: String {
       isReached ? "enough \(units) to \(effect)" : "needs \(needed) \(needed == 1 ? unit : units) to \(effect)"
+    }
+
+    /// The label of a bar or a line, such as `4 needed to commit fast`. It avoids `4 of 4`, because `4 of 5` counts the voters.
+    public var label: String {
+      let amount = needsUnit ? "\(needed) \(needed == 1 ? unit : units)" : "\(needed)"
+      return "\(amount) needed to \(effect)"
     }
   }
 
@@ -76,6 +88,8 @@ public struct VoteTally: Hashable, Sendable {
   public var outcome: Outcome = .open
   /// An explanation of the numbers, such as why an entry has enough copies but is not committed.
   public var note: String?
+  /// The ways to say why the chosen value won over its rivals, longest first.
+  public var reasons: [String] = []
   /// Why there can be, or was, no fast commit, in a few words.
   public var obstacle: String?
   /// The proposer that keeps this tally for a direct commit. Nil if a leader or a candidate keeps it.
@@ -84,5 +98,13 @@ public struct VoteTally: Hashable, Sendable {
   public init(title: String, purpose: MessageView.Purpose) {
     self.title = title
     self.purpose = purpose
+  }
+
+  /// What stands in place of an option's count once the leader has chosen, such as `chosen` or `2 late`. Nil if the count still matters.
+  public func standing(of option: Option) -> String? {
+    if option.isChosen { return "chosen" }
+    let lateCount = option.marks.values.count { $0 == .late }
+    if lateCount > 0 { return "\(lateCount) late" }
+    return options.contains { $0.isChosen } ? "" : nil
   }
 }

@@ -14,9 +14,10 @@ struct DirectTallyBuilder {
     return waits.flatMap { wait in wait.tracks.compactMap { tally(of: wait, on: $0) } }
   }
 
-  func tally(of direct: CommitRecord.DirectCommit, _ commit: CommitRecord) -> VoteTally {
+  func tally(of direct: CommitRecord.DirectCommit, _ commit: CommitRecord, _ builder: QuorumTallyBuilder) -> VoteTally {
     var tally = emptyTally(at: commit.index, of: direct.node, direct.track, direct.count)
-    tally.options = [VoteTally.Option(label: values.label(commit.entry), marks: direct.count.marks(at: direct.node))]
+    let marks = builder.marks(direct.count, committing: commit.entry, on: direct.track, at: direct.node, in: direct.event)
+    tally.options = [VoteTally.Option(label: values.label(commit.entry), marks: marks)]
     tally.outcome = .reached("direct")
     return tally
   }

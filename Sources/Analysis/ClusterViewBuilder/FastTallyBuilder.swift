@@ -11,20 +11,26 @@ struct FastTallyBuilder {
     let content: ContentID
     let counted: [NodeID]
     var inFlight: [NodeID] = []
+    /// Those of `counted` whose votes came after the leader's choice.
+    var afterChoice: [NodeID] = []
   }
 
   /// The leader's own records, plus an empty one for each index that has only a vote in flight or a self-approved entry on the leader.
   let records: [FastTally]
   private let cluster: Cluster
   private let values: ValueNames
+  private let history: VoteHistory
   private let leader: Replica
   private let votes: [Message]
 
   /// Returns nil if there is no leader.
-  init?(cluster: Cluster, values: ValueNames) {
+  init?(cluster: Cluster, values: ValueNames, history: VoteHistory) {
     guard let raft = cluster.leaderNode?.raft else { return nil }
     let leader: Replica = raft.replica
-    (self.cluster, self.values, self.leader) = (cluster, values, leader)
+    self.cluster = cluster
+    self.values = values
+    self.history = history
+    self.leader = leader
     votes = cluster.messagesInFlight(.fastVote).filter { $0.to == leader.id && !$0.reject && $0.term == leader.term }
     let counted: [FastTally] = raft.fastStatus.tallies
     let announced: Set<LogIndex> = Set((votes.flatMap { $0.entries } + leader.freshSlotEntries).map { $0.index })
@@ -39,11 +45,22 @@ struct FastTallyBuilder {
     var tally: VoteTally = VoteTally(title: "index \(record.index)", purpose: .fastTrack)
     let explainer: Explainer = Explainer(cluster)
     let voters: [NodeID] = record.candidates.flatMap { $0.voters } + leader.tracker.config.voters.voters.ids
-    let candidates: [Candidate] = candidates(of: record)
+    let chosen: Entry? = leader.log.entry(at: record.index)
+    let isSplit: Bool = cluster.isFastVoteSplit(at: record.index, of: leader.id)
+    let decision = chosen.flatMap { history.choice(of: $0.content, at: record.index, by: leader.id) }
+    let candidates: [Candidate] = candidates(of: record, votedAfterChoice: decision?.laterVoters ?? [])
+    let ownVote = leader.leadership?.fast.possibleEntries.tally(at: record.index)?.vote(of: leader.id)
     tally.options = candidates.map { candidate in
-      let marks: [NodeID: VoteTally.Mark] = Dictionary(keepingFirst: voters.map { ($0, mark(of: $0, for: candidate)) })
+      let isChosen = candidate.content == chosen?.content
+      var marks: [NodeID: VoteTally.Mark] = Dictionary(keepingFirst: voters.map { ($0, mark(of: $0, for: candidate)) })
+      // A later vote for the chosen value still counts, for as long as it can lead to a fast commit.
+      if !isChosen || isSplit {
+        for voter in candidate.afterChoice where voter != leader.id { marks[voter] = .late }
+      }
+      if marks[leader.id] == .own, let ownVote, ownVote != candidate.content { marks[leader.id] = .holding }
       var option: VoteTally.Option = VoteTally.Option(label: values.label(explainer.value(of: candidate.entry).displayText), marks: marks)
       option.rivalRank = values.rivalRank(of: candidate.content, at: record.index)
+      option.isChosen = isChosen
       return option
     }
     // List the value that was proposed first at the top, so that rows do not swap places as votes arrive.
@@ -52,12 +69,15 @@ struct FastTallyBuilder {
       let label: String = leader.slots.entry(at: record.index).map(values.label) ?? ""
       tally.options = [VoteTally.Option(label: label, marks: Dictionary(keepingFirst: voters.map { ($0, .missing) }))]
     }
-    let chosen: Entry? = leader.log.entry(at: record.index)
-    let isSplit: Bool = cluster.isFastVoteSplit(at: record.index, of: leader.id)
+    if let choice = decision?.choice, let winner = tally.options.first(where: { $0.isChosen }), candidates.count > 1 {
+      tally.reasons = reason(for: choice, among: candidates).map { ["\(winner.label) \($0)", "it \($0)"] } ?? []
+    }
     let supporters: [NodeID] = candidates.filter { $0.content == chosen?.content }.flatMap { $0.counted + $0.inFlight }
     // Nobody else votes for a value that the leader itself proposed.
     if let chosen, supporters.isEmpty || supporters == [leader.id] && (isSplit || chosen.content.node == leader.id) {
-      for position in tally.options.indices { tally.options[position].hasLost = tally.options[position].marks[leader.id] != .own }
+      for (position, option) in tally.options.enumerated() {
+        tally.options[position].hasLost = !option.isChosen && option.marks[leader.id] != .own
+      }
       tally.note = "the leader already has \(values.label(chosen)) at this index"
       return tally
     }
@@ -78,12 +98,24 @@ struct FastTallyBuilder {
       tally.thresholds.append(
         VoteTally.Threshold(count, of: record.fastQuorum, "vote", plural: "equal votes", to: "commit fast", isReached: false))
     }
-    let notes: [String] = [
-      decided.map(explainer.tag).map { "the leader chose \($0 == EntryValue.noop.tag ? "no-op" : values.label($0))" },
-      hasFastQuorum && record.index > leader.log.knownCommit + 1 ? "index \(leader.log.knownCommit + 1) has to commit first" : nil,
-    ].compactMap { $0 }
-    tally.note = notes.isEmpty ? nil : notes.joined(separator: "; ")
+    let next = leader.log.knownCommit + 1
+    if hasFastQuorum && record.index > next { tally.note = "index \(next) has to commit first" }
     return tally
+  }
+
+  /// Says why the chosen value won, in words that follow its name. Nil if the votes did not decide it.
+  private func reason(for choice: VoteHistory.Choice, among candidates: [Candidate]) -> String? {
+    let hasOwnSlot = choice.ownSlot == choice.content
+    let support = choice.votesForContent + (hasOwnSlot ? 1 : 0)
+    let rivalSupports = candidates.filter { $0.content != choice.content }.map { rival in
+      rival.counted.count - rival.afterChoice.count + (choice.ownSlot == rival.content ? 1 : 0)
+    }
+    let rivalSupport = rivalSupports.max() ?? 0
+    guard support > 0, support >= rivalSupport else { return nil }
+    if support == rivalSupport { return "won a tie at \(counted(support, "vote")) each" }
+    if support == 1 { return "reached the leader first" }
+    let ownCount = choice.ownSlot.isNone ? 0 : 1
+    return "had \(support) of the first \(choice.voteCount + ownCount) votes"
   }
 
   /// Says why no value can reach a fast quorum any more, if none can.
@@ -105,8 +137,10 @@ struct FastTallyBuilder {
   }
 
   /// The values with counted votes, followed by those that have only votes in flight. Only a voter's first vote counts.
-  private func candidates(of record: FastTally) -> [Candidate] {
-    var candidates: [Candidate] = record.candidates.map { Candidate(entry: $0.entry, content: $0.content, counted: $0.voters) }
+  private func candidates(of record: FastTally, votedAfterChoice: [NodeID]) -> [Candidate] {
+    var candidates: [Candidate] = record.candidates.map {
+      Candidate(entry: $0.entry, content: $0.content, counted: $0.voters, afterChoice: $0.voters.filter(votedAfterChoice.contains))
+    }
     var silent: Set<NodeID> = Set(leader.tracker.config.voters.voters.ids).subtracting(candidates.flatMap { $0.counted })
     for vote in votes where silent.contains(vote.from) {
       guard let entry = vote.entries.first(where: { $0.index == record.index }) else { continue }

@@ -49,8 +49,16 @@ public struct MessageHistory: Hashable, Sendable {
 
   private(set) var messages: [EndedMessage] = []
   private(set) var notes: [Note] = []
+  private(set) var votes = VoteHistory()
 
   public init() {}
+
+  /// The part of the history that the tallies need.
+  package var votesOnly: MessageHistory {
+    var part = MessageHistory()
+    part.votes = votes
+    return part
+  }
 
   /// Adds the events of a run from `first` through `last`, which defaults to the cursor.
   public mutating func extend(from first: Int, through last: Int? = nil, in run: Run) {
@@ -71,18 +79,21 @@ public struct MessageHistory: Hashable, Sendable {
         notes.append(note)
       }
       addMessages(of: record)
+      votes.add(record)
     }
   }
 
   mutating func append(_ later: MessageHistory) {
     messages += later.messages
     notes += later.notes
+    votes.append(later.votes)
   }
 
   func part(_ events: ClosedRange<Int>) -> MessageHistory {
     var part: MessageHistory = self
     part.messages.removeAll { !events.contains($0.event) }
     part.notes.removeAll { !events.contains($0.event) }
+    part.votes.keep(events)
     return part
   }
 
@@ -90,6 +101,7 @@ public struct MessageHistory: Hashable, Sendable {
   /// those or with one in flight, because the row would otherwise name too few nodes.
   public mutating func trim(toMessageCount count: Int, inFlight: [InFlightMessage] = []) {
     notes = notes.suffix(count)
+    votes.trim()
     guard messages.count >= count else { return }
     let recent: ArraySlice<EndedMessage> = messages.suffix(count)
     if let first = recent.first?.item.sentByEvent { notes.removeAll { $0.event < first } }

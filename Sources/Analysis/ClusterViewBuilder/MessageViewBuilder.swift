@@ -119,8 +119,7 @@ struct MessageViewBuilder {
   /// Returns the word for a token, if the verb is too long or says too little.
   private static func word(of message: Gist, value: String) -> String? {
     switch message.kind {
-    case .append where message.entries.isEmpty: "commit"
-    case .append where message.entries.count > 2: nil
+    case .append where message.entries.isEmpty || message.entries.count > 2: nil
     case .propose, .fastProposal, .append: value
     case .fastVote, .appendResponse: message.reject ? "no" : nil
     case .vote, .preVote: "vote?"

@@ -11,13 +11,15 @@ struct QuorumTallyBuilder {
 
   private let cluster: Cluster
   private let values: ValueNames
+  private let history: VoteHistory
   /// The in-flight replies on each link, as indexes into `cluster.network.messages`. Thousands of messages can be in flight, and this
   /// lookup table avoids scanning all of them for every voter.
   private var positions: [Link: [Int]] = [:]
 
-  init(cluster: Cluster, values: ValueNames) {
+  init(cluster: Cluster, values: ValueNames, history: VoteHistory) {
     self.cluster = cluster
     self.values = values
+    self.history = history
     let messages: [InFlightMessage] = cluster.network.messages
     for position in messages.indices where messages[position].message.kind.isResponse && !messages[position].isHeartbeat {
       positions[Link(from: messages[position].message.from, to: messages[position].message.to), default: []].append(position)
@@ -69,6 +71,7 @@ struct QuorumTallyBuilder {
       let of: String = counted == last ? "" : " of index \(counted)"
       tally.thresholds = copies(of: counted).thresholds("ack" + of, "acks" + of, to: "commit")
       if counted != last {
+        for position in tally.thresholds.indices { tally.thresholds[position].needsUnit = true }
         tally.note = "term \(replica.log.termOrZero(at: last)) entry: waits for a term \(replica.term) entry to commit"
       }
       return tally
@@ -89,13 +92,45 @@ struct QuorumTallyBuilder {
 
   /// Marks the voters of an open count. `counter` is the node that collects the replies. Only a voter's first reply in flight is considered.
   private func marks(_ count: QuorumCount, at counter: NodeID, isReply: (Message) -> Bool) -> [NodeID: VoteTally.Mark] {
-    let messages: [InFlightMessage] = cluster.network.messages
-    return count.marks(at: counter) { voter in
-      guard let position = positions[Link(from: voter, to: counter)]?.first(where: { isReply(messages[$0].message) }),
-        cluster.network.linkStatus(of: messages[position]) == .inFlight
-      else { return cluster.isUnreachable(voter, from: counter) ? .unreachable : .missing }
-      return messages[position].message.reject ? .missing : .inFlight
+    count.marks(at: counter) { voter in
+      guard let reply = firstReply(from: voter, to: counter, where: isReply) else {
+        return cluster.isUnreachable(voter, from: counter) ? .unreachable : .missing
+      }
+      return reply.reject ? .missing : .inFlight
     }
+  }
+
+  /// Marks the voters of a count that has ended. Those that it did without are late, or will be.
+  private func marks(_ count: QuorumCount, at counter: NodeID, late: [NodeID], isSupport: (Message) -> Bool) -> [NodeID: VoteTally.Mark] {
+    count.marks(at: counter) { voter in
+      if late.contains(voter) { return .late }
+      let reply = firstReply(from: voter, to: counter) { !$0.reject && isSupport($0) }
+      return reply == nil ? .missing : .inFlight
+    }
+  }
+
+  /// Marks the voters of the count by which `counter` committed an entry in an event.
+  func marks(_ count: QuorumCount, committing entry: Entry, on track: CommitTrack, at counter: NodeID, in event: Int)
+    -> [NodeID: VoteTally.Mark]
+  {
+    let late = history.supporters(of: entry, on: track, at: counter, after: event)
+    return marks(count, at: counter, late: late) { reply in
+      guard track == .fast else { return reply.kind == .appendResponse && reply.index >= entry.index && reply.term >= entry.term }
+      return reply.kind == .fastVote && reply.entries.contains { $0.index == entry.index && $0.content == entry.content }
+    }
+  }
+
+  /// Nil if there is no such reply, or if it cannot arrive.
+  private func firstReply(from voter: NodeID, to counter: NodeID, where isReply: (Message) -> Bool) -> Message? {
+    let messages = cluster.network.messages
+    guard let position = positions[Link(from: voter, to: counter)]?.first(where: { isReply(messages[$0].message) }) else { return nil }
+    return cluster.network.linkStatus(of: messages[position]) == .inFlight ? messages[position].message : nil
+  }
+
+  private func marks(_ count: QuorumCount, of election: Election) -> [NodeID: VoteTally.Mark] {
+    if election.isRunning { return marks(count, at: election.candidate) { $0.kind == .voteResponse && $0.term >= election.term } }
+    let late = election.answers.filter { $0.isLate && $0.isGrant }.map { $0.voter }
+    return marks(count, at: election.candidate, late: late) { $0.kind == .voteResponse && $0.term == election.term }
   }
 
   private func preVote(at node: SimulatedNode) -> VoteTally? {
@@ -111,11 +146,8 @@ struct QuorumTallyBuilder {
     // No vote is recorded while the candidate is still persisting its own.
     let candidate: Replica? = election.isRunning ? cluster.running(election.candidate)?.replica : nil
     guard let count = election.count ?? candidate.map({ replica in replica.count { replica.campaignVote(of: $0) } }) else { return nil }
-    let marks: [NodeID: VoteTally.Mark] =
-      election.isRunning
-      ? marks(count, at: election.candidate) { $0.kind == .voteResponse && $0.term >= election.term } : count.marks(at: election.candidate)
     var tally: VoteTally = VoteTally(title: "term \(election.term)", purpose: .election)
-    tally.options = [VoteTally.Option(label: nodeName(election.candidate), marks: marks)]
+    tally.options = [VoteTally.Option(label: nodeName(election.candidate), marks: marks(count, of: election))]
     tally.thresholds = count.thresholds("vote", "votes", to: "win")
     switch election.outcome {
     case .running: return (election.event, tally)
@@ -150,7 +182,9 @@ extension QuorumCount {
   /// One threshold for each half of the configuration.
   func thresholds(_ noun: String, _ plural: String, to effect: String) -> [VoteTally.Threshold] {
     func threshold(_ half: Half, _ noun: String, _ plural: String?) -> VoteTally.Threshold {
-      VoteTally.Threshold(half.agreeing.count, of: half.needed, noun, plural: plural, to: effect, isReached: half.isReached)
+      var threshold = VoteTally.Threshold(half.agreeing.count, of: half.needed, noun, plural: plural, to: effect, isReached: half.isReached)
+      threshold.needsUnit = halves.count > 1
+      return threshold
     }
     guard let outgoing else { return [threshold(incoming, noun, plural)] }
     return [threshold(incoming, "new voter", nil), threshold(outgoing, "old voter", nil)]

@@ -46,7 +46,8 @@ struct ReportTallyBuilder {
       let reports: [Report] = recovery.reports.map {
         ($0.voter, $0.content == .none && $0.term == 0 ? nil : $0.content, $0.voter == election.candidate ? .own : .counted)
       }
-      var tally: VoteTally = tally(reports, at: recovery.index, in: election, chosen: recovery.content)
+      let late = lateReports(at: recovery.index, in: election)
+      var tally: VoteTally = tally(reports + late, at: recovery.index, in: election, chosen: recovery.content)
       tally.thresholds = [
         VoteTally.Threshold(
           reports.count { $0.content == recovery.content }, of: QuorumSize.reports(grants: reports.count), "equal report",
@@ -56,6 +57,15 @@ struct ReportTallyBuilder {
       return tally
     }
     return (event, cluster.commits.lastIndex >= election.endIndex ?? 0, tallies)
+  }
+
+  /// The values that were reported after the election was won, and so had no say.
+  private func lateReports(at index: LogIndex, in election: Election) -> [Report] {
+    var reports: [Report] = []
+    for answer in election.answers where answer.isLate && answer.isGrant && !election.grants.contains(answer.voter) {
+      if let entry = answer.entries.first(where: { $0.index == index }) { reports.append((answer.voter, entry.content, .late)) }
+    }
+    return reports
   }
 
   /// Builds the tally of the values that voters reported at one index.

@@ -44,7 +44,9 @@ extension Run {
     view.lastWave = view.lastWave(among: ended)
     view.time = cluster.time
     if !isOverview { view.sequence = SequenceRow.rows(messages: ended + view.messages, notes: history.notes.map { $0.note(values) }) }
-    view.tallies = TallyViewBuilder(cluster: cluster, values: values, countMax: tallyCount, omitsOlderCommits: isOverview).tallies
+    view.tallies =
+      TallyViewBuilder(cluster: cluster, values: values, history: history.votes, countMax: tallyCount, omitsOlderCommits: isOverview)
+      .tallies
     view.membership = members.summary(in: view)
     view.voters = members.voters
     view.outgoingVoters = members.votersOutgoing

@@ -7,6 +7,7 @@ import RaftSimulation
 struct TallyViewBuilder {
   let cluster: Cluster
   let values: ValueNames
+  let history: VoteHistory
   /// The number of tallies to build in full. Beyond this limit, undecided tallies have only a title, and decided ones may be omitted.
   var countMax: Int = .max
   /// Whether to omit the tallies of all commits but the newest.
@@ -17,9 +18,9 @@ struct TallyViewBuilder {
   private var direct: DirectTallyBuilder { DirectTallyBuilder(cluster: cluster, values: values) }
 
   var tallies: [VoteTally] {
-    let builder: QuorumTallyBuilder = QuorumTallyBuilder(cluster: cluster, values: values)
+    let builder: QuorumTallyBuilder = QuorumTallyBuilder(cluster: cluster, values: values, history: history)
     let elections: [VoteTally] = builder.elections
-    let votes: FastTallyBuilder? = FastTallyBuilder(cluster: cluster, values: values)
+    let votes: FastTallyBuilder? = FastTallyBuilder(cluster: cluster, values: values, history: history)
     let records: [FastTally] = votes?.records ?? []
     let fast: [VoteTally] = records.filter { cluster.commits[$0.index] == nil }.enumerated().compactMap { position, record in
       position < countMax ? votes?.tally(record) : VoteTally(title: "index \(record.index)", purpose: .fastTrack)
@@ -47,7 +48,7 @@ struct TallyViewBuilder {
     var found: [(event: Int, tally: VoteTally)] = builder.finished + reports
     for (event, index, isDirect) in commits {
       guard let commit = cluster.commits[index] else { continue }
-      let tally = isDirect ? commit.directCommits.first.map { direct.tally(of: $0, commit) } : tally(commit)
+      let tally = isDirect ? commit.directCommits.first.map { direct.tally(of: $0, commit, builder) } : tally(commit, builder)
       if let tally { found.append((event, tally)) }
     }
     return found.sorted { $0.event > $1.event }.map { $0.tally }
@@ -65,11 +66,12 @@ struct TallyViewBuilder {
     return found
   }
 
-  private func tally(_ commit: CommitRecord) -> VoteTally? {
+  private func tally(_ commit: CommitRecord, _ builder: QuorumTallyBuilder) -> VoteTally? {
     guard let count = commit.count else { return nil }
     let isFast: Bool = commit.track == .fast
     var tally: VoteTally = VoteTally(title: "index \(commit.index)", purpose: isFast ? .fastTrack : .replication)
-    tally.options = [VoteTally.Option(label: values.label(commit.entry), marks: count.marks(at: commit.committedBy))]
+    let marks = builder.marks(count, committing: commit.entry, on: commit.track, at: commit.committedBy, in: commit.event)
+    tally.options = [VoteTally.Option(label: values.label(commit.entry), marks: marks)]
     if isFast {
       let classic: Int = QuorumSize.classic(voters: count.incoming.voters.count)
       if !cluster.settings.mayAppendEagerly {

@@ -23,7 +23,7 @@ import Testing
           return
         }
         comparedCount += tallies.count { $0.options.contains { $0.count > 0 } }
-        decidedCount += tallies.count { $0.note != nil }
+        decidedCount += tallies.count { $0.options.contains(where: \.isChosen) }
       }
     }
     // Make sure that the comparisons above were not vacuous.
@@ -65,7 +65,7 @@ private struct VoteWitness {
     if tally.thresholds.contains(where: { quorums[$0.effect] != $0.needed }) { return "the quorums are wrong" }
     if tally.thresholds.contains(where: { $0.effect == "commit fast" && $0.isReached }) { return "it is not committed" }
     // Once the leader has chosen, the tally lists it under the chosen value even if it did not vote for it.
-    let ignored: Set<NodeID> = tally.note == nil ? [] : [leader]
+    let ignored: Set<NodeID> = tally.options.contains(where: \.isChosen) ? [leader] : []
     let counted = Dictionary(grouping: known.keys) { known[$0] }.values.map { Set($0).subtracting(ignored) }
     let shown = tally.options.map { $0.voters(.own, .counted).subtracting(ignored) }
     if Set(shown + [[]]) != Set(counted + [[]]) { return "\(shown) are shown, but \(counted) were counted" }

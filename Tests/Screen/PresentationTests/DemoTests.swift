@@ -38,7 +38,7 @@ import Testing
     guard !drops else { return }
     driver.command("deliver 1>3")
     let rows = lines(driver)
-    let order = ["S3 waited", "S3 restarts", "S1→S3 append x (late)"].compactMap { text in rows.firstIndex { $0.contains(text) } }
+    let order = ["S3 waited", "S3 restarts", "S1→S3 append x (resumed)"].compactMap { text in rows.firstIndex { $0.contains(text) } }
     #expect(order.count == 3 && order == order.sorted())
   }
 
@@ -65,7 +65,7 @@ import Testing
 
   @Test("a split vote shows every candidate at 80x24") func splitVote() throws {
     let driver = try screen("cluster nodes=5 classic\ncampaign 1\ncampaign 3\ncampaign 5")
-    #expect(["◆S1", "◆S3", "◆S5", "of 3 to win"].allSatisfy(driver.picture(80, 24).contains))
+    #expect(["◆S1", "◆S3", "◆S5", "3 needed to win"].allSatisfy(driver.picture(80, 24).contains))
     driver.press(.tab)
     let line = try #require(lines(driver, 80, 24).first { $0.contains("votes, term 1:") })
     #expect(["S1 ◆", "S3 ··◆", "S5 ····◆", "needs 3 votes to win"].allSatisfy(line.contains))

@@ -42,8 +42,7 @@ enum TokenForm: CaseIterable, Comparable, Sendable {
     switch self {
     case .sentence where !content.isForeign:
       if hasValue { return (paperName ?? content.verb) + " " + content.value }
-      // An append without entries is called `commit` in every form.
-      let prefersWord = content.hasEntries ? content.kind.isResponse : content.kind == .append
+      let prefersWord = content.hasEntries && content.kind.isResponse
       return paperName ?? (prefersWord ? content.word : content.verb)
     case .name where !hasValue: return paperName ?? Self.word(for: content, width: Self.valueWidthMax)
     case .sentence, .name, .word: return Self.word(for: content, width: Self.valueWidthMax)
@@ -70,7 +69,7 @@ extension MessageView.Content {
   /// What lessons call the message, if it is not the token's usual word: the name in the Raft paper or thesis.
   var paperName: String? {
     switch kind {
-    case .append: hasEntries ? "AppendEntries" : nil
+    case .append: "AppendEntries"
     case .vote: "RequestVote"
     case .snapshot: "InstallSnapshot"
     case .heartbeat: "heartbeat"

@@ -26,7 +26,7 @@ struct SequenceLabel {
       prefersNames ? kind + (group.isReply && content.purpose != .other && content.value.isEmpty ? " \(content.verb)" : "") : content.verb,
       style)
     if !content.value.isEmpty { head.append(" " + content.value, content.role, .bold) }
-    if group.messages[0].isLate { head.append(" (late)", .text) }
+    if group.messages[0].isResumed { head.append(" (resumed)", .text) }
     let detail: StyledText = StyledText(content.detail.isEmpty ? "" : ", " + content.detail, style)
     let status: StyledText = StyledText(status(of: group, among: [.lost, .blocked, .waited, .held, .inFlight, .unknown]), .text)
     let name: StyledText = StyledText(prefersNames || content.isForeign || !isTechnical ? "" : "  " + kind, .dim)

@@ -47,7 +47,7 @@ package struct VotesDrawing {
       var block = rows(of: [tally], columns)
       guard position == 0 || tally.outcome == .open else { return block }
       let hasNewThresholds = explained.insert(tally.thresholds.map { $0.text }).inserted
-      let verdicts = (hasNewThresholds ? tally.thresholds.map(text) : []) + obstacle(of: tally)
+      let verdicts = reason(of: tally, width: width - 2) + (hasNewThresholds ? tally.thresholds.map(text) : []) + obstacle(of: tally)
       block += verdicts.flatMap { glyphs.show(StyledText("  ") + $0).wrapped(toColumns: width, hangingIndent: 4) }
       if let note = tally.note { block += glyphs.show(StyledText("  " + note, .dim)).wrapped(toColumns: width, hangingIndent: 2) }
       return block
@@ -76,7 +76,10 @@ package struct VotesDrawing {
   }
 
   private func result(_ option: VoteTally.Option, of tally: VoteTally) -> StyledText {
-    switch tally.outcome {
+    if tally.outcome == .open, let standing = tally.standing(of: option) {
+      return StyledText(standing, option.isChosen ? Style(.text, .bold) : Style(.dim))
+    }
+    return switch tally.outcome {
     // An index may be listed once for each track.
     case .open where view.tallies.contains(where: { $0.title == tally.title && $0.purpose != tally.purpose }):
       StyledText(counted(option.count, tally.purpose == .fastTrack ? "vote" : "ack"), .text, .bold)
@@ -91,15 +94,21 @@ package struct VotesDrawing {
     guard let mark else { return StyledText() }
     let colour: StyleRole =
       switch mark {
-      case .missing: .dim
+      case .missing, .late: .dim
       case .refused, .unreachable: .linkCut
       case .counted, .own, .inFlight, .holding: role
       }
-    return glyphs.show(StyledText(mark.symbol, colour))
+    return StyledText(mark.symbol(in: glyphs), colour)
   }
 
   private func text(of threshold: VoteTally.Threshold) -> StyledText {
     threshold.isReached ? StyledText("\(threshold.text) \(glyphs.tick)", .reached) : StyledText(threshold.text, .text)
+  }
+
+  /// Why the chosen value won, in one line if it can.
+  private func reason(of tally: VoteTally, width: Int) -> [StyledText] {
+    let reason = tally.reasons.first { glyphs.show($0).columns <= width } ?? tally.reasons.last
+    return reason.map { [StyledText($0, .text)] } ?? []
   }
 
   private func obstacle(of tally: VoteTally) -> [StyledText] { tally.obstacle.map { [StyledText($0, .warning)] } ?? [] }
@@ -113,9 +122,10 @@ package struct VotesDrawing {
   private func key(of tallies: [VoteTally]) -> [StyledText] {
     let used: Set<VoteTally.Mark> = Set(tallies.flatMap { $0.options }.flatMap { $0.marks.values })
     let words: [(VoteTally.Mark, String)] = [
-      (.counted, "counted"), (.own, "own"), (.inFlight, "in flight"), (.holding, "has it"), (.refused, "no"), (.unreachable, "unreachable"),
+      (.counted, "counted"), (.inFlight, "in flight"), (.late, "late"), (.refused, "refused"), (.unreachable, "unreachable"),
+      (.holding, "has it"), (.own, "own"),
     ]
-    return words.filter { used.contains($0.0) }.map { StyledText("\($0.0.symbol) \($0.1)", .dim) }
+    return words.filter { used.contains($0.0) }.map { StyledText("\($0.0.symbol(in: glyphs)) \($0.1)", .dim) }
   }
 
   /// The first tally and those that compete with it, such as the tallies of the candidates in one term.
@@ -133,7 +143,7 @@ package struct VotesDrawing {
     let lines = [header(hasTitle ? tally.title : "", columns)] + rows(of: contest, columns)
     let leading = leadingTally ?? tally
     let note: [StyledText] = leading.note.map { glyphs.show(StyledText($0, .dim)).wrapped(toColumns: width) } ?? []
-    let gauges = gauges(of: leading, width: width) + obstacle(of: leading)
+    let gauges = gauges(of: leading, width: width) + obstacle(of: leading) + reason(of: leading, width: width)
     let spare = height - lines.count - gauges.count - note.count
     // Half a note would mislead. The last threshold normally determines the outcome.
     guard spare >= 0 else { return lines + gauges.suffix(max(height - lines.count, 0)) }
@@ -173,20 +183,18 @@ package struct VotesDrawing {
     }
     // The last threshold that is not reached normally determines the outcome.
     let threshold = tally.thresholds.last { !$0.isReached } ?? tally.thresholds.last
-    let progress = threshold.map { StyledText(Self.progress(to: $0), $0.isReached ? .reached : .text) }
+    let progress = threshold.map { $0.isReached ? StyledText("\($0.label) \(glyphs.tick)", .reached) : StyledText($0.label, .text) }
+    // The verdict may have to go on the border, which is a column narrower.
+    let verdicts = reason(of: tally, width: width - 1) + obstacle(of: tally)
     let counter = tally.proposer.map { ", at " + view.name(of: $0) } ?? ""
-    return (tally.title + counter, lines, obstacle(of: tally).first ?? progress ?? StyledText(tally.note ?? "", .dim))
-  }
-
-  static func progress(to threshold: VoteTally.Threshold) -> String {
-    "\(min(threshold.count, threshold.needed)) of \(threshold.needed) to \(threshold.effect)"
+    return (tally.title + counter, lines, verdicts.first ?? progress ?? StyledText(tally.note ?? "", .dim))
   }
 
   private func gauges(of tally: VoteTally, width: Int) -> [StyledText] {
-    let labels: [String] = tally.thresholds.map(Self.progress)
+    let labels: [String] = tally.thresholds.map { $0.label }
     let longest: Int = max(tally.thresholds.map { $0.needed }.max() ?? 1, 1)
     let cells: Int = max((width - 3 - (labels.map { $0.count }.max() ?? 0)) / longest, 1)
-    let rank: Int = tally.options.max { $0.count < $1.count }?.rivalRank ?? 0
+    let rank: Int = tally.frontRunner?.rivalRank ?? 0
     return zip(tally.thresholds, labels).map { threshold, label in
       let role: StyleRole = threshold.isReached ? .reached : tally.purpose.role(rivalRank: rank)
       return Gauge(filled: threshold.count * cells, total: threshold.needed * cells, role: role).text(glyphs: glyphs)
@@ -200,6 +208,7 @@ package struct VotesDrawing {
     let options: [VoteTally.Option] = contest.flatMap { $0.options }
     var parts: [StyledText] = [StyledText("votes, \(tally.title):", .dim)]
     parts += options.map { summary(of: $0, in: tally, optionCount: options.count) }
+    parts += reason(of: tally, width: width)
     let thresholds: [VoteTally.Threshold] = tally.thresholds.reversed()
     let isJoint = thresholds.count == 2 && thresholds[0].effect == thresholds[1].effect
     if isJoint && thresholds[0].isReached == thresholds[1].isReached {
@@ -220,21 +229,8 @@ package struct VotesDrawing {
     var text = StyledText(option.label + " ", role, .bold)
     guard optionCount <= Self.markedOptionCountMax else { return text + StyledText("has \(option.count)", .text, .bold) }
     for node in view.nodes { text += mark(option.marks[node.id], role: role) }
+    if tally.outcome == .open, let standing = tally.standing(of: option) { return text + StyledText(" " + standing, .text, .bold) }
     let count = optionCount == 1 ? " \(option.count) of \(option.marks.count)" : " \(option.count)"
     return text + StyledText(count, .text, .bold)
-  }
-}
-
-extension VoteTally.Mark {
-  package var symbol: String {
-    switch self {
-    case .counted: "●"
-    case .own: "◆"
-    case .inFlight: "○"
-    case .holding: "■"
-    case .refused: "n"
-    case .unreachable: "×"
-    case .missing: "·"
-    }
   }
 }

@@ -61,8 +61,8 @@ package enum Legend {
         LegendEntry("●───▶", sign: "received", "A received message. A broadcast is drawn on a single row."),
         LegendEntry("○┄┄┄▷", sign: "┄", "A message in flight."),
         LegendEntry("═══", sign: "══●", "A second value that competes for the same index.", Style(.rival)),
-        LegendEntry("×", "A lost message. Votes pane: the voter is down or cut off.", Style(.linkCut)),
-        LegendEntry("ø", "Blocked: the link is cut or the receiver is down.", Style(.linkCut)),
+        LegendEntry("×", "A lost message.", Style(.linkCut)),
+        LegendEntry("ø", "A message or a vote is blocked: a link is cut or a node is down.", Style(.linkCut)),
         LegendEntry("↓", sign: "waited", "Waited for a restart or a healed link. It goes on in a later row.", Style(.linkCut)),
         LegendEntry("■", "A message that is held until you release it."),
         LegendEntry("delay 2", sign: "delay", "Two message delays have passed since a request or timeout.", Style(.dim)),
@@ -73,6 +73,10 @@ package enum Legend {
       entries: [
         LegendEntry("●", sign: "◆", "A vote or an acknowledgement that has been counted."),
         LegendEntry("◆", "The leader's or candidate's own vote."),
+        LegendEntry("○", sign: "○ in flight", "A vote in flight."),
+        LegendEntry("◌", "A late vote: it arrived after the choice, the commit or the win.", Style(.dim)),
+        LegendEntry("✗", sign: "✗ refused", "A voter that refused.", Style(.linkCut)),
+        LegendEntry("□", "A node that has the value, but no vote that is counted for it."),
         LegendEntry("·", "A voter whose answer is missing or was not needed.", Style(.dim)),
       ]),
   ]

@@ -68,7 +68,7 @@ function drawLogs(view) {
   const first = Math.max(1, last - indexesShown + 1);
   const columns = Array.from({ length: last - first + 1 }, (_, offset) => columnAt(first + offset, view));
   drawLogRange(first, last, view);
-  const rows = view.nodes.map((node, position) => ({ ...node, isFaded: !isRunning(node), cells: columns.map(({ cells }) => cells[position]) }));
+  const rows = view.nodes.map((node, position) => ({ ...node, isDown: !isRunning(node), cells: columns.map(({ cells }) => cells[position]) }));
   element("#logs").style.height = `${rows.length * 40 + 66}px`;
   paintLogs([{ kind: "logs", title: "index", columns: columns.map(({ header }) => header), rows, firstIndex: first, lastIndex: view.lastIndex }]);
 }
@@ -136,7 +136,7 @@ function drawMessages(view) {
 
 function drawVotes(view) {
   const line = (ink, text) => html("tr", {}, html("td", { class: ink, colspan: view.nodes.length + 2 }, text));
-  const markInk = (mark, ink) => ({ "·": "quiet", n: "conflict", "×": "conflict" })[mark] ?? ink;
+  const markInk = (mark, ink) => ({ "·": "quiet", "◌": "quiet", "✗": "conflict", "ø": "conflict" })[mark] ?? ink;
   const tallies = view.tallies.map((tally, position) => [
     tally.options.map((option) => {
       const ink = tally.open ? option.ink : "text";
@@ -146,7 +146,7 @@ function drawVotes(view) {
         html("td", { class: `bold ${tally.open ? "text" : option.ink}` }, option.result));
     }),
     (position === 0 || tally.open) && [
-      tally.thresholds.map(([text, isReached]) => (isReached ? line("committed", `${text} ✓`) : line("text", text))), tally.note && line("quiet", tally.note),
+      tally.thresholds.map(([text, isReached]) => (isReached ? line("committed", `${text} ✓`) : line("text", text))), tally.notes.map((note) => line("quiet", note)),
     ],
   ]);
   const names = html("tr", { class: "quiet" }, html("th"), view.nodes.map((node) => html("td", {}, node.name)));

@@ -1,0 +1,26 @@
+import ClusterView
+import TerminalUI
+
+extension VoteTally {
+  /// The value that the leader has chosen, or else the one with the most votes.
+  var frontRunner: Option? { options.first { $0.isChosen } ?? options.max { $0.count < $1.count } }
+}
+
+extension VoteTally.Mark {
+  /// The marks that a message can have too mean the same there: `○` is in flight, and `ø` cannot get through.
+  package var symbol: String {
+    switch self {
+    case .counted: "●"
+    case .own: "◆"
+    case .inFlight: "○"
+    case .late: "◌"
+    case .holding: "□"
+    case .refused: "✗"
+    case .unreachable: "ø"
+    case .missing: "·"
+    }
+  }
+
+  /// The usual fallback for a refusal, `x`, would look like a value.
+  func symbol(in glyphs: GlyphSet) -> String { self == .refused && !glyphs.hasHalfBlocks ? "!" : glyphs.show(symbol) }
+}
