@@ -5,12 +5,16 @@ import { firstCrossing, Ring } from "./ring.js";
 /** An arrow at rest has come about this far. A label that does not fit on such a shaft goes beside it. */
 const RESTING_SHARE = 0.6;
 /** The steps along its link by which a label gives way to others while the picture is still. */
-const LABEL_SHIFTS = [0, -0.08, 0.08, -0.16, 0.16, -0.24, 0.24, -0.32, 0.32];
+const LABEL_SHIFTS = [-0.08, 0.08, -0.16, 0.16, -0.24, 0.24, -0.32, 0.32];
 /** With more arrows than these, the labels get shorter and then shortest. */
 const CROWDS = [5, 10];
 /** The least radius of a node with three lines of text, in CSS pixels. */
 const THREE_LINES_RADIUS = 26;
 const FADED_OPACITY = 0.45;
+/** An arrow reaches its target only once the message is delivered. */
+const IN_FLIGHT_SHARE_MAX = 0.85;
+
+const isBright = (arrow) => Boolean(arrow.isPointedAt || arrow.isSelected);
 
 class ClusterPicture {
   constructor(scene, box, pen) {
@@ -40,7 +44,7 @@ class ClusterPicture {
     // Labels take their places in this order.
     const words = [this.heading(), this.scene.nodes.map((node) => this.labelsOf(node)), this.scene.sides.map((side) => this.caption(side))];
     const links = this.scene.links.map((link) => this.link(link));
-    const arrows = this.scene.arrows.map((arrow) => this.arrow(arrow));
+    const arrows = [...this.scene.arrows].sort((one, other) => isBright(other) - isBright(one)).map((arrow) => this.arrow(arrow));
     return [
       layer({}, this.ring.walls.map((wall) => this.wall(wall)), links), layer({}, arrows.map(({ line }) => line)),
       layer({}, this.scene.nodes.map((node) => this.node(node))), layer({}, this.title(), words, this.footerShapes()),
@@ -72,7 +76,7 @@ class ClusterPicture {
     // The corner may be taken by a node.
     const central = centred(ring.centre, block.width, block.height);
     const choices = [{ ...box, ...block }, { ...central, y: box.y }, central];
-    const place = choices.reduce((best, other) => (ring.crowding(other) < ring.crowding(best) ? other : best));
+    const place = ring.leastCrowded(choices);
     ring.taken.push(place);
     return parts.map(([text, ink], row) =>
       pen.text(text, { x: place.x, y: place.y + (row + 0.5) * lineHeight }, { size: pen.small, ink, anchor: "start", isBold: true }));
@@ -108,12 +112,12 @@ class ClusterPicture {
       const fitted = fittingSize(text, Math.max(size, TEXT_SIZE_MIN), radius * (row === 0 ? 1.6 : 1.8));
       return pen.text(text, { x, y: y + offsets[row] * radius }, { size: fitted, ink, isBold });
     });
-    const isBright = node.isPointedAt || pen.marked.includes(node.id);
+    const hasHalo = node.isPointedAt || pen.marked.includes(node.id);
     const halo = { cx: x, cy: y, r: reach + 1, fill: "none", stroke: pen.colour("title") };
     return layer(
       { "data-target": node.target }, shape("circle", { cx: x, cy: y, r: radius, ...pen.surface(node), ...edge }),
-      node.timer && this.timer(node.timer, x, y), isBright && shape("circle", { ...halo, "stroke-width": 3 }),
-      node.isSelected && !isBright && shape("circle", { ...halo, "stroke-width": 2, "stroke-dasharray": "2 5" }), texts);
+      node.timer && this.timer(node.timer, x, y), hasHalo && shape("circle", { ...halo, "stroke-width": 3 }),
+      node.isSelected && !hasHalo && shape("circle", { ...halo, "stroke-width": 2, "stroke-dasharray": "2 5" }), texts);
   }
 
   /** The text in a node, with the size of each line and whether it is bold. */
@@ -181,7 +185,9 @@ class ClusterPicture {
     const lane = this.lane(ends, 0);
     if (!lane) return null;
     const line = this.pen.line(lane.start, lane.end, ink, 1.5, { "stroke-dasharray": "2 5" });
-    return [line, this.pill(text, { shape: "bare", ink }, lane, 0.5, 0.9).shapes];
+    const places = this.pillPlaces(text, lane, 0.5, 0.9);
+    const place = places.find((box) => this.ring.isFree(box)) ?? this.ring.leastCrowded(places);
+    return [line, this.pill(text, { shape: "bare", ink }, place)];
   }
 
   pillSize(text) {
@@ -189,22 +195,22 @@ class ClusterPicture {
     return { width: measure(text, size) + size * 0.9, height: size * 1.55 };
   }
 
-  /** A label on a lane. It takes the least crowded place near `share`, and no further than `shareMax`. */
-  pill(text, look, lane, share, shareMax) {
-    const { pen, ring } = this;
-    const size = pen.small;
+  /** The places for a label on a lane: nearest to `share` first, and no further than `shareMax`. A moving label has only one. */
+  pillPlaces(text, lane, share, shareMax) {
     const { width, height } = this.pillSize(text);
-    const at = (shift) => centred(between(lane.start, lane.end, share + shift), width, height);
-    const shifts = this.scene.isMoving ? [] : LABEL_SHIFTS.filter((shift) => share + shift > 0.05 && share + shift <= shareMax);
-    const cost = (shift) => ring.crowding(at(shift)) + Math.abs(shift) * 100;
-    const place = at(shifts.reduce((best, shift) => (cost(shift) < cost(best) ? shift : best), 0));
-    ring.taken.push(place);
+    const isOnLane = (shift) => share + shift > 0.05 && share + shift <= shareMax;
+    const shifts = this.scene.isMoving ? [] : LABEL_SHIFTS.filter(isOnLane);
+    return [0, ...shifts].map((shift) => centred(between(lane.start, lane.end, share + shift), width, height));
+  }
+
+  pill(text, look, place) {
+    const { pen } = this;
+    this.ring.taken.push(place);
     const surface = look.shape === "bare" ? { fill: pen.colour("ground") } : pen.surface(look);
-    const shapes = [
+    return [
       shape("rect", { ...place, rx: place.height / 2, ...surface }),
-      pen.text(text, middle(place), { size, ink: pen.inkOn(look), isBold: true }),
+      pen.text(text, middle(place), { size: pen.small, ink: pen.inkOn(look), isBold: true }),
     ];
-    return { shapes, place };
   }
 
   arrow(arrow) {
@@ -212,7 +218,7 @@ class ClusterPicture {
     const lane = this.lane(arrow.ends, pen.size * 0.4);
     if (!lane) return {};
     const wall = Math.min(firstCrossing(lane.start, lane.end, this.ring.walls), 0.9);
-    const limit = { wall, middle: 0.55, end: 0.95 }[arrow.stop] ?? 1;
+    const limit = { wall, middle: 0.55, end: 0.95 }[arrow.stop] ?? (arrow.isFaded ? 1 : IN_FLIGHT_SHARE_MAX);
     const hasFailed = arrow.failure === "lost" || (arrow.failure && arrow.share / 1000 >= Math.min(limit, 0.7));
     const share = arrow.failure === "blocked" && hasFailed ? limit : Math.min(arrow.share / 1000, limit);
     const tip = between(lane.start, lane.end, share);
@@ -222,47 +228,64 @@ class ClusterPicture {
       { "data-target": arrow.target, opacity: arrow.isFaded ? FADED_OPACITY : 1 }, ahead,
       pen.line(lane.start, tip, "ground", pen.size, { "stroke-opacity": 0 }),
       pen.line(lane.start, between(tip, lane.start, hasFailed ? 0 : Math.min(width * 3 / (lane.length * share || 1), 1)), arrow.ink, width),
-      hasFailed ? this.cross(tip) : this.head(tip, lane.way, arrow.ink, width));
+      hasFailed ? this.cross(tip) : this.heads(tip, lane.way, arrow, width));
     return { line, label: this.arrowLabel(arrow, lane, share, hasFailed) };
   }
 
+  /** A label that would touch a node or another label is shortened or left out, unless the text points at its arrow. */
   arrowLabel(arrow, lane, share, hasFailed) {
-    const { pen, scene } = this;
-    const crowd = CROWDS.filter((count) => scene.arrows.length > count).length;
-    const allowed = arrow.texts.slice(Math.min(crowd, arrow.texts.length - 1));
-    const room = Math.max(lane.length, pen.small * 6);
-    const text = allowed.find((form) => measure(form, pen.small) <= room) ?? allowed[allowed.length - 1];
-    if (text === undefined) return null;
+    const { pen, scene, ring } = this;
+    const choices = this.labelTexts(arrow, lane).flatMap((text) => this.labelTracks(text, lane, share).flatMap(({ track, shareMax }) => {
+      const wanted = arrow.isFaded ? Math.min(0.5, shareMax) : shareMax;
+      return this.pillPlaces(text, track, wanted, shareMax).map((place) => ({ text, place }));
+    }));
+    // A moving label would jump about if it took whichever place is free.
+    const allowed = scene.isMoving ? choices.slice(0, 1) : choices;
+    const choice = allowed.find(({ place }) => ring.isFree(place)) ?? (isBright(arrow) && choices[0]);
+    if (!choice) return null;
+    const { text, place } = choice;
     const outline = hasFailed ? "dashed" : "outlined";
     const look = { shape: arrow.isFaded ? "faint" : outline, ink: arrow.ink };
-    const { track, shareMax } = this.labelTrack(text, lane, share);
-    const { shapes, place } = this.pill(text, look, track, arrow.isFaded ? Math.min(0.5, shareMax) : shareMax, shareMax);
-    const isBright = arrow.isPointedAt || arrow.isSelected;
-    return layer({ "data-target": arrow.target }, shapes, isBright && pen.highlight(place, place.height / 2));
+    return layer({ "data-target": arrow.target }, this.pill(text, look, place), isBright(arrow) && pen.highlight(place, place.height / 2));
   }
 
-  /** The line that a label follows, and how far along it the label can go without hiding the arrow's head. */
-  labelTrack(text, lane, share) {
+  /** The texts that suit the lane's length and the number of arrows, longest first. */
+  labelTexts({ texts }, lane) {
+    const { pen, scene } = this;
+    const crowd = CROWDS.filter((count) => scene.arrows.length > count).length;
+    const room = Math.max(lane.length, pen.small * 6);
+    const suitable = texts.slice(crowd).filter((text) => measure(text, pen.small) <= room);
+    return suitable.length > 0 ? suitable : texts.slice(-1);
+  }
+
+  /** The lines that a label may follow, best first, and how far along each it can go without hiding the arrow's head. */
+  labelTracks(text, lane, share) {
     const { width, height } = this.pillSize(text);
     const { x, y } = lane.way;
     const halfLength = Math.min(width / 2 / Math.abs(x), height / 2 / Math.abs(y) + height / 4);
     const lag = halfLength + this.pen.size * 1.1;
-    const fitsOnShaft = lag + halfLength * 0.8 <= lane.length * RESTING_SHARE;
-    if (fitsOnShaft) return { track: lane, shareMax: Math.max(share - lag / lane.length, share / 2) };
     const distance = (Math.abs(y) * (width - height) + height) / 2 + this.pen.size * 0.2;
-    const side = this.ring.isOutward(lane.start, { x: -y, y: x }) || this.hasOpposite(lane) ? 1 : -1;
-    const moved = (point) => ({ x: point.x - y * distance * side, y: point.y + x * distance * side });
-    return { track: { start: moved(lane.start), end: moved(lane.end) }, shareMax: Math.min(share * 0.75, 0.5) };
+    const sides = this.ring.isOutward(lane.start, { x: -y, y: x }) || this.hasOpposite(lane) ? [1, -1] : [-1, 1];
+    const beside = sides.map((side) => {
+      const moved = (point) => ({ x: point.x - y * distance * side, y: point.y + x * distance * side });
+      return { track: { start: moved(lane.start), end: moved(lane.end) }, shareMax: Math.min(share * 0.75, 0.5) };
+    });
+    const fitsOnShaft = lag + halfLength * 0.8 <= lane.length * RESTING_SHARE;
+    return fitsOnShaft ? [{ track: lane, shareMax: Math.max(share - lag / lane.length, share / 2) }, ...beside] : beside;
   }
 
   hasOpposite({ sender, receiver }) {
     return this.scene.arrows.some(({ ends }) => ends[0] === receiver && ends[1] === sender);
   }
 
-  head({ x, y }, way, ink, width) {
+  /** Two heads stand for several messages, as two arrows do in cells. */
+  heads(tip, way, { ink, isSeveral }, width) {
     const length = width * 3 + 5;
-    const corner = (side) => `${x - way.x * length - way.y * side},${y - way.y * length + way.x * side}`;
-    return shape("polygon", { points: `${x},${y} ${corner(length * 0.45)} ${corner(-length * 0.45)}`, fill: this.pen.colour(ink) });
+    return (isSeveral ? [0, length * 0.7] : [0]).map((lag) => {
+      const point = (back, side) => `${tip.x - way.x * back - way.y * side},${tip.y - way.y * back + way.x * side}`;
+      const points = [point(lag, 0), point(lag + length, length * 0.45), point(lag + length, -length * 0.45)];
+      return shape("polygon", { points: points.join(" "), fill: this.pen.colour(ink) });
+    });
   }
 
   cross({ x, y }) {

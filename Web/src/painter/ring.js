@@ -14,6 +14,8 @@ const OUTSIDE = 1.15;
 /** The directions in which a label looks for room, in degrees from straight out of the ring. */
 const TURNS = [0, 40, -40, 70, -70, 100, -100, 140, -140, 180];
 const NODE_WEIGHT = 8;
+/** The least distance between two labels, in CSS pixels. */
+const LABEL_GAP = 2;
 
 /** The nodes in a ring, clockwise from the top or the top left. */
 export class Ring {
@@ -93,6 +95,20 @@ export class Ring {
   crowding(box) {
     const covered = (others) => sum(others.map((other) => overlap(box, other)));
     return covered(this.taken) + NODE_WEIGHT * covered(this.nodeBoxes);
+  }
+
+  leastCrowded(boxes) {
+    return boxes.reduce((best, other) => (this.crowding(other) < this.crowding(best) ? other : best));
+  }
+
+  /** Whether a box is within the picture, and touches no node and no label. */
+  isFree(box) {
+    const { x, y, width, height } = box;
+    const isInside = overlap(box, grown(this.bounds, LABEL_GAP)) >= width * height - 1;
+    const distanceTo = (node) => Math.hypot(node.x - clamp(node.x, x, x + width), node.y - clamp(node.y, y, y + height));
+    const touchesNode = [...this.places.values()].some((node) => distanceTo(node) < this.reach);
+    const surroundings = grown(box, LABEL_GAP);
+    return isInside && !touchesNode && this.taken.every((other) => overlap(surroundings, other) === 0);
   }
 
   /** Adds a wall around the nodes of one side, which are neighbours in the ring. */

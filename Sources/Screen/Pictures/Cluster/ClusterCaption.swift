@@ -14,7 +14,7 @@ struct ClusterCaption {
     self.view = view
     self.look = look
     self.tokens = tokens
-    wave = look.isOnStage ? nil : WaveCaption(view, drawn: tokens.items.map { $0.token.message })
+    wave = look.isOnStage ? nil : WaveCaption(view, drawn: tokens.items.flatMap { [$0.token.message] + $0.joined })
   }
 
   private var showsLastWave: Bool { tokens.items.contains { $0.token.message.status == .received } }

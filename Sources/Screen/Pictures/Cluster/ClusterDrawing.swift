@@ -37,7 +37,6 @@ package struct ClusterDrawing {
     drawFrame(title + caption.titleSuffix, legend, in: rect, on: &canvas)
     for (row, line) in readouts.rows.enumerated() { canvas.buffer.write(line, row: row, aligned: .center, in: readouts.area) }
     for dot in layout.trails { canvas.put(dot.symbol, dot.style, column: dot.point.x - room.x, in: room.row(dot.point.y - room.y)) }
-    SiteLabels.draw(view.nodes, layout, in: room, on: &canvas)
     drawSides(layout.geometry.slots, on: &canvas)
     drawPointers(at: layout.tokens.items, on: &canvas)
     drawNodes(layout.geometry, on: &canvas)
@@ -101,7 +100,7 @@ package struct ClusterDrawing {
     let message = item.token.message
     if let symbol = item.symbol {
       let style = Style(.linkCut, message.isRoutine ? .bold : [.bold, .reverse])
-      canvas.put(symbol, style, column: item.rect.width / 2, in: item.rect)
+      canvas.put(symbol, style, column: 0, in: item.drawnRect)
     } else {
       canvas.buffer.write(item.text, row: 0, in: item.rect)
     }

@@ -26,22 +26,27 @@ struct ClusterLayout {
     var beside = NodeLabels(geometry, in: room, glyphs: glyphs)
     for node in view.nodes where look.showsClient(of: node) { beside.addClient(of: node) }
     unplacedSides = geometry.slots.enclosures.isEmpty ? [] : view.network.sides.filter { !beside.add(view.captions(of: $0), at: $0.nodes) }
-    labels = LinkLabels(view, look, geometry, after: beside.labels, in: room, glyphs: glyphs).labels
+    let fixed = LinkLabels(view, look, geometry, after: beside.labels, in: room, glyphs: glyphs).labels
     var view = view
     view.lastWave = look.lastWave(of: view, at: moment)
     let motion = TokenMotion(moment, eventTime: view.time, slots: geometry.slots, after: places)
-    tokens = TokenLayout(view, look, geometry, motion, in: room, avoiding: labels.map { $0.rect }, glyphs: glyphs)
+    let tokens = TokenLayout(view, look, geometry, motion, in: room, avoiding: fixed.map { $0.rect }, glyphs: glyphs)
+    self.tokens = tokens
+    // A site's name keeps its place, but gives way to a token that passes.
+    var named = NodeLabels(geometry, after: fixed, in: room, glyphs: glyphs)
+    for node in view.nodes { named.addSite(of: node) }
+    labels = named.labels.filter { label in !tokens.items.contains { $0.rect.touches(label.rect) } }
   }
 
-  /// Dim dots for the way ahead of each token, and then bright ones for the way behind it.
+  /// Bright dots for the way behind each token in flight, and dim ones for the way ahead. No dot touches anything else.
   var trails: [Dot] {
     guard tokens.items.count <= Self.trailCountMax else { return [] }
     var ahead = labels.flatMap { $0.trail }.map { Dot(point: $0, symbol: "·", style: Style(.dim)) }
     var behind: [Dot] = []
-    for item in tokens.items {
+    for item in tokens.items where item.token.message.status != .received {
       let message = item.token.message
       let reached = item.lane.distance(of: item.rect)
-      let isFaint = item.isDot || item.symbol != nil || message.status == .received
+      let isFaint = item.isDot || item.symbol != nil
       let brightStyle = Style(message.content.role)
       for point in item.lane.spacedPoints {
         let dim = Dot(point: point, symbol: "·", style: Style(.dim))
@@ -52,6 +57,14 @@ struct ClusterLayout {
         }
       }
     }
-    return ahead + behind
+    var taken = geometry.obstacles + labels.map { $0.rect } + tokens.items.map { $0.drawnRect }
+    var dots: [Dot] = []
+    for dot in behind + ahead {
+      let cell = Rect(x: dot.point.x, y: dot.point.y, width: 1, height: 1)
+      if taken.contains(where: { $0.touches(cell) }) { continue }
+      taken.append(cell)
+      dots.append(dot)
+    }
+    return dots
   }
 }

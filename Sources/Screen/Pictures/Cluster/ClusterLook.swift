@@ -70,4 +70,6 @@ package struct ClusterLook {
 
 extension MessageView {
   var link: NodeLink { NodeLink(from: from, to: to) }
+  /// The sender of a request, or the receiver of a reply.
+  var hub: NodeID { content.kind.isResponse ? to : from }
 }

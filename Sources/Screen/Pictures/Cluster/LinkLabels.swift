@@ -46,7 +46,7 @@ struct LinkLabels {
     let stops = lane.stops(width: text.columns)
     let middle = stops.count / 2
     let candidates: [Rect] = stops[middle...] + stops[..<middle].reversed()
-    guard let rect = candidates.first(where: { stop in labels.allSatisfy { $0.rect.intersection(stop).isEmpty } }) else { return }
+    guard let rect = candidates.first(where: { stop in !labels.contains { $0.rect.touches(stop) } }) else { return }
     let points: [Point] =
       switch trail {
       case .omitted: []

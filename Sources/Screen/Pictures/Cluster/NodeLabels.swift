@@ -4,28 +4,39 @@ import TerminalUI
 
 /// Places labels beside nodes, on the side that faces away from the other nodes if there is room.
 struct NodeLabels {
-  private(set) var labels: [LinkLabels.Label] = []
+  private(set) var labels: [LinkLabels.Label]
   private let geometry: ClusterGeometry
   private let room: Rect
   private let glyphs: GlyphSet
 
   private static let valueWidthMax: Int = 10
+  /// A site's name is cut to the first of these widths at which it fits.
+  private static let siteWidths: [Int] = [24, 14, 10]
+  /// Names have no background, so a single space would join two of them.
+  private static let siteGap: Int = 2
 
-  init(_ geometry: ClusterGeometry, in room: Rect, glyphs: GlyphSet) {
+  /// - Parameter placed: Labels that already have their places.
+  init(_ geometry: ClusterGeometry, after placed: [LinkLabels.Label] = [], in room: Rect, glyphs: GlyphSet) {
+    labels = placed
     self.geometry = geometry
     self.room = room
     self.glyphs = glyphs
   }
 
   /// Places the first of `forms` that fits beside one of the nodes, and returns whether any did.
-  mutating func add(_ forms: [StyledText], at nodes: [NodeID]) -> Bool {
+  ///
+  /// - Parameter gap: The blank cells to leave to other labels.
+  mutating func add(_ forms: [StyledText], at nodes: [NodeID], gap: Int = 1) -> Bool {
     guard let first = nodes.first else { return false }
     let area = geometry.slots.side(of: first) ?? room
-    let taken = geometry.obstacles + geometry.slots.walls + labels.map { $0.rect }
+    let walls = geometry.slots.walls
+    func isFree(_ place: Rect) -> Bool {
+      if geometry.obstacles.contains(where: { $0.touches(place) }) { return false }
+      if labels.contains(where: { $0.rect.touches(place, gap: gap) }) { return false }
+      return walls.allSatisfy { $0.intersection(place).isEmpty } && geometry.slots.isOnSameSide(place.origin, as: first)
+    }
     for text in forms {
-      let places = nodes.flatMap { geometry.boxes[$0]?.placesBeside(width: text.columns, in: area) ?? [] }.filter { place in
-        taken.allSatisfy { $0.intersection(place).isEmpty } && geometry.slots.isOnSameSide(place.origin, as: first)
-      }
+      let places = nodes.flatMap { geometry.boxes[$0]?.placesBeside(width: text.columns, in: area) ?? [] }.filter(isFree)
       guard let place = places.max(by: { Self.remoteness(of: $0, in: area) < Self.remoteness(of: $1, in: area) }) else { continue }
       labels.append(LinkLabels.Label(text: text, rect: place, trail: []))
       return true
@@ -46,6 +57,13 @@ struct NodeLabels {
     _ = add(forms.map { StyledText($0, role, [.bold, .reverse]) }, at: [node.id])
   }
 
+  mutating func addSite(of node: NodeView) {
+    guard let site = node.site else { return }
+    let name = glyphs.show(site)
+    let forms = Self.siteWidths.map { StyledText(name.cut(toColumns: $0, ellipsis: glyphs.ellipsis)) }
+    _ = add(forms, at: [node.id], gap: Self.siteGap)
+  }
+
   /// The square of the distance from the centre, as a share of the area's size in thousandths.
   private static func remoteness(of place: Rect, in area: Rect) -> Int {
     let across = (2 * (place.x - area.x) + place.width - area.width) * 1000 / max(area.width, 1)
@@ -56,7 +74,7 @@ struct NodeLabels {
 
 extension Rect {
   /// The rows of this width that touch the rectangle and lie within `room`: above it, below it, to its right, and to its left.
-  func placesBeside(width: Int, in room: Rect) -> [Rect] {
+  fileprivate func placesBeside(width: Int, in room: Rect) -> [Rect] {
     let centred = max(min(x + (self.width - width) / 2, room.maxX - width), room.x)
     let middle = y + (height - 1) / 2
     let origins = [

@@ -76,14 +76,14 @@ struct TokenLane {
     return Double(position) / Double(max(stops.count - 1, 1))
   }
 
-  /// The places for a token of this width, in order. Each touches the line, and covers no box.
+  /// The places for a token of this width, in order. Each is at the line, and touches no node.
   func stops(width: Int) -> [Rect] {
     var stops: [Rect] = []
     for point in points {
       var left = room.x
       var right = room.maxX
       for obstacle in obstacles where (obstacle.y..<obstacle.maxY).contains(point.y) {
-        if obstacle.x < point.x { left = max(left, obstacle.maxX) } else { right = min(right, obstacle.x) }
+        if obstacle.x < point.x { left = max(left, obstacle.maxX + 1) } else { right = min(right, obstacle.x - 1) }
       }
       guard right - left >= width else { continue }
       let stop = Rect(x: min(max(point.x - width / 2, left), right - width), y: point.y, width: width, height: 1)

@@ -2,11 +2,13 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Places each message's token on its lane, as far along as ``TokenMotion`` says. A token that would cover another one waits.
+/// Places each message's token on its lane, as far along as ``TokenMotion`` says. A token that would touch another one waits.
 struct TokenLayout {
   struct Item {
-    let token: MessageToken
+    var token: MessageToken
     let lane: TokenLane
+    /// The like messages on other links that the token stands for, because they have no room.
+    var joined: [MessageView] = []
     var form: TokenForm = .arrow
     var text = StyledText()
     var rect: Rect = .empty
@@ -24,6 +26,18 @@ struct TokenLayout {
     var symbol: String? {
       if token.message.status == .lost { return "×" }
       return token.message.status == .blocked && goal >= stops.count - 1 ? "ø" : nil
+    }
+
+    /// The cells that are written.
+    var drawnRect: Rect { symbol == nil ? rect : rect.columns(rect.width / 2, count: 1) }
+
+    fileprivate func joining(_ others: [Item]) -> Item {
+      var result = self
+      for other in others {
+        result.joined += [other.token.message] + other.joined
+        result.token.otherCount += 1 + other.token.otherCount
+      }
+      return result
     }
   }
 
@@ -45,7 +59,7 @@ struct TokenLayout {
     (.word, Size(width: 0, height: 0), 55),
   ]
 
-  /// - Parameter labels: Areas other than the nodes that tokens must not cover.
+  /// - Parameter labels: Areas other than the nodes that tokens must not touch.
   init(
     _ view: ClusterView, _ look: ClusterLook, _ geometry: ClusterGeometry, _ motion: TokenMotion, in room: Rect, avoiding labels: [Rect],
     glyphs: GlyphSet
@@ -59,7 +73,7 @@ struct TokenLayout {
     let all = look.tokens(of: view, lastWave: view.lastWave).compactMap { token in
       TokenLane(token.message.link, geometry, in: room).map { Item(token: token, lane: $0) }
     }
-    let new = all.filter { !keep($0) }
+    let new = rejoined(all).filter { !keep($0) }
     moveKeptTokens()
     add(new, longest: Self.longestForm(in: room.size, tokenCount: all.count))
   }
@@ -71,7 +85,9 @@ struct TokenLayout {
     places.time = motion.time
     for item in items {
       let message = item.token.message
-      places.tokens[message.number] = TokenPlaces.Place(rect: item.rect, form: item.form, hasRested: motion.hasRested(message))
+      var place = TokenPlaces.Place(rect: item.rect, form: item.form, hasRested: motion.hasRested(message))
+      place.joined = item.joined.map { $0.number }
+      places.tokens[message.number] = place
     }
     return places
   }
@@ -83,10 +99,27 @@ struct TokenLayout {
 
   // MARK: Tokens of the last frame
 
+  /// Keeps the groups that were one token in the last frame together.
+  private func rejoined(_ all: [Item]) -> [Item] {
+    var result = all
+    for host in all {
+      guard let place = motion.previous[host.token.message.number], !place.joined.isEmpty else { continue }
+      func isMember(_ item: Item) -> Bool {
+        let message = item.token.message
+        return place.joined.contains(message.number) && message.number != look.selectedMessage
+          && message.sharesGroup(with: host.token.message)
+      }
+      let group = host.joining(result.filter(isMember))
+      result.removeAll(where: isMember)
+      if let position = result.firstIndex(where: { $0.token == host.token }) { result[position] = group }
+    }
+    return result
+  }
+
   /// Leaves a token where it was in the last frame, and returns whether it could.
   private mutating func keep(_ item: Item) -> Bool {
-    guard let place = motion.previous[item.token.message.number], isFree(place.rect, margin: 0) else { return false }
-    guard geometry.obstacles.allSatisfy({ $0.intersection(place.rect).isEmpty }) else { return false }
+    guard let place = motion.previous[item.token.message.number], isFree(place.rect) else { return false }
+    if geometry.obstacles.contains(where: { $0.touches(place.rect) }) { return false }
     var kept = written(item, as: place.form)
     kept.rect = place.rect
     items.append(kept)
@@ -110,7 +143,7 @@ struct TokenLayout {
     let reached = item.lane.distance(of: item.rect)
     for form in item.form.andShorter {
       result = written(item, as: form)
-      if let stop = result.stops.first(where: { item.lane.distance(of: $0) >= reached && isFree($0, margin: 0) }) {
+      if let stop = result.stops.first(where: { item.lane.distance(of: $0) >= reached && isFree($0) }) {
         result.rect = stop
         return result
       }
@@ -124,7 +157,7 @@ struct TokenLayout {
     let item = items[position]
     guard item.token.message.status != .lost, let current = item.stops.firstIndex(of: item.rect) else { return }
     let candidates = stride(from: item.goal, to: current, by: isForward ? -1 : 1)
-    guard let stop = candidates.first(where: { isFree(item.stops[$0], margin: 1, ignoring: position) }) else { return }
+    guard let stop = candidates.first(where: { isFree(item.stops[$0], ignoring: position) }) else { return }
     items[position].rect = item.stops[stop]
   }
 
@@ -135,7 +168,8 @@ struct TokenLayout {
     let keptCount = items.count
     let waves = waves(of: new)
     for wave in waves { add(wave: wave, longest: longest) }
-    let isCrowded = hiddenCount > 0 || items[keptCount...].contains { $0.form == .arrow && $0.token.message.canArrive }
+    let lacksWords = items[keptCount...].contains { $0.form == .arrow && $0.token.message.canArrive }
+    let isCrowded = hiddenCount > 0 || lacksWords || items[keptCount...].contains { !$0.joined.isEmpty }
     if isCrowded && longest < .tight {
       items.removeSubrange(keptCount...)
       hiddenCount = 0
@@ -163,7 +197,7 @@ struct TokenLayout {
     return waves.map { wave in wave.sorted { $0.lane.points.count < $1.lane.points.count } }
   }
 
-  /// Gives a whole wave the longest form in which it fits. If there is none, each token takes what room it finds.
+  /// Gives a whole wave the longest form in which it fits. If there is none, each of its groups takes what room it finds.
   private mutating func add(wave: [Item], longest: TokenForm) {
     // A message that will not arrive stays short, so that it gets close to what stops it.
     if wave[0].token.message.canArrive {
@@ -171,13 +205,40 @@ struct TokenLayout {
         if addNearGoals(wave, as: form) { return }
       }
     }
-    for item in wave {
-      if let item = squeezedIn(item) {
-        items.append(item)
-      } else if item.token.message.canArrive && item.token.message.status != .received {
-        hiddenCount += 1 + item.token.otherCount
-      }
+    var rest = wave
+    while let first = rest.first?.token.message {
+      add(group: rest.filter { $0.token.message.sharesGroup(with: first) })
+      rest.removeAll { $0.token.message.sharesGroup(with: first) }
     }
+  }
+
+  /// Adds a broadcast, or the replies to one. It becomes one token if a message is crowded out, or if none has room for a word.
+  private mutating func add(group: [Item]) {
+    let oldCount = items.count
+    let unplaced = group.filter { !squeezeIn($0, forms: [.tight, .arrow]) }
+    let message = group[0].token.message
+    guard message.canArrive else { return }
+    let isCrowdedOut = unplaced.contains { !$0.lane.stops(width: 1).isEmpty }
+    let hasWords = items[oldCount...].contains { $0.form != .arrow }
+    if group.count > 1 && !message.isRoutine && (isCrowdedOut || !hasWords) {
+      let singles = Array(items[oldCount...])
+      items.removeSubrange(oldCount...)
+      if addAsOne(group) { return }
+      items += singles
+    }
+    if message.status != .received { hiddenCount += unplaced.reduce(0) { $0 + 1 + $1.token.otherCount } }
+  }
+
+  /// Puts a group on the lane of the message that is selected or pointed at, or else on the longest one that has room.
+  private mutating func addAsOne(_ group: [Item]) -> Bool {
+    let selected = group.filter { $0.token.message.number == look.selectedMessage }
+    let pointed = group.filter { look.pointsAt($0.token.message) }
+    let hosts = [selected, pointed].first { !$0.isEmpty } ?? group
+    for host in hosts.reversed() {
+      let others = group.filter { $0.token != host.token }
+      if squeezeIn(host.joining(others), forms: [.tight]) { return true }
+    }
+    return false
   }
 
   /// Adds all the tokens within a third of a lane of their resting places, or none of them.
@@ -186,7 +247,7 @@ struct TokenLayout {
     for unwritten in wave {
       let item = written(unwritten, as: form)
       let canMove = item.stops.count > 1
-      guard canMove, let item = placed(item, within: max(item.stops.count / 3, 1), margin: 1) else {
+      guard canMove, let item = placed(item, within: max(item.stops.count / 3, 1)) else {
         items.removeSubrange(oldCount...)
         return false
       }
@@ -195,20 +256,21 @@ struct TokenLayout {
     return true
   }
 
-  private func squeezedIn(_ unwritten: Item) -> Item? {
-    for form in [TokenForm.tight, .arrow] {
+  /// Adds a token anywhere on its lane, in the first form that fits, and returns whether one did.
+  private mutating func squeezeIn(_ unwritten: Item, forms: [TokenForm]) -> Bool {
+    for form in forms {
       let item = written(unwritten, as: form)
-      for margin in [1, 0] {
-        if let item = placed(item, within: item.stops.count, margin: margin) { return item }
-      }
+      guard let item = placed(item, within: item.stops.count) else { continue }
+      items.append(item)
+      return true
     }
-    return nil
+    return false
   }
 
   /// Returns the token at the free stop that is nearest to its resting place.
-  private func placed(_ item: Item, within tolerance: Int, margin: Int) -> Item? {
+  private func placed(_ item: Item, within tolerance: Int) -> Item? {
     func freeStop(_ position: Int) -> Rect? {
-      item.stops.indices.contains(position) && isFree(item.stops[position], margin: margin) ? item.stops[position] : nil
+      item.stops.indices.contains(position) && isFree(item.stops[position]) ? item.stops[position] : nil
     }
     for offset in 0...tolerance {
       guard let stop = freeStop(item.restingGoal - offset) ?? freeStop(item.restingGoal + offset) else { continue }
@@ -221,9 +283,9 @@ struct TokenLayout {
 
   // MARK: Stops
 
-  private func isFree(_ rect: Rect, margin: Int, ignoring own: Int? = nil) -> Bool {
-    func isClear(of other: Rect) -> Bool { other.y != rect.y || other.maxX + margin <= rect.x || rect.maxX + margin <= other.x }
-    return labels.allSatisfy(isClear) && items.indices.allSatisfy { $0 == own || isClear(of: items[$0].rect) }
+  private func isFree(_ rect: Rect, ignoring own: Int? = nil) -> Bool {
+    if labels.contains(where: { $0.touches(rect) }) { return false }
+    return items.indices.allSatisfy { $0 == own || !items[$0].rect.touches(rect) }
   }
 
   /// Returns the token with the text, the stops and the goals that it has in a form.
@@ -263,4 +325,7 @@ extension MessageView {
   fileprivate func looksLike(_ other: MessageView) -> Bool {
     content.kind == other.content.kind && isRoutine == other.isRoutine && canArrive == other.canArrive
   }
+
+  /// Whether one token can stand for both.
+  fileprivate func sharesGroup(with other: MessageView) -> Bool { hub == other.hub && status == other.status && content == other.content }
 }

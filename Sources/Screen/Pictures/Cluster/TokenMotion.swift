@@ -25,6 +25,8 @@ package struct TokenPlaces: Sendable {
     var rect: Rect
     var form: TokenForm
     var hasRested: Bool
+    /// The numbers of the messages on other links that the token stands for.
+    var joined: [Int] = []
   }
 
   var slots: NodeSlots?

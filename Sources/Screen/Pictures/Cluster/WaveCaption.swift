@@ -84,8 +84,3 @@ extension MessageView.Content {
     verb == other.verb && value == other.value && (kind != .appendResponse || isRefusal || isForeign || detail == other.detail)
   }
 }
-
-extension MessageView {
-  /// The sender of a request, or the receiver of a reply.
-  fileprivate var hub: NodeID { content.kind.isResponse ? to : from }
-}

@@ -47,6 +47,32 @@ struct LessonPageTests {
     #expect(seen[5...] == ["#page=2", "#page=1"])
   }
 
+  @Test("No label of a message touches a node or another label") func labels() throws {
+    let text = """
+      # Crowd
+      teaches how a crowded picture looks
+      cluster nodes=7 seed=7 direct
+      page Crowd
+      campaign 1
+      settle
+      contend 3 first 6 second
+      step 9
+      | Many messages are in flight.
+
+      """
+    let lesson = try LessonPlayback(Lesson.parse(text, file: "crowd"), file: "crowd")
+    let script = """
+      const boxes = (query) => [...document.querySelectorAll(`#stage .cluster ${query}`)].map((node) => node.getBoundingClientRect());
+      const labels = boxes("[data-target^=message] rect");
+      const others = [...labels, ...boxes("[data-target^=node] text")];
+      const meets = (one, other) => one.left < other.right && other.left < one.right && one.top < other.bottom && other.top < one.bottom;
+      report([labels.length, labels.filter((label) => others.some((other) => other !== label && meets(label, other))).length]);
+      """
+    let seen = try Browser.report(from: WebPageExport.text(of: lesson), script: script).compactMap { Int($0) }
+    #expect(seen[0] >= 6)
+    #expect(seen[1] == 0)
+  }
+
   @Test("A race opens with its result, and plays from the start") func race() throws {
     var race = Race(settings: ClusterSettings(nodeCount: 5, seed: 1))
     for line in ["campaign 1", "settle", "propose 2 x", "settle", "contend 2 y 3 z", "settle"] {
