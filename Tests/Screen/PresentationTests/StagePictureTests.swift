@@ -103,7 +103,7 @@ import Testing
     }
     let room = Rect(x: 0, y: 0, width: 34, height: 10).inset()
     let layout = StageLogsLayout(view, StageLook(), highlights: [], in: room, glyphs: .unicode)
-    #expect(layout.columns.map { $0.blocks[0].label } == terms.map { "\($0)" } && layout.grid.end < room.width)
+    #expect(layout.grid.columns.map { $0.blocks[0].label } == terms.map { "\($0)" } && layout.grid.end < room.width)
   }
 
   @Test("the rows of the logs keep the selected node, and stay above the footer") func logRows() throws {

@@ -68,6 +68,8 @@ struct LogBlock {
 }
 
 extension LogCell {
+  var isNoOp: Bool { value == "no-op" }
+
   /// The term of an entry that was given by its term alone, so that its value is made up from its index and term.
   func bareTerm(at index: LogIndex) -> Term? {
     guard let term, value.utf8.contains(UInt8(ascii: ".")), value == "\(index).\(term)" else { return nil }

@@ -2,150 +2,246 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Fits the log columns into the available width. To save space, it first removes cell padding. It then abbreviates the values and hides
-/// the terms of older entries, and scrolls the oldest indexes out of view. The indexes under discussion are abbreviated last.
+/// Fits the logs into a width. It gives up padding, terms and the ends of long values, oldest index first, before it leaves out any index.
 struct LogColumns {
-  typealias Column = LogGrid.Column
+  /// How the entries of one column are written.
+  struct Form: Equatable {
+    /// The least width, if the entries are padded.
+    var paddedWidth: Int?
+    var showsTerm: Bool
+    var valueLength: Int = LogColumns.longValueLength
+    /// Whether a no-op is written as ``LogColumns/noOpMark``.
+    var abbreviatesNoOp: Bool = false
+    /// If set, an entry is only its term, in a block this wide, as in the Raft paper's figures.
+    var figureWidth: Int?
+  }
 
-  let columns: [Column]
+  struct Column {
+    /// The index into `ClusterView.columns`.
+    let position: Int
+    let form: Form
+    var width: Int
+    /// One block per node, in the order of `ClusterView.nodes`.
+    var blocks: [LogBlock] = []
+  }
+
+  private(set) var columns: [Column] = []
   /// The width of the columns that have no entries yet.
-  let emptyWidth: Int
+  private(set) var emptyWidth: Int
+  private let view: ClusterView
+  private let needs: LogNeeds
+  private let width: Int
+  private let glyphs: GlyphSet
+  /// The positions of the columns that the text points at.
+  private let pointed: [Int]
+  /// The values' labels at each length that has been tried.
+  private var labelsByLength: [Int: ValueLabels] = [:]
 
-  private struct Density {
-    var isPadded: Bool
-    var valueLength: Int
-    var minimumWidth: Int
-    var dropsOldTerms: Bool = false
-  }
+  static let noOpMark: String = "-"
+  static let widthMin: Int = 2
+  /// The width of a term with its mark, such as `t4≠`.
+  static let markedFigureWidth: Int = 3
+  private static let longValueLength: Int = 32
+  private static let shortValueLength: Int = 12
+  private static let shortestValueLength: Int = 7
 
-  /// From the most generous to the most compact.
-  private static let densities: [Density] = [
-    Density(isPadded: true, valueLength: 32, minimumWidth: 17), Density(isPadded: true, valueLength: 32, minimumWidth: 11),
-    Density(isPadded: false, valueLength: 32, minimumWidth: 7), Density(isPadded: false, valueLength: 12, minimumWidth: 7),
-    Density(isPadded: false, valueLength: 12, minimumWidth: 7, dropsOldTerms: true),
-    Density(isPadded: false, valueLength: 8, minimumWidth: 7, dropsOldTerms: true),
-  ]
-  /// Positions in `densities`.
-  private enum Level {
-    static let large: Int = 0
-    static let padded: Int = 1
-    static let unpadded: Int = 2
-    static let shortValues: Int = 3
-    static let withoutOldTerms: Int = 4
-    static let tightest: Int = 5
-  }
-
-  /// The least width of a column that shows only values or only terms.
-  private static let briefWidth: Int = 3
-  /// The number of most recent log indexes that count as being under discussion. Their terms are always shown.
-  private static let recentCount: Int = 2
-
-  /// - Parameter isLarge: Whether there is room for blocks that are several rows high.
-  init(_ view: ClusterView, width: Int, isLarge: Bool, glyphs: GlyphSet) {
-    var builder = Builder(view: view, width: width, glyphs: glyphs)
-    let paddedLevels = isLarge ? [Level.large, Level.padded] : [Level.padded]
-    for level in paddedLevels {
-      guard let all = builder.allColumns(level: level) else { continue }
-      columns = all
-      emptyWidth = Self.densities[level].minimumWidth
+  init(_ view: ClusterView, _ needs: LogNeeds, width: Int, glyphs: GlyphSet) {
+    self.view = view
+    self.needs = needs
+    self.width = width
+    self.glyphs = glyphs
+    emptyWidth = needs.unpaddedWidth
+    pointed = view.columns.indices.filter { position in
+      !needs.highlights.isEmpty && view.nodes.contains { needs.highlights.contains(.cell($0.id, view.columns[position].index)) }
+    }
+    for paddedWidth in needs.paddedWidths where view.columns.count * (paddedWidth + 1) - 1 <= width {
+      layOut(paddedWidth: paddedWidth)
+      guard spareWidth >= 0 else { continue }
+      emptyWidth = paddedWidth
       return
     }
-    let compact = builder.compactColumns()
-    columns = builder.widened(compact)
-    emptyWidth = Self.densities[Level.tightest].minimumWidth
+    layOut(paddedWidth: nil)
+    if isFigure { fitFigure() } else { fitValues() }
+    scroll()
+    restoreValues()
   }
 
-  private struct Builder {
-    let view: ClusterView
-    let width: Int
-    let glyphs: GlyphSet
-    /// The labels for each length, which are computed when first needed.
-    var labels: [Int: ValueLabels] = [:]
+  private var spareWidth: Int { width - Self.width(of: columns) }
 
-    /// Returns every column at one density, or nil if they don't fit.
-    mutating func allColumns(level: Int) -> [Column]? {
-      let leastWidth = view.columns.count * (densities[level].minimumWidth + 1) - 1
-      guard leastWidth <= width else { return nil }
-      let columns = view.columns.indices.map { column($0, level: level) }
-      return spareWidth(columns) >= 0 ? columns : nil
-    }
+  private static func width(of columns: [Column]) -> Int { columns.reduce(-1) { $0 + $1.width + 1 } }
 
-    /// Returns as many of the latest columns as fit in their compact forms.
-    mutating func compactColumns() -> [Column] {
-      var columns = view.columns.indices.map { column($0, level: compactLevel(at: $0)) }
-      while spareWidth(columns) < 0 && columns.count > recentCount { columns.removeFirst() }
-      if spareWidth(columns) < 0 { columns = columns.map { column($0.position, level: Level.tightest) } }
-      while spareWidth(columns) < 0 && columns.count > 1 { columns.removeFirst() }
-      return columns
-    }
+  /// Whether an index is under discussion, and so is abbreviated last.
+  private func isSubject(_ position: Int) -> Bool { pointed.contains(position) || position >= view.columns.count - needs.recentCount }
 
-    /// Gives the space that is left back: first to the values, from the newest, and then to the terms.
-    mutating func widened(_ compact: [Column]) -> [Column] {
-      var columns = compact
-      for level in [Level.withoutOldTerms, Level.shortValues, Level.unpadded] {
-        for place in columns.indices.reversed() {
-          let wider = column(columns[place].position, level: level)
-          let growth = wider.width - columns[place].width
-          if growth >= 0 && growth <= spareWidth(columns) { columns[place] = wider }
-        }
-      }
-      return columns
-    }
-
-    /// An older entry that has just changed gets its value back, but not its term, or the columns would shift at almost every step.
-    private func compactLevel(at position: Int) -> Int {
-      if position >= view.columns.count - recentCount { return Level.shortValues }
-      return view.nodes.contains { $0.cells[position].isNew } ? Level.withoutOldTerms : Level.tightest
-    }
-
-    private func spareWidth(_ columns: [Column]) -> Int { width - columns.reduce(-1) { $0 + $1.width + 1 } }
-
-    private mutating func labels(length: Int) -> ValueLabels {
-      if let known: ValueLabels = labels[length] { return known }
-      var values: [String] = []
-      for position in view.columns.indices {
-        for node in view.nodes where node.cells[position].value != values.last { values.append(node.cells[position].value) }
-      }
-      let made = ValueLabels(values, length: length)
-      labels[length] = made
-      return made
-    }
-
-    mutating func column(_ position: Int, level: Int) -> Column {
-      let density: Density = densities[level]
-      let labels: ValueLabels = labels(length: density.valueLength)
-      let isBrief: Bool = density.dropsOldTerms && position < view.columns.count - recentCount && continuesTerm(at: position, view)
-      let index: LogIndex = view.columns[position].index
-      var column = Column(position: position, width: "\(index)".utf8.count, blocks: [])
-      var hasBare = false
-      var hasValue = false
-      for node in view.nodes {
-        let cell: LogCell = node.cells[position]
-        // Most nodes have the same entry, and measuring one is slow.
-        if let last: LogBlock = column.blocks.last, last.cell == cell {
-          column.blocks.append(last)
-          continue
-        }
-        // Where space is short, an entry that was given by its term alone shows just that number, as in the Raft paper's figures.
-        let bare: String? = density.isPadded ? nil : cell.bareTerm(at: index).map { "\($0)" }
-        if cell.hasEntry && bare != nil { hasBare = true }
-        if cell.hasEntry && bare == nil { hasValue = true }
-        let block = LogBlock(
-          cell: cell, label: bare ?? labels[cell.value], isPadded: density.isPadded, showsTerm: bare == nil && !isBrief, glyphs: glyphs)
-        column.blocks.append(block)
-        column.width = max(column.width, block.width(latestTerm: view.term))
-      }
-      let hasOnlyTerms = hasBare && !hasValue
-      column.width = max(column.width, isBrief || hasOnlyTerms ? briefWidth : density.minimumWidth)
-      return column
+  private func mayOmitTerm(at position: Int) -> Bool {
+    switch needs.termRule {
+    case .nowhere: !view.hasSeveralTerms(at: position)
+    case .untilSettled: isBackground(position)
+    case .atEndOfTerm: !isSubject(position) && view.continuesTerm(at: position)
     }
   }
 
-  /// Returns whether a log column can omit its term because the next column shows the same term. Columns without a leader-approved entry
-  /// are skipped when looking for the next column. If there is no next column, the cluster's current term is used for the comparison.
-  private static func continuesTerm(at position: Int, _ view: ClusterView) -> Bool {
-    let next: Int? = view.columns.indices[(position + 1)...].first { later in view.nodes.contains { $0.cells[later].term != nil } }
-    let terms: [Term] = next.map { next in view.nodes.compactMap { $0.cells[next].term } } ?? [view.term]
-    return (terms + view.nodes.compactMap { $0.cells[position].term }).allSatisfy { $0 == terms[0] }
+  private func isBackground(_ position: Int) -> Bool {
+    !isSubject(position) && view.isSettled(at: position) && !view.hasSeveralTerms(at: position)
+  }
+}
+
+// MARK: Giving up detail
+
+extension LogColumns {
+  private mutating func layOut(paddedWidth: Int?) {
+    let overflowCount = overflowCount
+    columns = []
+    for position in view.columns.indices.dropFirst(overflowCount) {
+      var form = Form(paddedWidth: paddedWidth, showsTerm: needs.spellsTerms || view.hasSeveralTerms(at: position))
+      // If some index cannot fit, fitting would take every step of narrowing, so start at the last step.
+      if overflowCount > 0 && !isSubject(position) {
+        form.valueLength = Self.shortestValueLength
+        form.abbreviatesNoOp = needs.isOnStage
+        if mayOmitTerm(at: position) { form.showsTerm = false }
+      }
+      columns.append(column(position, form))
+    }
+  }
+
+  /// How many of the oldest indexes would be left out even if each column were only as wide as its number. Measuring those is slow.
+  private var overflowCount: Int {
+    var needed = -1
+    for position in view.columns.indices.reversed() {
+      needed += "\(view.columns[position].index)".utf8.count + 1
+      if needed > width { return min(position, pointed.first ?? position) }
+    }
+    return 0
+  }
+
+  /// Whether most indexes hold entries that were given by their terms alone.
+  private var isFigure: Bool { needs.isOnStage && 2 * columns.count { view.hasBareTerm(at: $0.position) } > columns.count }
+
+  private mutating func fitFigure() {
+    for figureWidth in [Self.markedFigureWidth, 2, 1] where spareWidth < 0 {
+      for place in columns.indices { reform(at: place) { $0.figureWidth = figureWidth } }
+    }
+  }
+
+  private mutating func fitValues() {
+    guard spareWidth < 0 else { return }
+    let all = columns.map { $0.position }
+    narrow(all.filter(mayOmitTerm)) { $0.showsTerm = false }
+    if needs.isOnStage { abbreviateNoOps() }
+    shorten(all.filter { !pointed.contains($0) }, to: Self.shortValueLength)
+    shorten(all.filter { !isSubject($0) }, to: Self.shortestValueLength)
+    let subjects = columns.filter { isSubject($0.position) }
+    if Self.width(of: subjects) > width { shorten(subjects.map { $0.position }, to: Self.shortestValueLength) }
+  }
+
+  private mutating func abbreviateNoOps() {
+    let positions = columns.filter { $0.blocks.contains { $0.cell.isNoOp } }.map { $0.position }
+    narrow(positions.filter { !isSubject($0) }) { $0.abbreviatesNoOp = true }
+    if spareWidth < 0 && startsWithDispensableNoOp { columns.removeFirst() }
+    narrow(positions) { $0.abbreviatesNoOp = true }
+  }
+
+  /// The first leader's no-op is worth less than a whole value, unless a log would look empty without it.
+  private var startsWithDispensableNoOp: Bool {
+    guard columns.count > 1, isBackground(columns[0].position) else { return false }
+    return columns[0].blocks.allSatisfy { $0.cell.isNoOp } && columns[1].blocks.allSatisfy { $0.cell.hasEntry }
+  }
+
+  private mutating func shorten(_ positions: [Int], to length: Int) {
+    let long = positions.filter { position in view.nodes.contains { $0.cells[position].value.utf8.count > length } }
+    narrow(long) { $0.valueLength = min($0.valueLength, length) }
+  }
+
+  /// Changes the form of some columns, oldest first, until all fit.
+  private mutating func narrow(_ positions: [Int], by change: (inout Form) -> Void) {
+    for place in columns.indices where spareWidth < 0 && positions.contains(columns[place].position) { reform(at: place, change) }
+  }
+
+  private mutating func reform(at place: Int, _ change: (inout Form) -> Void) {
+    var form = columns[place].form
+    change(&form)
+    if form != columns[place].form { columns[place] = column(columns[place].position, form) }
+  }
+
+  /// Leaves out the oldest indexes, up to the first one that the text points at, and then the newest.
+  private mutating func scroll() {
+    while spareWidth < 0 && columns.count > 1 {
+      if pointed.contains(columns[0].position) { columns.removeLast() } else { columns.removeFirst() }
+    }
+  }
+
+  /// Gives the width that is left back to abbreviated values, from the newest.
+  private mutating func restoreValues() {
+    for place in columns.indices.reversed() where columns[place].form.figureWidth == nil {
+      let narrow = columns[place]
+      reform(at: place) { $0 = Form(showsTerm: narrow.form.showsTerm) }
+      if spareWidth < 0 { columns[place] = narrow }
+    }
+  }
+}
+
+// MARK: Measuring a column
+
+extension LogColumns {
+  private mutating func column(_ position: Int, _ form: Form) -> Column {
+    let index = view.columns[position].index
+    let labels = labels(length: form.valueLength)
+    var column = Column(position: position, form: form, width: titleWidth(at: position))
+    for node in view.nodes {
+      let cell = node.cells[position]
+      // Most nodes have the same entry, and measuring one is slow.
+      if let last = column.blocks.last, last.cell == cell {
+        column.blocks.append(last)
+        continue
+      }
+      let block = block(cell, at: index, form, labels)
+      column.blocks.append(block)
+      column.width = max(column.width, block.width(latestTerm: view.term))
+    }
+    let omitsTerms = column.blocks.contains { !$0.showsTerm }
+    let unpaddedWidth = omitsTerms ? Self.widthMin : needs.unpaddedWidth
+    column.width = max(column.width, form.figureWidth ?? form.paddedWidth ?? unpaddedWidth)
+    return column
+  }
+
+  /// A stage makes room for the track of the last index, and of those that it points at.
+  private func titleWidth(at position: Int) -> Int {
+    let indexWidth = "\(view.columns[position].index)".utf8.count
+    let namesTrack = needs.isOnStage && (pointed.contains(position) || position == view.columns.count - 1)
+    guard namesTrack, let track = view.track(at: position) else { return indexWidth }
+    return indexWidth + 1 + track.word.columns
+  }
+
+  private mutating func labels(length: Int) -> ValueLabels {
+    if let known = labelsByLength[length] { return known }
+    var values: [String] = []
+    for position in view.columns.indices {
+      for node in view.nodes where node.cells[position].value != values.last { values.append(node.cells[position].value) }
+    }
+    let labels = ValueLabels(values, length: length)
+    labelsByLength[length] = labels
+    return labels
+  }
+
+  private func block(_ cell: LogCell, at index: LogIndex, _ form: Form, _ labels: ValueLabels) -> LogBlock {
+    let isPadded = form.paddedWidth != nil
+    if let figureWidth = form.figureWidth, let term = cell.term, !cell.isViolation {
+      let label = ["t\(term)" + mark(of: cell), "t\(term)"].first { $0.columns <= figureWidth } ?? "\(term)"
+      return LogBlock(cell: cell, label: label, isPadded: false, showsTerm: false, glyphs: glyphs, showsMarks: false)
+    }
+    // The pane shows the made-up value of such an entry while it has room, because the other panes refer to that.
+    if let term = cell.bareTerm(at: index), needs.isOnStage || !isPadded {
+      return LogBlock(cell: cell, label: needs.isOnStage ? "t\(term)" : "\(term)", isPadded: isPadded, showsTerm: false, glyphs: glyphs)
+    }
+    let label = form.abbreviatesNoOp && cell.isNoOp ? Self.noOpMark : labels[cell.value]
+    return LogBlock(cell: cell, label: label, isPadded: isPadded, showsTerm: form.showsTerm, glyphs: glyphs)
+  }
+
+  private func mark(of cell: LogCell) -> String {
+    switch cell.state {
+    case .committed: glyphs.tick
+    case .conflict: glyphs.show("≠")
+    default: ""
+    }
   }
 }

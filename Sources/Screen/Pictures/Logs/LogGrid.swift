@@ -2,23 +2,15 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// The entries of all logs, laid out in columns. The pane and the stage both draw this, and differ only in what they give up to make it fit.
+/// Draws the columns that ``LogColumns`` has fitted, for the pane and the stage.
 struct LogGrid {
-  struct Column {
-    /// The index into `ClusterView.columns`.
-    var position: Int
-    var width: Int
-    /// One block per node, in the order of `ClusterView.nodes`.
-    var blocks: [LogBlock]
-  }
-
-  let columns: [Column]
+  let columns: [LogColumns.Column]
   /// Where each column starts, counted from the left end of a row.
   private(set) var offsets: [Int] = []
   /// The offset after the last column.
   private(set) var end: Int
 
-  init(_ columns: [Column], startingAt start: Int) {
+  init(_ columns: [LogColumns.Column], startingAt start: Int) {
     self.columns = columns
     end = start - 1
     for column in columns {

@@ -31,7 +31,7 @@ struct LogsLayout {
     let progressWidth = showsProgress ? titleWidth : 0
     table = rect.columns(0, count: rect.width - progressWidth)
     progressArea = rect.columns(table.width)
-    columns = LogColumns(view, width: entriesWidth - progressWidth, isLarge: rows.blockMargin > 0, glyphs: glyphs)
+    columns = LogColumns(view, .pane(isLarge: rows.blockMargin > 0), width: entriesWidth - progressWidth, glyphs: glyphs)
   }
 
   var grid: LogGrid { LogGrid(columns.columns, startingAt: labelWidth) }
@@ -53,7 +53,7 @@ struct LogsLayout {
 
   private static func keepsInView(_ highlights: Set<Highlight>, of view: ClusterView, width: Int, _ glyphs: GlyphSet) -> Bool {
     guard !highlights.isEmpty else { return true }
-    let columns = LogColumns(view, width: width, isLarge: false, glyphs: glyphs)
+    let columns = LogColumns(view, .pane(isLarge: false), width: width, glyphs: glyphs)
     let hidden = view.columns.prefix(columns.columns.first?.position ?? 0)
     return !hidden.contains { column in view.nodes.contains { highlights.contains(.cell($0.id, column.index)) } }
   }

@@ -29,7 +29,7 @@ package struct StageLogsDrawing {
       canvas.write(StyledText(place.text, .leader), row: 0, in: place.rect)
     }
     for (row, line) in layout.note.enumerated() { canvas.write(line, row: row, in: layout.noteArea) }
-    canvas.writeLegend(layout.rows.notes + key(layout.columns, canvas.glyphs), below: rect)
+    canvas.writeLegend(layout.rows.notes + key(layout.grid.columns, canvas.glyphs), below: rect)
   }
 
   /// Colours mean the same in classic and fast clusters. Only entries that are known by their terms alone need a colour for each term.
@@ -37,23 +37,24 @@ package struct StageLogsDrawing {
 
   private func drawHeader(_ layout: StageLogsLayout, on canvas: inout PictureCanvas) {
     let row = layout.rows.header
-    for (column, x) in zip(layout.columns, layout.grid.offsets) {
+    for (column, x) in zip(layout.grid.columns, layout.grid.offsets) {
       canvas.buffer.write(title(of: column), row: 0, aligned: .center, in: row.columns(x, count: column.width))
     }
     if let x = layout.progressOffset { canvas.write(StyledText(NodeView.Progress.title, .dim), row: 0, column: x, in: row) }
-    let indexes = layout.columns.map { view.columns[$0.position].index }
+    let indexes = layout.grid.columns.map { view.columns[$0.position].index }
     if let first = indexes.first, first > 1 { canvas.put("←", Style(.warning), column: 1, in: row) }
     if let last = indexes.last, last < view.lastIndex { canvas.put("→", Style(.warning), column: layout.grid.end, in: row) }
   }
 
-  private func title(of column: StageLogColumns.Column) -> StyledText {
+  private func title(of column: LogColumns.Column) -> StyledText {
     let number = StyledText("\(view.columns[column.position].index)", .dim)
-    let title = number + column.track
+    guard let track = view.track(at: column.position) else { return number }
+    let title = number + StyledText(" " + track.word, track.role)
     return title.columns <= column.width ? title : number
   }
 
   /// The legend entries for the marks that are drawn, the least obvious first.
-  private func key(_ columns: [StageLogColumns.Column], _ glyphs: GlyphSet) -> [StyledText] {
+  private func key(_ columns: [LogColumns.Column], _ glyphs: GlyphSet) -> [StyledText] {
     let blocks = columns.flatMap { $0.blocks }.filter { $0.cell.hasEntry || $0.cell.isViolation }
     if blocks.isEmpty { return view.lastIndex == 0 ? [StyledText("all logs are empty", .dim)] : [] }
     var keys: [StyledText] = []
@@ -63,12 +64,12 @@ package struct StageLogsDrawing {
     add("!! unsafe", Style(.error, .bold)) { $0.cell.isViolation }
     if blocks.contains(where: { !$0.showsMarks }) {
       keys.append(StyledText("terms only", .dim))
-      let hasMarks = columns.contains { $0.form.figureWidth == StageLogColumns.markedFigureWidth }
+      let hasMarks = columns.contains { $0.form.figureWidth == LogColumns.markedFigureWidth }
       add(hasMarks ? "≠ conflict" : "conflict", LogBlock.unmarkedConflictStyle) { $0.cell.state == .conflict }
       add(hasMarks ? "\(glyphs.tick) committed" : "committed", Style(.text, .reverse)) { $0.cell.state == .committed }
       return keys
     }
-    add("\(StageLogColumns.noOpMark) no-op", Style(.dim)) { $0.cell.value == StageLogColumns.noOp && $0.label != $0.cell.value }
+    add("\(LogColumns.noOpMark) no-op", Style(.dim)) { $0.cell.isNoOp && $0.label != $0.cell.value }
     add("≠ conflict", Style(.conflict)) { $0.cell.state == .conflict }
     add("{ not on disk", Style(.dim)) { !$0.cell.isDurable }
     add("( ) self-approved", Style(.selfApproved)) { $0.cell.state == .selfApproved }

@@ -5,7 +5,6 @@ import TerminalUI
 /// The place of everything in the logs on a lesson's stage. Offsets count from the left end of a row.
 struct StageLogsLayout {
   let rows: NodeRows
-  let columns: [StageLogColumns.Column]
   let grid: LogGrid
   /// The offset of the columns for the next and match indexes. Nil if those go under each log, or are not shown.
   let progressOffset: Int?
@@ -28,9 +27,8 @@ struct StageLogsLayout {
     let reserved = hasProgressColumns ? NodeView.Progress.title.count : 1
     progressOffset = hasProgressColumns ? room.width - reserved : nil
     let width = rows.contentWidth - reserved
-    columns = StageLogColumns(view, width: width, stage: stage, highlights: highlights, glyphs: glyphs).columns
-    let plain = columns.map { LogGrid.Column(position: $0.position, width: $0.width, blocks: $0.blocks) }
-    grid = LogGrid(plain, startingAt: rows.nameWidth)
+    let fitted = LogColumns(view, .stage(stage, highlights: highlights), width: width, glyphs: glyphs)
+    grid = LogGrid(fitted.columns, startingAt: rows.nameWidth)
   }
 
   func place(_ progress: NodeView.Progress, of row: Rect) -> (text: String, rect: Rect) {

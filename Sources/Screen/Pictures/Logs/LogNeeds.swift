@@ -1,0 +1,40 @@
+import ClusterView
+import Raft
+
+/// What a picture of the logs must show, and what it can do without when ``LogColumns`` runs out of width.
+struct LogNeeds {
+  /// Where an entry keeps its term when space is short. Entries that differ in their terms always do.
+  enum TermRule {
+    case nowhere
+    /// Until every node knows that it is committed.
+    case untilSettled
+    /// Where the next entry has another term.
+    case atEndOfTerm
+  }
+
+  /// The least widths of a padded column, to be tried in this order.
+  var paddedWidths: [Int]
+  /// The least width of a column that has terms, but no padding.
+  var unpaddedWidth: Int
+  var termRule: TermRule
+  /// Whether entries have their terms while there is room.
+  var spellsTerms: Bool = true
+  /// How many of the latest indexes are abbreviated last.
+  var recentCount: Int = 0
+  /// The cells that the text points at. Their indexes are abbreviated last, and stay in view.
+  var highlights: Set<Highlight> = []
+  /// Whether the picture is a stage's. That names a track beside its index, and has a legend for shorthand: a dash for a no-op, and
+  /// blocks that are only a term.
+  var isOnStage: Bool = false
+
+  /// - Parameter isLarge: Whether there is room for blocks that are several rows high.
+  static func pane(isLarge: Bool) -> LogNeeds {
+    LogNeeds(paddedWidths: isLarge ? [17, 11] : [11], unpaddedWidth: "classic".count, termRule: .atEndOfTerm, recentCount: 2)
+  }
+
+  static func stage(_ look: StageLook, highlights: Set<Highlight>) -> LogNeeds {
+    LogNeeds(
+      paddedWidths: [10], unpaddedWidth: LogColumns.widthMin, termRule: look.showsTerms ? .untilSettled : .nowhere,
+      spellsTerms: look.spellsTerms, highlights: highlights, isOnStage: true)
+  }
+}
