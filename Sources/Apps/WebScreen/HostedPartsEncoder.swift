@@ -7,6 +7,8 @@ import TextFormats
 /// Encodes the parts of a frame that the page paints or lists itself, and the theme's colours for them.
 struct HostedPartsEncoder {
   private var previous: HostedParts?
+  /// The JSON of the previous pictures. While the arrows move, the other pictures stay as they are.
+  private var previousJSON: [String] = []
 
   /// Returns the members of the response that have changed. Create a new encoder when the appearance changes.
   mutating func changes(in parts: HostedParts, _ appearance: Appearance) -> [(String, String)] {
@@ -14,7 +16,7 @@ struct HostedPartsEncoder {
     var members: [(String, String)] = []
     if previous == nil { members.append(("inks", Self.inks(of: appearance))) }
     if previous == nil || parts.dialog != previous?.dialog { members.append(("dialog", parts.dialog.map(Self.json) ?? "null")) }
-    if parts != previous { members.append(("scene", Self.scene(of: parts))) }
+    if parts != previous { members.append(("scene", scene(of: parts))) }
     return members
   }
 
@@ -24,13 +26,20 @@ struct HostedPartsEncoder {
   }
 
   /// A place is the JSON array `[x, y, width, height]`, in cells.
-  private static func scene(of parts: HostedParts) -> String {
-    JSONText.object([
-      ("pictures", JSONText.array(parts.pictures.map { JSONText.array([json(of: $0.rect), $0.picture.json]) })),
-      ("covers", JSONText.array(parts.covers.map(json))),
+  private mutating func scene(of parts: HostedParts) -> String {
+    let pictures = parts.pictures.map(json(ofPlaced:))
+    previousJSON = pictures
+    return JSONText.object([
+      ("pictures", JSONText.array(pictures)),
+      ("covers", JSONText.array(parts.covers.map { Self.json(of: $0) })),
       ("marked", JSONText.array(parts.markedNodes.map { String($0.value) })),
       ("isDimmed", parts.isDimmed ? "true" : "false"),
     ])
+  }
+
+  private func json(ofPlaced placed: HostedParts.PlacedPicture) -> String {
+    if let position = previous?.pictures.firstIndex(of: placed) { return previousJSON[position] }
+    return JSONText.array([Self.json(of: placed.rect), placed.picture.json])
   }
 
   private static func json(of rect: Rect) -> String { "[\(rect.x),\(rect.y),\(rect.width),\(rect.height)]" }

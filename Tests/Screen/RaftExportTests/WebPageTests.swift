@@ -1,14 +1,16 @@
 import ClusterView
 import ClusterViewBuilder
 import Foundation
-import Pictures
 import Raft
 import RaftExplanation
 import RaftExport
 import RaftSession
 import RaftSimulation
+import TerminalUI
 import TestSupport
 import Testing
+
+@testable import Pictures
 
 extension Trait where Self == ConditionTrait {
   fileprivate static var needsBrowser: Self { .enabled(if: Browser.path != nil, Comment(rawValue: Browser.skipReason)) }
@@ -89,10 +91,9 @@ extension Trait where Self == ConditionTrait {
         let version = try #require(logs[offset].last { $0[0] as? Int ?? 0 <= event }, "event \(event), index \(column.index)")
         let expected = view.nodes.map { node -> String in
           let cell = node.cells[offset]
-          let object = cell.sceneObject(EntrySpelling(label: cell.value), isClassic: view.fastTrack == .unsupported)
-          let members = Dictionary(uniqueKeysWithValues: object.members)
-          return ["text", "detail", "shape", "meaning", checksRivals ? "ink" : ""].map { String(members[$0]?.dropFirst().dropLast() ?? "") }
-            .joined(separator: " ")
+          let box = cell.sceneCell(EntrySpelling(label: cell.value), isClassic: view.fastTrack == .unsupported)
+          return [box.text, box.detail, box.look.shape.rawValue, box.meaning, checksRivals ? box.look.ink.rawValue : ""].joined(
+            separator: " ")
         }
         try #require((version[3] as? [Int])?.map { cells[$0] } == expected, "event \(event), index \(column.index)")
         #expect((version[1] is String) == (column.track != nil) && version[2] as? Int == column.delays)
@@ -137,7 +138,7 @@ extension Trait where Self == ConditionTrait {
     let lines = try String(contentsOf: root.appending(path: "themes/\(theme).toml"), encoding: .utf8).split(separator: "\n")
     let page = WebPageExport.text(of: Run(settings: ClusterSettings()))
     let rules = try #require(page.components(separatedBy: "color-scheme: \(theme);").last).prefix { $0 != "}" }
-    for name in SemanticColor.allCases.filter({ $0 != .text }).map(\.rawValue) + ["bar", "term-3", "term-4"] {
+    for name in SemanticColor.allCases.filter({ $0 != .text }).map(\.rawValue) + ["bar"] + (3...8).map({ "term-\($0)" }) {
       let line = try #require(lines.first { $0.hasPrefix("\(name) = { true") })
       #expect(rules.contains("--\(name): \(line.split(separator: "\"")[1]);"), "\(name)")
     }

@@ -80,7 +80,7 @@ export class Pen {
     return `rgb(${channels(this.colour(ink)).map((own, channel) => Math.round(ground[channel] + (own - ground[channel]) * strength))})`;
   }
 
-  /** The attributes for a case of SceneShape. */
+  /** The attributes for a case of SceneLook.Shape. */
   surface({ shape: kind, ink }) {
     const outline = { fill: this.tint(ink, 0.16), stroke: this.colour(ink), "stroke-width": Math.max(1.5, this.size / 9) };
     return {

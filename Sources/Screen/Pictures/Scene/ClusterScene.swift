@@ -25,80 +25,62 @@ package struct ClusterScene {
     let tokens = look.tokens(of: view, lastWave: look.lastWave(of: view, at: moment))
     let motion = TokenMotion(moment, eventTime: view.time, slots: nil, after: places)
     places = motion.places(of: tokens.map { $0.message })
-    var scene = network
-    scene.set("title", title)
-    scene.set("nodes", view.nodes.map(object(of:)))
-    scene.set("arrows", arrows(of: tokens, motion))
-    scene.set("isMoving", moment.isPlaying && moment.restProgress >= 1)
-    addWords(about: tokens.map { $0.message }, to: &scene)
-    let elements = view.nodes.map { PictureElement.node($0.id) } + tokens.map { .message($0.message.number) }
-    return ScenePicture(json: scene.json, elements: elements)
+    var picture = emptyPicture
+    picture.title = title
+    picture.nodes = view.nodes.map(node)
+    picture.arrows = arrows(of: tokens, motion)
+    picture.isMoving = moment.isPlaying && moment.restProgress >= 1
+    addWords(about: tokens.map { $0.message }, to: &picture)
+    return .cluster(picture)
   }
 
   /// The part of the scene that is neither a node nor a message: the order of the nodes, a partition's sides, and the labels on links.
-  package var network: SceneObject {
-    var scene = SceneObject(["kind": "cluster"])
-    scene.set("ring", numbers: view.ringOrder.map { $0.value })
-    scene.set("sides", view.network.sides.map(object(of:)))
-    scene.set("links", links)
-    return scene
-  }
+  package var network: ScenePicture { .cluster(emptyPicture) }
 
-  private func addWords(about messages: [MessageView], to scene: inout SceneObject) {
+  private var emptyPicture: ClusterPicture { ClusterPicture(ring: view.ringOrder, sides: view.network.sides.map(side), links: links) }
+
+  private func addWords(about messages: [MessageView], to picture: inout ClusterPicture) {
     if !look.isOnStage {
       let wave = WaveCaption(view, drawn: messages)
       let count = wave.delay.map { "Message delay \($0)" } ?? ""
-      scene.set("caption", wave.isRetry ? "Retry" : count)
-      scene.set("hasFootnote", true)
-      scene.set("footnote", wave.text(width: Self.captionLengthMax) ?? "")
+      picture.caption = wave.isRetry ? "Retry" : count
+      picture.footnote = wave.text(width: Self.captionLengthMax) ?? ""
     }
-    if let property = view.violatedProperty { scene.set("warning", "VIOLATED: \(property)") }
-    if let joint = view.jointText { scene.set("note", "Joint: " + joint) }
+    if let property = view.violatedProperty { picture.warning = "VIOLATED: \(property)" }
+    if let joint = view.jointText { picture.note = "Joint: " + joint }
     let blankCount = max((look.stage?.readoutRows ?? 0) - readouts.count, 0)
-    scene.set("readouts", texts: readouts + [String](repeating: "", count: blankCount))
-    scene.set("leavesRoom", look.stage?.keepsSecondPlace == true)
-    scene.set("isNarrow", look.stage?.widensLogs == true)
+    picture.readouts = readouts + [String](repeating: "", count: blankCount)
+    picture.leavesRoom = look.stage?.keepsSecondPlace == true
+    picture.isNarrow = look.stage?.widensLogs == true
   }
 
-  package func object(of node: NodeView) -> SceneObject {
-    var object = node.sceneObject
-    if look.showsTerms { object.set("term", node.termText) }
-    if look.showsTimers, let timer = node.timer { object.set("timer", numbers: [UInt64(max(timer.ticksLeft, 0)), UInt64(timer.scale)]) }
-    object.set("site", node.site.map { ValueLabels.label(of: $0, length: Self.valueLengthMax) } ?? "")
-    object.set("isPointedAt", look.highlights.contains(.node(node.id)))
-    object.set("isSelected", node.id == look.selectedNode)
-    if let client = node.client, look.showsClient(of: node) { object.set("client", Self.object(of: client)) }
-    return object
+  package func node(_ node: NodeView) -> SceneNode {
+    var result = SceneNode(node, highlights: look.highlights)
+    if look.showsTerms { result.term = node.termText }
+    if look.showsTimers { result.timer = node.timer }
+    if look.showsClient(of: node) { result.client = node.client.map(Self.client) }
+    result.site = node.site.map { ValueLabels.label(of: $0, length: Self.valueLengthMax) } ?? ""
+    result.isSelected = node.id == look.selectedNode
+    return result
   }
 
-  private static func object(of client: ClientView) -> SceneObject {
-    var object = SceneObject(["text": "client: " + ValueLabels.label(of: client.label, length: valueLengthMax)])
-    switch client.state {
-    case .waiting:
-      object.set("state", "waiting")
-      object.paint(.filled, .text)
-    case .answered:
-      object.set("state", "answered ✓")
-      object.paint(.filled, .committedFast)
-    case .lost:
-      object.set("state", "no answer")
-      object.paint(.filled, .fault)
+  private static func client(_ client: ClientView) -> SceneNode.Client {
+    let text = "client: " + ValueLabels.label(of: client.label, length: valueLengthMax)
+    return switch client.state {
+    case .waiting: SceneNode.Client(text: text, state: "waiting", look: SceneLook(.filled, .text))
+    case .answered: SceneNode.Client(text: text, state: "answered ✓", look: SceneLook(.filled, .committedFast))
+    case .lost: SceneNode.Client(text: text, state: "no answer", look: SceneLook(.filled, .fault))
     }
-    return object
   }
 
-  private func object(of side: NetworkView.Side) -> SceneObject {
-    let caption = view.captions(of: side)[0]
-    var object = SceneObject(["text": caption.plain, "ink": (side.hasQuorum ? StyleRole.reached : .linkCut).rawValue])
-    object.set("nodes", numbers: side.nodes.map { $0.value })
-    return object
+  private func side(_ side: NetworkView.Side) -> ClusterPicture.Side {
+    let caption = SceneText(text: view.captions(of: side)[0].plain, ink: side.hasQuorum ? .reached : .linkCut)
+    return ClusterPicture.Side(nodes: side.nodes, caption: caption)
   }
 
-  private var links: [SceneObject] {
-    func label(_ text: String, _ ink: StyleRole, on link: NodeLink) -> SceneObject {
-      var object = SceneObject(["text": text, "ink": ink.rawValue])
-      object.set("ends", numbers: [link.from.value, link.to.value])
-      return object
+  private var links: [ClusterPicture.LinkLabel] {
+    func label(_ text: String, _ ink: StyleRole, on link: NodeLink) -> ClusterPicture.LinkLabel {
+      ClusterPicture.LinkLabel(link: link, label: SceneText(text: text, ink: ink))
     }
     var labels = view.network.cuts.map { label("\($0.text(in: view)) cut", .linkCut, on: NodeLink(from: $0.from, to: $0.to)) }
     for mark in look.stage?.linkMarks ?? [] {
@@ -113,51 +95,44 @@ package struct ClusterScene {
 
 // Messages.
 extension ClusterScene {
-  /// Each arrow has a `share`: how far it has come, in thousandths.
-  private func arrows(of tokens: [MessageToken], _ motion: TokenMotion) -> [SceneObject] {
+  private func arrows(of tokens: [MessageToken], _ motion: TokenMotion) -> [SceneArrow] {
     let pointsAtAll = tokens.allSatisfy { look.pointsAt($0.message) }
     return tokens.map { token in
       var arrow = arrow(of: token)
       let share = motion.shares(of: token.message, clearance: Self.restingShare).now / TokenMotion.end
-      arrow.set("share", number: Int(min(share, 1) * 1000))
-      arrow.set("isPointedAt", !pointsAtAll && look.pointsAt(token.message))
-      arrow.set("isSelected", token.message.number == look.selectedMessage)
+      arrow.share = Int(min(share, 1) * 1000)
+      arrow.isPointedAt = !pointsAtAll && look.pointsAt(token.message)
+      arrow.isSelected = token.message.number == look.selectedMessage
       return arrow
     }
   }
 
-  package func arrow(of token: MessageToken) -> SceneObject {
+  package func arrow(of token: MessageToken) -> SceneArrow {
     let message = token.message
-    var arrow = SceneObject(["target": PictureElement.message(message.number).sceneName, "ink": message.content.role.rawValue])
-    arrow.set("ends", numbers: [message.from.value, message.to.value])
-    arrow.set("texts", texts: texts(of: token))
-    if let flight = message.flight { arrow.set("flight", numbers: [flight.lowerBound, flight.upperBound]) }
-    arrow.set("isFaded", message.status == .received)
-    arrow.set("stop", stop(of: message))
-    if message.status == .lost || message.status == .blocked { arrow.set("failure", message.status.word) }
-    return arrow
+    return SceneArrow(
+      number: message.number, link: message.link, status: message.status, ink: message.content.role, texts: texts(of: token),
+      flight: message.flight, stop: stop(of: message), isSeveral: token.otherCount > 0)
   }
 
   /// The ways to label an arrow, longest first. Only a lesson names heartbeats.
   private func texts(of token: MessageToken) -> [String] {
     let content = token.message.content
     if token.message.isRoutine { return look.isOnStage ? [TokenForm.heartbeatWord(content)] : [] }
-    var suffix = token.otherCount > 0 ? " +\(token.otherCount)" : ""
-    if token.message.status == .held { suffix += ", held" }
+    let suffix = token.message.status == .held ? ", held" : ""
     var texts: [String] = []
     for form in [TokenForm.sentence, .word, .tight] {
-      let text = form.words(for: content, isOnStage: look.isOnStage) + suffix
+      let count = form == .sentence ? token.countText : ""
+      let text = form.words(for: content, isOnStage: look.isOnStage) + count + suffix
       if text != texts.last { texts.append(text) }
     }
     return texts
   }
 
-  /// Where a message stops that cannot arrive now: at a partition's wall, half way, or in front of a node that is down.
-  private func stop(of message: MessageView) -> String {
-    guard [.held, .blocked, .lost].contains(message.status) else { return "" }
-    if view.network.isPartitioned(between: message.from, and: message.to) { return "wall" }
+  private func stop(of message: MessageView) -> SceneArrow.Stop? {
+    guard [.held, .blocked, .lost].contains(message.status) else { return nil }
+    if view.network.isPartitioned(between: message.from, and: message.to) { return .wall }
     let isReceiverUp = view.nodes.contains { $0.id == message.to && $0.isRunning }
-    return isReceiverUp ? "middle" : "end"
+    return isReceiverUp ? .middle : .end
   }
 }
 

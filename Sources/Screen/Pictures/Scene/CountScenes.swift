@@ -7,56 +7,47 @@ import TerminalUI
 extension VotesDrawing {
   /// The first contest: a row of voters for each value or candidate, and the thresholds.
   package var scene: ScenePicture {
-    var scene = SceneObject(["kind": "tally"])
-    guard let leading = leadingTally else { return ScenePicture(json: scene.json) }
-    scene.set("title", "Votes: " + leading.title)
-    scene.set("options", contest.flatMap { tally in tally.options.map { object(of: $0, in: tally) } })
-    scene.set("thresholds", leading.thresholds.map { object(of: $0, in: leading) })
-    scene.set("note", leading.obstacle ?? leading.note ?? "")
-    return ScenePicture(json: scene.json)
+    guard let leading = leadingTally else { return .tally(TallyPicture()) }
+    var picture = TallyPicture(title: "Votes: " + leading.title)
+    picture.options = contest.flatMap { tally in tally.options.map { row(of: $0, in: tally) } }
+    picture.thresholds = leading.thresholds.map { line(of: $0, in: leading) }
+    picture.note = [leading.reasons.first, leading.obstacle ?? leading.note].compactMap { $0 }.joined(separator: "; ")
+    return .tally(picture)
   }
 
-  private func object(of option: VoteTally.Option, in tally: VoteTally) -> SceneObject {
+  private func row(of option: VoteTally.Option, in tally: VoteTally) -> TallyPicture.Option {
     let ink = tally.purpose.role(rivalRank: option.rivalRank)
-    var object = SceneObject(["text": option.label, "ink": ink.rawValue])
-    var voters: [SceneObject] = []
+    var voters: [SceneCell] = []
     // The votes that count come first, so that they reach towards the thresholds.
-    for mark in [VoteTally.Mark.own, .counted, .holding, .inFlight, .missing, .refused, .unreachable] {
+    for mark in [VoteTally.Mark.own, .counted, .holding, .inFlight, .late, .missing, .refused, .unreachable] {
       voters += view.nodes.filter { option.marks[$0.id] == mark }.map { Self.voter($0.name, mark, ink) }
     }
-    object.set("cells", voters)
-    return object
+    return TallyPicture.Option(label: SceneText(text: option.label + (option.isChosen ? " chosen" : ""), ink: ink), voters: voters)
   }
 
-  private static func voter(_ name: String, _ mark: VoteTally.Mark, _ ink: StyleRole) -> SceneObject {
-    var voter = SceneObject(["text": name])
+  private static func voter(_ name: String, _ mark: VoteTally.Mark, _ ink: StyleRole) -> SceneCell {
     switch mark {
-    case .own, .counted, .holding: voter.paint(.filled, ink)
-    case .inFlight:
-      voter.paint(.dashed, ink)
-      voter.set("meaning", "in flight")
-    case .missing: voter.paint(.faint, .dim)
-    case .refused, .unreachable:
-      voter.paint(.outlined, .linkCut)
-      voter.set("mark", mark == .refused ? "no" : "×")
-      voter.set("meaning", mark == .refused ? "refused" : "unreachable")
+    case .own, .counted: SceneCell(text: name, look: SceneLook(.filled, ink))
+    case .holding: SceneCell(text: name, look: SceneLook(.outlined, ink), meaning: "has it")
+    case .inFlight: SceneCell(text: name, look: SceneLook(.dashed, ink), meaning: "in flight")
+    case .late: SceneCell(text: name, look: SceneLook(.outlined, .dim), detail: "late", meaning: "late")
+    case .missing: SceneCell(text: name, look: SceneLook(.faint, .dim))
+    case .refused: SceneCell(text: name, look: SceneLook(.outlined, .linkCut), mark: mark.symbol, meaning: "refused")
+    case .unreachable: SceneCell(text: name, look: SceneLook(.outlined, .linkCut), mark: mark.symbol, meaning: "unreachable")
     }
-    return voter
   }
 
-  private func object(of threshold: VoteTally.Threshold, in tally: VoteTally) -> SceneObject {
-    let text = Self.progress(to: threshold) + (threshold.isReached ? " ✓" : "")
-    var object = SceneObject(["text": text, "ink": (threshold.isReached ? StyleRole.reached : .text).rawValue])
+  private func line(of threshold: VoteTally.Threshold, in tally: VoteTally) -> TallyPicture.Threshold {
+    let label = SceneText(text: threshold.label + (threshold.isReached ? " ✓" : ""), ink: threshold.isReached ? .reached : .text)
     // A line across the row is true only for a threshold that counts exactly what the longest row shows.
     let countsTheRow = threshold.count == tally.options.map { $0.count }.max() && view.outgoingVoters.isEmpty
-    if countsTheRow { object.set("position", number: threshold.needed) }
-    return object
+    return TallyPicture.Threshold(label: label, position: countsTheRow ? threshold.needed : nil)
   }
 }
 
 /// A row for each client request, with a bar of its message delays.
 package struct ResultsScene {
-  private var rows: [SceneObject] = []
+  private var rows: [ResultsPicture.Row] = []
   private let title: String
   /// A remark beside the title.
   package var remark: String = ""
@@ -72,48 +63,37 @@ package struct ResultsScene {
     self.isTimeScale = isTimeScale
   }
 
-  package var picture: ScenePicture {
-    var scene = SceneObject(["kind": "results", "title": title, "key": "▲ committed · ✓ answered", "remark": remark])
-    scene.set("rows", rows)
-    return ScenePicture(json: scene.json)
-  }
+  package var picture: ScenePicture { .results(ResultsPicture(title: title, remark: remark, key: "▲ committed · ✓ answered", rows: rows)) }
 
   package mutating func add(_ results: [RequestResult]) {
     let labels = ValueLabels(results.map { $0.label }, length: Self.labelLength)
     for result in results {
-      var row = SceneObject(["label": labels[result.label], "place": result.place, "outcome": result.outcome.rawValue])
-      row.set("ink", result.outcome.style.role.rawValue)
-      row.set("time", result.timeText)
-      row.set("steps", steps(of: result))
-      row.set("ending", DelayBar.endingMark(of: result))
-      row.set("counts", texts: result.counts)
-      row.set("reasons", texts: result.reasons)
-      rows.append(row)
+      let outcome = SceneText(text: result.outcome.rawValue, ink: result.outcome.style.role)
+      let request = ResultsPicture.Request(
+        label: labels[result.label], place: result.place, outcome: outcome, time: result.timeText, steps: steps(of: result),
+        ending: DelayBar.endingMark(of: result), counts: result.counts, reasons: result.reasons)
+      rows.append(.request(request))
     }
   }
 
   /// Adds a line of text between the rows.
-  package mutating func add(note: StyledText) {
-    rows.append(SceneObject(["note": note.plain, "ink": (note.spans.last?.style.role ?? .text).rawValue]))
-  }
+  package mutating func add(note: StyledText) { rows.append(.note(SceneText(text: note.plain, ink: note.spans.last?.style.role ?? .text))) }
 
-  private func steps(of result: RequestResult) -> [SceneObject] {
-    var steps: [SceneObject] = []
+  private func steps(of result: RequestResult) -> [ResultsPicture.Step] {
+    var steps: [ResultsPicture.Step] = []
     var number = 0
     for step in result.steps {
-      var object = SceneObject()
-      if let purpose = step.purpose {
-        number += 1
-        let isAfterCommit = result.committedAfter.map { number > $0 } ?? false
-        object.set("text", "\(number)")
-        object.paint(.filled, isAfterCommit ? .committedFast : purpose.role(rivalRank: 0))
-        object.set("isCommit", number == result.committedAfter)
-        if isTimeScale { object.set("length", number: step.microseconds) }
-      } else {
-        object.set("text", "timer")
-        object.paint(.dashed, .dim)
+      guard let purpose = step.purpose else {
+        steps.append(ResultsPicture.Step(text: "timer", look: SceneLook(.dashed, .dim)))
+        continue
       }
-      steps.append(object)
+      number += 1
+      let isAfterCommit = result.committedAfter.map { number > $0 } ?? false
+      var delay = ResultsPicture.Step(
+        text: "\(number)", look: SceneLook(.filled, isAfterCommit ? .committedFast : purpose.role(rivalRank: 0)))
+      delay.isCommit = number == result.committedAfter
+      if isTimeScale { delay.length = step.microseconds }
+      steps.append(delay)
     }
     return steps.suffix(Self.stepCountMax)
   }

@@ -1,85 +1,230 @@
 import ClusterView
 import Raft
 import TerminalUI
-import TextFormats
 
 /// One picture as plain data, for the painter in `Web/src/painter`. It says what there is, what it is called and what it means. The painter
 /// decides only where things go.
-package struct ScenePicture: Hashable, Sendable {
-  package let json: String
+package enum ScenePicture: Equatable, Sendable {
+  case cluster(ClusterPicture)
+  case logs(TablePicture)
+  case stores(TablePicture)
+  case tally(TallyPicture)
+  case results(ResultsPicture)
+
   /// What the user can point at.
-  package var elements: [PictureElement] = []
+  package var elements: [PictureElement] {
+    switch self {
+    case .cluster(let cluster): cluster.nodes.map { PictureElement.node($0.id) } + cluster.arrows.map { PictureElement.message($0.number) }
+    case .logs(let table), .stores(let table): table.rows.flatMap { $0.cells.compactMap { $0.target } + [PictureElement.node($0.node.id)] }
+    case .tally, .results: []
+    }
+  }
 }
 
 /// How something is drawn. The shape repeats the meaning of the colour, so a theme without colours loses nothing.
-enum SceneShape: String {
-  case filled, outlined, dashed
-  /// Only a faint background.
-  case faint
-  /// Only the text.
-  case bare
-}
-
-/// A JSON object of a scene. It leaves out members that are empty or false.
-package struct SceneObject {
-  package private(set) var members: [(String, String)] = []
-
-  package var json: String { JSONText.object(members) }
-
-  init(_ texts: KeyValuePairs<String, String> = [:]) {
-    for (name, text) in texts { set(name, text) }
+struct SceneLook: Equatable, Sendable {
+  enum Shape: String, Sendable {
+    case filled, outlined, dashed
+    /// Only a faint background.
+    case faint
+    /// Only the text.
+    case bare
   }
 
-  mutating func set(_ name: String, _ text: String) {
-    if !text.isEmpty { members.append((name, JSONText.string(text))) }
-  }
+  let shape: Shape
+  /// The theme's role that gives the colour.
+  let ink: StyleRole
 
-  mutating func set(_ name: String, _ flag: Bool) {
-    if flag { members.append((name, "true")) }
-  }
-
-  mutating func set(_ name: String, number: some BinaryInteger) { members.append((name, String(number))) }
-
-  mutating func set(_ name: String, texts: [String]) { members.append((name, JSONText.array(texts.map(JSONText.string)))) }
-
-  mutating func set(_ name: String, numbers: [UInt64]) { members.append((name, JSONText.array(numbers.map { String($0) }))) }
-
-  mutating func set(_ name: String, _ object: SceneObject) { members.append((name, object.json)) }
-
-  mutating func set(_ name: String, _ objects: [SceneObject]) { members.append((name, JSONText.array(objects.map { $0.json }))) }
-
-  /// - Parameter ink: The theme's role that gives the colour.
-  mutating func paint(_ shape: SceneShape, _ ink: StyleRole) {
-    set("shape", shape.rawValue)
-    set("ink", ink.rawValue)
+  init(_ shape: Shape, _ ink: StyleRole) {
+    self.shape = shape
+    self.ink = ink
   }
 }
 
-extension PictureElement {
-  /// The element's name in a scene. The page sends it back when the user clicks there.
-  package var sceneName: String {
-    switch self {
-    case .node(let node): "node \(node)"
-    case .cell(let node, let index): "cell \(node) \(index)"
-    case .event(let number): "event \(number)"
-    case .message(let number): "message \(number)"
-    case .write(let node, let position): "write \(node) \(position)"
-    }
-  }
+/// Words in a colour.
+struct SceneText: Equatable, Sendable {
+  let text: String
+  let ink: StyleRole
 }
 
-extension NodeView {
-  /// The node's name and looks, as every picture has them.
-  package var sceneObject: SceneObject {
-    var object = SceneObject(["name": name, "role": role.rawValue, "target": PictureElement.node(id).sceneName])
-    object.set("id", number: id.value)
+/// A box with a text: an entry of a log, a value in a store, or a voter.
+package struct SceneCell: Equatable, Sendable {
+  let text: String
+  let look: SceneLook
+  /// Smaller words that follow the text.
+  var detail: String = ""
+  var mark: String = ""
+  /// What the legend says about cells that look like this one.
+  var meaning: String = ""
+  /// Whether the cell forms one block with a neighbour that is joined too.
+  var isJoined: Bool = false
+  var isPointedAt: Bool = false
+  var target: PictureElement?
+}
+
+package struct SceneNode: Equatable, Sendable {
+  struct Client: Equatable, Sendable {
+    let text: String
+    let state: String
+    let look: SceneLook
+  }
+
+  let id: NodeID
+  let name: String
+  let role: NodeView.Role
+  var term: String = ""
+  var timer: NodeView.Timer?
+  var site: String = ""
+  var client: Client?
+  var isPointedAt: Bool = false
+  var isSelected: Bool = false
+
+  init(_ node: NodeView, highlights: Set<Highlight>) {
+    id = node.id
+    name = node.name
+    role = node.role
+    isPointedAt = highlights.contains(.node(node.id))
+  }
+
+  var look: SceneLook {
     switch role {
-    case .leader: object.paint(.filled, .leader)
-    case .staleLeader, .candidate, .preCandidate: object.paint(.outlined, role.style.role)
-    case .crashed: object.paint(.dashed, .fault)
-    case .unknown, .learner, .nonMember: object.paint(.dashed, .dim)
-    case .follower, .unreported: object.paint(.faint, .text)
+    case .leader: SceneLook(.filled, .leader)
+    case .staleLeader, .candidate, .preCandidate: SceneLook(.outlined, role.style.role)
+    case .crashed: SceneLook(.dashed, .fault)
+    case .unknown, .learner, .nonMember: SceneLook(.dashed, .dim)
+    case .follower, .unreported: SceneLook(.faint, .text)
     }
-    return object
   }
+}
+
+/// The nodes, their clients and the messages between them.
+package struct ClusterPicture: Equatable, Sendable {
+  struct Side: Equatable, Sendable {
+    let nodes: [NodeID]
+    let caption: SceneText
+  }
+
+  struct LinkLabel: Equatable, Sendable {
+    let link: NodeLink
+    let label: SceneText
+  }
+
+  /// The nodes in clockwise order.
+  let ring: [NodeID]
+  let sides: [Side]
+  let links: [LinkLabel]
+  var nodes: [SceneNode] = []
+  var arrows: [SceneArrow] = []
+  var isMoving: Bool = false
+  var title: String = ""
+  var caption: String = ""
+  var warning: String = ""
+  var note: String = ""
+  /// Nil if the picture keeps no line for one.
+  var footnote: String?
+  var readouts: [String] = []
+  /// Whether the cluster is as wide as it would be beside another picture.
+  var leavesRoom: Bool = false
+  var isNarrow: Bool = false
+}
+
+/// The messages on one direction of a link.
+package struct SceneArrow: Equatable, Sendable {
+  /// Where a message stops that cannot arrive now: at a partition's wall, half way, or in front of a node that is down.
+  enum Stop: String, Sendable {
+    case wall, middle, end
+  }
+
+  let number: Int
+  let link: NodeLink
+  let status: MessageView.Status
+  let ink: StyleRole
+  /// The ways to label the arrow, longest first.
+  let texts: [String]
+  let flight: ClosedRange<UInt64>?
+  let stop: Stop?
+  /// Whether other messages are on the link too.
+  let isSeveral: Bool
+  /// How far it has come, in thousandths.
+  var share: Int = 0
+  var isPointedAt: Bool = false
+  var isSelected: Bool = false
+}
+
+/// A row of cells for each node.
+package struct TablePicture: Equatable, Sendable {
+  struct Header: Equatable, Sendable {
+    let text: String
+    var note: SceneText?
+  }
+
+  struct Row: Equatable, Sendable {
+    let node: SceneNode
+    let isDown: Bool
+    let cells: [SceneCell]
+    var figures: [String] = []
+  }
+
+  let title: String
+  let columns: [Header]
+  let rows: [Row]
+  /// The titles of the numbers at the end of each row.
+  var figures: [String] = []
+  /// The index of the first column, and the last index of any log.
+  var firstIndex: LogIndex = 0
+  var lastIndex: LogIndex = 0
+  /// The number of columns to keep room for.
+  var placeCount: Int = 0
+}
+
+/// A row of voters for each value or candidate. It has no options if there is nothing to count.
+package struct TallyPicture: Equatable, Sendable {
+  struct Option: Equatable, Sendable {
+    let label: SceneText
+    let voters: [SceneCell]
+  }
+
+  struct Threshold: Equatable, Sendable {
+    let label: SceneText
+    /// The number of voters after which a line crosses the rows. Nil for no line.
+    let position: Int?
+  }
+
+  var title: String = ""
+  var options: [Option] = []
+  var thresholds: [Threshold] = []
+  var note: String = ""
+}
+
+/// A row for each client request, with a bar of its message delays.
+package struct ResultsPicture: Equatable, Sendable {
+  struct Step: Equatable, Sendable {
+    let text: String
+    let look: SceneLook
+    var isCommit: Bool = false
+    /// In microseconds. Nil if all delays are drawn alike.
+    var length: UInt64?
+  }
+
+  struct Request: Equatable, Sendable {
+    let label: String
+    let place: String
+    let outcome: SceneText
+    let time: String
+    let steps: [Step]
+    let ending: String
+    /// The ways to give the counts and the reason, longest first.
+    let counts: [String]
+    let reasons: [String]
+  }
+
+  enum Row: Equatable, Sendable {
+    case request(Request)
+    case note(SceneText)
+  }
+
+  let title: String
+  let remark: String
+  let key: String
+  let rows: [Row]
 }

@@ -19,12 +19,8 @@ package struct TableScene {
     self.highlights = highlights
   }
 
-  private func row(of node: NodeView, cells: [SceneObject]) -> SceneObject {
-    var row = node.sceneObject
-    row.set("isPointedAt", highlights.contains(.node(node.id)))
-    row.set("isFaded", !node.isRunning)
-    row.set("cells", cells)
-    return row
+  private func row(of node: NodeView, cells: [SceneCell]) -> TablePicture.Row {
+    TablePicture.Row(node: SceneNode(node, highlights: highlights), isDown: !node.isRunning, cells: cells)
   }
 
   package func picture(ofLogsIn view: ClusterView) -> ScenePicture {
@@ -32,62 +28,49 @@ package struct TableScene {
     let colouring: LogColouring = view.hasBareTerms ? .termUntilCommitted : .state
     let showsTerms = view.columns.indices.map { stage.spellsTerms || view.hasSeveralTerms(at: $0) }
     let showsProgress = stage.showsProgress && view.leader != nil
-    var elements: [PictureElement] = []
-    var rows: [SceneObject] = []
+    var rows: [TablePicture.Row] = []
     for node in nodes {
-      var cells: [SceneObject] = []
+      var cells: [SceneCell] = []
       for (position, cell) in node.cells.enumerated() {
         let index = view.columns[position].index
         let spelling = EntrySpelling(label: labels[cell.value], bareTerm: cell.bareTerm(at: index), showsTerm: showsTerms[position])
-        var object = cell.sceneObject(spelling, coloursByTerm: colouring.showsTerm(of: cell), isClassic: view.fastTrack == .unsupported)
-        object.set("isPointedAt", highlights.contains(.cell(node.id, index)))
-        object.set("target", PictureElement.cell(node.id, index).sceneName)
-        cells.append(object)
-        elements.append(.cell(node.id, index))
+        var box = cell.sceneCell(spelling, coloursByTerm: colouring.showsTerm(of: cell), isClassic: view.fastTrack == .unsupported)
+        box.isPointedAt = highlights.contains(.cell(node.id, index))
+        box.target = .cell(node.id, index)
+        cells.append(box)
       }
       var row = row(of: node, cells: cells)
-      if showsProgress { row.set("figures", texts: node.progress.map { ["\($0.next)", "\($0.match)"] } ?? []) }
+      if showsProgress, let progress = node.progress { row.figures = ["\(progress.next)", "\(progress.match)"] }
       rows.append(row)
     }
-    var scene = SceneObject(["kind": "logs", "title": title.isEmpty ? "Logs" : title])
-    scene.set("columns", view.columns.indices.map { Self.header(at: $0, in: view) })
-    scene.set("rows", rows)
-    scene.set("firstIndex", number: view.columns.first?.index ?? 1)
-    scene.set("lastIndex", number: view.lastIndex)
-    scene.set("placeCount", number: stage.logLength)
-    if showsProgress { scene.set("figures", texts: ["next", "match"]) }
-    return ScenePicture(json: scene.json, elements: elements + nodes.map { .node($0.id) })
+    let headers = view.columns.indices.map { Self.header(at: $0, in: view) }
+    var table = TablePicture(title: title.isEmpty ? "Logs" : title, columns: headers, rows: rows)
+    table.firstIndex = view.columns.first?.index ?? 1
+    table.lastIndex = view.lastIndex
+    table.placeCount = stage.logLength
+    if showsProgress { table.figures = ["next", "match"] }
+    return .logs(table)
   }
 
-  private static func header(at position: Int, in view: ClusterView) -> SceneObject {
-    var header = SceneObject(["text": "\(view.columns[position].index)"])
-    guard let track = view.track(at: position) else { return header }
-    header.set("note", track.word)
-    header.set("ink", track.role.rawValue)
-    return header
+  private static func header(at position: Int, in view: ClusterView) -> TablePicture.Header {
+    let note = view.track(at: position).map { SceneText(text: $0.word, ink: $0.role) }
+    return TablePicture.Header(text: "\(view.columns[position].index)", note: note)
   }
 
   package func picture(of stores: StoresView) -> ScenePicture {
     let table = StoresTable(stores, hidingAnswersUpTo: stage.lastHiddenReadEvent, width: Self.storesWidth, glyphs: .unicode)
-    var scene = SceneObject(["kind": "stores", "title": "Stores"])
-    scene.set("columns", table.columns.map { SceneObject(["text": Self.trimmed($0.title)]) })
+    let headers = table.columns.map { TablePicture.Header(text: Self.trimmed($0.title)) }
     let rows = nodes.indices.map { position in
       row(of: nodes[position], cells: table.columns.map { Self.cell(position < $0.cells.count ? $0.cells[position] : StyledText()) })
     }
-    scene.set("rows", rows)
-    return ScenePicture(json: scene.json, elements: nodes.map { .node($0.id) })
+    return .stores(TablePicture(title: "Stores", columns: headers, rows: rows))
   }
 
-  private static func cell(_ text: StyledText) -> SceneObject {
+  private static func cell(_ text: StyledText) -> SceneCell {
     let style = text.spans.last?.style ?? Style(.text)
-    var cell = SceneObject(["text": trimmed(text.plain)])
-    if style == StoresTable.staleStyle {
-      cell.paint(.outlined, style.role)
-      cell.set("meaning", "out of date")
-    } else {
-      cell.paint(style.attributes.contains(.reverse) ? .filled : .bare, style.role)
-    }
-    return cell
+    let words = trimmed(text.plain)
+    if style == StoresTable.staleStyle { return SceneCell(text: words, look: SceneLook(.outlined, style.role), meaning: "out of date") }
+    return SceneCell(text: words, look: SceneLook(style.attributes.contains(.reverse) ? .filled : .bare, style.role))
   }
 
   private static func trimmed(_ text: String) -> String {
@@ -112,21 +95,14 @@ package struct EntrySpelling {
 }
 
 extension LogCell {
-  /// The cell of a table. Its `meaning` is for the legend.
-  package func sceneObject(_ spelling: EntrySpelling, coloursByTerm: Bool = false, isClassic: Bool) -> SceneObject {
-    if state == .compacted {
-      var snapshot = SceneObject(["text": "snapshot"])
-      snapshot.paint(.filled, .dim)
-      snapshot.set("isJoined", true)
-      return snapshot
-    }
-    var object = SceneObject(["text": text(spelling)])
-    if spelling.showsTerm, spelling.bareTerm == nil, let term { object.set("detail", "t\(term)") }
+  package func sceneCell(_ spelling: EntrySpelling, coloursByTerm: Bool = false, isClassic: Bool) -> SceneCell {
+    if state == .compacted { return SceneCell(text: "snapshot", look: SceneLook(.filled, .dim), isJoined: true) }
     let look = look(coloursByTerm: coloursByTerm, isClassic: isClassic)
-    object.paint(isDurable ? look.shape : .bare, look.ink)
-    object.set("mark", isDurable ? look.mark : "…")
-    object.set("meaning", isDurable ? look.meaning : "not on disk")
-    return object
+    var cell = SceneCell(text: text(spelling), look: SceneLook(isDurable ? look.shape : .bare, look.ink))
+    if spelling.showsTerm, spelling.bareTerm == nil, let term { cell.detail = "t\(term)" }
+    cell.mark = isDurable ? look.mark : "…"
+    cell.meaning = isDurable ? look.meaning : "not on disk"
+    return cell
   }
 
   private func text(_ spelling: EntrySpelling) -> String {
@@ -135,7 +111,7 @@ extension LogCell {
     return isKnown ? "" : "?"
   }
 
-  private func look(coloursByTerm: Bool, isClassic: Bool) -> (shape: SceneShape, ink: StyleRole, mark: String, meaning: String) {
+  private func look(coloursByTerm: Bool, isClassic: Bool) -> (shape: SceneLook.Shape, ink: StyleRole, mark: String, meaning: String) {
     if isViolation { return (.filled, .error, "!!", "unsafe") }
     switch state {
     case .empty, .compacted: return (.faint, .dim, "", "")

@@ -3,8 +3,8 @@ import Raft
 import TerminalUI
 
 /// What a frame leaves to the web page, which paints the pictures as vectors and shows lists as HTML.
-package struct HostedParts: Hashable, Sendable {
-  package struct PlacedPicture: Hashable, Sendable {
+package struct HostedParts: Equatable, Sendable {
+  package struct PlacedPicture: Equatable, Sendable {
     /// Pictures with the same place share it, as the painter sees fit.
     package let rect: Rect
     package let picture: ScenePicture

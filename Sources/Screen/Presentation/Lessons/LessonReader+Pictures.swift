@@ -1,10 +1,12 @@
 import ClusterView
+import ClusterViewBuilder
 import Pictures
 import Raft
 import RaftExplanation
 import RaftLessons
 import RaftSession
 import RaftSimulation
+import TerminalUI
 
 // What the stage draws above the page's text.
 extension LessonReader {
@@ -25,6 +27,8 @@ extension LessonReader {
       showsTimers: stop.details.contains(.timers), showsTerms: stop.details.contains(.terms) || isReadersTurn,
       showsProgress: stop.details.contains(.progress), showsSelection: isReadersTurn || hasSelected)
     look.isAtRest = place.event == stop.event
+    look.keepsSecondPlace = steadiness.keepsSecondPlace(at: position)
+    look.widensLogs = widensLogs(at: place)
     look.readoutRows = steadiness.readoutRows
     look.logLength = steadiness.logLength
     look.spellsTerms = steadiness.spellsTerms || isReadersTurn
@@ -51,6 +55,28 @@ extension LessonReader {
   /// What the page points at, once its picture has come to rest.
   func highlights(at place: Bookmark) -> Set<Highlight> {
     phase(at: place) == .resting && place.event == stop.event ? stop.highlights : []
+  }
+
+  /// The still pictures of the page at the run's cursor, with nothing selected.
+  func scenes(of view: ClusterView, in run: Run) -> [ScenePicture] {
+    let place = run.bookmark
+    let stage = look(at: place, hasSelected: false)
+    let highlights = highlights(at: place)
+    let table = TableScene(nodes: view.nodes, stage: stage, highlights: highlights)
+    return pictures(at: place).compactMap { pane -> ScenePicture? in
+      switch pane {
+      case .cluster:
+        let look = ClusterLook(selectedNode: nil, highlights: highlights, stage: stage)
+        var drawing = ClusterDrawing(view: view, look: look, moment: PictureMoment(event: place.event, time: nil, isPlaying: false))
+        drawing.readouts = readouts(at: place)?.lines(in: run) ?? []
+        var places = TokenPlaces()
+        return drawing.scene(places: &places)
+      case .logs: return table.picture(ofLogsIn: view)
+      case .stores: return table.picture(of: run.storesView)
+      case .votes: return VotesDrawing(view: view, glyphs: .unicode).scene
+      default: return nil
+      }
+    }
   }
 
   /// Handles a click on a picture.

@@ -111,8 +111,6 @@ extension ClusterScreen {
     var page = ScreenLayout.Page(pictures: reader.pictures(at: bookmark), nodeCount: context.cluster.nodes.count, cardRows: drawing?.height)
     page.widensLogs = reader.widensLogs(at: bookmark)
     page.keepsSecondPlace = reader.steadiness.keepsSecondPlace(at: reader.position)
-    context.ui.stage?.keepsSecondPlace = page.keepsSecondPlace
-    context.ui.stage?.widensLogs = page.widensLogs
     guard let layout = ScreenLayout(size: canvas.buffer.size, page) else { return false }
     context.ui.stage?.smallestPane = ScreenLayout.smallestClusterPane(in: canvas.buffer.size, page, reader.steadiness)
     context.ui.layout = layout

@@ -1,10 +1,10 @@
+import ClusterViewBuilder
 import Pictures
 import RaftExplanation
 import RaftExport
 import RaftLessons
 import RaftSession
 import RaftSimulation
-import TerminalUI
 import TextFormats
 
 extension WebPageExport {
@@ -17,32 +17,33 @@ extension WebPageExport {
   }
 }
 
-/// Turns a lesson's pages on a stage, and encodes what that shows.
+/// Turns a lesson's pages, and encodes their scenes.
 private struct LessonPageEncoder {
   /// The JSON of each distinct picture. A frame refers to its pictures by their positions.
   private(set) var parts: [String] = []
   private var positions: [[UInt8]: Int] = [:]
-  private let stops: [LessonStop]
-  private var screen: ClusterScreen
+  private let names: MessageNames
+  private var reader: LessonReader
+  private var run: Run
+  private var history = RecentHistory()
 
-  /// Any size will do that has room for a stage, because the painter makes its own layout.
-  private static let size = Size(width: 120, height: 40)
   /// A longer movement leaves out some of its events.
   private static let frameCountMax: Int = 48
 
   init(_ lesson: LessonPlayback, names: MessageNames) {
-    stops = lesson.stops
-    screen = ClusterScreen(lesson: lesson, themeName: "", themeNames: [], isMouseOn: false, keyMap: .standard)
-    screen.isHosted = true
-    if names != screen.names { screen.use(names) }
+    self.names = names
+    reader = LessonReader(lesson, chapter: nil, next: nil)
+    run = lesson.run
+    run.messageNames = names
   }
 
   mutating func page(at position: Int) -> String {
-    let stop = stops[position]
-    let paragraphs = stop.paragraphs.map { $0.plainText } + (stop.exercise?.task.summary(using: screen.names) ?? [])
+    _ = reader.navigate(.page(position), in: &run, isAnimated: false)
+    let stop = reader.stop
+    let paragraphs = stop.paragraphs.map { $0.plainText } + (stop.exercise?.task.summary(using: names) ?? [])
     var members = [
       ("title", stop.title.json), ("paragraphs", paragraphs.jsonArray { $0.json }), ("reveals", stop.isReveal ? "true" : "false"),
-      ("frames", JSONText.array(frames(at: position))),
+      ("frames", JSONText.array(frames())),
     ]
     if let question = stop.question {
       let options = question.options.jsonArray { JSONText.array([$0.text.json, $0.isRight ? "true" : "false", $0.explanation.json]) }
@@ -52,15 +53,14 @@ private struct LessonPageEncoder {
   }
 
   /// The page's movement, as the JSON arrays `[time, pictures]`. The last is the page at rest.
-  private mutating func frames(at position: Int) -> [String] {
-    let stop = stops[position]
-    screen.show(stop: position)
+  private mutating func frames() -> [String] {
+    let stop = reader.stop
     let atRest = frame()
     guard stop.hasMovement else { return [atRest.json] }
     var frames: [(time: UInt64, json: String)] = []
     let stride = (stop.event - stop.firstEvent) / Self.frameCountMax + 1
     for event in Swift.stride(from: stop.firstEvent, to: stop.event, by: stride) {
-      screen.go(to: Bookmark(branch: 0, event: event))
+      run.seek(to: event)
       let frame = frame()
       // Of the events at one time, only the last can be seen.
       if frames.count > 1 && frames.last?.time == frame.time { frames.removeLast() }
@@ -70,9 +70,10 @@ private struct LessonPageEncoder {
   }
 
   private mutating func frame() -> (time: UInt64, json: String) {
-    _ = screen.frame(size: Self.size, glyphs: .unicode)
-    let time = screen.simulatedRun?.cluster.time ?? 0
-    let pictures = screen.hostedParts.pictures.map { $0.picture.json }
+    let indexes = LogsPane.stageWindow(lastIndex: run.indexLast, highlights: reader.stop.highlights)
+    let view = run.clusterView(indexes: indexes, history: history.history(of: run))
+    let time = run.cluster.time
+    let pictures = reader.scenes(of: view, in: run).map { $0.json }
     return (time, JSONText.array([String(time), pictures.jsonArray { String(position(of: $0)) }]))
   }
 

@@ -45,7 +45,7 @@ struct LogEncoder {
     let logs: [String] = (first...(versions.keys.max() ?? first)).map { versions[$0, default: []].jsonArray(Self.json(of:)) }
     return [
       ("firstIndex", "\(first)"), ("logsBase", "\(base)"), ("logs", JSONText.array(logs)), ("gaps", gaps),
-      ("cells", cells.jsonArray { $0.sceneObject(EntrySpelling(label: labels[$0.value]), isClassic: isClassic).json }),
+      ("cells", cells.jsonArray { $0.sceneCell(EntrySpelling(label: labels[$0.value]), isClassic: isClassic).json }),
     ]
   }
 
@@ -53,7 +53,7 @@ struct LogEncoder {
   private var gaps: String {
     var unknown = LogCell(.empty)
     unknown.isKnown = false
-    return [LogCell(.empty), LogCell(.compacted), unknown].jsonArray { $0.sceneObject(EntrySpelling(label: ""), isClassic: isClassic).json }
+    return [LogCell(.empty), LogCell(.compacted), unknown].jsonArray { $0.sceneCell(EntrySpelling(label: ""), isClassic: isClassic).json }
   }
 
   private mutating func position(of cell: LogCell) -> Int {

@@ -112,15 +112,17 @@ struct ViewEncoder {
       ("writes", node.pendingWrites.prefix(writeCount).jsonArray { $0.json }),
       ("hiddenWrites", "\(node.pendingWrites.dropFirst(writeCount).count)"),
     ]
-    return JSONText.object(scene.object(of: node).members + writes)
+    return JSONText.object(scene.node(node).members + writes)
   }
 
   private static func json(of tally: VoteTally) -> String {
+    let notes = tally.reasons.prefix(1) + [tally.obstacle, tally.note].compactMap { $0 }
     let options: String = tally.options.jsonArray { (option: VoteTally.Option) -> String in
       let marks: [(String, String)] = option.marks.sorted { $0.key < $1.key }.map { ("\($0.key)", $0.value.symbol.json) }
+      let count = tally.standing(of: option) ?? "\(option.count) of \(option.marks.count)"
       let (result, ink): (String, SemanticColor) =
         switch tally.outcome {
-        case .open: ("\(option.count) of \(option.marks.count)", SemanticColor(tally.purpose, rivalRank: option.rivalRank))
+        case .open: (count, SemanticColor(tally.purpose, rivalRank: option.rivalRank))
         case .reached(let word): (option.hasLost ? "" : word, .committed)
         case .failed(let word): (word, .quiet)
         }
@@ -129,7 +131,7 @@ struct ViewEncoder {
       ])
     }
     return JSONText.object([
-      ("title", tally.title.json), ("open", "\(tally.outcome == .open)"), ("options", options), ("note", tally.note.jsonOrNull { $0.json }),
+      ("title", tally.title.json), ("open", "\(tally.outcome == .open)"), ("options", options), ("notes", notes.jsonArray { $0.json }),
       ("thresholds", tally.thresholds.jsonArray { JSONText.array([$0.text.json, "\($0.isReached)"]) }),
     ])
   }

@@ -1,0 +1,28 @@
+import ClusterViewBuilder
+import Pictures
+import RaftLessons
+import RaftSession
+import TerminalUI
+import TestSupport
+import Testing
+
+@testable import Presentation
+
+@Suite struct LessonSceneTests {
+  @Test("An exported lesson has the scenes of the web page", arguments: Sample.take(3, of: Course.builtInLessons.map(\.name)))
+  func equalsTheStage(name: String) throws {
+    let driver = ScreenDriver.opening()
+    driver.application.isHosted = true
+    driver.application.openLesson(name)
+    let stops = try #require(driver.application.lesson).stops
+    // An exercise shows the selected node, which an exported page does not have.
+    for position in stops.indices where stops[position].exercise == nil {
+      driver.application.show(stop: position)
+      _ = driver.picture(120, 40)
+      let run = driver.application.run
+      let view = run.clusterView(indexes: LogsPane.stageWindow(lastIndex: run.indexLast, highlights: stops[position].highlights))
+      let exported = try #require(driver.application.lesson).scenes(of: view, in: run).map(\.json)
+      #expect(exported.sorted() == driver.application.hostedParts.pictures.map(\.picture.json).sorted(), "page \(position + 1)")
+    }
+  }
+}
