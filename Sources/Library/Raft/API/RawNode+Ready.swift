@@ -127,7 +127,9 @@ extension RawNode {
   public mutating func advance() {
     precondition(!isAsync, "advance() must not be called with asynchronous storage writes")
     if slotCheck.isWaiting { checkSlotIsStored(through: replica.slots.acceptedSequence) }
+    let stableEnd: LogIndex = replica.log.unstable.offset
     stepsOnAdvance.drain(into: &replica)
+    if replica.log.unstable.offset != stableEnd { checkLogIsStored() }
     if replica.snapshotOutgrown > 0 { replica.sendAwaitedSnapshot() }
     replica.checkInvariantsIfEnabled()
     noteInput(.advance)

@@ -22,6 +22,8 @@ public struct RawNode<Store: Storage>: Sendable {
   var previousHardState: HardState
   var stepsOnAdvance = StepsOnAdvance()
   var slotCheck = SlotStorageCheck()
+  /// Only nodes from the public initializer check their storage. Simulated disks may lose writes on purpose.
+  var checksStoredLog: Bool = false
 
   #if !hasFeature(Embedded)
     /// Creates a node from the state in `storage`. With the fast track enabled, this increments the node's start count
@@ -38,6 +40,7 @@ public struct RawNode<Store: Storage>: Sendable {
         }
       }
       slotCheck.isActive = config.enableFastPath && replica.slots.isEmpty
+      checksStoredLog = true
     }
   #endif
 
@@ -70,6 +73,9 @@ public struct RawNode<Store: Storage>: Sendable {
     if !initial.hardState.isEmpty { previousHardState.commit = initial.hardState.commit }
     // Make the first `Ready` persist the incremented start count (the incarnation).
     if config.enableFastPath { previousHardState.incarnation = 0 }
+    // Clear the count of a mistaken start with the fast track, or a later start would take the storage for a fast one (rule R17).
+    let wasCorrected: Bool = !config.enableFastPath && initial.hardState.incarnation > 0 && !broken.contains(.otherFastPathAccepted)
+    if wasCorrected && !previousHardState.isEmpty { previousHardState.incarnation = initial.hardState.incarnation }
     slotCheck.hardStateAtStart = initial.hardState
   }
 
@@ -232,14 +238,20 @@ extension RawNode {
     if message.kind.isResponse && !isFromThread && replica.tracker.progress.position(of: message.from) == nil {
       if !replica.broken.contains(.strangersHeard) { throw .stepPeerNotFound }
     }
-    if !replica.fastPath { return try stepWithoutFastTrack(message) }
+    if replica.fastPath { try stepWithFastTrack(message) } else { try stepWithoutFastTrack(message) }
+    guard message.kind == .storageAppendResponse else { return }
+    checkLogIsStored()
+    if slotCheck.isWaiting { checkSlotIsStored(through: replica.slots.stableSequence) }
+  }
+
+  @inline(__always)
+  private mutating func stepWithFastTrack(_ message: Message) throws(RaftError) {
     if !message.fastPath && message.kind.demandsSameFastPath && replica.demandsFastPathOfPeers {
       replica.record(.ignored(message, .senderHasFastPathOff))
-      return try replica.rejectLeaderWithOtherFastPath(message)
+      return try replica.handleOtherFastPath(of: message)
     }
     try replica.validate(message)
     try replica.step(message)
-    if slotCheck.isWaiting && message.kind == .storageAppendResponse { checkSlotIsStored(through: replica.slots.stableSequence) }
   }
 
   /// Processes several messages in order. A rejected message doesn't affect the ones after it.
@@ -261,7 +273,7 @@ extension RawNode {
       replica.record(.ignored(message, .fastPathOff))
       return
     }
-    if message.fastPath { try replica.rejectLeaderWithOtherFastPath(message) }
+    if message.fastPath { try replica.handleOtherFastPath(of: message) }
     try replica.validate(message)
     if message.hasFastTrackFields { try replica.step(message.withoutFastTrack()) } else { try replica.step(message) }
   }

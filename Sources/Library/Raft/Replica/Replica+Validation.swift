@@ -6,21 +6,27 @@ extension Replica {
   @inline(__always)
   private var demandsSameFastPath: Bool { !broken.contains(.memberWithFastPathOff) }
 
-  /// Rule R17: rejects a message from a leader whose `enableFastPath` differs from this node's.
+  /// Rule R17: rejects a message from a leader whose `enableFastPath` differs from this node's, and warns of such a candidate.
   ///
   /// A quorum shares that leader's setting, so a node that has never followed another leader is the misconfigured one. It halts, because it
-  /// would otherwise run on without ever applying an entry.
-  mutating func rejectLeaderWithOtherFastPath(_ message: Message) throws(RaftError) {
+  /// would otherwise run on without ever applying an entry. A candidate has no quorum yet, so either node may be the misconfigured one.
+  mutating func handleOtherFastPath(of message: Message) throws(RaftError) {
+    if message.kind == .vote || message.kind == .preVote { note(.warning, fastPathMismatch(with: message, whoseSender: "campaigns")) }
     let isFromLeader: Bool = message.kind == .append || message.kind == .heartbeat || message.kind == .snapshot
     guard isFromLeader, message.term > 0, demandsSameFastPath else { return }
     if let haltReason { throw .halted(haltReason) }
-    let reason: String =
-      "node \(message.from) leads with the fast track \(message.fastPath ? "on" : "off"), but node \(id) has it \(fastPath ? "on" : "off"); "
-      + "Config.enableFastPath must be the same on every node (R17)"
+    let reason: String = fastPathMismatch(with: message, whoseSender: "leads")
     // A bootstrap leaves only membership changes or a snapshot, of term 1.
     let hasFollowedLeader: Bool = leader != noNode || log.lastPosition.term > 1 || log.entry(at: log.lastIndex)?.kind == .normal
     if hasFollowedLeader { note(.error, "\(name) ignored \(message.kind): \(reason)") } else { halt(reason) }
     throw .fastPathMismatch(reason)
+  }
+
+  private func fastPathMismatch(with message: Message, whoseSender verb: String) -> String {
+    let theirs: String = message.fastPath ? "on" : "off"
+    let own: String = fastPath ? "on" : "off"
+    return "node \(message.from) \(verb) with the fast track \(theirs), but node \(id) has it \(own); "
+      + "Config.enableFastPath must be the same on every node (R17)"
   }
 
   /// Checks that a correct peer could have sent the message.

@@ -31,18 +31,5 @@
       let strangers: [NodeID] = try stored.strangers(among: config.members)
       if !strangers.isEmpty { logger.warning("the configured members \(strangers) are not in the stored cluster; listing them adds none") }
     }
-
-    /// Copies the log for the Raft node.
-    static func mirror(_ storage: Store, config: ServerConfig) throws -> MemoryStorage {
-      var memory: MemoryStorage = try MemoryStorage(mirroring: storage)
-      // Starting with the fast track marks the hard state. A node that has never seen a leader has not used that track, so it may drop the
-      // mark. This lets an operator correct the setting after a classic cluster has refused the node.
-      if !config.raft.enableFastPath && memory.hardState.term <= 1 {
-        var hardState: HardState = memory.hardState
-        hardState.incarnation = 0
-        memory.setHardState(hardState)
-      }
-      return memory
-    }
   }
 #endif

@@ -140,7 +140,7 @@
       }
       storedCommit = try storage.initialState().hardState.commit
       var node: RawNode<MemoryStorage> = try RawNode(
-        config: config.raft, storage: Self.mirror(storage, config: config), logger: CoreLogger(logger))
+        config: config.raft, storage: MemoryStorage(mirroring: storage), logger: CoreLogger(logger))
       try storage.saveMetadata(identity.encoded, mustSync: true)
       if storage.truncatedByteCount > 0 {
         logger.warning("truncated \(storage.truncatedByteCount) bytes at the end of the log: the last record is incomplete or damaged")

@@ -76,6 +76,23 @@ import Testing
     #expect(nodes[0].fastStatus.fast == 7)
   }
 
+  @Test("A node halts at the first write that its storage lacks", arguments: [false, true], [false, true])
+  func nothingStored(isFast: Bool, isAsync: Bool) throws {
+    var nodes = try bootstrapped(3) {
+      $0.enableFastPath = isFast
+      $0.asyncStorageWrites = isAsync
+    }
+    try settle(&nodes)
+    try nodes[0].campaign()
+    try settle(&nodes)
+    try nodes[0].propose([7])
+    try settle(&nodes) { _, _ in }
+    for node in nodes {
+      #expect(node.haltReason?.hasPrefix("the stored log ends at index 4, although the write of index 5") == true)
+      #expect(node.basicStatus.applied == 4)
+    }
+  }
+
   @Test("A node whose track differs from the cluster's halts, and names the setting", arguments: [false, true])
   func otherTrack(isClusterFast: Bool) throws {
     var nodes = try bootstrapped(3) { $0.enableFastPath = ($0.id != 3) == isClusterFast }
@@ -85,6 +102,60 @@ import Testing
     #expect(nodes[2].haltReason?.contains("Config.enableFastPath must be the same on every node") == true)
     #expect(nodes[2].storage.lastIndex() == 3, "it has stored nothing that would forbid the right setting")
     #expect(nodes[1].basicStatus.applied == 4)
+  }
+
+  @Test("Founders on different tracks warn of each other", arguments: [false, true]) func foundersDiffer(preVote: Bool) throws {
+    var nodes = try bootstrapped(2) {
+      $0.enableFastPath = $0.id == 1
+      $0.preVote = preVote
+    }
+    let lines = Lines()
+    try settle(&nodes)
+    for place in nodes.indices {
+      nodes[place].logger = lines
+      try nodes[place].campaign()
+    }
+    try settle(&nodes)
+    let advice = "Config.enableFastPath must be the same on every node (R17)"
+    let expected = [
+      "node 1 campaigns with the fast track on, but node 2 has it off; \(advice)",
+      "node 2 campaigns with the fast track off, but node 1 has it on; \(advice)",
+    ]
+    for warning in expected { #expect(lines.all.contains("\(LogLevel.warning) \(warning)")) }
+  }
+
+  @Test("A node that was refused for its track joins once the setting is corrected", arguments: [false, true], [false, true])
+  func correctedTrack(isClusterFast: Bool, isFounder: Bool) throws {
+    var nodes = try bootstrapped(3) { $0.enableFastPath = ($0.id != 3) == isClusterFast }
+    var config = nodes[2].replica.config
+    if !isFounder { nodes[2] = try RawNode(config: config, storage: MemoryStorage()) }
+    try settle(&nodes)
+    try nodes[0].campaign()
+    try settle(&nodes)
+    try #require(nodes[2].haltReason != nil)
+    config.enableFastPath = isClusterFast
+    nodes[2] = try RawNode(config: config, storage: nodes[2].storage)
+    nodes[0].tick()
+    try settle(&nodes)
+    #expect(nodes[2].basicStatus.applied == 4)
+    #expect(try RawNode(config: config, storage: nodes[2].storage).haltReason == nil)
+    config.enableFastPath.toggle()
+    #expect(throws: RaftError.self) { try RawNode(config: config, storage: nodes[2].storage) }
+  }
+
+  @Test("A corrected node clears its start count with its first write") func startCountCleared() throws {
+    let snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3]), index: 1, term: 1)
+    let storage = MemoryStorage(snapshot: snapshot, hardState: HardState(term: 5, commit: 1, incarnation: 1))
+    var node = try RawNode(config: Config(id: 1), storage: storage)
+    #expect(node.ready().hardState == HardState(term: 5, commit: 1))
+  }
+
+  @Test("A snapshot that may hide a leader's entries keeps the fast track on", arguments: [(2, 1), (1, 2)] as [(LogIndex, Term)])
+  func compactedFastLog(index: LogIndex, term: Term) throws {
+    let snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3]), index: index, term: term)
+    let storage = MemoryStorage(snapshot: snapshot, hardState: HardState(term: term, commit: index, incarnation: 1))
+    let error = #expect(throws: RaftError.self) { try RawNode(config: Config(id: 1), storage: storage) }
+    #expect(error?.description.contains("enableFastPath must stay on") == true)
   }
 
   @Test("A node of a working cluster rejects a stray leader of the other track, and runs on", arguments: [false, true])

@@ -149,7 +149,5 @@ import Testing
     let again = try Node.restart(config: config { $0.enableFastPath = true }, storage: await node.storage)
     var later = again.readies.makeAsyncIterator()
     #expect(try await later.next()?.hardState?.incarnation == 2)
-    let written = await node.storage
-    #expect(throws: RaftError.self) { try Node.restart(config: config(), storage: written) }
   }
 }

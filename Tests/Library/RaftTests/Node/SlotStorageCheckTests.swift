@@ -30,6 +30,9 @@ private struct SlowNode {
     collect()
     try writeAll()
     for voter: NodeID in [2, 3] { try step(Message(kind: .voteResponse, to: 1, from: voter, term: 2, fastPath: true)) }
+    try writeAll()
+    // Until its no-op is committed, a leader appends a proposal at once (R3).
+    for voter: NodeID in [2, 3] { try step(Message(kind: .appendResponse, to: 1, from: voter, term: 2, index: 2, fastPath: true)) }
   }
 
   mutating func propose(at index: LogIndex) throws {
