@@ -29,6 +29,51 @@ struct ComplaintTests {
     #expect(try labCase("size-message-of-2026", replacing: "Raft size too large", with: message).mainFinding?.rule == .compactLog)
   }
 
+  private static let leads: [(String, TraceRule, Int)] = [
+    ("follower-commits-before-leader", .commitQuorum, 77), ("old-term-slip-hides-stale-vote", .upToDateVote, 78),
+    ("nil-panic-after-restart", .indexRange, 104), ("nothing-saved-same-winner", .durableLog, 52),
+  ]
+
+  @Test("The cause of a lab's failure leads", arguments: leads) func lead(name: String, rule: TraceRule, line: Int) throws {
+    let run = try #require(try labCase(name).first)
+    let main = try #require(run.mainFinding)
+    #expect(main.rule == rule)
+    #expect(run.location(of: main.step).line == line)
+  }
+
+  @Test("Going back to the term of a disputed entry is harmless if the node does nothing in it") func idleSlip() throws {
+    let run = try labCase("old-term-slip-hides-stale-vote", replacing: #""follower", "term": 2"#, with: #""follower", "term": 1"#)
+    #expect(run.firstViolation?.rule == .termsIncrease)
+    #expect(run.mainFinding?.rule == .upToDateVote)
+  }
+
+  @Test("Going back to a term leads if the node then helps its deposed leader to commit") func harmfulSlip() throws {
+    let script: Script = """
+      \(leading()); 1 is candidate 2 1; 1>2 V term:2; 2 is follower 2 1; 2>1 VR term:2 granted:true; 1 is leader 2 1
+      !2 is follower 1 -1; 0 log from:1 entries:[{term:1,value:1}]; \(replicate(1, to: 2)); 0 state commit:1; 0 apply index:1 value:1
+      1 log from:1 entries:[{term:2,value:9}]; 1>2 A term:2 prevIndex:0 prevTerm:0 entries:1 commit:0; 2 is follower 2 -1
+      2 log from:1 entries:[{term:2,value:9}]; 2>1 AR term:2 success:true; 1 state commit:1; 1 apply index:1 value:9
+      \(failure("apply error: commit index=1 server=1 9 != server=0 1"))
+      """
+    let run = try #require(try script.runs().first)
+    let main = try #require(run.mainFinding)
+    #expect(main.rule == .termsIncrease)
+    #expect(run.location(of: main.step).line == script.markedLine)
+  }
+
+  @Test("Going back to a term explains two leaders only in a term that the node had reached", arguments: [2, 3])
+  func slipBeforeTwoLeaders(term: Int) throws {
+    let election = { (node: Int) in
+      "\(node) is candidate \(term) \(node); \(node)>2 V term:\(term); 2 is follower \(term) \(node); "
+        + "2>\(node) VR term:\(term) granted:true; \(node) is leader \(term) \(node)"
+    }
+    let slip = "2 is candidate 2 2; 2/0 V term:2; 2 is follower 1 -1; 2/1 AR term:1 success:false"
+    let script: Script = "start; \(slip); \(election(0)); \(election(1)); \(failure("term \(term) has 2 (>1) leaders"))"
+    let run = try #require(try script.runs().first)
+    #expect(run.firstViolation?.rule == .termsIncrease)
+    #expect(run.mainFinding?.rule == (term == 2 ? .termsIncrease : .oneVote))
+  }
+
   /// Node 1 deletes entry 2 on an empty append.
   private static func cut(_ mark: String = "") -> String {
     "0>1 A term:1 prevIndex:1 prevTerm:1 entries:0 commit:0; \(mark)1 log from:2 entries:[]; 1>0 AR term:1 success:true"
@@ -155,6 +200,14 @@ struct FalseAccusationTests {
       """
     try Script("\(start); 1 apply index:5").expect([])
     try Script("\(start); !1 apply index:6").expect(["apply-in-order"])
+  }
+
+  @Test("A follower may commit before its leader only if a majority has the entry") func earlyFollower() throws {
+    let others = "3 is follower 0 -1 0; 3 log from:1 entries:[]; 4 is follower 0 -1 0; 4 log from:1 entries:[]"
+    let five = "\(others); \(leading(entries: 1)); \(replicate(1, to: 1))"
+    try Script("\(five); !1 state commit:1; 1 apply index:1").expect(["commit-quorum"])
+    try Script("\(five); \(replicate(1, to: 2)); 1 state commit:1; 1 apply index:1").expect([])
+    try Script("\(leading(entries: 1)); \(replicate(1, to: 1)); 1 state commit:1; 1 apply index:1").expect([])
   }
 
   @Test("An entry counts towards a quorum although stale ones follow it") func staleTail() throws {

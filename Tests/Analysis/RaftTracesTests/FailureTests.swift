@@ -127,6 +127,8 @@ struct FailureTests {
       + "1 log from:1 entries:[{term:1},{term:1,value:7}]; 1>0 AR term:1 success:true; 0 state commit:2; 0 apply index:1 value:7; @ 900; 1 note; \(noAgreement)",
     // The slice is not the leader's log.
     "\(leading(entries: 1)); panic: index out of range [7] with length 7",
+    // No index lies outside a log.
+    "start; 0 is candidate 1 0; panic: runtime error: invalid memory address or nil pointer dereference",
     // The test is waiting in its own code.
     "\(leading()); \(timeout(waitingIn: "raft.(*config).one", at: "raft/config.go:560"))",
     "\(restarted); 1 state commit:2; 1 apply index:2; panic: index out of range [-1]",

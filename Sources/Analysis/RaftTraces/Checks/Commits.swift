@@ -12,6 +12,8 @@ struct Commits: Sendable {
   /// The trace positions at which a leader raised its commit index above that of every other node. The leader cannot have learned of
   /// these commits from another node, so it must have committed the entries itself.
   private(set) var firstPositions: Set<Int32> = []
+  /// The lines at which a node that may be a follower raised its commit index beyond its leader's.
+  private(set) var aheadOfLeader: [(node: Node, line: Int)] = []
 
   init(_ replay: Replay, _ findings: inout Findings) {
     // For each node, the highest committed index that has been checked since the node last restarted.
@@ -28,6 +30,11 @@ struct Commits: Sendable {
       guard let commit = current.state.commit, commit != before.commit || current.changedIndex != nil else { return }
       let isFirst: Bool = seesEveryCommit && commit > highest && current.state.role == .leader
       if isFirst { firstPositions.insert(current.position) }
+      if commit > highest && current.state.role != .leader {
+        // A leader may print its commit index late or not at all, and then only its message shows that index.
+        let leaderCommit = replay.lastReceived(by: node, before: line)?.details.commit
+        if seesEveryCommit || leaderCommit.isBelow(commit) { aheadOfLeader.append((node, line)) }
+      }
       highest = max(highest, commit)
       if commit > checked[Int(node)], let top = record(after: checked[Int(node)], node, line, isFirst: isFirst, replay, &findings) {
         checked[Int(node)] = top

@@ -17,6 +17,8 @@ struct Elections: Sendable {
 
   /// The elections in trace order.
   private(set) var all: [Election] = []
+  /// The elections in which a node won a term that it had led before a restart, in trace order. They are not in ``all``.
+  private(set) var repeated: [Election] = []
   private var byTerm: [Int: Int] = [:]
 
   subscript(term: Int?) -> Election? { term.flatMap { byTerm[$0] }.map { all[$0] } }
@@ -29,7 +31,9 @@ struct Elections: Sendable {
     var ledTerms: Set<[Int]> = []
     var latest: [Int?] = replay.nodes.map { _ in nil }
     replay.forEachLine { node, line in
-      guard let term = Self.termLed(by: node, at: line, replay), term != latest[Int(node)] else { return }
+      guard let term = Self.termLed(by: node, at: line, replay) else { return }
+      noteIfRepeated(term, by: node, at: line, replay)
+      guard term != latest[Int(node)] else { return }
       latest[Int(node)] = term
       let history: NodeHistory = replay[node]
       let isSend: Bool = history.lines[line].kind == .send
@@ -53,6 +57,15 @@ struct Elections: Sendable {
       if byTerm[term] == nil { byTerm[term] = all.count }
       all.append(election)
     }
+  }
+
+  private mutating func noteIfRepeated(_ term: Int, by node: Node, at line: Int, _ replay: Replay) {
+    guard let first = self[term], first.node == node else { return }
+    let history = replay[node]
+    let previous = repeated.last { $0.term == term } ?? first
+    guard history[line].incarnation != history[previous.line].incarnation else { return }
+    let log = Self.logWhenElected(node, at: line, term: term, replay)
+    repeated.append(Election(node: node, term: term, line: line, position: history.lines[line].position, log: log))
   }
 
   private static func logWhenElected(_ node: Node, at line: Int, term: Int, _ replay: Replay) -> NodeLog {

@@ -1,6 +1,7 @@
 import Raft
 
-/// Checks that a leader commits an entry only if the entry is from the leader's own term and is stored on a majority of nodes.
+/// Checks that a leader commits an entry only if the entry is from the leader's own term and is stored on a majority of nodes. A
+/// follower that commits before its leader needs that majority too.
 struct LeaderCommitCheck {
   /// When one log first reached each index, for each term of the entry there.
   private struct Growth {
@@ -83,6 +84,7 @@ struct LeaderCommitCheck {
         checkQuorum(node, line, commit: commit, term: term, &findings)
       }
     }
+    for (node, line) in commits.aheadOfLeader { checkFollowerQuorum(node, line, &findings) }
   }
 
   /// Whether the leader advanced the commit index itself, as opposed to learning of the commit from a newer leader.
@@ -119,18 +121,43 @@ struct LeaderCommitCheck {
   private func checkQuorum(_ node: Node, _ line: Int, commit: Int, term: Int, _ findings: inout Findings) {
     let position: Int32 = replay[node].lines[line].position
     guard replay.logs.entry(at: commit, in: replay[node][line].log)?.term == term else { return }
-    func mayHaveStored(_ voter: Node) -> Bool {
-      if voter == node || growths[Int(voter)].reached(index: commit, term: term, before: position) { return true }
-      let history = replay[voter]
-      let state = history[history.line(at: Int(position))]
-      if state.isDown && history.changesLogWhenDown { return true }
-      if replay.mayHaveAnsweredUnseen(voter, to: node, before: line) { return true }
-      return history.reported.contains(.gap) || replay.end(of: state.log) == nil
-    }
-    guard let verdict = replay.quorum(of: node, around: line, mayHaveStored), !verdict.isReached else { return }
+    guard let verdict = missingQuorum(for: commit, term: term, leader: node, committer: node, at: position) else { return }
     findings.add(.commitQuorum, verdict.certainty, at: position, node: node, index: commit, entries: replay[node].newlyCommitted(at: line))
     {
       "\(replay.subject(node)), the leader of term \(term), committed index \(commit) when the entry had reached at most \(verdict.text)"
     }
+  }
+
+  /// Being ahead of the leader is not wrong by itself: a follower may know of a majority, such as the leader and itself among three.
+  private func checkFollowerQuorum(_ node: Node, _ line: Int, _ findings: inout Findings) {
+    let position = replay[node].lines[line].position
+    guard let commit = replay[node][line].commit, let term = replay.stateAfterStep(of: node, at: line).term else { return }
+    guard let election = elections[term], election.node != node, election.position < position else { return }
+    let commitsLeadersEntry = replay.holds(node, after: line) { state in
+      state.term == term && state.commit.isAtLeast(commit) && replay.logs.term(at: commit, in: state.log) == term
+    }
+    guard commitsLeadersEntry else { return }
+    guard let verdict = missingQuorum(for: commit, term: term, leader: election.node, committer: node, at: position) else { return }
+    let entries = replay[node].newlyCommitted(at: line)
+    findings.add(.commitQuorum, verdict.certainty, at: position, node: node, index: commit, entries: entries) {
+      "\(replay.subject(node)) committed index \(commit), beyond its leader's commit index, when the entry had reached at most "
+        + verdict.text
+    }
+  }
+
+  /// Returns nil if a majority of the leader's voters may have stored its entry by this position.
+  private func missingQuorum(for index: Int, term: Int, leader: Node, committer: Node, at position: Int32) -> Replay.QuorumVerdict? {
+    let leaderLine = replay[leader].line(at: Int(position))
+    func mayHaveStored(_ voter: Node) -> Bool {
+      if voter == leader || voter == committer { return true }
+      if growths[Int(voter)].reached(index: index, term: term, before: position) { return true }
+      let history = replay[voter]
+      let state = history[history.line(at: Int(position))]
+      if state.isDown && history.changesLogWhenDown { return true }
+      if replay.mayHaveAnsweredUnseen(voter, to: leader, before: leaderLine) { return true }
+      return history.reported.contains(.gap) || replay.end(of: state.log) == nil
+    }
+    guard let verdict = replay.quorum(of: leader, around: leaderLine, mayHaveStored), !verdict.isReached else { return nil }
+    return verdict
   }
 }

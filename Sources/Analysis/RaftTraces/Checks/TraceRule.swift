@@ -91,7 +91,10 @@ public enum TraceRule: String, CaseIterable, Sendable {
     case .electionQuorum:
       ("A candidate becomes leader only with votes from a majority in its term.", "Figure 2, Rules for Candidates", "leader-election")
     case .commitQuorum:
-      ("A leader commits an entry only once a majority has stored it.", "Figure 2, Rules for Leaders", "replication-and-commit")
+      (
+        "A leader commits an entry only once a majority has stored it. A follower commits no further than leaderCommit.",
+        "Figure 2, Rules for Leaders; AppendEntries RPC, step 5", "replication-and-commit"
+      )
     case .durableLog:
       (
         "A node stores its log before it responds, and still has those entries after a restart.", "Figure 2, State: persistent state",

@@ -71,7 +71,8 @@ struct Diagnosis {
   private func findings(relatedTo symptom: Finding) -> [Finding]? {
     if Self.disagreements.contains(symptom.rule), let index = symptom.index { return findings(aboutEntry: index, symptom: symptom) }
     guard symptom.rule == .oneLeader, let election = elections.all.first(where: { $0.position == symptom.step - 1 }) else { return nil }
-    return findings { $0.rule == .termsIncrease || $0.isIn(term: election.term, replay) }
+    let slips = TermSlips(affecting: [election.term], replay)
+    return findings { $0.rule == .termsIncrease ? slips.didHarm($0) : $0.isIn(term: election.term, replay) }
   }
 
   private func findings(aboutEntry index: Int, symptom: Finding?) -> [Finding] {
@@ -139,7 +140,7 @@ extension Complaint.Kind {
     case .noAgreement: return [.lowerNextIndex] + blockedElection + stuckEntry
     case .largeLog: return [.compactLog]
     case .manyMessages: return [.lowerNextIndex, .heartbeats]
-    case .crash: return [.lateMessages, .answerRequests]
+    case .crash: return [.lateMessages, .indexRange, .answerRequests]
     case .other: return []
     }
   }

@@ -15,7 +15,8 @@ struct EntryTrail {
   /// For each node, the last position at which it had the committed entry, before that election or its own wrong apply.
   private var lastHeld: [Int32?] = []
   /// The terms of that election and of all entries that were stored at the index.
-  private var terms: Set<Int> = []
+  private let terms: Set<Int>
+  private let slips: TermSlips
 
   init(index: Int, symptom: Finding?, _ replay: Replay, _ elections: Elections, _ commits: Commits) {
     self.replay = replay
@@ -25,18 +26,29 @@ struct EntryTrail {
     applier = replay.allNodes.first { replay[$0].name == server }
     let commit = commits.byIndex[index]
     committed = commit?.entry
-    successor = elections.all.first { election in
+    let wins = (elections.all + elections.repeated).sorted { $0.position < $1.position }
+    successor = wins.first { election in
       guard let commit, election.position < replay.end, index > election.log.snapshotIndex else { return false }
       let isLater = commit.term.isBelow(election.term) || commit.position < election.position
       return isLater && replay.logs.log(election.log, lacks: commit.entry, at: index)
     }
+    var terms = Self.termsOfEntries(at: index, replay)
     if let successor { terms.insert(successor.term) }
+    self.terms = terms
+    // A later leader may have committed the entry.
+    if let term = commit?.term { terms.insert(term) }
+    slips = TermSlips(affecting: terms, replay)
+    for history in replay.nodes { lastHeld.append(lastPositionWithEntry(in: history)) }
+  }
+
+  private static func termsOfEntries(at index: Int, _ replay: Replay) -> Set<Int> {
+    var terms: Set<Int> = []
     for history in replay.nodes {
-      lastHeld.append(lastPositionWithEntry(in: history))
       for line in history.lines where line.kind == .log {
         if let term = replay.logs.term(at: index, in: line.state.log) { terms.insert(term) }
       }
     }
+    return terms
   }
 
   private func lastPositionWithEntry(in history: NodeHistory) -> Int32? {
@@ -59,7 +71,7 @@ struct EntryTrail {
   func includes(_ step: Findings.Step) -> Bool {
     guard let node = step.node else { return false }
     switch step.rule {
-    case .termsIncrease: return true
+    case .termsIncrease: return committed == nil || slips.didHarm(step)
     case .applyInOrder, .snapshotForward: return applier.mayBe(node) && step.entries?.contains(index) == true
     case .leaderCompleteness: return step.position == symptomPosition || isAfterElection(step)
     case .upToDateVote: return committed == nil || step.isIn(term: successor?.term, replay)

@@ -17,6 +17,7 @@ struct PanicHints {
       findings.add(blockedTest())
     } else if stall.failure(mentions: "panic") {
       findings.add(panicOnLateMessage())
+      if stall.failure(mentions: "nilpointer") { findings.add(nilPointer()) }
     }
   }
 
@@ -48,15 +49,28 @@ struct PanicHints {
     return nil
   }
 
-  /// Lists the indexes that lie outside a node's log at the moment of a panic, with the latest first.
   private func indexOutOfRange() -> Hint? {
-    var suspects = stall.runningNodes.flatMap { IndexSuspects(of: $0, stall)?.all ?? [] }
-    suspects.sort { $0.position > $1.position }
+    var suspects = indexesOutsideLogs
     if suspects.isEmpty, let suspect = weakSuspect { suspects = [suspect] }
+    return hint(listing: suspects, stoppedOn: "an index that is out of range")
+  }
+
+  /// A nil pointer has many other causes, so a weak suspect is not enough.
+  private func nilPointer() -> Hint? {
+    hint(listing: indexesOutsideLogs, stoppedOn: "a nil pointer, perhaps from looking up an index outside the log")
+  }
+
+  /// The indexes that lie outside a node's log at the moment of a panic, with the latest first.
+  private var indexesOutsideLogs: [IndexSuspects.Suspect] {
+    let suspects = stall.runningNodes.flatMap { IndexSuspects(of: $0, stall)?.all ?? [] }
+    return suspects.sorted { $0.position > $1.position }
+  }
+
+  private func hint(listing suspects: [IndexSuspects.Suspect], stoppedOn fault: String) -> Hint? {
     guard let latest = suspects.first, latest.position >= 0 else { return nil }
     let list = suspects.prefix(Self.suspectsShown).map { $0.text }.joined(separator: "; ")
     return Hint(.indexRange, at: latest.position, node: latest.node) {
-      "The program stopped on an index that is out of range. At that moment, \(list)."
+      "The program stopped on \(fault). At that moment, \(list)."
     }
   }
 
