@@ -37,8 +37,25 @@ struct MatrixReader {
   private let requiredColumns: [Int]
   private let title: TableTitle
   private let headerLine: Int
+  /// The header's cell above the rows' names, if it was taken for a title but could be the name of a site.
+  private let doubtfulCorner: SiteName?
 
-  init(_ block: TableBlock) {
+  /// The first site of a lower triangle has no row. So if the header has no corner, that site's name looks like one.
+  static func measurements(in block: TableBlock) -> [RoundTrip] {
+    let reader = MatrixReader(block, cornerIsSite: false)
+    let withDiagonal = reader.measurements
+    guard let corner = reader.doubtfulCorner, reader.isLowerTriangle else { return withDiagonal }
+    var withoutDiagonal = MatrixReader(block, cornerIsSite: true).measurements
+    if withDiagonal.contains(where: { $0.flaw != nil }) { return withoutDiagonal }
+    let isDiagonalZero = withDiagonal.allSatisfy { $0.from != $0.to || $0.cell.isZero }
+    if isDiagonalZero { return withDiagonal }
+    let remedy = "start that line with an empty cell, and then name only the sites"
+    let flaw = "\(corner.quoted) on line \(block.line) may be a site or a title; \(remedy)"
+    for position in withoutDiagonal.indices { withoutDiagonal[position].flaw = flaw }
+    return withoutDiagonal
+  }
+
+  private init(_ block: TableBlock, cornerIsSite: Bool) {
     let labelColumn = Self.labelColumn(of: block)
     rows = block.rows.compactMap { row in
       let labels = row.labelColumns.filter { $0 != labelColumn }.map { row[$0].text }.filter { Quantity($0).isDescriptive }
@@ -46,7 +63,7 @@ struct MatrixReader {
     }
     let sites = Set(rows.map { $0.site })
     let corner = block.header[labelColumn]
-    let lacksCorner = corner.name.map(sites.contains) == true
+    let lacksCorner = cornerIsSite || corner.name.map(sites.contains) == true
     let cells = block.header.cells.dropFirst(lacksCorner ? labelColumn : labelColumn + 1)
     headings = cells.reversed().drop { $0.isBlank }.reversed()
     columnSites = Self.sites(of: headings, among: sites)
@@ -55,8 +72,20 @@ struct MatrixReader {
     requiredColumns = positions.filter { sites.contains($0.0) }.map { $0.1 }
     let cornerText = TableRow(line: 0, cells: Array(block.header.cells.prefix(lacksCorner ? labelColumn : labelColumn + 1))).text
     let cornerQuantity = Quantity(cornerText)
-    title = block.title(above: cornerQuantity.isDescriptive || cornerQuantity.unit != nil ? [cornerText] : [])
+    let isCornerTitle = cornerQuantity.isDescriptive || cornerQuantity.unit != nil
+    title = block.title(above: isCornerTitle ? [cornerText] : [])
     headerLine = block.line
+    let mayBeSite = !lacksCorner && !isCornerTitle && Endpoint(heading: corner.text) == nil
+    doubtfulCorner = mayBeSite ? corner.name : nil
+  }
+
+  /// Whether the rows follow the order of the columns, and each has one number more than the row above.
+  private var isLowerTriangle: Bool {
+    guard rows.count > 1 else { return false }
+    return rows.enumerated().allSatisfy { position, row in
+      let isInOrder = position == headings.count || columnOfSite[row.site] == position
+      return isInOrder && row.values.lastIndex { $0.number != nil } == position
+    }
   }
 
   /// The column that names the rows. Other columns may number or group them.
@@ -79,7 +108,7 @@ struct MatrixReader {
     }
   }
 
-  var measurements: [RoundTrip] {
+  private var measurements: [RoundTrip] {
     let shape = Shape.allCases.first { shape in rows.allSatisfy { columns(of: $0, in: shape) != nil } }
     let trips = rows.flatMap { row in
       if let shape, let columns = columns(of: row, in: shape) { return measurements(in: row, columns: columns, flaw: nil) }

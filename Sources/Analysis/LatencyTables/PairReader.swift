@@ -141,7 +141,10 @@ struct PairReader {
       if row[other].bareUnit != nil && !isUnitColumn { continue }
       if isUnitColumn && row[other].bareUnit != nil { label.unit = row[other].bareUnit }
       if label.isPlain && label.subject == .other { quantity.subject = .other }
-      if labels.isEmpty && isKey { quantity.isPlain = label.isPlain }
+      if labels.isEmpty && isKey {
+        quantity.isPlain = label.isPlain
+        quantity.qualifiers = label.qualifiers
+      }
       if isKey || (label.isDescriptive && (label.isPlain || !namesSubject)) { labels.insert(text, at: 0) }
       quantity = quantity.or(label)
     }

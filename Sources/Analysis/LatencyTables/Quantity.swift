@@ -41,7 +41,9 @@ struct Quantity: Hashable, Sendable {
   /// These rule out a column even if it is a time, as `ping_interval_ms` is.
   private static let otherTimeWords: Set<String> = ["timeout", "interval", "sum", "diff", "difference", "change", "delta"]
   /// "Target latency" may be a goal or the way to a target, so it must not win over another column of times.
-  private static let goalWords: Set<String> = ["target", "goal", "sla", "slo", "budget", "limit", "threshold", "expected", "allowed"]
+  private static let goalWords: Set<String> = [
+    "target", "goal", "sla", "slo", "budget", "limit", "threshold", "expected", "allowed", "theoretical",
+  ]
   private static let meanWords: Set<String> = ["avg", "average", "mean", "ave"]
   private static let extremeWords: Set<String> = ["min", "minimum", "max", "maximum", "best", "worst", "wrst", "peak", "tail"]
   private static let fillerWords: Set<String> = [
@@ -58,6 +60,8 @@ struct Quantity: Hashable, Sendable {
   var unit: TimeUnit?
   /// Whether the text has no words besides those about a measurement.
   var isPlain: Bool = false
+  /// Those other words, such as "ideal" in "Ideal RTT".
+  var qualifiers: [String] = []
 
   init() {}
 
@@ -67,7 +71,8 @@ struct Quantity: Hashable, Sendable {
     statistic = Self.statistic(of: words)
     path = Self.path(of: Array(words.prefix { !$0.gap.contains(text: "(") })) ?? Self.path(of: words)
     unit = TimeUnit(words: words)
-    isPlain = words.allSatisfy { Self.isMeasureWord($0) || Self.otherWords.contains($0.text) || TimeUnit(word: $0.text) != nil }
+    qualifiers = words.filter(Self.isQualifier).map { $0.text }
+    isPlain = qualifiers.isEmpty
     let isTimedLatency = subject == .latency && unit != nil
     // As in "Ping #" and `ping_no`, but not `rtt_no_vpn`.
     let isCounter = text.hasSuffix("#") || words.last?.text == "no"
@@ -79,6 +84,10 @@ struct Quantity: Hashable, Sendable {
 
   static func isMeasureWord(_ word: HeadingWord) -> Bool {
     word.isNumber || [latencyWords, meanWords, extremeWords, fillerWords].contains { $0.contains(word.text) }
+  }
+
+  private static func isQualifier(_ word: HeadingWord) -> Bool {
+    !isMeasureWord(word) && !otherWords.contains(word.text) && TimeUnit(word: word.text) == nil
   }
 
   /// Fills in what this quantity does not say from a text that is farther from the numbers.
@@ -98,6 +107,16 @@ struct Quantity: Hashable, Sendable {
     let isLatency = subject == .latency || (subject == nil && statistic != nil && isPlain)
     let tests = [subject != .other, isLatency, isLatency || unit != nil, statistic != .extreme, path != .oneWay, isLatency && isPlain]
     return tests.map { $0 ? 1 : 0 } + [isLatency ? statistic?.rawValue ?? 0 : 0, path == .roundTrip ? 1 : 0]
+  }
+
+  /// Whether this column may hold the round trips as well as the one that ranks highest. An unknown word in that one's heading may mean
+  /// that it is no measurement, so it does not win over another column of times. A goal wins over no column.
+  func rivals(_ best: Quantity) -> Bool {
+    if subject == .other { return false }
+    if rank == best.rank { return true }
+    if statistic == .extreme || best.qualifiers.allSatisfy(qualifiers.contains) { return false }
+    let isTime = subject == .latency || unit != nil
+    return isTime || best.qualifiers.contains(where: Self.goalWords.contains)
   }
 
   private static func subject(of words: [HeadingWord]) -> Subject? {

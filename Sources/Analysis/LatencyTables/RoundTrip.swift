@@ -60,7 +60,7 @@ extension [RoundTrip] {
     let numeric = filter { $0.cell.number != nil }.map { $0.source }.filter { seen.insert($0.column).inserted }
     let sources = numeric + map { $0.source }.filter { seen.insert($0.column).inserted }
     guard let best = sources.max(by: { $0.quantity.rank.lexicographicallyPrecedes($1.quantity.rank) }) else { return [] }
-    let rivals = numeric.filter { $0.quantity.rank == best.quantity.rank && $0.quantity.subject != .other }
+    let rivals = numeric.filter { $0.quantity.rivals(best.quantity) }
     let names = RoundTripTable.list(rivals.map { $0.column ?? "" })
     return filter { $0.source.column == best.column }.map { original in
       var trip = original

@@ -123,6 +123,10 @@ extension RoundTripTable {
       return trip.problem("expected milliseconds, such as 12.5")
     }
     if let problem = problem(withFormOf: lines) { return problem }
+    if let document = try? JSONParser.document(in: lines) {
+      let example = #"{"Paris": {"Tokyo": 218}}"#
+      return Problem("this JSON has no numeric round trips between named sites; expected a form such as \(example)", line: document.line)
+    }
     let gridRowCount = lines.count { line in
       let words = line.unicodeScalars.split { SourceText.isSpace($0) || ",;|[]".unicodeScalars.contains($0) }
       return words.count > 2 && words.allSatisfy { TableNumber(String($0)) != nil }
@@ -142,6 +146,8 @@ extension RoundTripTable {
   /// Looks for YAML, for metrics and logs, and for rows whose values are more than a number, such as `40 (3)` or `39/40/41 ms`.
   private static func problem(withFormOf lines: [String]) -> Problem? {
     if lines.contains(where: { $0.contains(text: "\"resultType\"") }) { return problem(unreadForm: "a Prometheus result") }
+    // Indented JSON would pass for each of the forms below.
+    if (try? JSONParser.document(in: lines)) != nil { return nil }
     if isYAML(lines) { return problem(unreadForm: "YAML") }
     for syntax in [TableSyntax.routes, .separated(.bars), .separated(.tabs), .separated(.semicolons), .separated(.commas)] {
       let odd: [(line: Int, text: String)] = syntax.rows(of: lines).filter { $0.numberColumns.isEmpty }.compactMap { row in

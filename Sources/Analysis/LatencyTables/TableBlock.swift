@@ -39,7 +39,7 @@ struct TableBlock {
       blocks.append(block)
       block = TableBlock(header: header, preamble: preamble)
     }
-    for original in rows.unifyingNames() {
+    for original in rows.namingMatrixRows().unifyingNames() {
       let row = block.namingNumberedSites(in: original)
       if block.rows.isEmpty && !block.header.cells.isEmpty && row.isUnitRow {
         block.addUnits(row)
@@ -139,7 +139,7 @@ struct TableBlock {
   }
 
   func measurements(wanted: Set<String>) -> [RoundTrip] {
-    isMatrix ? MatrixReader(self).measurements : PairReader(self, wanted: wanted).measurements
+    isMatrix ? MatrixReader.measurements(in: self) : PairReader(self, wanted: wanted).measurements
   }
 
   private var isMatrix: Bool {

@@ -63,6 +63,8 @@ struct TableCell: Sendable {
 
   var isBlank: Bool { number == nil && name == nil }
 
+  var isZero: Bool { number?.values(amongMarks: []).first == 0 }
+
   /// Whether the cell means "no measurement" where a number is expected.
   var isMissingValue: Bool { (isBlank && !isDate) || Self.doubtfulPlaceholders.contains(text.lowercased()) }
 

@@ -36,6 +36,21 @@ struct TableRow: Sendable {
 }
 
 extension [TableRow] {
+  /// Gives the rows of a square of numbers the names in its header. Only an empty or zero diagonal shows that both have the same order.
+  func namingMatrixRows() -> [TableRow] {
+    var rows = self
+    for position in indices {
+      let header = self[position].cells
+      guard header.count > 1, header.allSatisfy({ $0.name != nil }) else { continue }
+      let body = self[(position + 1)...].prefix { $0.cells.count == header.count && $0.names.isEmpty }
+      guard body.count == header.count else { continue }
+      let diagonal = body.enumerated().map { column, row in row[column] }
+      guard diagonal.allSatisfy({ $0.isBlank || $0.isZero }) else { continue }
+      for (row, name) in zip(body.indices, header) { rows[row].cells.insert(name, at: 0) }
+    }
+    return rows
+  }
+
   /// Gives `Sao Paulo` and `São Paulo` one name. Spellings that share a row stay apart, as `us-east-1` and `us-east1` may.
   func unifyingNames() -> [TableRow] {
     var firstSpellings: [String: SiteName] = [:]

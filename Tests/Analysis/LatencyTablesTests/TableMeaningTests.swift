@@ -31,6 +31,7 @@ import Testing
     "from,to,avgjitter,avglatency\n" + pairs("$F,$T,3,$V"), "from,to,avg,ms\n" + pairs("$F,$T,940 Mbps,$V"),
     "from,to,jitter_us,latency\n" + pairs("$F,$T,300,$V"),
     "from,to,rtt_min,rtt_avg,rtt_max,rtt_stddev,ping_count\n" + pairs("$F,$T,30,$V,200,2,10"),
+    "from,to,tcp_rtt_mean,tcp_rtt_median,max_ms\n" + pairs("$F,$T,50,$V,200"),
     "from,to,p99,p50,p25\n" + pairs("$F,$T,300,$V,20"),
     "from,to,one_way_ms,rtt_ms\n" + pairs("$F,$T,7,$V"),
     "from,to,RTT,,Jitter,\n,,avg,max,avg,max\n" + pairs("$F,$T,$V,200,3,9"),
@@ -117,7 +118,34 @@ import Testing
     #expect(found.warnings == [])
   }
 
+  private static let sparseMatrices: [String] = [
+    "      Aster Birch\nBirch 40\nCedar 120   90", "Aster Birch Cedar\nBirch 40\nCedar 120 90", "Aster,Birch\nBirch,40,\nCedar,120,90",
+    "Site,Aster,Birch,Cedar\nAster,0\nBirch,40,0\nCedar,120,90,0", "From,Aster,Birch,Cedar\nAster,1\nBirch,40,2\nCedar,120,90,1",
+    "Aster,Birch,Cedar\n0,40,120\n40,0,90\n120,90,0", "RTT\n\nAster Birch Cedar\n- 40 120\n40 - 90\n120 90 -",
+  ]
+
+  @Test("A matrix keeps the sites that only its header names", arguments: sparseMatrices) func headerSites(text: String) throws {
+    #expect(try reading(text).network.names.sorted() == ["Aster", "Birch", "Cedar"])
+    #expect(try roundTrips(reading(text, sites: ["Aster", "Birch", "Cedar"])) == [40, 120, 90])
+  }
+
   private static let refusals: [(String, String)] = [
+    (
+      "| From | To | Distance (km) | Theoretical RTT (ms) | Measured (ms) |\n|--|--|--|--|--|\n" + pairs("| $F | $T | 3500 | $H | $V |"),
+      #"any of "Theoretical RTT (ms)", "Measured (ms)"; remove all but one"#
+    ),
+    ("from,to,Theoretical RTT,Measured\n" + pairs("$F,$T,$H,$V"), #"any of "Theoretical RTT", "Measured""#),
+    ("from,to,Ideal RTT,Measured (ms)\n" + pairs("$F,$T,$H,$V"), #"any of "Ideal RTT", "Measured (ms)""#),
+    ("from,to,fibre_rtt,real_ping\n" + pairs("$F,$T,$H,$V"), #"any of "fibre_rtt", "real_ping""#),
+    ("Dale Aster Birch Cedar\nAster 1\nBirch 40 2\nCedar 120 90 3", #""Dale" on line 1 may be a site or a title"#),
+    ("Aster,Birch,Cedar\n41,40,120\n40,42,90\n120,90,43", "do not name their sites"),
+    (
+      """
+      {"Aster": {
+        "Birch": {"kind": "normal", "fit": "(40.0, 0.5)"},
+        "Cedar": {"kind": "normal", "fit": "(120.0, 0.5)"}}}
+      """, "f:1: this JSON has no numeric round trips"
+    ),
     ("from,to,tcp_rtt,udp_rtt\n" + pairs("$F,$T,$V,50"), #"any of "tcp_rtt", "udp_rtt"; remove all but one"#),
     ("from,to,rtt,rtt\n" + pairs("$F,$T,$V,50"), #"any of "rtt", "rtt #4""#),
     (pairs("- $F - $T:  39, $V [Avg: 40 ms]"), "is not one number"), (pairs("$F,$T,$V (3)"), #"f:1: "40 (3)" is not one number"#),
