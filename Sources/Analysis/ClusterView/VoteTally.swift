@@ -100,9 +100,9 @@ public struct VoteTally: Hashable, Sendable {
     self.purpose = purpose
   }
 
-  /// What stands in place of an option's count once the leader has chosen, such as `chosen` or `2 late`. Nil if the count still matters.
+  /// What stands in place of an option's count once it has won or lost, such as `chosen` or `2 late`. Nil if the count still matters.
   public func standing(of option: Option) -> String? {
-    if option.isChosen { return "chosen" }
+    if option.isChosen { return options.count > 1 ? "chosen" : nil }
     let lateCount = option.marks.values.count { $0 == .late }
     if lateCount > 0 { return "\(lateCount) late" }
     return options.contains { $0.isChosen } ? "" : nil

@@ -95,7 +95,7 @@ import Testing
   @Test("The tally that won an election stays visible", arguments: [true, false]) func elected(isFast: Bool) throws {
     let driver = try ScreenDriver(isFast: isFast)
     driver.type("KtL")
-    #expect(driver.picture(120, 36).contains(/term \d +S\d +[◆●·× ]+elected/), "\(driver.picture(120, 36))")
+    #expect(driver.picture(120, 36).contains(/term \d +S\d +[◆●○◌· ]+elected/), "\(driver.picture(120, 36))")
   }
 
   @Test("The message diagram has a column for each node") func lanes() throws {

@@ -300,7 +300,7 @@ import UserFiles
     #expect(driver.picture(80, 24).contains("a-value-that-is-rather-long t1 ✓"))
     for _ in 0..<9 { driver.command("propose leader another-long-value") }
     driver.command("settle")
-    #expect(driver.block(1, 11) == "another-lon…t1✓" && driver.shows("index ←1-8 "))
+    #expect(driver.block(1, 11) == "another-lon…t1✓" && driver.shows("index ←1-7 "))
   }
 
   @Test("the recovery view names the reports that arrived too late to count") func lateReport() throws {

@@ -17,12 +17,17 @@ struct ClusterLayout {
   let unplacedSides: [NetworkView.Side]
 
   /// With more tokens than this, their trails would cross too often to be of use.
-  private static let trailCountMax: Int = 12
+  private let trailCountMax: Int
+
+  private static let largestTrailCount: Int = 12
+  /// The room that a small picture needs for each trail.
+  private static let cellsPerTrail: Int = 60
 
   /// Returns nil if the nodes don't fit in `room`.
   init?(_ view: ClusterView, _ look: ClusterLook, at moment: PictureMoment, in room: Rect, after places: TokenPlaces, glyphs: GlyphSet) {
     guard let geometry = ClusterGeometry(view, look, in: room, glyphs: glyphs) else { return nil }
     self.geometry = geometry
+    trailCountMax = min(room.width * room.height / Self.cellsPerTrail, Self.largestTrailCount)
     var beside = NodeLabels(geometry, in: room, glyphs: glyphs)
     for node in view.nodes where look.showsClient(of: node) { beside.addClient(of: node) }
     unplacedSides = geometry.slots.enclosures.isEmpty ? [] : view.network.sides.filter { !beside.add(view.captions(of: $0), at: $0.nodes) }
@@ -40,10 +45,12 @@ struct ClusterLayout {
 
   /// Bright dots for the way behind each token in flight, and dim ones for the way ahead. No dot touches anything else.
   var trails: [Dot] {
-    guard tokens.items.count <= Self.trailCountMax else { return [] }
+    guard tokens.items.count <= trailCountMax else { return [] }
     var ahead = labels.flatMap { $0.trail }.map { Dot(point: $0, symbol: "·", style: Style(.dim)) }
     var behind: [Dot] = []
-    for item in tokens.items where item.token.message.status != .received {
+    // Where trails cross, the order decides which dot stays. That must not depend on which tokens the last frame had.
+    let items = tokens.items.sorted { $0.token.message.number < $1.token.message.number }
+    for item in items where item.token.message.status != .received {
       let message = item.token.message
       let reached = item.lane.distance(of: item.rect)
       let isFaint = item.isDot || item.symbol != nil

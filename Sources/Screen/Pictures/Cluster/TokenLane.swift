@@ -78,6 +78,14 @@ struct TokenLane {
 
   /// The places for a token of this width, in order. Each is at the line, and touches no node.
   func stops(width: Int) -> [Rect] {
+    let onLine = stops(width: width, at: points)
+    guard onLine.isEmpty, width == 1, direction.y == 0 else { return onLine }
+    // Between close neighbours in one row, a bare arrow goes in the next row towards the middle.
+    let inward = points.map { Point(x: $0.x, y: $0.y == room.y ? $0.y + 1 : $0.y - 1) }
+    return stops(width: width, at: inward.filter(room.contains))
+  }
+
+  private func stops(width: Int, at points: [Point]) -> [Rect] {
     var stops: [Rect] = []
     for point in points {
       var left = room.x

@@ -63,7 +63,8 @@ struct LogColumns {
     layOut(paddedWidth: nil)
     if isFigure { fitFigure() } else { fitValues() }
     scroll()
-    restoreValues()
+    restore { $0 = Form(showsTerm: $0.showsTerm) }
+    if !needs.isOnStage { restore { $0.showsTerm = true } }
   }
 
   private var spareWidth: Int { width - Self.width(of: columns) }
@@ -170,11 +171,11 @@ extension LogColumns {
     }
   }
 
-  /// Gives the width that is left back to abbreviated values, from the newest.
-  private mutating func restoreValues() {
+  /// Gives the width that is left back to the columns, from the newest.
+  private mutating func restore(_ change: (inout Form) -> Void) {
     for place in columns.indices.reversed() where columns[place].form.figureWidth == nil {
       let narrow = columns[place]
-      reform(at: place) { $0 = Form(showsTerm: narrow.form.showsTerm) }
+      reform(at: place, change)
       if spareWidth < 0 { columns[place] = narrow }
     }
   }

@@ -22,7 +22,8 @@ extension VotesDrawing {
     for mark in [VoteTally.Mark.own, .counted, .holding, .inFlight, .late, .missing, .refused, .unreachable] {
       voters += view.nodes.filter { option.marks[$0.id] == mark }.map { Self.voter($0.name, mark, ink) }
     }
-    return TallyPicture.Option(label: SceneText(text: option.label + (option.isChosen ? " chosen" : ""), ink: ink), voters: voters)
+    let hasWon = option.isChosen && tally.options.count > 1
+    return TallyPicture.Option(label: SceneText(text: option.label + (hasWon ? " chosen" : ""), ink: ink), voters: voters)
   }
 
   private static func voter(_ name: String, _ mark: VoteTally.Mark, _ ink: StyleRole) -> SceneCell {

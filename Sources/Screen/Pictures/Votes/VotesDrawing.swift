@@ -122,8 +122,8 @@ package struct VotesDrawing {
   private func key(of tallies: [VoteTally]) -> [StyledText] {
     let used: Set<VoteTally.Mark> = Set(tallies.flatMap { $0.options }.flatMap { $0.marks.values })
     let words: [(VoteTally.Mark, String)] = [
-      (.counted, "counted"), (.inFlight, "in flight"), (.late, "late"), (.refused, "refused"), (.unreachable, "unreachable"),
-      (.holding, "has it"), (.own, "own"),
+      (.counted, "counted"), (.late, "late"), (.refused, "refused"), (.holding, "has it"), (.own, "own"), (.inFlight, "in flight"),
+      (.unreachable, "unreachable"),
     ]
     return words.filter { used.contains($0.0) }.map { StyledText("\($0.0.symbol(in: glyphs)) \($0.1)", .dim) }
   }

@@ -57,7 +57,7 @@ struct LessonPageTests {
       settle
       contend 3 first 6 second
       step 9
-      | Many messages are in flight.
+      | {S1|leader} has many messages to handle.
 
       """
     let lesson = try LessonPlayback(Lesson.parse(text, file: "crowd"), file: "crowd")
