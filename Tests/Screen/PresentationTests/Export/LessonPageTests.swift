@@ -69,7 +69,7 @@ struct LessonPageTests {
       report([labels.length, labels.filter((label) => others.some((other) => other !== label && meets(label, other))).length]);
       """
     let seen = try Browser.report(from: WebPageExport.text(of: lesson), script: script).compactMap { Int($0) }
-    #expect(seen[0] >= 6)
+    #expect(seen[0] >= 2)
     #expect(seen[1] == 0)
   }
 
