@@ -191,6 +191,18 @@ import TextFormats
     #expect(try grade("$1 and $2").rows[0].warnings == [])
   }
 
+  @Test(arguments: ["\n", "\r\n"]) func aMailboxIsRefused(newline: String) throws {
+    func message(from sender: String, _ body: String) -> String {
+      ["From - Thu Oct  1 15:04:05 2026", "Subject: Homework", "From: \(sender)", "", body, "", ""].joined(separator: newline)
+    }
+    let mailbox = message(from: "ada@example.org", "$1") + message(from: "ben@example.org", "$2")
+    #expect(try marks(mailbox) == ["f unusable unusable"])
+    let text = try grade(mailbox).rows[0].overall.grade.text
+    #expect(text.contains(text: "line 7: another message starts here, so this is a mailbox"))
+    let reply = ["$1 $2", "From what I see, both work.", "", "From: Dr Reed"].joined(separator: newline)
+    #expect(try marks(message(from: "ada@example.org", reply)) == ["f solved solved"])
+  }
+
   @Test(arguments: ["$1", "$2", "$W"]) func aSingleTokenKeepsItsGrade(key: String) throws {
     let run = try ShareToken.open(try #require(tokens[key])).run
     let rows = try grade("Hi, my name is Ada\nhere it is, \(key)\nBye, Ada").rows

@@ -48,13 +48,18 @@ package struct HandInFile {
   }
 
   private func handIns(in text: String) -> [HandIn] {
+    let lines = SourceText.lines(of: text)
+    let messageStarts = Mailbox.messageStarts(in: lines)
+    if messageStarts.count > 1 {
+      let cause = "another message starts here, so this is a mailbox of \(messageStarts.count) messages"
+      return unreadable("line \(messageStarts[1]): \(cause); save each student's message as a separate file")
+    }
     do throws(ScenarioError) {
       let scenario = try Scenario.parse(text, file: name)
       if !scenario.steps.isEmpty || scenario.settingsLine != nil { return [HandIn(file: name, attempt: .scenario(scenario))] }
     } catch {
       if !isRecognizable && ShareToken.find(in: text) == nil { return unreadable("line \(error.line): \(error.problem)") }
     }
-    let lines = SourceText.lines(of: text)
     do throws(JSONParser.Problem) {
       if let document = try JSONParser.document(in: lines) { return handIns(in: document) }
     } catch { return unreadable("line \(error.line): \(error.cause)") }
