@@ -20,6 +20,10 @@ public struct ClusterView: Hashable, Sendable {
   public var lostMessages: [MessageView] = []
   /// The last messages that changed anything. A picture shows them while it has none in flight.
   public var lastWave: [MessageView] = []
+  /// The number of the message delay that is under way. Nil if nothing counts the messages in flight.
+  public var delayInFlight: Int?
+  /// The number of writes and reads that clients have made. Each has a ``RequestResult``.
+  public var requestCount: Int = 0
   /// The simulated time of the current event, in microseconds.
   public var time: UInt64 = 0
   /// Recent messages and events, grouped into rows.

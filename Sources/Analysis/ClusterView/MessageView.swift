@@ -64,13 +64,10 @@ public struct MessageView: Hashable, Sendable {
     _read { yield box.wrappedValue }
     _modify { yield &box.wrappedValue }
   }
-  /// The number of message delays (network hops) since the client request or timeout that started this exchange, counting this message. For
-  /// example, it is 1 for a heartbeat and 2 for the reply.
+  /// The length of the chain of messages that ends with this one, such as 1 for a heartbeat and 2 for the reply. It only groups messages.
   public var delay: Int = 1
-  /// False if `delay` may be too low, in which case it serves only to group messages.
-  public var isDelayKnown: Bool = true
-  /// Whether the message belongs to a retry whose `delay` does not count from the client's request.
-  public var belongsToRetry: Bool = false
+  /// The number that is shown for the message. If a client was waiting for it, the number counts from the request, as the results do.
+  public var shownDelay: Int?
   public var status: Status = .inFlight
   /// Whether the message is blocked because its receiver is down.
   public var isReceiverDown: Bool = false

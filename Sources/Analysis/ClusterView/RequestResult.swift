@@ -10,6 +10,8 @@ public struct RequestResult: Hashable, Sendable {
     case fellBack = "fell back"
     case retried
     case recovered
+    /// The value took the fast way, but only after an outage had ended.
+    case delayed
     case read
     case lost
     case waiting

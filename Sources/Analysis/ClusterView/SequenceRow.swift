@@ -49,8 +49,8 @@ public struct MessageGroup: Hashable, Sendable {
 
   public var content: MessageView.Content { messages[0].content }
   public var delay: Int { messages[0].delay }
-  /// The delay to show, or nil if it is not known.
-  public var knownDelay: Int? { messages.allSatisfy { $0.isDelayKnown } ? delay : nil }
+  /// The delay to show. A client may have waited for only one message of a broadcast.
+  public var knownDelay: Int? { messages.lazy.compactMap { $0.shownDelay }.max() }
   /// Whether the messages are replies, and so share a receiver rather than a sender.
   public var isReply: Bool { messages[0].content.kind.isResponse }
   /// The node that all the messages have in common: the sender of a broadcast, or the receiver of replies.

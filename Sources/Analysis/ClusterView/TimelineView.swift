@@ -1,18 +1,18 @@
 /// The data for a run's timeline: its length, the cursor, and its most important milestones.
 public struct TimelineView: Hashable, Sendable {
   public enum Kind: Hashable, Sendable {
-    case violation, election, fault, heal, fastCommit, classicCommit, membership, recovery, snapshot, decision
-    case replacement, directCommit
+    case violation, election, fault, heal, fastCommit, classicCommit, membership, snapshot, decision
+    case replacement, directCommit, request, loss, setback, repair
 
     /// The milestone's priority. If several milestones fall in the same column of the timeline, the most important one is shown.
     @inlinable
     public var importance: Int {
       switch self {
       case .violation: 4
-      case .election, .fault, .heal: 3
+      case .election, .fault, .heal, .loss: 3
       case .fastCommit, .classicCommit, .membership: 2
-      case .recovery, .snapshot, .directCommit: 1
-      case .decision, .replacement: 0
+      case .snapshot, .directCommit, .setback, .repair: 1
+      case .decision, .replacement, .request: 0
       }
     }
   }

@@ -93,8 +93,7 @@ private struct InspectorViewBuilder {
       rows.append(.field("commit index", commitText(message.commit, message.fastCommit)))
     }
     if message.reject { rows.append(.remark("rejects the request", .fault)) }
-    let drawn = view.sequence.lazy.compactMap { $0.group }.flatMap { $0.messages }.first { $0.number == item.number }
-    if drawn?.isDelayKnown ?? item.item.isDelayKnown(with: settings) { rows.append(.field("sent", item.delayText)) }
+    if let delay = item.item.shownDelay(hasSlowDisks: settings.hasSlowDisks) { rows.append(.field("sent", "in message delay \(delay)")) }
     if let status = item.statusText { rows.append(.field("status", status)) }
     let title: String = "\(item.number) \(messageNames.name(of: item.kind))"
     return InspectorView.Section(title, subtitle: "\(nodeName(item.from)) → \(nodeName(item.to))", rows: rows)

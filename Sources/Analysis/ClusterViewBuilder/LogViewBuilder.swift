@@ -26,9 +26,9 @@ struct LogViewBuilder {
       var column: LogColumn = LogColumn(index: index)
       guard let commit = cluster.commits[index] else { return column }
       column.track = commit.track == .fast ? .fast : .classic
-      let request = cluster.recentRequest(committedAt: index)
+      let request = cluster.request(of: commit)
       column.isRetried = request?.lostIndex != nil
-      column.delays = request?.commit?.path.count ?? commit.delaysToCommit
+      column.delays = request?.commit?.path.count
       return column
     }
   }

@@ -181,7 +181,8 @@ public struct MessageHistory: Hashable, Sendable {
     if case .readHeld = step { return Note(kind: .other, node: node, text: "\(name) holds the read") }
     if case .handoverHeld = step { return Note(kind: .other, node: node, text: "\(name) holds the handover") }
     guard let index = step.commit?.indexes.upperBound, let commit = cluster.commits[index] else { return nil }
-    let delays = commit.delays(at: node).map { ", " + counted($0, "delay") } ?? ""
+    let own = cluster.request(of: commit).flatMap { $0.node == node && $0.directTrack != nil ? $0.answer : nil }
+    let delays = (own?.path.count).map { ", " + counted($0, "delay") } ?? ""
     return Note(kind: .commit, node: node, text: "\(name) commits ", value: commit.value.displayText, suffix: " directly" + delays)
   }
 
@@ -193,8 +194,8 @@ public struct MessageHistory: Hashable, Sendable {
     let text: String = "\(nodeName(last.committedBy)) commits "
     if commits.count > 3 { return [Note(kind: .commit, node: last.committedBy, text: text + "indexes \(first.index)-\(last.index)")] }
     return commits.map { commit in
-      let request = cluster.recentRequest(committedAt: commit.index)
-      let delays: String = (request?.commit?.path.count ?? commit.delaysAtLeader).map { ", " + counted($0, "delay") } ?? ""
+      let request = cluster.request(of: commit)
+      let delays: String = (request?.commit?.path.count).map { ", " + counted($0, "delay") } ?? ""
       let track = commit.track == .fast ? " FAST" : ""
       let suffix = (request?.lostIndex == nil ? track : " on a retry") + delays
       return Note(kind: .commit, node: commit.committedBy, text: text, value: commit.value.displayText, suffix: suffix)

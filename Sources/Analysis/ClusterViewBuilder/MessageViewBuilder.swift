@@ -31,15 +31,13 @@ struct MessageViewBuilder {
 
   private let values: ValueNames
   private let settings: ClusterSettings
-  private let chains: DelayChains
   /// The latest gists and their labels. The messages of a broadcast, and the replies to it, share one.
   private var gists: [Gist] = []
   private var labels: [MessageView] = []
 
-  init(values: ValueNames, settings: ClusterSettings, history: MessageHistory, requests: RequestHistory) {
+  init(values: ValueNames, settings: ClusterSettings) {
     self.values = values
     self.settings = settings
-    chains = DelayChains(history, requests: requests)
   }
 
   private mutating func labelled(_ item: InFlightMessage) -> MessageView {
@@ -61,8 +59,7 @@ struct MessageViewBuilder {
   private mutating func view(of item: InFlightMessage, status: MessageStatus) -> MessageView {
     var view: MessageView = labelled(item)
     view.delay = item.delay
-    view.isDelayKnown = item.isDelayKnown(with: settings) && !chains.isInherited(by: item)
-    view.belongsToRetry = chains.belongsToRetry(item)
+    view.shownDelay = item.shownDelay(hasSlowDisks: settings.hasSlowDisks)
     view.isReceiverDown = status == .receiverDown
     view.sentIn = item.sentByEvent
     view.isRoutine = item.isHeartbeat

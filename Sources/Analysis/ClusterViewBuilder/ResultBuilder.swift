@@ -6,7 +6,14 @@ import RaftSimulation
 /// Builds the row of the results for a request: its outcome, its cost and the reason.
 struct ResultBuilder {
   let cluster: Cluster
+  let position: Int
   let request: RequestRecord
+
+  init(cluster: Cluster, position: Int) {
+    self.cluster = cluster
+    self.position = position
+    request = cluster.requestHistory.records[position]
+  }
 
   private var name: String { nodeName(request.node) }
   private var commit: CommitRecord? { request.commit == nil ? nil : cluster.commits[request.index] }
@@ -17,9 +24,7 @@ struct ResultBuilder {
     result.committedAfter = request.commit?.path.count
     result.isAnswered = request.answer != nil
     result.reasons = reasons(for: result.outcome)
-    // What happened after a value was lost is not its cost.
-    guard result.outcome != .lost else { return result }
-    let path = request.answer?.path ?? request.commit?.path ?? cluster.requestHistory.pathSoFar(of: request)
+    let path = cluster.requestHistory.wait(ofRequestAt: position, in: cluster)
     var start = request.time
     for step in path.steps {
       result.steps.append(RequestResult.Step(step.message?.purpose, microseconds: max(step.time, start) - start))
@@ -33,11 +38,11 @@ struct ResultBuilder {
 
   var outcome: RequestResult.Outcome {
     if request.isRead && request.answer != nil { return .read }
-    guard let commit else { return cluster.isLost(request) ? .lost : .waiting }
+    guard let commit else { return request.loss == nil ? .waiting : .lost }
     if lostIndex != nil { return .retried }
     if request.keptBy != nil { return .recovered }
-    if request.directTrack != nil { return .direct }
-    if commit.track == .fast { return .fast }
+    if request.directTrack != nil { return outage == nil ? .direct : .delayed }
+    if commit.track == .fast { return outage == nil ? .fast : .delayed }
     return request.isFastProposal ? .fellBack : .classic
   }
 
@@ -50,6 +55,7 @@ struct ResultBuilder {
       let how = wasReported ? "voters reported it to the new leader \(name)" : "the new leader \(name) had it in its log"
       return [how, "the new leader \(name) kept it"]
     }
+    if let outage { return outage }
     // The last cause is the one that says what became of the votes.
     let isFast = commit?.track == .fast || request.directTrack == .fast
     return isFast ? [] : request.fallBacks.last?.wordings ?? []
@@ -57,18 +63,30 @@ struct ResultBuilder {
 
   private var lostIndex: FallBack? { request.lostIndex }
 
+  /// Says what ended the outage that the request sat out, longest first. A fault that was over before any timer fired cost nothing.
+  private var outage: [String]? {
+    guard let end = request.outageEnd, (request.commit ?? request.answer)?.path.hasTimer == true else { return nil }
+    let repair =
+      switch end {
+      case .restart(let node): "\(nodeName(node)) restarted"
+      case .diskResumed(let node): "\(nodeName(node))'s disk resumed"
+      case .networkRepair: "the network healed"
+      }
+    return ["it waited for a quorum until \(repair)", "it waited until \(repair)"]
+  }
+
   private func reasons(for outcome: RequestResult.Outcome) -> [String] {
     switch outcome {
-    case .read: return [request.readValue.map { "it returned \(FallBack.label(.text($0)))" } ?? "the key has no value"]
-    case .lost: return [lossReason]
+    case .read:
+      return joined([request.readValue.map { "it returned \(FallBack.label(.text($0)))" } ?? "the key has no value"], outage?.last)
+    case .lost: return request.loss.map { [cluster.words(for: $0, of: request)] } ?? []
     case .waiting: return [waitReason]
     case .fast: return joined(["\(voteCount) voted for it"], answerDelay)
     case .direct:
       let counted = "\(name) counted the \(request.directTrack == .fast ? "votes" : "acks") itself"
       // Where only one fits, it is the reason that the commit was not fast.
-      guard let reason = detour.last else { return [counted] }
-      return ["\(counted); \(reason)", reason]
-    case .classic, .fellBack, .retried, .recovered: return joined(detour.isEmpty ? [classicRoute] : detour, answerDelay)
+      return detour.isEmpty ? [counted] : detour.map { "\(counted); \($0)" } + detour
+    case .classic, .fellBack, .retried, .recovered, .delayed: return joined(detour.isEmpty ? [classicRoute] : detour, answerDelay)
     }
   }
 
@@ -89,7 +107,7 @@ struct ResultBuilder {
   private var answerDelay: String? {
     guard request.answer == nil else {
       if request.isAnswerAfterElection { return "the leader changed" }
-      if case .crash? = request.mishap { return "\(name) had crashed" }
+      if case .crash? = request.mishap?.cause, request.mishap?.node == request.node { return "\(name) had crashed" }
       return nil
     }
     guard cluster.running(request.node) != nil else { return "\(name) is down" }
@@ -101,6 +119,8 @@ struct ResultBuilder {
   private var rival: String? { request.index == 0 ? nil : cluster.commits[request.index].map { FallBack.label($0.value) } }
 
   private var waitReason: String {
+    let isStaleLeader = cluster.running(request.node).map { $0.role == .leader && $0.term < cluster.latestLeader?.term ?? 0 } == true
+    if isStaleLeader { return "\(name) is a stale leader, without a majority" }
     guard let leader = cluster.leader, let leaderNode = cluster.node(leader) else { return "there is no leader" }
     let hasMajority = cluster.reachesQuorum(leaderNode) && cluster.actingLeader != nil
     if !hasMajority { return "the leader \(nodeName(leader)) has no majority" }
@@ -112,29 +132,5 @@ struct ResultBuilder {
     let isMoving = cluster.network.messages.contains { !$0.isHeartbeat && cluster.network.status(of: $0) == .inFlight }
     if isMoving { return lostIndex?.text ?? "messages are in flight" }
     return cluster.nodes.contains { !$0.waitingWrites.isEmpty } ? "it waits for a disk" : "nothing is in flight"
-  }
-
-  private var lossReason: String {
-    // A value that was handed to the leader outlived the index that it lost.
-    let wasHandedOver = lostIndex != nil && !request.isFastProposal
-    if let rival, !wasHandedOver || request.mishap == nil { return "index \(request.index) went to \(rival) instead" }
-    switch request.mishap {
-    case .rejected(let node, let reason)?: return "\(nodeName(node)) \(Self.words(for: reason))"
-    case .messageLost(let node)?: return "it never reached \(nodeName(node))"
-    case .crash?: return "\(name) crashed with it"
-    case nil:
-      let isStuck = cluster.network.messages.contains { $0.message.kind == .propose && $0.isDroppedByLink }
-      return request.index == 0 || isStuck ? "it never reached a leader" : "a new leader did not have it"
-    }
-  }
-
-  private static func words(for reason: RejectionReason?) -> String {
-    switch reason {
-    case .noLeader?: "dropped it: it knew no leader"
-    case .handingOver?: "dropped it during a transfer"
-    case .removed?: "dropped it: it had been removed"
-    case .tailFull?: "dropped it: its log was full"
-    default: "dropped it"
-    }
   }
 }

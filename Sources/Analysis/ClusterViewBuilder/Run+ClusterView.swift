@@ -27,7 +27,7 @@ extension Run {
     let members: MembershipView = membership
     let values: ValueNames = ValueNames(history: history, cluster: cluster, window: window)
     let logs: LogViewBuilder = LogViewBuilder(cluster: cluster, window: window, touched: record(of: cursor)?.touched ?? [], values: values)
-    var messages = MessageViewBuilder(values: values, settings: settings, history: history, requests: cluster.requestHistory)
+    var messages = MessageViewBuilder(values: values, settings: settings)
 
     var view: ClusterView = ClusterView()
     view.nodes = logs.nodes(members)
@@ -43,6 +43,8 @@ extension Run {
     view.lostMessages = ended.filter { $0.endedIn == cursor && $0.status == .lost }
     view.lastWave = view.lastWave(among: ended)
     view.time = cluster.time
+    view.delayInFlight = cluster.requestHistory.delayInFlight(in: cluster) ?? view.delayWithoutClients
+    view.requestCount = requestCount
     if !isOverview { view.sequence = SequenceRow.rows(messages: ended + view.messages, notes: history.notes.map { $0.note(values) }) }
     view.tallies =
       TallyViewBuilder(cluster: cluster, values: values, history: history.votes, countMax: tallyCount, omitsOlderCommits: isOverview)
@@ -62,6 +64,11 @@ extension Run {
     return history
   }
 
+  /// Whether the cluster would be partitioned if only these links were cut.
+  func splitsCluster(_ links: [Link]) -> Bool {
+    !NetworkView(nodes: nodeIDs, isCut: { links.contains(Link(from: $0, to: $1)) }, hasQuorum: { _ in false }).sides.isEmpty
+  }
+
   private var fastTrackState: FastTrackState {
     guard settings.fastPath else { return .unsupported }
     guard cluster.fastProposalsOn else { return .switchedOff }
@@ -70,7 +77,7 @@ extension Run {
     return cluster.hasFastQuorum(at: leader) ? .open : .withoutQuorum
   }
 
-  private func network(_ links: LinkView, _ members: MembershipView) -> NetworkView {
+  func network(_ links: LinkView, _ members: MembershipView) -> NetworkView {
     var network: NetworkView = NetworkView()
     if !links.cutLinks.isEmpty {
       let cut: Set<Link> = Set(links.cutLinks)
@@ -92,6 +99,12 @@ extension Run {
 }
 
 extension ClusterView {
+  /// The number of the next message to arrive. Beside a waiting client, it would be taken for that client's count.
+  fileprivate var delayWithoutClients: Int? {
+    if nodes.contains(where: { $0.client?.state == .waiting }) { return nil }
+    return messages.first { $0.status == .inFlight && !$0.isRoutine }?.shownDelay
+  }
+
   /// The last messages that changed anything, as far as they can still be drawn where they went.
   fileprivate func lastWave(among ended: [MessageView]) -> [MessageView] {
     let news = ended.filter { $0.status == .received && !$0.isRoutine }

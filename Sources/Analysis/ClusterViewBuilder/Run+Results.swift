@@ -12,9 +12,10 @@ extension Run {
 
   /// What has become of some requests, which are counted from 0 in the order in which they were made.
   public func results(_ positions: Range<Int>) -> [RequestResult] {
-    let requests = positions.clamped(to: 0..<requestCount).map { cluster.requestHistory.records[$0] }
-    let labels = ValueLabels(requests.map { $0.value.displayText }, length: ValueNames.labelLength)
-    return requests.map { ResultBuilder(cluster: cluster, request: $0).result(label: $0.label(labels[$0.value.displayText])) }
+    let shown = positions.clamped(to: 0..<requestCount)
+    let builders = shown.map { ResultBuilder(cluster: cluster, position: $0) }
+    let labels = ValueLabels(builders.map { $0.request.value.displayText }, length: ValueNames.labelLength)
+    return builders.map { $0.result(label: $0.request.label(labels[$0.request.value.displayText])) }
   }
 
   /// The results of the requests that were answered after an event.
@@ -32,12 +33,7 @@ extension Cluster {
   /// How many of the latest requests are searched for each node's client.
   fileprivate static let recentRequestCount: Int = 64
 
-  func recentRequest(committedAt index: LogIndex) -> RequestRecord? {
-    guard commits[index]?.request != nil else { return nil }
-    let records = requestHistory.records
-    let position = records.indices.suffix(Self.recentRequestCount).last { records[$0].index == index && records[$0].commit != nil }
-    return position.map { records[$0] }
-  }
+  func request(of commit: CommitRecord) -> RequestRecord? { commit.requestPosition.map { requestHistory.records[$0] } }
 
   /// The client to draw at each node: one that is waiting, or else one whose request ended since the latest request was made.
   func clients(_ values: ValueNames) -> [NodeID: ClientView] {
@@ -52,7 +48,7 @@ extension Cluster {
       var state = ClientView.State.waiting
       if request.answer != nil {
         state = .answered
-      } else if request.commit == nil && isLost(request) {
+      } else if request.commit == nil && request.loss != nil {
         state = .lost
       }
       let isRecent = request.answer?.event ?? request.event >= latestEvent
@@ -63,22 +59,6 @@ extension Cluster {
   }
 }
 
-extension RequestHistory {
-  /// Whether one of the latest writes had lost an index by `event`.
-  func hasRecentlyRetried(_ write: RequestID, through event: Int) -> Bool {
-    let recent = records.indices.suffix(Cluster.recentRequestCount)
-    guard let position = recent.last(where: { records[$0].subject == .write(write) }) else { return false }
-    return records[position].fallBacks.contains { $0.isLostIndex && $0.event <= event }
-  }
-}
-
-extension FallBack {
-  fileprivate var isLostIndex: Bool { if case .lostIndex = cause { true } else { false } }
-}
-
 extension RequestRecord {
-  /// The last time that another value won the index that this one was proposed for.
-  var lostIndex: FallBack? { fallBacks.last { $0.isLostIndex } }
-
   fileprivate func label(_ value: String) -> String { isRead ? "read " + value : value }
 }

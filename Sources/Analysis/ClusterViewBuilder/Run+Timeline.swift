@@ -9,60 +9,84 @@ extension Run {
   /// - Parameter hidesFuture: Whether to leave out the milestones after the cursor, which could give away the answer to a lesson's
   ///   question.
   public func timeline(resolution: Int, hidesFuture: Bool = false) -> TimelineView {
-    let milestones: [Milestone] = milestones
-    let shown: ArraySlice<Milestone> = hidesFuture ? milestones.prefix { $0.event <= cursor } : milestones[...]
-    var view: TimelineView = TimelineView(
-      eventCount: eventCount, cursor: cursor, milestones: shown.lazy.map { TimelineView.Marker(event: $0.event, kind: $0.kind.mark) },
-      resolution: resolution, label: { label(of: $0) })
+    let all = milestones
+    let count = hidesFuture ? all.position(ofFirstAfter: cursor) : all.count
+    let markers = (0..<count).lazy.map { TimelineView.Marker(event: all[$0].event, kind: all[$0].kind.mark) }
+    var view = TimelineView(eventCount: eventCount, cursor: cursor, milestones: markers, resolution: resolution) { marker in
+      let atEvent = all[all.position(ofFirstAfter: marker.event - 1)..<all.position(ofFirstAfter: marker.event)]
+      return atEvent.last { $0.kind.mark == marker.kind }.map(label) ?? ""
+    }
     view.branch = branches.count > 1 ? branches[branch].name : nil
     return view
   }
 
-  /// Returns a short label for a milestone, such as `S1 elected`. Milestones after the cursor get a generic label.
-  public func label(of milestone: Milestone) -> String { label(of: TimelineView.Marker(event: milestone.event, kind: milestone.kind.mark)) }
+  /// Returns a short label for the most important milestone of an event, such as `S1 elected`.
+  public func milestoneLabel(of event: Int) -> String? {
+    milestones(in: event...event).max { $0.kind.mark.importance < $1.kind.mark.importance }.map(label)
+  }
 
-  private func label(of mark: TimelineView.Marker) -> String {
-    switch mark.kind {
-    case .election:
-      let election: Election? = cluster.elections.elections.last { $0.outcome == .won(event: mark.event) }
-      return election.map { "\(nodeName($0.candidate)) elected" } ?? "election"
-    case .fastCommit, .classicCommit:
-      guard let value = cluster.commits.last(madeIn: mark.event)?.value.displayText else { return "commit" }
-      return ValueLabels.label(of: value, length: 10) + " committed"
-    case .fault, .heal:
-      switch input(of: mark.event) {
-      case .crash(let node, _)?: return "\(nodeName(node)) crashed"
-      case .cut(let links)?: return splitsCluster(links) ? "partition" : "link cut"
-      case .restart(let node)?: return "\(nodeName(node)) restarted"
-      case .heal?, .reconnect?: return "healed"
-      default: return mark.kind == .fault ? "fault" : "repair"
-      }
-    case .membership: return "membership"
+  private func label(of milestone: Milestone) -> String {
+    func short(_ value: EntryValue) -> String { ValueLabels.label(of: value.displayText, length: Self.valueLengthMax) }
+    switch milestone.development {
     case .violation: return "violation"
-    case .recovery: return "recovery"
-    case .snapshot: return "snapshot"
-    case .decision: return "decision"
-    case .replacement: return "replaced"
-    case .directCommit: return "direct commit"
+    case .proposed(_, let values): return "\(values.last.map(short) ?? "value") proposed"
+    case .readAsked: return "read"
+    case .crashed(let node): return "\(nodeName(node)) crashed"
+    case .restarted(let node): return "\(nodeName(node)) restarted"
+    case .linksCut:
+      guard case .cut(let links)? = input(of: milestone.event), splitsCluster(links) else { return "link cut" }
+      return "partition"
+    case .networkHealed: return "healed"
+    case .acted(let kind): return kind.actionLabel
+    case .lost(_, let value): return "\(short(value)) lost"
+    case .chosen: return "decision"
+    case .committed(_, let value, _): return "\(short(value)) committed"
+    case .recommitted(_, _, let value), .duplicated(_, let value, _): return "\(short(value)) again"
+    case .countedDirectly: return "direct commit"
+    case .retried(_, let value, _, _): return "\(short(value)) retried"
+    case .readAnswered: return "read answered"
+    case .elected(let node, _): return "\(nodeName(node)) elected"
+    case .voteSplit: return "split vote"
+    case .candidacyFailed(let node, _): return "\(nodeName(node)) not elected"
+    case .steppedDown(let node, _, _): return "\(nodeName(node)) stepped down"
+    case .truncated(let node, _, _, _, _): return "\(nodeName(node)) truncated"
+    case .replaced: return "replaced"
+    case .installedSnapshot: return "snapshot"
+    case .caughtUp(let node, _): return "\(nodeName(node)) caught up"
+    case .membershipChanged: return "membership"
     }
   }
+
+  private static let valueLengthMax: Int = 10
 }
 
-extension MilestoneKind {
+extension Development.Kind {
   fileprivate var mark: TimelineView.Kind {
     switch self {
-    case .election: .election
-    case .decision: .decision
-    case .recovery: .recovery
-    case .commitFast: .fastCommit
-    case .commitClassic: .classicCommit
+    case .violation: .violation
+    case .request, .command, .read: .request
     case .fault: .fault
     case .heal: .heal
     case .snapshot: .snapshot
-    case .membership: .membership
-    case .violation: .violation
-    case .replacement: .replacement
+    case .loss: .loss
+    case .decision: .decision
+    case .commitFast: .fastCommit
+    case .commitClassic: .classicCommit
     case .directCommit: .directCommit
+    case .election: .election
+    case .setback, .retry: .setback
+    case .replacement: .replacement
+    case .repair: .repair
+    case .membership: .membership
+    }
+  }
+
+  fileprivate var actionLabel: String {
+    switch self {
+    case .fault: "fault"
+    case .heal: "repair"
+    case .snapshot: "snapshot"
+    default: "command"
     }
   }
 }

@@ -81,7 +81,7 @@ struct TallyViewBuilder {
     } else {
       tally.thresholds = count.thresholds("ack", "acks", to: "commit")
     }
-    let request = cluster.recentRequest(committedAt: commit.index)
+    let request = cluster.request(of: commit)
     if let request, request.isFastProposal, !isFast { tally.obstacle = request.fallBacks.last?.wordings.last }
     let classicWord = cluster.settings.fastPath ? "classic" : "committed"
     tally.outcome = .reached(isFast ? "FAST" : classicWord)

@@ -71,10 +71,11 @@ struct JournalCount {
   }
 
   /// The number of messages that followed one another after event `start` and led to a moment, and whether a timer was among the causes.
-  func count(to moment: Moment, since start: Int) -> (delays: Int, hasTimer: Bool) {
+  /// `afterTimer` counts those that followed the first such timer.
+  func count(to moment: Moment, since start: Int) -> (delays: Int, hasTimer: Bool, afterTimer: Int) {
     var here = moment
     var delays = 0
-    var hasTimer = false
+    var afterTimer: Int?
     while here.event > start {
       let record = records[here.event - 1]
       if case .delivered(let item)? = record.facts.first, item.message.to == here.node {
@@ -83,11 +84,11 @@ struct JournalCount {
       } else if case .persist = record.input {
         here = Moment(event: queuedIn[here.event] ?? 0, node: here.node)
       } else {
-        if case .tick = record.input { hasTimer = true }
+        if case .tick = record.input { afterTimer = delays }
         here = Moment(event: lastChange(at: here.node, before: here.event), node: here.node)
       }
     }
-    return (delays, hasTimer)
+    return (delays, afterTimer != nil, afterTimer ?? 0)
   }
 
   private func lastChange(at node: NodeID, before event: Int) -> Int {
@@ -103,7 +104,11 @@ struct JournalCount {
     let committed = fate.commit.map { count(to: $0, since: fate.request.event).delays }
     guard let answer = fate.answer else { return (committed, nil) }
     let answered = count(to: answer, since: fate.request.event).delays
-    guard let committed, let commit = fate.commit, answered < committed else { return (committed, answered) }
-    return fate.isDirect ? (answered, answered) : (committed, committed + count(to: answer, since: commit.event).delays)
+    guard let committed, let commit = fate.commit else { return (committed, answered) }
+    if fate.isDirect && answered < committed { return (answered, answered) }
+    // The client waits for the commit, even if the chain that tells its node bypasses the commit.
+    let later = count(to: answer, since: commit.event)
+    if later.hasTimer { return (committed, max(answered, committed + later.afterTimer)) }
+    return (committed, answered < committed ? committed + later.delays : answered)
   }
 }

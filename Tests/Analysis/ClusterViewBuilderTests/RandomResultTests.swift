@@ -7,21 +7,11 @@ import TestSupport
 import Testing
 
 @Suite("The results of random runs") struct RandomResultTests {
-  private static func schedule(seed: UInt64) -> RandomSchedule {
-    var options: OptionalSettings = []
-    // Multiplying by an odd number spreads consecutive seeds over the combinations of settings.
-    let bits = (seed &* 0x9E37_79B9_7F4A_7C15) >> 40
-    for (position, setting) in OptionalSetting.allCases.enumerated() { options[setting] = bits >> position & 1 == 1 }
-    var schedule = RandomSchedule(seed: seed, fastPath: seed % 5 != 0, options: options)
-    schedule.run(eventCount: 300)
-    return schedule
-  }
-
   @Test("Every row agrees with a count from the journal, and a lost request stays lost") func rows() {
     var outcomes: Set<RequestResult.Outcome> = []
     let seeds = Seeds.range(usual: 120, sample: 30)
     for seed in seeds {
-      let schedule = Self.schedule(seed: seed)
+      let schedule = RandomSchedule.withAnySettings(seed: seed)
       var run = Run(settings: schedule.cluster.settings)
       var journal = JournalCount()
       var lost: Set<Int> = []
@@ -39,7 +29,7 @@ import Testing
         }
       }
     }
-    if seeds.count >= 30 { #expect(outcomes.count == 9, "\(outcomes)") }
+    if seeds.count >= 30 { #expect(outcomes.subtracting([.delayed]).count == 9, "\(outcomes)") }
   }
 
   private func problem(with result: RequestResult, _ fate: JournalCount.Fate, _ journal: JournalCount, _ run: Run, wasLost: Bool) -> String?
@@ -53,6 +43,7 @@ import Testing
     }
     guard let commit = fate.index.flatMap({ run.cluster.commits[$0] }) else { return nil }
     if (result.outcome == .retried) != fate.hasLostAnIndex { return "it \(fate.hasLostAnIndex ? "lost an" : "kept its") index" }
+    if result.outcome == .delayed && !result.steps.contains(where: \.isTimer) { return "it waited for no timer" }
     if result.outcome == .fast && commit.track != .fast { return "it was committed on the classic track" }
     if [.classic, .fellBack].contains(result.outcome) && commit.track == .fast { return "it was committed on the fast track" }
     if result.outcome == .direct && !fate.isDirect { return "its node did not count" }

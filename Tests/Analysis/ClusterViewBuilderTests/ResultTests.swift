@@ -68,7 +68,7 @@ import Testing
     var leads: [String] = []
     for event in 1...run.eventCount {
       run.seek(to: event)
-      leads.append(run.headline(run.clusterView())?.lead ?? "")
+      leads.append(run.latestNews?.lead.sentence ?? "")
     }
     #expect(leads.count { $0.contains("commits ‘x’") } == 1)
     #expect(leads.count { $0.contains("commits ‘y’") } == 1)

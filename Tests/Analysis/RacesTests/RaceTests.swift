@@ -59,7 +59,7 @@ import Testing
     script.settle()
     script.change { $0.commitsDirectly = true }
     let row = try #require(script.race.rows.first)
-    #expect(row.fastProgress.delays == 2 && row.fastProgress.delaysAtLeader == 3 && row.classicProgress.delays == 4)
+    #expect(row.fastProgress.answeredAfter == 2 && row.fastProgress.committedAfter == 2 && row.classicProgress.answeredAfter == 4)
     #expect(row.fastProgress.microseconds == 20_000 && row.fastProgress.microsecondsAtLeader == 30_000)
     #expect(row.verdict == "The fast lane wins by 20 ms.")
   }
@@ -228,7 +228,7 @@ import Testing
     #expect(row.verdict == "The fast track wins by 7 ms.")
     // If both tracks take three message delays, each of the three messages can add jitter.
     // A difference of up to three times the jitter is then a tie.
-    row.classic.delaysAtProposer = 3
+    row.classicProgress.answeredAfter = 3
     #expect(row.verdict == "It is a tie.")
     row.classic.microsecondsAtProposer = 13_000
     #expect(row.verdict == "Classic Raft wins by 13 ms.")

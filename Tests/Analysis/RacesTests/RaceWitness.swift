@@ -163,10 +163,10 @@ extension FallBack {
   var kind: FallBackKind {
     switch cause {
     case .leaderProposed: .leaderProposed
-    case .notOpenToProposer: .notOpenToProposer
+    case .notOpenToProposer, .firstProposal, .unproven: .notOpenToProposer
     case .lostIndex: .lostIndex
     case .splitVote, .unreachableVoters, .silentVoters, .lateVotes, .earlierIndex, .trackClosed: .tooFewVotes
-    case .decidedAlone: .decidedAlone
+    case .decidedAlone, .decidedWhileClosed: .decidedAlone
     case .recovered: .recovered
     }
   }

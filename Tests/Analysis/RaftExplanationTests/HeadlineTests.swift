@@ -15,8 +15,9 @@ import Testing
     ])
   func holders(nodes: Int, deliveries: String, expected: String) throws {
     let run = try Story("nodes=\(nodes) classic", "campaign 1\nsettle\npropose 1 x\n" + deliveries).run
-    let headline = try #require(run.headline(run.clusterView()))
-    #expect(headline.lead.hasPrefix("S1 commits ‘x’ at index 2") && headline.detail.hasPrefix(expected), "\(headline)")
+    let commit = try #require(run.latestNews?.items.first { $0.kind == .commit })
+    #expect(commit.sentence.hasPrefix("S1 commits ‘x’ at index 2"))
+    #expect(commit.reasons.first == expected)
   }
 
   @Test("A side of a partition has a quorum only if its links work in both directions", arguments: [("", true), ("cut 3>2", false)])

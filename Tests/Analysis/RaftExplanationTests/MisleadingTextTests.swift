@@ -41,12 +41,12 @@ import Testing
     #expect(view.tallies.flatMap(\.thresholds).map(\.text).contains("needs 1 vote to commit fast"))
   }
 
-  @Test("An entry that flow control held back does not continue the delays of the one before") func delays() throws {
+  @Test("An entry that flow control held back counts its delays from its own request") func delays() throws {
     let view = try run("nodes=2 classic inflight=1", "propose 1 x; propose 1 y; settle").clusterView()
     func delays(at index: Int) -> [Int?] {
       view.sequence.compactMap(\.group).filter { $0.content.detail == "index \(index)" }.map(\.knownDelay)
     }
     #expect(delays(at: 2) == [1, 2])
-    #expect(delays(at: 3) == [nil, nil])
+    #expect(delays(at: 3) == [3, 4])
   }
 }

@@ -127,8 +127,8 @@ import Testing
   }
 
   @Test(
-    "No delay is shown for a reply that waited for a slow disk",
-    arguments: [("nodes=3 classic slow-disks", [1, 2, nil]), ("nodes=3 classic", [1, 2, 3])] as [(String, [Int?])])
+    "A reply that waited for a slow disk keeps its number",
+    arguments: [("nodes=3 classic slow-disks", [1, 2, 3]), ("nodes=3 classic", [1, 2, 3])] as [(String, [Int?])])
   func delays(cluster: String, delays: [Int?]) throws {
     let start = try Self.run(cluster).cursor
     let run = try Self.run(cluster, "propose 3 u; settle")

@@ -93,7 +93,7 @@ extension VoteTally.Option {
     let run = try run(["campaign 1", "settle", "propose 3 e", "crash 4"])
     let lost = try #require(run.messagesInFlight.first { $0.message.to == 4 }.flatMap { run.details(ofMessage: $0.number) })
     #expect(lost.statusText == "S4 is down")
-    #expect(lost.delayText == "in message delay 1")
+    #expect(lost.item.shownDelay(hasSlowDisks: false) == 1)
     #expect(lost.text == "‘e’ at index 2")
     #expect(run.linkView.downNodes == [4])
   }

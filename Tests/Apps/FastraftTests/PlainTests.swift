@@ -15,6 +15,16 @@ struct PlainTests {
     #expect(!result.output.unicodeScalars.contains { $0.properties.generalCategory == .control && $0 != "\n" })
   }
 
+  @Test("Each command is followed by its news, in the order of events") func news() throws {
+    let output = try Fastraft.run(["--plain", "--classic", "--nodes", "3"], input: "isolate 1\npropose 1 x\ncampaign 2\nsettle\n").output
+    let news = output.split(separator: "\n").filter { $0.hasPrefix("news  ") }.map { String($0.dropFirst("news  ".count)) }
+    let expected = [
+      "The network splits: S1 | S2 S3.", "A client proposes ‘x’ at S1.", "S2 starts an election in term 2.",
+      "S2 is elected leader of term 2.", "‘x’ is lost: index 2 went to S2's no-op.", "S2 commits a no-op at index 2.",
+    ]
+    #expect(news.suffix(expected.count) == expected[...])
+  }
+
   @Test("the same input gives the same bytes")
   func determinism() throws {
     let input = "contend 2 x 3 y\nsettle\ncrash leader\ncampaign 2\nsettle\nrestart all\nsettle\n"

@@ -5,13 +5,15 @@ import TerminalUI
 import Testing
 
 @Suite("Presentations are accurate") struct AudienceTests {
-  @Test("A contended race shows the same winner overall and in its row, in either time unit", arguments: ["vFPL", "vFPLa"])
-  func lostRace(keys: String) throws {
+  @Test(
+    "A contended race shows the same winner overall and in its row, in either time unit",
+    arguments: [("vFPL", "36 ms"), ("vFPLa", "3 delays")])
+  func lostRace(keys: String, margin: String) throws {
     let driver = try ScreenDriver()
     driver.type(keys)
     let picture = driver.picture(100, 30)
     #expect(
-      picture.contains("CLASSIC by 36 ms") && picture.contains("it lost index 2") && picture.contains("overall, classic leads by"),
+      picture.contains("CLASSIC by \(margin)") && picture.contains("it lost index 2") && picture.contains("overall, classic leads by"),
       "\(picture)")
   }
 

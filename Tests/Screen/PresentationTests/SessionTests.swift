@@ -318,7 +318,8 @@ import Testing
     driver.press(.enter)
     let proposed = driver.application.run.eventCount
     driver.type("L")
-    #expect(driver.application.run.milestones.last == Milestone(event: driver.application.run.cursor, kind: .decision))
+    #expect(driver.application.run.milestones.last?.event == driver.application.run.cursor)
+    #expect(driver.application.run.milestones.last?.kind == .decision)
     #expect(driver.shows(":step \(driver.application.run.cursor - proposed)"))
     driver.type("L")
     #expect(driver.application.run.milestones.last?.kind == .commitFast)
@@ -326,13 +327,16 @@ import Testing
     #expect(driver.application.run.messagesInFlight.isEmpty)
     driver.type("L")
     #expect(driver.shows("The cluster is idle. Press p to propose a value."))
-    for node in 1...3 { driver.command("crash \(node)") }
+    for node in 3...5 { driver.command("crash \(node)") }
     let crashed = driver.application.run.eventCount
     driver.type("L")
     #expect(driver.shows("There is no quorum. Press W to see what is missing."))
     #expect(driver.application.run.eventCount == crashed, "the idle events of a stalled cluster are not added to the run")
+    driver.type("KL")
+    #expect(driver.shows("S2 did not win term 2: it had 1 of the 3 votes needed."))
+    #expect(driver.shows("There is no quorum, so nobody can win."))
     driver.type("gH")
-    #expect(driver.shows("There is no earlier election, decision, commit or fault"))
+    #expect(driver.shows("There is no earlier milestone."))
   }
 
   @Test("playback runs at the chosen speed, and any jump pauses it")

@@ -32,9 +32,11 @@ import Testing
     var retryCount = 0
     for _ in 0..<12 {
       let picture = driver.picture(80, 24)
-      if picture.contains("Cluster: retry in flight") { retryCount += 1 }
       let soFar = picture.matches(of: #/(\d+) delays? so far/#).compactMap { Int($0.1) }.max()
-      if let soFar, let title = picture.firstMatch(of: #/delay (\d+) in flight/#) { #expect(Int(title.1) == soFar + 1, "\(picture)") }
+      if let soFar, let title = picture.firstMatch(of: #/delay (\d+) in flight/#) {
+        #expect(Int(title.1) == soFar + 1, "\(picture)")
+        if picture.contains("~") { retryCount += 1 }
+      }
       driver.type("}")
     }
     #expect(retryCount >= 2)
@@ -97,7 +99,7 @@ import Testing
   @Test func aDirectCommitSaysWhyItWasNotFast() throws {
     let driver = try presenter("recommended")
     driver.type("3p\n}}}")
-    #expect(driver.picture(80, 24).contains("its node was avoiding a collision"))
+    #expect(driver.picture(80, 24).contains("first proposal"))
   }
 
   @Test(
@@ -139,14 +141,14 @@ import Testing
       driver.type("}")
       banners += banner(driver)
     }
-    for news in ["replaces its self-approved", "not fast: a collision split", "retries", "it lost index 2"] {
+    for news in ["replace ‘y’ with ‘x’", "not fast: a collision split", "retries", "it lost index 2"] {
       #expect(banners.contains(news))
     }
     #expect(driver.picture(80, 24).contains(/~\d \d▲\d✓ +retried +it lost index 2/))
   }
 
   @Test("The milestone key stops where an entry is replaced, and at a direct commit") func milestones() throws {
-    for (cluster, opening, news) in [("fast", "P", "replaces its self-approved"), ("fast direct", "p\n", "irect")] {
+    for (cluster, opening, news) in [("fast", "P", "replaces ‘y’ with ‘x’"), ("fast direct", "p\n", "irect")] {
       let driver = try presenter(cluster)
       driver.type(opening)
       let banners = (0..<4).map { _ in

@@ -51,7 +51,7 @@ extension Trait where Self == ConditionTrait {
       let view = run.clusterView()
       #expect(objects(shown["nodes"]).map { $0["role"] as? String } == view.nodes.map(\.role.rawValue))
       let headline = try #require(shown["headline"] as? Int)
-      if let lead = run.headline(view)?.lead { #expect((parts[headline] as? [String])?[1] == lead) }
+      if let lead = run.latestNews?.lead.sentence { #expect((parts[headline] as? [String])?[1] == lead) }
       let statuses = objects(shown["rows"]).flatMap { $0["ends"] as? [[Any]] ?? [] }.map { $0[1] as? String }
       #expect(statuses.count { !["received", "lost", "waited"].contains($0) } == view.messages.count, "event \(number)")
     }

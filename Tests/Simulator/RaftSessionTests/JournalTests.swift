@@ -160,7 +160,7 @@ import Testing
   @Test("Milestones mark elections, commits, faults and recoveries, and can be navigated") func milestones() throws {
     let run = try story()
     let kinds = Set(run.milestones.map(\.kind))
-    for kind in [MilestoneKind.election, .decision, .commitFast, .commitClassic, .fault, .heal] { #expect(kinds.contains(kind)) }
+    for kind in [Development.Kind.election, .decision, .commitFast, .commitClassic, .fault, .heal] { #expect(kinds.contains(kind)) }
     let first = try #require(run.nextMilestone(after: 0))
     #expect(run.previousMilestone(before: first) == nil)
     #expect(run.previousMilestone(before: first + 1) == first)
@@ -177,7 +177,7 @@ import Testing
       for line in ["heal", "restart all", "settle", "cut 1 2", "tick 9", "heal", "settle"] {
         _ = try? run.perform(line: line)
         var (ahead, stepped) = (run.cluster, run)
-        let expected = (1...200).first { _ in !ahead.apply(ahead.nextStepInput).milestones.isEmpty }
+        let expected = (1...200).first { _ in !ahead.apply(ahead.nextStepInput).developments.isEmpty }
         #expect(stepped.stepToMilestone(eventCountMax: 200)?.number == expected.map { run.cursor + $0 }, "seed \(seed), \(line)")
         if expected == nil { missing += 1 } else { found += 1 }
       }

@@ -181,13 +181,15 @@ extension RaceLane {
   func progress(of submission: Submission) -> RaceProgress {
     let first: ProposalMeter.Proposal = firstAttempt(of: submission)
     let outcome: ProposalResult = result(of: submission)
-    let inFlight: Int? = cluster.network.messages.filter { $0.request == first.request }.map { $0.delay }.max()
+    let request = cluster.requestHistory.record(of: decisiveAttempt(of: submission).request)
+    let hasTimer = request?.answer?.path.hasTimer == true
+    let counted = hasTimer || submission.attempts.count > 1 || !outcome.isAnswered ? nil : request
     let elapsed: UInt64 = cluster.time - min(first.proposedAt, cluster.time)
-    let wait: RaceWait? = wait(of: submission, outcome)
+    let wait: RaceWait? = wait(of: submission, outcome, hasTimer: hasTimer)
     return RaceProgress(
       attempt: decisiveAttempt(of: submission).request, isAnswered: outcome.isAnswered,
-      delays: outcome.isAnswered ? outcome.delaysAtProposer : inFlight.map { max($0 - 1, 0) },
-      microseconds: outcome.microsecondsAtProposer ?? elapsed, delaysAtLeader: outcome.delaysToCommit,
+      committedAfter: counted?.commit?.path.count, answeredAfter: counted?.answer?.path.count,
+      microseconds: outcome.microsecondsAtProposer ?? elapsed,
       microsecondsAtLeader: outcome.microseconds, retryCount: submission.attempts.count - 1, wait: wait,
       isWaiting: !outcome.isAnswered && isOngoing(wait, at: submission.node))
   }
@@ -201,7 +203,7 @@ extension RaceLane {
     }
   }
 
-  private func wait(of submission: Submission, _ result: ProposalResult) -> RaceWait? {
+  private func wait(of submission: Submission, _ result: ProposalResult, hasTimer: Bool) -> RaceWait? {
     if submission.sawProposerDown { return .restart }
     if submission.sawElection {
       let isCutOff: Bool =
@@ -214,17 +216,14 @@ extension RaceLane {
     // Backing off and waiting for votes are inherent costs of the fast track. Don't report them as a `RaceWait`, because that would exclude
     // the proposal from the race's score.
     if result.fallBacks.contains(where: { $0.isOwnCost }) { return nil }
-    // `delaysAtProposer` is nil if a tick or another request triggered the answer. If such a proposal also took at least one tick,
-    // assume that a message was retransmitted.
-    guard let microseconds = result.microsecondsAtProposer, result.delaysAtProposer == nil else { return nil }
-    return microseconds >= cluster.settings.tickMicroseconds ? .retry : nil
+    return hasTimer ? .retry : nil
   }
 }
 
 extension FallBack {
   fileprivate var isOwnCost: Bool {
     switch cause {
-    case .lostIndex, .splitVote, .decidedAlone: true
+    case .lostIndex, .splitVote, .decidedAlone, .decidedWhileClosed: true
     default: false
     }
   }

@@ -6,13 +6,12 @@ public struct RaceProgress: Hashable, Sendable {
   public var attempt: RequestID
   /// Whether the proposer knows of the commit, and so has answered its client.
   public var isAnswered: Bool
-  /// The number of message delays (network hops) from the proposal until its answer, or until now. Nil if the client had to retry, if a
-  /// tick or another request triggered the answer, or if none of the unanswered proposal's messages is in flight.
-  public var delays: Int?
+  /// The message delays until the commit, as the results count them. Nil unless ``answeredAfter`` is known.
+  public var committedAfter: Int?
+  /// The message delays until the answer. Nil until then, and if a timer or a retry was on the way, which no count would do justice.
+  public var answeredAfter: Int?
   /// The time from the proposal until its answer, or until now.
   public var microseconds: UInt64
-  /// The message delays until the leader committed. After a direct commit, there may be more of them than ``delays``.
-  public var delaysAtLeader: Int?
   /// The time until the leader committed.
   public var microsecondsAtLeader: UInt64?
   /// The number of times the client has retried.
@@ -23,7 +22,7 @@ public struct RaceProgress: Hashable, Sendable {
   public var isWaiting: Bool = false
 
   /// Unless the client retried, only the length of the wait is known, not its cause.
-  var waitText: String? { wait == .retry && retryCount == 0 ? "at least one tick" : wait?.text }
+  var waitText: String? { wait == .retry && retryCount == 0 ? "a timer" : wait?.text }
 }
 
 /// The reason that an answer was delayed. Such a delay depends on timers and chance, not on which track was used.

@@ -40,7 +40,7 @@ public struct RaceRow: Hashable, Sendable {
     guard !hasWaited, let one = fast.microsecondsAtProposer, let other = classic.microsecondsAtProposer else { return nil }
     // A difference that jitter can explain is a tie. If both answers took the same number of message delays, allow for jitter in each of
     // those delays. Otherwise, allow for jitter in only one.
-    let messageCount: Int = delaysAhead == 0 ? max(fast.delaysAtProposer ?? 1, 1) : 1
+    let messageCount: Int = delaysAhead == 0 ? max(fastProgress.answeredAfter ?? 1, 1) : 1
     let isTie = max(one, other) - min(one, other) <= jitterMicroseconds * UInt64(messageCount)
     return isTie ? 0 : precision.roundedDown(other) - precision.roundedDown(one)
   }
@@ -59,7 +59,7 @@ public struct RaceRow: Hashable, Sendable {
   /// The number of message delays that the fast track saved, negative if it needed more. Nil if either cluster waited for an election or a
   /// retry, or has no delay count.
   public var delaysAhead: Int? {
-    guard !hasWaited, let one = fast.delaysAtProposer, let other = classic.delaysAtProposer else { return nil }
+    guard !hasWaited, let one = fastProgress.answeredAfter, let other = classicProgress.answeredAfter else { return nil }
     return other - one
   }
 

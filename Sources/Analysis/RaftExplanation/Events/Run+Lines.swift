@@ -24,7 +24,7 @@ extension Run {
   }
 
   /// Returns the event-log lines for a range of events, skipping events that are only a tick or a heartbeat.
-  package func newsLines(of events: ClosedRange<Int>) -> [EventLine] { records(events).filter { !$0.isRoutine }.flatMap(lines) }
+  package func notableLines(of events: ClosedRange<Int>) -> [EventLine] { records(events).filter { !$0.isRoutine }.flatMap(lines) }
 
   /// Returns the completions for a partly typed command. A completion that names a message also describes its contents.
   public func suggestions(for line: String) -> [Suggestion] { suggestions(for: line, describing: Explainer(cluster).text) }

@@ -4,12 +4,12 @@ import RaftSimulation
 import TextFormats
 
 /// Joins strings into an English list, such as `a, b and c`.
-func list(_ items: [String]) -> String {
+package func list(_ items: [String]) -> String {
   items.count < 2 ? items.first ?? "" : "\(items.dropLast().joined(separator: ", ")) and \(items[items.count - 1])"
 }
 
 /// Formats a range of log indexes as `index 6` or `indexes 6–8`.
-func indexRange(_ first: LogIndex, _ last: LogIndex) -> String { (first >= last ? "index " : "indexes ") + indexes(first, last) }
+package func indexRange(_ first: LogIndex, _ last: LogIndex) -> String { (first >= last ? "index " : "indexes ") + indexes(first, last) }
 
 /// Joins node names and the verb form that agrees with them, as in `S1 has` or `S1 and S2 have`.
 func subject(_ nodes: [NodeID], _ singular: String, _ plural: String) -> String {
@@ -138,7 +138,7 @@ extension QuorumCount {
   }
 
   /// The count so far, such as `2 of the 3 needed`.
-  var progress: String {
+  package var progress: String {
     words { half, voter in
       let relation = half.agreeing.count > half.needed ? ", more than" : " of"
       return "\(half.agreeing.count)\(relation) the \(half.needed) needed" + (outgoing == nil ? "" : " from the \(voter)s")

@@ -15,8 +15,6 @@ public struct MessageDetails: Hashable, Sendable {
   public var from: NodeID { item.sender }
   public var to: NodeID { item.message.to }
   public var kind: MessageKind { item.message.kind }
-  /// The length of the causal chain of messages that ends with this one, as text such as `in message delay 2`.
-  public var delayText: String { "in message delay \(item.delay)" }
 
   /// Why the message can't be delivered, such as `held`, `S4 is down` or `link cut`. Nil if it can be.
   public var statusText: String? { text(of: status) }
@@ -33,10 +31,4 @@ public struct MessageDetails: Hashable, Sendable {
     case .receiverDown: "\(nodeName(to)) is down"
     }
   }
-}
-
-extension InFlightMessage {
-  /// Whether ``delay`` counts the whole chain of messages. The simulator starts counting afresh after a write to a slow disk, and also
-  /// forgets the client's request there, so a message that still has its request has not passed through such a write.
-  package func isDelayKnown(with settings: ClusterSettings) -> Bool { !settings.hasSlowDisks || request != nil }
 }

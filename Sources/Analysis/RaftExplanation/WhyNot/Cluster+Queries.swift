@@ -1,34 +1,14 @@
 import Raft
 import RaftSimulation
 
-/// A node's state, read from memory while it is up and from its disk while it is down.
 extension SimulatedNode {
-  package var currentHardState: HardState { raft?.replica.hardState ?? disk.hardState }
-  package var firstLogIndex: LogIndex { raft?.replica.log.firstIndex ?? disk.firstIndex() }
-  package var lastLogIndex: LogIndex { raft?.replica.log.lastIndex ?? disk.lastIndex() }
   var lastLogPosition: EntryPosition {
     raft?.replica.log.lastPosition ?? EntryPosition(term: (try? disk.term(at: disk.lastIndex())) ?? 0, index: disk.lastIndex())
   }
   /// Whether the whole log is on disk.
   var hasWrittenLog: Bool { (try? disk.term(at: lastLogIndex)) == lastLogPosition.term }
-  package var slotEntries: [Entry] { raft?.replica.slots.entries ?? disk.slots }
-  /// The fast proposals whose outcome the node is waiting for.
-  package var proposedEntries: [Entry] { raft?.replica.proposer.pending.map { $0.entry } ?? [] }
-
   /// Whether the node is running with direct commits.
   var commitsDirectly: Bool { raft?.replica.config.commitsDirectly == true }
-  /// The values of the handovers that the node can neither append nor forward yet (rule E7.2).
-  package var heldEntries: [Entry] { raft?.replica.direct.heldHandovers.flatMap { $0.entries } ?? [] }
-
-  package func logEntries(from first: LogIndex) -> [Entry] {
-    let start: LogIndex = max(first, firstLogIndex)
-    return start > lastLogIndex ? [] : (start...lastLogIndex).compactMap(logEntry)
-  }
-
-  package func logEntry(at index: LogIndex) -> Entry? { isAlive ? raft?.replica.log.entry(at: index) : disk.entry(at: index) }
-
-  /// The node's log entry at the index or, if there is none, its self-approved entry at that index.
-  package func entry(at index: LogIndex) -> Entry? { logEntry(at: index) ?? slotEntries.first { $0.index == index } }
 }
 
 extension Cluster {
@@ -101,6 +81,7 @@ extension Cluster {
   /// Whether a proposal has committed or can still commit. It can still commit if it is in flight, if its proposer will resend it, or if a
   /// node stores it in an entry that has no conflict.
   func isAlive(_ request: Request) -> Bool {
+    if requestHistory.record(of: request.id)?.loss != nil { return false }
     func matches(_ entry: Entry) -> Bool { EntryValue(entry) == request.value }
     if commits.records.contains(where: { $0.event >= request.event && $0.value == request.value }) { return true }
     if network.messages.contains(where: { $0.message.entries.contains(where: matches) }) { return true }

@@ -36,6 +36,7 @@ extension TraceRun {
       view.sentIn = bursts[message.from].flatMap { $0.line == line - 1 ? $0.step : nil } ?? Int(message.position) + 1
       bursts[message.from] = (line, view.sentIn)
       view.delay = message.kind?.isResponse == true ? 2 : 1
+      view.shownDelay = view.delay
       view.isRoutine = view.number != current && isRoutine(message, sentAt: line)
       if let received = message.receivedAt, received < step {
         (view.status, view.endedIn) = (.received, max(Int(received) + 1, view.sentIn))

@@ -36,7 +36,7 @@ struct PlainObserver {
   /// Prints the events after `event`. Adds `offset` to each event number, so that numbering continues after old events are discarded.
   private func printEvents(after event: Int, in run: Run, offset: Int) throws {
     guard event < run.eventCount else { return }
-    for var line in run.using(names).newsLines(of: event + 1...run.eventCount) {
+    for var line in run.using(names).notableLines(of: event + 1...run.eventCount) {
       line.event += offset
       try Output.line("\(line.label)  \(line.node.map { nodeName($0) + " " } ?? "")\(line.text)")
     }

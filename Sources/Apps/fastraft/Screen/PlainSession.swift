@@ -23,6 +23,7 @@ struct PlainSession {
   mutating func play() throws {
     if let title = start.title { try Output.line(title) }
     if run.eventCount > 0 { try printLines(of: 1...run.eventCount) }
+    try printNews(since: 0)
     if let problem = start.problem { throw Failure.failed(problem) }
     var number = 0
     var hasFailed = false
@@ -61,6 +62,7 @@ struct PlainSession {
     }
     guard run.cursor > before else { return holds }
     try printLines(of: (before + 1)...run.cursor)
+    try printNews(since: before)
     for result in run.results(answeredAfter: before) { try Output.line("result  " + result.text) }
     return holds && run.violation(after: before) == nil
   }
@@ -74,6 +76,13 @@ struct PlainSession {
     }
     for line in answer.lines { try Output.line(line) }
     return true
+  }
+
+  /// Prints the step's moments in the order in which they happened, or else its progress.
+  private func printNews(since start: Int) throws {
+    guard let news = run.news(since: start), !news.isQuiet else { return }
+    let moments = news.items.filter { $0.kind.isMoment }.sorted { $0.event < $1.event }
+    for item in moments.isEmpty ? [news.lead] : moments { try Output.line("news  " + item.sentence) }
   }
 
   private func printLines(of events: ClosedRange<Int>) throws {

@@ -20,7 +20,6 @@ struct ClusterCaption {
   private var showsLastWave: Bool { tokens.items.contains { $0.token.message.status == .received } }
 
   var titleSuffix: String {
-    if wave?.isRetry == true { return ": retry in flight" }
     if let delay = wave?.delay { return ": delay \(delay) in flight" }
     // On the stage, the title has to name the halves of a joint configuration.
     let isTitleTaken = look.stage != nil && view.jointText != nil

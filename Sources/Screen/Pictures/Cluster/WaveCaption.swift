@@ -19,11 +19,8 @@ struct WaveCaption {
     self.view = view
   }
 
-  /// The message delay that the leading wave belongs to. Nil if nothing is in flight, or the source doesn't count delays.
-  var delay: Int? { view.isComplete && waves.first?[0].isDelayKnown == true ? waves.first?[0].delay : nil }
-
-  /// Whether the leading wave belongs to a retry. Its `delay` would then contradict the request's result.
-  var isRetry: Bool { waves.first?[0].belongsToRetry == true }
+  /// The message delay that is under way. Nil if nothing is drawn in flight, or nothing counts it.
+  var delay: Int? { waves.isEmpty ? nil : view.delayInFlight }
 
   /// The captions of as many waves as fit in `width`. Nil if there is nothing to say.
   func text(width: Int) -> String? {

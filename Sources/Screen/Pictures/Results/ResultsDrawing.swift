@@ -113,6 +113,7 @@ extension RequestResult.Outcome {
     case .recovered: Style(.candidate, .bold)
     case .read: Style(.text, .bold)
     case .lost: Style(.fault, .bold)
+    case .delayed: Style(.warning, .bold)
     case .waiting: Style(.warning)
     }
   }

@@ -43,7 +43,7 @@ package struct ClusterScene {
     if !look.isOnStage {
       let wave = WaveCaption(view, drawn: messages)
       let count = wave.delay.map { "Message delay \($0)" } ?? ""
-      picture.caption = wave.isRetry ? "Retry" : count
+      picture.caption = count
       picture.footnote = wave.text(width: Self.captionLengthMax) ?? ""
     }
     if let property = view.violatedProperty { picture.warning = "VIOLATED: \(property)" }

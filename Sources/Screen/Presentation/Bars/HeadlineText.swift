@@ -1,28 +1,25 @@
 import ClusterView
-import ClusterViewBuilder
 import Pictures
-import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
 import TerminalUI
 import TextFormats
 
-/// The headline text: a description of the latest event, followed by a suggestion for the next key to press if there is room.
+/// The headline text: the news of the last step, followed by a suggestion for the next key to press if there is room.
 struct HeadlineText {
-  let headline: Headline
+  private(set) var headline: Headline
   /// A hint that suggests which key to press next.
   let advice: String
 
   private var styledLead: StyledText { StyledText(headline.lead + " ", headline.tone.role, .bold) }
 
-  private var styledSentences: [StyledText] {
-    headline.detail.split(atText: ". ").map { StyledText($0 + ($0.hasSuffix(".") ? " " : ". ")) }
+  private var styledExplanations: [StyledText] {
+    headline.explanations.flatMap { $0.split(atText: ". ") }.map { StyledText($0 + ($0.hasSuffix(".") ? " " : ". ")) }
   }
+
+  private var styledMoments: [StyledText] { headline.moments.map { StyledText($0 + " ", .text, .bold) } }
 
   /// The rows that the whole headline needs in a rectangle of this width.
   func height(inWidth width: Int, glyphs: GlyphSet) -> Int {
-    glyphs.show(styledSentences.reduce(styledLead, +)).wrapped(toColumns: width - 2).count
+    glyphs.show((styledExplanations + styledMoments).reduce(styledLead, +)).wrapped(toColumns: width - 2).count
   }
 
   /// Draws the headline, wrapped to fit `rect`.
@@ -32,12 +29,21 @@ struct HeadlineText {
     let room: Rect = rect.columns(1, count: rect.width - 2)
     guard !room.isEmpty else { return }
     let lead: StyledText = includesLead ? styledLead : StyledText()
-    var sentences: [StyledText] = styledSentences + [StyledText(advice, .dim)]
-    func wrapped() -> [StyledText] { canvas.glyphs.show(sentences.reduce(lead, +)).wrapped(toColumns: room.width) }
+    var explanations = styledExplanations
+    var moments = styledMoments
+    var hint = [StyledText(advice, .dim)]
+    func wrapped() -> [StyledText] { canvas.glyphs.show((explanations + moments + hint).reduce(lead, +)).wrapped(toColumns: room.width) }
     var lines: [StyledText] = wrapped()
-    // Drop whole sentences from the end rather than truncate one. If the headline reports a safety violation, keep the first sentence.
-    while lines.count > room.height && sentences.count > (headline.tone == .violation ? 1 : 0) {
-      sentences.removeLast()
+    // Drop whole sentences rather than truncate one. A safety violation keeps its first explanation.
+    let explanationCountMin = headline.tone == .violation ? 1 : 0
+    while lines.count > room.height {
+      if !hint.isEmpty {
+        hint = []
+      } else if explanations.count > explanationCountMin {
+        explanations.removeLast()
+      } else if moments.popLast() == nil {
+        break
+      }
       lines = wrapped()
     }
     if lines.count > room.height { lines[room.height - 1] += StyledText(" ") + lines[room.height] }
@@ -49,44 +55,46 @@ extension HeadlineText {
   init(_ context: RenderContext) {
     let start: Headline = Headline(
       .neutral, context.ui.title.map { $0.last?.isPunctuation == true ? $0 : $0 + "." } ?? "This is the start of the run.")
-    // In a live cluster the last event is nearly always a tick or a heartbeat. Use the last line of the event list instead, because the
-    // list omits those events.
-    headline = context.ui.liveLines?.last.map(Headline.init) ?? context.headline ?? start
-    advice = context.source.run.map { $0.isLive ? "" : Self.advice(context, $0) } ?? ""
+    headline = context.headline ?? start
+    advice = Self.advice(context)
+    if let layout = context.ui.layout, !layout.banner.isEmpty { shareMoments(with: layout) }
   }
 
-  private static func advice(_ context: RenderContext, _ run: Run) -> String {
-    let (view, keys): (ClusterView, KeyMap) = (context.cluster, context.keys)
-    let selected: String = view.name(of: context.ui.selectedNode)
-    let milestones: [MilestoneKind] = run.record(of: run.cursor)?.milestones ?? []
-    if view.violatedProperty != nil || milestones.contains(.commitFast) { return "Press \(keys.name(of: .why)) to see why." }
-    if milestones.contains(.recovery) { return "Press \(keys.name(of: .recovery)) to see what the voters reported." }
-    if context.ui.isPlaying { return "" }
-    if !run.isAtHead { return run.cursor == 0 ? "Press \(keys.name(of: .forward)) to step forward." : "" }
-    let hasSelfApproved = view.nodes.contains { node in node.cells.contains { $0.state == .selfApproved } }
-    if view.leader == nil && hasSelfApproved && run.record(of: run.cursor)?.input.isIntervention == true && !context.ui.isInExercise {
-      return "Press \(keys.name(of: .recovery)) to see what each quorum would keep."
+  /// Moves moments up into the banner, as far as the lines under it cannot hold them all.
+  private mutating func shareMoments(with layout: ScreenLayout) {
+    func fits(_ sentences: [String], in rect: Rect) -> Bool {
+      StyledText(sentences.joined(separator: " ")).wrapped(toColumns: max(rect.width - 2, 1)).count <= rect.height
     }
-    if view.messages.contains(where: { $0.status == .inFlight && !$0.isRoutine }) {
-      let isWrite: Bool = if case .persist = run.nextStepInput() { true } else { false }
-      if isWrite { return "Press \(keys.name(of: .forward)) to complete the next write." }
-      if keys.keys(of: .nextWave).isEmpty { return "Press \(keys.name(of: .forward)) to deliver the next message." }
-      return "Press \(keys.name(of: .nextWave)) for the next message delay."
+    let below = layout.headline.isEmpty ? layout.notice : layout.headline
+    while let next = headline.moments.first, !fits(headline.moments, in: below), fits([headline.lead, next], in: layout.banner) {
+      headline.lead += " " + headline.moments.removeFirst()
+      headline.explanations = []
     }
-    let isClientWaiting = view.nodes.contains { $0.client?.state == .waiting && $0.isRunning }
-    if isClientWaiting && view.leader != nil && view.network.sides.isEmpty && run.cluster.isQuorumAlive {
-      return "Press \(keys.steppingKeyName) to wait for the next timer."
+  }
+
+  private static func advice(_ context: RenderContext) -> String {
+    let node = context.ui.selectedNode
+    let view = context.cluster
+    guard let move = context.source.nextMove(at: node, in: view, after: context.news, offersForecast: !context.ui.isInExercise) else {
+      return ""
     }
-    guard let node = run.cluster.running(context.ui.selectedNode) else { return "Press \(keys.name(of: .restart)) to restart \(selected)." }
-    if view.leader == nil && node.role != .leader && node.replica.campaignRejectionReason() == nil && run.cluster.mayWin(node.replica.id) {
-      return "Press \(keys.name(of: .campaign)) to start an election at \(selected)."
+    if context.ui.isPlaying && move != .explain && move != .showReports { return "" }
+    let keys = context.keys
+    let name = view.name(of: node)
+    switch move {
+    case .explain: return "Press \(keys.name(of: .why)) to see why."
+    case .showReports: return "Press \(keys.name(of: .recovery)) to see what the voters reported."
+    case .showForecast: return "Press \(keys.name(of: .recovery)) to see what each quorum would keep."
+    case .stepForward: return "Press \(keys.name(of: .forward)) to step forward."
+    case .completeWrite: return "Press \(keys.name(of: .forward)) to complete the next write."
+    case .deliver where keys.keys(of: .nextWave).isEmpty: return "Press \(keys.name(of: .forward)) to deliver the next message."
+    case .deliver: return "Press \(keys.name(of: .nextWave)) for the next message delay."
+    case .waitForTimer: return "Press \(keys.steppingKeyName) to wait for the next timer."
+    case .restart: return "Press \(keys.name(of: .restart)) to restart \(name)."
+    case .campaign: return "Press \(keys.name(of: .campaign)) to start an election at \(name)."
+    case .propose: return "Press \(keys.name(of: .propose)) to propose a value at \(name)."
+    case .playOrHeal: return "Press \(keys.name(of: .playPause)) to let time pass, or \(keys.name(of: .heal)) to heal the network."
+    case .play: return "Press \(keys.name(of: .playPause)) to let time pass."
     }
-    if !view.network.sides.isEmpty {
-      return "Press \(keys.name(of: .playPause)) to let time pass, or \(keys.name(of: .heal)) to heal the network."
-    }
-    guard view.leader != nil, run.cluster.acceptsProposal(at: context.ui.selectedNode) else {
-      return "Press \(keys.name(of: .playPause)) to let time pass."
-    }
-    return "Press \(keys.name(of: .propose)) to propose a value at \(selected)."
   }
 }

@@ -52,10 +52,11 @@ extension TimelineView.Kind {
     switch self {
     case .fastCommit, .directCommit: .committedFast
     case .classicCommit: .committedClassic
-    case .fault: .fault
+    case .fault, .loss: .fault
     case .violation: .error
-    case .decision, .replacement: .dim
-    case .election, .heal, .membership, .recovery, .snapshot: .milestone
+    case .decision, .replacement, .request: .dim
+    case .setback: .candidate
+    case .election, .heal, .membership, .repair, .snapshot: .milestone
     }
   }
 }

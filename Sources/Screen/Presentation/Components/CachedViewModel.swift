@@ -25,16 +25,14 @@ struct CachedViewModel: Sendable {
 
   let key: Key
   @Boxed private(set) var cluster: ClusterView
-  let headline: Headline?
 
   /// - Parameter first: The first event whose messages are included. If nil, the most recent messages are.
   init(_ source: any EventSource, _ key: Key, messagesFrom first: Int? = nil) {
-    self.init(source.clusterView(indexes: key.indexes, messagesFrom: first), of: source, key)
+    self.init(source.clusterView(indexes: key.indexes, messagesFrom: first), key)
   }
 
-  init(_ view: ClusterView, of source: any EventSource, _ key: Key) {
+  init(_ view: ClusterView, _ key: Key) {
     self.key = key
     cluster = view
-    headline = source.headline(view)
   }
 }

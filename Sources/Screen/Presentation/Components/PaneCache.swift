@@ -60,8 +60,6 @@ struct FrameCache: Sendable {
   var viewModel: CachedViewModel?
   var history = RecentHistory()
   var panes: PaneCache = PaneCache()
-  /// Presenter mode's headline, which may need an earlier state of the run.
-  var news: (position: RunPosition, headline: Headline)?
   /// A long run has tens of thousands of milestones, too many to go through in every frame of an animation.
   var timeline: (position: CachedViewModel.Position, resolution: Int, hidesFuture: Bool, view: TimelineView)?
 }

@@ -60,8 +60,8 @@ struct RenderContext: Sendable {
   var course: Course = Course()
   @Boxed var ui: UIState
   private let viewModel: CachedViewModel?
-  /// The headline of an earlier event that is still being read, or that matters more than the current one.
-  var playingHeadline: Headline?
+  /// The news of the step that led to the current event, if the screen knows that step.
+  var stepNews: News?
 
   /// Creates a context with the default UI state.
   ///
@@ -79,7 +79,13 @@ struct RenderContext: Sendable {
   /// The number of the current event.
   var cursor: Int { source.bookmark.event }
 
-  var headline: Headline? { playingHeadline ?? viewModel?.headline }
+  /// Nil at the start of a run, and for a source that is not simulated.
+  var news: News? { stepNews ?? source.run?.latestNews }
+
+  var headline: Headline? { stepNews?.headline ?? source.headline }
+
+  /// The figures that a lesson's page states under the cluster.
+  var readouts: [String] { source.run.flatMap { ui.readouts?.lines(in: $0) } ?? [] }
 
   /// Builds the inspector's contents for the selected node and message. The result is not cached.
   func inspector(isBrief: Bool) -> InspectorView {

@@ -40,15 +40,16 @@ public enum RacePageExport {
   private static func json(of row: RaceRow) -> String {
     let fallBacks: [FallBack] = row.fastProgress.wait == nil ? row.fast.fallBacks : []
     return JSONText.object([
-      ("value", row.tag.json), ("node", nodeName(row.request.client).json), ("at", "\(row.proposedAt)"), ("fast", json(of: row.fast)),
-      ("classic", json(of: row.classic)), ("verdict", (row.verdict ?? "").json),
+      ("value", row.tag.json), ("node", nodeName(row.request.client).json), ("at", "\(row.proposedAt)"),
+      ("fast", json(of: row.fast, row.fastProgress)),
+      ("classic", json(of: row.classic, row.classicProgress)), ("verdict", (row.verdict ?? "").json),
       ("reasons", fallBacks.jsonArray { "Fell back to the classic track: \($0.text).".json }),
     ])
   }
 
-  private static func json(of result: ProposalResult) -> String {
+  private static func json(of result: ProposalResult, _ progress: RaceProgress) -> String {
     JSONText.object([
-      ("time", result.microsecondsAtProposer.jsonOrNull { "\($0)" }), ("delays", result.delaysAtProposer.jsonOrNull { "\($0)" }),
+      ("time", result.microsecondsAtProposer.jsonOrNull { "\($0)" }), ("delays", progress.answeredAfter.jsonOrNull { "\($0)" }),
       ("leaderTime", result.microseconds.jsonOrNull { "\($0)" }),
     ])
   }

@@ -14,12 +14,12 @@ struct RaceWording {
   /// A sentence that compares how many message delays (network hops) the latest proposal took on the fast and classic tracks. Fewer hops
   /// don't always mean less time.
   var explanation: String {
-    guard !hasLeaderChanged, let row = mode.race.rows.last, !row.hasWaited, let fast = row.fast.delaysAtProposer,
-      let classic = row.classic.delaysAtProposer, mode.race.rows.count(where: { $0.proposedAt == row.proposedAt }) == 1
+    guard !hasLeaderChanged, let row = mode.race.rows.last, !row.hasWaited, let fast = row.fastProgress.answeredAfter,
+      let classic = row.classicProgress.answeredAfter, mode.race.rows.count(where: { $0.proposedAt == row.proposedAt }) == 1
     else { return "" }
     let scope: String = mode.race.rows.count > 1 ? " for the last proposal" : ""
     let answered = fast == classic ? "after \(counted(fast, "delay")) in both" : "after \(counted(fast, "delay")) against \(classic)"
-    guard let fastCommit = row.fast.delaysToCommit, let classicCommit = row.classic.delaysToCommit, fastCommit <= fast else {
+    guard let fastCommit = row.fastProgress.committedAfter, let classicCommit = row.classicProgress.committedAfter else {
       return "Answered \(answered)\(scope)."
     }
     return "Answered \(answered), and committed after \(fastCommit) against \(classicCommit)\(scope)."

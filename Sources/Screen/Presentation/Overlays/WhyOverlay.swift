@@ -1,3 +1,4 @@
+import ClusterView
 import ClusterViewBuilder
 import Pictures
 import Raft
@@ -20,13 +21,14 @@ struct WhyOverlay: Component {
     [.character("w")], .why, .view, "why", "Explain this event: its cause, the rule that applied and the values that were compared."
   ) { context in
     if let trace = context.source as? TraceSource { return [.open(TextOverlay(title: "Report", text: trace.report))] }
-    return context.source.run.map { open(at: subject(in: $0, stage: context.ui.stage), $0, context.keys) } ?? []
+    return context.source.run.map { open(at: subject(in: $0, context), $0, context.keys) } ?? []
   }
 
-  /// The event to explain. A lesson's page at rest is about the most important event of its movement, which is seldom the last.
-  private static func subject(in run: Run, stage: StageLook?) -> Int {
-    guard let stage, stage.isAtRest, let start = stage.firstEvent else { return run.cursor }
-    return run.mainEvent(after: start) ?? run.latestNews ?? run.cursor
+  /// The event behind the headline. A lesson's page at rest is about what its movement led to.
+  private static func subject(in run: Run, _ context: RenderContext) -> Int {
+    guard let stage = context.ui.stage, stage.isAtRest, let start = stage.firstEvent else { return context.news?.lead.event ?? run.cursor }
+    let items = run.news(since: start)?.items.filter { $0.kind != .quiet } ?? []
+    return (items.first { !$0.kind.isAction } ?? items.first)?.event ?? run.previousMilestone(before: run.cursor + 1) ?? run.cursor
   }
 
   private let whys: [Why]

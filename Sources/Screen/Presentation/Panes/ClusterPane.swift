@@ -1,8 +1,6 @@
 import ClusterView
 import Pictures
 import Raft
-import RaftLessons
-import RaftSession
 import TerminalUI
 
 /// Shows the cluster's current state.
@@ -41,7 +39,7 @@ extension ClusterDrawing {
     let ui = context.ui
     let moment = PictureMoment(event: context.cursor, time: ui.time, isPlaying: ui.isPlaying, restProgress: ui.restProgress)
     self.init(view: context.cluster, look: ClusterLook(ui), moment: moment, isFocused: ui.isFocused && ui.stage == nil)
-    readouts = context.source.run.flatMap { ui.readouts?.lines(in: $0) } ?? []
+    readouts = context.readouts
   }
 }
 

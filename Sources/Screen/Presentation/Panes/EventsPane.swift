@@ -1,6 +1,4 @@
-import ClusterViewBuilder
 import RaftExplanation
-import RaftSession
 import TerminalUI
 
 /// Lists the events and their reasons, newest last. Below the list, shows the protocol rule that explains the newest event.
@@ -54,9 +52,7 @@ struct EventsPane: Component, Hashable {
 
   /// The protocol rule that explains a simulated event, or just the rule's name if its text needs more than `linesMax` lines.
   private func citation(at event: Int, width: Int, linesMax: Int, _ context: RenderContext) -> [StyledText] {
-    guard let run = context.source.run,
-      let rule = run.mainLine(of: event)?.rule ?? run.lines(of: event).last(where: { $0.rule != nil })?.rule
-    else { return [] }
+    guard let rule = context.source.rule(behind: event) else { return [] }
     let lines = context.ui.glyphs.show(StyledText(rule.citation, .explanation)).wrapped(toColumns: width)
     if lines.count <= linesMax { return lines }
     return [context.ui.glyphs.show(StyledText("\(rule.heading)   \(context.keys.name(of: .why)) for details", .explanation))]

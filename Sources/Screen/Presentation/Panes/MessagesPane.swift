@@ -65,7 +65,7 @@ struct MessagesPane: Component, Hashable {
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     let steps: Int = press.count ?? 1
     switch press.action {
-    case .deliver where context.source.run == nil, .cause where context.source.run == nil:
+    case .deliver where !context.source.traits.isSimulated, .cause where !context.source.traits.isSimulated:
       return [message(in: context.cluster).map { .seek($0.sentIn) } ?? .problem("No message is selected.")]
     case .rowDown: move(by: steps, context.cluster)
     case .rowUp: move(by: -steps, context.cluster)
@@ -124,11 +124,11 @@ struct MessagesPane: Component, Hashable {
 
   private mutating func selectCause(_ context: RenderContext) -> [ScreenAction] {
     guard let message = message(in: context.cluster) else { return [.problem("No message is selected.")] }
-    guard case .delivered(let cause)? = context.source.run?.record(of: message.sentIn)?.facts.first else {
+    guard let cause = context.source.message(deliveredIn: message.sentIn) else {
       return [.problem("Message \(message.number) was caused by event \(message.sentIn), not by another message.")]
     }
-    chosen = .message(cause.number)
-    return [.showNotice(Notice(text: "Message \(cause.number) caused message \(message.number).", kind: .information))]
+    chosen = .message(cause)
+    return [.showNotice(Notice(text: "Message \(cause) caused message \(message.number).", kind: .information))]
   }
 
   private func screenActions(_ action: Action, count: Int, _ context: RenderContext) -> [ScreenAction] {
@@ -148,7 +148,7 @@ struct MessagesPane: Component, Hashable {
     }
     switch action {
     case .deliver:
-      let obstacle: String? = context.source.run?.details(ofMessage: message.number)?.obstacleText
+      let obstacle: String? = context.source.obstacle(toMessage: message.number)
       return [obstacle.map { .problem("Message \(message.number) cannot arrive: \($0).") } ?? .apply(.deliver(message.number))]
     case .drop: return [.apply(.drop(message.number))]
     case .duplicate: return [.apply(.duplicate(message.number))]

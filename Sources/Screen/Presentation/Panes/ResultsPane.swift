@@ -1,7 +1,5 @@
 import ClusterView
-import ClusterViewBuilder
 import Pictures
-import RaftSession
 import TerminalUI
 
 /// Shows what has become of each client request, newest last.
@@ -20,7 +18,7 @@ struct ResultsPane: Component, Hashable {
     default: return nil
     }
     let capacity = context.ui.layout.map { Self.capacity(of: $0[.results]) } ?? 1
-    hiddenCount = max(min(hiddenCount, (context.source.run?.requestCount ?? 0) - capacity), 0)
+    hiddenCount = max(min(hiddenCount, context.cluster.requestCount - capacity), 0)
     return []
   }
 
@@ -29,14 +27,14 @@ struct ResultsPane: Component, Hashable {
   private static func capacity(of frame: Rect) -> Int { max(ResultsDrawing.capacity(of: frame.inset(columns: 2).size), 1) }
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let count = context.source.run?.requestCount ?? 0
+    let count = context.cluster.requestCount
     let capacity = Self.capacity(of: rect)
     hiddenCount = max(min(hiddenCount, count - capacity), 0)
     let end = count - hiddenCount
     let shown = max(end - capacity, 0)..<end
     let range = shown.count < count ? ": \(shown.lowerBound + 1) to \(end) of \(count)" : ""
     let title = "Results in message delays" + range
-    let results = context.source.run?.results(shown) ?? []
+    let results = context.source.results(shown)
     let invitation = StyledText("Each request gets a row here. Press \(context.keys.name(of: .propose)) to propose a value.", .dim)
     if context.ui.paintsVectors {
       var scene = ResultsScene(title: title)

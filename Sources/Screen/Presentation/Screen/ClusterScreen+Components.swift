@@ -39,7 +39,7 @@ extension ClusterScreen {
     context.ui.lessonProgress = progress
     context.ui.isPresented = presenter.isOn
     context.ui.isAnimated = playback.isAnimated
-    context.playingHeadline = playback.summary(at: place) ?? (presenter.isOn ? nil : playback.scene(at: place)?.headline)
+    context.stepNews = playback.news.at(place)
     context.ui.restProgress = playback.scene(at: place)?.restProgress ?? 1
     return context
   }
@@ -139,6 +139,7 @@ extension ClusterScreen {
     case .forgetUndone: content.simulation?.undone = []
     case .forgetEvents:
       marks = [:]
+      playback.news = ShownNews()
       content.simulation?.history = ActionHistory()
       content.simulation?.autosave.unsavedCount = 0
       clearCaches()

@@ -13,6 +13,7 @@ extension ClusterScreen {
   public mutating func frame(size: Size, glyphs: GlyphSet) -> CellBuffer {
     if cache.panes.names != names { clearCaches() }
     cache.panes.names = names
+    if playback.news.at(bookmark) == nil, let run = simulatedRun { playback.news.tell(since: run.cursor, in: run) }
     guard let motion = playback.motion, stack.isEmpty, let now = simulatedRun else { return picture(size: size, glyphs: glyphs) }
     // While a message delivery is animated, draw the run as it was before that delivery.
     content.simulation?.run = motion.before
@@ -59,7 +60,6 @@ extension ClusterScreen {
     if trace?.hasVerdict == true {
       layout.growHeadline(to: HeadlineText(context).height(inWidth: layout.headline.width, glyphs: canvas.glyphs))
     }
-    if presenter.isOn && context.playingHeadline == nil { context.playingHeadline = latestNews() }
     if context.ui.paintsVectors { layout.shareRoomBesideCluster() }
     context.ui.layout = layout
     context.ui.stage = layout.isSmallStage || context.ui.paintsVectors ? .presenting : nil
@@ -92,15 +92,6 @@ extension ClusterScreen {
     } else if !layout.banner.isEmpty && layout.headline.isEmpty {
       HeadlineText(context).draw(in: layout.notice, includesLead: false, on: &canvas)
     }
-  }
-
-  /// The headline for an audience: the last event that was more than bookkeeping.
-  private mutating func latestNews() -> Headline? {
-    guard let run = simulatedRun, run.cursor > 0 else { return nil }
-    if let known = cache.news, known.position == run.position { return known.headline }
-    let headline = run.latestNews.flatMap(run.audienceHeadline) ?? Headline(.neutral, "Nothing has changed for a while.")
-    cache.news = (run.position, headline)
-    return headline
   }
 
   /// Draws a lesson's stage, if it has the focus and fits, and returns whether it did.
@@ -182,7 +173,7 @@ extension ClusterScreen {
     let history = cache.history.history(of: run)
     let view =
       key.isOverview ? run.overview(indexes: key.indexes, history: history) : run.clusterView(indexes: key.indexes, history: history)
-    return CachedViewModel(view, of: source, key)
+    return CachedViewModel(view, key)
   }
 
   /// Whether a compact screen would show the overview, with no pane or dialog that reads the sequence diagram.

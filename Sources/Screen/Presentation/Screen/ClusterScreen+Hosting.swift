@@ -55,6 +55,7 @@ extension ClusterScreen {
   package mutating func resume(_ earlier: Run, lessonStop: Int, unsavedCount: Int) {
     show(stop: lessonStop)
     content.simulation?.run = earlier
+    playback.news.open(earlier)
     content.simulation?.autosave.unsavedCount = unsavedCount
     if lesson?.phase(at: bookmark) == .moving { show(stop: lessonStop) }
     inLesson { [keyMap] in $0.attempt?.noteOutcome(in: $1, from: 0, keyMap) }

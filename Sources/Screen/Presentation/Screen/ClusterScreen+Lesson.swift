@@ -90,20 +90,4 @@ extension ClusterScreen {
     inLesson { $0.navigate(step, in: &$1, isAnimated: isAnimated) }
     if let time = lesson?.readingTime, playback.autoplay.isRunning { playback.autoplay.wait(time, speed: playback.play.speed) }
   }
-
-  /// Runs `act`. Then ends a page's movement if the reader has left it, or has an exercise review what was done.
-  mutating func supervising<Result>(_ act: (inout ClusterScreen) -> Result) -> Result {
-    // An undo, a new run or a page turn may have replaced the run since the last action.
-    let names: MessageNames = names
-    content.simulation?.run.messageNames = names
-    let exercise = lesson?.stop.exercise
-    let before = exercise == nil ? nil : simulatedRun
-    let result = act(&self)
-    content.simulation?.history.finishAction()
-    if playback.movement != nil && lesson?.phase(at: bookmark) != .moving { playback.movement = nil }
-    guard let before, lesson?.stop.exercise == exercise else { return result }
-    let keys = keyMap
-    inLesson { $0.attempt?.review(&$1, since: before, keys) }
-    return result
-  }
 }

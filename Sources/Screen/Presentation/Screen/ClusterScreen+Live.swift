@@ -9,12 +9,14 @@ extension ClusterScreen {
   /// - Returns: Whether the screen needs to be redrawn.
   public mutating func follow(_ steps: [RecordedStep], _ state: LiveState) -> Bool {
     let textBefore = liveText
+    let start = bookmark
     let hasDialog = stack.contains { $0.unwrapped(as: PromptOverlay.self) == nil }
     let references = LiveCluster.References(hasDialog: hasDialog, hasMarks: !marks.isEmpty)
     var cluster = live.take() ?? LiveCluster(retention: state.retention)
     let actions = content.simulation?.lend { cluster.follow(steps, state, in: &$0.run, references) } ?? []
     live = cluster
     perform(actions)
+    if bookmark != start, let run = simulatedRun { playback.news.follow(from: start, in: run) }
     let hasChanged = !steps.isEmpty || !actions.isEmpty
     if hasChanged { revalidateSelection() }
     return hasChanged || liveText != textBefore

@@ -1,5 +1,3 @@
-import ClusterView
-import ClusterViewBuilder
 import RaftSession
 import TerminalUI
 
@@ -21,12 +19,12 @@ extension ClusterScreen {
         if screen.bookmark == start || screen.notice?.kind == .problem { break }
       }
     }
-    summarizeWave()
   }
 
   mutating func goBack(waves count: Int) {
     for _ in 0..<min(count, Self.waveCountMax) where cursor > 0 { inSimulation { $0.goBackOneWave() } }
-    summarizeWave()
+    guard let run = simulatedRun, !playback.news.isCurrent(at: bookmark) else { return }
+    playback.news.tell(since: Waves(around: run, looksAhead: false).end(before: cursor), in: run)
   }
 
   /// A clicker sends Page Down and Page Up. In presenter mode they stand for the wave keys, unless the user has rebound them.
@@ -40,12 +38,14 @@ extension ClusterScreen {
     }
   }
 
-  private mutating func summarizeWave() { playback.summary = content.simulation?.waveHeadline.map { (bookmark, $0) } }
-
-  /// After a jump that ends on bookkeeping, shows the last news instead.
-  mutating func summarizeJump(from start: Bookmark) {
-    guard cursor > start.event + 1, let run = simulatedRun, let news = run.latestNews, news > start.event, news < cursor else { return }
-    playback.summary = run.audienceHeadline(of: news).map { (bookmark, $0) }
+  /// Makes the headline tell the step from `start` to the cursor, unless the step has brought its own news.
+  ///
+  /// - Parameter branchCount: The number of branches before the step.
+  mutating func tellStep(from start: Bookmark, branchCount: Int) {
+    guard !playback.news.isCurrent(at: bookmark), let run = simulatedRun else { return }
+    var first = run.branch == start.branch ? start.event : run.cursor
+    if run.branch >= branchCount { first = run.branches[run.branch].forkEvent }
+    playback.news.tell(since: run.bookmark == start ? run.cursor : first, in: run)
   }
 
   /// Goes to a later milestone. A simulation runs on past its last event to reach it.

@@ -37,10 +37,8 @@ extension ClusterScreen {
 
   /// Gives a handler the simulation, and performs what it asks for. In a read-only source, says why nothing happens.
   mutating func inSimulation(_ act: (inout Simulation) -> [ScreenAction]) {
-    let start = bookmark
     guard let actions = content.simulation?.recording(act) else { return problem(source.traits.cannotAct) }
     perform(actions)
-    summarizeJump(from: start)
   }
 
   /// The number of the current event.

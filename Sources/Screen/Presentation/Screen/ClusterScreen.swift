@@ -46,6 +46,7 @@ public struct ClusterScreen: Sendable {
     self.init(
       SimulationSource(run), Preferences(themeName: themeName, themeNames: themeNames, keyMap: keyMap, isMouseOn: isMouseOn),
       title: scenarioTitle)
+    playback.news.open(run)
   }
 
   init(_ source: any EventSource, _ preferences: Preferences, title: String?) {

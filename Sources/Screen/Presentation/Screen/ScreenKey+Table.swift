@@ -30,12 +30,12 @@ extension ScreenKey {
       .onlyInSimulations.navigating { $0.goBack(waves: $1 ?? 1) },
     KeyBinding(
       [.character("L")], .nextMilestone, .time, "next milestone",
-      "Jump to the next election, decision, commit, replaced entry or fault. At the end of the run, simulate until one occurs."
+      "Jump to the next milestone: an action, a commit or loss, a change of leader, or a log repair. At the end, simulate until one occurs."
     )
     .navigating { $0.goForward(milestones: $1 ?? 1) },
     KeyBinding(
       [.character("H")], .previousMilestone, .time, "previous milestone",
-      "Jump to the previous election, decision, commit, replaced entry or fault."
+      "Jump to the previous milestone."
     )
     .navigating { $0.goBack(milestones: $1 ?? 1) },
     KeyBinding([.character("g"), .home], .start, .time, "start", "Go to the start of the run. Type a number N first to go to event N.")

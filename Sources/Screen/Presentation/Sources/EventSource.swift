@@ -1,5 +1,6 @@
 import ClusterView
 import Raft
+import RaftExplanation
 import RaftExport
 import RaftSession
 import TerminalUI
@@ -28,7 +29,19 @@ protocol EventSource: AnyObject, Sendable {
   var lastIndex: LogIndex { get }
   /// - Parameter first: The first event whose messages are included. If nil, the most recent messages are.
   func clusterView(indexes: ClosedRange<LogIndex>, messagesFrom first: Int?) -> ClusterView
-  func headline(_ view: ClusterView) -> Headline?
+  /// What happened in the current event alone.
+  var headline: Headline? { get }
+  /// What has become of some of the view's requests, which are counted from 0.
+  func results(_ positions: Range<Int>) -> [RequestResult]
+  var stores: StoresView? { get }
+  /// The rule that explains an event.
+  func rule(behind event: Int) -> Rule?
+  /// The message whose delivery an event was.
+  func message(deliveredIn event: Int) -> Int?
+  /// Why a message in flight could not be delivered now.
+  func obstacle(toMessage number: Int) -> String?
+  /// - Parameter offersForecast: False in an exercise, which the forecast would solve.
+  func nextMove(at node: NodeID, in view: ClusterView, after news: News?, offersForecast: Bool) -> NextMove?
   func timeline(resolution: Int, hidesFuture: Bool) -> TimelineView
   func inspector(node: NodeID, message: Int?, in view: ClusterView, isBrief: Bool) -> InspectorView
   /// Up to `count` lines of the event list, ending with those of `event`.
@@ -49,6 +62,14 @@ protocol EventSource: AnyObject, Sendable {
 
 extension EventSource {
   var transcript: TranscriptSource? { nil }
+
+  // Only a simulation knows these.
+  func results(_ positions: Range<Int>) -> [RequestResult] { [] }
+  var stores: StoresView? { nil }
+  func rule(behind event: Int) -> Rule? { nil }
+  func message(deliveredIn event: Int) -> Int? { nil }
+  func obstacle(toMessage number: Int) -> String? { nil }
+  func nextMove(at node: NodeID, in view: ClusterView, after news: News?, offersForecast: Bool) -> NextMove? { nil }
 }
 
 /// How a kind of source presents itself.
@@ -61,6 +82,8 @@ struct SourceTraits: Sendable {
   var panes: [Pane] = Pane.focusable
   /// The footer's keys. If nil, they depend on the state of the cluster.
   var footer: [KeyHintSpec]?
+  /// Whether the user can deliver messages, rather than only go to them.
+  var isSimulated: Bool = false
   /// The help for keys that do something else than in a simulation.
   var help: [Action: String] = [:]
 

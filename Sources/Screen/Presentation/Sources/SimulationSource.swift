@@ -13,7 +13,7 @@ import TextFormats
 ///
 /// Don't keep one while the run changes: its reference to the run would force a copy at every step.
 final class SimulationSource: EventSource {
-  private static let traits = SourceTraits(name: "a simulation", milestones: "election, decision, commit or fault")
+  private static let traits = SourceTraits(name: "a simulation", milestones: "milestone", isSimulated: true)
   /// How many events before the cursor a time diagram covers by default.
   private static let diagramEventCount: Int = 100
 
@@ -58,7 +58,16 @@ final class SimulationSource: EventSource {
     simulation.clusterView(indexes: indexes, history: first.map(simulation.messageHistory) ?? history)
   }
 
-  func headline(_ view: ClusterView) -> Headline? { simulation.headline(view) }
+  var headline: Headline? { simulation.latestNews?.headline }
+  func results(_ positions: Range<Int>) -> [RequestResult] { simulation.results(positions) }
+  var stores: StoresView? { simulation.storesView }
+  func rule(behind event: Int) -> Rule? { simulation.rule(behind: event) }
+  func message(deliveredIn event: Int) -> Int? { simulation.record(of: event)?.delivered?.number }
+  func obstacle(toMessage number: Int) -> String? { simulation.details(ofMessage: number)?.obstacleText }
+
+  func nextMove(at node: NodeID, in view: ClusterView, after news: News?, offersForecast: Bool) -> NextMove? {
+    simulation.nextMove(at: node, in: view, after: news, offersForecast: offersForecast)
+  }
 
   func timeline(resolution: Int, hidesFuture: Bool) -> TimelineView {
     simulation.timeline(resolution: resolution, hidesFuture: hidesFuture)
@@ -71,7 +80,7 @@ final class SimulationSource: EventSource {
   func rows(endingAt event: Int, count: Int) -> [EventRow] { simulation.lines(endingAt: event, countMax: count).map(EventRow.init) }
 
   var subject: EventSubject? { nil }
-  var milestoneNames: [String] { simulation.milestones.filter { $0.event == simulation.cursor }.map { $0.kind.name } }
+  var milestoneNames: [String] { simulation.record(of: simulation.cursor)?.milestones.map { $0.name } ?? [] }
 
   var clientHistory: ClientHistoryView? {
     var run: Run = simulation

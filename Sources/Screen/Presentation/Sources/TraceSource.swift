@@ -74,7 +74,7 @@ final class TraceSource: EventSource {
     trace.view(at: step, indexes: indexes, messagesFrom: first)
   }
 
-  func headline(_ view: ClusterView) -> Headline? { trace.headline(at: step) }
+  var headline: Headline? { trace.headline(at: step) }
   func timeline(resolution: Int, hidesFuture: Bool) -> TimelineView { trace.timeline(at: step, resolution: resolution) }
 
   func inspector(node: NodeID, message: Int?, in view: ClusterView, isBrief: Bool) -> InspectorView {

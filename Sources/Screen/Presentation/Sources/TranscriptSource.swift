@@ -73,7 +73,7 @@ final class TranscriptSource: EventSource {
   func clusterView(indexes: ClosedRange<LogIndex>, messagesFrom first: Int?) -> ClusterView { ClusterView() }
   func rows(endingAt event: Int, count: Int) -> [EventRow] { [] }
 
-  func headline(_ view: ClusterView) -> Headline? {
+  var headline: Headline? {
     step.map { Headline($0.passed ? .neutral : .violation, $0.directive.text, $0.passed ? "is as expected." : "differs.") }
   }
 

@@ -67,9 +67,7 @@ struct Pace: Sendable {
 
   /// How long the picture stands still after an event, in milliseconds. Events that take no simulated time need this to be seen at all.
   static func hold(after record: EventRecord) -> Double {
-    let outcomes: [MilestoneKind] = [.election, .recovery, .commitFast, .commitClassic, .violation]
-    if record.milestones.contains(where: { outcomes.contains($0) }) { return 2000 }
-    if record.milestones.contains(where: { $0 != .decision }) { return 1200 }
+    if let hold = record.developments.compactMap({ $0.kind.holdMilliseconds }).max() { return hold }
     switch record.input {
     case .deliver:
       guard let message = record.delivered, message.dueAt < record.time || message.dueAt <= message.sentAt else { return 0 }
@@ -78,6 +76,17 @@ struct Pace: Sendable {
     case .tick, .drop: return 100
     case .recorded: return record.isRoutine ? 20 : 200
     default: return 400
+    }
+  }
+}
+
+extension Development.Kind {
+  /// Nil for what passes like any other event.
+  fileprivate var holdMilliseconds: Double? {
+    switch self {
+    case .violation, .election, .commitFast, .commitClassic, .loss: 2000
+    case .fault, .heal, .snapshot, .directCommit, .retry, .read, .setback, .replacement, .repair, .membership: 1200
+    case .request, .command, .decision: nil
     }
   }
 }

@@ -29,13 +29,10 @@ struct PageEvents {
   static func members(of run: Run, showing required: Set<Int>, names: MessageNames) -> [(String, String)] {
     var page = PageEvents(run: run.using(names), writer: PageWriter(names: names))
     page.run.seek(to: 0)
-    var milestones: ArraySlice<Milestone> = run.milestones[...]
     page.writer.addEvent(time: 0, lines: [], view: page.view(isRoutine: false))
     while !page.run.isAtHead {
       let record: EventRecord = page.run.stepForward()
-      milestones = milestones.drop { $0.event < record.number }
-      let milestone: Milestone? = milestones.first?.event == record.number ? milestones.first : nil
-      page.add(record, milestone: milestone, isRequired: page.run.isAtHead || required.contains(record.number))
+      page.add(record, isRequired: page.run.isAtHead || required.contains(record.number))
     }
     return page.writer.members(diagram: TimeDiagram(page.run, from: 1, names: names))
   }
@@ -45,7 +42,7 @@ struct PageEvents {
     self.writer = writer
   }
 
-  private mutating func add(_ record: EventRecord, milestone: Milestone?, isRequired: Bool) {
+  private mutating func add(_ record: EventRecord, isRequired: Bool) {
     let isRoutine: Bool = record.isRoutine
     logChanges.add(record)
     if !isRoutine {
@@ -55,7 +52,7 @@ struct PageEvents {
     let lines: [String] = run.lines(of: record.number).map { line in (line.node.map { nodeName($0) + " " } ?? "") + line.text }
     var members: [(String, String)] = []
     if isRoutine { members.append(("routine", "true")) }
-    if let milestone { members.append(("milestone", run.label(of: milestone).json)) }
+    if let label = run.milestoneLabel(of: record.number) { members.append(("milestone", label.json)) }
     // When many messages or writes are pending, build a view only every few events. The interval grows quadratically with `load`, so
     // the average cost per event stays bounded.
     let load: Int = run.cluster.waitingCount / Self.busyMessageCount
@@ -74,7 +71,7 @@ struct PageEvents {
     var view: ClusterView = run.clusterView(
       indexes: changed ?? last...last, history: kept == nil ? history : history.votesOnly, tallyCount: ViewEncoder.tallyCount)
     if changed != nil { writer.logs.add(view, event: run.cursor) }
-    let headline: Headline = run.headline(view) ?? Headline(.neutral, "This is the start of the run.")
+    let headline: Headline = run.latestNews?.headline ?? Headline(.neutral, "This is the start of the run.")
     view.sequence = (kept ?? []) + view.sequence
     // Don't cache the diagram's rows while a fast-track vote is undecided, because the message history is needed to distinguish the
     // competing values.

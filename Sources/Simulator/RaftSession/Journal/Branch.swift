@@ -20,14 +20,17 @@ public struct Branch: Hashable, Sendable {
   public var eventCount: Int { forkEvent + inputs.count }
 }
 
-/// A notable event, such as an election or a commit, that is marked on the timeline.
+/// A development of a run, with its event. The timeline marks it, and the milestone keys stop at it.
 public struct Milestone: Hashable, Sendable {
-  public var event: Int
-  public var kind: MilestoneKind
+  public let event: Int
+  /// A copy of the development's kind, because the timeline reads it for every milestone of a long run.
+  package let kind: Development.Kind
+  package let development: Development
 
-  public init(event: Int, kind: MilestoneKind) {
+  init(event: Int, _ development: Development) {
     self.event = event
-    self.kind = kind
+    kind = development.kind
+    self.development = development
   }
 }
 

@@ -34,9 +34,19 @@ struct Journal: Hashable, Sendable {
     return milestones(of: parent).prefix { $0.event <= line.forkEvent } + line.ownMilestones
   }
 
-  mutating func append(_ input: consuming Input, milestones: [MilestoneKind], to branch: Branch.ID) {
-    branches[branch].inputs.append(input)
-    for kind in milestones { branches[branch].ownMilestones.append(Milestone(event: branches[branch].eventCount, kind: kind)) }
+  /// Returns the milestones of a range of events, in time proportional to their number.
+  func milestones(of branch: Branch.ID, in events: ClosedRange<Int>) -> [Milestone] {
+    let line = branches[branch]
+    let own = line.ownMilestones
+    let found = Array(own[own.position(ofFirstAfter: events.lowerBound - 1)..<own.position(ofFirstAfter: events.upperBound)])
+    guard let parent = line.parent, events.lowerBound <= line.forkEvent else { return found }
+    return milestones(of: parent, in: events.lowerBound...min(events.upperBound, line.forkEvent)) + found
+  }
+
+  mutating func append(_ record: EventRecord, to branch: Branch.ID) {
+    branches[branch].inputs.append(record.input)
+    let event = branches[branch].eventCount
+    for development in record.developments { branches[branch].ownMilestones.append(Milestone(event: event, development)) }
   }
 
   /// Creates a branch that diverges from `branch` after `event`, and returns its ID.
@@ -49,5 +59,26 @@ struct Journal: Hashable, Sendable {
 
   mutating func rename(_ branch: Branch.ID, to name: String) {
     branches[branch].name = name
+  }
+}
+
+extension [Milestone] {
+  /// The position of the first milestone after an event, or the count if there is none.
+  package func position(ofFirstAfter event: Int) -> Int {
+    var low = 0
+    var high = count
+    while low < high {
+      let middle = (low + high) / 2
+      if self[middle].event <= event { low = middle + 1 } else { high = middle }
+    }
+    return low
+  }
+
+  /// Whether an action follows the one at this position at once. Actions in a row count as one, and the keys stop after the last.
+  func isContinued(at position: Int) -> Bool {
+    let event = self[position].event
+    let next = self.position(ofFirstAfter: event)
+    guard next < count, self[next].event == event + 1, self[next].kind.isAction else { return false }
+    return self[self.position(ofFirstAfter: event - 1)..<next].contains { $0.kind.isAction }
   }
 }

@@ -58,6 +58,8 @@ public struct Run: Sendable {
 
   /// The events of the current branch that are marked on the timeline, in order.
   public var milestones: [Milestone] { journal.milestones(of: branch) }
+
+  package func milestones(in events: ClosedRange<Int>) -> [Milestone] { journal.milestones(of: branch, in: events) }
 }
 
 extension Run {
@@ -70,7 +72,7 @@ extension Run {
       fork()
     }
     let record = cluster.apply(input)
-    journal.append(input, milestones: record.milestones, to: branch)
+    journal.append(record, to: branch)
     window.append(record)
     checkpoints.offer(box, on: branch)
     return record
@@ -107,7 +109,8 @@ extension Run {
   public mutating func stepToMilestone(eventCountMax: Int) -> EventRecord? {
     if cluster.isIdleForever { return nil }
     var ahead = cluster
-    guard let count = (1...eventCountMax).first(where: { _ in !ahead.apply(ahead.nextStepInput).milestones.isEmpty }) else { return nil }
+    let count = (1...eventCountMax).first { _ in !ahead.apply(ahead.nextStepInput).developments.isEmpty }
+    guard let count else { return nil }
     for _ in 1..<count { stepForward() }
     return stepForward()
   }
@@ -152,7 +155,7 @@ extension Run {
       let record = cluster.apply(input)
       window.append(record)
       checkpoints.offer(box, on: 0)
-      journal.append(input, milestones: record.milestones, to: 0)
+      journal.append(record, to: 0)
       return record
     }
     // Move the cluster out of `live` before mutating it, to avoid a copy on write.
@@ -161,7 +164,7 @@ extension Run {
     let record = end.apply(input)
     checkpoints.offer(Boxed(wrappedValue: end), on: 0)
     live = end
-    journal.append(input, milestones: record.milestones, to: 0)
+    journal.append(record, to: 0)
     return record
   }
 
@@ -219,9 +222,15 @@ extension Run {
     if journal.branches.indices.contains(branch) { journal.rename(branch, to: name) }
   }
 
-  public func nextMilestone(after event: Int) -> Int? { milestones.first { $0.event > event }?.event }
+  public func nextMilestone(after event: Int) -> Int? {
+    let all = milestones
+    return (all.position(ofFirstAfter: event)..<all.count).first { !all.isContinued(at: $0) }.map { all[$0].event }
+  }
 
-  public func previousMilestone(before event: Int) -> Int? { milestones.last { $0.event < event }?.event }
+  public func previousMilestone(before event: Int) -> Int? {
+    let all = milestones
+    return (0..<all.position(ofFirstAfter: event - 1)).last { !all.isContinued(at: $0) }.map { all[$0].event }
+  }
 
   public func input(of event: Int) -> Input? { journal.input(of: event, on: branch) }
 }

@@ -19,7 +19,7 @@ extension Cluster {
     guard let position = position(of: item.message.to) else { return }
     time = max(time, item.dueAt)
     draft.add(.delivered(item))
-    cause = Cause(request: item.request, delay: item.delay)
+    cause = Cause(delivering: item)
     let before = arrival(of: item.message, at: position)
     let (former, count) = (item.message.kind == .transferLeader ? successor(at: position) : nil, draft.facts.count)
     attempt(at: position, with: item.message) { node throws(RaftError) in try node.step(item.message) }

@@ -116,6 +116,8 @@ extension Cluster {
       draft.add(.committedConflictingValue(id, entry.index, EntryValue(entry)))
     } else if isDirect {
       draft.mark(.directCommit)
+    } else if isLeader, settings.recordsDecisions, entry.isClientsValue, let first = commits[entry.index], first.entry.term < term {
+      draft.add(development: .recommitted(by: id, entry.index, EntryValue(entry)))
     }
   }
 

@@ -159,6 +159,7 @@ extension Cluster {
     defer { noteSuccessor(successor, at: position) }
     do throws(RaftError) {
       guard let change = try entry.confChange(), let confState = try nodes[position].raft?.raw.applyConfChange(change) else { return }
+      noteMembership(changingTo: confState, at: position, index: entry.index)
       nodes[position].confState = confState
       if settings.isApplicationDurable { nodes[position].raft?.storage.appliedConfState = confState }
       draft.mark(.membership)

@@ -130,7 +130,7 @@ extension Cluster {
     guard let item: InFlightMessage = network.messages.first(where: isSame) else { return draft.add(.recorded(id, .arrived(message))) }
     _ = network.take(item.number)
     draft.add(.delivered(item))
-    cause = Cause(request: item.request, delay: item.delay)
+    cause = Cause(delivering: item)
   }
 
   /// Drops messages that have been in flight for longer than `messageLossTimeout`. They must have been lost, or the receiver's recording
@@ -148,13 +148,14 @@ extension Cluster {
 
 extension Cluster {
   private mutating func take(_ input: NodeInput, at position: Int) {
+    var changeIndex: LogIndex?
     switch input {
     case .step(let message) where [.localAppendThread, nodes[position].id].contains(message.from):
       finishWrites(answeredBy: message, at: position)
     case .step(let message) where message.from == .localApplyThread && !nodes[position].waitingApplies.isEmpty:
       nodes[position].waitingApplies.removeFirst()
-    case .applyConfChange:
-      if nodes[position].recorded?.unappliedChanges.isEmpty == false { nodes[position].recorded?.unappliedChanges.removeFirst() }
+    case .applyConfChange where nodes[position].recorded?.unappliedChanges.isEmpty == false:
+      changeIndex = nodes[position].recorded?.unappliedChanges.removeFirst().index
     default: break
     }
     let ready: Ready?
@@ -164,6 +165,7 @@ extension Cluster {
     collectDecisions(at: position)
     if case .applyConfChange = input {
       let members = inspect(position) { $0.replica.tracker.confState } ?? nodes[position].confState
+      if let changeIndex { noteMembership(changingTo: members, at: position, index: changeIndex) }
       nodes[position].confState = members
       nodes[position].raft?.storage.appliedConfState = members
       draft.mark(.membership)

@@ -33,6 +33,9 @@ public struct Cluster: Sendable {
   /// The stale lease reads so far, in order. They are kept apart from `violations` because the protocol does not promise to prevent them.
   public internal(set) var unpromised: [Violation] = []
   public internal(set) var elections = ElectionHistory()
+  var laggingFollowers = LaggingFollowers()
+  /// The index of the latest membership change that any node has applied.
+  var lastMembershipIndex: LogIndex = 0
   /// Kept only with timed leases.
   var recentTicks = RecentTicks()
   package private(set) var activity = RecentActivity()
@@ -166,13 +169,15 @@ extension Cluster {
     captureContextAfter()
     var record = EventRecord(number: eventCount, input: input, time: time, draft: exchange(&draft, with: EventDraft()))
     elections.note(record)
-    if settings.recordsDecisions && !record.isRoutine { activity.add(record.number) }
+    let isNotable = settings.recordsDecisions && !record.isRoutine
+    if isNotable { activity.add(record.number) }
     noteReadRound(record)
     let nodes = nodes
     commits.noteCounts(of: record) { id in
       nodes.first { $0.id == id }?.raft?.replica.tracker.config.voters.incoming.voters.ids ?? []
     }
     noteRequests(in: &record)
+    if isNotable { noteDevelopments(in: &record) }
     return record
   }
 

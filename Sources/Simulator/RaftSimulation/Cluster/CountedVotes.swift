@@ -20,8 +20,8 @@ struct CountedVotes: Sendable {
   /// Says why a fast proposal has just been committed on the classic track.
   func shortfall(of commit: CommitRecord, in cluster: Cluster) -> FallBack.Cause {
     let counter = commit.committedBy
-    guard let replica = cluster.running(counter)?.replica else { return .trackClosed }
-    if replica.role == .leader && replica.fastTrackClosedReason != nil { return .trackClosed }
+    guard let replica = cluster.running(counter)?.replica else { return .trackClosed(nil) }
+    if replica.role == .leader, let reason = replica.fastTrackClosedReason { return .trackClosed(reason) }
     let voters = replica.tracker.config.voters.incoming.voters.ids
     let needed = QuorumSize.fast(voters: voters.count)
     let leader = commit.isDirect ? replica.leader : counter
@@ -29,7 +29,7 @@ struct CountedVotes: Sendable {
     // The leader supports the value that it has chosen, whichever it voted for.
     let supporters = voters.filter { voter in voter == leader || cast.contains { $0.voter == voter && $0.content == commit.entry.content } }
     let missing = voters.filter { voter in voter != leader && !cast.contains { $0.voter == voter } }
-    if supporters.count >= needed && !commit.isDirect { return .earlierIndex }
+    if supporters.count >= needed && !commit.isDirect { return .earlierIndex(commit.index - 1) }
 
     let down = missing.filter { cluster.node($0)?.isAlive != true }
     let cutOff = missing.filter { !down.contains($0) && !cluster.isConnected($0, leader) }

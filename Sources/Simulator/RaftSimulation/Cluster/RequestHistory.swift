@@ -2,34 +2,26 @@ import Raft
 
 /// Follows each client request from the event that made it to its answer.
 package struct RequestHistory: Sendable {
-  /// The fields of an unanswered request by which events refer to it.
-  private struct Unanswered: Sendable {
-    let position: Int
-    let subject: RequestRecord.Subject
-    let node: NodeID
-    var content: ContentID = .none
-    var committedIndex: LogIndex?
-  }
-
   /// The requests, oldest first.
-  package private(set) var records = PagedArray<RequestRecord>()
-  private var unanswered: [Unanswered] = []
-  private var chains = CausalChains()
+  package internal(set) var records = PagedArray<RequestRecord>()
+  var open: [OpenRequest] = []
+  private(set) var chains = CausalChains()
   private var votes = CountedVotes()
 
-  var isIdle: Bool { unanswered.isEmpty }
+  var isIdle: Bool { open.isEmpty }
 
   package func record(of request: RequestID) -> RequestRecord? { records.last { $0.subject == .write(request) } }
 
-  /// What the client of an unanswered request has waited for so far.
-  package func pathSoFar(of request: RequestRecord) -> DelayPath { chains.longestPath(since: request.event) }
-
-  /// - Parameter record: Gets the requests that the event committed and answered.
+  /// - Parameter record: Gets the requests that the event committed, answered and lost.
   mutating func note(_ record: inout EventRecord, in cluster: Cluster) {
     chains.note(record)
     for fact in record.facts { note(fact, of: &record, in: cluster) }
+    if record.milestones.contains(.fault) || record.milestones.contains(.heal) { noteOutages(record, in: cluster) }
     if record.milestones.contains(.commitFast) || record.milestones.contains(.commitClassic) { noteCommits(of: &record, in: cluster) }
-    if !record.isRoutine { noteAnswers(of: &record, in: cluster) }
+    if !record.isRoutine {
+      noteAnswers(of: &record, in: cluster)
+      noteLosses(in: &record, cluster)
+    }
     guard isIdle else { return }
     chains = CausalChains()
     votes = CountedVotes()
@@ -41,25 +33,25 @@ package struct RequestHistory: Sendable {
 extension RequestHistory {
   private mutating func note(_ fact: Fact, of record: inout EventRecord, in cluster: Cluster) {
     switch fact {
-    case .requested(let request, let value): begin(.write(request), value, at: request.client, record)
-    case .readAsked(let read): begin(.read(number: read.number), .text(read.key), at: read.node, record)
+    case .requested(let request, let value): begin(.write(request), value, at: request.client, record, cluster)
+    case .readAsked(let read): begin(.read(number: read.number), .text(read.key), at: read.node, record, cluster)
     case .readAnswered(let answer):
       guard let place = place(of: .read(number: answer.request.number)) else { return }
-      records[unanswered[place].position].readValue = answer.value
+      records[open[place].position].readValue = answer.value
+      record.developments.append(.readAnswered(request: open[place].position))
       self.answer(place, in: &record)
-    case .readsLost(_, let reads):
+    case .readsLost(let node, let reads):
+      let crash = RequestRecord.Mishap(cause: .crash, node: node, event: record.number)
       for read in reads {
         guard let place = place(of: .read(number: read.number)) else { continue }
-        records[unanswered.remove(at: place).position].mishap = .crash
+        lose(open.remove(at: place).position, .mishap(crash), in: &record)
       }
     case .crashed(let node, _):
-      for request in unanswered where request.node == node && records[request.position].mishap == nil {
-        if case .write = request.subject { records[request.position].mishap = .crash }
-      }
-    case .denied(let node, let reason): for position in submitted(in: record) { records[position].mishap = .rejected(by: node, reason) }
-    case .refused(let node, _): for position in submitted(in: record) { records[position].mishap = .rejected(by: node, nil) }
-    case .dropped(let item), .lost(let item, _):
-      for position in forwarded(in: item.message) { records[position].mishap = .messageLost(to: item.message.to) }
+      let affected = open.filter { $0.node == node && records[$0.position].mishap == nil }
+      add(.crash, at: node, to: affected.map { $0.position }, record)
+    case .denied(let node, let reason): add(.rejected(reason), at: node, to: submitted(in: record), record)
+    case .refused(let node, _): add(.rejected(nil), at: node, to: submitted(in: record), record)
+    case .dropped(let item), .lost(let item, _): add(.messageLost, at: item.message.to, to: forwarded(in: item.message), record)
     case .handedOver(_, let handover):
       guard let position = position(of: handover.content) else { return }
       records[position].isFastProposal = false
@@ -72,28 +64,36 @@ extension RequestHistory {
   private mutating func note(_ decision: Decision, at node: NodeID, _ record: EventRecord, in cluster: Cluster) {
     switch decision {
     case .fastProposed(let index, let content, let attempt):
-      if attempt == 1, let position = newWrite(in: record), unanswered.last?.position == position, unanswered.last?.content.isNone == true {
-        unanswered[unanswered.count - 1].content = content
+      if attempt == 1, let position = newWrite(in: record), open.last?.position == position, open.last?.content.isNone == true {
+        open[open.count - 1].content = content
       }
       guard let position = position(of: content) else { return }
-      records[position].index = index
+      setIndex(index, at: position)
       records[position].isFastProposal = true
     case .classicProposed(_, let reason):
-      if cluster.settings.fastPath, let position = newWrite(in: record) { add(.notOpenToProposer(reason), to: position, record) }
+      guard cluster.settings.fastPath, let position = newWrite(in: record) else { return }
+      add(cause(ofForwarding: position, reason, in: cluster), to: position, record)
     case .appended(let index, _, _, .proposal):
       guard let position = position(ofEntryAt: index, of: node, in: cluster) else { return }
-      records[position].index = index
+      setIndex(index, at: position)
       if cluster.settings.fastPath && position == newWrite(in: record) { add(.leaderProposed, to: position, record) }
     case .roleChanged(.leader, _, _): noteNewLeader(node, in: cluster)
     case .fastVoteCounted(let index, let voter, let content, _, _, _): votes.add(voter, for: content, at: index)
     case .proposalSettled(.reproposed(let content, let from, _)):
       if let position = position(of: content) { add(.lostIndex(from, winner: cluster.commits[from]?.value), to: position, record) }
+    case .proposalSettled(.unknown(let content, let index)):
+      guard let position = position(of: content) else { return }
+      records[position].mishap = Self.mishap(ofGivingUp: index, at: node, in: record)
     // A value that the leader chooses at once can still commit on the fast track.
     case .decided(_, _, _, _, _, _, .quorum), .decided(_, _, _, _, _, _, .overdue(ticks: 0)): break
+    case .decided(_, let content, _, _, _, _, .fastTrackClosed):
+      guard let position = position(of: content) else { return }
+      add(.decidedWhileClosed(cluster.running(node)?.replica.fastTrackClosedReason), to: position, record)
     case .decided(_, let content, _, _, _, _, let cause):
       if let position = position(of: content) { add(.decidedAlone(cause), to: position, record) }
     case .recovered(let index, _, _, _, _):
       guard let position = position(ofEntryAt: index, of: node, in: cluster) else { return }
+      setIndex(index, at: position)
       add(.recovered(by: node), to: position, record)
     default: break
     }
@@ -103,8 +103,8 @@ extension RequestHistory {
   private mutating func noteNewLeader(_ leader: NodeID, in cluster: Cluster) {
     votes = CountedVotes()
     guard let log = cluster.running(leader)?.replica.log else { return }
-    for request in unanswered {
-      guard request.committedIndex == nil else {
+    for request in open {
+      guard !request.isCommitted else {
         records[request.position].isAnswerAfterElection = true
         continue
       }
@@ -114,9 +114,54 @@ extension RequestHistory {
     }
   }
 
-  private mutating func begin(_ subject: RequestRecord.Subject, _ value: EntryValue, at node: NodeID, _ record: EventRecord) {
-    unanswered.append(Unanswered(position: records.count, subject: subject, node: node))
-    records.append(RequestRecord(subject: subject, value: value, node: node, event: record.number, time: record.time))
+  /// A node also yields before it has any evidence, so "contention" alone would blame a collision that never happened.
+  private func cause(ofForwarding position: Int, _ reason: ClassicReason, in cluster: Cluster) -> FallBack.Cause {
+    guard case .contention(_, caution: 1) = reason else { return .notOpenToProposer(reason) }
+    let new = records[position]
+    let writes = records.prefix(position).reversed().lazy.filter { !$0.isRead }
+    let own = writes.filter { $0.node == new.node }.prefix { $0.startCount == new.startCount }
+    if own.isEmpty { return .firstProposal }
+    guard let answered = own.first(where: { $0.answer != nil }) else { return .unproven }
+    let hadRival = writes.contains { $0.node != new.node && $0.commit?.event ?? .max > answered.event }
+    return hadRival ? .notOpenToProposer(reason) : .unproven
+  }
+
+  private static func mishap(ofGivingUp index: LogIndex, at node: NodeID, in record: EventRecord) -> RequestRecord.Mishap {
+    if case .tick = record.input { return RequestRecord.Mishap(cause: .expired, node: node, event: record.number) }
+    var compactor = node
+    if case .delivered(let item)? = record.facts.first, item.message.kind == .snapshot || item.message.reject {
+      compactor = item.message.from
+    }
+    return RequestRecord.Mishap(cause: .compacted(index), node: compactor, event: record.number)
+  }
+
+  private mutating func noteOutages(_ record: EventRecord, in cluster: Cluster) {
+    let cutOff = cluster.nodes.map { $0.id }.filter(cluster.lacksQuorum)
+    for place in open.indices where !open[place].isCommitted {
+      let lacksQuorum = cutOff.contains(open[place].node)
+      if open[place].lacksQuorum && !lacksQuorum { records[open[place].position].outageEnd = RequestRecord.OutageEnd(record.input) }
+      open[place].lacksQuorum = lacksQuorum
+    }
+  }
+
+  private mutating func begin(
+    _ subject: RequestRecord.Subject, _ value: EntryValue, at node: NodeID, _ record: EventRecord, _ cluster: Cluster
+  ) {
+    open.append(OpenRequest(position: records.count, subject: subject, node: node, lacksQuorum: cluster.lacksQuorum(at: node)))
+    let startCount = cluster.node(node)?.startCount ?? 0
+    records.append(
+      RequestRecord(subject: subject, value: value, node: node, startCount: startCount, event: record.number, time: record.time))
+  }
+
+  /// A second copy of a committed write must not move it.
+  private mutating func setIndex(_ index: LogIndex, at position: Int) {
+    guard let place = open.lastIndex(where: { $0.position == position }), !open[place].isCommitted else { return }
+    open[place].index = index
+    records[position].index = index
+  }
+
+  private mutating func add(_ cause: RequestRecord.Mishap.Cause, at node: NodeID, to positions: [Int], _ record: EventRecord) {
+    for position in positions { records[position].mishap = RequestRecord.Mishap(cause: cause, node: node, event: record.number) }
   }
 
   private mutating func add(_ cause: FallBack.Cause, to position: Int, _ record: EventRecord) {
@@ -131,15 +176,15 @@ extension RequestHistory {
   private mutating func noteCommits(of record: inout EventRecord, in cluster: Cluster) {
     let event = record.number
     for commit in cluster.commits.records.reversed().prefix(while: { $0.event == event }).reversed() {
-      guard let place = commit.request.flatMap({ place(of: .write($0)) }), unanswered[place].committedIndex == nil else { continue }
-      let position = unanswered[place].position
+      guard let place = commit.request.flatMap({ place(of: .write($0)) }), !open[place].isCommitted else { continue }
+      let position = open[place].position
       if commit.track == .classic && records[position].isFastProposal && records[position].keptBy == nil {
         add(votes.shortfall(of: commit, in: cluster), to: position, record)
       }
       let path = chains.path(to: commit.committedBy, in: record, since: records[position].event)
       records[position].commit = RequestRecord.Stage(path: path, event: event, time: record.time)
-      records[position].index = commit.index
-      unanswered[place].committedIndex = commit.index
+      setIndex(commit.index, at: position)
+      open[place].isCommitted = true
       record.committedRequests.append(position)
     }
     votes.forget(through: cluster.commits.lastIndex)
@@ -148,30 +193,29 @@ extension RequestHistory {
   /// A node answers a write as soon as it knows that the write's index is committed.
   private mutating func noteAnswers(of record: inout EventRecord, in cluster: Cluster) {
     var place = 0
-    while place < unanswered.count {
-      guard let index = unanswered[place].committedIndex, cluster.knowsCommit(of: index, at: unanswered[place].node) else {
+    while place < open.count {
+      let index = open[place].index
+      guard open[place].isCommitted, cluster.knowsCommit(of: index, at: open[place].node) else {
         place += 1
         continue
       }
-      for case .direct(unanswered[place].node, let fact) in record.facts {
+      for case .direct(open[place].node, let fact) in record.facts {
         guard let commit = fact.step.commit, commit.indexes.contains(index) else { continue }
-        records[unanswered[place].position].directTrack = commit.track
+        records[open[place].position].directTrack = commit.track
       }
       answer(place, in: &record)
     }
   }
 
   private mutating func answer(_ place: Int, in record: inout EventRecord) {
-    let position = unanswered.remove(at: place).position
+    let position = open.remove(at: place).position
     var request = records[position]
     var path = chains.path(to: request.node, in: record, since: request.event)
-    if let commit = request.commit, path.count < commit.path.count {
-      if request.directTrack == nil {
-        // The news came by a chain that bypasses the commit, such as a late vote and then a heartbeat.
-        path.steps = commit.path.steps + chains.path(to: request.node, in: record, since: commit.event).steps
-      } else {
-        request.commit?.path = path
-      }
+    if request.directTrack != nil, let commit = request.commit, path.count < commit.path.count {
+      // The node's own count was the shorter way to the commit.
+      request.commit?.path = path
+    } else {
+      path = wait(ofRequestAt: position, along: path)
     }
     if request.directTrack == .fast { request.fallBacks.removeAll { $0.isAboutVotes } }
     request.answer = RequestRecord.Stage(path: path, event: record.number, time: record.time)
@@ -183,12 +227,12 @@ extension RequestHistory {
 // MARK: Finding a request
 
 extension RequestHistory {
-  private func place(of subject: RequestRecord.Subject) -> Int? { unanswered.firstIndex { $0.subject == subject } }
+  private func place(of subject: RequestRecord.Subject) -> Int? { open.firstIndex { $0.subject == subject } }
 
-  private func position(of content: ContentID) -> Int? { content.isNone ? nil : unanswered.last { $0.content == content }?.position }
+  private func position(of content: ContentID) -> Int? { content.isNone ? nil : open.last { $0.content == content }?.position }
 
   private func position(of entry: Entry) -> Int? {
-    ApplicationCommand.request(in: entry.data).flatMap { place(of: .write($0)) }.map { unanswered[$0].position }
+    ApplicationCommand.request(in: entry.data).flatMap { place(of: .write($0)) }.map { open[$0].position }
   }
 
   private func position(ofEntryAt index: LogIndex, of node: NodeID, in cluster: Cluster) -> Int? {
@@ -210,16 +254,35 @@ extension RequestHistory {
 }
 
 extension Cluster {
-  fileprivate func knowsCommit(of index: LogIndex, at id: NodeID) -> Bool {
-    guard let position = position(of: id) else { return false }
-    return nodes[position].observed.knownCommit >= index && nodes[position].isAlive
-  }
-
   mutating func noteRequests(in record: inout EventRecord) {
     guard settings.recordsDecisions, !requestHistory.isIdle || record.input.isClientRequest else { return }
     var history = exchange(&requestHistory, with: RequestHistory())
     history.note(&record, in: self)
+    for position in record.committedRequests { commits.setRequestPosition(position, at: history.records[position].index) }
+    if !history.isIdle { numberMessages(sentIn: record, history) }
     requestHistory = history
+  }
+
+  private mutating func numberMessages(sentIn record: EventRecord, _ history: RequestHistory) {
+    // New messages are due last, or nearly so.
+    var remaining = record.context.sent.count
+    var position = network.messages.count
+    while remaining > 0 && position > 0 {
+      position -= 1
+      guard network.messages[position].sentByEvent == record.number else { continue }
+      remaining -= 1
+      if let delay = history.delay(of: network.messages[position], in: self) { network.setCount(.sinceRequest(delay), at: position) }
+    }
+  }
+}
+
+extension RequestRecord.OutageEnd {
+  fileprivate init(_ repair: Input) {
+    switch repair {
+    case .restart(let node): self = .restart(node)
+    case .stallDisk(let node, _): self = .diskResumed(node)
+    default: self = .networkRepair
+    }
   }
 }
 

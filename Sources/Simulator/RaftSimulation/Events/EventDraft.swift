@@ -6,6 +6,7 @@ struct EventDraft: Sendable {
   private(set) var touched: [TouchedEntry] = []
   private(set) var milestones: [MilestoneKind] = []
   private(set) var violations: [Violation] = []
+  private(set) var developments: [Development] = []
   var context = EventContext()
 
   mutating func add(_ fact: Fact) {
@@ -27,6 +28,8 @@ struct EventDraft: Sendable {
   mutating func mark(_ kind: MilestoneKind) {
     if !milestones.contains(kind) { milestones.append(kind) }
   }
+
+  mutating func add(development: Development) { developments.append(development) }
 
   mutating func add(_ found: [Violation]) {
     guard !found.isEmpty else { return }

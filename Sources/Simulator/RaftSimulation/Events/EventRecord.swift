@@ -11,12 +11,14 @@ public struct EventRecord: Hashable, Sendable {
   public var facts: [Fact] = []
   /// The leader-approved and self-approved entries that any node wrote during the event.
   public var touched: [TouchedEntry] = []
-  /// The timeline markers for the event, without duplicates.
+  /// The kinds of things that happened in the event, without duplicates, as the JSON export lists them.
   public var milestones: [MilestoneKind] = []
   /// The invariant violations detected during the event.
   public var violations: [Violation] = []
   /// The context needed to explain the event.
   public var context = EventContext()
+  /// Empty unless the cluster records decisions.
+  package internal(set) var developments: [Development] = []
   /// The positions in ``RequestHistory/records`` of the writes that the event committed first.
   package internal(set) var committedRequests: [Int] = []
   /// The positions of the requests that it answered.
@@ -33,6 +35,7 @@ public struct EventRecord: Hashable, Sendable {
     (self.number, self.input, self.time, facts) = (number, input, time, draft.facts)
     touched = draft.touched
     milestones = draft.milestones
+    developments = draft.developments
     violations = draft.violations
     context = draft.context
   }

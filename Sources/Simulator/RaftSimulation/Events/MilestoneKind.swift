@@ -1,4 +1,4 @@
-/// The kinds of event that are marked on the timeline.
+/// The kinds of event that exports mark and that random schedules react to. The screen's milestones are ``Development``s.
 public enum MilestoneKind: UInt8, Hashable, Sendable, CaseIterable {
   /// A node became leader.
   case election

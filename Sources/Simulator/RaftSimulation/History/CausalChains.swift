@@ -10,7 +10,6 @@ struct CausalChains: Sendable {
 
   private struct ChainLink: Sendable {
     let step: DelayPath.Step
-    let event: Int
     let previous: Position?
   }
 
@@ -59,15 +58,35 @@ struct CausalChains: Sendable {
     return path(endingAt: end, since: start)
   }
 
-  /// The longest path from event `start` to any node's last progress.
-  func longestPath(since start: Int) -> DelayPath {
-    nodes.map { path(endingAt: $0.lastProgress, since: start) }.max { $0.count < $1.count } ?? DelayPath()
+  /// The path from event `start` to the sending of a message.
+  func path(toSending message: MessageNumber, since start: Int) -> DelayPath { path(endingAt: cause(ofSending: message), since: start) }
+
+  /// The number of delays on that path.
+  func count(beforeSending message: MessageNumber, since start: Int) -> Int {
+    var count = 0
+    var next = cause(ofSending: message)
+    while let position = next, links[position].step.event > start {
+      if links[position].step.message != nil { count += 1 }
+      next = links[position].previous
+    }
+    return count
+  }
+
+  /// The longest path from event `start` to the last progress of a node, or of any node.
+  func longestPath(since start: Int, to node: NodeID?) -> DelayPath {
+    let paths = nodes.filter { node == nil || $0.id == node }.map { path(endingAt: $0.lastProgress, since: start) }
+    return paths.max { $0.count < $1.count } ?? DelayPath()
+  }
+
+  private func cause(ofSending message: MessageNumber) -> Position? {
+    let offset = message - firstMessage
+    return messageCauses.indices.contains(offset) ? messageCauses[offset] : nil
   }
 
   private func path(endingAt end: Position?, since start: Int) -> DelayPath {
     var path = DelayPath()
     var next = end
-    while let position = next, links[position].event > start {
+    while let position = next, links[position].step.event > start {
       path.steps.append(links[position].step)
       next = links[position].previous
     }
@@ -76,9 +95,7 @@ struct CausalChains: Sendable {
   }
 
   private mutating func noteDelivery(of item: InFlightMessage, in record: EventRecord) {
-    let offset = (item.copyOf ?? item.number) - firstMessage
-    let sentBy = messageCauses.indices.contains(offset) ? messageCauses[offset] : nil
-    let delivery = addLink(item.message.kind, in: record, after: sentBy)
+    let delivery = addLink(item.message.kind, in: record, after: cause(ofSending: item.copyOf ?? item.number))
     let place = place(of: item.message.to)
     setCause(delivery, at: place, in: record)
     if record.changesState { nodes[place].lastChange = delivery }
@@ -109,7 +126,7 @@ struct CausalChains: Sendable {
   }
 
   private mutating func addLink(_ message: MessageKind?, in record: EventRecord, after previous: Position?) -> Position {
-    links.append(ChainLink(step: DelayPath.Step(message: message, time: record.time), event: record.number, previous: previous))
+    links.append(ChainLink(step: DelayPath.Step(message: message, event: record.number, time: record.time), previous: previous))
     return links.count - 1
   }
 

@@ -52,6 +52,10 @@ public struct CommitHistory: Sendable {
     }
   }
 
+  mutating func setRequestPosition(_ requestPosition: Int, at index: LogIndex) {
+    if let position = position(of: index) { records[position].requestPosition = requestPosition }
+  }
+
   private func position(of index: LogIndex) -> Int? {
     // `records.first` and `records.last` would copy a record.
     guard !records.isEmpty, index >= records[0].index, index <= lastIndex else { return nil }

@@ -16,8 +16,10 @@ public struct CommitRecord: Hashable, Sendable {
   public var count: QuorumCount?
   /// The client request that proposed the value, if any.
   public var request: RequestID?
-  /// The number of message delays from proposal to the leader's commit. Nil if that was triggered by a message unrelated to the proposal
-  /// or, after a direct commit, has not happened yet.
+  /// The position of that request in the history of requests. Nil if the request was committed at an earlier index too.
+  package var requestPosition: Int?
+  /// The number of message delays from proposal to the leader's commit, as `expect` counts them. The screen reads the request.
+  /// Nil if the commit was triggered by a message unrelated to the proposal or, after a direct commit, has not happened yet.
   public var delaysAtLeader: Int?
   /// The number of message delays from the proposal until each node learned of the commit.
   public var delaysAtNodes: [NodeDelay] = []

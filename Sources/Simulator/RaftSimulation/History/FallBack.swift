@@ -6,6 +6,10 @@ public struct FallBack: Hashable, Sendable {
     /// The leader doesn't use the fast track, because its append already goes to every node.
     case leaderProposed
     case notOpenToProposer(ClassicReason)
+    /// A node that yields under contention uses the fast track only after a proposal has committed without rivals.
+    case firstProposal
+    /// The node has proposed before, but has not yet seen that happen.
+    case unproven
     /// Another value won the index, so the proposal was retried at a later one or on the classic track.
     case lostIndex(LogIndex, winner: EntryValue?)
     /// Other values got so many votes that none could reach a fast quorum.
@@ -15,9 +19,11 @@ public struct FallBack: Hashable, Sendable {
     case silentVoters([NodeID], needed: Int)
     /// The classic track committed the entry while the missing votes were in flight.
     case lateVotes(votes: Int, needed: Int)
-    /// The entry had its votes, but an earlier one did not.
-    case earlierIndex
-    case trackClosed
+    /// The entry had its votes, but the one at this index did not.
+    case earlierIndex(LogIndex)
+    case trackClosed(FastTrackClosedReason?)
+    /// The leader chose the value without waiting for votes, because its fast track was closed.
+    case decidedWhileClosed(FastTrackClosedReason?)
     /// The leader chose the value without waiting for a quorum of votes.
     case decidedAlone(DecisionCause)
     /// A new leader recovered the value from the entries that its voters reported.
@@ -31,7 +37,10 @@ public struct FallBack: Hashable, Sendable {
   var isAboutVotes: Bool {
     switch cause {
     case .splitVote, .unreachableVoters, .silentVoters, .lateVotes, .earlierIndex, .trackClosed: true
-    case .leaderProposed, .notOpenToProposer, .lostIndex, .decidedAlone, .recovered: false
+    case .leaderProposed, .notOpenToProposer, .firstProposal, .unproven, .lostIndex, .decidedAlone, .decidedWhileClosed, .recovered: false
     }
   }
+
+  /// The index that another value won, if that is the cause.
+  package var lostIndex: LogIndex? { if case .lostIndex(let index, _) = cause { index } else { nil } }
 }

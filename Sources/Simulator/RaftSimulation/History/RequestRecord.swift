@@ -1,6 +1,6 @@
 import Raft
 
-/// What has become of a client's write or read.
+/// What has become of a client's write or read. The results, the news, the race and every count of delays on the screen read this record.
 package struct RequestRecord: Sendable {
   package enum Subject: Hashable, Sendable {
     case write(RequestID)
@@ -15,16 +15,48 @@ package struct RequestRecord: Sendable {
   }
 
   /// Something that may have ended the request. Another copy of a write can still commit.
-  package enum Mishap: Sendable {
-    case rejected(by: NodeID, RejectionReason?)
-    case messageLost(to: NodeID)
-    case crash
+  package struct Mishap: Sendable {
+    package enum Cause: Sendable {
+      case rejected(RejectionReason?)
+      /// A message with the value did not reach the node.
+      case messageLost
+      case crash
+      /// The proposer gave up waiting (rule E4).
+      case expired
+      /// The node had compacted this index, so the proposer could not learn the outcome.
+      case compacted(LogIndex)
+      /// The node held the handover until it expired (rule E7.2).
+      case heldTooLong
+    }
+
+    package let cause: Cause
+    package let node: NodeID
+    package let event: Int
+  }
+
+  /// Why no copy that could commit is left.
+  package enum Loss: Sendable {
+    case mishap(Mishap)
+    /// Another value was committed at this index.
+    case indexTaken(LogIndex)
+    /// An entry of a later term was committed, so no log with the value can win an election.
+    case superseded
+    case diskFault(NodeID)
+  }
+
+  /// What gave the client's node a quorum again, after the request had been without one.
+  package enum OutageEnd: Sendable {
+    case restart(NodeID)
+    case diskResumed(NodeID)
+    case networkRepair
   }
 
   package let subject: Subject
   /// The value that is written, or the key that is read.
   package let value: EntryValue
   package let node: NodeID
+  /// How many times the node had started when it got the request.
+  let startCount: Int
   package let event: Int
   package let time: UInt64
   /// The index at which the value was last proposed or appended, and in the end committed. 0 if it has had none.
@@ -34,6 +66,7 @@ package struct RequestRecord: Sendable {
   package internal(set) var fallBacks: [FallBack] = []
   package internal(set) var commit: Stage?
   package internal(set) var answer: Stage?
+  package internal(set) var loss: Loss?
   /// The new leader that had the uncommitted value in its log when it was elected.
   package internal(set) var keptBy: NodeID?
   /// Whether a new leader was elected between the commit and the answer.
@@ -41,8 +74,12 @@ package struct RequestRecord: Sendable {
   /// The track of the count by which the client's node committed the value directly, if it did.
   package internal(set) var directTrack: CommitTrack?
   package internal(set) var mishap: Mishap?
+  package internal(set) var outageEnd: OutageEnd?
   /// What a read returned. Nil if the key has no value.
   package internal(set) var readValue: String?
 
   package var isRead: Bool { if case .read = subject { true } else { false } }
+
+  /// The last time that another value won the index that this one was proposed for.
+  package var lostIndex: FallBack? { fallBacks.last { $0.lostIndex != nil } }
 }

@@ -5,6 +5,16 @@ public typealias MessageNumber = Int
 
 /// A message that has been sent but not yet delivered.
 public struct InFlightMessage: Hashable, Sendable {
+  /// How the screen numbers a message.
+  package enum Count: Hashable, Sendable {
+    /// A client was waiting for the message, which is this delay of its request.
+    case sinceRequest(Int)
+    /// The message belongs to an exchange that serves no client, such as an election of an idle cluster.
+    case sinceInput
+    /// The message follows from a request that no longer waits for it.
+    case unnumbered
+  }
+
   public var number: MessageNumber
   public var message: Message
   /// The send time, in microseconds.
@@ -17,6 +27,7 @@ public struct InFlightMessage: Hashable, Sendable {
   public var delay: Int
   /// The client request that led to this message, if any.
   public var request: RequestID?
+  package internal(set) var count: Count = .unnumbered
   /// Whether the message is held back until released.
   public var isHeld = false
   /// Whether a lossy link dropped the message, so that it will never arrive.
@@ -33,6 +44,17 @@ public struct InFlightMessage: Hashable, Sendable {
   public var sender: NodeID { forwardedBy ?? message.from }
 
   public var link: Link { Link(from: sender, to: message.to) }
+
+  /// The number of the delay, as the screen shows it.
+  ///
+  /// - Parameter hasSlowDisks: If so, ``delay`` starts afresh after each write, and so is too low.
+  package func shownDelay(hasSlowDisks: Bool) -> Int? {
+    switch count {
+    case .sinceRequest(let number): number
+    case .sinceInput: hasSlowDisks ? nil : delay
+    case .unnumbered: nil
+    }
+  }
 
   /// Whether this is a routine heartbeat or heartbeat response, which the UI collapses. Heartbeats that confirm a read are not routine.
   public var isHeartbeat: Bool { (message.kind == .heartbeat || message.kind == .heartbeatResponse) && message.context.isEmpty }

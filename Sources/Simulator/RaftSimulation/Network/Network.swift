@@ -75,6 +75,7 @@ extension Network {
     let due = max(time + latency.microseconds(on: link, ordinal: carried[link]), lastDue[link])
     var item = InFlightMessage(
       number: sentCount, message: message, sentAt: time, dueAt: due, sentByEvent: event, delay: cause.delay + 1, request: cause.request)
+    item.count = cause.count
     if sender != message.from { item.forwardedBy = sender }
     item.isLostAtRestart = dropsWhenDown && isDown(message.to)
     item.isDroppedByLink =
@@ -107,6 +108,8 @@ extension Network {
     messages.insert(copy, at: position + 1)
     return copy
   }
+
+  mutating func setCount(_ count: InFlightMessage.Count, at position: Int) { messages[position].count = count }
 
   mutating func setHeld(_ number: MessageNumber, _ isHeld: Bool) -> InFlightMessage? {
     guard let position = position(of: number) else { return nil }

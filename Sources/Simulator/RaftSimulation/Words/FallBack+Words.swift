@@ -12,6 +12,8 @@ extension FallBack {
     switch cause {
     case .leaderProposed: return ["it was proposed at the leader"]
     case .notOpenToProposer(let reason): return [Self.words(for: reason)]
+    case .firstProposal: return ["a node's first proposal goes through the leader", "it was its node's first proposal"]
+    case .unproven: return ["its node had yet to see a proposal commit without rivals", "its node had not proposed alone yet"]
     case .lostIndex(let index, let winner):
       let rival = winner.map(Self.label) ?? "another value"
       return ["it lost index \(index) to \(rival) and was sent again", "it lost index \(index) to \(rival)"]
@@ -26,10 +28,10 @@ extension FallBack {
       let words = "no vote came from \(Self.names(voters))"
       return ["fast needs \(needed) votes; \(words)", words]
     case .lateVotes(let votes, let needed):
-      return ["only \(votes) of \(needed) votes came before the acks", "the acks came before the votes"]
-    case .earlierIndex: return ["an earlier index had to commit first", "an earlier index held it up"]
-    case .trackClosed, .decidedAlone(.fastTrackClosed): return ["the leader's fast track was closed"]
-    case .decidedAlone(.classicFollows): return ["a classic entry had to follow it"]
+      return ["fast needs \(needed) votes; only \(votes) came before the acks", "the acks came before the votes"]
+    case .earlierIndex(let index): return ["it waited for index \(index)"]
+    case .trackClosed(let reason), .decidedWhileClosed(let reason): return [Self.words(for: reason)]
+    case .decidedAlone(.classicFollows): return ["the leader had to order it before another entry", "another entry had to follow it"]
     case .decidedAlone(.askedAlone): return ["it was resent to the leader only"]
     case .decidedAlone: return ["the leader stopped waiting for votes"]
     case .recovered(let leader): return ["the new leader \(nodeName(leader)) recovered it"]
@@ -39,12 +41,21 @@ extension FallBack {
   private static func words(for reason: ClassicReason) -> String {
     switch reason {
     case .off: "the fast track was switched off"
-    case .gateClosed: "its node had no entry of this term"
-    case .windowFull: "too many entries were unapproved"
+    case .gateClosed: "its node lacked the leader's no-op"
+    case .windowFull: "too many values were waiting for the leader"
     case .proposalsFull: "too many proposals were in flight"
     case .confChange: "it changes the membership"
     case .noLeader: "its node knew no leader"
-    case .contention: "its node was avoiding a collision"
+    case .contention(_, caution: 1): "other nodes were proposing too"
+    case .contention: "its node was avoiding another collision"
+    }
+  }
+
+  private static func words(for reason: FastTrackClosedReason?) -> String {
+    switch reason {
+    case .noopUncommitted?: "the new leader's no-op had to commit first"
+    case .confChangePending?, .jointConfiguration?, .barrierUncommitted?: "the membership was changing"
+    case .notLeader?, nil: "the leader's fast track was closed"
     }
   }
 

@@ -2,7 +2,8 @@ import Raft
 import RaftSession
 import RaftSimulation
 
-/// The event in which a node dropped a proposal, gave up a fast one, or dropped its handover (rules E4, E7).
+/// The event in which a node dropped a proposal, gave up a fast one, or dropped its handover (rules E4, E7). It is the
+/// mishap in the request's record, as a claim.
 struct ProposalEnding: Hashable, Sendable {
   enum Cause: Hashable, Sendable {
     case expiry
@@ -15,10 +16,8 @@ struct ProposalEnding: Hashable, Sendable {
 
   enum Refusal: Hashable, Sendable { case transfer, fullLog, noLeader, removed }
 
-  private static let eventCountMax: Int = 4096
-
   let request: Request
-  let node: NodeID
+  var node: NodeID
   let cause: Cause
   let event: Int
   /// Whether rule E7 was off, and would have kept the proposal going.
@@ -34,50 +33,21 @@ struct ProposalEnding: Hashable, Sendable {
 extension ProposalEnding {
   /// Returns nil if the request has not ended in one of these ways.
   static func find(for request: Request, in run: Run) -> ProposalEnding? {
-    var content: ContentID?
-    for case .decision(_, .fastProposed(_, let proposed, 1)) in run.record(of: request.event)?.facts ?? [] { content = proposed }
-    let records = run.records(request.event...min(run.cursor, request.event + eventCountMax))
-    guard let content else { return drop(of: request, in: records) }
-    for record in records {
-      for fact in record.facts {
-        guard let (node, cause) = ending(fact, in: record, of: request, content) else { continue }
-        var ending = ProposalEnding(request: request, node: node, cause: cause, event: record.number)
-        let cluster = run.at(record.number).cluster
-        // Another handover of the same proposer may have expired.
-        guard ending.holds(in: cluster) else { continue }
-        if cause == .heldTooLong && ending.wasNotHeld(in: run) { continue }
-        ending.isPreventable = ending.isPrevented(in: cluster)
-        return ending
-      }
-    }
-    return nil
+    guard let record = run.cluster.requestHistory.record(of: request.id), let mishap = record.mishap else { return nil }
+    guard let cause = cause(of: mishap, isHandover: record.lostIndex != nil) else { return nil }
+    var ending = ProposalEnding(request: request, node: mishap.node, cause: cause, event: mishap.event)
+    if case .compaction = cause { ending.node = request.id.client }
+    ending.isPreventable = ending.isPrevented(in: run.at(mishap.event).cluster)
+    return ending
   }
 
-  /// Finds where a proposal on the classic track was dropped: by the node that the client asked, or by one that it was forwarded to.
-  private static func drop(of request: Request, in records: [EventRecord]) -> ProposalEnding? {
-    for record in records {
-      let message = record.delivered?.message
-      let isForwarded = message?.kind == .propose && message?.entries.contains(where: request.isCarried) == true
-      guard record.number == request.event || isForwarded else { continue }
-      for case .denied(let node, let reason) in record.facts {
-        return refusal(reason).map { ProposalEnding(request: request, node: node, cause: .dropped($0), event: record.number) }
-      }
-    }
-    return nil
-  }
-
-  private static func ending(_ fact: Fact, in record: EventRecord, of request: Request, _ content: ContentID) -> (NodeID, Cause)? {
-    let message = record.delivered?.message
-    switch fact {
-    case .decision(let node, .proposalSettled(.unknown(content, let index))):
-      if record.facts.hasTick { return (node, .expiry) }
-      guard let message, message.kind == .snapshot || message.reject else { return (node, .compaction(index: index, by: node)) }
-      return (node, .compaction(index: index, by: message.from))
-    case .direct(let node, DirectFact(.handoverExpired(proposer: request.id.client))): return (node, .heldTooLong)
-    case .denied(let node, let reason):
-      guard let message, message.kind == .propose, message.entries.contains(where: request.isCarried) else { return nil }
-      return refusal(reason).map { (node, .handoverDropped($0)) }
-    default: return nil
+  private static func cause(of mishap: RequestRecord.Mishap, isHandover: Bool) -> Cause? {
+    switch mishap.cause {
+    case .rejected(let reason): reason.flatMap(refusal).map { isHandover ? .handoverDropped($0) : .dropped($0) }
+    case .expired: .expiry
+    case .compacted(let index): .compaction(index: index, by: mishap.node)
+    case .heldTooLong: .heldTooLong
+    case .messageLost, .crash: nil
     }
   }
 
@@ -89,10 +59,6 @@ extension ProposalEnding {
     case .removed: .removed
     default: nil
     }
-  }
-
-  private func wasNotHeld(in run: Run) -> Bool {
-    run.at(event - 1).cluster.node(node)?.heldEntries.contains(where: request.isCarried) != true
   }
 
   private func isPrevented(in cluster: Cluster) -> Bool {

@@ -212,12 +212,15 @@ extension Run {
     let isProposed: Bool =
       cluster.nodes.contains { $0.lastLogIndex >= next || $0.slotEntries.contains { $0.index >= next } }
       || !cluster.pendingProposals.isEmpty || cluster.requests.last.map(cluster.isAlive) == false
-    let isLagging: Bool = cluster.leader.map { $0 != node } == true && !Goal(subject: .lag(node)).isDecided(in: cluster)
+    func isLagging(_ id: NodeID) -> Bool { cluster.leader.map { $0 != id } == true && !Goal(subject: .lag(id)).isDecided(in: cluster) }
+    // With nothing to commit, another running node's lag says more than how this one could be elected.
+    let others: [NodeID] = isProposed ? [] : cluster.nodes.filter { $0.isAlive && $0.lastLogIndex + 1 < next }.map { $0.id }
+    let laggard: NodeID? = ([node] + others).first(where: isLagging)
     let read: ReadRequest? = cluster.node(node)?.reads.first ?? cluster.nodes.flatMap { $0.reads }.min { $0.number < $1.number }
     // A proposer may still be counting for an index that the leader has committed.
     let index = isProposed ? next : DirectWait.oldest(in: cluster).first?.index
     return [
-      index.map { .commit(index: $0, content: nil) }, isLagging ? .lag(node) : nil, .elect(node), read.map { .read($0.number) },
+      index.map { .commit(index: $0, content: nil) }, laggard.map { .lag($0) }, .elect(node), read.map { .read($0.number) },
       settings.fastPath ? .fastTrack : nil,
     ].compactMap { $0 }
   }

@@ -75,7 +75,7 @@ struct LiveCluster: Sendable {
   private mutating func scanNewEvents(of run: Run) {
     let first = max(lastScanned, run.eventCount - Self.scannedEventCountMax) + 1
     guard first <= run.eventCount else { return }
-    lines = (lines + run.newsLines(of: first...run.eventCount)).suffix(Self.lineCountMax)
+    lines = (lines + run.notableLines(of: first...run.eventCount)).suffix(Self.lineCountMax)
     history.extend(from: first, in: run)
     history.trim(toMessageCount: 2 * Self.lineCountMax)
     lastScanned = run.eventCount

@@ -45,7 +45,7 @@ extension Simulation {
     if run.cluster.isSettled && run.waitingRequests(countMax: 0).omittedCount == 0 {
       return "The cluster is idle. Press \(keys.name(of: .propose)) to propose a value."
     }
-    let state = run.cluster.isQuorumAlive ? "Nothing commits in the next \(Self.eventCountToMilestoneMax) events" : "There is no quorum"
+    let state = run.cluster.isQuorumAlive ? "Nothing changes in the next \(Self.eventCountToMilestoneMax) events" : "There is no quorum"
     return "\(state). Press \(keys.name(of: .whyNot)) to see what is missing."
   }
 

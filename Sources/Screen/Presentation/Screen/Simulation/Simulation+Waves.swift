@@ -1,5 +1,3 @@
-import ClusterView
-import ClusterViewBuilder
 import Raft
 import RaftExplanation
 import RaftSession
@@ -49,32 +47,6 @@ extension Simulation {
     return [.clearNotice]
   }
 
-  /// The main news of the step that ends at the cursor.
-  var waveHeadline: Headline? {
-    guard let record = run.record(of: run.cursor) else { return nil }
-    if record.isTick && record.isRoutine { return Headline(.neutral, "Time passes until the leader's next heartbeat.") }
-    if record.isTick || record.isUsersAction { return run.audienceHeadline(of: run.cursor) }
-    let waves = Waves(around: run, looksAhead: false)
-    let start = waves.end(before: run.cursor)
-    if let main = run.mainEvent(after: start) { return run.audienceHeadline(of: main) }
-    if let heartbeats = heartbeatHeadline(of: run.records(start + 1...run.cursor)) { return heartbeats }
-    // A wave of bookkeeping keeps the headline of the last wave that had one.
-    let earlier = waves.ends.reversed().lazy.compactMap { run.mainEvent(after: $0) }.first
-    return (earlier ?? run.latestNews).flatMap(run.audienceHeadline)
-  }
-
-  /// Describes a wave of nothing but heartbeats or their replies, after which the last news would seem to be happening again.
-  private func heartbeatHeadline(of wave: [EventRecord]) -> Headline? {
-    let delivered = wave.compactMap { $0.deliveredMessage }
-    guard let last = delivered.last, delivered.allSatisfy({ $0.message.kind == last.message.kind }) else { return nil }
-    let purpose = last.isHeartbeat ? "" : " for the read"
-    switch last.message.kind {
-    case .heartbeat: return Headline(.neutral, "\(nodeName(last.sender))'s heartbeats\(purpose) arrive.")
-    case .heartbeatResponse: return Headline(.neutral, "The replies to \(nodeName(last.message.to))'s heartbeats\(purpose) arrive.")
-    default: return nil
-    }
-  }
-
   private func nextMessage(sentUpTo event: Int, includingHeartbeats: Bool) -> MessageNumber? {
     let network = run.cluster.network
     return network.messages.first {
@@ -106,7 +78,7 @@ extension Simulation {
     for count in 1...Self.eventCountToTimerMax {
       let record = ahead.apply(ahead.nextStepInput)
       if record.isTick { lastTick = count }
-      if record.isNews { return lastTick }
+      if record.hasEffect { return lastTick }
     }
     return nil
   }

@@ -36,8 +36,6 @@ struct Simulation: Sendable {
   /// - Parameter offersDrop: Whether to offer to drop the last messages of a node that has crashed.
   mutating func apply(_ input: Input, times: Int, offersDrop: Bool) -> [ScreenAction] {
     var text = ":\(Command(for: input))" + branchingNote
-    // The headline of a jump is about one of its earlier events.
-    if times > 1 { run.keepCheckpoint() }
     var record = run.apply(input)
     for _ in 1..<max(times, 1) where record.violations.isEmpty { record = run.apply(input) }
     if offersDrop, let node = crashedSender {

@@ -11,8 +11,8 @@ struct Waves {
   /// The messages that were sent up to this event belong to the wave that is under way after the last record.
   private(set) var currentStart: Int
   private var hasDelivered: Bool = false
-  private var hasNews: Bool = false
-  /// How many of the last waves in ``ends`` had no news.
+  private var isEffective: Bool = false
+  /// How many of the last waves in ``ends`` had no effect.
   private var quietCount: Int = 0
 
   private static let firstReach: Int = 128
@@ -37,9 +37,9 @@ struct Waves {
       } else if let message = record.deliveredMessage {
         if message.sentByEvent > currentStart { endWave(before: record) }
         hasDelivered = true
-        hasNews = hasNews || record.isNews
+        isEffective = isEffective || record.hasEffect
       } else {
-        hasNews = hasNews || (hasDelivered && record.isNews)
+        isEffective = isEffective || (hasDelivered && record.hasEffect)
       }
     }
   }
@@ -68,10 +68,10 @@ struct Waves {
   private mutating func endWave(before record: EventRecord) {
     if hasDelivered {
       ends.append(record.number - 1)
-      quietCount = hasNews ? 0 : quietCount + 1
+      quietCount = isEffective ? 0 : quietCount + 1
     }
     hasDelivered = false
-    hasNews = false
+    isEffective = false
     currentStart = record.number - 1
   }
 
@@ -84,7 +84,7 @@ struct Waves {
     ends.removeLast(quietCount)
     quietCount = 0
     currentStart = tick.number
-    guard tick.isNews || events.contains(where: { $0.isNews }) else { return events.count }
+    guard tick.hasEffect || events.contains(where: { $0.hasEffect }) else { return events.count }
     ends.append(tick.number)
     return 0
   }
@@ -94,7 +94,7 @@ extension EventRecord {
   var isTick: Bool { if case .ticked? = facts.first { true } else { false } }
 
   /// Whether the event changed something, or a node dropped a request in it.
-  var isNews: Bool { changesState || facts.contains { if case .denied = $0 { true } else { false } } }
+  var hasEffect: Bool { changesState || !developments.isEmpty || facts.contains { if case .denied = $0 { true } else { false } } }
 
   var deliveredMessage: InFlightMessage? {
     for case .delivered(let item) in facts { return item }

@@ -1,5 +1,4 @@
 import ClusterView
-import ClusterViewBuilder
 import Raft
 import RaftExplanation
 import RaftSession
@@ -123,16 +122,18 @@ extension Playback {
 
   /// Advances simulated time, and plays the events that fall due.
   private mutating func advanceScene(milliseconds: Int, in run: inout Run, _ around: Surroundings) -> Update {
-    var current = scene(at: run.bookmark) ?? Scene(position: run.bookmark, pace: Pace(at: run.cluster.time), headline: run.briefHeadline)
+    var current = scene(at: run.bookmark) ?? Scene(position: run.bookmark, pace: Pace(at: run.cluster.time))
     let timeBefore = current.pace.time
     let isLessonMoving = movement != nil
     var budget = Double(milliseconds) * speed(in: run)
     var update = Update()
     for _ in 0..<Pace.eventCountMax {
       guard isPacing(around), current.pace.spend(&budget, on: stretch(from: current.pace.time, in: run)) else { break }
+      let place = run.bookmark
       update.actions += playEvent(in: &run, around.keys)
       update.needsRedraw = true
-      current.move(toCursorOf: run, isLast: !isPacing(around))
+      if run.bookmark != place { news.follow(from: place, in: run) }
+      current.move(toCursorOf: run)
       let endsPage = isLessonMoving && movement == nil
       let standsStill = endsPage || (isPacing(around) && current.pace.hold >= Self.glideMilliseconds)
       if standsStill && isMovingPicture { current.restProgress = 0 }
@@ -165,26 +166,16 @@ extension Playback {
 }
 
 extension Playback.Scene {
-  /// - Parameter isLast: Whether playback stops at this event.
-  fileprivate mutating func move(toCursorOf run: Run, isLast: Bool) {
+  fileprivate mutating func move(toCursorOf run: Run) {
     guard run.bookmark != position, let record = run.record(of: run.cursor) else { return }
     position = run.bookmark
     pace = Pace(at: record.time, holding: Pace.hold(after: record))
-    if record.isRoutine { return }
-    // A delivery without a visible effect, such as a late acknowledgement, must not replace the news of a commit.
-    let changesNothing = record.delivered != nil && run.mainLine(of: run.cursor)?.kind == .neutral
-    if isLast || !changesNothing { headline = run.briefHeadline ?? headline }
   }
-}
-
-extension Run {
-  /// The current event's headline, without the cost of a whole view.
-  fileprivate var briefHeadline: Headline? { headline(clusterView(indexes: 1...1, history: MessageHistory(), tallyCount: 0)) }
 }
 
 extension EventSource {
   fileprivate var next: any EventSource { moved(to: Bookmark(branch: bookmark.branch, event: bookmark.event + 1)) }
   fileprivate var isAtEnd: Bool { bookmark.event >= eventCount }
-  fileprivate var isAtViolation: Bool { headline(ClusterView())?.tone == .violation }
+  fileprivate var isAtViolation: Bool { headline?.tone == .violation }
   var autoplayStep: Autoplay.StepKind { milestone(before: bookmark.event + 1) == bookmark.event ? .milestone : .event }
 }

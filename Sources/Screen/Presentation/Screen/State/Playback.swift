@@ -1,4 +1,3 @@
-import ClusterView
 import Raft
 import RaftExplanation
 import RaftSession
@@ -10,8 +9,6 @@ struct Playback: Sendable {
   struct Scene: Sendable {
     var position: Bookmark
     var pace: Pace
-    /// The headline of the latest event that changed the picture. Ticks and heartbeats never replace it.
-    var headline: Headline?
     /// How far the tokens have glided toward their resting places since simulated time stopped, from 0 to 1.
     var restProgress: Double = 1
   }
@@ -43,8 +40,7 @@ struct Playback: Sendable {
   var autoplay = Autoplay()
   var movement: Movement?
   var scene: Scene?
-  /// The main news of the events that one key has played. It lapses when anything else moves the cursor.
-  var summary: (position: Bookmark, headline: Headline)?
+  var news = ShownNews()
   /// Whether messages move between events. The executable sets this, because only it knows whether the terminal is suitable.
   var isAnimated: Bool = false
   /// The single step that is being animated.
@@ -56,8 +52,6 @@ struct Playback: Sendable {
   var isRunning: Bool { play.isPlaying || autoplay.isRunning || movement != nil }
 
   func scene(at place: Bookmark) -> Scene? { scene?.position == place ? scene : nil }
-
-  func summary(at place: Bookmark) -> Headline? { summary?.position == place ? summary?.headline : nil }
 
   /// The simulated time to draw. Nil for a still picture of the current event.
   func shownTime(at place: Bookmark) -> UInt64? { motion?.time ?? (isAnimated ? scene(at: place)?.pace.time : nil) }

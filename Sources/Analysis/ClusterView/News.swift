@@ -1,0 +1,77 @@
+import Raft
+
+/// What happened between two moments of a run, most important first. It depends only on those two moments, so it is never out of date.
+public struct News: Hashable, Sendable {
+  /// Never empty: a step in which nothing happened has a quiet item.
+  public let items: [NewsItem]
+
+  /// - Parameter items: Within a kind, they keep their order.
+  public init(_ items: [NewsItem]) {
+    precondition(!items.isEmpty, "a quiet step says that it is quiet")
+    let order = items.indices.sorted { (items[$0].kind.rawValue, $0) < (items[$1].kind.rawValue, $1) }
+    self.items = order.map { items[$0] }
+  }
+
+  public var lead: NewsItem { items[0] }
+  public var isQuiet: Bool { lead.kind == .quiet }
+
+  public var headline: Headline {
+    var headline = Headline(lead.tone, lead.sentence)
+    headline.explanations = lead.reasons
+    // Nothing may crowd out what the violation is.
+    if lead.kind == .violation { return headline }
+    let rest = items.dropFirst()
+    headline.moments = rest.filter { $0.kind.isMoment && $0.kind != .leadersCommit }.map { $0.sentence }
+    let hasRoomForProgress = headline.moments.isEmpty && (lead.reasons.isEmpty || !lead.kind.isMoment)
+    if hasRoomForProgress, let next = rest.first { headline.explanations.append(next.sentence) }
+    return headline
+  }
+}
+
+/// One piece of news. It merges the facts of one kind, whichever events of the step carried them.
+public struct NewsItem: Hashable, Sendable {
+  /// Most important first.
+  public enum Kind: Int, Hashable, Sendable {
+    case violation
+    // What the user or a client did.
+    case crash, restart, network, command, request
+    // The fate of a value.
+    case loss, commit, secondCommit, retry, read
+    // Leadership.
+    case election, splitVote, stepDown, failedCandidacy
+    // A log is changed or repaired.
+    case membership, truncation, replacement, snapshot, catchUp
+    /// The commit of a no-op or a membership change.
+    case leadersCommit
+    case answer
+    // Progress.
+    case choice, campaign, remark, ballots, lag, holding, counting, appending, acknowledgement, following, learning, readRound, resend
+    case diskWrite, lostMessages
+    case quiet
+
+    /// Whether the story would be incomplete without it.
+    public var isMoment: Bool { rawValue <= Kind.answer.rawValue }
+    public var isAction: Bool { (Kind.crash.rawValue...Kind.request.rawValue).contains(rawValue) }
+  }
+
+  public let kind: Kind
+  /// The last event behind the item.
+  public let event: Int
+  public let tone: Headline.Tone
+  public let sentence: String
+  /// The sentences that explain it, most important first.
+  public var reasons: [String] = []
+  /// The nodes that the sentence is about.
+  public var nodes: [NodeID] = []
+  public var indexes: [LogIndex] = []
+  /// The positions of the requests whose outcome it tells, as in the results.
+  public var requests: [Int] = []
+  public var term: Term?
+
+  public init(_ kind: Kind, event: Int, _ tone: Headline.Tone, _ sentence: String) {
+    self.kind = kind
+    self.event = event
+    self.tone = tone
+    self.sentence = sentence
+  }
+}

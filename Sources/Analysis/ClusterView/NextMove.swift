@@ -1,0 +1,7 @@
+/// What the user could usefully do next in a simulation. The screen names the key.
+public enum NextMove: Hashable, Sendable {
+  case explain, showReports, showForecast
+  case stepForward, completeWrite, deliver, waitForTimer
+  case restart, campaign, propose
+  case playOrHeal, play
+}

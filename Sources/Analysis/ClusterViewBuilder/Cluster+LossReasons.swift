@@ -1,0 +1,37 @@
+import Raft
+import RaftExplanation
+import RaftSimulation
+
+extension Cluster {
+  /// Says why a request was lost. Its row and the news use the same words.
+  func words(for loss: RequestRecord.Loss, of request: RequestRecord) -> String {
+    switch loss {
+    case .indexTaken(let index): "index \(index) went to \(commits[index].map(winner) ?? "another value")"
+    case .superseded: "a new leader did not have it"
+    case .diskFault(let node): "\(nodeName(node))'s disk lost its last copy"
+    case .mishap(let mishap): Self.words(for: mishap)
+    }
+  }
+
+  private func winner(_ commit: CommitRecord) -> String {
+    guard commit.value == .noop else { return FallBack.label(commit.value) }
+    let author = elections.elections.last { $0.term == commit.entry.term && $0.isWon }?.candidate
+    return author.map { "\(nodeName($0))'s no-op" } ?? "a no-op"
+  }
+
+  private static func words(for mishap: RequestRecord.Mishap) -> String {
+    let name = nodeName(mishap.node)
+    return switch mishap.cause {
+    case .rejected(.noLeader?): "\(name) dropped it: it knew no leader"
+    case .rejected(.handingOver?): "\(name) dropped it during a transfer"
+    case .rejected(.removed?): "\(name) dropped it: it had been removed"
+    case .rejected(.tailFull?): "\(name) dropped it: its log was full"
+    case .rejected: "\(name) dropped it"
+    case .messageLost: "it never reached \(name)"
+    case .crash: "\(name) crashed with it"
+    case .expired: "\(name) stopped waiting for it"
+    case .compacted(let index): "\(name) had compacted index \(index)"
+    case .heldTooLong: "\(name) held it until it expired"
+    }
+  }
+}

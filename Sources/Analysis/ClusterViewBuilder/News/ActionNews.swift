@@ -1,0 +1,109 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TextFormats
+
+/// Safety violations, and what the user, a script or a client did.
+struct ActionNews {
+  let step: StepFacts
+
+  private var cluster: Cluster { step.cluster }
+
+  var items: [NewsItem] { violations + [crashes, restarts, network, proposals, reads].compactMap { $0 } + commands }
+
+  private var violations: [NewsItem] {
+    step.milestones { if case .violation(let violation) = $0 { violation } else { nil } }.prefix(1).map { found in
+      var item = NewsItem(.violation, event: found.event, .violation, "Safety violation: \(found.value.checker).")
+      item.reasons = [found.value.explanation + "."]
+      return item
+    }
+  }
+
+  private var crashes: NewsItem? {
+    guard let group = Group(step.milestones { if case .crashed(let node) = $0 { node } else { nil } }) else { return nil }
+    let subject = Subject(group.values)
+    var item = NewsItem(.crash, event: group.lastEvent, .fault, subject.says("crash", one: "crashes") + ".", about: subject)
+    let leader = step.run.record(of: group.lastEvent)?.context.newestLeader?.node
+    if cluster.leader == nil, let leader, subject.nodes.contains(leader) {
+      item.reasons.append("There is no leader until a node wins an election.")
+    }
+    let hasLied = !step.facts { fact, _ in if case .diskFailed = fact { true } else { nil } }.isEmpty
+    item.reasons.append(hasLied ? "The writes that its disk never persisted are gone." : "Only what is on disk survives.")
+    return item
+  }
+
+  private var restarts: NewsItem? {
+    guard let group = Group(step.milestones { if case .restarted(let node) = $0 { node } else { nil } }) else { return nil }
+    let subject = Subject(group.values)
+    return NewsItem(.restart, event: group.lastEvent, .neutral, "\(subject.says("restart")) from \(subject.own("disk")).", about: subject)
+  }
+
+  /// The last change of the network's shape. An earlier one no longer holds.
+  private var network: NewsItem? {
+    guard let change = step.milestones.last(where: { $0.development == .linksCut || $0.development == .networkHealed }) else { return nil }
+    if change.development == .networkHealed { return NewsItem(.network, event: change.event, .neutral, "The network is healed.") }
+    let sides = step.run.network(step.run.linkView, step.run.membership).sides
+    if sides.isEmpty { return step.run.lines(of: change.event).first.map { NewsItem(.network, line: $0) } }
+    let shape = sides.map { $0.nodes.map(nodeName).joined(separator: " ") }.joined(separator: " | ")
+    var item = NewsItem(.network, event: change.event, .fault, "The network splits: \(shape).")
+    let majority = sides.first { $0.hasQuorum }
+    item.reasons = [majority.map { "Only the side with \(nodeNames($0.nodes)) has a quorum." } ?? "No side has a quorum."]
+    return item
+  }
+
+  private var commands: [NewsItem] {
+    step.milestones { if case .acted = $0 { true } else { nil } }.compactMap { action in
+      let lines = step.run.lines(of: action.event)
+      guard var item = lines.first.map({ NewsItem(.command, line: $0) }) else { return nil }
+      item.reasons = lines.dropFirst().filter { $0.kind == .refused || $0.kind == .fault }.prefix(1).map { $0.fullSentence }
+      return item
+    }
+  }
+
+  private var proposals: NewsItem? {
+    let found = step.milestones { if case .proposed(let node, let values) = $0 { (node: node, values: values) } else { nil } }
+    guard let group = Group(found) else { return nil }
+    let subject = Subject(group.values.map { $0.node })
+    let values = group.values.flatMap { $0.values }
+    let isOnePerNode = !subject.isOne && values.count == subject.nodes.count && values.count <= 3
+    let parts = isOnePerNode ? group.values.map { "\($0.values.newsNames) at \(nodeName($0.node))" } : []
+    let object = isOnePerNode ? list(parts) : "\(values.newsNames) at \(subject.names)"
+    let sentence = (subject.isOne ? "A client proposes " : "Clients propose ") + object + "."
+    var item = NewsItem(.request, event: group.lastEvent, .neutral, sentence, about: subject)
+    item.reasons = (values.count == 1 ? route(in: group.lastEvent) : collision).map { [$0] } ?? []
+    return item
+  }
+
+  /// Says what a node does with a new proposal: it drops, broadcasts, appends or forwards it.
+  private func route(in event: Int) -> String? {
+    guard let record = step.run.record(of: event), record.number == step.run.cursor else { return nil }
+    for case .decision(let node, .fastProposed(let index, _, _)) in record.facts {
+      let receivers = Subject(record.context.sent.filter { $0.kind == .fastProposal }.map { $0.link.to })
+      guard !receivers.nodes.isEmpty else { break }
+      let names = receivers.nodes.count == cluster.nodes.count - 1 ? "all other nodes" : receivers.names
+      return "\(nodeName(node)) sends it to \(names) for index \(index)."
+    }
+    for case .decision(let node, .appended(let index, _, _, .proposal)) in record.facts {
+      return "As the leader, \(nodeName(node)) appends it at index \(index)."
+    }
+    let forward = record.context.sent.first { $0.kind == .propose }?.link
+    return forward.map { "\(nodeName($0.from)) forwards it to \(nodeName($0.to))." }
+  }
+
+  private var collision: String? {
+    let indexes = step.facts { fact, _ in if case .decision(_, .fastProposed(let index, _, 1)) = fact { index } else { nil } }
+    guard indexes.count > 1, let index = indexes.first?.value, indexes.allSatisfy({ $0.value == index }) else { return nil }
+    return step.isCommitted(index) ? nil : "They compete for index \(index), and only one can win it."
+  }
+
+  private var reads: NewsItem? {
+    let found = step.milestones { if case .readAsked(let node, let key) = $0 { (node: node, key: key) } else { nil } }
+    guard let group = Group(found) else { return nil }
+    let subject = Subject(group.values.map { $0.node })
+    let keys = group.values.map { EntryValue.text($0.key) }.newsNames
+    let sentence = "\(subject.isOne ? "A client reads" : "Clients read") \(keys) at \(subject.names)."
+    return NewsItem(.request, event: group.lastEvent, .neutral, sentence, about: subject)
+  }
+}

@@ -1,0 +1,100 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TextFormats
+
+/// Who won, who failed to, and who stopped leading.
+struct LeaderNews {
+  let step: StepFacts
+
+  private var cluster: Cluster { step.cluster }
+
+  var items: [NewsItem] { elections + splitVotes + stepDowns + failedCandidacies }
+
+  /// The latest comes first, because that leader is the one in the picture.
+  private var elections: [NewsItem] {
+    step.milestones { if case .elected(let node, let term) = $0 { (node: node, term: term) } else { nil } }.reversed().map { found in
+      let winner = found.value
+      let sentence = "\(nodeName(winner.node)) is elected leader of term \(winner.term)."
+      var item = NewsItem(.election, event: found.event, .election, sentence, about: Subject([winner.node]))
+      item.term = winner.term
+      let election = step.election(of: winner.node, in: winner.term)
+      item.reasons = [election.flatMap(recovery), election.flatMap(majority), staleLeader(before: winner.term)].compactMap { $0 }
+      return item
+    }
+  }
+
+  private func recovery(in election: Election) -> String? {
+    guard let first = election.recoveries.first, let last = election.recoveries.last else { return nil }
+    let values = election.recoveries.compactMap { cluster.values.value(of: $0.content) }
+    return "From the voters' reports it recovers \(values.newsNames) at \(indexRange(first.index, last.index))."
+  }
+
+  private func majority(in election: Election) -> String? {
+    guard let count = election.count, count.outgoing == nil else { return nil }
+    let verdict = count.missing("vote") == nil ? "a majority" : "which is not a majority"
+    return "It has \(count.incoming.agreeing.count) of \(counted(count.incoming.voters.count, "vote")), \(verdict)."
+  }
+
+  private func staleLeader(before term: Term) -> String? {
+    guard let stale = cluster.nodes.lazy.compactMap({ $0.raft }).first(where: { $0.role == .leader && $0.term < term }) else { return nil }
+    return "\(nodeName(stale.replica.id)) is stale: it still acts as leader of term \(stale.term)."
+  }
+
+  private var splitVotes: [NewsItem] {
+    step.milestones { if case .voteSplit(let split) = $0 { split } else { nil } }.reversed().map { found in
+      let split = found.value
+      let sentence = "The vote is split: nobody can win term \(split.term)."
+      var item = NewsItem(.splitVote, event: found.event, .election, sentence, about: Subject(split.shares.map { $0.candidate }))
+      item.term = split.term
+      let shares = split.shares.map { "\(nodeName($0.candidate)) has \(counted($0.count.agreeing.count, "vote"))" }
+      item.reasons = [list(shares) + ".", "The next timer to run out starts another term."]
+      return item
+    }
+  }
+
+  private var stepDowns: [NewsItem] {
+    step.milestones { development -> (node: NodeID, term: Term, cause: Development.StepDownCause)? in
+      guard case .steppedDown(let node, let term, let cause) = development else { return nil }
+      return (node, term, cause)
+    }.map { found in
+      let former = found.value
+      let reason =
+        switch former.cause {
+        case .higherTerm(let term, let leader?): "\(nodeName(leader)) leads term \(term)"
+        case .higherTerm(let term, nil): "it has heard of term \(term)"
+        case .noQuorum: "it has not heard from a majority"
+        case .removed: "it is no longer a voter"
+        }
+      let sentence = "\(nodeName(former.node)) steps down: \(reason)."
+      var item = NewsItem(.stepDown, event: found.event, .election, sentence, about: Subject([former.node]))
+      item.term = former.term
+      return item
+    }
+  }
+
+  private var failedCandidacies: [NewsItem] {
+    let found = step.milestones { if case .candidacyFailed(let node, let term) = $0 { (node: node, term: term) } else { nil } }
+    // A node that crashed before its vote was on disk can campaign in the same term again.
+    let failures = found.filter { step.election(of: $0.value.node, in: $0.value.term)?.isWon != true }
+    return Group.groups(of: failures) { $0.term == $1.term }.reversed().map { group in
+      let subject = Subject(group.values.map { $0.node })
+      let term = group.first.term
+      var sentence = "\(subject.names) did not win term \(term)"
+      if subject.isOne, let reason = step.election(of: group.first.node, in: term).flatMap(Self.shortfall) { sentence += ": " + reason }
+      var item = NewsItem(.failedCandidacy, event: group.lastEvent, .election, sentence + ".", about: subject)
+      item.term = term
+      if !cluster.isQuorumAlive { item.reasons = ["There is no quorum, so nobody can win."] }
+      return item
+    }
+  }
+
+  private static func shortfall(of election: Election) -> String? {
+    if case .lost(_, .otherLeader(let winner)) = election.outcome { return "\(nodeName(winner)) did" }
+    guard let count = election.count else { return "no other node's vote had reached it" }
+    if count.outgoing != nil { return count.missing("vote").map { "it needed " + $0 } }
+    return "it had \(count.incoming.agreeing.count) of the \(counted(count.incoming.needed, "vote")) needed"
+  }
+}

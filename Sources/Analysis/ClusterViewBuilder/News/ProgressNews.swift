@@ -1,0 +1,197 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TextFormats
+
+/// How values got nearer to their commit. Progress is left out if the step also has what it led to.
+struct ProgressNews {
+  let step: StepFacts
+  let moments: [NewsItem]
+
+  private var cluster: Cluster { step.cluster }
+
+  var items: [NewsItem] {
+    let choices = choices
+    return choices + holdings + counts(except: choices.flatMap { $0.indexes }) + leadersAppends + appends + acknowledgements + learnings
+  }
+
+  private struct Choice {
+    let leader: NodeID
+    let index: LogIndex
+    let value: EntryValue
+    let votesForValue: Int
+    let votes: Int
+    let voters: Int
+    let cause: DecisionCause
+  }
+
+  private var choices: [NewsItem] {
+    step.milestones { development -> Choice? in
+      guard case .chosen(let leader, let index, let value, let votesForValue, let votes, let voters, let cause) = development else {
+        return nil
+      }
+      let choice = Choice(
+        leader: leader, index: index, value: value, votesForValue: votesForValue, votes: votes, voters: voters, cause: cause)
+      return step.commits(index) ? nil : choice
+    }.map { found in
+      let choice = found.value
+      let start = "\(nodeName(choice.leader)) chooses \(choice.value.newsName) for index \(choice.index)"
+      var item = NewsItem(.choice, event: found.event, .replication, start + Self.ground(of: choice) + ".", about: Subject([choice.leader]))
+      item.indexes = [choice.index]
+      let needed = QuorumSize.fast(voters: choice.voters)
+      if case .quorum = choice.cause, choice.votesForValue < needed {
+        item.reasons = ["A majority of votes is enough to choose; a fast commit needs \(needed) equal ones."]
+      }
+      return item
+    }
+  }
+
+  private static func ground(of choice: Choice) -> String {
+    switch choice.cause {
+    case .quorum where choice.votesForValue == choice.votes: ": it has the first \(counted(choice.votes, "vote"))"
+    case .quorum: ": it has \(choice.votesForValue) of the first \(choice.votes) votes"
+    case .overdue(ticks: 0), .askedAlone: " without waiting for votes"
+    case .overdue: ": the other votes are overdue"
+    case .classicFollows: ", because another entry must follow it"
+    case .fastTrackClosed: " without votes: the fast track is closed"
+    }
+  }
+
+  /// Who holds the values that nodes have self-approved during the step.
+  private var holdings: [NewsItem] {
+    let filled = step.facts { fact, _ -> (index: LogIndex, content: ContentID)? in
+      guard case .decision(let node, .slotFilled(let index, let content, let proposer, _, _)) = fact, node != proposer else { return nil }
+      return step.isCommitted(index) ? nil : (index, content)
+    }
+    let held = Group.groups(of: filled) { $0.content == $1.content && $0.index == $1.index }.compactMap { group in
+      let slot = group.first
+      let holders = cluster.nodes.filter { $0.isAlive && $0.entry(at: slot.index)?.content == slot.content }.map { $0.id }
+      let holding = cluster.values.value(of: slot.content).map { (holders: holders, value: $0, index: slot.index) }
+      return holders.isEmpty ? nil : holding.map { Occurrence(event: group.lastEvent, value: $0) }
+    }
+    let groups = Group.groups(of: held) { $0.holders == $1.holders }
+    guard let event = groups.map({ $0.lastEvent }).max() else { return [] }
+    let clauses = groups.prefix(Self.clauseCountMax).map { group in
+      let subject = Subject(group.first.holders)
+      let isAll = subject.nodes.count == cluster.nodes.count && subject.nodes.count > 2
+      let start = isAll ? "All \(subject.nodes.count) nodes now hold" : subject.says("now hold")
+      return "\(start) \(group.values.map { $0.value }.newsNames)"
+    }
+    var item = NewsItem(.holding, event: event, .fastTrack, clauses.joined(separator: "; ") + ".")
+    item.nodes = Subject(groups.flatMap { $0.first.holders }).nodes
+    item.indexes = held.map { $0.value.index }
+    item.reasons = ["Such an entry is self-approved: it came from a proposer, not from the leader."]
+    return [item]
+  }
+
+  private static let clauseCountMax: Int = 3
+
+  private func counts(except chosen: [LogIndex]) -> [NewsItem] {
+    let votes = step.facts {
+      fact, record -> (leader: NodeID, index: LogIndex, voter: NodeID, content: ContentID, total: Int, voters: Int)? in
+      guard case .decision(let leader, .fastVoteCounted(let index, let voter, let content, let total, _, let voters)) = fact else {
+        return nil
+      }
+      let isNews = !step.isCommitted(index) && !chosen.contains(index) && voter != leader && !record.isUsersAction
+      return isNews ? (leader, index, voter, content, total, voters) : nil
+    }
+    return Group.groups(of: votes) { $0.leader == $1.leader && $0.index == $1.index && $0.content == $1.content }.map { group in
+      let vote = group.last
+      let subject = Subject(group.values.map { $0.voter })
+      let value = cluster.values.value(of: vote.content)?.newsName ?? "a value"
+      let sentence = "\(nodeName(vote.leader)) counts \(subject.owning("vote")) for \(value) at index \(vote.index)."
+      var item = NewsItem(.counting, event: group.lastEvent, .fastTrack, sentence, about: subject)
+      item.indexes = [vote.index]
+      guard let leader = cluster.running(vote.leader), leader.role == .leader else { return item }
+      let needed = QuorumSize.fast(voters: vote.voters, broken: cluster.settings.mutants.broken)
+      if let entry = leader.replica.log.entry(at: vote.index), entry.content != vote.content {
+        item.reasons = ["That is too late: \(nodeName(vote.leader)) has chosen \(EntryValue(entry).newsName)."]
+      } else if vote.total < needed && leader.fastStatus.closedReason == nil && !cluster.isFastVoteSplit(at: vote.index, of: vote.leader) {
+        item.reasons = ["That makes \(vote.total) of the \(needed) needed for a fast commit."]
+      }
+      return item
+    }
+  }
+
+  private func values(at indexes: ClosedRange<LogIndex>, of node: NodeID) -> [EntryValue] {
+    guard let holder = cluster.node(node) else { return [] }
+    return indexes.compactMap { holder.logEntry(at: $0) }.map { EntryValue($0) }
+  }
+
+  /// The forwarded proposals that a leader has appended.
+  private var leadersAppends: [NewsItem] {
+    let found = step.facts { fact, record -> (leader: NodeID, index: LogIndex)? in
+      guard case .decision(let leader, .appended(let index, let term, _, .proposal)) = fact, !record.isUsersAction else { return nil }
+      return !step.isCommitted(index) && cluster.node(leader)?.logEntry(at: index)?.term == term ? (leader, index) : nil
+    }
+    return Group.groups(of: found) { $0.leader == $1.leader }.map { group in
+      let indexes = group.values.map { $0.index }
+      let names = indexes.flatMap { values(at: $0...$0, of: group.first.leader) }.newsNames
+      let sentence = "\(nodeName(group.first.leader)) appends \(names) at \(indexRange(group.first.index, group.last.index))."
+      var item = NewsItem(.appending, event: group.lastEvent, .replication, sentence, about: Subject([group.first.leader]))
+      item.indexes = indexes
+      return item
+    }
+  }
+
+  /// The entries that followers have taken from a leader.
+  private var appends: [NewsItem] {
+    let repaired = moments.filter { [.catchUp, .truncation].contains($0.kind) }.flatMap { $0.nodes }
+    let found = step.facts { fact, record -> (node: NodeID, leader: NodeID, first: LogIndex, last: LogIndex)? in
+      guard case .decision(let node, .appendAccepted(let leader, _, let last, _)) = fact, !repaired.contains(node) else { return nil }
+      guard let first = record.firstIndexWritten(at: node), first <= last, !step.commits(last) else { return nil }
+      return (node, leader, first, last)
+    }
+    let byNode = Group.groups(of: found) { $0.node == $1.node && $0.leader == $1.leader }.compactMap { group in
+      let indexes = min(group.first.first, group.last.last)...group.last.last
+      let append = (node: group.first.node, leader: group.first.leader, indexes: indexes)
+      return cluster.node(append.node)?.logEntry(at: indexes.upperBound) == nil ? nil : Occurrence(event: group.lastEvent, value: append)
+    }
+    return Group.groups(of: byNode) { $0.leader == $1.leader && $0.indexes == $1.indexes }.map { group in
+      let subject = Subject(group.values.map { $0.node })
+      let names = values(at: group.first.indexes, of: group.first.node).newsNames
+      let sentence = "\(subject.says("append")) \(names) from \(nodeName(group.first.leader))."
+      var item = NewsItem(.appending, event: group.lastEvent, .replication, sentence, about: subject)
+      item.indexes = [group.first.indexes.upperBound]
+      return item
+    }
+  }
+
+  /// The acknowledgements that have not made a majority yet.
+  private var acknowledgements: [NewsItem] {
+    let found = step.facts { fact, _ -> (leader: NodeID, follower: NodeID, index: LogIndex)? in
+      guard case .progressed(let leader, let follower, let from, let to) = fact, to.match > from.match else { return nil }
+      return step.isCommitted(to.match) ? nil : (leader, follower, to.match)
+    }
+    return Group.groups(of: found) { $0.leader == $1.leader && $0.index == $1.index }.reversed().map { group in
+      let subject = Subject(group.values.map { $0.follower })
+      let index = group.first.index
+      let value = values(at: index...index, of: group.first.leader).first.map { $0.newsName + " at " } ?? ""
+      let sentence = "\(nodeName(group.first.leader)) learns that \(subject.says("have", one: "has")) \(value)index \(index)."
+      var item = NewsItem(.acknowledgement, event: group.lastEvent, .replication, sentence, about: subject)
+      item.indexes = [index]
+      item.reasons = ["It cannot commit that index yet."]
+      return item
+    }
+  }
+
+  private var learnings: [NewsItem] {
+    let found = step.facts { fact, record -> (node: NodeID, index: LogIndex)? in
+      guard case .applied(let node, let index, _) = fact, let commit = cluster.commits[index] else { return nil }
+      let isReplay = record.isUsersAction
+      return commit.committedBy == node || isReplay ? nil : (node, index)
+    }
+    let latest = Group.groups(of: found) { $0.node == $1.node }.map { Occurrence(event: $0.lastEvent, value: $0.last) }
+    return Group.groups(of: latest) { $0.index == $1.index }.map { group in
+      let subject = Subject(group.values.map { $0.node })
+      let index = group.first.index
+      let commit = cluster.commits[index].flatMap { $0.entry.isClientsValue ? $0 : nil }
+      let sentence = "\(subject.says("now know")) that \(commit?.value.newsName ?? "index \(index)") is committed."
+      var item = NewsItem(.learning, event: group.lastEvent, .commit, sentence, about: subject)
+      item.indexes = [index]
+      return item
+    }
+  }
+}

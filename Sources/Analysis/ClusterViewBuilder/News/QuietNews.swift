@@ -1,0 +1,37 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+
+/// Says that a step has no news, and what went on instead.
+struct QuietNews {
+  let step: StepFacts
+
+  var item: NewsItem {
+    var item = NewsItem(.quiet, event: step.run.cursor, .neutral, "Nothing new: \(activity).")
+    // Someone who steps through single events wants to know why this one did nothing.
+    if step.records.count == 1 && !step.records[0].isRoutine {
+      item.reasons = step.run.mainLine(of: step.run.cursor).map { [$0.fullSentence] } ?? []
+    }
+    return item
+  }
+
+  private var activity: String {
+    let wave = step.records.reversed().prefix { record in !record.facts.contains { if case .ticked = $0 { true } else { false } } }
+    let delivered = wave.compactMap { $0.delivered }
+    guard let last = delivered.first(where: { !$0.isHeartbeat }) ?? delivered.first else {
+      let heartbeat = step.records.last?.context.sent.first { $0.kind == .heartbeat }
+      return heartbeat.map { "time passes, and \(nodeName($0.link.from)) sends its heartbeats" } ?? "time passes"
+    }
+    let alike = delivered.filter { $0.message.kind == last.message.kind }
+    let senders = Subject(alike.map { $0.sender })
+    let noun = MessageNames.plain.name(of: last.message.kind)
+    let areOldAcknowledgements = alike.allSatisfy { item in
+      item.message.kind == .appendResponse && !item.message.reject && item.message.index > 0 && step.isCommitted(item.message.index)
+    }
+    if areOldAcknowledgements { return "\(senders.says("acknowledge")) what is already committed" }
+    if alike.count == 1 { return "\(senders.owning(noun)) reaches \(nodeName(last.message.to))" }
+    return (senders.isOne ? "\(senders.names)'s \(plural(noun))" : senders.owning(noun)) + " arrive"
+  }
+}

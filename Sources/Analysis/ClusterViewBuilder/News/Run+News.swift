@@ -1,0 +1,28 @@
+import ClusterView
+import RaftSession
+import RaftSimulation
+
+extension Run {
+  /// The news of the step from event `start` to the cursor. Nil if the cursor is not after `start`.
+  public func news(since start: Int) -> News? {
+    guard max(start, 0) < cursor else { return nil }
+    let step = StepFacts(self, since: max(start, 0))
+    let moments = ActionNews(step: step).items + ValueNews(step: step).items + LeaderNews(step: step).items + LogNews(step: step).items
+    let items = moments + ProgressNews(step: step, moments: moments).items + TrafficNews(step: step, moments: moments).items
+    return News(items.isEmpty ? [QuietNews(step: step).item] : items)
+  }
+
+  /// The news of the event at the cursor alone.
+  public var latestNews: News? { news(since: cursor - 1) }
+}
+
+extension EventRecord {
+  /// Whether a client or the user caused the event, rather than a message, a disk or a clock.
+  public var isUsersAction: Bool {
+    switch input {
+    case .deliver, .tick, .persist: false
+    case .recorded: facts.contains { if case .recorded(_, .proposed) = $0 { true } else { false } }
+    default: true
+    }
+  }
+}

@@ -1,0 +1,114 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TextFormats
+
+/// What became of the clients' values and reads.
+struct ValueNews {
+  let step: StepFacts
+
+  private var cluster: Cluster { step.cluster }
+
+  var items: [NewsItem] {
+    let commits = CommitNews(step: step).items
+    return losses + commits + retries + readAnswers + directAnswers + [answers].compactMap { $0 }
+  }
+
+  private func request(_ position: Int) -> RequestRecord { cluster.requestHistory.records[position] }
+
+  private var losses: [NewsItem] {
+    let found = step.milestones { development -> (position: Int, isRead: Bool, reason: String)? in
+      guard case .lost(let position, _) = development, let loss = request(position).loss else { return nil }
+      return (position, request(position).isRead, cluster.words(for: loss, of: request(position)))
+    }
+    return Group.groups(of: found) { $0.isRead == $1.isRead }.map { group in
+      let names = group.values.map { request($0.position).value }.newsNames
+      let isOne = group.values.count == 1
+      let subject = group.first.isRead ? "The \(isOne ? "read" : "reads") of \(names)" : names
+      let sentence = isOne ? "\(subject) is lost: \(group.first.reason)." : "\(subject) are lost."
+      var item = NewsItem(.loss, event: group.lastEvent, .fault, sentence)
+      if !isOne { item.reasons = group.values.prefix(3).map { "\(request($0.position).value.newsName): \($0.reason)." } }
+      item.requests = group.values.map { $0.position }
+      return item
+    }
+  }
+
+  private var retries: [NewsItem] {
+    let found = step.milestones { development -> (node: NodeID, value: EntryValue, from: LogIndex, to: LogIndex?)? in
+      guard case .retried(let node, let value, let from, let to) = development else { return nil }
+      return (node, value, from, to)
+    }
+    return Group.groups(of: found) { $0.node == $1.node && $0.value == $1.value }.map { group in
+      let retry = group.last
+      let remedy = retry.to.map { "retries it at index \($0)" } ?? "hands it to the leader"
+      let sentence = "\(retry.value.newsName) did not win index \(retry.from), so \(nodeName(retry.node)) \(remedy)."
+      var item = NewsItem(.retry, event: group.lastEvent, .fastTrack, sentence, about: Subject([retry.node]))
+      item.indexes = [retry.from]
+      return item
+    }
+  }
+
+  private var readAnswers: [NewsItem] {
+    step.milestones { if case .readAnswered(let position) = $0 { position } else { nil } }.map { found in
+      let read = request(found.value)
+      let sentence = "\(nodeName(read.node)) answers the read of \(read.value.newsName)\(cost(ofAnswering: [read]))."
+      var item = NewsItem(.read, event: found.event, .commit, sentence, about: Subject([read.node]))
+      item.reasons = ResultBuilder(cluster: cluster, position: found.value).result(label: "").reasons.prefix(1).map { $0.asSentence + "." }
+      item.requests = [found.value]
+      return item
+    }
+  }
+
+  /// The commits that proposers found on their own count, after the value had been announced as committed.
+  private var directAnswers: [NewsItem] {
+    step.milestones { development -> (node: NodeID, indexes: ClosedRange<LogIndex>, track: CommitTrack, count: QuorumCount)? in
+      guard case .countedDirectly(let node, let indexes, let track, let count) = development else { return nil }
+      return (node, indexes, track, count)
+    }.map { found in
+      let direct = found.value
+      let commits = direct.indexes.compactMap { cluster.commits[$0] }
+      let answered = commits.compactMap { $0.requestPosition }.filter { request($0).answer?.event == found.event }
+      let name = nodeName(direct.node)
+      var sentence = "\(name) learns directly that \(commits.suffix(1).map { $0.value }.newsNames) is committed."
+      if !answered.isEmpty {
+        sentence = "\(name) answers its client for \(answered.map { request($0).value }.newsNames) directly"
+        sentence += cost(ofAnswering: answered.map(request)) + "."
+      }
+      var item = NewsItem(.answer, event: found.event, .commit, sentence, about: Subject([direct.node]))
+      item.reasons = [direct.count.directCountSentence(on: direct.track)]
+      item.requests = answered
+      return item
+    }
+  }
+
+  /// The answers to writes, except for those that the commit or the proposer's own count already tells.
+  private var answers: NewsItem? {
+    let all = step.records.flatMap { record in record.answeredRequests.map { Occurrence(event: record.number, value: $0) } }
+    let found = all.filter { answer in
+      let write = request(answer.value)
+      return !write.isRead && write.directTrack == nil && write.commit?.event != answer.event
+    }
+    guard let group = Group(found) else { return nil }
+    let writes = group.values.map(request)
+    let subject = Subject(writes.map { $0.node })
+    let sentence =
+      "\(subject.says("answer")) \(subject.own("client")) for \(writes.map { $0.value }.newsNames)\(cost(ofAnswering: writes))."
+    var item = NewsItem(.answer, event: group.lastEvent, .commit, sentence, about: subject)
+    item.requests = group.values
+    let result = ResultBuilder(cluster: cluster, position: group.first).result(label: "")
+    if writes.count == 1, let committed = result.committedAfter, let reason = result.reasons.last {
+      item.reasons = ["The commit took \(counted(committed, "delay")): \(reason)."]
+    }
+    return item
+  }
+
+  /// Empty unless it is the same for all.
+  private func cost(ofAnswering requests: [RequestRecord]) -> String {
+    let paths = requests.compactMap { $0.answer?.path }
+    guard let path = paths.first, path.count > 0 else { return "" }
+    guard paths.allSatisfy({ $0.count == path.count && $0.hasTimer == path.hasTimer }) else { return "" }
+    return after(delays: path.count) + (path.hasTimer ? " and a timer" : "")
+  }
+}

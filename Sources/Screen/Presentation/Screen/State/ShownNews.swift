@@ -1,0 +1,62 @@
+import ClusterView
+import ClusterViewBuilder
+import RaftSession
+import RaftSimulation
+
+/// The news of the step that led to the cursor.
+struct ShownNews: Sendable {
+  private struct Entry: Sendable {
+    /// Where the news is shown. While a run plays, this moves on over quiet events.
+    var place: Bookmark
+    let start: Int
+    let news: News
+  }
+
+  /// A longer jump is told from its last milestone, because nobody could read all that it passed.
+  private static let eventCountMax: Int = 4096
+
+  private var current: Entry?
+  /// Still on the screen while the last step is animated.
+  private var previous: Entry?
+
+  func at(_ place: Bookmark) -> News? { [current, previous].first { $0?.place == place }??.news }
+
+  func isCurrent(at place: Bookmark) -> Bool { current?.place == place }
+
+  /// Shows the step from event `start` to the cursor, or the last event alone if the cursor is not after `start`.
+  mutating func tell(since start: Int, in run: Run) {
+    previous = current
+    current = Self.entry(since: start, in: run)
+  }
+
+  /// Shows what has happened since the last action of a run that has just been opened.
+  mutating func open(_ run: Run) {
+    let action = run.milestones.last { $0.event <= run.cursor && $0.kind.isAction }
+    tell(since: action?.event ?? 0, in: run)
+  }
+
+  /// Keeps up with a run that is playing. Quiet events leave the news in place, and a wave's messages add up to one sentence.
+  mutating func follow(from place: Bookmark, in run: Run) {
+    let shown = current?.place == place ? current : nil
+    let isRoutine = run.cursor == place.event + 1 && run.record(of: run.cursor)?.isRoutine == true
+    let latest = isRoutine && shown != nil ? nil : Self.entry(since: place.event, in: run)
+    guard var shown else {
+      current = latest
+      return
+    }
+    guard let latest, !latest.news.isQuiet else {
+      shown.place = run.bookmark
+      current = shown
+      return
+    }
+    let kind = latest.news.lead.kind
+    let continuesWave = kind == shown.news.lead.kind && (!kind.isMoment || kind == .replacement)
+    current = continuesWave ? Self.entry(since: shown.start, in: run) : latest
+  }
+
+  private static func entry(since event: Int, in run: Run) -> Entry? {
+    var start = min(event, run.cursor - 1)
+    if run.cursor - start > eventCountMax { start = max(start, (run.previousMilestone(before: run.cursor + 1) ?? 0) - 1) }
+    return run.news(since: start).map { Entry(place: run.bookmark, start: start, news: $0) }
+  }
+}

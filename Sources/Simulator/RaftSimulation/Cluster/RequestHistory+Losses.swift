@@ -1,0 +1,52 @@
+import Raft
+
+extension RequestHistory {
+  /// Marks the writes whose last copy the event has ended.
+  mutating func noteLosses(in record: inout EventRecord, _ cluster: Cluster) {
+    let changes = CopyChanges(record, in: cluster)
+    for place in open.indices where !open[place].isCommitted && !open[place].isLost {
+      guard case .write(let write) = open[place].subject, open[place].copy.map(changes.mayHaveEnded) ?? true else { continue }
+      open[place].copy = cluster.survivingCopy(of: write, near: open[place].index)
+      guard open[place].copy == nil else { continue }
+      open[place].isLost = true
+      let position = open[place].position
+      if let mishap = lastMishap(of: write, at: position, in: record, cluster) { records[position].mishap = mishap }
+      lose(position, cause(ofLossAt: position, in: record, cluster), in: &record)
+    }
+  }
+
+  mutating func lose(_ position: Int, _ loss: RequestRecord.Loss, in record: inout EventRecord) {
+    records[position].loss = loss
+    record.developments.append(.lost(request: position, records[position].value))
+  }
+
+  /// A mishap that can be attributed to a write only once the write turns out to be lost.
+  private func lastMishap(of write: RequestID, at position: Int, in record: EventRecord, _ cluster: Cluster) -> RequestRecord.Mishap? {
+    if records[position].mishap?.event == record.number { return nil }
+    func isCarrier(_ item: InFlightMessage) -> Bool { item.message.entries.contains { ApplicationCommand.request(in: $0.data) == write } }
+    func mishap(_ cause: RequestRecord.Mishap.Cause, at node: NodeID) -> RequestRecord.Mishap {
+      RequestRecord.Mishap(cause: cause, node: node, event: record.number)
+    }
+    // A lossy link drops a message when it is sent, although it stays in the picture until it is due.
+    let swallowed = cluster.network.messages.last { $0.isDroppedByLink && $0.message.kind == .propose && isCarrier($0) }
+    if let swallowed { return mishap(.messageLost, at: swallowed.message.to) }
+    for fact in record.facts {
+      switch fact {
+      case .direct(let node, DirectFact(.handoverExpired(proposer: write.client))): return mishap(.heldTooLong, at: node)
+      case .crashed(let node, _): return mishap(.crash, at: node)
+      case .dropped(let item), .lost(let item, _): if isCarrier(item) { return mishap(.messageLost, at: item.message.to) }
+      default: break
+      }
+    }
+    return nil
+  }
+
+  private func cause(ofLossAt position: Int, in record: EventRecord, _ cluster: Cluster) -> RequestRecord.Loss {
+    let request = records[position]
+    for case .diskFailed(let fault) in record.facts { return .diskFault(fault.node) }
+    if let mishap = request.mishap, mishap.event == record.number { return .mishap(mishap) }
+    if request.index > 0 && request.index <= cluster.commits.lastIndex { return .indexTaken(request.index) }
+    guard request.index == 0, let mishap = request.mishap else { return .superseded }
+    return .mishap(mishap)
+  }
+}

@@ -1,0 +1,24 @@
+import Raft
+
+/// A node's state, read from memory while it is up and from its disk while it is down.
+extension SimulatedNode {
+  package var currentHardState: HardState { raft?.replica.hardState ?? disk.hardState }
+  package var firstLogIndex: LogIndex { raft?.replica.log.firstIndex ?? disk.firstIndex() }
+  package var lastLogIndex: LogIndex { raft?.replica.log.lastIndex ?? disk.lastIndex() }
+  package var slotEntries: [Entry] { raft?.replica.slots.entries ?? disk.slots }
+  /// The fast proposals whose outcome the node is waiting for.
+  package var proposedEntries: [Entry] { raft?.replica.proposer.pending.map { $0.entry } ?? [] }
+
+  /// The values of the handovers that the node can neither append nor forward yet (rule E7.2).
+  package var heldEntries: [Entry] { raft?.replica.direct.heldHandovers.flatMap { $0.entries } ?? [] }
+
+  package func logEntries(from first: LogIndex) -> [Entry] {
+    let start: LogIndex = max(first, firstLogIndex)
+    return start > lastLogIndex ? [] : (start...lastLogIndex).compactMap(logEntry)
+  }
+
+  package func logEntry(at index: LogIndex) -> Entry? { isAlive ? raft?.replica.log.entry(at: index) : disk.entry(at: index) }
+
+  /// The node's log entry at the index or, if there is none, its self-approved entry at that index.
+  package func entry(at index: LogIndex) -> Entry? { logEntry(at: index) ?? slotEntries.first { $0.index == index } }
+}

@@ -1,0 +1,85 @@
+import Raft
+
+/// A copy of an uncommitted write that could still commit. A write is lost once it has none.
+///
+/// Remembering one copy saves searching every log and message again after each event.
+enum SurvivingCopy: Sendable {
+  case log(NodeID, EntryPosition)
+  /// A node proposes or holds the value, has self-approved it, or has it only on a disk. Few writes are in that state at once.
+  case elsewhere
+  /// A forwarded proposal has no position.
+  case message(MessageNumber, EntryPosition?)
+}
+
+/// What an event may have done to the copies of writes.
+struct CopyChanges {
+  private var removedMessages: [MessageNumber] = []
+  /// The nodes whose logs may have lost entries.
+  private var shortenedLogs: [NodeID] = []
+  private let horizon: CommitHorizon
+
+  init(_ record: EventRecord, in cluster: Cluster) {
+    horizon = CommitHorizon(cluster)
+    for fact in record.facts {
+      switch fact {
+      case .delivered(let item), .dropped(let item), .lost(let item, _): removedMessages.append(item.number)
+      case .crashed(let node, _), .decision(let node, .entriesCut), .decision(let node, .snapshotRestored): shortenedLogs.append(node)
+      case .diskFailed(let fault): shortenedLogs.append(fault.node)
+      default: break
+      }
+    }
+  }
+
+  func mayHaveEnded(_ copy: SurvivingCopy) -> Bool {
+    switch copy {
+    case .log(let node, let position): shortenedLogs.contains(node) || !horizon.admits(position)
+    case .elsewhere: true
+    case .message(let number, let position): removedMessages.contains(number) || position.map(horizon.admits) == false
+    }
+  }
+}
+
+/// The positions at which an entry can still be committed.
+private struct CommitHorizon {
+  let lastCommitted: LogIndex
+  /// In classic Raft, every later leader's log has the last committed entry, and terms never decrease along a log.
+  let termMin: Term
+
+  init(_ cluster: Cluster) {
+    lastCommitted = cluster.commits.lastIndex
+    let records = cluster.commits.records
+    termMin = cluster.settings.fastPath || records.isEmpty ? 0 : records[records.count - 1].entry.term
+  }
+
+  func admits(_ position: EntryPosition) -> Bool { position.index > lastCommitted && position.term >= termMin }
+}
+
+extension Cluster {
+  /// - Parameter index: Where the write is most likely to be.
+  func survivingCopy(of write: RequestID, near index: LogIndex) -> SurvivingCopy? {
+    let horizon = CommitHorizon(self)
+    func isCopy(_ entry: Entry) -> Bool { ApplicationCommand.request(in: entry.data) == write }
+    func canCommit(_ entry: Entry) -> Bool { horizon.admits(entry.position) && isCopy(entry) }
+    func hasCopy(_ disk: MemoryStorage) -> Bool {
+      let indexes = stride(from: horizon.lastCommitted + 1, through: disk.lastIndex(), by: 1)
+      return disk.slots.contains(where: canCommit) || indexes.contains { disk.entry(at: $0).map(canCommit) == true }
+    }
+
+    for node in nodes where index > horizon.lastCommitted {
+      if let entry = node.logEntry(at: index), canCommit(entry) { return .log(node.id, entry.position) }
+    }
+    if node(write.client)?.proposedEntries.reversed().contains(where: isCopy) == true { return .elsewhere }
+    for item in network.messages.reversed() where !item.isDroppedByLink {
+      if item.message.kind == .propose && item.message.entries.contains(where: isCopy) { return .message(item.number, nil) }
+      if let entry = item.message.entries.first(where: canCommit) { return .message(item.number, entry.position) }
+    }
+    for node in nodes {
+      if let entry = node.logEntries(from: horizon.lastCommitted + 1).first(where: canCommit) { return .log(node.id, entry.position) }
+      if node.heldEntries.contains(where: isCopy) || node.slotEntries.contains(where: canCommit) { return .elsewhere }
+      // A crash or a disk fault can bring back what the node has already dropped from its memory.
+      let isQueued = node.waitingWrites.contains { $0.entries.contains(where: canCommit) }
+      if isQueued || hasCopy(node.disk) || node.savedDisk.map({ hasCopy($0.storage) }) == true { return .elsewhere }
+    }
+    return nil
+  }
+}

@@ -1,0 +1,161 @@
+import Presentation
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TerminalUI
+import Testing
+
+@Suite("The headline tells the story of each step") struct NewsTests {
+  private func presenter(_ cluster: String = "fast") throws -> ScreenDriver {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=1 " + cluster)).run))
+    driver.type("v")
+    return driver
+  }
+
+  /// The banner and the line under the panes.
+  private func news(_ driver: ScreenDriver) -> String {
+    let lines = driver.picture(80, 24).split(separator: "\n", omittingEmptySubsequences: false)
+    return [lines[1], lines[22]].map { $0.split(separator: " ").joined(separator: " ") }.joined(separator: " ")
+  }
+
+  /// The news after each press of a key, until the key no longer moves the cursor.
+  private func story(_ driver: ScreenDriver, key: String, count: Int) -> [String] {
+    (0..<count).compactMap { _ in
+      let cursor = driver.application.cursor
+      driver.type(key)
+      return driver.application.cursor == cursor ? nil : news(driver)
+    }
+  }
+
+  @Test(arguments: [
+    ("fast", "p\n}", "All 5 nodes now hold ‘x’."),
+    ("fast", "P", "Clients propose ‘x’ at S2 and ‘y’ at S3. They compete for index 2"),
+    ("fast", "45x", "S4 and S5 crash."),
+    ("fast", "p\n3}", "S1 commits ‘x’ on the fast track after 2 delays. S2 answers its client for ‘x’ after 3 delays."),
+    ("fast", "p\n}}}}", "Nothing new: S2, S3, S4 and S5 acknowledge what is already committed."),
+    ("fast", "p\n}}Kd}}}}}", "S4 commits the recovered ‘x’ again, with its no-op."),
+    ("fast nodes=3", "3x2p\n}}}}}3X}}}", "S1 learns that S3 is behind."),
+    ("classic", "2t2p\n", "‘x’ is lost: S2 dropped it: it knew no leader."),
+  ])
+  func headline(cluster: String, keys: String, expected: String) throws {
+    let driver = try presenter(cluster)
+    driver.type(keys)
+    #expect(news(driver).contains(expected))
+  }
+
+  @Test(arguments: [
+    ("recommended", "p\n}}}}", "a node's first proposal goes through the leader"),
+    ("fast nodes=4", "34x2p\n}}}}3X}}}}}", "it waited for a quorum until S3 restarted"),
+    ("fast", ":isolate 1\n:campaign 2\n}}:read 1 k\n", "S1 is a stale leader, without a majority"),
+    ("fast", "|\n1p\n}}}}", "the leader S1 has no majority"),
+  ])
+  func reason(cluster: String, keys: String, expected: String) throws {
+    let driver = try presenter(cluster)
+    driver.type(keys)
+    #expect(driver.picture(180, 50).contains(expected), "\(driver.picture(180, 50))")
+  }
+
+  @Test func aLostValueIsAnnouncedOnce() throws {
+    let driver = try presenter("classic")
+    driver.type(":partition 1 2 | 3 4 5\n2p\n")
+    let story = story(driver, key: "}", count: 14)
+    #expect(story.count { $0.contains(/‘x’ is lost: index 2 went to S\d's no-op/) } == 1, "\(story)")
+  }
+
+  @Test func theTitleCountsFromTheRequest() throws {
+    let driver = try presenter()
+    driver.type("p\n}}}fp\n")
+    for delay in 1...4 {
+      #expect(driver.picture(80, 24).contains("delay \(delay) in flight"))
+      driver.type("}")
+    }
+    #expect(news(driver).contains("S2 answers its client for ‘y’ after 4 delays."))
+  }
+
+  @Test func aTimerAfterTheCommitIsDrawnAfterIt() throws {
+    let driver = try presenter()
+    driver.type("p\n}}Kd7}")
+    #expect(driver.picture(180, 50).contains(/1 +2 ▲~timer~ +3/))
+    #expect(driver.picture(180, 50).contains("committed 2, answered 7"))
+  }
+
+  @Test func aLeaderThatHasSteppedDownIsNotCalledStale() throws {
+    let driver = try presenter()
+    driver.type(":isolate 1\n:campaign 2\n}}")
+    #expect(driver.shows("S1 is stale: it still acts as leader of term 1."))
+    driver.type("C")
+    let story = story(driver, key: "}", count: 8)
+    let steppedDown = try #require(story.firstIndex { $0.contains("S1 steps down") }, "\(story)")
+    #expect(!story[steppedDown...].contains { $0.contains("is stale") })
+  }
+
+  @Test func aScriptsCrashGetsItsClick() throws {
+    let script = """
+      cluster nodes=5 fast
+      campaign 1
+      settle
+      propose 2 x
+      deliver all MsgFastProp
+      deliver all MsgFastVote
+      crash 1
+      drop all
+      campaign 4 with 3 5
+      settle
+      """
+    let driver = try presenter()
+    try driver.application.load(scenario: script, from: "talk")
+    #expect(story(driver, key: "}", count: 20).count { $0.hasPrefix("S1 crashes.") } == 1)
+  }
+
+  @Test(
+    "L stops at each textbook moment, and H comes back to it",
+    arguments: [
+      ("classic nodes=4", "cut 1 3; cut 2 4; campaign 2; campaign 3", "The vote is split: nobody can win term 2."),
+      ("classic", "isolate 4; campaign 4", "S4 did not win term 2: it had 1 of the 3 votes needed."),
+      ("classic", "campaign 2", "S1 steps down: it has heard of term 2."),
+      ("classic nodes=3", "isolate 1; propose 1 x; campaign 2; settle; heal", "S1 drops ‘x’, which conflicts with S2's log."),
+      (
+        "classic", "crash 5; propose 1 a; propose 1 b; propose 1 c; propose 1 d; propose 1 e; settle; restart 5",
+        "S5 catches up on 5 entries."
+      ),
+      ("classic nodes=3", "isolate 1; propose 1 x; campaign 2", "‘x’ is lost: index 2 went to S2's no-op."),
+      ("classic", "propose 2 x; duplicate 2>1", "‘x’ is committed a second time, at index 3."),
+      ("fast", "add 6", "S6 is now a voter."),
+    ])
+  func milestones(cluster: String, commands: String, expected: String) throws {
+    let driver = try presenter(cluster)
+    for line in commands.split(separator: "; ") { driver.command(String(line)) }
+    var told: [String] = []
+    while told.count < 10 && told.last?.contains(expected) != true {
+      driver.type("L")
+      told.append(news(driver))
+    }
+    try #require(told.last?.contains(expected) == true, "\(told)")
+    let event = driver.application.cursor
+    driver.type("lH")
+    #expect(driver.application.cursor == event)
+    #expect(news(driver).contains(expected))
+  }
+
+  @Test func whyNotStartsWithAFollowerThatIsBehind() throws {
+    let driver = try presenter("classic")
+    for line in ["crash 5", "propose 1 a", "settle", "restart 5"] { driver.command(line) }
+    #expect(driver.application.run.openQuestions(about: 2).first == .lag(5))
+  }
+
+  @Test func whyExplainsTheHeadlineRatherThanTheLastEvent() throws {
+    let driver = try presenter("classic")
+    driver.type("p\n}}}w")
+    let commit = try #require(driver.application.run.cluster.commits[2])
+    #expect(commit.event < driver.application.cursor)
+    #expect(driver.shows("Why, event \(commit.event)"))
+  }
+
+  @Test func aWaveThatPlaysAddsUpToOneSentence() throws {
+    let driver = try presenter()
+    driver.type("p\n ")
+    var told: Set<String> = []
+    driver.wait(2500) { _ in told.insert(news(driver)) }
+    #expect(told.contains { $0.contains("All 5 nodes now hold ‘x’.") }, "\(told)")
+  }
+}
