@@ -14,7 +14,7 @@ import UserFiles
     ("fastraft", ["Status", "term, leader"]), ("safe", ["Safety checks"]),
     ("follower │", ["Nodes", "role, term and", "election timer"]), ("x t1", ["Logs", "a row per node,", "a block per", "entry"]),
     ("delay 1 ", ["Messages", "time runs down"]), ("equal votes", ["Votes", "who voted, and", "what is missing"]),
-    ("S1 chooses", ["This event"]), ("S1 elected", ["Timeline"]), ("back", ["Keys"]),
+    ("S1 chooses", ["This step"]), ("S1 elected", ["Timeline"]), ("back", ["Keys"]),
   ]
 
   private func open(_ name: String) throws -> ScreenDriver {

@@ -31,7 +31,7 @@ import Testing
     ("fast", "p\n}", "All 5 nodes now hold ‘x’."),
     ("fast", "P", "Clients propose ‘x’ at S2 and ‘y’ at S3. They compete for index 2"),
     ("fast", "45x", "S4 and S5 crash."),
-    ("fast", "p\n3}", "S1 commits ‘x’ on the fast track after 2 delays. S2 answers its client for ‘x’ after 3 delays."),
+    ("fast", "p\n3}", "on the fast track after 2 delays. Classic Raft needs 3. S2 answers its client for ‘x’ after 3 delays."),
     ("fast", "p\n}}}}", "Nothing new: S2, S3, S4 and S5 acknowledge what is already committed."),
     ("fast", "p\n}}Kd}}}}}", "S4 commits the recovered ‘x’ again, with its no-op."),
     ("fast nodes=3", "3x2p\n}}}}}3X}}}", "S1 learns that S3 is behind."),
@@ -149,6 +149,15 @@ import Testing
     let commit = try #require(driver.application.run.cluster.commits[2])
     #expect(commit.event < driver.application.cursor)
     #expect(driver.shows("Why, event \(commit.event)"))
+  }
+
+  @Test func goingToAnEventTellsThatEventAlone() throws {
+    let driver = try presenter()
+    driver.type("p\n6}")
+    let commit = try #require(driver.application.run.cluster.commits[2])
+    driver.type("g\(commit.event)g")
+    #expect(news(driver).hasPrefix("S1 commits ‘x’"))
+    #expect(!news(driver).contains("elected"))
   }
 
   @Test func aWaveThatPlaysAddsUpToOneSentence() throws {

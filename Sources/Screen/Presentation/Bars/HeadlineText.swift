@@ -1,5 +1,6 @@
 import ClusterView
 import Pictures
+import Raft
 import TerminalUI
 import TextFormats
 

@@ -112,7 +112,7 @@ extension ClusterScreen {
     case .startClusterOnceSaved(let settings): content.simulation?.autosave.nextCluster = settings
     case .lines(let lines): performCommands(lines)
     case .remember(let line): if input.commandHistory.last != line { input.commandHistory.append(line) }
-    case .seek(let event): seek(to: event)
+    case .seek(let event): visit(event)
     case .go(let bookmark): go(to: bookmark)
     case .compare(let branch): inSimulation { $0.compare(branch: branch) }
     case .followAdvice(let advice): inSimulation { $0.follow(advice) }

@@ -83,7 +83,7 @@ extension ClusterScreen {
   private mutating func navigate(to event: Int) {
     if event != cursor { playback.autoplay.pause() }
     playback.pause()
-    seek(to: event)
+    visit(event)
     showNewest()
   }
 }

@@ -67,9 +67,15 @@ extension ClusterScreen {
     }
   }
 
+  /// Goes to an event that the user has picked. The news is that event's, not that of all the events on the way.
+  mutating func visit(_ event: Int) {
+    seek(to: event)
+    if let run = simulatedRun { playback.news.tell(since: run.cursor, in: run) }
+  }
+
   /// Goes to `event`, or without one to the end.
   mutating func goToEnd(or event: Int?) {
-    if event != nil || isReadOnly { seek(to: event ?? eventCount) } else { inSimulation { $0.goToEnd() } }
+    if event != nil || isReadOnly { visit(event ?? eventCount) } else { inSimulation { $0.goToEnd() } }
   }
 
   mutating func ask(_ letter: InputState.PendingLetter, _ question: String) {

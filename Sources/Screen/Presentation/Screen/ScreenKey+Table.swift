@@ -39,7 +39,7 @@ extension ScreenKey {
     )
     .navigating { $0.goBack(milestones: $1 ?? 1) },
     KeyBinding([.character("g"), .home], .start, .time, "start", "Go to the start of the run. Type a number N first to go to event N.")
-      .navigating { $0.seek(to: $1 ?? 0) },
+      .navigating { $0.visit($1 ?? 0) },
     KeyBinding([.character("G"), .end], .end, .time, "end", "Go to the end of the run.")
       .navigating { $0.goToEnd(or: $1) },
     KeyBinding([.character(" ")], .playPause, .time, "play", "Play or pause. While playing, time passes and messages are delivered.")

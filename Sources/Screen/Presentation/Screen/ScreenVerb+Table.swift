@@ -31,7 +31,7 @@ extension ScreenVerb {
       $0.startFromCurrentState(changing: $1)
       return true
     }.completing { $0.one(of: [("log ", "set a node's log"), ("term ", "set a node's term"), ("vote ", "set a node's vote")]) }.withLogs,
-    numbered("goto EVENT", help: "Go to an event.") { $0.seek(to: $1) },
+    numbered("goto EVENT", help: "Go to an event.") { $0.visit($1) },
     performing("hand-in", help: "Save a file with your name and every task that you have solved.") {
       $0.perform([$0.progress.handInPrompt])
     },

@@ -1,5 +1,7 @@
+import ClusterView
 import ClusterViewBuilder
 import Pictures
+import Raft
 import RaftExplanation
 import RaftExport
 import RaftLessons

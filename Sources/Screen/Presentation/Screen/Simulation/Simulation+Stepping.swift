@@ -51,7 +51,7 @@ extension Simulation {
 
   /// Goes to the end of the branch. From the end of a simulated branch of a live cluster, returns to the cluster.
   mutating func goToEnd() -> [ScreenAction] {
-    guard run.isLive, run.branch != 0, run.isAtHead else { return [.seek(run.eventCount)] }
+    guard run.isLive, run.branch != 0, run.isAtHead else { return [.go(to: Bookmark(branch: run.branch, event: run.eventCount))] }
     run.checkout(0)
     return [.inform("Returned to the live cluster. Press \(keys.name(of: .branches)) to list simulated branches.")]
   }
