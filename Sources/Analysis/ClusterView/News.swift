@@ -21,7 +21,9 @@ public struct News: Hashable, Sendable {
     // Nothing may crowd out what the violation is.
     if lead.kind == .violation { return headline }
     let rest = items.dropFirst()
-    headline.moments = rest.filter { $0.kind.isMoment && $0.kind != .leadersCommit }.map { $0.sentence }
+    // A no-op matters only as the lead. A new election always does, or its votes would seem to belong to the last one.
+    let others = rest.filter { ($0.kind.isMoment && $0.kind != .leadersCommit) || $0.kind == .campaign }
+    headline.moments = others.map { $0.sentence }
     let hasRoomForProgress = headline.moments.isEmpty && (lead.reasons.isEmpty || !lead.kind.isMoment)
     if hasRoomForProgress, let next = rest.first { headline.explanations.append(next.sentence) }
     return headline

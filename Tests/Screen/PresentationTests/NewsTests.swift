@@ -36,6 +36,8 @@ import Testing
     ("fast", "p\n}}Kd}}}}}", "S4 commits the recovered ‘x’ again, with its no-op."),
     ("fast nodes=3", "3x2p\n}}}}}3X}}}", "S1 learns that S3 is behind."),
     ("classic", "2t2p\n", "‘x’ is lost: S2 dropped it: it knew no leader."),
+    ("classic", "K2t3t:contend 2 x 3 y\n", "‘x’ and ‘y’ are lost: S2 and S3 knew no leader."),
+    ("classic", "123x4t4t", "S4 starts an election in term 3."),
   ])
   func headline(cluster: String, keys: String, expected: String) throws {
     let driver = try presenter(cluster)

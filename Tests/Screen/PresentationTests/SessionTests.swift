@@ -334,7 +334,7 @@ import Testing
     #expect(driver.application.run.eventCount == crashed, "the idle events of a stalled cluster are not added to the run")
     driver.type("KL")
     #expect(driver.shows("S2 did not win term 2: it had 1 of the 3 votes needed."))
-    #expect(driver.shows("There is no quorum, so nobody can win."))
+    #expect(driver.picture(200, 60).contains("There is no quorum, so nobody can win. S2 starts an election in term 3."))
     driver.type("gH")
     #expect(driver.shows("There is no earlier milestone."))
   }

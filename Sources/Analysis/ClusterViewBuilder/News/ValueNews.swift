@@ -27,12 +27,22 @@ struct ValueNews {
       let names = group.values.map { request($0.position).value }.newsNames
       let isOne = group.values.count == 1
       let subject = group.first.isRead ? "The \(isOne ? "read" : "reads") of \(names)" : names
-      let sentence = isOne ? "\(subject) is lost: \(group.first.reason)." : "\(subject) are lost."
+      let shared = isOne ? group.first.reason : sharedReason(forLosing: group.values.map { $0.position })
+      let sentence = "\(subject) \(isOne ? "is" : "are") lost" + (shared.map { ": " + $0 } ?? "") + "."
       var item = NewsItem(.loss, event: group.lastEvent, .fault, sentence)
-      if !isOne { item.reasons = group.values.prefix(3).map { "\(request($0.position).value.newsName): \($0.reason)." } }
+      if shared == nil { item.reasons = group.values.prefix(3).map { "\(request($0.position).value.newsName): \($0.reason)." } }
       item.requests = group.values.map { $0.position }
       return item
     }
+  }
+
+  /// Several values are usually lost at once because they were proposed during an election.
+  private func sharedReason(forLosing positions: [Int]) -> String? {
+    let leaderless = positions.compactMap { position -> NodeID? in
+      guard case .mishap(let mishap)? = request(position).loss, case .rejected(.noLeader?) = mishap.cause else { return nil }
+      return mishap.node
+    }
+    return leaderless.count == positions.count ? "\(Subject(leaderless).names) knew no leader" : nil
   }
 
   private var retries: [NewsItem] {
