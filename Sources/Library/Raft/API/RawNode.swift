@@ -74,7 +74,8 @@ public struct RawNode<Store: Storage>: Sendable {
     // Make the first `Ready` persist the incremented start count (the incarnation).
     if config.enableFastPath { previousHardState.incarnation = 0 }
     // Clear the count of a mistaken start with the fast track, or a later start would take the storage for a fast one (rule R17).
-    let wasCorrected: Bool = !config.enableFastPath && initial.hardState.incarnation > 0 && !broken.contains(.otherFastPathAccepted)
+    let hasChangedTrack: Bool = !config.enableFastPath && initial.hardState.incarnation > 0
+    let wasCorrected: Bool = hasChangedTrack && (try? replica.holdsOnlyBootstrap(initial)) == true
     if wasCorrected && !previousHardState.isEmpty { previousHardState.incarnation = initial.hardState.incarnation }
     slotCheck.hardStateAtStart = initial.hardState
   }

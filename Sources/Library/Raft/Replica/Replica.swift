@@ -123,18 +123,21 @@ package struct Replica: Sendable {
         + "lastindex: \(last.index), lastterm: \(last.term)]")
   }
 
+  /// A bootstrap leaves membership changes or a snapshot at index 1, both of term 1. A later snapshot may hide a leader's entries.
+  func holdsOnlyBootstrap(_ initial: InitialState) throws(RaftError) -> Bool {
+    try newestPlainEntry() == nil && initial.slots.isEmpty && log.firstIndex <= 2 && log.lastPosition.term <= 1
+  }
+
   /// Rule R17: `Config.enableFastPath` must not change once the storage holds anything from a leader. Until then, a node that was
   /// started with the wrong setting can be corrected.
   private func requireSameFastPath(as initial: InitialState) throws(RaftError) {
     let newest = try newestPlainEntry()
     let wasFast = initial.hardState.incarnation > 0 || !initial.slots.isEmpty || newest?.content.isNone == false
-    // A bootstrap leaves membership changes or a snapshot at index 1, both of term 1. A later snapshot may hide a leader's entries.
-    let hasOnlyBootstrap = newest == nil && initial.slots.isEmpty && log.firstIndex <= 2 && log.lastPosition.term <= 1
     if config.enableFastPath {
       if !wasFast && newest != nil {
         throw .fastPathMismatch("storage was written with the fast track off; enableFastPath must stay off (R17)")
       }
-    } else if wasFast && !hasOnlyBootstrap {
+    } else if wasFast, try !holdsOnlyBootstrap(initial) {
       throw .fastPathMismatch("storage was written with the fast track on; enableFastPath must stay on (R17)")
     }
   }
