@@ -19,7 +19,7 @@ report() {
   local job
   for job in $(jobs -pr); do kill "$job" 2>/dev/null || true; done
   echo "Slowest tests, in seconds; in a parallel run, that includes the wait for a thread:"
-  sort -rn "$work/tests" | awk -F '\t' 'shown[$2]++ < 5 { printf "%7.0f  %s: %s\n", $1, $2, $3 }' | sort -s -k 2,3
+  sort -t $'\t' -k 2,2 -k 1,1rn "$work/tests" | awk -F '\t' 'shown[$2]++ < 5 { printf "%7.0f  %s: %s\n", $1, $2, $3 }'
   echo "Steps, in seconds of wall and CPU time; some overlap:"
   awk -F '\t' '{ printf "%7.0f %6.0f  %s\n", $1, $2 + $3, $4 }' "$work/times"
   printf '%7d         In all\n' "$SECONDS"
