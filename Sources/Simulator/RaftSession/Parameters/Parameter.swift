@@ -37,7 +37,9 @@ extension InputParameter where Written == Resolved {
 }
 
 /// The kind of autocompletion to offer for one token of a command.
-package enum WordKind: Hashable, Sendable {
+///
+/// It is `indirect` because Swift 6.3 crashes when it optimizes a constant array of these for WebAssembly.
+package indirect enum WordKind: Hashable, Sendable {
   /// A completion with what it means.
   package struct Example: Hashable, Sendable {
     let text: String
