@@ -71,24 +71,29 @@ struct JournalCount {
   }
 
   /// The number of messages that followed one another after event `start` and led to a moment, and whether a timer was among the causes.
-  /// `afterTimer` counts those that followed the first such timer.
-  func count(to moment: Moment, since start: Int) -> (delays: Int, hasTimer: Bool, afterTimer: Int) {
+  /// `sinceNewStart` counts those from the first such timer or election on.
+  func count(to moment: Moment, since start: Int) -> (delays: Int, hasTimer: Bool, sinceNewStart: Int?) {
     var here = moment
     var delays = 0
-    var afterTimer: Int?
+    var hasTimer = false
+    var sinceNewStart: Int?
     while here.event > start {
       let record = records[here.event - 1]
       if case .delivered(let item)? = record.facts.first, item.message.to == here.node {
         delays += 1
+        if [.vote, .preVote].contains(item.message.kind) { sinceNewStart = delays }
         here = Moment(event: item.sentByEvent, node: item.sender)
       } else if case .persist = record.input {
         here = Moment(event: queuedIn[here.event] ?? 0, node: here.node)
       } else {
-        if case .tick = record.input { afterTimer = delays }
+        if case .tick = record.input {
+          hasTimer = true
+          sinceNewStart = delays
+        }
         here = Moment(event: lastChange(at: here.node, before: here.event), node: here.node)
       }
     }
-    return (delays, afterTimer != nil, afterTimer ?? 0)
+    return (delays, hasTimer, sinceNewStart)
   }
 
   private func lastChange(at node: NodeID, before event: Int) -> Int {
@@ -108,7 +113,7 @@ struct JournalCount {
     if fate.isDirect && answered < committed { return (answered, answered) }
     // The client waits for the commit, even if the chain that tells its node bypasses the commit.
     let later = count(to: answer, since: commit.event)
-    if later.hasTimer { return (committed, max(answered, committed + later.afterTimer)) }
+    if let rest = later.sinceNewStart { return (committed, max(answered, committed + rest)) }
     return (committed, answered < committed ? committed + later.delays : answered)
   }
 }

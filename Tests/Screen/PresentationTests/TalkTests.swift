@@ -1,3 +1,4 @@
+import ClusterViewBuilder
 import Presentation
 import RaftLessons
 import RaftSession
@@ -199,6 +200,17 @@ import Testing
       let number = try #require(Int(row.1))
       #expect(all[number - 1].text.contains(String(row.2)))
     }
+  }
+
+  @Test func aRequestsDelaysKeepRisingThroughAnElectionAfterItsCommit() throws {
+    let driver = ScreenDriver.opening()
+    driver.type("p\n}}Kd5t")
+    var delays: [Int] = []
+    for _ in 0..<4 {
+      delays.append(try #require(driver.application.run.clusterView(indexes: 1...1).delayInFlight))
+      driver.type("}")
+    }
+    #expect(delays == [3, 4, 5, 6])
   }
 
   @Test func aTalkOpensOnAnIdleClusterWithAFollowerSelected() {

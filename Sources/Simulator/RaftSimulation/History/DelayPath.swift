@@ -8,6 +8,9 @@ package struct DelayPath: Hashable, Sendable {
     package let event: Int
     /// When the message arrived or the timer fired, in microseconds.
     package let time: UInt64
+
+    /// Whether it is a timer or begins an election, which a user can start without one. Neither runs beside the path to an earlier commit.
+    fileprivate var beginsAnew: Bool { message == nil || message == .vote || message == .preVote }
   }
 
   package var steps: [Step] = []
@@ -25,11 +28,11 @@ package struct DelayPath: Hashable, Sendable {
     let sharedCount = zip(steps, commit.steps).prefix { $0 == $1 }.count
     if sharedCount == commit.steps.count { return self }
     let deliveries = steps.indices.filter { steps[$0].message != nil }
-    let laterTimer = steps.firstIndex { $0.message == nil && $0.event > event }
-    var start = laterTimer ?? steps.firstIndex { $0.event > event } ?? steps.count
+    let laterBeginning = steps.firstIndex { $0.beginsAnew && $0.event > event }
+    var start = laterBeginning ?? steps.firstIndex { $0.event > event } ?? steps.count
     if deliveries.count >= commit.count {
       let afterSameCount = commit.count == 0 ? sharedCount : deliveries[commit.count - 1] + 1
-      start = min(laterTimer ?? steps.count, afterSameCount)
+      start = min(laterBeginning ?? steps.count, afterSameCount)
     }
     return DelayPath(steps: commit.steps + steps[start...])
   }
