@@ -131,7 +131,7 @@ struct ResultBuilder {
 extension RequestRecord {
   func outcome(in commits: CommitHistory) -> RequestResult.Outcome {
     if isRead && answer != nil { return .read }
-    guard commit != nil, let track = commits[index]?.track else { return loss == nil ? .waiting : .lost }
+    guard commit != nil, let track = commits.track(of: index) else { return loss == nil ? .waiting : .lost }
     if lostIndex != nil { return .retried }
     if keptBy != nil { return .recovered }
     if directTrack != nil { return satOutAnOutage ? .delayed : .direct }

@@ -19,22 +19,30 @@ extension Run {
   }
 
   /// Takes time linear in the number of requests.
-  public var resultSummary: ResultSummary {
-    let records = cluster.requestHistory.records
-    let commits = cluster.commits
-    var groups = RequestResult.Outcome.allCases.map { ResultSummary.OutcomeGroup(outcome: $0) }
+  public var resultSummary: ResultSummary { resultSummary(reusing: AnsweredResults()) }
+
+  package func resultSummary(reusing answered: AnsweredResults) -> ResultSummary {
+    let cluster = cluster
+    let cursor = cursor
+    let known = answered.rows(for: self)
+    let outcomes = RequestResult.Outcome.allCases
+    var groups = outcomes.map { ResultSummary.OutcomeGroup(outcome: $0) }
     var slowest: ResultSummary.Slowest?
-    for position in records.indices {
-      let outcome = records[position].outcome(in: commits)
-      guard let group = groups.firstIndex(where: { $0.outcome == outcome }) else { continue }
+    for position in 0..<requestCount {
+      var row = position < known.count ? known[position] : nil
+      if row?.events.upperBound ?? .max > cursor { row = AnsweredResults.Row(at: position, in: cluster) }
+      guard let group = row?.group ?? outcomes.firstIndex(of: outcomeOfRequest(at: position)) else { continue }
       groups[group].count += 1
-      guard let answer = records[position].answer else { continue }
-      let wait = answer.time - records[position].time
-      groups[group].waits.append(wait)
-      if let slowest, slowest.microseconds >= wait { continue }
-      slowest = ResultSummary.Slowest(position: position, microseconds: wait, events: records[position].event...answer.event)
+      guard let row else { continue }
+      groups[group].waits.append(row.wait)
+      if let slowest, slowest.microseconds >= row.wait { continue }
+      slowest = ResultSummary.Slowest(position: position, microseconds: row.wait, events: row.events)
     }
     return ResultSummary(groups: groups, slowest: slowest)
+  }
+
+  private func outcomeOfRequest(at position: Int) -> RequestResult.Outcome {
+    cluster.requestHistory.records[position].outcome(in: cluster.commits)
   }
 
   public func add(_ part: ClusterView.Part, to view: inout ClusterView) {

@@ -85,6 +85,18 @@ import Testing
     #expect(drawings { _ = driver.application.elapse(milliseconds: 400) } == 5)
   }
 
+  @Test("a summary of many requests is right after going back and after forking") func summary() throws {
+    let driver = ScreenDriver.opening()
+    driver.command("load 20")
+    for keys in ["", "400h", "K", ":load 15\n", "u", "u", "G"] {
+      driver.type(keys)
+      let fresh = ScreenDriver(driver.application)
+      fresh.application.clearCaches()
+      #expect(driver.picture(80, 24) == fresh.picture(80, 24), "after \(keys)")
+      #expect(driver.picture(80, 24).contains("requests"))
+    }
+  }
+
   @Test("cached frames equal uncached ones in a lesson") func lessons() throws {
     let driver = try ScreenDriver()
     driver.command("lesson leader-election")

@@ -19,7 +19,7 @@ extension Lane where Backend == Cluster {
 
   /// Proposes a value at a simulated time, after running the events that are due before it.
   mutating func propose(at node: NodeID, time: UInt64) {
-    run { $0.nextDue > time }
+    run { $0.backend.nextDue > time }
     if nextDue > time { backend.passTime(until: time) }
     apply(.propose(node: node, value: "v\(meter.proposals.count)"))
   }
@@ -65,7 +65,7 @@ extension Lane where Backend == Cluster {
     for number in 0..<count {
       for node in nodes { apply(.propose(node: node, value: "v\(meter.proposals.count).\(number)")) }
     }
-    run { trial in trial.meter.proposals.allSatisfy { $0.result.microsecondsEverywhere != nil } }
+    run { trial in trial.meter.proposals.reversed().allSatisfy { $0.result.microsecondsEverywhere != nil } }
   }
 
   /// Plays until the condition holds or `ticksMax` ticks have passed.
@@ -73,9 +73,9 @@ extension Lane where Backend == Cluster {
     var ticks = 0
     while !isOver(self) && ticks < ticksMax {
       if isLeaderBusy { proposeAtIdleLeader() }
-      let isTick = backend.nextDueInput == .tick(nil)
-      playForward(isLossy: isLossy)
-      guard isTick else { continue }
+      let input = backend.nextDueInput
+      play(input, isLossy: isLossy)
+      guard case .tick(nil) = input else { continue }
       ticks += 1
       retryOverdueRequests()
     }

@@ -22,14 +22,13 @@ struct Lane<Backend: LaneBackend>: Sendable {
   var proposals: [ProposalMeter.Proposal] { meter.proposals }
 
   /// The time of the next delivery or tick, in microseconds.
-  var nextDue: UInt64 {
-    guard let next = cluster.network.nextDeliverable else { return cluster.nextTickAt }
-    return min(next.dueAt, cluster.nextTickAt)
-  }
+  var nextDue: UInt64 { backend.cluster.nextDue }
 
   /// Applies the next delivery, message loss or tick.
-  mutating func playForward(isLossy: Bool = true) {
-    let input = cluster.nextDueInput
+  mutating func playForward(isLossy: Bool = true) { play(backend.cluster.nextDueInput, isLossy: isLossy) }
+
+  /// Applies an input that is due, unless the network loses its message.
+  mutating func play(_ input: Input, isLossy: Bool) {
     if isLossy, case .deliver(let number) = input, losses.contains(number) {
       lostCount += 1
       apply(.drop(number))
@@ -41,8 +40,12 @@ struct Lane<Backend: LaneBackend>: Sendable {
   /// Applies an input and records its effects.
   mutating func apply(_ input: Input) {
     _ = backend.apply(input)
-    meter.noteProposals(cluster)
-    losses.draw(cluster)
-    meter.note(cluster)
+    // Reading `cluster` here would copy it, because `self` is being changed.
+    losses.draw(backend.cluster)
+    meter.note(backend.cluster)
   }
+}
+
+extension Cluster {
+  var nextDue: UInt64 { min(network.nextDeliverable?.dueAt ?? nextTickAt, nextTickAt) }
 }

@@ -10,5 +10,5 @@ protocol LaneBackend: Sendable {
 extension Run: LaneBackend {}
 
 extension Cluster: LaneBackend {
-  var cluster: Cluster { self }
+  var cluster: Cluster { _read { yield self } }
 }

@@ -29,7 +29,7 @@ struct ProposalMeter: Sendable {
   private var lastSeen: MessageNumber = 0
 
   /// Records new proposals.
-  mutating func noteProposals(_ cluster: Cluster) {
+  private mutating func noteProposals(_ cluster: Cluster) {
     guard cluster.requests.count > proposals.count else { return }
     for request in cluster.requests.dropFirst(proposals.count) {
       let result = ProposalResult(proposedByEvent: cluster.eventCount)
@@ -54,9 +54,10 @@ struct ProposalMeter: Sendable {
 
   private mutating func countSent(_ cluster: Cluster) {
     guard cluster.network.sentCount > lastSeen else { return }
-    for item in cluster.network.messages where item.number > lastSeen && !item.isHeartbeat {
+    let messages = cluster.network.messages
+    for position in messages.indices where messages[position].number > lastSeen && !messages[position].isHeartbeat {
       messageCount += 1
-      byteCount += item.message.wireByteCount
+      byteCount += messages[position].message.wireByteCount
     }
     lastSeen = cluster.network.sentCount
   }
@@ -76,16 +77,16 @@ struct ProposalMeter: Sendable {
   /// Records which nodes have learned of each commit.
   private mutating func noteKnowledge(_ cluster: Cluster) {
     let nodes = cluster.nodes
-    var live: [NodeID] = []
-    for position in nodes.indices where nodes[position].isAlive { live.append(nodes[position].id) }
-    if live != liveNodes {
+    let live = nodes.indices.lazy.filter { nodes[$0].isAlive }.map { nodes[$0].id }
+    if !live.elementsEqual(liveNodes) {
       // "Everywhere" now means other nodes.
-      liveNodes = live
+      liveNodes = Array(live)
       spreading = proposals.indices.filter { proposals[$0].result.isCommitted }
     }
     if spreading.isEmpty { return }
-    let known = nodes.indices.filter { nodes[$0].isAlive }.map { nodes[$0].observed.knownCommit }.min() ?? 0
-    let knownToLeader = cluster.leader.flatMap { cluster.node($0)?.observed.knownCommit } ?? 0
+    let known = nodes.indices.lazy.filter { nodes[$0].isAlive }.map { nodes[$0].observed.knownCommit }.min() ?? 0
+    func knownCommit(at id: NodeID) -> LogIndex { nodes.indices.first { nodes[$0].id == id }.map { nodes[$0].observed.knownCommit } ?? 0 }
+    let knownToLeader = cluster.leader.map(knownCommit) ?? 0
     for position in spreading {
       var result = proposals[position].result
       guard let index = result.index, result.delaysEverywhere == nil || !result.isAnswered else { continue }
@@ -95,7 +96,7 @@ struct ProposalMeter: Sendable {
         result.microseconds = elapsed
         result.delaysToCommit = cluster.commits[index]?.delaysAtLeader
       }
-      if !result.isAnswered, cluster.node(proposer)?.observed.knownCommit ?? 0 >= index {
+      if !result.isAnswered, knownCommit(at: proposer) >= index {
         result.answeredByEvent = cluster.eventCount
         result.microsecondsAtProposer = elapsed
         result.delaysAtProposer = cluster.commits.delays(of: index, at: [proposer])

@@ -59,6 +59,7 @@ struct PaneCache: Sendable {
 struct FrameCache: Sendable {
   var viewModel: CachedViewModel?
   var history = RecentHistory()
+  var answeredResults = AnsweredResults()
   var panes: PaneCache = PaneCache()
   /// A long run has tens of thousands of milestones, too many to go through in every frame of an animation.
   var timeline: (position: CachedViewModel.Position, resolution: Int, hidesFuture: Bool, view: TimelineView)?

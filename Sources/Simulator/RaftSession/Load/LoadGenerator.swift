@@ -20,6 +20,8 @@ package struct LoadGenerator: Sendable {
 
   private let nodes: [NodeID]
   private let spacing: UInt64
+  /// In microseconds.
+  private let patience: UInt64
   private let draws: LoadDraws
   private let violationCount: Int
   private var crashes: CrashPlan
@@ -35,6 +37,7 @@ package struct LoadGenerator: Sendable {
     self.plan = plan
     nodes = try Self.nodes(of: plan, in: run)
     spacing = plan.spacingMicroseconds ?? Self.roundTripsApart * cluster.settings.meanRoundTripMicroseconds
+    patience = Self.patienceTimeouts * cluster.settings.electionTimeoutMicroseconds
     draws = LoadDraws(randomness: cluster.randomness, earlierRequestCount: cluster.requestHistory.records.count)
     violationCount = cluster.violations.count
     crashes = CrashPlan(plan, draws: draws)
@@ -91,7 +94,7 @@ package struct LoadGenerator: Sendable {
   private mutating func nextInput(in cluster: Cluster) throws(CommandFailure) -> Input? {
     guard cluster.eventCount < InputLimits.events else { throw stop("the run has reached \(InputLimits.events) events") }
     if let fault = crashes.nextInput(in: cluster, madeCount: madeCount) { return fault }
-    let hasWaitedTooLong = cluster.time - progressTime > Self.patienceTimeouts * cluster.settings.electionTimeoutMicroseconds
+    let hasWaitedTooLong = cluster.time - progressTime > patience
     let next = cluster.nextDueInput
     if madeCount == plan.requestCount {
       let isOver = hasWaitedTooLong || (waiting.isEmpty && Self.isIdle(cluster))

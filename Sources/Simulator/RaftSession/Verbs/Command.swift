@@ -156,7 +156,9 @@ extension Command {
   /// Creates the command that produces `input`. If `run` is given, the command identifies messages by pattern instead of by number. Pass
   /// the run as it was before `input` was applied.
   init(for input: Input, stableIn run: Run?) {
-    self = Verbs.find { verb, recording in recording.meaning(input, run).map { Command(verb, $0) } }
+    let producer = Verbs.producing(input)
+    guard let meaning = producer.recording.meaning(input, run) else { preconditionFailure("a verb has no words for its own input") }
+    self.init(producer.verb, meaning)
   }
 }
 

@@ -20,6 +20,8 @@ package enum Verbs {
       ([verb.name] + synonyms[verb.name, default: []]).map { (Keyword.key($0), verb) }
     })
   private static let recorded: [(verb: Verb, recording: Verb.Recording)] = all.compactMap { verb in verb.recording.map { (verb, $0) } }
+  /// Kept apart from the verbs, which are slow to copy.
+  private static let producers: [@Sendable (Input) -> Bool] = recorded.map { $0.recording.produces }
   private static let byCode: [UInt8: Verb.Recording] = Dictionary(
     uniqueKeysWithValues: recorded.flatMap { _, recording in recording.codes.map { ($0, recording) } })
 
@@ -28,6 +30,12 @@ package enum Verbs {
 
   /// Looks up a verb by its opcode in an encoded journal.
   static func coded(_ code: UInt8) -> Verb.Recording? { byCode[code] }
+
+  /// The verb that produces an input.
+  static func producing(_ input: Input) -> (verb: Verb, recording: Verb.Recording) {
+    guard let position = producers.firstIndex(where: { $0(input) }) else { preconditionFailure("no verb produces the input") }
+    return recorded[position]
+  }
 
   /// Calls `result` with each verb that produces inputs, and returns the first non-nil value. Traps if every call returns nil. A test
   /// checks that every input has a verb, so this should not happen.
@@ -41,8 +49,8 @@ package enum Verbs {
 
 extension Input {
   /// Whether this input occurs only as a user action. False for inputs that can also occur automatically, such as ticks and deliveries.
-  package var isIntervention: Bool { !Verbs.find { $1.produces(self) ? $1.isSpontaneous : nil } }
+  package var isIntervention: Bool { !Verbs.producing(self).recording.isSpontaneous }
 
   /// The name of the verb that produces exactly this input.
-  package var verbName: String { Verbs.find { $1.produces(self) ? $0.name : nil } }
+  package var verbName: String { Verbs.producing(self).verb.name }
 }

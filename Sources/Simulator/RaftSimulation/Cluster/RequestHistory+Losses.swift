@@ -2,17 +2,21 @@ import Raft
 
 extension RequestHistory {
   /// Marks the writes whose last copy the event has ended.
-  mutating func noteLosses(in record: inout EventRecord, _ cluster: Cluster) {
-    let changes = CopyChanges(record, in: cluster)
+  mutating func noteLosses(in record: inout EventRecord, _ cluster: Cluster, horizon: CommitHorizon) {
+    guard open.contains(where: { !$0.isCommitted && !$0.isLost }) else { return }
+    let changes = CopyChanges(record, horizon: horizon)
     for place in open.indices where !open[place].isCommitted && !open[place].isLost {
       guard case .write(let write) = open[place].subject, open[place].copy.map(changes.mayHaveEnded) ?? true else { continue }
-      open[place].copy = cluster.survivingCopy(of: write, near: open[place].index)
-      guard open[place].copy == nil else { continue }
-      open[place].isLost = true
-      let position = open[place].position
-      if let mishap = lastMishap(of: write, at: position, in: record, cluster) { records[position].mishap = mishap }
-      lose(position, cause(ofLossAt: position, in: record, cluster), in: &record)
+      open[place].copy = cluster.survivingCopy(of: write, near: open[place].index, within: horizon)
+      if open[place].copy == nil { noteLoss(of: write, at: place, in: &record, cluster) }
     }
+  }
+
+  private mutating func noteLoss(of write: RequestID, at place: Int, in record: inout EventRecord, _ cluster: Cluster) {
+    open[place].isLost = true
+    let position = open[place].position
+    if let mishap = lastMishap(of: write, at: position, in: record, cluster) { records[position].mishap = mishap }
+    lose(position, cause(ofLossAt: position, in: record, cluster), in: &record)
   }
 
   mutating func lose(_ position: Int, _ loss: RequestRecord.Loss, in record: inout EventRecord) {

@@ -8,19 +8,22 @@ package struct RequestHistory: Sendable {
   private(set) var chains = CausalChains()
   private var votes = CountedVotes()
 
+  /// Stands in for the history while that is being changed. Making an empty one for each event is slow.
+  fileprivate static let placeholder = RequestHistory()
+
   var isIdle: Bool { open.isEmpty }
 
   package func record(of request: RequestID) -> RequestRecord? { records.last { $0.subject == .write(request) } }
 
   /// - Parameter record: Gets the requests that the event committed, answered and lost.
-  mutating func note(_ record: inout EventRecord, in cluster: Cluster) {
+  mutating func note(_ record: inout EventRecord, in cluster: Cluster, horizon: CommitHorizon) {
     chains.note(record)
     for fact in record.facts { note(fact, of: &record, in: cluster) }
     if record.milestones.contains(.fault) || record.milestones.contains(.heal) { noteOutages(record, in: cluster) }
     if record.milestones.contains(.commitFast) || record.milestones.contains(.commitClassic) { noteCommits(of: &record, in: cluster) }
     if !record.isRoutine {
       noteAnswers(of: &record, in: cluster)
-      noteLosses(in: &record, cluster)
+      noteLosses(in: &record, cluster, horizon: horizon)
     }
     guard isIdle else { return }
     chains = CausalChains()
@@ -256,11 +259,13 @@ extension RequestHistory {
 extension Cluster {
   mutating func noteRequests(in record: inout EventRecord) {
     guard settings.recordsDecisions, !requestHistory.isIdle || record.input.isClientRequest else { return }
-    var history = exchange(&requestHistory, with: RequestHistory())
-    history.note(&record, in: self)
+    var history = exchange(&requestHistory, with: .placeholder)
+    let horizon = CommitHorizon(commits, hasFastTrack: settings.fastPath)
+    history.note(&record, in: self, horizon: horizon)
     for position in record.committedRequests { commits.setRequestPosition(position, at: history.records[position].index) }
     if !history.isIdle { numberMessages(sentIn: record, history) }
-    requestHistory = history
+    // An assignment would allocate a new box.
+    swap(&requestHistory, &history)
   }
 
   private mutating func numberMessages(sentIn record: EventRecord, _ history: RequestHistory) {

@@ -5,8 +5,8 @@ import Raft
 /// Remembering one copy saves searching every log and message again after each event.
 enum SurvivingCopy: Sendable {
   case log(NodeID, EntryPosition)
-  /// A node proposes or holds the value, has self-approved it, or has it only on a disk. Few writes are in that state at once.
-  case elsewhere
+  /// A node proposes or holds the value, has self-approved it, or has it only on a disk. It was found when this index was the last committed.
+  case node(NodeID, lastCommitted: LogIndex)
   /// A forwarded proposal has no position.
   case message(MessageNumber, EntryPosition?)
 }
@@ -16,13 +16,23 @@ struct CopyChanges {
   private var removedMessages: [MessageNumber] = []
   /// The nodes whose logs may have lost entries.
   private var shortenedLogs: [NodeID] = []
+  /// The only node that the event can have changed, or `noNode` if there is none. Nil if it can have changed any.
+  private var changedNode: NodeID?
   private let horizon: CommitHorizon
 
-  init(_ record: EventRecord, in cluster: Cluster) {
-    horizon = CommitHorizon(cluster)
+  init(_ record: EventRecord, horizon: CommitHorizon) {
+    self.horizon = horizon
+    switch record.input {
+    case .drop: changedNode = noNode
+    case .tick(let node?), .persist(let node): changedNode = node
+    default: break
+    }
     for fact in record.facts {
       switch fact {
-      case .delivered(let item), .dropped(let item), .lost(let item, _): removedMessages.append(item.number)
+      case .delivered(let item):
+        removedMessages.append(item.number)
+        if case .deliver = record.input { changedNode = item.message.to }
+      case .dropped(let item), .lost(let item, _): removedMessages.append(item.number)
       case .crashed(let node, _), .decision(let node, .entriesCut), .decision(let node, .snapshotRestored): shortenedLogs.append(node)
       case .diskFailed(let fault): shortenedLogs.append(fault.node)
       default: break
@@ -33,22 +43,22 @@ struct CopyChanges {
   func mayHaveEnded(_ copy: SurvivingCopy) -> Bool {
     switch copy {
     case .log(let node, let position): shortenedLogs.contains(node) || !horizon.admits(position)
-    case .elsewhere: true
+    case .node(let node, let lastCommitted): lastCommitted != horizon.lastCommitted || changedNode == nil || changedNode == node
     case .message(let number, let position): removedMessages.contains(number) || position.map(horizon.admits) == false
     }
   }
 }
 
 /// The positions at which an entry can still be committed.
-private struct CommitHorizon {
+struct CommitHorizon {
   let lastCommitted: LogIndex
   /// In classic Raft, every later leader's log has the last committed entry, and terms never decrease along a log.
   let termMin: Term
 
-  init(_ cluster: Cluster) {
-    lastCommitted = cluster.commits.lastIndex
-    let records = cluster.commits.records
-    termMin = cluster.settings.fastPath || records.isEmpty ? 0 : records[records.count - 1].entry.term
+  init(_ commits: CommitHistory, hasFastTrack: Bool) {
+    lastCommitted = commits.lastIndex
+    let records = commits.records
+    termMin = hasFastTrack || records.isEmpty ? 0 : records[records.count - 1].entry.term
   }
 
   func admits(_ position: EntryPosition) -> Bool { position.index > lastCommitted && position.term >= termMin }
@@ -56,8 +66,7 @@ private struct CommitHorizon {
 
 extension Cluster {
   /// - Parameter index: Where the write is most likely to be.
-  func survivingCopy(of write: RequestID, near index: LogIndex) -> SurvivingCopy? {
-    let horizon = CommitHorizon(self)
+  func survivingCopy(of write: RequestID, near index: LogIndex, within horizon: CommitHorizon) -> SurvivingCopy? {
     func isCopy(_ entry: Entry) -> Bool { ApplicationCommand.request(in: entry.data) == write }
     func canCommit(_ entry: Entry) -> Bool { horizon.admits(entry.position) && isCopy(entry) }
     func hasCopy(_ disk: MemoryStorage) -> Bool {
@@ -65,20 +74,24 @@ extension Cluster {
       return disk.slots.contains(where: canCommit) || indexes.contains { disk.entry(at: $0).map(canCommit) == true }
     }
 
-    for node in nodes where index > horizon.lastCommitted {
-      if let entry = node.logEntry(at: index), canCommit(entry) { return .log(node.id, entry.position) }
+    // Going by position avoids copying the nodes.
+    for place in nodes.indices where index > horizon.lastCommitted {
+      if let entry = nodes[place].logEntry(at: index), canCommit(entry) { return .log(nodes[place].id, entry.position) }
     }
-    if node(write.client)?.proposedEntries.reversed().contains(where: isCopy) == true { return .elsewhere }
+    if let client = position(of: write.client), nodes[client].proposedEntries.reversed().contains(where: isCopy) {
+      return .node(write.client, lastCommitted: horizon.lastCommitted)
+    }
     for item in network.messages.reversed() where !item.isDroppedByLink {
       if item.message.kind == .propose && item.message.entries.contains(where: isCopy) { return .message(item.number, nil) }
       if let entry = item.message.entries.first(where: canCommit) { return .message(item.number, entry.position) }
     }
     for node in nodes {
       if let entry = node.logEntries(from: horizon.lastCommitted + 1).first(where: canCommit) { return .log(node.id, entry.position) }
-      if node.heldEntries.contains(where: isCopy) || node.slotEntries.contains(where: canCommit) { return .elsewhere }
+      let atNode = SurvivingCopy.node(node.id, lastCommitted: horizon.lastCommitted)
+      if node.heldEntries.contains(where: isCopy) || node.slotEntries.contains(where: canCommit) { return atNode }
       // A crash or a disk fault can bring back what the node has already dropped from its memory.
       let isQueued = node.waitingWrites.contains { $0.entries.contains(where: canCommit) }
-      if isQueued || hasCopy(node.disk) || node.savedDisk.map({ hasCopy($0.storage) }) == true { return .elsewhere }
+      if isQueued || hasCopy(node.disk) || node.savedDisk.map({ hasCopy($0.storage) }) == true { return atNode }
     }
     return nil
   }

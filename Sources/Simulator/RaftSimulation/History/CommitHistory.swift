@@ -12,13 +12,16 @@ public struct CommitHistory: Sendable {
   /// The highest committed index, or 0.
   public var lastIndex: LogIndex { records.isEmpty ? 0 : records[records.count - 1].index }
 
+  /// The track of a committed index. Unlike the subscript, this copies no record.
+  package func track(of index: LogIndex) -> CommitTrack? { position(of: index).map { records[$0].track } }
+
   /// Returns the number of message delays from the proposal until all of `nodes` knew that the index was committed. Returns nil if any of
   /// them does not know yet, or learned it through an unrelated message.
   public func delays(of index: LogIndex, at nodes: [NodeID]) -> Int? {
-    guard let record = self[index] else { return nil }
+    guard let position = position(of: index) else { return nil }
     var most = 0
     for node in nodes {
-      guard let delays = record.delays(at: node) else { return nil }
+      guard let delays = records[position].delays(at: node) else { return nil }
       most = max(most, delays)
     }
     return most
@@ -27,7 +30,7 @@ public struct CommitHistory: Sendable {
   /// Records the votes or acknowledgements behind each first commit and each direct commit in the event.
   mutating func noteCounts(of event: EventRecord, voters: (NodeID) -> [NodeID]) {
     for case .direct(let node, let fact) in event.facts { note(fact.step, at: node, event) }
-    guard records.last?.event == event.number else { return }
+    guard !records.isEmpty, records[records.count - 1].event == event.number else { return }
     for fact in event.facts {
       switch fact {
       case .decision(let node, .committedFast(let index, _, let holders, _, let quorum, _)):
