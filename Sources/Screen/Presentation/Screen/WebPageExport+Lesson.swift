@@ -14,16 +14,39 @@ extension WebPageExport {
   public static func text(of lesson: LessonPlayback, names: MessageNames = .paper) -> String {
     var encoder = LessonPageEncoder(lesson, names: names)
     let pages = lesson.stops.indices.jsonArray { encoder.page(at: $0) }
-    return WebPage.lesson.text(
-      title: lesson.lesson.title, data: JSONText.object([("pages", pages), ("parts", JSONText.array(encoder.parts))]))
+    let data = JSONText.object([("pages", pages), ("parts", JSONText.array(encoder.parts.entries))])
+    return WebPage.lesson.text(title: lesson.lesson.title, data: data, withoutScript: plainPages(of: lesson, names: names))
+  }
+
+  /// The lesson's text as HTML, for a viewer that runs no script.
+  private static func plainPages(of lesson: LessonPlayback, names: MessageNames) -> String {
+    func element(_ name: String, _ text: String) -> String { "<\(name) dir=\"auto\">\(MarkupText.escaped(text))</\(name)>\n" }
+    var html = ""
+    var answer: String?
+    for stop in lesson.stops {
+      html += element("h2", stop.title)
+      if stop.isReveal, let answer { html += element("p", "The answer: \(answer).") }
+      for paragraph in stop.paragraphTexts(using: names) { html += element(paragraph.contains(text: "\n") ? "pre" : "p", paragraph) }
+      guard let question = stop.question else { continue }
+      html += element("p", question.text) + "<ul>\n" + question.options.map { element("li", $0.text) }.joined() + "</ul>\n"
+      answer = question.options.first { $0.isRight }?.text
+    }
+    return html
+  }
+}
+
+extension LessonStop {
+  fileprivate func paragraphTexts(using names: MessageNames) -> [String] {
+    paragraphs.map { $0.plainText } + (exercise?.task.summary(using: names) ?? [])
   }
 }
 
 /// Turns a lesson's pages, and encodes their scenes.
 private struct LessonPageEncoder {
-  /// The JSON of each distinct picture. A frame refers to its pictures by their positions.
-  private(set) var parts: [String] = []
-  private var positions: [[UInt8]: Int] = [:]
+  private typealias Frame = (time: UInt64, pictures: [ScenePicture])
+
+  /// The JSON of the pictures. A frame refers to them by their positions.
+  private(set) var parts = TextSeries()
   private let names: MessageNames
   private var reader: LessonReader
   private var run: Run
@@ -42,7 +65,7 @@ private struct LessonPageEncoder {
   mutating func page(at position: Int) -> String {
     _ = reader.navigate(.page(position), in: &run, isAnimated: false)
     let stop = reader.stop
-    let paragraphs = stop.paragraphs.map { $0.plainText } + (stop.exercise?.task.summary(using: names) ?? [])
+    let paragraphs = stop.paragraphTexts(using: names)
     var members = [
       ("title", stop.title.json), ("paragraphs", paragraphs.jsonArray { $0.json }), ("reveals", stop.isReveal ? "true" : "false"),
       ("frames", JSONText.array(frames())),
@@ -58,8 +81,8 @@ private struct LessonPageEncoder {
   private mutating func frames() -> [String] {
     let stop = reader.stop
     let atRest = frame()
-    guard stop.hasMovement else { return [atRest.json] }
-    var frames: [(time: UInt64, json: String)] = []
+    guard stop.hasMovement else { return [json(of: atRest)] }
+    var frames: [Frame] = []
     let stride = (stop.event - stop.firstEvent) / Self.frameCountMax + 1
     for event in Swift.stride(from: stop.firstEvent, to: stop.event, by: stride) {
       run.seek(to: event)
@@ -68,21 +91,16 @@ private struct LessonPageEncoder {
       if frames.count > 1 && frames.last?.time == frame.time { frames.removeLast() }
       frames.append(frame)
     }
-    return frames.map { $0.json } + [atRest.json]
+    return (frames + [atRest]).map { json(of: $0) }
   }
 
-  private mutating func frame() -> (time: UInt64, json: String) {
+  private mutating func frame() -> Frame {
     let indexes = LogsPane.stageWindow(lastIndex: run.indexLast, highlights: reader.stop.highlights)
     let view = run.clusterView(indexes: indexes, history: history.history(of: run))
-    let time = run.cluster.time
-    let pictures = reader.scenes(of: view, in: run).map { $0.json }
-    return (time, JSONText.array([String(time), pictures.jsonArray { String(position(of: $0)) }]))
+    return (run.cluster.time, reader.scenes(of: view, in: run))
   }
 
-  private mutating func position(of part: String) -> Int {
-    if let known = positions[Array(part.utf8)] { return known }
-    positions[Array(part.utf8)] = parts.count
-    parts.append(part)
-    return parts.count - 1
+  private mutating func json(of frame: Frame) -> String {
+    JSONText.array([String(frame.time), frame.pictures.jsonArray { String(parts.add($0.json)) }])
   }
 }

@@ -30,9 +30,12 @@ package struct WebPage: Sendable {
 
   /// Returns the page's HTML.
   ///
-  /// - Parameter data: JSON for the page's script. The script inserts strings into the document as plain text, never as HTML.
-  package func text(title: String, data: String) -> String {
+  /// - Parameters:
+  ///   - data: JSON for the page's script. The script inserts strings into the document as plain text, never as HTML.
+  ///   - withoutScript: HTML that is shown only if the script does not run.
+  package func text(title: String, data: String, withoutScript: String = "") -> String {
     var values: [String: String] = fixedParts
+    values["withoutScript"] = withoutScript
     values["title"] = MarkupText.escaped(title)
     values["data"] = JSONText.embeddedInScript(data)
     return TextTemplate.fill(Array(BuiltInFile.text("page.html").utf8), with: values)

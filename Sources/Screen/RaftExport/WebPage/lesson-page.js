@@ -7,7 +7,14 @@ const answers = [];
 let reading = 0;
 let animation = null;
 
-const picturesOf = ([, positions]) => positions.map((position) => data.parts[position]);
+// TextSeries.swift describes the parts.
+const pieces = [];
+for (const [base, ...steps] of data.parts) {
+  pieces.push(steps.flatMap((step) => (typeof step === "string" ? step : pieces[base].slice(step[0], step[0] + step[1]))));
+}
+const pictures = [];
+const pictureAt = (position) => (pictures[position] ??= JSON.parse(pieces[position].join("")));
+const picturesOf = ([, positions]) => positions.map(pictureAt);
 const arrowsOf = (frame) => picturesOf(frame).find(({ arrows }) => arrows)?.arrows ?? [];
 
 // Paints a frame at a simulated time. `startOf` says where each arrow was when it was sent.

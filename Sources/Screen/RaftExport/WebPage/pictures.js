@@ -2,6 +2,7 @@
 // Draws the pictures that all pages share. Strings from the data enter the document only as text nodes.
 const data = JSON.parse(document.getElementById("data").textContent);
 const element = (selector) => document.querySelector(selector);
+element("#without-script").remove();
 
 function filled(node, attributes, children) {
   for (const [name, value] of Object.entries(attributes)) node.setAttribute(name, value);
