@@ -5,6 +5,7 @@ import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
+import { recordFilm } from "./film.js";
 
 const [modulePath, version] = process.argv.slice(2);
 
@@ -17,14 +18,17 @@ function bundle(entry) {
 const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 const escaped = (text) => text.replace(/&/g, "&amp;").replace(/</g, "&lt;");
 
+const packed = (bytes) => gzipSync(bytes, { level: 9 }).toString("base64");
+
+const moduleBytes = readFileSync(modulePath);
 const script = bundle("Web/src/main.js");
-const style = ["Web/page.css", "Web/stage.css", "Web/lists.css"].map((path) => readFileSync(path, "utf8")).join("\n");
+const style = ["page", "stage", "lists", "play", "sheet"].map((name) => readFileSync(`Web/${name}.css`, "utf8")).join("\n");
 const parts = {
   script,
   style,
   version: escaped(version),
   worker: bundle("Web/src/worker.js"),
-  module: gzipSync(readFileSync(modulePath), { level: 9 }).toString("base64"),
+  module: packed(moduleBytes),
   example: escaped(readFileSync("Web/example.lesson", "utf8")),
   licences: escaped(["Web/notices.txt", "LICENSE"].map((path) => readFileSync(path, "utf8")).join("\n")),
   policy: [
@@ -32,4 +36,7 @@ const parts = {
     "base-uri 'none'", "form-action 'none'",
   ].join("; "),
 };
-process.stdout.write(readFileSync("Web/page.html", "utf8").replace(/\{\{(\w+)\}\}/g, (_, name) => parts[name]));
+recordFilm(moduleBytes).then((film) => {
+  parts.film = packed(JSON.stringify(film));
+  process.stdout.write(readFileSync("Web/page.html", "utf8").replace(/\{\{(\w+)\}\}/g, (_, name) => parts[name]));
+});

@@ -17,7 +17,7 @@ export class Address {
     this.isFollowed = true;
     /** The link to the open lesson, if it has one. */
     this.lessonLink = "";
-    addEventListener("popstate", ({ state }) => this.open(Boolean(state && state.isContents)));
+    addEventListener("popstate", ({ state }) => this.open(state ?? {}));
   }
 
   get fragment() {
@@ -28,20 +28,23 @@ export class Address {
     return location.href.split("#")[0];
   }
 
-  open(isContents) {
-    const isOpen = !this.isFollowed && location.hash === this.shown.hash;
+  /** The first screen and the free play that it leads to have one address, so the entry's state tells them apart. */
+  open({ isContents, isOpening }) {
+    const isOpen = !this.isFollowed && location.hash === this.shown.hash && (!isOpening || this.shown.isOpening);
     this.isFollowed = true;
     if (!isOpen) this.send("link", this.fragment);
+    if (isOpening === false && this.fragment === "") this.send("control", "begin");
     this.send("contents", isContents ? "open" : "closed");
   }
 
   /** `isLatest` is whether the frame answers the last request. */
-  follow({ place, showsContents: isContents, mode }, isLatest) {
+  follow({ place, showsContents: isContents, mode, layout }, isLatest) {
     const { kind, name, title, pageNumber } = describePlace(place);
     this.lessonLink = kind === "lesson" ? linkTo(kind, name) : "";
     // A dialog may be asking whether to leave unsaved changes for the new address.
     const isAsking = mode !== "main" && !isContents;
     if (this.isFollowed && (!isLatest || isAsking)) return;
+    const isOpening = layout === "opening";
     const subject = `${kind} ${name} ${title} ${pageNumber}`;
     const isSameSubject = subject === this.shown.subject;
     if (isSameSubject && isContents === this.shown.isContents && !this.isFollowed) return;
@@ -49,17 +52,18 @@ export class Address {
     // A shared run has no name, so it keeps the link that opened it.
     if (kind === "run" && title !== "" && this.isFollowed) link = location.hash;
     else if (isSameSubject) link = this.shown.link;
-    this.record(link, isContents);
-    this.shown = { subject, link, isContents, hash: location.hash };
+    this.record(link, { isContents, isOpening });
+    this.shown = { subject, link, isContents, isOpening, hash: location.hash };
     this.isFollowed = false;
     document.title = title ? `${title} – ${this.siteTitle}` : this.siteTitle;
   }
 
-  record(link, isContents) {
-    const hasChanged = link !== this.shown.link || isContents !== this.shown.isContents;
+  record(link, state) {
+    const hasLeftOpening = this.shown.isOpening && !state.isOpening;
+    const hasChanged = link !== this.shown.link || state.isContents !== this.shown.isContents || hasLeftOpening;
     try {
-      if (hasChanged && !this.isFollowed) history.pushState({ isContents }, "", this.page + link);
-      else history.replaceState({ isContents }, "", this.page + link);
+      if (hasChanged && !this.isFollowed) history.pushState(state, "", this.page + link);
+      else history.replaceState(state, "", this.page + link);
     } catch (error) {
       // A page in a sandboxed frame may not change its address.
     }

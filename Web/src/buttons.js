@@ -7,6 +7,7 @@ export function showButtons(parent, controls, send) {
   controls.forEach(([name, label, isPrimary], position) => {
     const button = parent.children[position] || parent.appendChild(create("button", { dir: "auto" }));
     button.classList.toggle("primary", Boolean(isPrimary));
+    if (button.dataset.name !== name) button.dataset.name = name;
     button.onclick = () => send("control", name);
     // The browser may have translated the text.
     if (button.dataset.label === label) return;

@@ -1,17 +1,11 @@
 // A lesson's text and buttons, as HTML. Sources/Apps/WebScreen/CardEncoder.swift describes the data.
 import { keepFocusOut, showButtons } from "./buttons.js";
-import { create, cssColor, element, focusScreen, setText } from "./dom.js";
+import { create, element, focusScreen, setText } from "./dom.js";
+import { createSpan } from "./spans.js";
 
 /** The kinds of block that are code or drawings, which must be neither translated nor reordered. */
 const LITERAL_KINDS = ["diagram", "commands"];
-
-function createSpan([text, color, background, isBold]) {
-  if (color === null && background === null && !isBold) return text;
-  const span = create(isBold ? "b" : "span", {}, text);
-  if (color !== null) span.style.color = cssColor(color);
-  if (background !== null) span.style.background = cssColor(background);
-  return span;
-}
+const BOX_DRAWING = /[\u2500-\u259f]/;
 
 /** Hebrew and Arabic letters, and those of the other right-to-left scripts beside them. */
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
@@ -26,6 +20,8 @@ function directionOf(text) {
 function createBlock([kind, spans]) {
   const block = create("p", { className: kind }, ...spans.map(createSpan));
   block.translate = !LITERAL_KINDS.includes(kind);
+  // A screen reader would name each piece of a line.
+  if (kind === "diagram" && BOX_DRAWING.test(block.textContent)) block.setAttribute("aria-hidden", true);
   block.dir = block.translate ? directionOf(block.textContent) : "ltr";
   return block;
 }
@@ -45,6 +41,7 @@ export class Card {
     element("heading").hidden = card === null;
     element("progress").hidden = card === null || card.pageCount < 2;
     if (card === null) return;
+    element("card").classList.toggle("brief", card.isBrief);
     setText(element("chapter"), card.chapter ? `${card.chapter} › ` : "");
     setText(element("lesson-title"), card.lessonTitle);
     setText(element("card-title"), card.title);

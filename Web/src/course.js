@@ -4,7 +4,7 @@ import { create, element } from "./dom.js";
 import { chooseFiles, download } from "./files.js";
 import { tabStorage } from "./storage.js";
 
-/** The page as it was loaded, before the script changed it. */
+/** The page before the script changed it. The module comes later, since the script runs first. */
 const original = document.documentElement.cloneNode(true);
 
 const isSame = (one, other) => one.kind === other.kind && one.name === other.name;
@@ -95,6 +95,7 @@ export class Course {
 
   page(title, files) {
     const copy = original.cloneNode(true);
+    copy.querySelector("body").append(element("module").cloneNode(true));
     // Escape every <, so that no text can end the script element.
     copy.querySelector("#course").textContent = JSON.stringify({ title, files }).replace(/</g, "\\u003c");
     copy.querySelector("title").textContent = title || "fastraft";

@@ -26,7 +26,7 @@ export class Display {
     this.textRows = [];
     this.columns = 0;
     this.grid = null;
-    this.needs = { layout: "panes", canStack: true };
+    this.needs = { layout: document.body.dataset.layout, canStack: true };
     this.measure();
     new ResizeObserver(() => this.measure()).observe(element("screen"));
     this.watchScale();

@@ -9,6 +9,8 @@ export function create(tag, properties = {}, ...children) {
 
 export const cssColor = (value) => `#${value.toString(16).padStart(6, "0")}`;
 
+export const cssColors = (values) => Object.fromEntries(Object.entries(values).map(([name, value]) => [name, cssColor(value)]));
+
 export const hasOpenDialog = () => document.querySelector("dialog[open]") !== null;
 
 export const focusScreen = () => element("screen").focus({ preventScroll: true });

@@ -5,6 +5,9 @@ const SLOW_MILLISECONDS = 2000;
 /** How late a wake-up may be and still count in full. After a longer pause, playback continues where it was. */
 const LATE_MILLISECONDS = 250;
 
+/** The module is the last and largest part of the page, so the script runs before the browser has read it. */
+const parsed = new Promise((resolve) => document.addEventListener("DOMContentLoaded", resolve));
+
 /** Sends requests to the worker one at a time, and wakes the screen when it asks. No timer runs while the screen is idle. */
 export class Engine {
   /** `listener` has the methods onResponse(response), onBusy(isBusy), onSlow() and onFailure(reason, hasLoaded). */
@@ -28,7 +31,8 @@ export class Engine {
     this.worker = new Worker(this.address);
     this.worker.onmessage = ({ data }) => this.receive(data);
     this.worker.onerror = (event) => this.receive({ failure: event.message || "The worker could not start.", hasLoaded: false });
-    this.worker.postMessage(element("module").textContent);
+    const { worker } = this;
+    parsed.then(() => worker.postMessage(element("module").textContent));
   }
 
   stop() {
@@ -79,11 +83,11 @@ export class Engine {
       this.listener.onFailure(failure, hasLoaded);
       return;
     }
-    const parsed = JSON.parse(response);
-    this.wake = parsed.wake;
+    const members = JSON.parse(response);
+    this.wake = members.wake;
     this.hasLoaded = true;
     try {
-      this.listener.onResponse(parsed);
+      this.listener.onResponse(members);
     } finally {
       this.sendNext();
     }

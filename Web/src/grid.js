@@ -1,5 +1,6 @@
 // Chooses the size of a cell. Cells are whole device pixels, so that lines and blocks join at any zoom.
 
+const STAGE_LAYOUTS = ["stage", "play", "opening"];
 const LARGEST = { columns: 500, rows: 200 };
 const ALL_PANES = { columns: 80, rows: 24 };
 /** Sizes at which the screen shows more panes, best first. Each is worth a slightly smaller font. */
@@ -65,8 +66,9 @@ export function chooseGrid(area, { layout, canStack }, textSize) {
   const large = textSize * STAGE_WIDTH * area.scale;
   const isUpright = area.height > area.width * UPRIGHT_RATIO;
   const isNarrow = area.width < ALL_PANES.columns * READABLE_WIDTH * area.scale;
-  if (layout === "stage" && isUpright) return stageGrid(area, Math.max(large, area.width / UPRIGHT_COLUMNS));
-  if (layout === "stage") return stageGrid(area, Math.min(large, Math.max(area.width / WIDE_COLUMNS, USUAL_WIDTH * area.scale)));
+  const isStage = STAGE_LAYOUTS.includes(layout);
+  if (isStage && isUpright) return stageGrid(area, Math.max(large, area.width / UPRIGHT_COLUMNS));
+  if (isStage) return stageGrid(area, Math.min(large, Math.max(area.width / WIDE_COLUMNS, USUAL_WIDTH * area.scale)));
   if (canStack && isUpright && isNarrow) return fit(area, STACKED_PANES, COMPACT_WIDTH * area.scale);
   return layout === "presenter" ? fit(area, ALL_PANES, large) : panesGrid(area, USUAL_WIDTH * area.scale);
 }

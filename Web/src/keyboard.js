@@ -32,6 +32,7 @@ export class Keyboard {
     this.sent = [];
     this.mode = "main";
     this.isLeaving = false;
+    this.leavesTabToBrowser = true;
     document.addEventListener("keydown", (event) => this.press(event));
     document.addEventListener("paste", (event) => {
       if (hasOpenDialog()) return;
@@ -49,13 +50,14 @@ export class Keyboard {
     const name = keyName(event);
     if (name === null || hasOpenDialog()) return;
     const isTab = event.key === "Tab";
-    // The screen uses Tab itself. Esc and then Tab moves the focus instead, so that the keyboard is never trapped.
+    // The panes use Tab themselves. There, Esc and then Tab moves the focus, so that the keyboard is never trapped.
     const wasLeaving = this.isLeaving;
     this.isLeaving = name === "Escape" && this.mode === "main";
-    if (isTab && wasLeaving) return;
-    // The arrows scroll a lesson's text while it has the focus.
-    if (event.target === element("story") && (isTab || name === "ArrowUp" || name === "ArrowDown")) return;
-    if (event.target.tagName === "BUTTON") {
+    if (isTab && (wasLeaving || this.leavesTabToBrowser)) return;
+    // The arrows scroll a text while it has the focus.
+    const isScrolling = isTab || name === "ArrowUp" || name === "ArrowDown";
+    if (isScrolling && event.target.matches("#story, #sheet-lines, #play")) return;
+    if (event.target.matches("button, a")) {
       if (isTab || name === "Enter" || name === " ") return;
       focusScreen();
     }
@@ -89,7 +91,9 @@ export class Keyboard {
     this.field.focus();
   }
 
-  follow(mode) {
+  follow({ mode, layout }, hasSheet) {
+    // A prompt and the dialogs in cells use Tab on a stage too.
+    this.leavesTabToBrowser = layout !== "panes" && (mode === "main" || hasSheet);
     const hasEnded = this.mode === "typing" && mode !== "typing";
     const hasBegun = this.mode !== "typing" && mode === "typing";
     this.mode = mode;

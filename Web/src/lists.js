@@ -1,6 +1,6 @@
 // The menus, the contents and the prompt for a name, as HTML. Sources/Apps/WebScreen/HostedPartsEncoder.swift describes the data.
 import { keepFocusOut } from "./buttons.js";
-import { create, element, setText } from "./dom.js";
+import { create, element, focusScreen, setText } from "./dom.js";
 
 /** The least distance of a menu from the window's edges, in CSS pixels. */
 const MARGIN = 6;
@@ -36,6 +36,8 @@ export class Lists {
     if (!isName && element("name-dialog").open) element("name-dialog").close();
     element("list").hidden = element("list-backdrop").hidden = dialog === null || isName;
     if (element("list").hidden) return;
+    // Enter must go to the list, and not to the button that opened it.
+    if (before === null && document.activeElement.matches("button, a")) focusScreen();
     element("list").dataset.kind = element("list-backdrop").dataset.kind = dialog.kind;
     setText(element("list-title"), dialog.title);
     // Rows that are replaced under a finger would not get its click.

@@ -9,19 +9,26 @@ import { element, focusScreen } from "./dom.js";
 import { Editor } from "./editor.js";
 import { Engine } from "./engine.js";
 import { chooseFiles, copy, download, receiveFiles } from "./files.js";
+import { Film } from "./film.js";
 import { Grades } from "./grades.js";
 import { Keyboard } from "./keyboard.js";
 import { Lists } from "./lists.js";
 import { removeMessage, removePassingMessages, showMessage, showProblem } from "./messages.js";
+import { Play } from "./play.js";
 import { Pointer } from "./pointer.js";
-import { Session } from "./session.js";
+import { describePlace, Session } from "./session.js";
+import { Sheet } from "./sheet.js";
 import { Stage } from "./stage.js";
 import { lastingStorage } from "./storage.js";
 import { Tools } from "./tools.js";
 
+element("without-script").remove();
+
 const engine = new Engine({ onResponse, onBusy, onSlow, onFailure });
 const display = new Display((columns, rows) => engine.sendLatest("resize", "resize", columns, rows), showState);
-const stage = new Stage(display);
+const stage = new Stage(display, send);
+const sheet = new Sheet(send);
+const play = new Play(send);
 const lists = new Lists(stage, send);
 const keyboard = new Keyboard(engine, send);
 const pointer = new Pointer(display, engine, send);
@@ -36,6 +43,7 @@ const grades = new Grades(course, send);
 const address = new Address(course.bundled.title, send);
 const isLight = matchMedia("(prefers-color-scheme: light)");
 const isStill = matchMedia("(prefers-reduced-motion: reduce)");
+const film = new Film(isLight, isStill);
 
 /** What outlasts a visit. It is also kept here, in case storage is blocked. */
 const kept = { theme: lastingStorage.read("theme"), progress: lastingStorage.read("progress") };
@@ -66,7 +74,7 @@ function start(requests) {
   sendSystem();
   if (Array.isArray(kept.theme)) engine.send("theme", ...kept.theme);
   if (kept.progress) engine.send("progress", kept.progress);
-  for (const request of [course.request, ...requests]) engine.send(...request);
+  for (const request of [["view", play.view], course.request, ...requests]) engine.send(...request);
   engine.send("resize", display.grid.columns, display.grid.rows);
 }
 
@@ -105,13 +113,17 @@ function showFrame(frame) {
   tools.follow(frame);
   const hasNewCard = "card" in frame;
   if (hasNewCard) card.show(frame.card, address.lessonLink);
+  if ("sheet" in frame) sheet.show(frame.sheet);
   display.arrange(frame);
+  play.follow(frame);
   if (hasNewCard) display.measure();
   display.show(frame);
   stage.follow(frame);
+  film.follow(stage.painter.inks);
+  film.show(frame.layout === "opening");
   if ("dialog" in frame) lists.show(frame.dialog);
   if (frame.areas) pointer.areas = frame.areas;
-  keyboard.follow(frame.mode);
+  keyboard.follow(frame, sheet.isShown);
   announcer.follow(frame);
 }
 
@@ -139,6 +151,7 @@ function onFailure(reason, hasLoaded) {
   removeMessage("slow");
   element("screen").dataset.state = "stopped";
   if (!hasLoaded) {
+    leaveOpening();
     element("loading").textContent =
       `fastraft could not start. It needs WebAssembly, and Chrome 111, Firefox 113, Safari 16.4 or later. (${reason})`;
     return;
@@ -146,6 +159,12 @@ function onFailure(reason, hasLoaded) {
   element("trap-reason").textContent = reason;
   element("trap-dialog").returnValue = "last";
   element("trap-dialog").showModal();
+}
+
+/** Shows the note that the module is starting, or could not start. */
+function leaveOpening() {
+  film.show(false);
+  display.arrange({ layout: "panes", canStack: true });
 }
 
 function connectButtons() {
@@ -185,6 +204,9 @@ addEventListener("storage", ({ key }) => {
 });
 
 const reloaded = session.reloaded();
+const isFirstScreen = reloaded ? describePlace(reloaded.place).kind === "welcome" : !address.fragment && course.bundled.files.length === 0;
+if (isFirstScreen && play.view === "stage") film.show(true);
+else leaveOpening();
 if (reloaded) start(session.requestsFor(reloaded));
 else if (address.fragment) start([["link", address.fragment]]);
 else greet();

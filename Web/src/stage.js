@@ -1,9 +1,12 @@
 // Lays the module's scenes over the grid. Sources/Apps/WebScreen/HostedPartsEncoder.swift describes the data.
-import { cssColor, element } from "./dom.js";
+import { showButtons } from "./buttons.js";
+import { describe, targetsOf } from "./description.js";
+import { cssColors, element, setText } from "./dom.js";
 import { ScenePainter } from "./painter/painter.js";
 
 export class Stage {
-  constructor(display) {
+  constructor(display, send) {
+    this.send = send;
     this.display = display;
     this.root = element("scene");
     this.painter = new ScenePainter(this.root);
@@ -17,14 +20,20 @@ export class Stage {
   }
 
   follow({ inks, ground, scene, size }) {
-    if (inks) {
-      const colours = Object.entries({ ...inks, ground: ground[1] }).map(([role, value]) => [role, cssColor(value)]);
-      this.painter.inks = Object.fromEntries(colours);
-    }
+    if (inks) this.painter.inks = cssColors({ ...inks, ground: ground[1] });
     if (scene) this.scene = scene;
     this.size = size;
     if (scene) this.paint();
     else this.fit();
+    if (scene) this.describe();
+  }
+
+  /** Gives a screen reader and a keyboard what the pictures give to the eye and the pointer. */
+  describe() {
+    const pictures = this.scene.pictures.map(([, picture]) => picture);
+    element("picture-words").hidden = !this.isShown;
+    setText(element("description"), describe(pictures));
+    showButtons(element("targets"), targetsOf(pictures), (_, name) => this.send("pick", name));
   }
 
   /** Paints again if the cells have changed their size. */

@@ -57,6 +57,7 @@ export class TextRow {
   write(box, before) {
     const span = (box.span = before.span);
     if (box.text !== before.text) span.firstChild.data = box.text;
+    if (box.kind !== before.kind) span.setAttribute("aria-hidden", box.kind === "shapes");
     if (box.columns !== before.columns) span.style.width = `${box.columns * this.cellWidth}px`;
   }
 }

@@ -1,25 +1,19 @@
 // Runs the module off the main thread, so that a long command can be stopped and never freezes the page.
+import { unpacked } from "./compressed.js";
 import { instantiate } from "./module.js";
 
-function decodeBase64(text) {
-  if (Uint8Array.fromBase64) return Uint8Array.fromBase64(text);
-  const binary = atob(text);
-  const bytes = new Uint8Array(binary.length);
-  for (let index = 0; index < binary.length; index++) bytes[index] = binary.charCodeAt(index);
-  return bytes;
-}
-
 async function load(base64) {
-  const stream = new Response(decodeBase64(base64)).body.pipeThrough(new DecompressionStream("gzip"));
-  return instantiate(await WebAssembly.compileStreaming(new Response(stream, { headers: { "Content-Type": "application/wasm" } })));
+  const response = new Response(unpacked(base64), { headers: { "Content-Type": "application/wasm" } });
+  return instantiate(await WebAssembly.compileStreaming(response));
 }
 
-let loading = null;
+let supplyModule = null;
+const loading = new Promise((resolve) => (supplyModule = resolve)).then(load);
 
-// The first message is the compressed module. Every later one is a request.
+// A string is the compressed module, and an array is a request. Requests can come first, while the page is still loading.
 self.onmessage = async ({ data }) => {
-  if (!loading) {
-    loading = load(data);
+  if (typeof data === "string") {
+    supplyModule(data);
     return;
   }
   let respond = null;

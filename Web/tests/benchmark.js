@@ -1,4 +1,5 @@
-// Measures how soon the page paints its first screen and each step, and what an animation frame costs, in headless Chromium.
+// Measures how soon the page paints its first picture, its first screen and each step, and what an animation frame costs.
+// It uses headless Chromium.
 //
 // usage: node Web/tests/benchmark.js
 import { cpus } from "node:os";
@@ -32,6 +33,18 @@ function record() {
       this.addEventListener("message", notice);
     }
   };
+}
+
+/** Runs in the page. Records when the film's first picture has been painted. */
+function recordFirstPicture() {
+  const observer = new MutationObserver(() => {
+    if (!document.querySelector("#film circle")) return;
+    observer.disconnect();
+    const channel = new MessageChannel();
+    channel.port1.onmessage = () => (window.firstPictureTime = performance.now());
+    requestAnimationFrame(() => channel.port2.postMessage(null));
+  });
+  observer.observe(document, { childList: true, subtree: true });
 }
 
 const percentile = (times, part) => [...times].sort((one, other) => one - other)[Math.ceil(times.length * part) - 1].toFixed(1);
@@ -96,9 +109,13 @@ async function measureAnimation(browser, device) {
 
 async function main() {
   console.log(`${cpus().length} cores: ${cpus()[0].model}. All times are in milliseconds.\n`);
-  console.log("| window | cells | first screen, median | slowest | step, median | p99 | animation frame, median | p99 |");
-  console.log("|---|---|---|---|---|---|---|---|");
+  const measures = [
+    "first picture, median | slowest", "interactive, median | slowest", "step, median | p99", "animation frame, median | p99",
+  ];
+  console.log(`| window | cells | ${measures.join(" | ")} |`);
+  console.log("|---|---|---|---|---|---|---|---|---|---|");
   for (const [name, device] of Object.entries(DEVICES)) {
+    const pictures = [];
     const openings = [];
     let steps = [];
     let rows = [];
@@ -107,14 +124,17 @@ async function main() {
       // A new browser has nothing in its caches.
       const browser = new Chromium();
       try {
-        const tab = await Tab.create(browser, { device });
+        const tab = await Tab.create(browser, { device, isStill: false, view: "stage" });
         for (const domain of ["Network", "Log"]) await tab.call(`${domain}.disable`);
-        await tab.call("Page.addScriptToEvaluateOnNewDocument", { source: `(${record})()` });
+        await tab.call("Page.addScriptToEvaluateOnNewDocument", { source: `(${record})(); (${recordFirstPicture})()` });
         // Let the browser finish starting.
         await tab.run(() => new Promise((done) => setTimeout(done, 2000)));
         await tab.open();
         openings.push((await recorded(tab, 1))[0]);
+        pictures.push(await tab.run(() => window.firstPictureTime));
         if (count < OPENING_COUNT) continue;
+        await tab.prefer("dark");
+        await tab.click("All panes");
         steps = await measureSteps(tab);
         rows = await tab.rows();
         await tab.close();
@@ -124,7 +144,7 @@ async function main() {
       }
     }
     const spreads = [steps, frames].flatMap((times) => [percentile(times, 0.5), percentile(times, 0.99)]);
-    const figures = [percentile(openings, 0.5), percentile(openings, 1), ...spreads];
+    const figures = [...[pictures, openings].flatMap((times) => [percentile(times, 0.5), percentile(times, 1)]), ...spreads];
     console.log(`| ${name}, ${device.width}x${device.height} | ${rows[0].length}x${rows.length} | ${figures.join(" | ")} |`);
   }
 }

@@ -60,7 +60,7 @@ class Pair {
     }
     const response = JSON.parse(own);
     if (response.rows) [this.frame, frameCount] = [response, frameCount + 1];
-    for (const name of ["card", "scene", "dialog"]) if (name in response) this[name] = response[name];
+    for (const name of ["card", "scene", "dialog", "sheet"]) if (name in response) this[name] = response[name];
     this.areas = response.areas || this.areas;
     for (const [name, text] of response.effects) this.work = { newWork: text, moreWork: this.work + text }[name] || this.work;
     return response;
@@ -130,6 +130,7 @@ const lessons = builtIn("Lessons", ".lesson");
 async function compareBuiltIn() {
   await inParallel(sampled(scenarios.entries()), async ([number, name]) => {
     await compare(name, SIZES[number % SIZES.length], async (pair) => {
+      await pair.send("view", number % 2 === 0 ? "panes" : "stage");
       await pair.open("link", name);
       await pair.send("key", "G");
       const [, , , , eventCount] = pair.frame.place;
@@ -193,13 +194,14 @@ async function compareRandom(trace) {
     const random = new RandomInputs(seed, [...SIZES, ...STAGE_SIZES]);
     await compare(`seed ${seed}`, random.pick(SIZES), async (pair) => {
       await pair.send("system", random.pick(["light", "dark"]), random.pick(["motion", "still"]));
+      await pair.send("view", seed % 2 === 0 ? "panes" : "stage");
       await pair.open(...random.pick([
         ["link", ""], ["link", ""], ["link", random.pick(scenarios)], ["link", `lesson/${random.pick(lessons)}`],
         ["open", "run.log", trace],
       ]));
       for (let count = 0; count < INPUTS_PER_SEED; count++) {
-        const { frame, card, scene, dialog } = pair;
-        for (const request of random.next({ ...frame, card, scene, dialog }, pair.areas)) await pair.send(...request);
+        const { frame, card, scene, dialog, sheet } = pair;
+        for (const request of random.next({ ...frame, card, scene, dialog, sheet }, pair.areas)) await pair.send(...request);
       }
       // Whatever the inputs led to must survive a reload.
       const { work, frame: { place } } = pair;

@@ -83,8 +83,9 @@ export class RandomInputs {
     return key === "Q" ? "q" : key;
   }
 
-  click({ size, scene, dialog }, areas) {
-    const painted = [...JSON.stringify(scene).matchAll(/"target":"([^"]*)"/g)].map(([, name]) => name);
+  click({ size, scene, dialog, sheet }, areas) {
+    const painted = [...JSON.stringify(sheet ?? scene).matchAll(/"target":"([^"]+)"/g)].map(([, name]) => name);
+    if (sheet) painted.push(...sheet.buttons.map(([name]) => name));
     const names = dialog ? ["beside", ...dialog.rows.map((_, row) => `choice ${row}`)] : painted;
     if (names.length > 0 && this.below(4) > 0) return [["pick", this.pick(names)]];
     const [x, y, width, height] = areas.length > 0 && this.below(4) > 0 ? this.pick(areas) : [0, 0, ...size];
@@ -94,7 +95,7 @@ export class RandomInputs {
     return [["mouse", action, ...point], ...drag];
   }
 
-  extra({ wake, controls, card, mode }) {
+  extra({ wake, controls, card, mode, layout }) {
     if (wake !== null && this.below(3) === 0) return [["wait", wake + this.below(200)]];
     if (mode === "typing" && this.below(8) === 0) return [[this.pick(["type", "paste"]), this.pick(TEXTS)]];
     const draw = this.below(100);
@@ -102,6 +103,7 @@ export class RandomInputs {
     if (draw === 1 && card) return [["page", this.below(card.pageCount + 2)]];
     if (draw <= 2) return [["command", this.pick(COMMANDS)]];
     const buttons = card ? [...controls, ...card.answers, ...card.buttons] : controls;
-    return draw <= 6 && buttons.length > 0 ? [["control", this.pick(buttons)[0]]] : [];
+    const drawMax = layout === "play" ? 40 : 6;
+    return draw <= drawMax && buttons.length > 0 ? [["control", this.pick(buttons)[0]]] : [];
   }
 }

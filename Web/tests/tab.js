@@ -26,9 +26,16 @@ export async function until(check, describe = () => String(check)) {
   throw new Error(`timed out waiting for ${await describe()}`);
 }
 
+function choosePanes() {
+  if (window === window.top && location.protocol !== "about:") sessionStorage.setItem(`fastraft ${location.pathname} view`, '"panes"');
+}
+
 export class Tab {
-  /** Opens a blank tab. It has its own storage, unless it shares the `context` of another. */
-  static async create(browser, { device = DESKTOP, scheme = "dark", isStill = true, context = null } = {}) {
+  /**
+   * Opens a blank tab. It has its own storage, unless it shares the `context` of another. Its user has chosen all the panes, unless `view`
+   * is "stage", which a new visitor gets.
+   */
+  static async create(browser, { device = DESKTOP, scheme = "dark", isStill = true, context = null, view = "panes" } = {}) {
     const tab = Object.assign(new Tab(), { browser, errors: [], requests: [], loadCount: 0 });
     tab.folder = mkdtempSync(join(browser.folder, "tab-"));
     tab.context = context || (await browser.call("Target.createBrowserContext")).browserContextId;
@@ -45,6 +52,7 @@ export class Tab {
     await tab.call("Emulation.setDeviceMetricsOverride", device);
     if (device.mobile) await tab.call("Emulation.setTouchEmulationEnabled", { enabled: true, maxTouchPoints: 5 });
     await tab.prefer(scheme, isStill);
+    if (view === "panes") await tab.call("Page.addScriptToEvaluateOnNewDocument", { source: `(${choosePanes})()` });
     return tab;
   }
 
@@ -102,9 +110,10 @@ export class Tab {
     return this.run(() => [...document.getElementById("text").children].map((row) => row.textContent));
   }
 
-  /** The text of the grid, of the vector pictures, of a lesson's card and of an open list. */
+  /** The text of the grid, of the vector pictures, of a card, and of an open list or sheet. */
   async text() {
-    return [...await this.rows(), ...await this.texts("#scene text, #card :is(h1, p, button), #list :is(h1, button)")].join("\n");
+    const parts = await this.texts("#scene text, #card :is(h1, p, button), #list :is(h1, button), #play p, #sheet");
+    return [...await this.rows(), ...parts].join("\n");
   }
 
   hash() {
@@ -193,7 +202,7 @@ export class Tab {
   /** Clicks or taps the buttons with these labels. Each must be visible and not covered. */
   async click(...labels) {
     for (const label of labels) {
-      await this.touch(await until(() => this.run((wanted) => [...document.querySelectorAll("button, label")].flatMap((button) => {
+      await this.touch(await until(() => this.run((wanted) => [...document.querySelectorAll("button, label, nav b")].flatMap((button) => {
         const { left, top, width, height } = button.getBoundingClientRect();
         const [x, y] = [left + width / 2, top + height / 2];
         return button.textContent === wanted && document.elementFromPoint(x, y) === button ? [{ x, y }] : [];

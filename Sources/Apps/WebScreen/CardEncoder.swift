@@ -16,8 +16,7 @@ struct CardEncoder {
     previous = card
     guard let card else { return "null" }
     let blocks: [String] = card.blocks.map { block in
-      let spans: [String] = block.text.spans.map { Self.json(of: $0, appearance) }
-      return JSONText.array([JSONText.string(block.kind.rawValue), JSONText.array(spans)])
+      JSONText.array([JSONText.string(block.kind.rawValue), appearance.json(of: block.text)])
     }
     return JSONText.object([
       ("chapter", JSONText.string(card.chapter ?? "")),
@@ -25,24 +24,38 @@ struct CardEncoder {
       ("title", JSONText.string(card.title)),
       ("pageNumber", String(card.pageNumber)),
       ("pageCount", String(card.pageCount)),
+      ("isBrief", card.isBrief ? "true" : "false"),
       ("blocks", JSONText.array(blocks)),
       ("answers", JSONText.array(card.answers.map { $0.json })),
       ("buttons", JSONText.array(card.buttons.map { $0.json })),
     ])
   }
+}
 
-  private static func json(of span: StyledText.Span, _ appearance: Appearance) -> String {
-    let look: Appearance.Look = appearance.look(of: span.style)
+extension Appearance {
+  /// A JSON array of spans.
+  func json(of text: StyledText) -> String { JSONText.array(text.spans.map(json(ofSpan:))) }
+
+  private func json(ofSpan span: StyledText.Span) -> String {
+    let look: Look = look(of: span.style)
     return JSONText.array([
       JSONText.string(span.text),
-      look.color == appearance.ground.foreground ? "null" : String(look.color.value),
-      look.background == appearance.ground.background ? "null" : String(look.background.value),
+      look.color == ground.foreground ? "null" : String(look.color.value),
+      look.background == ground.background ? "null" : String(look.background.value),
       look.attributes.contains(.bold) ? "1" : "0",
     ])
   }
 }
 
+/// The JSON array `[name, label, isPrimary]`.
+func buttonJSON(name: String, label: String, isPrimary: Bool) -> String {
+  JSONText.array([JSONText.string(name), JSONText.string(label), isPrimary ? "1" : "0"])
+}
+
 extension Control {
-  /// The JSON array `[name, label, isPrimary]`.
-  var json: String { JSONText.array([JSONText.string(name), JSONText.string(label), isPrimary ? "1" : "0"]) }
+  var json: String { buttonJSON(name: name, label: label, isPrimary: isPrimary) }
+}
+
+extension PlayCard.Button {
+  var json: String { buttonJSON(name: action.rawValue, label: label, isPrimary: isPrimary) }
 }

@@ -16,6 +16,10 @@ struct HostedPartsEncoder {
     var members: [(String, String)] = []
     if previous == nil { members.append(("inks", Self.inks(of: appearance))) }
     if previous == nil || parts.dialog != previous?.dialog { members.append(("dialog", parts.dialog.map(Self.json) ?? "null")) }
+    if previous == nil || parts.sheet != previous?.sheet {
+      members.append(("sheet", parts.sheet.map { Self.json(of: $0, appearance) } ?? "null"))
+    }
+    if previous == nil || parts.play != previous?.play { members.append(("play", parts.play.map(Self.json) ?? "null")) }
     if parts != previous { members.append(("scene", scene(of: parts))) }
     return members
   }
@@ -43,6 +47,27 @@ struct HostedPartsEncoder {
   }
 
   private static func json(of rect: Rect) -> String { "[\(rect.x),\(rect.y),\(rect.width),\(rect.height)]" }
+
+  private static func json(of card: PlayCard) -> String {
+    JSONText.object([
+      ("lead", JSONText.string(card.lead)), ("detail", JSONText.string(card.detail)), ("notice", JSONText.string(card.notice)),
+      ("isProblem", card.isProblem ? "true" : "false"), ("usesFastTrack", card.usesFastTrack.map { $0 ? "true" : "false" } ?? "null"),
+    ])
+  }
+
+  /// A cell is a list of spans, as in a lesson's card.
+  private static func json(of sheet: HostedSheet, _ appearance: Appearance) -> String {
+    let lines = sheet.lines.map { line in
+      JSONText.object([
+        ("kind", JSONText.string(line.kind.rawValue)), ("cells", JSONText.array(line.cells.map(appearance.json(of:)))),
+        ("target", JSONText.string(line.targetName)), ("isSelected", line.isSelected ? "true" : "false"),
+      ])
+    }
+    return JSONText.object([
+      ("title", JSONText.string(sheet.title)), ("lines", JSONText.array(lines)), ("isBeside", sheet.isBeside ? "true" : "false"),
+      ("buttons", JSONText.array(sheet.buttons.map { buttonJSON(name: $0.targetName, label: $0.label, isPrimary: $0.isPrimary) })),
+    ])
+  }
 
   private static func json(of dialog: HostedDialog) -> String {
     let rows = dialog.rows.map { row in

@@ -24,6 +24,8 @@ struct Request {
     case action
     /// A line for the command palette, which is run whatever dialog is open.
     case command
+    /// `stage` or `panes`: where free play is shown.
+    case view
     /// The page's address, for the links that it copies.
     case address
     /// The system's preferences: `light` or `dark`, and `motion` or `still`.

@@ -24,6 +24,7 @@ public struct WebScreen {
       run: Self.newCluster, themeName: appearance.name, themeNames: appearance.names, isMouseOn: true, keyMap: .page)
     screen.pageAddress = "fastraft.html"
     screen.isHosted = true
+    screen.showPlayStage(true)
     screen.welcome()
   }
 
@@ -56,6 +57,7 @@ public struct WebScreen {
     case .wait: break
     case .action: screen.interrupt(withActionNamed: request.text(0))
     case .command: screen.interrupt(withCommand: request.text(0))
+    case .view: screen.showPlayStage(request.text(0) == "stage")
     case .address: screen.pageAddress = request.text(0)
     case .system:
       appearance.follow(isSystemLight: request.text(0) == "light")
@@ -84,6 +86,7 @@ public struct WebScreen {
     let buffer: CellBuffer = screen.frame(size: size, glyphs: .unicode)
     let hosted = HostedScreen(screen)
     let layout = PageLayout(of: screen)
+    let playButtons = screen.hostedParts.play?.buttons ?? []
     var members: [(String, String)] = [
       ("size", "[\(size.width),\(size.height)]"),
       ("ground", "[\(appearance.ground.foreground.value),\(appearance.ground.background.value)]"),
@@ -91,9 +94,10 @@ public struct WebScreen {
       ("cursor", buffer.cursor.map { "[\($0.x),\($0.y)]" } ?? "null"),
       ("areas", encoder.changedAreas(isMouseOn ? screen.pointerAreas : [])),
       ("mode", JSONText.string(screen.inputMode.rawValue)),
-      ("controls", JSONText.array(screen.controls.map { $0.json })),
+      ("controls", JSONText.array(playButtons.map { $0.json } + screen.controls.map { $0.json })),
       ("layout", JSONText.string(layout.rawValue)),
       ("canStack", hosted.canStackPanes ? "true" : "false"),
+      ("hasPlayStage", screen.hasPlayStage ? "true" : "false"),
       ("speed", JSONText.string(hosted.speedText)),
       ("showsContents", hosted.showsContents ? "true" : "false"),
       ("isPresenting", hosted.isPresenting ? "true" : "false"),

@@ -12,7 +12,13 @@ final class PageDriver {
   private(set) var dialog: [String: Any] = [:]
   private(set) var scene: [String: Any] = [:]
 
-  init(columns: Int = 120, rows: Int = 36) throws { try send("resize", "\(columns)", "\(rows)") }
+  private(set) var sheet: [String: Any] = [:]
+  private(set) var play: [String: Any] = [:]
+
+  init(columns: Int = 120, rows: Int = 36, view: String = "panes") throws {
+    try send("view", view)
+    try send("resize", "\(columns)", "\(rows)")
+  }
 
   var text: String { rows.joined(separator: "\n") }
   var spoken: String { response["spoken"] as? String ?? "" }
@@ -45,6 +51,8 @@ final class PageDriver {
     }
     if let changed = response["card"] { card = changed as? [String: Any] ?? [:] }
     if let changed = response["dialog"] { dialog = changed as? [String: Any] ?? [:] }
+    if let changed = response["sheet"] { sheet = changed as? [String: Any] ?? [:] }
+    if let changed = response["play"] { play = changed as? [String: Any] ?? [:] }
     if let changed = response["scene"] as? [String: Any] { scene = changed }
     if let new = effects("newWork").last { work = new[0] }
     work += effects("moreWork").map { $0[0] }.joined()

@@ -1,5 +1,5 @@
 // Paints the scenes of Sources/Screen/Pictures/Scene/CountScenes.swift: a tally, and the results.
-import { clamp, fitting, layer, measure, sum, TEXT_SIZE_MIN, wrapped } from "./pen.js";
+import { clamp, fitting, layer, measure, shape, sum, TEXT_SIZE_MIN, wrapped } from "./pen.js";
 import { paintCell } from "./table.js";
 
 /** Heights, in multiples of the text's size. */
@@ -11,6 +11,10 @@ const OPTION_HEIGHT_MIN_PIXELS = TEXT_SIZE_MIN * 1.5;
 const VOTER_WIDTH_MAX = 5;
 const LEGEND_WIDTH_MIN = 7;
 const DELAY_WIDTH = 2.4;
+/** In less room, a reason would be cut to a fragment. */
+const WORDS_WIDTH_MIN = 6;
+const HISTOGRAM_SCALE_MIN = 8;
+const BAR_SHARE_MIN = 0.2;
 
 const voters = (tally) => tally.options.flatMap((option) => option.cells);
 
@@ -86,10 +90,24 @@ function paintBar(row, widths, { x, y, height }, pen) {
     const place = { x: end, y: y - height / 2, width: Math.max(widths[position] - 2, 1), height };
     end += widths[position];
     const size = Math.min(pen.size, height * 0.8);
-    const text = fitting([step.isCommit ? `${step.text}▲` : step.text, step.text], size, place.width).replace(/.*…/, "");
+    const { text: number = "" } = step;
+    const text = fitting([step.isCommit ? `${number}▲` : number, number], size, place.width).replace(/.*…/, "");
     return [pen.box(place, step), pen.text(text, { x: place.x + place.width / 2, y }, { size, ink: pen.inkOn(step), isBold: true })];
   });
   return [steps, pen.text(row.ending, { x: end + 2, y }, { ink: row.ink, anchor: "start", isBold: true })];
+}
+
+/** Bars on the scale of the highest. A few requests must not look like many. */
+function paintHistogram({ histogram, ink }, { x, y, width, height }, pen) {
+  const highest = Math.max(...histogram, HISTOGRAM_SCALE_MIN);
+  const step = Math.max(width, 0) / histogram.length;
+  const base = y + height - 2;
+  const bars = histogram.map((count, position) => {
+    const length = Math.max((count / highest) * (height - 4), 2);
+    const place = { x: x + position * step, y: base - length, width: step * 0.85, height: length };
+    return count > 0 && shape("rect", { ...place, fill: pen.colour(ink) });
+  });
+  return [pen.line({ x, y: base }, { x: x + width, y: base }, "dim", 0.5), bars];
 }
 
 export function paintResults(results, box, pen) {
@@ -103,11 +121,17 @@ export function paintResults(results, box, pen) {
   const isDouble = rowHeight >= size * DOUBLE_HEIGHT;
   const placeX = box.x + widest("label") + size * 0.6;
   const barX = placeX + widest("place") + size * 0.6;
-  const barWidth = box.width * (box.width < size * 40 ? 0.36 : 0.26);
-  const timeX = barX + barWidth + size * 1.4;
-  const outcomeX = timeX + (widest("time") > 0 ? widest("time") + size * 0.6 : 0);
-  const wordsX = outcomeX + measure("recovered", size) + size * 0.5;
   const right = box.x + box.width;
+  const endingWidth = size * 1.4;
+  const timeWidth = widest("time") > 0 ? widest("time") + size * 0.6 : 0;
+  const outcomeWidth = Math.max(measure("recovered", size), widest("outcome"));
+  const barRoom = Math.max(right - barX - endingWidth - timeWidth - outcomeWidth, box.width * BAR_SHARE_MIN);
+  const barWidth = Math.min(box.width * (box.width < size * 40 ? 0.36 : 0.26), barRoom);
+  const timeX = barX + barWidth + endingWidth;
+  const outcomeX = timeX + timeWidth;
+  const wordsX = outcomeX + outcomeWidth + size * 0.5;
+  const outcomes = results.rows.filter((row) => row.histogram);
+  const histogramX = box.x + Math.max(0, ...outcomes.map((row) => measure(row.note, small))) + small;
   const widthsOf = stepWidths(requests, barWidth, size);
   let y = box.y + noteHeight;
   const rows = results.rows.map((row) => {
@@ -116,7 +140,8 @@ export function paintResults(results, box, pen) {
     y += height;
     if (!row.steps) {
       const note = fitting([(row.note || "").trim()], small, box.width);
-      return pen.text(note, { x: box.x, y: line }, { ...start, size: small, ink: row.ink });
+      const bars = row.histogram && paintHistogram(row, { x: histogramX, y: line - height / 2, width: right - histogramX, height }, pen);
+      return [pen.text(note, { x: box.x, y: line }, { ...start, size: small, ink: row.ink }), bars];
     }
     const isBeside = right - wordsX >= size * 16;
     const hasWordsBelow = isDouble && !isBeside;
@@ -128,14 +153,14 @@ export function paintResults(results, box, pen) {
       paintBar(row, widthsOf(row), { x: barX, y: upper, height: barHeight }, pen), pen.text(row.time, { x: timeX, y: upper }, start),
       pen.text(row.outcome, { x: outcomeX, y: upper }, { ...start, ink: row.ink, isBold: true }),
       hasWordsBelow && resultWords(row, box.x, right, line + size * 0.65, false, pen),
-      !hasWordsBelow && resultWords(row, wordsX, right, line, isDouble, pen));
+      !hasWordsBelow && right - wordsX >= size * WORDS_WIDTH_MIN && resultWords(row, wordsX, right, line, isDouble, pen));
   });
   const keys = [`${results.remark} · ${results.key}`, results.key].slice(results.remark ? 0 : 1);
-  const key = keys.find((text) => measure(results.title + text, small) < box.width);
+  const key = [...keys, results.remark].find((text) => text && measure(results.title + text, small) < box.width);
   const header = box.y + small * 0.6;
   return [
     pen.text(results.title, { x: box.x, y: header }, { ...start, size: small, ink: "title", isBold: true }),
-    requests.length > 0 && pen.text(key, { x: right, y: header }, { size: small, ink: "dim", anchor: "end" }), rows,
+    requests.length + outcomes.length > 0 && pen.text(key, { x: right, y: header }, { size: small, ink: "dim", anchor: "end" }), rows,
   ];
 }
 

@@ -34,14 +34,23 @@ struct WaitAxis {
     return marks.joined() + String(repeating: " ", count: Self.overflowGap) + Self.overflowTitle
   }
 
-  /// A histogram in one row, scaled to its own highest column.
-  func histogram(of waits: [UInt64], glyphs: GlyphSet) -> String {
+  /// The time at the end of the axis.
+  var endText: String { durationText(UInt64(columnCount) * microsecondsPerColumn) }
+
+  /// The number of waits in each column.
+  func counts(of waits: [UInt64]) -> [Int] {
     let overflow = columnCount + Self.overflowGap + Self.overflowTitle.count / 2
     var counts = [Int](repeating: 0, count: overflow + 1)
     for wait in waits {
       let column = Int(clamping: wait / microsecondsPerColumn)
       counts[column < columnCount ? column : overflow] += 1
     }
+    return counts
+  }
+
+  /// A histogram in one row, scaled to its own highest column.
+  func histogram(of waits: [UInt64], glyphs: GlyphSet) -> String {
+    let counts = counts(of: waits)
     let blocks = glyphs.hasHalfBlocks ? Self.blocks : Self.plainBlocks
     // A few requests must not look like many.
     let highest = max(counts.max() ?? 0, blocks.count)

@@ -52,6 +52,8 @@ package struct ResultsScene {
   private let title: String
   /// A remark beside the title.
   package var remark: String = ""
+  /// What the marks in the bars mean.
+  package var key: String = "▲ committed · ✓ answered"
   private let isTimeScale: Bool
 
   private static let labelLength: Int = 12
@@ -64,7 +66,7 @@ package struct ResultsScene {
     self.isTimeScale = isTimeScale
   }
 
-  package var picture: ScenePicture { .results(ResultsPicture(title: title, remark: remark, key: "▲ committed · ✓ answered", rows: rows)) }
+  package var picture: ScenePicture { .results(ResultsPicture(title: title, remark: remark, key: key, rows: rows)) }
 
   package mutating func add(_ results: [RequestResult]) {
     let labels = ValueLabels(results.map { $0.label }, length: Self.labelLength)
@@ -75,6 +77,15 @@ package struct ResultsScene {
         ending: DelayBar.endingMark(of: result), counts: result.counts, reasons: result.reasons)
       rows.append(.request(request))
     }
+  }
+
+  /// Adds a row with a single bar, for a mean of many requests.
+  package mutating func add(mean microseconds: UInt64, label: String, track: String, role: StyleRole, time: String, note: StyledText) {
+    let bar = ResultsPicture.Step(text: "", look: SceneLook(.filled, role), length: microseconds)
+    let outcome = SceneText(text: note.plain, ink: note.spans.last?.style.role ?? .text)
+    let row = ResultsPicture.Request(
+      label: label, place: track, outcome: outcome, time: time, steps: [bar], ending: "", counts: [], reasons: [])
+    rows.append(.request(row))
   }
 
   /// Adds a line of text between the rows.
@@ -101,16 +112,17 @@ package struct ResultsScene {
 }
 
 extension ResultSummaryDrawing {
-  /// The same for the web page's painter, which aligns no text: it gets the range of the waits instead of their picture.
-  package var scene: ScenePicture {
-    var scene = ResultsScene(title: title + (waitsText.map { "; " + $0 } ?? ""))
-    for row in rows(countMax: .max) {
-      var text = "\(row.name): \(row.count) (\(summary.shareText(row.count)))"
-      if let shortest = row.waits.first, let longest = row.waits.last {
-        text += ", median \(row.medianText), from \(durationText(shortest)) to \(durationText(longest))"
-      }
-      scene.add(note: StyledText(text, row.style))
+  private static let sceneAxisWidth: Int = 40
+
+  /// The same for the web page's painter.
+  package func scene(rowCountMax: Int) -> ScenePicture {
+    let axis = summary.medianWait.flatMap { WaitAxis(median: $0, width: Self.sceneAxisWidth) }
+    let outcomes = rows(countMax: rowCountMax).map { row -> ResultsPicture.Row in
+      let median = row.waits.isEmpty ? "" : ", median \(row.medianText)"
+      let text = SceneText(text: "\(row.name): \(row.count) (\(summary.shareText(row.count)))\(median)", ink: row.style.role)
+      return .outcome(text, counts: axis?.counts(of: row.waits) ?? [])
     }
-    return scene.picture
+    let key = axis.map { "waits of 0 to \($0.endText), and longer" } ?? ""
+    return .results(ResultsPicture(title: title, remark: waitsText ?? "", key: key, rows: outcomes))
   }
 }

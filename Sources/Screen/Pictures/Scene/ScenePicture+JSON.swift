@@ -204,6 +204,10 @@ extension ResultsPicture {
   private static func object(of row: Row) -> SceneObject {
     switch row {
     case .note(let note): return SceneObject(["note": note.text, "ink": note.ink.rawValue])
+    case .outcome(let note, let counts):
+      var row = SceneObject(["note": note.text, "ink": note.ink.rawValue])
+      row.set("histogram", numbers: counts.map { UInt64($0) })
+      return row
     case .request(let request):
       var row = SceneObject(["label": request.label, "place": request.place, "time": request.time, "ending": request.ending])
       row.set("outcome", request.outcome.text)

@@ -221,6 +221,8 @@ package struct ResultsPicture: Equatable, Sendable {
   enum Row: Equatable, Sendable {
     case request(Request)
     case note(SceneText)
+    /// The requests with one outcome, and a histogram of their waits.
+    case outcome(SceneText, counts: [Int])
   }
 
   let title: String

@@ -12,6 +12,8 @@ struct Canvas: Sendable {
   var dock: Rect?
   /// Whether a web page shows the lists.
   var isHosted: Bool = false
+  /// Whether it also shows explanations and confirmations, as it does on a stage.
+  var showsSheets: Bool = false
   var hosted = HostedParts()
   /// False in an exported picture, where no key can be pressed.
   var showsKeyHints: Bool = true

@@ -17,6 +17,8 @@ package struct HostedParts: Equatable, Sendable {
   /// The nodes that the user has named or chosen.
   package var markedNodes: [NodeID] = []
   package var dialog: HostedDialog?
+  package var sheet: HostedSheet?
+  package var play: PlayCard?
 }
 
 /// A list or a prompt that the web page shows as HTML. The keys still go to its overlay.
@@ -74,6 +76,7 @@ extension HitArea.Target {
     case .cell(let node, let index): PictureElement.cell(node, index).sceneName
     case .message(let number): PictureElement.message(number).sceneName
     case .choice(let row): "choice \(row)"
+    case .key(let key): "key \(KeyName.text(key))"
     default: nil
     }
   }

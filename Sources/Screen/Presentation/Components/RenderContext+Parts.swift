@@ -1,10 +1,16 @@
 import ClusterView
+import ClusterViewBuilder
+import RaftSession
 
 extension RenderContext {
   /// The view model with one of the parts that are built only for the pane that draws them.
   func cluster(with part: ClusterView.Part) -> ClusterView {
     var view = cluster
-    source.add(part, to: &view)
+    if case .resultSummary = part, let run = source.run {
+      view.resultSummary = run.resultSummary(reusing: answeredResults)
+    } else {
+      source.add(part, to: &view)
+    }
     return view
   }
 }

@@ -52,6 +52,8 @@ struct RenderContext: Sendable {
     var stage: StageLook?
     /// Whether a web page paints the pictures.
     var paintsVectors: Bool = false
+    /// Whether it also shows the words and the buttons of free play.
+    var isOnPlayStage: Bool = false
     /// The figures that the stage states under the cluster.
     var readouts: PageReadouts?
     /// How far the tokens have glided toward their resting places since simulated time stopped, from 0 to 1.
@@ -66,6 +68,7 @@ struct RenderContext: Sendable {
   private let viewModel: CachedViewModel?
   /// The news of the step that led to the current event, if the screen knows that step.
   var stepNews: News?
+  var answeredResults = AnsweredResults()
 
   /// Creates a context with the default UI state.
   ///

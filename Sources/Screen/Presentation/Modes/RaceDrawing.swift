@@ -17,12 +17,17 @@ struct RaceDrawing {
   /// Where the tokens of the fast and the classic cluster are.
   var places: [TokenPlaces]
   var paintsVectors: Bool = false
+  /// Set on the web page's stage.
+  private var stage: StageLook?
+  private var stacksLanes: Bool = false
   private var glyphs: GlyphSet { canvas.glyphs }
   private var wording: RaceWording { RaceWording(mode: mode, rows: rows) }
 
   private static let sizeMin = Size(width: 40, height: 12)
   /// The least height that leaves room for a banner in presenter mode.
   private static let heightForBanner: Int = 19
+  /// A lower stage has room only for the two clusters.
+  private static let stageHeightForLogs: Int = 14
   /// The columns of the status line that the program's name and the gaps take.
   private static let statusMargin: Int = 25
 
@@ -54,6 +59,24 @@ struct RaceDrawing {
     if !(mode.isPresented && isEcho) { canvas.write(StyledText(" " + mode.notice, .prompt), row: whole.height - 2, in: whole) }
   }
 
+  /// Leaves the words and the buttons to the web page.
+  mutating func draw(onStage layout: ScreenLayout) {
+    if let sweeps = mode.sweeps {
+      return RaceSweepDrawing(sweeps, glyphs: glyphs).draw(onStage: canvas.bounds.rows(0, count: layout.notice.y), on: &canvas)
+    }
+    canvas.showsKeyHints = false
+    stage = StageLook.playing(hasLeader: mode.race.fast.leaderID != nil)
+    stacksLanes = layout.isNarrowPlayStage
+    drawBars(in: layout[.results])
+    draw(.clusters, in: layout[.cluster])
+    if !stacksLanes && layout[.logs].height >= Self.stageHeightForLogs { draw(.logs, in: layout[.logs]) }
+    canvas.showsKeyHints = true
+    var card = PlayCard(lead: wording.headline.text, detail: wording.explanation)
+    let network = mode.script.options.network == nil ? nil : wording.networkText
+    card.buttons = PlayCard.raceButtons(network: network, isPlaying: mode.play.isPlaying)
+    canvas.hosted.play = card
+  }
+
   /// Draws the result bars, and above them as many views of the two clusters as fit, beginning with the one that the user chose.
   /// While the charts are open, draws the one that is shown instead.
   mutating func drawRace(in area: Rect) {
@@ -67,7 +90,8 @@ struct RaceDrawing {
 
   private mutating func draw(_ view: RaceMode.View, in rect: Rect) {
     guard !rect.isEmpty else { return }
-    let halves: [Rect] = rect.splitColumns([.share(1), .share(1)], gap: 1)
+    let stacked = [rect.rows(0, count: rect.height / 2), rect.rows(rect.height / 2)]
+    let halves: [Rect] = stacksLanes ? stacked : rect.splitColumns([.share(1), .share(1)], gap: 1)
     let last: RaceRow? = rows.last
     let fastTitle = mode.script.options.commitsDirectly ? "Fast + direct" : "Fast track"
     for (lane, (title, run)) in [(fastTitle, mode.race.fast), ("Classic Raft", mode.race.classic)].enumerated() {
@@ -76,7 +100,7 @@ struct RaceDrawing {
         let history: MessageHistory = run.messageHistory(from: run.cursor - Self.rivalEventCount)
         let cluster = run.clusterView(indexes: 1...1, history: history, tallyCount: 0)
         let moment = PictureMoment(event: run.cursor, time: mode.shownTime ?? mode.race.time, isPlaying: mode.play.isPlaying)
-        let drawing = ClusterDrawing(view: cluster, look: ClusterLook(selectedNode: markedNode), moment: moment)
+        let drawing = ClusterDrawing(view: cluster, look: ClusterLook(selectedNode: markedNode, stage: stage), moment: moment)
         var lanePlaces = places[lane]
         if paintsVectors {
           canvas.place(drawing.scene(title: title, places: &lanePlaces), in: halves[lane])
@@ -140,8 +164,8 @@ struct RaceDrawing {
       indexes: LogsPane().window(width: rect.width, lastIndex: run.indexLast),
       history: run.messageHistory(from: run.cursor - Self.rivalEventCount), tallyCount: 0)
     if paintsVectors {
-      var scene = TableScene(nodes: view.nodes, stage: .presenting)
-      scene.title = title
+      var scene = TableScene(nodes: view.nodes, stage: stage ?? .presenting)
+      scene.title = stage == nil ? title : ""
       return canvas.place(scene.picture(ofLogsIn: view), in: rect)
     }
     let room: Rect = Panel(title, note: "term \(view.term)").draw(in: rect, glyphs: glyphs, on: &canvas.buffer)
@@ -153,7 +177,7 @@ struct RaceDrawing {
   private mutating func drawBars(in frame: Rect) {
     let width = frame.inset(columns: 2).width
     var opening: [StyledText] = []
-    if rows.isEmpty {
+    if rows.isEmpty && canvas.showsKeyHints {
       opening = glyphs.show(StyledText(wording.invitation(keys: canvas.keys))).wrapped(toColumns: width)
     } else if !overallResultFitsInStatus && rows.count > 1 {
       opening = glyphs.show(StyledText(wording.overallResultText, .title, .bold)).wrapped(toColumns: width)

@@ -150,6 +150,16 @@ struct RaceMode: Component {
   }
 
   var keyHints: [KeyHintSpec] { sweeps == nil ? Self.raceKeyHints : Self.sweepKeyHints }
+  /// The keys that get a button in the web page. Nil in the charts, which have few enough keys.
+  var buttonHints: [KeyHintSpec]? {
+    guard sweeps == nil else { return nil }
+    return [
+      KeyHintSpec(.previousWave, label: "back"), KeyHintSpec(.nextWave, label: "next delay"),
+      KeyHintSpec(.playPause, label: play.isPlaying ? "pause" : "play"), KeyHintSpec(.start, label: "again"),
+      KeyHintSpec(.propose, label: "propose"), KeyHintSpec(.contend, label: "collide"), KeyHintSpec(.killLeader, label: "crash leader"),
+      KeyHintSpec(.enlarge, label: "view"), KeyHintSpec(.sweep, label: "when it wins"), KeyHintSpec(.leave, label: "leave"),
+    ]
+  }
   var isFullScreen: Bool { true }
   var takesCounts: Bool { true }
 
@@ -344,7 +354,7 @@ struct RaceMode: Component {
     isPresented = context.ui.isPresented
     var drawing = RaceDrawing(self, on: canvas)
     drawing.paintsVectors = context.ui.paintsVectors
-    drawing.draw(in: rect)
+    if context.ui.isOnPlayStage, let layout = context.ui.layout { drawing.draw(onStage: layout) } else { drawing.draw(in: rect) }
     canvas = drawing.canvas
     places = drawing.places
   }

@@ -21,9 +21,8 @@ struct RaceOptionsLine {
 
   init(_ mode: RaceMode) {
     let options = mode.script.options
-    let ownNetwork = mode.race.fast.settings.siteNames.isEmpty ? "unchanged" : "your sites"
     let isEager = options.appendsEagerly || options.commitsDirectly
-    let network = options.farNode.map { "\(nodeName($0)) is far" } ?? options.network?.title ?? ownNetwork
+    let network = RaceWording(mode: mode, rows: []).networkText
     var items = [Item(actions: [.nextNetwork], labels: ["network: ", "network: ", ""], value: network)]
     // The results say where their own proposals were made.
     let proposer = Item(actions: [.rowDown, .rowUp], labels: ["next proposer: ", "next: ", "next: "], value: nodeName(mode.selectedNode))

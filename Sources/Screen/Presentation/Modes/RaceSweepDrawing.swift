@@ -12,6 +12,7 @@ struct RaceSweepDrawing {
   private let isRecommended: Bool
   private let glyphs: GlyphSet
 
+  private static let question: String = "When does the fast track win?"
   private static let labelWidthMax: Int = 20
   private static let trackWidth: Int = "classic ".count
   private static let timeWidth: Int = " 0.00 ms".count
@@ -34,8 +35,7 @@ struct RaceSweepDrawing {
   }
 
   func draw(in frame: Rect, on canvas: inout Canvas) {
-    let client = sweep.axis == .proposer ? "a client" : "a follower's client"
-    let title = StyledText("When does the fast track win? ", .title, .bold) + StyledText("Mean wait of \(client)", .title)
+    let title = StyledText(Self.question + " ", .title, .bold) + StyledText(measureText, .title)
     var room = Panel(title).draw(in: frame, glyphs: glyphs, on: &canvas.buffer)
     canvas.writeLegend([StyledText(settingsText, .dim)], below: frame)
     let sentences = conclusion.flatMap { glyphs.show($0).wrapped(toColumns: room.width) }
@@ -45,6 +45,30 @@ struct RaceSweepDrawing {
     canvas.write(StyledText(sweep.axisTitle, .dim), row: 0, in: room.takeTop(1))
     for (row, line) in chart(in: room.size).enumerated() { canvas.write(line, row: row, in: room) }
   }
+
+  /// Leaves the chart and the conclusion to the web page.
+  func draw(onStage rect: Rect, on canvas: inout Canvas) {
+    var scene = ResultsScene(title: "\(measureText), by \(sweep.axisTitle)", isTimeScale: true)
+    scene.key = clusterText
+    for point in sweep.points {
+      add(.classic, point.classic, label: sweep.label(of: point.condition).name, note: StyledText(), to: &scene)
+      add(.fast, point.fast, label: "", note: difference(at: point), to: &scene)
+    }
+    canvas.place(scene.picture, in: rect)
+    let sentences = conclusion.map { $0.plain }
+    var card = PlayCard(lead: sentences.first ?? Self.question, detail: sentences.dropFirst().joined(separator: " "))
+    card.buttons = PlayCard.sweepButtons(isRecommended: isRecommended)
+    canvas.hosted.play = card
+  }
+
+  private func add(_ track: CommitTrack, _ measurement: Sweep.Measurement, label: String, note: StyledText, to scene: inout ResultsScene) {
+    let mean = measurement.meanMicroseconds
+    scene.add(
+      mean: min(mean ?? 0, scale), label: label, track: track == .fast ? "fast" : "classic",
+      role: track == .fast ? .selfApproved : .leaderApproved, time: mean.map(durationText) ?? "no answer", note: note)
+  }
+
+  private var measureText: String { "Mean wait of " + (sweep.axis == .proposer ? "a client" : "a follower's client") }
 
   private var settingsText: String {
     let owner = isRecommended ? "the recommended settings" : "your run's settings"

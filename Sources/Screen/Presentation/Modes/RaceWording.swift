@@ -73,6 +73,12 @@ struct RaceWording {
     return "\(counts)   \(scope), \(track == .fast ? "fast" : "classic") leads by \(lead.amount)"
   }
 
+  var networkText: String {
+    let options = mode.script.options
+    let ownNetwork = mode.race.fast.settings.siteNames.isEmpty ? "unchanged" : "your sites"
+    return options.farNode.map { "\(nodeName($0)) is far" } ?? options.network?.title ?? ownNetwork
+  }
+
   var stateText: String {
     "\(mode.play.isPlaying ? "playing \(mode.play.text)" : "paused")   \((mode.shownTime ?? mode.race.time) / 1000) ms "
   }

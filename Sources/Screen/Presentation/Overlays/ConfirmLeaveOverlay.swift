@@ -46,18 +46,25 @@ struct ConfirmLeaveOverlay: Component {
     return prompt
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    var line = 0
+  private var lines: [StyledText] {
     if let lesson {
-      let lines = [StyledText("You are leaving the lesson \"\(lesson)\".", .text), StyledText("Your progress is saved.", .explanation)]
-      canvas.text("Leave?", lines, from: &line, width: 66, keyHints)
-      return
+      return [StyledText("You are leaving the lesson \"\(lesson)\".", .text), StyledText("Your progress is saved.", .explanation)]
     }
     let isOne = unsavedCount == 1
-    let lines = [
+    return [
       StyledText("You have \(unsavedCount) unsaved change\(isOne ? "" : "s").", .text), StyledText(),
       StyledText("Save the run as a scenario to reopen or share it later.", .explanation),
     ]
-    canvas.text("Leave?", lines, from: &line, width: 66, keyHints)
+  }
+
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    let title = "Leave?"
+    var firstLine = 0
+    guard canvas.showsSheets else { return canvas.text(title, lines, from: &firstLine, width: 66, keyHints) }
+    let sheet = HostedSheet(title: title, lines: lines.map { DialogLine($0) }, isBeside: false)
+    let buttons: KeyValuePairs<Action, String> = [
+      .stay: "Cancel", .gallery: "Contents", .saveFirst: "Save first", .quitAnyway: "Leave", .choose: "Leave",
+    ]
+    canvas.show(sheet, buttons: buttons, among: keyHints)
   }
 }

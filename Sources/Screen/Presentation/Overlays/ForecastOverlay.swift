@@ -28,6 +28,8 @@ struct ForecastOverlay: Component {
   private static let listedCountMax: Int = 4
   /// The list of winners makes do with few rows, because it cannot be read without the logs.
   private static let winnersHeight: Int = 12
+  /// The web page wraps a table's cells, so they can be as long as in a wide terminal.
+  private static let sheetTableWidth: Int = 100
 
   let backdrop: Backdrop = .logs
   private var forecast: ElectionForecast
@@ -199,30 +201,56 @@ struct ForecastOverlay: Component {
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     guard forecast.isComplete else {
-      canvas.dock = nil
       let text = "Holding every possible election: \(forecast.doneCount) of \(forecast.ballotCount)"
+      if canvas.showsSheets { return canvas.show(HostedSheet(title: "Forecast", lines: [DialogLine(StyledText(text))])) }
+      canvas.dock = nil
       let room = canvas.box("Forecast", keyHints, width: text.columns + 8, height: 3)
       return canvas.write(StyledText(text), row: 0, in: room)
     }
+    if canvas.showsSheets { return showSheet(on: &canvas, context) }
     canvas.dockBelowLogs(height: position == nil ? Self.winnersHeight : .max, context)
-    let count = position.flatMap {
-      forecast.indexes.count > 1 ? " (\($0 + 1) of \(forecast.indexes.count + forecast.omittedIndexCount))" : nil
-    }
-    let room = canvas.box(forecast.question(at: position) + (count ?? ""), frameHints, width: rect.width, height: rect.height)
+    let room = canvas.box(title, frameHints, width: rect.width, height: rect.height)
     let text = ReasonText(glyphs: canvas.glyphs, width: max(room.width, 1))
     let table = ForecastTable(forecast, groups: groups, at: position, selected: selected, width: room.width, context)
-    let answer = forecast.answer(at: position)
-    var top = text.wrap(StyledText(answer.lead, .title, .bold) + StyledText(" " + answer.detail))
+    var top = text.wrap(answer)
     var bottom = footer.flatMap(text.wrap)
     if top.count + table.header.count + table.lines.count + bottom.count + 2 <= room.height {
       top.append(StyledText())
       bottom.insert(StyledText(), at: 0)
     }
-    top += table.header
+    top += table.header.map { $0.text }
     for (row, line) in top.enumerated() { canvas.write(line, row: row, in: room) }
     let body = room.rows(top.count, count: max(min(room.height - top.count - bottom.count, table.lines.count), 0))
     drawLines(of: table, in: body, on: &canvas)
     for (row, line) in bottom.enumerated() { canvas.write(line, row: top.count + body.height + row, in: room) }
+  }
+
+  private var title: String {
+    let question = forecast.question(at: position)
+    guard let position, forecast.indexes.count > 1 else { return question }
+    return question + " (\(position + 1) of \(forecast.indexes.count + forecast.omittedIndexCount))"
+  }
+
+  private var answer: StyledText {
+    let answer = forecast.answer(at: position)
+    return StyledText(answer.lead, .title, .bold) + StyledText(" " + answer.detail)
+  }
+
+  private func showSheet(on canvas: inout Canvas, _ context: RenderContext) {
+    let table = ForecastTable(forecast, groups: groups, at: position, selected: selected, width: Self.sheetTableWidth, context)
+    var lines = [DialogLine(ReasonText.markingCommands(in: answer))] + table.header.map { DialogLine(.header, cells: $0.cells) }
+    for line in table.lines {
+      var row = DialogLine(.row, cells: line.cells)
+      row.target = line.group.map { .choice($0) }
+      row.isSelected = line.group != nil && line.group == selectedGroup
+      lines.append(row)
+    }
+    lines += footer.map { DialogLine(ReasonText.markingCommands(in: $0)) }
+    let buttons: KeyValuePairs<Action, String> = [
+      .columnLeft: "Previous index", .columnRight: "Next index", .pageDown: listsEveryQuorum ? "Group" : "All quorums",
+      .changeLook: "Other case", .nextPane: "Past elections", .choose: "Hold this election",
+    ]
+    canvas.show(HostedSheet(title: title, lines: lines), buttons: buttons, among: keyHints)
   }
 
   /// The keys that the key bar has no room for at 80 columns.

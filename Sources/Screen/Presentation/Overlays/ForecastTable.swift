@@ -9,9 +9,11 @@ import TerminalUI
 /// If the answer depends on a message or a write, both cases stand side by side.
 struct ForecastTable {
   struct Line {
-    let text: StyledText
+    let cells: [StyledText]
     /// The position of the group that the line belongs to. Nil for a heading.
     var group: Int?
+
+    var text: StyledText { cells.reduce(StyledText(), +) }
   }
 
   /// The columns that are kept free for the reason.
@@ -23,7 +25,7 @@ struct ForecastTable {
   private static let caseWidthMin: Int = 17
   private static let undecidedLabel: String = "open"
 
-  private(set) var header: [StyledText] = []
+  private(set) var header: [Line] = []
   private(set) var lines: [Line] = []
   private let forecast: ElectionForecast
   private let groups: [ElectionForecast.Group]
@@ -68,10 +70,10 @@ struct ForecastTable {
 
   private var votersWidth: Int { groups.reduce(" voters".columns) { max($0, voters(of: $1).columns) } + Self.gap }
 
-  private mutating func add(_ texts: [StyledText], for number: Int) {
+  private mutating func add(_ rows: [[StyledText]], for number: Int) {
     let startsRepairs = groups[number].needsRepair && (number == 0 || !groups[number - 1].needsRepair)
-    if startsRepairs { lines.append(Line(text: StyledText(" " + forecast.repairCondition, .heading))) }
-    lines += texts.map { Line(text: $0, group: number) }
+    if startsRepairs { lines.append(Line(cells: [StyledText(" " + forecast.repairCondition, .heading)])) }
+    lines += rows.map { Line(cells: $0, group: number) }
   }
 
   private mutating func addReports(at position: Int, view: ClusterView) {
@@ -81,12 +83,12 @@ struct ForecastTable {
       open, nodes: forecast.nodeIDs, width: width - votersWidth - Self.keptWidthMin - Self.reasonWidthMin, view: view)
     let keptWidth = max(cells.labelWidth + 1, Self.keptWidthMin)
     let condition = forecast.condition(ofTable: 0, at: position).map { ", " + $0 } ?? ""
-    addHeader(StyledText("keeps" + condition, .dim), cells: cells)
+    addHeader([StyledText("keeps" + condition, .dim)], cells: cells)
     for (number, group) in groups.enumerated() {
       let outcome = example(of: group)
       let reports = cells.reports(of: outcome.voters, in: outcome.choices[position])
       let kept = result(of: outcome, at: position, cells: cells, keptWidth: keptWidth, width: width - votersWidth - cells.width)
-      add([voters(of: group).padded(toColumns: votersWidth) + reports + kept], for: number)
+      add([[voters(of: group).padded(toColumns: votersWidth)] + reports + [kept]], for: number)
     }
   }
 
@@ -99,32 +101,34 @@ struct ForecastTable {
     let caseWidth = max((hasReports ? room - cells.width : room) / 2, 1)
     let hasEmptyRow = [0, other].contains { table in forecast.tables[table].rows.contains { $0.outcome.choices[position].kept == nil } }
     let keptWidth = max(cells.labelWidth, hasEmptyRow ? Self.undecidedLabel.columns : 0) + 1
-    var headings = StyledText()
+    var headings: [StyledText] = []
     for table in [0, other] {
       let condition = forecast.condition(ofTable: table, at: position) ?? ""
-      headings += (table == forecast.shown ? StyledText(condition, .text, .bold) : StyledText(condition, .dim)).padded(toColumns: caseWidth)
+      let heading = table == forecast.shown ? StyledText(condition, .text, .bold) : StyledText(condition, .dim)
+      headings.append(heading.padded(toColumns: caseWidth))
     }
     addHeader(headings, cells: hasReports ? cells : nil)
     for (number, group) in groups.enumerated() {
       let outcome = example(of: group)
-      var line = voters(of: group).padded(toColumns: votersWidth)
+      var line = [voters(of: group).padded(toColumns: votersWidth)]
       if hasReports { line += cells.reports(of: outcome.voters, in: outcome.choices[position]) }
       for table in [0, other] {
         let alike = forecast.tables[table].row(like: outcome)?.outcome
         let kept = alike.map { result(of: $0, at: position, cells: cells, keptWidth: keptWidth, width: caseWidth - 1) }
-        line += (kept ?? StyledText("nobody wins", .dim)).padded(toColumns: caseWidth)
+        line.append((kept ?? StyledText("nobody wins", .dim)).padded(toColumns: caseWidth))
       }
       add([line], for: number)
     }
   }
 
-  private mutating func addHeader(_ headings: StyledText, cells: HoldingCells?) {
+  private mutating func addHeader(_ headings: [StyledText], cells: HoldingCells?) {
     let votersWidth = votersWidth
-    header = [StyledText(" voters".padded(toColumns: votersWidth), .dim) + (cells?.names ?? StyledText()) + headings]
+    header = [Line(cells: [StyledText(" voters".padded(toColumns: votersWidth), .dim)] + (cells?.names ?? []) + headings)]
     guard let cells else { return }
-    let holdings = StyledText(" holds".padded(toColumns: votersWidth), .dim) + cells.holdings(of: forecast.nodeIDs)
+    let holdings = [StyledText(" holds".padded(toColumns: votersWidth), .dim)] + cells.holdings(of: forecast.nodeIDs)
+    let key = StyledText("· is no entry", .dim).padded(toColumns: max(width - votersWidth - cells.width, 0))
     // The underline parts what the nodes hold from what each quorum reports.
-    header.append((holdings + StyledText("· is no entry", .dim)).padded(toColumns: width).restyled { Style($0.role, .underline) })
+    header.append(Line(cells: (holdings + [key]).map { cell in cell.restyled { Style($0.role, .underline) } }))
   }
 
   /// What the winner keeps, and the longest reason that fits.
@@ -139,13 +143,16 @@ struct ForecastTable {
     let votersWidth = votersWidth
     let indent = votersWidth + Self.winnerWidth
     let losses = "would overwrite" + (forecast.condition(ofTable: forecast.shown, at: nil).map { ", " + $0 } ?? "")
-    header = [StyledText(" voters".padded(toColumns: votersWidth) + "winner".padded(toColumns: Self.winnerWidth) + losses, .dim)]
+    let headings = [" voters".padded(toColumns: votersWidth), "winner".padded(toColumns: Self.winnerWidth), losses]
+    header = [Line(cells: headings.map { StyledText($0, .dim) })]
     for (number, group) in groups.enumerated() {
       let outcome = example(of: group)
-      let start = voters(of: group).padded(toColumns: votersWidth) + StyledText(nodeName(outcome.winner), .leader, .bold)
+      let winner = StyledText(nodeName(outcome.winner), .leader, .bold)
+      let start = [voters(of: group).padded(toColumns: votersWidth), winner.padded(toColumns: Self.winnerWidth)]
+      let margin = [votersWidth, Self.winnerWidth].map { StyledText().padded(toColumns: $0) }
       let violation = StyledText(outcome.lostCommit(among: forecast.indexes) == nil ? "" : " (a safety violation)", .error, .bold)
       let texts = glyphs.show(StyledText(outcome.overwrites(forecast.indexes)) + violation).wrapped(toColumns: max(width - indent, 1))
-      add(texts.enumerated().map { ($0.offset == 0 ? start : StyledText()).padded(toColumns: indent) + $0.element }, for: number)
+      add(texts.enumerated().map { ($0.offset == 0 ? start : margin) + [$0.element] }, for: number)
     }
   }
 }

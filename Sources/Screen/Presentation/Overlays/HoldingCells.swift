@@ -47,21 +47,21 @@ struct HoldingCells {
   var width: Int { nodes.count * (cellWidth + 1) }
   var labelWidth: Int { labels.map { $0.columns }.max() ?? 1 }
 
-  var names: StyledText { row { StyledText(nodeName($0).padded(toColumns: cellWidth, .center), .dim) } }
+  var names: [StyledText] { row { StyledText(nodeName($0).padded(toColumns: cellWidth, .center), .dim) } }
 
   func label(of value: Int) -> StyledText { StyledText(labels[value], roles[value], .bold) }
 
   /// What these nodes hold. The other cells are blank.
-  func holdings(of shown: [NodeID]) -> StyledText { row { shown.contains($0) ? cell(open.holdings[$0]?.value, at: $0) : StyledText() } }
+  func holdings(of shown: [NodeID]) -> [StyledText] { row { shown.contains($0) ? cell(open.holdings[$0]?.value, at: $0) : StyledText() } }
 
   /// What the voters report or, where votes carry nothing, what they hold.
-  func reports(of voters: [NodeID], in choice: ElectionOutcome.Choice) -> StyledText {
+  func reports(of voters: [NodeID], in choice: ElectionOutcome.Choice) -> [StyledText] {
     guard choice.usesReports else { return holdings(of: voters) }
     return row { voters.contains($0) ? cell(choice.reports[$0], at: $0) : StyledText() }
   }
 
-  private func row(_ cell: (NodeID) -> StyledText) -> StyledText {
-    nodes.reduce(StyledText()) { $0 + cell($1).padded(toColumns: cellWidth + 1) }
+  private func row(_ cell: (NodeID) -> StyledText) -> [StyledText] {
+    nodes.map { cell($0).padded(toColumns: cellWidth + 1) }
   }
 
   private func cell(_ value: Int?, at node: NodeID) -> StyledText {

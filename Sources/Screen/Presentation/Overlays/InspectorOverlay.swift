@@ -23,6 +23,12 @@ struct InspectorOverlay: ReadingComponent {
     return InspectorDrawing(view: view).lines(width: width, context.ui.glyphs)
   }
 
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    guard canvas.showsSheets else { return drawInCells(in: rect, on: &canvas, context) }
+    let paragraphs = lines(width: HostedSheet.unlimitedWidth, context).map { DialogLine($0) }
+    canvas.show(HostedSheet(title: title(canvas.glyphs), lines: paragraphs))
+  }
+
   /// The sections that selecting the message adds to the inspector.
   private static func fields(of message: Int, _ context: RenderContext) -> InspectorView {
     var context = context

@@ -15,7 +15,9 @@ extension ReadingComponent {
     scrolling.handle(press.action) ? [] : press.closing
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) { drawInCells(in: rect, on: &canvas, context) }
+
+  mutating func drawInCells(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let width = min(Self.width, rect.width)
     canvas.text(title(canvas.glyphs), lines(width: max(width - 4, 1), context), from: &scrolling.line, width: width, keyHints)
   }

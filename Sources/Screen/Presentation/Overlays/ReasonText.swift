@@ -17,7 +17,7 @@ struct ReasonText {
   static func command(_ text: String) -> StyledText { StyledText(":" + text, .prompt) }
 
   /// Replaces the backticks around each command. Those inside a quoted value belong to the user.
-  private static func markingCommands(in line: StyledText) -> StyledText {
+  static func markingCommands(in line: StyledText) -> StyledText {
     var (result, isQuoted): (StyledText, Bool) = (StyledText(), false)
     for span in line.spans {
       var rest: Substring.UnicodeScalarView = span.text[...].unicodeScalars

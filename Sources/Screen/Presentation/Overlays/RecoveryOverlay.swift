@@ -124,11 +124,22 @@ struct RecoveryOverlay: Component {
     }
     let report = reports[election]
     let width = min(Self.widthMax, canvas.dock?.width ?? rect.width)
-    let lines = RecoveryText(report: report, verdict: verdict, width: width - 4, context: context).lines
-    canvas.dockBelowLogs(height: lines.count + 2, context)
+    let content = RecoveryText(report: report, verdict: verdict, width: width - 4, context: context).lines
     let title = "Recovery \(canvas.glyphs.middleDot) election \(election + 1) of \(reports.count), term \(report.term)"
+    if canvas.showsSheets { return show(HostedSheet(title: title, lines: content), on: &canvas) }
+    let lines = content.flatMap { $0.wrapped(toColumns: width - 4, glyphs: context.ui.glyphs) }
+    canvas.dockBelowLogs(height: lines.count + 2, context)
     // The key bar has the first keys, and at 80 columns no room for these.
     let frameHints = keyHints.filter { hint in !hint.actions.contains { [.choose, .nextPane, .columnLeft].contains($0) } }
     canvas.text(title, lines, from: &scrolling.line, width: width, frameHints)
+  }
+
+  private func show(_ sheet: HostedSheet, on canvas: inout Canvas) {
+    let forecast = leader.map { "If \(nodeName($0)) crashed now" } ?? "Forecast"
+    let buttons: KeyValuePairs<Action, String> = [
+      .columnLeft: "Earlier election", .columnRight: "Later election", .nextPane: forecast, .choose: "Try other voters",
+    ]
+    let hints = keyHints.filter { reports.count > 1 || !$0.actions.contains(.columnLeft) }
+    canvas.show(sheet, buttons: buttons, among: hints)
   }
 }

@@ -8,6 +8,7 @@ import TextFormats
 /// The text about one election: the verdict, then the reports at each index, and last the votes.
 struct RecoveryText {
   private static let rowNameWidth: Int = 14
+  private static let gap = DialogLine(StyledText())
 
   let report: RecoveryReport
   /// Nil unless the election was won.
@@ -15,8 +16,8 @@ struct RecoveryText {
   let width: Int
   let context: RenderContext
 
-  var lines: [StyledText] {
-    guard let verdict else { return paragraph(StyledText(report.headline, .title, .bold)) + preview + [StyledText()] + votes }
+  var lines: [DialogLine] {
+    guard let verdict else { return paragraph(StyledText(report.headline, .title, .bold)) + preview + [Self.gap] + votes }
     var lines = paragraph(StyledText(verdict.headline, .title, .bold))
     if let safety = verdict.safety, !safety.isSafe { lines += paragraph(StyledText(safety.text, .error, .bold)) }
     // An index at which something was left behind is what the reader is looking for.
@@ -26,16 +27,17 @@ struct RecoveryText {
     // If nothing was contested or recovered, the winner had every value in its own log.
     let shown = contested.isEmpty && recovered.isEmpty ? withValues : contested + recovered
     for position in shown {
-      lines += [StyledText()] + table(at: position, of: verdict) + reasons(at: position, of: verdict)
+      lines += [Self.gap] + table(at: position, of: verdict) + reasons(at: position, of: verdict)
     }
     if let safety = verdict.safety, safety.isSafe {
-      lines += [StyledText()] + paragraph(StyledText(context.ui.glyphs.check + " ", .success) + StyledText(safety.text), indent: 2)
+      lines += [Self.gap] + paragraph(StyledText(context.ui.glyphs.check + " ", .success) + StyledText(safety.text), indent: 2)
     }
-    if !context.ui.isInExercise && shown.isEmpty { lines += [StyledText()] + paragraph(stagingAdvice) }
-    return lines + [StyledText()] + votes
+    if !context.ui.isInExercise && shown.isEmpty { lines += [Self.gap] + paragraph(stagingAdvice) }
+    return lines + [Self.gap] + votes
   }
 
   private var stagingAdvice: StyledText {
+    if context.ui.isOnPlayStage { return StyledText("“Recover a value” crashes the leader while a value is on its way.", .explanation) }
     let keys = context.keys
     let text =
       "To stage a recovery, press \(keys.name(of: .propose)) and then Tab, which sends a value to chosen nodes only. "
@@ -43,17 +45,15 @@ struct RecoveryText {
     return StyledText(text, .explanation)
   }
 
-  private func paragraph(_ text: StyledText, indent: Int = 0) -> [StyledText] {
-    context.ui.glyphs.show(text).wrapped(toColumns: max(width, 1), hangingIndent: indent)
-  }
+  private func paragraph(_ text: StyledText, indent: Int = 0) -> [DialogLine] { [DialogLine(text, hangingIndent: indent)] }
 
-  private func table(at position: Int, of verdict: RecoveryVerdict) -> [StyledText] {
+  private func table(at position: Int, of verdict: RecoveryVerdict) -> [DialogLine] {
     let open = verdict.indexes[position]
     let nodes = verdict.nodeIDs
     let voters = verdict.outcome.voters
     let cells = HoldingCells(open, nodes: nodes, width: width - Self.rowNameWidth, view: context.cluster)
-    func row(_ name: String, _ role: StyleRole, _ cells: StyledText) -> StyledText {
-      StyledText(name.padded(toColumns: Self.rowNameWidth), role) + cells
+    func row(_ name: String, _ role: StyleRole, _ cells: [StyledText]) -> DialogLine {
+      DialogLine(role == .heading ? .header : .row, cells: [StyledText(name.padded(toColumns: Self.rowNameWidth), role)] + cells)
     }
     var rows = [
       row("index \(open.index)", .heading, cells.names),
@@ -64,7 +64,7 @@ struct RecoveryText {
     return rows
   }
 
-  private func reasons(at position: Int, of verdict: RecoveryVerdict) -> [StyledText] {
+  private func reasons(at position: Int, of verdict: RecoveryVerdict) -> [DialogLine] {
     var texts = [verdict.outcome.explanation(verdict.outcome.choices[position], at: verdict.indexes[position])]
     for value in verdict.valuesLeft(at: position) {
       // Naming the voters that would have kept the value would solve an exercise.
@@ -77,7 +77,7 @@ struct RecoveryText {
   }
 
   /// What a candidate would recover from the votes that it has so far.
-  private var preview: [StyledText] {
+  private var preview: [DialogLine] {
     guard report.isRunning else { return [] }
     return report.slots.flatMap { slot in
       let value = EntryValue.quoted(tag: slot.choice.tag)
@@ -87,7 +87,7 @@ struct RecoveryText {
     }
   }
 
-  private var votes: [StyledText] {
+  private var votes: [DialogLine] {
     let hasQuorumSize = !report.isJoint && report.quorum > 0
     let count = "\(report.grantCount)" + (hasQuorumSize ? " of \(report.quorum) needed" : "")
     let isReached = hasQuorumSize ? report.grantCount >= report.quorum : report.wonByEvent != nil

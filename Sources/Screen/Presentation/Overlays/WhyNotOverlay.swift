@@ -73,13 +73,26 @@ struct WhyNotOverlay: Component {
     if !waiting.texts.isEmpty { lines += [StyledText(), StyledText("Still waiting", .dim)] + waiting.texts.map { StyledText("  " + $0) } }
     if waiting.omittedCount > 0 { lines.append(StyledText("  and \(waiting.omittedCount) more", .dim)) }
     if let rule = subject.rule { lines += [StyledText(), StyledText(rule.citation, .explanation)] }
-    let wrapped = lines.flatMap(ReasonText(glyphs: canvas.glyphs, width: width - 4).wrap)
     // An open fast track may still commit nothing.
     let title: String = !subject.hasHappened ? "Why not yet" : subject.subject == .fastTrack ? "Fast track" : "Already happened"
+    if canvas.showsSheets {
+      let sheet = HostedSheet(title: title, lines: topics + lines.dropFirst().map { DialogLine(ReasonText.markingCommands(in: $0)) })
+      return canvas.show(sheet, buttons: [.choose: "Do it"], among: keyHints)
+    }
+    let wrapped = lines.flatMap(ReasonText(glyphs: canvas.glyphs, width: width - 4).wrap)
     canvas.text(title, wrapped, from: &scrolling.line, width: width, keyHints)
     // The tabs are on the first line of the text, so they are out of view once the text has scrolled.
     if scrolling.line > 0 { return }
     hitTabs(in: canvas.dock ?? rect.centered(Size(width: width, height: min(wrapped.count + 2, rect.height - 2))), on: &canvas)
+  }
+
+  /// What stands for the tabs in the web page.
+  private var topics: [DialogLine] {
+    subjects.enumerated().map { position, other in
+      var line = DialogLine(StyledText(Self.name(of: other.subject)), target: .choice(position))
+      line.isSelected = position == selected
+      return line
+    }
   }
 
   /// Makes the tabs in the dialog's first line clickable.

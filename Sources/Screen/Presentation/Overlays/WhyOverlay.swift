@@ -84,8 +84,18 @@ struct WhyOverlay: Component {
     var targets: [HitArea.Target?] = whys.indices.map { .choice($0) }
     targets += [HitArea.Target?](repeating: nil, count: max(firstCause - targets.count, 0))
     targets += why.causes.indices.map { $0 < 9 ? .key(.character(Character("\($0 + 1)"))) : nil }
+    let title = "Why, event \(why.event)"
+    if canvas.showsSheets { return canvas.show(HostedSheet(title: title, lines: sheetLines(lines, targets))) }
     (lines, targets) = ReasonText(glyphs: canvas.glyphs, width: width - 4).wrap(lines, targets)
-    canvas.text("Why, event \(why.event)", lines, from: &scrolling.line, width: width, keyHints, targets: targets)
+    canvas.text(title, lines, from: &scrolling.line, width: width, keyHints, targets: targets)
+  }
+
+  private func sheetLines(_ lines: [StyledText], _ targets: [HitArea.Target?]) -> [DialogLine] {
+    lines.enumerated().map { position, text in
+      var line = DialogLine(ReasonText.markingCommands(in: text), target: position < targets.count ? targets[position] : nil)
+      line.isSelected = position == selected
+      return line
+    }
   }
 
   private func heading(_ position: Int, _ glyphs: GlyphSet) -> StyledText {

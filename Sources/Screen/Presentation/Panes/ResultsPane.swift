@@ -13,7 +13,7 @@ struct ResultsPane: Component, Hashable {
   private static let scrollHint: KeyHintSpec = KeyHintSpec.rows("scroll").listedInKeyTable
 
   /// So few requests are followed one by one, even if their rows have to scroll.
-  private static let followedCountMax: Int = 8
+  static let followedCountMax: Int = 8
   /// From this many requests on, the pane asks for the height of a summary with every usual outcome.
   private static let tallSummary: (requestCount: Int, height: Int) = (20, 10)
 
@@ -62,7 +62,9 @@ struct ResultsPane: Component, Hashable {
 
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let count = context.cluster.requestCount
-    let capacity = max(ResultsDrawing.capacity(of: rect.inset(columns: 2).size), 1)
+    // The stage's results have a title, but no frame.
+    let room = context.ui.isOnPlayStage ? rect.rows(1) : rect.inset(columns: 2)
+    let capacity = max(ResultsDrawing.capacity(of: room.size), 1)
     isCrowded = count > max(capacity, Self.followedCountMax)
     if showsSummary { return drawSummary(in: rect, on: &canvas, context) }
     let end = min(max(scrolledEnd ?? count, capacity), count)
@@ -74,8 +76,7 @@ struct ResultsPane: Component, Hashable {
     let view = context.cluster(with: .results(shown))
     let range = shown.count < view.requestCount ? ": \(shown.lowerBound + 1) to \(shown.upperBound) of \(view.requestCount)" : ""
     let title = "Results in message delays" + range
-    let advice = "Each request gets a row here. Press \(context.keys.name(of: .propose)) to propose a value."
-    let invitation = StyledText(context.ui.showsKeyHints ? advice : "", .dim)
+    let invitation = Self.invitation(context)
     if context.ui.paintsVectors {
       var scene = ResultsScene(title: title)
       if view.results.isEmpty { scene.add(note: invitation) } else { scene.add(view.results) }
@@ -93,6 +94,12 @@ struct ResultsPane: Component, Hashable {
     canvas.writeLegend(drawing.legend, below: rect)
   }
 
+  private static func invitation(_ context: RenderContext) -> StyledText {
+    let purpose = "Each request gets a row here."
+    if context.ui.isOnPlayStage { return StyledText(purpose, .dim) }
+    return StyledText(context.ui.showsKeyHints ? "\(purpose) Press \(context.keys.name(of: .propose)) to propose a value." : "", .dim)
+  }
+
   private static func whatIfHint(_ keys: KeyMap) -> StyledText {
     let palette = keys.name(of: .command)
     return StyledText("\(palette)load 50 makes fifty requests, and \(palette)slow 4 makes a node slow.", .dim)
@@ -104,7 +111,7 @@ struct ResultsPane: Component, Hashable {
     let drawing = ResultSummaryDrawing(summary, hasFastTrack: view.fastTrack != .unsupported)
     if context.ui.paintsVectors {
       canvas.hit(rect, .pane(.results))
-      return canvas.place(drawing.scene, in: rect)
+      return canvas.place(drawing.scene(rowCountMax: max(rect.height - 1, 1)), in: rect)
     }
     let room = canvas.panel(.results, StyledText(drawing.title, .title, .bold), isFocused: context.ui.isFocused, in: rect)
     for (row, line) in drawing.lines(in: room.size, glyphs: canvas.glyphs).enumerated() { canvas.write(line, row: row, in: room) }

@@ -8,11 +8,13 @@ extension Canvas {
   mutating func draw(overlay: inout AnyComponent, at position: Int, _ context: RenderContext) {
     owner = .top(position)
     hosted.dialog = nil
+    hosted.sheet = nil
     if !overlay.isFullScreen {
       hit(bounds, .beside)
+      let isBesidePictures = showsSheets && overlay.backdrop == .logs
       if overlay.backdrop == .logs, let lower = context.ui.layout?.lower, lower.height >= 5 {
         dock = lower
-      } else if overlay.backdrop != .visible {
+      } else if overlay.backdrop != .visible && !isBesidePictures {
         buffer.restyle(bounds) { $0 = Style(.dim, on: $0.surface) }
         hosted.isDimmed = true
       }

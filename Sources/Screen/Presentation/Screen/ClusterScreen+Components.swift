@@ -16,6 +16,7 @@ extension ClusterScreen {
     if cached?.key.isOverview == true && !hidesMessagesIfCompact { cached = nil }
     var context = RenderContext(source, viewModel: viewModel ?? cached, selectedNode: focus.node, keys: keyMap)
     context.course = course
+    context.answeredResults = cache.answeredResults
     context.ui.selectedMessage = panes.messages.selectedMessage
     context.ui.names = names
     context.ui.prefersNames = preferences.messageNames != nil

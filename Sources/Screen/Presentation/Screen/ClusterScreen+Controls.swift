@@ -9,7 +9,12 @@ extension ClusterScreen {
   /// The buttons for what the screen is showing now, apart from those on a lesson's card.
   package var controls: [Control] {
     var maker = ControlMaker(keys: keyMap, nodeCount: source.nodeIDs.count)
-    if let top = stack.last { return maker.dialogControls(for: top.keyHints) }
+    if let top = stack.last, hasDialogControls(beside: hostedParts) {
+      guard let hints = top.unwrapped(as: RaceMode.self)?.buttonHints else { return maker.dialogControls(for: top.keyHints) }
+      maker.primary = .nextWave
+      return maker.controls(for: hints)
+    }
+    if isOnPlayStage { return [] }
     if let letter = input.pendingLetter { return maker.controls(for: letter.keyHints) }
     if isOnStage, let lesson { return maker.controls(for: lesson.buttonHints(at: bookmark, isPlaying: playback.isRunning)) }
     maker.primary = .forward
@@ -24,10 +29,21 @@ extension ClusterScreen {
 
   /// Presses the key of the button with this name, if the button is still there.
   package mutating func press(controlNamed name: String) {
-    if let control = controls.first(where: { $0.name == name }) { return handle(control.key) }
+    if let action = PlayAction(rawValue: name) { return press(action) }
+    if let control = controls.first(where: { $0.name == name }) {
+      if hostedParts.sheet != nil { interrupt() }
+      return handle(control.key)
+    }
     guard let card = lessonCard, let control = (card.answers + card.buttons).first(where: { $0.name == name }) else { return }
     interrupt()
     handle(control.key)
+  }
+
+  /// Whether the buttons belong to the topmost overlay. A sheet has its own, and a race on the stage has those of its card.
+  func hasDialogControls(beside parts: HostedParts) -> Bool {
+    guard let top = stack.last, parts.sheet == nil else { return false }
+    let isMenuOrRace = top.isFullScreen || parts.dialog?.kind == .menu
+    return !(isMenuOrRace && parts.play != nil)
   }
 
   private var wayBackToLesson: [KeyHintSpec] { lesson == nil ? [] : [KeyHintSpec(fixed: "Esc", label: "lesson")] }

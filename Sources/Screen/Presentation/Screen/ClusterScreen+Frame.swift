@@ -28,10 +28,13 @@ extension ClusterScreen {
     let lowest: Int? = stack.lastIndex { $0.isFullScreen }
     var context: RenderContext = lowest == nil ? drawMain(on: &canvas) : context()
     context.ui.glyphs = glyphs
-    if lowest != nil { context.ui.paintsVectors = isHosted }
+    if lowest != nil { prepareForFullScreenMode(&context, size: size) }
+    canvas.showsSheets = context.ui.paintsVectors
     for position in stack.indices.dropFirst(lowest ?? 0) { canvas.draw(overlay: &stack[position], at: position, context) }
     canvas.mark(markedNodes)
-    if stack.last?.isFullScreen == true, let notice {
+    if canvas.hosted.play != nil {
+      finishPlayCard(on: &canvas)
+    } else if stack.last?.isFullScreen == true, let notice {
       canvas.write(StyledText(" " + notice.text, notice.role).padded(toColumns: size.width), row: size.height - 2, in: canvas.bounds)
     }
     drawTalkStatus(context, on: &canvas)
@@ -41,6 +44,13 @@ extension ClusterScreen {
     return canvas.buffer
   }
 
+  private func prepareForFullScreenMode(_ context: inout RenderContext, size: Size) {
+    context.ui.paintsVectors = isHosted
+    guard isOnPlayStage, let layout = ScreenLayout(playStageOfSize: size, results: .race) else { return }
+    context.ui.layout = layout
+    context.ui.isOnPlayStage = true
+  }
+
   /// Draws everything except the overlays and the footer, and returns the render context that it used.
   private mutating func drawMain(on canvas: inout Canvas) -> RenderContext {
     let viewModel: CachedViewModel = updateViewModel(size: canvas.buffer.size)
@@ -48,8 +58,8 @@ extension ClusterScreen {
     context.ui.selectedNode = shownSelection
     context.ui.glyphs = canvas.glyphs
     context.ui.time = playback.shownTime(at: bookmark)
-    context.ui.paintsVectors = isHosted && (isOnStage || presenter.isOn)
-    if drawStage(&context, on: &canvas) || drawSlide(&context, on: &canvas) { return context }
+    context.ui.paintsVectors = isHosted && (isOnStage || isOnPlayStage || presenter.isOn)
+    if drawStage(&context, on: &canvas) || drawSlide(&context, on: &canvas) || drawPlayStage(&context, on: &canvas) { return context }
     let onlyPane = source.traits.panes.count == 1 ? focus.pane : nil
     focus.isCompact = onlyPane == nil && ScreenLayout.Kind(canvas.buffer.size, isPresenting: presenter.isOn) == .compact
     let lowerPane: Pane = hasDockedDialog && focus.lowerPane == .results ? .messages : focus.lowerPane
@@ -155,7 +165,7 @@ extension ClusterScreen {
   func viewModelKey(width: Int) -> CachedViewModel.Key {
     let source = source
     let indexes =
-      isOnStage
+      isOnStage || isOnPlayStage
       ? LogsPane.stageWindow(lastIndex: source.lastIndex, highlights: lesson?.stop.highlights ?? [])
       : panes.logs.window(width: width, lastIndex: source.lastIndex)
     return CachedViewModel.Key(position: CachedViewModel.Position(source), indexes: indexes)
@@ -176,6 +186,7 @@ extension ClusterScreen {
   private mutating func makeViewModel(_ key: CachedViewModel.Key) -> CachedViewModel {
     let source = source
     guard let run = source.run, !run.isAtLiveHead else { return CachedViewModel(source, key) }
+    cache.answeredResults.update(for: run)
     let history = cache.history.history(of: run)
     let view =
       key.isOverview ? run.overview(indexes: key.indexes, history: history) : run.clusterView(indexes: key.indexes, history: history)

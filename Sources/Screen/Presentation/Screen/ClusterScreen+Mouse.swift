@@ -31,6 +31,8 @@ extension ClusterScreen {
       return
     }
     if let pane = input.pane(at: position) { focus.pane = pane }
+    // The stage shows no selection to move.
+    if isOnPlayStage && focus.pane != .results { return }
     perform(action)
   }
 
@@ -50,7 +52,7 @@ extension ClusterScreen {
     case .timeline:
       input.dragged = hit
       drag(to: position)
-    case .pane(let pane): if !isOnStage { focus.pane = pane }
+    case .pane(let pane): if !isOnStage && !isOnPlayStage { focus.pane = pane }
     case .action(let action): perform(action)
     case .beside: closeByClick()
     case .node, .cell, .message, .write, .choice, .link: click(hit)
@@ -69,6 +71,7 @@ extension ClusterScreen {
     switch hit.owner {
     case .main: break
     case .pane where isOnStage: inLesson { [context = context()] in $0.click(hit.target, in: $1, context) }
+    case .pane where isOnPlayStage: clickOnPlayStage(hit.target)
     case .pane(let pane): perform(panes[pane].click(hit.target, context(of: pane)))
     case .top(let position):
       if stack.indices.contains(position) { perform(stack[position].click(hit.target, context())) }

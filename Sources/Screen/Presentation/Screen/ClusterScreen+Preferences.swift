@@ -19,8 +19,11 @@ extension ClusterScreen {
     suspendTalk(of: before)
   }
 
-  /// The naming scheme for messages. Lessons default to the Raft paper's names, which readers are more likely to know.
-  var names: MessageNames { preferences.messageNames ?? (lesson == nil ? .etcd : .paper) }
+  /// The naming scheme for messages. A stage defaults to the Raft paper's names, which readers are more likely to know.
+  var names: MessageNames {
+    let isForNewcomers = lesson != nil || (preferences.prefersStage && !isReadOnly)
+    return preferences.messageNames ?? (isForNewcomers ? .paper : .etcd)
+  }
 
   /// Sets the naming scheme for messages.
   public mutating func use(_ names: MessageNames) { preferences.messageNames = names }

@@ -21,7 +21,7 @@ package struct HostedScreen {
   /// On the page's stage, the last line belongs to notices and prompts. Presenter mode shows its keys there while the line is free.
   var hidesFooter: Bool {
     let showsKeys: Bool = isPresenting && screen.notice == nil && screen.stack.isEmpty
-    return screen.isOnStage && screen.isHosted && !showsKeys
+    return screen.isOnPlayStage || (screen.isOnStage && screen.isHosted && !showsKeys)
   }
 
   /// The link to the lesson's page. Nil in a terminal, and if the reader has reached a state that the link would not show.

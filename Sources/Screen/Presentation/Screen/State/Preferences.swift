@@ -12,6 +12,8 @@ struct Preferences: Sendable {
   /// The address of the web page that shows the screen, or nil in a terminal.
   var pageAddress: String?
   var isHosted: Bool = false
+  /// Whether the web page shows free play on its stage, rather than in all the panes.
+  var prefersStage: Bool = false
   /// The path of the run that the user saved last.
   var savedRun: String?
 }

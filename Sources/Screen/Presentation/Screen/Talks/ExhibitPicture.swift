@@ -88,7 +88,7 @@ struct ExhibitPicture: Sendable {
       }
       let groups = forecast.groups(at: position, listingUpTo: position == nil ? 0 : .max)
       let table = ForecastTable(forecast, groups: groups, at: position, selected: nil, width: width, context)
-      lines += table.header + table.lines.map { $0.text }
+      lines += (table.header + table.lines).map { $0.text }
     }
     return lines
   }

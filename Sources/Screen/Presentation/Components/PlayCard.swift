@@ -1,0 +1,79 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+
+/// The words and the buttons around the pictures of free play, which the web page shows as HTML.
+package struct PlayCard: Hashable, Sendable {
+  package struct Button: Hashable, Sendable {
+    package let action: PlayAction
+    package let label: String
+
+    package var isPrimary: Bool { action == .next || action == .nextChart }
+
+    init(_ action: PlayAction, _ label: String) {
+      self.action = action
+      self.label = label
+    }
+  }
+
+  package let lead: String
+  package let detail: String
+  package var notice: String = ""
+  package var isProblem: Bool = false
+  /// The track of new proposals. Nil if there is no choice.
+  package var usesFastTrack: Bool?
+  /// Empty while a dialog has buttons of its own.
+  package var buttons: [Button] = []
+}
+
+/// What a button of the stage does. Unlike a key, it never asks for a value or for nodes.
+package enum PlayAction: String, Hashable, Sendable {
+  /// Leaves the first screen.
+  case begin
+  case propose, collide, crashLeader, restart, elect, partition, heal, load, compare, stageRecovery, forecast, why
+  case useFastTrack, useClassicTrack
+  case back, next, play
+  case network, sweep, nextChart, otherSettings, leaveRace
+}
+
+extension PlayCard {
+  static func buttons(for run: Run, isPlaying: Bool) -> [Button] {
+    let hasCutLinks = !run.cluster.network.cutLinks.isEmpty
+    var buttons = [Button(.propose, "Propose"), Button(.collide, "Collide"), leaderButton(in: run)]
+    buttons.append(hasCutLinks ? Button(.heal, "Heal") : Button(.partition, "Partition"))
+    buttons.append(Button(.load, "Many requests"))
+    if run.settings.fastPath { buttons.append(Button(.compare, "Compare with classic")) }
+    buttons.append(run.leaderID == nil ? Button(.forecast, "Who can win?") : Button(.stageRecovery, "Recover a value"))
+    return buttons + [Button(.why, "Why?")] + timeButtons(isPlaying: isPlaying)
+  }
+
+  /// - Parameter network: Nil while the race has the network of the user's run.
+  static func raceButtons(network: String?, isPlaying: Bool) -> [Button] {
+    let actions = [
+      Button(.propose, "Propose"), Button(.collide, "Collide"), Button(.crashLeader, "Crash leader"),
+      Button(.network, network.map { "Network: \($0)" } ?? "Other network"), Button(.sweep, "When does it win?"),
+      Button(.leaveRace, "Leave the race"),
+    ]
+    return actions + timeButtons(isPlaying: isPlaying)
+  }
+
+  static func sweepButtons(isRecommended: Bool) -> [Button] {
+    let settings = isRecommended ? "Use your settings" : "Use the recommended settings"
+    return [Button(.nextChart, "Next chart"), Button(.otherSettings, settings), Button(.leaveRace, "Back to the race")]
+  }
+
+  private static func leaderButton(in run: Run) -> Button {
+    if run.leaderID != nil { return Button(.crashLeader, "Crash leader") }
+    guard let down = run.firstCrashedNode else { return Button(.elect, "Elect") }
+    return Button(.restart, "Restart \(nodeName(down))")
+  }
+
+  private static func timeButtons(isPlaying: Bool) -> [Button] {
+    [Button(.back, "Back"), Button(.next, "Next delay"), Button(.play, isPlaying ? "Pause" : "Play")]
+  }
+}
+
+extension Run {
+  var firstCrashedNode: NodeID? { nodeIDs.first { cluster.running($0) == nil } }
+}

@@ -1,0 +1,111 @@
+// Plays the film that Web/film.js has recorded.
+import { unpacked } from "./compressed.js";
+import { describe } from "./description.js";
+import { cssColors, element, setText } from "./dom.js";
+import { ScenePainter } from "./painter/painter.js";
+
+const PAINT_MILLISECONDS = 40;
+/** The film stops after this long without a sign of the visitor, so that a forgotten tab costs nothing. */
+const UNATTENDED_MILLISECONDS = 60000;
+/** The still picture is the first in which an arrow has come this far, in thousandths of its way. */
+const STILL_SHARE = 450;
+
+const arrowsOf = ({ pictures }) => pictures.flatMap(({ arrows = [] }) => arrows);
+
+/** The pictures of a frame, with its arrows moved by `part` of the way to their places in the next one. */
+function picturesBetween(frame, next, part) {
+  const later = arrowsOf(next);
+  const moved = (arrow) => {
+    const { share } = later.find(({ target }) => target === arrow.target) ?? arrow;
+    return { ...arrow, share: arrow.share + (share - arrow.share) * part };
+  };
+  return frame.pictures.map((picture) => (picture.arrows ? { ...picture, arrows: picture.arrows.map(moved) } : picture));
+}
+
+export class Film {
+  /** `isLight` and `isStill` are the media queries for the system's preferences. */
+  constructor(isLight, isStill) {
+    Object.assign(this, { isLight, isStill, isShown: false, isPaused: isStill.matches, timer: null, data: null, inks: null });
+    this.root = element("film");
+    this.painter = new ScenePainter(this.root);
+    /** The position in the film, in frames. */
+    this.position = 0;
+    element("film-pause").onclick = () => this.pause(!this.isPaused);
+    isStill.addEventListener("change", () => this.pause(isStill.matches));
+    for (const name of ["pointermove", "pointerdown", "keydown", "visibilitychange"]) document.addEventListener(name, () => this.attend());
+    new ResizeObserver(() => this.paint()).observe(this.root.parentNode);
+  }
+
+  async load() {
+    this.data = await new Response(unpacked(element("film-data").textContent)).json();
+    this.stillPosition = Math.max(this.data.frames.findIndex((frame) => arrowsOf(frame).some(({ share }) => share >= STILL_SHARE)), 0);
+    this.position = this.stillPosition;
+    this.pause(this.isPaused);
+  }
+
+  show(isShown) {
+    if (isShown === this.isShown) return;
+    this.isShown = isShown;
+    // A browser that cannot unpack the film cannot start the module either, and is told so.
+    if (isShown && !this.loading) this.loading = this.load().catch(() => {});
+    this.attend();
+    this.paint();
+  }
+
+  /** Takes the colours of the user's theme, once the module has named them. */
+  follow(inks) {
+    if (inks === this.inks) return;
+    this.inks = inks;
+    this.paint();
+  }
+
+  pause(isPaused) {
+    this.isPaused = isPaused;
+    element("film-pause").textContent = isPaused ? "Resume the film" : "Pause the film";
+    this.attend();
+    this.paint();
+  }
+
+  /** Notes that the visitor is there, and runs the clock only if there is something to watch. */
+  attend() {
+    this.attendedAt = performance.now();
+    const isWanted = this.isShown && this.data !== null && !this.isPaused && !document.hidden;
+    if (!isWanted) this.stop();
+    if (!isWanted || this.timer !== null) return;
+    this.paintedAt = this.attendedAt;
+    this.timer = setInterval(() => this.advance(), PAINT_MILLISECONDS);
+  }
+
+  stop() {
+    clearInterval(this.timer);
+    this.timer = null;
+  }
+
+  advance() {
+    const now = performance.now();
+    const { frames, frameMilliseconds } = this.data;
+    // After a stall, the film goes on where it was.
+    this.position = (this.position + Math.min((now - this.paintedAt) / frameMilliseconds, 1)) % frames.length;
+    this.paintedAt = now;
+    if (now - this.attendedAt > UNATTENDED_MILLISECONDS) {
+      this.position = this.stillPosition;
+      this.stop();
+    }
+    this.paint();
+  }
+
+  paint() {
+    if (!this.isShown || this.data === null) return;
+    const { frames, inks } = this.data;
+    const number = Math.floor(this.position);
+    const frame = frames[number];
+    const pictures = picturesBetween(frame, frames[number + 1] ?? frame, this.position - number);
+    const { width, height } = this.root.getBoundingClientRect();
+    if (width === 0) return;
+    const box = { x: 0, y: 0, width, height };
+    this.painter.inks = this.inks ?? cssColors(this.isLight.matches ? inks.light : inks.dark);
+    this.painter.paint([{ box, pictures, size: ScenePainter.textSize(box) }]);
+    this.root.setAttribute("aria-label", describe(pictures));
+    setText(element("film-caption"), frame.caption);
+  }
+}
