@@ -29,11 +29,11 @@ export class Address {
   }
 
   /** The first screen and the free play that it leads to have one address, so the entry's state tells them apart. */
-  open({ isContents, isOpening }) {
+  open({ isContents, isOpening, isFreePlay }) {
     const isOpen = !this.isFollowed && location.hash === this.shown.hash && (!isOpening || this.shown.isOpening);
     this.isFollowed = true;
     if (!isOpen) this.send("link", this.fragment);
-    if (isOpening === false && this.fragment === "") this.send("control", "begin");
+    if (isFreePlay && this.fragment === "") this.send("control", "begin");
     this.send("contents", isContents ? "open" : "closed");
   }
 
@@ -52,7 +52,7 @@ export class Address {
     // A shared run has no name, so it keeps the link that opened it.
     if (kind === "run" && title !== "" && this.isFollowed) link = location.hash;
     else if (isSameSubject) link = this.shown.link;
-    this.record(link, { isContents, isOpening });
+    this.record(link, { isContents, isOpening, isFreePlay: layout === "play" });
     this.shown = { subject, link, isContents, isOpening, hash: location.hash };
     this.isFollowed = false;
     document.title = title ? `${title} – ${this.siteTitle}` : this.siteTitle;

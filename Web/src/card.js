@@ -41,7 +41,6 @@ export class Card {
     element("heading").hidden = card === null;
     element("progress").hidden = card === null || card.pageCount < 2;
     if (card === null) return;
-    element("card").classList.toggle("brief", card.isBrief);
     setText(element("chapter"), card.chapter ? `${card.chapter} › ` : "");
     setText(element("lesson-title"), card.lessonTitle);
     setText(element("card-title"), card.title);

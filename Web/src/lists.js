@@ -49,7 +49,8 @@ export class Lists {
   showRows(rows) {
     const buttons = rows.map(({ label, note, summary, isHeading, isDone }, position) => {
       const text = create("span", { className: "label", dir: "auto" }, label);
-      const details = [note && create("small", {}, note), summary && create("i", { dir: "auto" }, summary)];
+      const addsToLabel = summary && summary !== label;
+      const details = [note && create("small", {}, note), addsToLabel && create("i", { dir: "auto" }, summary)];
       const parts = [isDone && create("b", {}, "✓ "), text, ...details];
       const button = create("button", { className: isHeading ? "heading" : "", tabIndex: -1 }, ...parts.filter(Boolean));
       button.onclick = (event) => this.pick(`choice ${position}`, event);

@@ -24,7 +24,6 @@ struct CardEncoder {
       ("title", JSONText.string(card.title)),
       ("pageNumber", String(card.pageNumber)),
       ("pageCount", String(card.pageCount)),
-      ("isBrief", card.isBrief ? "true" : "false"),
       ("blocks", JSONText.array(blocks)),
       ("answers", JSONText.array(card.answers.map { $0.json })),
       ("buttons", JSONText.array(card.buttons.map { $0.json })),

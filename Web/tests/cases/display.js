@@ -121,8 +121,8 @@ export const cases = {
     await spoken(tab, "Start the lessons");
     await tab.press("K");
     await spoken(tab, "S1 crashes");
-    await tab.press("O", "ArrowDown", "ArrowDown");
-    await spoken(tab, "Leader election");
+    await tab.press("O", "ArrowDown");
+    await spoken(tab, "A one-minute tour");
     await tab.press("ArrowUp", "Enter", "Enter");
     await spoken(tab, (await tab.texts("#blocks p"))[0]);
   },

@@ -60,8 +60,7 @@ export const cases = {
     assert.deepEqual([bytes.readUInt32BE(16), bytes.readUInt32BE(20)], [rows[0].length * 18, rows.length * 36]);
     const other = await open();
     await other.drop({ [saved.name]: saved.bytes });
-    await other.shows("run.fastraft");
-    await other.press("G");
+    await other.shows("chooses ‘x’");
     assert.equal(await other.link(), await tab.link());
   },
 
@@ -79,7 +78,7 @@ export const cases = {
 
     const student = await open("", { page });
     assert.equal(await student.run(() => document.title), "CS </title> 101");
-    assert.match(await student.text(), /Your course.*\n.*Two.*\n.*Ten.*\n.*Three <\/script> nodes.*\n.*Electing a leader/);
+    assert.match(await student.text(), /Your course.*\n.*Two.*\n.*Ten.*\n.*Three <\/script> nodes.*\n.*Start here/);
     await student.press("Enter");
     await student.shows("Next: Ten");
     await (await open("#x", { page })).shows("Three </script> nodes");

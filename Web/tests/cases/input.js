@@ -50,7 +50,7 @@ export const cases = {
     const [event, eventCount] = await tab.position();
     assert.equal(event, 1);
     const timeline = await tab.run(() => document.querySelector("#text > :nth-last-child(3)").getBoundingClientRect().y);
-    await tab.drag({ x: 200, y: timeline + 5 }, { x: 1279, y: 300 });
+    await tab.drag({ x: 900, y: timeline + 5 }, { x: 1279, y: 300 });
     assert.deepEqual(await tab.position(), [eventCount, eventCount]);
     await tab.click("Keys");
     const before = await tab.text();

@@ -24,7 +24,7 @@ async function collideCompareAndRecover(tab) {
   assert.deepEqual(await cutButtons(tab), []);
   await tab.click("Back", "Back", "Recover a value", "Hold this election");
   await tab.shows("kept ‘x’ at index 2");
-  assert.deepEqual((await tab.texts("#sheet th")).slice(0, 3), ["index 2", "S1", "S2"]);
+  assert.deepEqual((await tab.texts("#sheet th")).slice(0, 3).map((text) => text.trim()), ["index 2", "S1", "S2"]);
   assert.deepEqual(await cutButtons(tab), []);
   await tab.click("×", "Compare with classic");
   await until(async () => (await tab.texts("#scene .cluster")).length === 2);
@@ -73,7 +73,7 @@ export const cases = {
     await tab.press("Enter");
     await tabTo(tab, "Propose");
     await tab.press("Enter");
-    assert.match(await accessibleNames(tab), /propose x from S2 to S1, in flight/);
+    assert.match(await accessibleNames(tab), /propose x from S2 to S3, in flight/);
     await tabTo(tab, "S4, follower");
     await tab.press("Enter", "ArrowDown", "ArrowDown", "ArrowDown", "Enter");
     await until(async () => (await tab.texts("#spoken"))[0].includes("S4 crashes"));

@@ -24,8 +24,6 @@ package struct LessonCard: Hashable, Sendable {
   package var title: String
   package let pageNumber: Int
   package let pageCount: Int
-  /// Whether all the lesson's pages are short.
-  package var isBrief: Bool = false
   package var blocks: [Block] = []
   /// The answers to a question, or the actions of a page that invites experiments.
   package var answers: [Control] = []

@@ -24,7 +24,6 @@ struct LessonCardBuilder {
   var card: LessonCard {
     var card = LessonCard(
       chapter: reader.chapter, lessonTitle: reader.title, title: stop.title, pageNumber: reader.position + 1, pageCount: reader.stops.count)
-    card.isBrief = reader.steadiness.isBrief
     if let attempt = reader.attempt {
       card.blocks = blocks(of: attempt)
       card.buttons = buttons(of: attempt)

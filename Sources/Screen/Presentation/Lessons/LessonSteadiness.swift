@@ -14,13 +14,10 @@ struct LessonSteadiness: Sendable {
   let spellsTerms: Bool
   /// The length of the logs at the end, as far as it is worth keeping room for.
   let logLength: Int
-  /// Whether every page has only a sentence or two, so that the pictures can have the rest of the room.
-  let isBrief: Bool
   private let isAlone: [Bool]
 
   /// Fewer pages in a row than this are not worth moving the nodes for.
   private static let pagesForFullWidth: Int = 3
-  private static let briefByteCountMax: Int = 200
   private static let logLengthMax: LogIndex = 6
 
   init(_ stops: [LessonStop], in run: Run) {
@@ -29,9 +26,6 @@ struct LessonSteadiness: Sendable {
     logLength = Int(min(end.indexLast, Self.logLengthMax))
     spellsTerms = stops.contains { $0.details.contains(.terms) && $0.pictures.contains(.logs) }
     readoutRows = stops.map { $0.readouts?.count ?? 0 }.max() ?? 0
-    isBrief = stops.allSatisfy { stop in
-      stop.exercise == nil && stop.paragraphs.count <= 1 && stop.paragraphs.allSatisfy { $0.text.utf8.count <= Self.briefByteCountMax }
-    }
     isAlone = stops.map { $0.pictures == [.cluster] }
     sharesWidth = isAlone.contains(false)
     widensLogs = stops.contains { $0.details.contains(.wide) && $0.pictures.contains(.cluster) }
