@@ -13,7 +13,10 @@ for (const [base, ...steps] of data.parts) {
   pieces.push(steps.flatMap((step) => (typeof step === "string" ? step : pieces[base].slice(step[0], step[0] + step[1]))));
 }
 const pictures = [];
-const pictureAt = (position) => (pictures[position] ??= JSON.parse(pieces[position].join("")));
+function pictureAt(position) {
+  if (!pictures[position]) pictures[position] = JSON.parse(pieces[position].join(""));
+  return pictures[position];
+}
 const picturesOf = ([, positions]) => positions.map(pictureAt);
 const arrowsOf = (frame) => picturesOf(frame).find(({ arrows }) => arrows)?.arrows ?? [];
 
