@@ -2,11 +2,15 @@
 public struct ResultSummary: Hashable, Sendable {
   public struct OutcomeGroup: Hashable, Sendable {
     public let outcome: RequestResult.Outcome
-    public var count: Int = 0
-    /// How long each answered request waited, in microseconds. In a summary they are in ascending order.
-    public var waits: [UInt64] = []
+    public let count: Int
+    /// How long each answered request waited, in microseconds and in ascending order.
+    public let waits: [UInt64]
 
-    public init(outcome: RequestResult.Outcome) { self.outcome = outcome }
+    public init(outcome: RequestResult.Outcome, count: Int, waits: [UInt64]) {
+      self.outcome = outcome
+      self.count = count
+      self.waits = waits
+    }
   }
 
   /// The answered request that waited longest.
@@ -25,18 +29,17 @@ public struct ResultSummary: Hashable, Sendable {
   }
 
   /// The outcomes that occur.
-  public private(set) var groups: [OutcomeGroup]
+  public let groups: [OutcomeGroup]
   public let slowest: Slowest?
   public let requestCount: Int
   /// The median wait of the answered requests, in microseconds.
   public let medianWait: UInt64?
 
-  public init(groups: [OutcomeGroup], slowest: Slowest?) {
+  public init(groups: [OutcomeGroup], slowest: Slowest?, medianWait: UInt64?) {
     self.groups = groups.filter { $0.count > 0 }
     self.slowest = slowest
     requestCount = groups.reduce(0) { $0 + $1.count }
-    for position in self.groups.indices { self.groups[position].waits.sort() }
-    medianWait = Self.median(ofSorted: self.groups.flatMap { $0.waits }.sorted())
+    self.medianWait = medianWait
   }
 
   public static func median(ofSorted waits: [UInt64]) -> UInt64? { waits.isEmpty ? nil : waits[(waits.count - 1) / 2] }

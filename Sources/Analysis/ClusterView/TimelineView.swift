@@ -5,7 +5,6 @@ public struct TimelineView: Hashable, Sendable {
     case replacement, directCommit, request, loss, setback, repair
 
     /// The milestone's priority. If several milestones fall in the same column of the timeline, the most important one is shown.
-    @inlinable
     public var importance: Int {
       switch self {
       case .violation: 4
@@ -41,24 +40,31 @@ public struct TimelineView: Hashable, Sendable {
   /// Creates a timeline from a run's milestones.
   ///
   /// - Parameter resolution: The number of positions on the timeline. Each position keeps only its most important milestone.
-  @inlinable
-  public init(eventCount: Int, cursor: Int, milestones: some Sequence<Marker>, resolution: Int, label: (Marker) -> String) {
-    // Inlinable so that this loop is specialized for the caller's sequence: a long run has tens of thousands of milestones.
-    var places: [(event: Int, kind: Kind)?] = Array(repeating: nil, count: max(resolution, 1))
+  public init(eventCount: Int, cursor: Int, milestones: [Marker], resolution: Int, label: (Marker) -> String) {
+    var places: [Marker?] = Array(repeating: nil, count: max(resolution, 1))
     for mark in milestones {
       let place: Int = eventCount == 0 ? 0 : min(mark.event * (places.count - 1) / eventCount, places.count - 1)
-      if mark.kind.importance >= places[place]?.kind.importance ?? 0 { places[place] = (mark.event, mark.kind) }
+      if mark.kind.importance >= places[place]?.kind.importance ?? 0 { places[place] = mark }
     }
-    self.init(eventCount: eventCount, cursor: cursor, shown: places.compactMap { $0 }, label: label)
-  }
-
-  @usableFromInline
-  init(eventCount: Int, cursor: Int, shown: [(event: Int, kind: Kind)], label: (Marker) -> String) {
     self.eventCount = eventCount
     self.cursor = cursor
-    marks = shown.sorted { (-$0.kind.importance, abs($0.event - cursor)) < (-$1.kind.importance, abs($1.event - cursor)) }
-      .map { Marker(event: $0.event, kind: $0.kind) }
+    // Sorting numbers is much faster than sorting markers, which hold strings.
+    let shown = places.compactMap { $0 }
+    let ranks = shown.map { (-$0.kind.importance, abs($0.event - cursor)) }
+    marks = shown.indices.sorted { ranks[$0] < ranks[$1] }.map { shown[$0] }
     for position in marks.indices.prefix(Self.labelCount) { marks[position].label = label(marks[position]) }
+  }
+
+  /// The events up to `last`, grouped by their position on the timeline.
+  public static func eventsByPlace(eventCount: Int, resolution: Int, through last: Int) -> [ClosedRange<Int>] {
+    let gapCount = resolution - 1
+    guard gapCount > 0, eventCount > 0 else { return [0...last] }
+    func firstEvent(at place: Int) -> Int { (place * eventCount + gapCount - 1) / gapCount }
+    return (0..<resolution).compactMap { place in
+      let first = firstEvent(at: place)
+      let end = min(firstEvent(at: place + 1) - 1, last)
+      return first <= end ? first...end : nil
+    }
   }
 
   /// The position of an event on a timeline with `count` positions.

@@ -18,31 +18,13 @@ extension Run {
     return builders.map { $0.result(label: $0.request.label(labels[$0.request.value.displayText])) }
   }
 
-  /// Takes time linear in the number of requests.
+  /// Reads the record of every request.
   public var resultSummary: ResultSummary { resultSummary(reusing: AnsweredResults()) }
 
   package func resultSummary(reusing answered: AnsweredResults) -> ResultSummary {
-    let cluster = cluster
-    let cursor = cursor
-    let known = answered.rows(for: self)
-    let outcomes = RequestResult.Outcome.allCases
-    var groups = outcomes.map { ResultSummary.OutcomeGroup(outcome: $0) }
-    var slowest: ResultSummary.Slowest?
-    for position in 0..<requestCount {
-      var row = position < known.count ? known[position] : nil
-      if row?.events.upperBound ?? .max > cursor { row = AnsweredResults.Row(at: position, in: cluster) }
-      guard let group = row?.group ?? outcomes.firstIndex(of: outcomeOfRequest(at: position)) else { continue }
-      groups[group].count += 1
-      guard let row else { continue }
-      groups[group].waits.append(row.wait)
-      if let slowest, slowest.microseconds >= row.wait { continue }
-      slowest = ResultSummary.Slowest(position: position, microseconds: row.wait, events: row.events)
-    }
-    return ResultSummary(groups: groups, slowest: slowest)
-  }
-
-  private func outcomeOfRequest(at position: Int) -> RequestResult.Outcome {
-    cluster.requestHistory.records[position].outcome(in: cluster.commits)
+    var answered = answered
+    answered.update(for: self)
+    return answered.summary(of: self)
   }
 
   public func add(_ part: ClusterView.Part, to view: inout ClusterView) {

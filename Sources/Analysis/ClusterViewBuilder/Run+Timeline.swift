@@ -9,12 +9,11 @@ extension Run {
   /// - Parameter hidesFuture: Whether to leave out the milestones after the cursor, which could give away the answer to a lesson's
   ///   question.
   public func timeline(resolution: Int, hidesFuture: Bool = false) -> TimelineView {
-    let all = milestones
-    let count = hidesFuture ? all.position(ofFirstAfter: cursor) : all.count
-    let markers = (0..<count).lazy.map { TimelineView.Marker(event: all[$0].event, kind: all[$0].kind.mark) }
+    let places = TimelineView.eventsByPlace(eventCount: eventCount, resolution: resolution, through: hidesFuture ? cursor : eventCount)
+    let shown = topMilestones(in: places) { $0.mark.importance }
+    let markers = shown.map { TimelineView.Marker(event: $0.event, kind: $0.kind.mark) }
     var view = TimelineView(eventCount: eventCount, cursor: cursor, milestones: markers, resolution: resolution) { marker in
-      let atEvent = all[all.position(ofFirstAfter: marker.event - 1)..<all.position(ofFirstAfter: marker.event)]
-      return atEvent.last { $0.kind.mark == marker.kind }.map(label) ?? ""
+      label(of: shown[shown.position(ofFirstAfter: marker.event - 1)])
     }
     view.branch = branches.count > 1 ? branches[branch].name : nil
     return view

@@ -37,14 +37,18 @@ struct WaitAxis {
   /// The time at the end of the axis.
   var endText: String { durationText(UInt64(columnCount) * microsecondsPerColumn) }
 
-  /// The number of waits in each column.
+  /// The number of waits in each column. They must be in ascending order.
   func counts(of waits: [UInt64]) -> [Int] {
     let overflow = columnCount + Self.overflowGap + Self.overflowTitle.count / 2
     var counts = [Int](repeating: 0, count: overflow + 1)
-    for wait in waits {
-      let column = Int(clamping: wait / microsecondsPerColumn)
-      counts[column < columnCount ? column : overflow] += 1
+    var next = 0
+    for column in 0..<columnCount {
+      let first = next
+      let end = UInt64(column + 1) * microsecondsPerColumn
+      while next < waits.count && waits[next] < end { next += 1 }
+      counts[column] = next - first
     }
+    counts[overflow] = waits.count - next
     return counts
   }
 

@@ -15,6 +15,8 @@ public struct Branch: Hashable, Sendable {
   public internal(set) var inputs: [Input] = []
   /// The events after the fork that are marked on the timeline, in order.
   public internal(set) var ownMilestones: [Milestone] = []
+  /// The raw kinds of those milestones. The timeline reads tens of thousands of them for each frame, so they lie close together.
+  var ownKinds: [UInt8] = []
 
   /// The events after the fork whose input was impossible, in order.
   var rejectedEvents: [Int] = []
@@ -26,15 +28,14 @@ public struct Branch: Hashable, Sendable {
 /// A development of a run, with its event. The timeline marks it, and the milestone keys stop at it.
 public struct Milestone: Hashable, Sendable {
   public let event: Int
-  /// A copy of the development's kind, because the timeline reads it for every milestone of a long run.
-  package let kind: Development.Kind
   package let development: Development
 
   init(event: Int, _ development: Development) {
     self.event = event
-    kind = development.kind
     self.development = development
   }
+
+  package var kind: Development.Kind { development.kind }
 }
 
 /// The branches of a run as a tree, with children in the order of their forks.

@@ -43,6 +43,29 @@ struct Journal: Hashable, Sendable {
     return milestones(of: parent, in: events.lowerBound...min(events.upperBound, line.forkEvent)) + found
   }
 
+  /// Returns the last of the most important milestones in a range of events.
+  ///
+  /// - Parameter importances: The importance of each kind, by its raw value.
+  func topMilestone(of branch: Branch.ID, in events: ClosedRange<Int>, importances: [Int]) -> Milestone? {
+    var top: Milestone?
+    var topImportance = Int.min
+    if let parent = branches[branch].parent, events.lowerBound <= branches[branch].forkEvent {
+      let inherited = events.lowerBound...min(events.upperBound, branches[branch].forkEvent)
+      top = topMilestone(of: parent, in: inherited, importances: importances)
+      if let top { topImportance = importances[Int(top.kind.rawValue)] }
+    }
+    let own = branches[branch].ownMilestones
+    let kinds = branches[branch].ownKinds
+    var topPosition: Int?
+    for position in own.position(ofFirstAfter: events.lowerBound - 1)..<own.position(ofFirstAfter: events.upperBound) {
+      let importance = importances[Int(kinds[position])]
+      guard importance >= topImportance else { continue }
+      topImportance = importance
+      topPosition = position
+    }
+    return topPosition.map { own[$0] } ?? top
+  }
+
   func rejectedEvents(on branch: Branch.ID) -> [Int] {
     let line = branches[branch]
     guard let parent = line.parent else { return line.rejectedEvents }
@@ -53,7 +76,10 @@ struct Journal: Hashable, Sendable {
     branches[branch].inputs.append(record.input)
     let event = branches[branch].eventCount
     if case .impossible? = record.facts.first { branches[branch].rejectedEvents.append(event) }
-    for development in record.developments { branches[branch].ownMilestones.append(Milestone(event: event, development)) }
+    for development in record.developments {
+      branches[branch].ownMilestones.append(Milestone(event: event, development))
+      branches[branch].ownKinds.append(development.kind.rawValue)
+    }
   }
 
   /// Creates a branch that diverges from `branch` after `event`, and returns its ID.

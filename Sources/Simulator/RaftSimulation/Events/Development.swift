@@ -55,7 +55,7 @@ package indirect enum Development: Hashable, Sendable {
   }
 
   /// The kind of mark on the timeline.
-  package enum Kind: Hashable, Sendable {
+  package enum Kind: UInt8, CaseIterable, Hashable, Sendable {
     case violation
     case request, fault, heal, snapshot, command
     case loss, decision, commitFast, commitClassic, directCommit, retry, read
