@@ -36,7 +36,8 @@ const parts = {
     "base-uri 'none'", "form-action 'none'",
   ].join("; "),
 };
-recordFilm(moduleBytes).then((film) => {
-  parts.film = packed(JSON.stringify(film));
+recordFilm(moduleBytes).then(({ frames, poster }) => {
+  parts.film = packed(JSON.stringify(frames));
+  parts.poster = JSON.stringify(poster).replace(/</g, "\\u003c");
   process.stdout.write(readFileSync("Web/page.html", "utf8").replace(/\{\{(\w+)\}\}/g, (_, name) => parts[name]));
 });

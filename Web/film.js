@@ -8,6 +8,8 @@ const PICTURE_KINDS = ["cluster", "logs"];
 /** The page moves the arrows between two frames. */
 const FRAME_MILLISECONDS = 120;
 const FRAME_COUNT_MAX = 500;
+/** The still picture is the first in which an arrow has come this far, in thousandths of its way. */
+const STILL_SHARE = 450;
 
 /** Keeps the latest value of each member, since a response has only those that changed. */
 class Recorder {
@@ -45,6 +47,9 @@ class Recorder {
   }
 }
 
+const suitsStill = ({ pictures }) => pictures.some(({ arrows = [] }) => arrows.some(({ share }) => share >= STILL_SHARE));
+
+/** Returns the frames, and apart from them the little that the page needs for its first picture. */
 export async function recordFilm(moduleBytes) {
   const recorder = new Recorder(await instantiate(new WebAssembly.Module(moduleBytes)));
   recorder.send("resize", 100, 24);
@@ -62,5 +67,6 @@ export async function recordFilm(moduleBytes) {
     recorder.request("wait", FRAME_MILLISECONDS);
     frames.push(recorder.frame);
   }
-  return { inks, frameMilliseconds: FRAME_MILLISECONDS, frames };
+  const stillPosition = Math.max(frames.findIndex(suitsStill), 0);
+  return { frames, poster: { inks, frameMilliseconds: FRAME_MILLISECONDS, stillPosition, still: frames[stillPosition] } };
 }

@@ -7,8 +7,6 @@ import { ScenePainter } from "./painter/painter.js";
 const PAINT_MILLISECONDS = 40;
 /** The film stops after this long without a sign of the visitor, so that a forgotten tab costs nothing. */
 const UNATTENDED_MILLISECONDS = 60000;
-/** The still picture is the first in which an arrow has come this far, in thousandths of its way. */
-const STILL_SHARE = 450;
 
 const arrowsOf = ({ pictures }) => pictures.flatMap(({ arrows = [] }) => arrows);
 
@@ -25,11 +23,13 @@ function picturesBetween(frame, next, part) {
 export class Film {
   /** `isLight` and `isStill` are the media queries for the system's preferences. */
   constructor(isLight, isStill) {
-    Object.assign(this, { isLight, isStill, isShown: false, isPaused: isStill.matches, timer: null, data: null, inks: null });
+    Object.assign(this, { isLight, isStill, isShown: false, isPaused: isStill.matches, timer: null, frames: null, inks: null });
+    /** The first picture is not compressed, because unpacking would wait for the browser to read the rest of the page. */
+    this.poster = JSON.parse(element("film-poster").textContent);
     this.root = element("film");
     this.painter = new ScenePainter(this.root);
     /** The position in the film, in frames. */
-    this.position = 0;
+    this.position = this.poster.stillPosition;
     element("film-pause").onclick = () => this.pause(!this.isPaused);
     isStill.addEventListener("change", () => this.pause(isStill.matches));
     for (const name of ["pointermove", "pointerdown", "keydown", "visibilitychange"]) document.addEventListener(name, () => this.attend());
@@ -37,9 +37,7 @@ export class Film {
   }
 
   async load() {
-    this.data = await new Response(unpacked(element("film-data").textContent)).json();
-    this.stillPosition = Math.max(this.data.frames.findIndex((frame) => arrowsOf(frame).some(({ share }) => share >= STILL_SHARE)), 0);
-    this.position = this.stillPosition;
+    this.frames = await new Response(unpacked(element("film-data").textContent)).json();
     this.pause(this.isPaused);
   }
 
@@ -69,7 +67,7 @@ export class Film {
   /** Notes that the visitor is there, and runs the clock only if there is something to watch. */
   attend() {
     this.attendedAt = performance.now();
-    const isWanted = this.isShown && this.data !== null && !this.isPaused && !document.hidden;
+    const isWanted = this.isShown && this.frames !== null && !this.isPaused && !document.hidden;
     if (!isWanted) this.stop();
     if (!isWanted || this.timer !== null) return;
     this.paintedAt = this.attendedAt;
@@ -83,23 +81,23 @@ export class Film {
 
   advance() {
     const now = performance.now();
-    const { frames, frameMilliseconds } = this.data;
+    const { frameMilliseconds, stillPosition } = this.poster;
     // After a stall, the film goes on where it was.
-    this.position = (this.position + Math.min((now - this.paintedAt) / frameMilliseconds, 1)) % frames.length;
+    this.position = (this.position + Math.min((now - this.paintedAt) / frameMilliseconds, 1)) % this.frames.length;
     this.paintedAt = now;
     if (now - this.attendedAt > UNATTENDED_MILLISECONDS) {
-      this.position = this.stillPosition;
+      this.position = stillPosition;
       this.stop();
     }
     this.paint();
   }
 
   paint() {
-    if (!this.isShown || this.data === null) return;
-    const { frames, inks } = this.data;
+    if (!this.isShown) return;
+    const { inks, still } = this.poster;
     const number = Math.floor(this.position);
-    const frame = frames[number];
-    const pictures = picturesBetween(frame, frames[number + 1] ?? frame, this.position - number);
+    const frame = this.frames?.[number] ?? still;
+    const pictures = picturesBetween(frame, this.frames?.[number + 1] ?? frame, this.position - number);
     const { width, height } = this.root.getBoundingClientRect();
     if (width === 0) return;
     const box = { x: 0, y: 0, width, height };
