@@ -22,7 +22,8 @@ extension Replica {
 
   /// Raises the commit index to the sender's, if this log has that very entry. By log matching, it then has all earlier ones too.
   mutating func learnCommitPosition(from message: Message) {
-    guard let position: EntryPosition = message.commitPosition, role != .leader else { return }
+    guard let position: EntryPosition = message.commitPosition else { return }
+    guard role != .leader || broken.contains(.leaderTakesSharedCommit) else { return }
     guard position.index > log.committed, position.index <= log.lastIndex, position.term > 0 else { return }
     guard log.termOrZero(at: position.index) == position.term || broken.contains(.sharedCommitUnmatched) else { return }
     // A follower acknowledges its committed entries unchecked, so it must stop following the leaders that may lack them.

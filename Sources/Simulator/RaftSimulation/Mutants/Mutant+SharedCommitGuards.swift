@@ -23,6 +23,10 @@ extension Mutant {
     Mutant(
       rule: "E8", .changeAtAppliedIndexTaken, nodes: 5, "a node accepts a deposed leader's membership change at an applied index",
       "after a restart, the node takes that change for committed"),
+    Mutant(
+      rule: "E8", .leaderTakesSharedCommit, nodes: 3, verdict: .safeWhereSearched,
+      "a leader takes the commit index from a late vote or a rival's request",
+      "the leader commits an earlier term's entry before its own no-op, but that entry was already committed"),
   ]
 
   /// Mutants that have an effect only with the setting that avoids stalls after a membership change.

@@ -78,7 +78,7 @@ public enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
         isOn: { $0.sharesCommitInElections }, turnOn: { $0.sharesCommitInElections = true },
         guards: [
           .electionSharesFastCommit, .sharedCommitUnmatched, .sharedCommitKeepsTerm, .sharedCommitKeepsCampaign,
-          .appliedChangeNotRecommitted, .changeAtAppliedIndexTaken,
+          .appliedChangeNotRecommitted, .changeAtAppliedIndexTaken, .leaderTakesSharedCommit,
         ], needsFastTrack: false)
     case .avoidMembershipStalls:
       Declaration(

@@ -102,6 +102,24 @@ import Testing
     #expect(node.ready().messages.filter { $0.kind == .appendResponse }.map(\.index) == [0])
   }
 
+  @Test("A leader ignores the commit index of a late vote") func lateVote() throws {
+    var node = try follower()
+    try node.campaign()
+    for kind in [MessageKind.preVoteResponse, .voteResponse] {
+      for voter: NodeID in [2, 3] { try node.step(Message(kind: kind, to: 1, from: voter, term: 3, fastPath: true)) }
+      while node.hasReady() {
+        let ready = node.ready()
+        try node.storage.write(ready.storageWrite, mustSync: ready.mustSync)
+        node.advance()
+      }
+    }
+    try #require(node.basicStatus.softState.role == .leader)
+    var late = Message(kind: .voteResponse, to: 1, from: 4, term: 3, fastPath: true)
+    late.commitPosition = EntryPosition(term: 2, index: 2)
+    try node.step(late)
+    #expect(node.basicStatus.hardState.commit == 1)
+  }
+
   @Test("A pre-vote that brings no news leaves the term alone") func noNews() throws {
     var node = try follower()
     try node.step(preVote(term: 5, committed: EntryPosition(term: 1, index: 1)))

@@ -371,6 +371,8 @@ package enum BrokenRule: String, CaseIterable, Hashable, Sendable {
   case appliedChangeNotRecommitted
   /// Breaks E8: a node accepts a membership change at an index that it has already applied.
   case changeAtAppliedIndexTaken
+  /// Breaks E8: a leader takes the commit index from a message of an election.
+  case leaderTakesSharedCommit
 
   // MARK: Stalls after a membership change
 
