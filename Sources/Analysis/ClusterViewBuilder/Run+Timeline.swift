@@ -60,7 +60,7 @@ extension Run {
 }
 
 extension Development.Kind {
-  fileprivate var mark: TimelineView.Kind {
+  var mark: TimelineView.Kind {
     switch self {
     case .violation: .violation
     case .request, .command, .read: .request
