@@ -20,20 +20,25 @@ const escaped = (text) => text.replace(/&/g, "&amp;").replace(/</g, "&lt;");
 
 const packed = (bytes) => gzipSync(bytes, { level: 9 }).toString("base64");
 
+/** A browser reads an element's text without a break, and can paint only between elements. */
+const inPieces = (text) => text.match(/.{1,131072}/g).map((piece) => `<script type="application/octet-stream">${piece}</script>`).join("");
+
 const moduleBytes = readFileSync(modulePath);
 const script = bundle("Web/src/main.js");
+const posterScript = bundle("Web/src/poster.js");
 const style = ["page", "stage", "lists", "play", "sheet"].map((name) => readFileSync(`Web/${name}.css`, "utf8")).join("\n");
 const parts = {
   script,
+  posterScript,
   style,
   version: escaped(version),
   worker: bundle("Web/src/worker.js"),
-  module: packed(moduleBytes),
+  module: inPieces(packed(moduleBytes)),
   example: escaped(readFileSync("Web/example.lesson", "utf8")),
   licences: escaped(["Web/notices.txt", "LICENSE"].map((path) => readFileSync(path, "utf8")).join("\n")),
   policy: [
-    "default-src 'none'", `script-src ${hash(script)} 'wasm-unsafe-eval'`, `style-src ${hash(style)}`, "worker-src blob:", "img-src data:",
-    "base-uri 'none'", "form-action 'none'",
+    "default-src 'none'", `script-src ${hash(posterScript)} ${hash(script)} 'wasm-unsafe-eval'`, `style-src ${hash(style)}`,
+    "worker-src blob:", "img-src data:", "base-uri 'none'", "form-action 'none'",
   ].join("; "),
 };
 recordFilm(moduleBytes).then(({ frames, poster }) => {

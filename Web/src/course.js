@@ -96,6 +96,9 @@ export class Course {
   page(title, files) {
     const copy = original.cloneNode(true);
     copy.querySelector("body").append(element("module").cloneNode(true));
+    // Undo what poster.js did before the page was copied.
+    copy.querySelector("#film").replaceChildren();
+    copy.querySelector("#without-script").hidden = false;
     // Escape every <, so that no text can end the script element.
     copy.querySelector("#course").textContent = JSON.stringify({ title, files }).replace(/</g, "\\u003c");
     copy.querySelector("title").textContent = title || "fastraft";

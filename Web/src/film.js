@@ -1,7 +1,7 @@
 // Plays the film that Web/film.js has recorded.
 import { unpacked } from "./compressed.js";
-import { describe } from "./description.js";
-import { cssColors, element, setText } from "./dom.js";
+import { cssColors, element } from "./dom.js";
+import { paintFrame, readPoster } from "./film-frame.js";
 import { ScenePainter } from "./painter/painter.js";
 
 const PAINT_MILLISECONDS = 40;
@@ -24,8 +24,7 @@ export class Film {
   /** `isLight` and `isStill` are the media queries for the system's preferences. */
   constructor(isLight, isStill) {
     Object.assign(this, { isLight, isStill, isShown: false, isPaused: isStill.matches, timer: null, frames: null, inks: null });
-    /** The first picture is not compressed, because unpacking would wait for the browser to read the rest of the page. */
-    this.poster = JSON.parse(element("film-poster").textContent);
+    this.poster = readPoster();
     this.root = element("film");
     this.painter = new ScenePainter(this.root);
     /** The position in the film, in frames. */
@@ -98,12 +97,7 @@ export class Film {
     const number = Math.floor(this.position);
     const frame = this.frames?.[number] ?? still;
     const pictures = picturesBetween(frame, this.frames?.[number + 1] ?? frame, this.position - number);
-    const { width, height } = this.root.getBoundingClientRect();
-    if (width === 0) return;
-    const box = { x: 0, y: 0, width, height };
     this.painter.inks = this.inks ?? cssColors(this.isLight.matches ? inks.light : inks.dark);
-    this.painter.paint([{ box, pictures, size: ScenePainter.textSize(box) }]);
-    this.root.setAttribute("aria-label", describe(pictures));
-    setText(element("film-caption"), frame.caption);
+    paintFrame(this.painter, { pictures, caption: frame.caption });
   }
 }

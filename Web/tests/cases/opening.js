@@ -81,7 +81,7 @@ export const cases = {
   async "without JavaScript, the page says what to do"(open) {
     const tab = await open("", STAGE);
     assert.deepEqual(await tab.texts("#without-script"), []);
-    const [plain] = tab.write({ "plain.html": readFileSync(PAGE, "utf8").replace("<script>", '<script type="text/plain">') });
+    const [plain] = tab.write({ "plain.html": readFileSync(PAGE, "utf8").replaceAll("<script>", '<script type="text/plain">') });
     await tab.call("Page.navigate", { url: `file://${plain}` });
     await until(async () => (await tab.texts("#without-script"))[0]?.includes("put it on a website"));
     assert.deepEqual(await tab.texts("#choices"), []);
