@@ -105,8 +105,8 @@ extension Glossary {
       related: ["hint"], rules: [.r7]),
     Entry(
       "direct commit", aliases: ["direct commits"],
-      "With the setting `direct`, voters copy their acknowledgements and votes to the proposer. Once the leader has released the entry, "
-        + "the proposer counts them and commits without waiting for the leader's commit index.",
+      "With the setting `direct`, voters copy their acknowledgements and votes to the proposer. If the leader's append allows it, "
+        + "the proposer counts those copies and commits without waiting for the leader's commit index.",
       related: ["fast commit index"], rules: [.e6]),
     Entry(
       "up to date",
