@@ -8,6 +8,7 @@ import { gzipSync } from "node:zlib";
 import { recordFilm } from "./film.js";
 
 const [modulePath, version] = process.argv.slice(2);
+const PIECE_LENGTH = 128 * 1024;
 
 function bundle(entry) {
   const code = execFileSync("esbuild", ["--bundle", "--format=iife", "--log-level=warning", entry], { encoding: "utf8" });
@@ -21,7 +22,10 @@ const escaped = (text) => text.replace(/&/g, "&amp;").replace(/</g, "&lt;");
 const packed = (bytes) => gzipSync(bytes, { level: 9 }).toString("base64");
 
 /** A browser reads an element's text without a break, and can paint only between elements. */
-const inPieces = (text) => text.match(/.{1,131072}/g).map((piece) => `<script type="application/octet-stream">${piece}</script>`).join("");
+function inPieces(text) {
+  const pieces = text.match(new RegExp(`.{1,${PIECE_LENGTH}}`, "g"));
+  return pieces.map((piece) => `<script type="application/octet-stream">${piece}</script>`).join("");
+}
 
 const moduleBytes = readFileSync(modulePath);
 const script = bundle("Web/src/main.js");
