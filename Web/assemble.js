@@ -8,6 +8,7 @@ import { gzipSync } from "node:zlib";
 import { recordFilm } from "./film.js";
 
 const [modulePath, version] = process.argv.slice(2);
+/** A multiple of four, so that each piece can be decoded alone. */
 const PIECE_LENGTH = 128 * 1024;
 
 function bundle(entry) {
@@ -21,19 +22,17 @@ const escaped = (text) => text.replace(/&/g, "&amp;").replace(/</g, "&lt;");
 
 const packed = (bytes) => gzipSync(bytes, { level: 9 }).toString("base64");
 
-/** A browser reads an element's text without a break, and can paint only between elements. */
+/** A browser can paint and run scripts only between elements. Chromium reads plain text twice as fast as a script's. */
 function inPieces(text) {
   const pieces = text.match(new RegExp(`.{1,${PIECE_LENGTH}}`, "g"));
-  return pieces.map((piece) => `<script type="application/octet-stream">${piece}</script>`).join("");
+  return pieces.map((piece) => `<span>${piece}</span>`).join("");
 }
 
 const moduleBytes = readFileSync(modulePath);
-const script = bundle("Web/src/main.js");
-const posterScript = bundle("Web/src/poster.js");
+const script = bundle("Web/src/start.js");
 const style = ["page", "stage", "lists", "play", "sheet"].map((name) => readFileSync(`Web/${name}.css`, "utf8")).join("\n");
 const parts = {
   script,
-  posterScript,
   style,
   version: escaped(version),
   worker: bundle("Web/src/worker.js"),
@@ -41,7 +40,7 @@ const parts = {
   example: escaped(readFileSync("Web/example.lesson", "utf8")),
   licences: escaped(["Web/notices.txt", "LICENSE"].map((path) => readFileSync(path, "utf8")).join("\n")),
   policy: [
-    "default-src 'none'", `script-src ${hash(posterScript)} ${hash(script)} 'wasm-unsafe-eval'`, `style-src ${hash(style)}`,
+    "default-src 'none'", `script-src ${hash(script)} 'wasm-unsafe-eval'`, `style-src ${hash(style)}`,
     "worker-src blob:", "img-src data:", "base-uri 'none'", "form-action 'none'",
   ].join("; "),
 };

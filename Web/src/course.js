@@ -2,10 +2,8 @@ import { linkTo } from "./address.js";
 import { Checker } from "./checker.js";
 import { create, element } from "./dom.js";
 import { chooseFiles, download } from "./files.js";
+import { original } from "./original.js";
 import { tabStorage } from "./storage.js";
-
-/** The page before the script changed it. The module comes later, since the script runs first. */
-const original = document.documentElement.cloneNode(true);
 
 const isSame = (one, other) => one.kind === other.kind && one.name === other.name;
 const isFile = (value) => Boolean(value) && ["kind", "name", "file", "summary", "text"].every((name) => typeof value[name] === "string");
@@ -96,9 +94,6 @@ export class Course {
   page(title, files) {
     const copy = original.cloneNode(true);
     copy.querySelector("body").append(element("module").cloneNode(true));
-    // Undo what poster.js did before the page was copied.
-    copy.querySelector("#film").replaceChildren();
-    copy.querySelector("#without-script").hidden = false;
     // Escape every <, so that no text can end the script element.
     copy.querySelector("#course").textContent = JSON.stringify({ title, files }).replace(/</g, "\\u003c");
     copy.querySelector("title").textContent = title || "fastraft";

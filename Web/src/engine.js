@@ -1,12 +1,9 @@
-import { element } from "./dom.js";
+import { takeWorker } from "./workers.js";
 
 /** How long a request may take before the user is offered a way to stop it. */
 const SLOW_MILLISECONDS = 2000;
 /** How late a wake-up may be and still count in full. After a longer pause, playback continues where it was. */
 const LATE_MILLISECONDS = 250;
-
-/** The module is the last and largest part of the page, so the script runs before the browser has read it. */
-const parsed = new Promise((resolve) => document.addEventListener("DOMContentLoaded", resolve));
 
 /** Sends requests to the worker one at a time, and wakes the screen when it asks. No timer runs while the screen is idle. */
 export class Engine {
@@ -27,12 +24,12 @@ export class Engine {
     this.wake = null;
     this.hasLoaded = false;
     this.sentAt = performance.now();
-    this.address = this.address || URL.createObjectURL(new Blob([element("worker").textContent], { type: "text/javascript" }));
-    this.worker = new Worker(this.address);
-    this.worker.onmessage = ({ data }) => this.receive(data);
-    this.worker.onerror = (event) => this.receive({ failure: event.message || "The worker could not start.", hasLoaded: false });
-    const { worker } = this;
-    parsed.then(() => worker.postMessage(element("module").textContent));
+    const { worker, failure } = takeWorker();
+    this.worker = worker;
+    worker.onmessage = ({ data }) => this.receive(data);
+    failure.then((reason) => {
+      if (this.worker === worker) this.receive({ failure: reason, hasLoaded: false });
+    });
   }
 
   stop() {

@@ -22,8 +22,6 @@ import { Stage } from "./stage.js";
 import { lastingStorage } from "./storage.js";
 import { Tools } from "./tools.js";
 
-element("without-script").remove();
-
 const engine = new Engine({ onResponse, onBusy, onSlow, onFailure });
 const display = new Display((columns, rows) => engine.sendLatest("resize", "resize", columns, rows), showState);
 const stage = new Stage(display, send);

@@ -1,23 +1,26 @@
 // Runs the module off the main thread, so that a long command can be stopped and never freezes the page.
-import { unpacked } from "./compressed.js";
+import { decodeBase64 } from "./compressed.js";
 import { instantiate } from "./module.js";
 
-async function load(base64) {
-  const response = new Response(unpacked(base64), { headers: { "Content-Type": "application/wasm" } });
+/** Takes the pieces of the compressed module. They are unpacked and compiled while the browser is still reading the page. */
+let pieces = null;
+
+async function load() {
+  const packed = new ReadableStream({ start: (controller) => (pieces = controller) });
+  const response = new Response(packed.pipeThrough(new DecompressionStream("gzip")), { headers: { "Content-Type": "application/wasm" } });
   return instantiate(await WebAssembly.compileStreaming(response));
 }
 
-let supplyModule = null;
-const loading = new Promise((resolve) => (supplyModule = resolve)).then(load);
+const loading = load();
+// A failure is reported in answer to the first request.
+loading.catch(() => {});
 
-// A string is the compressed module, and an array is a request. Requests can come first, while the page is still loading.
+// A string is a piece of the module, or its end if empty, and an array is a request. Requests can come first.
 self.onmessage = async ({ data }) => {
-  if (typeof data === "string") {
-    supplyModule(data);
-    return;
-  }
   let respond = null;
   try {
+    if (data === "") return pieces.close();
+    if (typeof data === "string") return pieces.enqueue(decodeBase64(data));
     respond = await loading;
     self.postMessage({ response: respond(data) });
   } catch (error) {

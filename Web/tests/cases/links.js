@@ -171,12 +171,12 @@ export const cases = {
   },
 
   async "a lesson's page and the progress survive a reload"(open) {
-    const tab = await open("#lesson/what-is-a-log");
+    const tab = await open("#lesson/raft-in-ten-minutes");
     await tab.press("PageDown", "PageDown");
     await tab.reload();
     assert.equal(await pageNumber(tab), 3);
     const other = await open("", { context: tab.context });
     await other.press("O");
-    assert.match(await other.text(), /What is a log\?.*3(\/| of )\d/);
+    assert.match(await other.text(), /Raft in ten minutes.*3(\/| of )\d/);
   },
 };
