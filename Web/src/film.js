@@ -53,7 +53,7 @@ export class Film {
   follow(inks) {
     if (inks === this.inks) return;
     this.inks = inks;
-    this.paint();
+    if (this.timer === null) this.paint();
   }
 
   pause(isPaused) {

@@ -5,8 +5,8 @@ import { paintFrame, readPoster } from "./film-frame.js";
 import { ScenePainter } from "./painter/painter.js";
 import { prepareWorker } from "./workers.js";
 
-/** A browser does not paint a hidden page, so the wait for that needs a limit. */
-const PAINT_WAIT_MILLISECONDS = 200;
+/** The film must not stand still while a slow network delivers the module. */
+const WAIT_MILLISECONDS_MAX = 300;
 
 /** Only the first call has an effect. */
 const startMain = () => import("./main.js");
@@ -24,9 +24,9 @@ prepareWorker();
 const hasCourse = JSON.parse(element("course").textContent).files.length > 0;
 if (location.hash === "" && !hasCourse) {
   paintPoster();
-  // The second animation frame begins once the picture has been painted.
-  requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(startMain)));
-  setTimeout(startMain, PAINT_WAIT_MILLISECONDS);
+  // The rest waits until the picture is painted and the worker has the module.
+  document.addEventListener("DOMContentLoaded", () => requestAnimationFrame(() => setTimeout(startMain)));
+  setTimeout(startMain, WAIT_MILLISECONDS_MAX);
 } else {
   startMain();
 }
