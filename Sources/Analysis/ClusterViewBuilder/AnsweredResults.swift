@@ -9,19 +9,18 @@ package struct AnsweredResults: Sendable {
   private struct Row: Sendable {
     /// The request's place among all requests.
     let position: Int
-    /// The outcome's position among all outcomes. Comparing the outcomes themselves is slow.
-    let outcomeNumber: Int?
+    /// The outcome's position in `outcomes`.
+    let outcomeNumber: Int
     /// In microseconds.
     let wait: UInt64
     /// From the request to its answer.
     let events: ClosedRange<Int>
 
     /// Nil if the request has no answer yet.
-    init?(at position: Int, in cluster: Cluster) {
-      guard let answer = cluster.requestHistory.records[position].answer else { return nil }
-      let request = cluster.requestHistory.records[position]
+    init?(_ request: RequestRecord, at position: Int, commits: CommitHistory) {
+      guard let answer = request.answer, let number = outcomes.firstIndex(of: request.outcome(in: commits)) else { return nil }
       self.position = position
-      outcomeNumber = RequestResult.Outcome.allCases.firstIndex(of: request.outcome(in: cluster.commits))
+      outcomeNumber = number
       wait = answer.time - request.time
       events = request.event...answer.event
     }
@@ -29,6 +28,8 @@ package struct AnsweredResults: Sendable {
     /// Of equal waits, the earliest request's comes last, and so counts as the slowest.
     func precedes(_ other: Row) -> Bool { (wait, other.position) < (other.wait, position) }
   }
+
+  private static let outcomes: [RequestResult.Outcome] = RequestResult.Outcome.allCases
 
   private var branch: Branch.ID = 0
   /// Ordered by wait. Some may have been answered after the run's cursor.
@@ -41,14 +42,19 @@ package struct AnsweredResults: Sendable {
   package mutating func update(for run: Run) {
     if branch != run.branch { self = AnsweredResults() }
     branch = run.branch
-    let cluster = run.cluster
+    let records = run.cluster.requestHistory.records
+    let commits = run.cluster.commits
     let count = run.requestCount
     let seenCount = rows.count + unanswered.count
     let candidates = unanswered + (seenCount..<max(count, seenCount))
     var added: [Row] = []
     unanswered = []
     for position in candidates {
-      if position < count, let row = Row(at: position, in: cluster) { added.append(row) } else { unanswered.append(position) }
+      if position < count, let row = Row(records[position], at: position, commits: commits) {
+        added.append(row)
+      } else {
+        unanswered.append(position)
+      }
     }
     guard !added.isEmpty else { return }
     rows += added
@@ -60,19 +66,26 @@ package struct AnsweredResults: Sendable {
     let cursor = run.cursor
     let count = run.requestCount
     var open = unanswered.filter { $0 < count }
-    var answered: [Row] = []
-    answered.reserveCapacity(rows.count)
+    var allWaits: [UInt64] = []
+    var waitsByOutcome = [[UInt64]](repeating: [], count: Self.outcomes.count)
+    var last: Row?
+    allWaits.reserveCapacity(rows.count)
     for row in rows where row.position < count {
-      if row.events.upperBound <= cursor { answered.append(row) } else { open.append(row.position) }
+      guard row.events.upperBound <= cursor else {
+        open.append(row.position)
+        continue
+      }
+      allWaits.append(row.wait)
+      waitsByOutcome[row.outcomeNumber].append(row.wait)
+      last = row
     }
-    let cluster = run.cluster
-    let openOutcomes = open.map { cluster.requestHistory.records[$0].outcome(in: cluster.commits) }
-    let groups = RequestResult.Outcome.allCases.enumerated().map { number, outcome -> ResultSummary.OutcomeGroup in
-      var waits: [UInt64] = []
-      for row in answered where row.outcomeNumber == number { waits.append(row.wait) }
-      return ResultSummary.OutcomeGroup(outcome: outcome, count: waits.count + openOutcomes.count { $0 == outcome }, waits: waits)
+    let records = run.cluster.requestHistory.records
+    let commits = run.cluster.commits
+    let openOutcomes = open.map { records[$0].outcome(in: commits) }
+    let groups = zip(Self.outcomes, waitsByOutcome).map { outcome, waits in
+      ResultSummary.OutcomeGroup(outcome: outcome, count: waits.count + openOutcomes.count { $0 == outcome }, waits: waits)
     }
-    let slowest = answered.last.map { ResultSummary.Slowest(position: $0.position, microseconds: $0.wait, events: $0.events) }
-    return ResultSummary(groups: groups, slowest: slowest, medianWait: ResultSummary.median(ofSorted: answered.map { $0.wait }))
+    let slowest = last.map { ResultSummary.Slowest(position: $0.position, microseconds: $0.wait, events: $0.events) }
+    return ResultSummary(groups: groups, slowest: slowest, medianWait: ResultSummary.median(ofSorted: allWaits))
   }
 }

@@ -24,7 +24,7 @@ struct Checkpoints: Sendable {
 
   init(start: Cluster) {
     // Recordings are much longer than interactive sessions, so keep more checkpoints for them.
-    countMax = start.settings.isRecorded ? 1536 : 192
+    countMax = start.settings.isRecorded ? 1536 : 384
     byBranch[0] = [Checkpoint(event: 0, cluster: start)]
   }
 

@@ -4,7 +4,7 @@ extension RequestHistory {
   /// Marks the writes whose last copy the event has ended.
   mutating func noteLosses(in record: inout EventRecord, _ cluster: Cluster, horizon: CommitHorizon) {
     guard open.contains(where: { !$0.isCommitted && !$0.isLost }) else { return }
-    let changes = CopyChanges(record, horizon: horizon)
+    let changes = CopyChanges(record.input, record.facts, horizon: horizon)
     for place in open.indices where !open[place].isCommitted && !open[place].isLost {
       guard case .write(let write) = open[place].subject, open[place].copy.map(changes.mayHaveEnded) ?? true else { continue }
       open[place].copy = cluster.survivingCopy(of: write, near: open[place].index, within: horizon)

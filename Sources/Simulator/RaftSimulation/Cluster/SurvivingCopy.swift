@@ -20,18 +20,18 @@ struct CopyChanges {
   private var changedNode: NodeID?
   private let horizon: CommitHorizon
 
-  init(_ record: EventRecord, horizon: CommitHorizon) {
+  init(_ input: Input, _ facts: [Fact], horizon: CommitHorizon) {
     self.horizon = horizon
-    switch record.input {
+    switch input {
     case .drop: changedNode = noNode
     case .tick(let node?), .persist(let node): changedNode = node
     default: break
     }
-    for fact in record.facts {
+    for fact in facts {
       switch fact {
       case .delivered(let item):
         removedMessages.append(item.number)
-        if case .deliver = record.input { changedNode = item.message.to }
+        if case .deliver = input { changedNode = item.message.to }
       case .dropped(let item), .lost(let item, _): removedMessages.append(item.number)
       case .crashed(let node, _), .decision(let node, .entriesCut), .decision(let node, .snapshotRestored): shortenedLogs.append(node)
       case .diskFailed(let fault): shortenedLogs.append(fault.node)
