@@ -25,6 +25,7 @@ public struct Race: Sendable {
   public init(settings: ClusterSettings, lossPermille: Int = 0) {
     var settings = settings
     settings.fastPath = true
+    settings.recordsDecisions = true
     // Fall back to the classic track when proposals collide, as the library does by default. Scenarios default to the behaviour in the Fast
     // Raft paper, in which a proposer backs off for much longer.
     (settings.yieldsUnderContention, settings.startsUncontended) = (true, true)

@@ -23,9 +23,6 @@ struct RaceLane: Sendable {
     var ticksSinceAttempt: Int = 0
     var sawElection: Bool = false
     var sawProposerDown: Bool = false
-    var isAnswered: Bool = false
-    /// The position in `lane.proposals` of the first attempt that committed.
-    var committedAttempt: Int?
   }
 
   private var lane: Lane<Run>
@@ -97,11 +94,9 @@ struct RaceLane: Sendable {
       if afterTick { submission.ticksSinceAttempt += 1 }
       if term == nil || term != submission.firstTerm { submission.sawElection = true }
       if cluster.running(submission.node) == nil { submission.sawProposerDown = true }
-      submission.committedAttempt = submission.committedAttempt ?? submission.attempts.first { lane.proposals[$0].result.isCommitted }
-      submission.isAnswered = submission.committedAttempt.map { lane.proposals[$0].result.isAnswered } == true
       submissions[position] = submission
     }
-    unanswered = unanswered.filter { !submissions[$0].isAnswered }
+    unanswered = unanswered.filter { record(ofAttempt: decisiveAttempt(of: submissions[$0]))?.answer == nil }
   }
 }
 
@@ -136,7 +131,7 @@ extension RaceLane {
 
   /// Returns whether the client should retry: every attempt to propose the value has been lost, and a new attempt could succeed.
   private func needsRetry(_ submission: Submission) -> Bool {
-    guard submission.committedAttempt == nil, let leader = leader(of: submission.node) else { return false }
+    guard committedAttempt(of: submission) == nil, let leader = leader(of: submission.node) else { return false }
     // The node retransmits its pending fast proposals itself.
     guard cluster.running(submission.node)?.replica.proposer.pending.isEmpty == true else { return false }
     let requests: [RequestID?] = submission.attempts.map { lane.proposals[$0].request }
@@ -164,9 +159,16 @@ extension RaceLane {
 extension RaceLane {
   func firstAttempt(of submission: Submission) -> ProposalMeter.Proposal { lane.proposals[submission.attempts[0]] }
 
+  /// The attempt that committed first.
+  private func committedAttempt(of submission: Submission) -> Int? {
+    func commitEvent(of attempt: Int) -> Int { record(ofAttempt: attempt)?.commit?.event ?? .max }
+    let committed = submission.attempts.filter { record(ofAttempt: $0)?.commit != nil }
+    return committed.min { commitEvent(of: $0) < commitEvent(of: $1) }
+  }
+
   /// The attempt that committed, or the latest one if none did.
   private func decisiveAttempt(of submission: Submission) -> Int {
-    submission.committedAttempt ?? submission.attempts[submission.attempts.count - 1]
+    committedAttempt(of: submission) ?? submission.attempts[submission.attempts.count - 1]
   }
 
   private func record(ofAttempt attempt: Int) -> RequestRecord? {
@@ -181,7 +183,10 @@ extension RaceLane {
     let request = record(ofAttempt: decisiveAttempt(of: submission))
     var result: ProposalResult = attempt.result
     if !dropped.contains(attempt.request) { result.fallBacks = request?.fallBacks ?? [] }
-    // The client's wait comes from the same record as in the Results pane.
+    // The outcome and the client's wait come from the same record as in the Results pane.
+    result.committedByEvent = request?.commit?.event
+    result.index = request?.commit == nil ? nil : request?.index
+    result.track = result.index.flatMap(cluster.commits.track)
     result.answeredByEvent = request?.answer?.event
     result.microsecondsAtProposer = request?.answer.map { $0.time - first.proposedAt }
     if attempt.request == first.request { return result }

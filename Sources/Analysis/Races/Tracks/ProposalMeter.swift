@@ -2,7 +2,8 @@ import Raft
 import RaftCoding
 import RaftSimulation
 
-/// Measures a cluster's proposals by inspecting it after each event.
+/// Measures what `compare` and the race's charts report: traffic, and the time until the leader, the proposer and every node know of a
+/// commit. Their clusters keep no records of requests, for speed. A race takes its outcomes from those records instead.
 struct ProposalMeter: Sendable {
   /// A proposal and its result so far.
   struct Proposal: Hashable, Sendable {
