@@ -60,7 +60,7 @@ struct StepWitness {
     case .holding: return item.nodes.allSatisfy { id in item.indexes.contains { after.node(id)?.entry(at: $0) != nil } }
     case .appending: return item.nodes.allSatisfy { after.node($0)?.lastLogIndex ?? 0 >= item.indexes[0] }
     case .counting, .acknowledgement: return after.commits[item.indexes[0]] == nil
-    case .learning: return after.commits[item.indexes[0]] != nil
+    case .learning: return item.indexes.allSatisfy { after.commits[$0] != nil }
     case .following: return item.nodes.allSatisfy { after.running($0)?.replica.leader != noNode }
     case .lag: return item.nodes.allSatisfy { id in after.nodes.contains { $0.raft?.role == .leader && end($0.id) != end(id) } }
     case .ballots: return after.nodes.contains { $0.raft?.role != .leader }

@@ -183,15 +183,28 @@ struct ProgressNews {
       let isReplay = record.isUsersAction
       return commit.committedBy == node || isReplay ? nil : (node, index)
     }
-    let latest = Group.groups(of: found) { $0.node == $1.node }.map { Occurrence(event: $0.lastEvent, value: $0.last) }
-    return Group.groups(of: latest) { $0.index == $1.index }.map { group in
+    let byNode = Group.groups(of: found) { $0.node == $1.node }.map { group in
+      Occurrence(event: group.lastEvent, value: (node: group.first.node, indexes: notable(among: group.values.map { $0.index })))
+    }
+    return Group.groups(of: byNode) { $0.indexes == $1.indexes }.map { group in
       let subject = Subject(group.values.map { $0.node })
-      let index = group.first.index
-      let commit = cluster.commits[index].flatMap { $0.entry.isClientsValue ? $0 : nil }
-      let sentence = "\(subject.says("now know")) that \(commit?.value.newsName ?? "index \(index)") is committed."
+      let indexes = group.first.indexes
+      let values = indexes.compactMap(committedValue)
+      let names = values.isEmpty ? "index \(indexes[0])" : values.newsNames
+      let sentence = "\(subject.says("now know")) that \(names) \(values.count > 1 ? "are" : "is") committed."
       var item = NewsItem(.learning, event: group.lastEvent, .commit, sentence, about: subject)
-      item.indexes = [index]
+      item.indexes = indexes
       return item
     }
+  }
+
+  /// The indexes that hold clients' values, or else the last one.
+  private func notable(among committed: [LogIndex]) -> [LogIndex] {
+    let withValues = committed.filter { committedValue(at: $0) != nil }
+    return withValues.isEmpty ? Array(committed.suffix(1)) : withValues
+  }
+
+  private func committedValue(at index: LogIndex) -> EntryValue? {
+    cluster.commits[index].flatMap { $0.entry.isClientsValue ? $0.value : nil }
   }
 }
