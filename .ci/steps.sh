@@ -12,7 +12,7 @@ export FASTRAFT_STRICT=1
 
 toolchain=$(dirname "$(readlink -f "$(command -v swift)")")
 work=$(mktemp -d)
-touch "$work"/{skipped,times,tests}
+touch "$work"/{failed,skipped,times,tests}
 declare -A background_steps=()
 
 report() {
@@ -46,10 +46,19 @@ timed() {
 conclude() {
   case $2 in
     0) ;;
-    124) echo "Timed out: $1" ;;
-    *) echo "Failed with status $2: $1" ;;
+    124) echo "Timed out: $1" | tee -a "$work/failed" ;;
+    *) echo "Failed with status $2: $1" | tee -a "$work/failed" ;;
   esac
   return "$2"
+}
+
+# finish: ends the run, and fails if any step has failed.
+finish() {
+  if [ -s "$work/failed" ]; then
+    cat "$work/failed"
+    exit 1
+  fi
+  echo Passed
 }
 
 # step NAME SECONDS COMMAND...: runs a step, and keeps its output in $work/output.
