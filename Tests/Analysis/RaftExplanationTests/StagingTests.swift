@@ -75,6 +75,11 @@ import Testing
     #expect(run.stateDigest() == digest)
   }
 
+  @Test func aCandidateCountsTheVotersThatItsPendingWritesAdd() throws {
+    let lines = "campaign 1\nsettle\nstall 3 on\nadd 4\nsettle\nstall 3 off\ncrash 1\ncampaign 3 with 2 4"
+    #expect(try Story("nodes=3 learners=1 classic slow-disks", lines).run.cluster.leader == 3)
+  }
+
   @Test(arguments: ["propose 2 to to 3 leader", "propose 2 \"a to b\" to none", "campaign 4 with all"])
   func aCommandPrintsAsItWasWritten(line: String) throws { #expect(try Command.parse(line)?.description == line) }
 }

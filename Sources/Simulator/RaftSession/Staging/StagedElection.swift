@@ -22,6 +22,8 @@ package struct StagedElection: Sendable {
     try checkCandidate()
     for voter in ballot.supporters { try check(voter) }
     tickCount = rehearsal.prepareToVote(ballot.voters)
+    // Completing its writes can give the candidate another configuration.
+    for voter in ballot.supporters { try checkMembership(of: voter) }
     firstMembership = membership
     var campaignCount = 0
     while !isWon {
@@ -82,17 +84,25 @@ package struct StagedElection: Sendable {
     CommandFailure(.impossible, "\(nodeName(ballot.candidate)) cannot campaign: \(reason)")
   }
 
+  private func cannotVote(_ voter: NodeID, _ reason: String) -> CommandFailure {
+    CommandFailure(.impossible, "\(nodeName(voter)) cannot vote: \(reason)")
+  }
+
   private func checkCandidate() throws(CommandFailure) {
     if let obstacle = rehearsal.obstacle(at: ballot.candidate, over: []) ?? stall(at: ballot.candidate) { throw cannotCampaign(obstacle) }
     if isWon { throw cannotCampaign("it is already the leader") }
   }
 
   private func check(_ voter: NodeID) throws(CommandFailure) {
-    var obstacle = rehearsal.obstacle(at: voter, over: Link.both(ballot.candidate, voter)) ?? stall(at: voter)
-    if rehearsal.state.running(ballot.candidate)?.replica.tracker.config.voters.contains(voter) == false {
-      obstacle = "it is not a voter in \(nodeName(ballot.candidate))'s configuration"
-    }
-    if let obstacle { throw CommandFailure(.impossible, "\(nodeName(voter)) cannot vote: \(obstacle)") }
+    guard let obstacle = rehearsal.obstacle(at: voter, over: Link.both(ballot.candidate, voter)) ?? stall(at: voter) else { return }
+    // A repair would be in vain for a node that has no vote.
+    try checkMembership(of: voter)
+    throw cannotVote(voter, obstacle)
+  }
+
+  private func checkMembership(of voter: NodeID) throws(CommandFailure) {
+    guard rehearsal.state.running(ballot.candidate)?.replica.tracker.config.voters.contains(voter) == false else { return }
+    throw cannotVote(voter, "it is not a voter in \(nodeName(ballot.candidate))'s configuration")
   }
 
   private func stall(at node: NodeID) -> String? {
