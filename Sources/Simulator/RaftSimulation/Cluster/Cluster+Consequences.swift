@@ -8,6 +8,8 @@ extension Cluster {
     let summary: NodeStateSummary
     let progress: ProgressSummary?
     let factCount: Int
+    /// The message's entries whose values are in the node's log already, with another term.
+    let restamped: [Entry]
   }
 
   /// Captures the receiver's state before it steps the message. Returns nil if decisions are not being recorded.
@@ -20,15 +22,23 @@ extension Cluster {
     return inspect(position) { node in
       Arrival(
         summary: NodeStateSummary(node.replica), progress: node.replica.tracker.progress[message.from].map(ProgressSummary.init),
-        factCount: count
-      )
+        factCount: count, restamped: node.replica.log.restamped(by: message))
     }
+  }
+
+  /// The core reports a truncation only if it loses a value.
+  private mutating func noteRestamping(by leader: NodeID, _ before: Arrival, at position: Int) {
+    guard let first = before.restamped.first, nodes[position].logEntry(at: first.index)?.term == first.term else { return }
+    for case .decision(_, .entriesCut) in draft.facts[before.factCount...] { return }
+    let values = before.restamped.map { EntryValue($0) }
+    draft.add(development: .truncated(nodes[position].id, from: first.index, values, leader: leader, isSameValues: true))
   }
 
   /// Records the effect of a delivered message, unless a `Decision` from the Raft core already explains that effect.
   mutating func noteConsequence(of message: Message, _ before: Arrival, at position: Int) {
     let id = nodes[position].id
     guard nodes[position].isAlive else { return }
+    noteRestamping(by: message.from, before, at: position)
     let leadsOn = before.summary.role == .leader && inspect(position) { $0.replica.role == .leader } == true
     if message.kind == .appendResponse, leadsOn, let was = before.progress,
       let now = inspect(position, { $0.replica.tracker.progress[message.from].map(ProgressSummary.init) }) ?? nil, was != now
@@ -97,5 +107,15 @@ extension Cluster {
   mutating func recordRejection(at position: Int, _ reason: (Replica) -> RejectionReason?) {
     guard settings.recordsDecisions, let rejection = inspect(position, { reason($0.replica) }) ?? nil else { return }
     draft.add(.denied(nodes[position].id, rejection))
+  }
+}
+
+extension RaftLog {
+  fileprivate func restamped(by message: Message) -> [Entry] {
+    guard message.kind == .append, message.index < lastIndex else { return [] }
+    return message.entries.filter { new in
+      guard !new.content.isNone, let old = entry(at: new.index) else { return false }
+      return old.content == new.content && old.term != new.term
+    }
   }
 }

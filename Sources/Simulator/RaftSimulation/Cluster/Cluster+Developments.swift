@@ -97,12 +97,9 @@ extension Cluster {
   }
 
   private func truncation(at id: NodeID, of positions: [EntryPosition], _ contents: [ContentID], by leader: NodeID) -> Development? {
-    guard let first = positions.first, let node = node(id) else { return nil }
-    let entries = Array(zip(positions, contents))
-    let dropped = entries.filter { position, content in content.isNone || node.logEntry(at: position.index)?.content != content }
-    let named = dropped.isEmpty ? entries : dropped
-    let values = named.map { position, content in self.values.value(of: content) ?? self.values.value(at: position) ?? .noop }
-    return .truncated(id, from: first.index, values, leader: leader, isSameValues: dropped.isEmpty)
+    guard let first = positions.first else { return nil }
+    let dropped = zip(positions, contents).map { position, content in values.value(of: content) ?? values.value(at: position) ?? .noop }
+    return .truncated(id, from: first.index, dropped, leader: leader, isSameValues: false)
   }
 }
 
