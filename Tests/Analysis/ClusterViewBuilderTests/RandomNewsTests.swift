@@ -9,11 +9,13 @@ import Testing
 @Suite("The news of random runs") struct RandomNewsTests {
   /// The steps are single events, waves and jumps in turn.
   private static let stepLengths = [1, 1, 4, 1, 9, 2, 1, 40, 3]
+  /// A value's only copy moves from a log to a self-approved entry, and is replaced there.
+  private static let seedWithDemotedLastCopy: UInt64 = 1272
 
   @Test("Each item is true, and each change of an outcome, a leader or a log is told in its step and no other") func steps() {
     var kinds: Set<NewsItem.Kind> = []
     let seeds = Seeds.range(usual: 100, sample: 15)
-    for seed in seeds {
+    for seed in Array(seeds) + [Self.seedWithDemotedLastCopy] {
       let schedule = RandomSchedule.withAnySettings(seed: seed)
       var run = Run(settings: schedule.cluster.settings)
       var inputs = schedule.inputs[...]

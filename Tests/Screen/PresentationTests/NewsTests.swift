@@ -35,7 +35,7 @@ import Testing
     ("fast", "p\n}}}}", "Nothing new: S2, S3, S4 and S5 acknowledge what is already committed."),
     ("fast", "p\n}}Kd}}}}}", "S4 commits the recovered ‘x’ again, with its no-op."),
     ("fast", "p\n}Kd2t}}}}}", "S3, S4 and S5 now know that ‘x’ is committed."),
-    ("fast", "p\n}}:deliver 1>3\nKd2t}}}", "S3 rewrites ‘x’ with S2's later term."),
+    ("fast", "p\n}}:deliver 1>3\nKd2t}}}", "S3 rewrites ‘x’ with the term in S2's log."),
     ("fast nodes=3", "3x2p\n}}}}}3X}}}", "S1 learns that S3 is behind."),
     ("classic", "2t2p\n", "‘x’ is lost: S2 dropped it: it knew no leader."),
     ("classic", "K2t3t:contend 2 x 3 y\n", "‘x’ and ‘y’ are lost: S2 and S3 knew no leader."),

@@ -30,7 +30,7 @@ struct LogNews {
       let leader = nodeName(cut.leader)
       let conflict = cut.values.count == 1 ? "which conflicts" : "which conflict"
       var sentence = "\(subject.says("drop")) \(cut.values.newsNames), \(conflict) with \(leader)'s log."
-      if cut.isSameValues { sentence = "\(subject.says("rewrite")) \(cut.values.newsNames) with \(leader)'s later term." }
+      if cut.isSameValues { sentence = "\(subject.says("rewrite")) \(cut.values.newsNames) with the term in \(leader)'s log." }
       var item = NewsItem(.truncation, event: group.lastEvent, .fault, sentence, about: subject)
       item.indexes = group.values.map { $0.from }
       if subject.isOne { item.reasons = ["It truncates its log at index \(cut.from), and takes the leader's entries."] }

@@ -34,6 +34,7 @@ struct CopyChanges {
         if case .deliver = input { changedNode = item.message.to }
       case .dropped(let item), .lost(let item, _): removedMessages.append(item.number)
       case .crashed(let node, _), .decision(let node, .entriesCut), .decision(let node, .snapshotRestored): shortenedLogs.append(node)
+      case .decision(let node, .demoted): shortenedLogs.append(node)
       case .diskFailed(let fault): shortenedLogs.append(fault.node)
       default: break
       }

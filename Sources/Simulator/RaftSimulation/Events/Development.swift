@@ -38,7 +38,7 @@ package indirect enum Development: Hashable, Sendable {
   case steppedDown(NodeID, Term, StepDownCause)
 
   // Logs.
-  /// A follower dropped the entries from `from` on. If `isSameValues`, it got the same values again, with a later term.
+  /// A follower dropped the entries from `from` on. If `isSameValues`, it got the same values again, with another term.
   case truncated(NodeID, from: LogIndex, [EntryValue], leader: NodeID, isSameValues: Bool)
   /// A node replaced a self-approved entry with the leader's.
   case replaced(NodeID, LogIndex, old: EntryValue, new: EntryValue?)
