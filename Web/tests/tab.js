@@ -26,8 +26,15 @@ export async function until(check, describe = () => String(check)) {
   throw new Error(`timed out waiting for ${await describe()}`);
 }
 
+/** Waits for the page's first read. A busy Chromium can show an empty session storage to a script that runs as the document is created. */
 function choosePanes() {
-  if (window === window.top && location.protocol !== "about:") sessionStorage.setItem(`fastraft ${location.pathname} view`, '"panes"');
+  if (window !== window.top || location.protocol === "about:") return;
+  const { getItem, setItem } = Storage.prototype;
+  Storage.prototype.getItem = function (key) {
+    Storage.prototype.getItem = getItem;
+    setItem.call(sessionStorage, `fastraft ${location.pathname} view`, '"panes"');
+    return this.getItem(key);
+  };
 }
 
 export class Tab {
