@@ -23,8 +23,13 @@ struct Fastraft: ParsableCommand {
     groupedSubcommands: Subcommands.groups,
     defaultSubcommand: Show.self)
 
-  static let screenUsage = "fastraft [<file>] " + ScreenOptions.usageString().split(separator: " ").dropFirst().joined(separator: " ")
+  static let screenUsage: String = "fastraft [<file>] <options>"
   static let runUsage = "fastraft run [<file> ...] [--list] [--quiet] [--trace <path>]"
 
+  // Keep these groups side by side. In a debug build, each level of nesting makes ArgumentParser validate them four times as often.
   @OptionGroup var options: ScreenOptions
+
+  @OptionGroup var look: DisplayOptions
+
+  @OptionGroup var audience: PresentationOptions
 }

@@ -34,20 +34,20 @@ struct Show: ParsableCommand {
     if options.network != nil && options.nodes != nil {
       throw ValidationError("--nodes cannot be combined with --network; expected --sites to choose the nodes")
     }
-    if options.plain && options.audience.isGiven {
+    if options.plain && program.audience.isGiven {
       throw ValidationError("--present and --autoplay cannot be used with --plain")
     }
-    if file == nil && options.audience.autoplay && options.describesCluster {
+    if file == nil && program.audience.autoplay && options.describesCluster {
       throw ValidationError("--autoplay needs a scenario: a new cluster has no recorded events to play")
     }
   }
 
   func run() throws {
-    let setting = try ScreenSetting(options.look)
+    let setting = try ScreenSetting(program.look)
     let start = try Start(
-      file: file ?? (options.audience.autoplay ? "first-steps" : nil), settings: options.settings(setting.configuration))
+      file: file ?? (program.audience.autoplay ? "first-steps" : nil), settings: options.settings(setting.configuration))
     if options.plain {
-      var session = PlainSession(start: start, names: try options.audience.naming.with(setting.configuration) ?? .etcd)
+      var session = PlainSession(start: start, names: try program.audience.naming.with(setting.configuration) ?? .etcd)
       try session.play()
       return
     }
@@ -55,11 +55,11 @@ struct Show: ParsableCommand {
     model.adopt(start.script)
     model.savedRun = StateFile.savedRunPath
     if let problem = start.problem { model.report(problem: problem) }
-    if file == nil && !options.audience.isGiven { model.welcome() }
-    try model.begin(with: options.audience, setting.configuration)
+    if file == nil && !program.audience.isGiven { model.welcome() }
+    try model.begin(with: program.audience, setting.configuration)
     var loop = try ScreenLoop(model: model, setting: setting)
     // Offer to resume an unsaved session, unless that would interrupt a presentation.
-    if !options.audience.isGiven && !HostedScreen(model).isPresenting { loop.offerUnsavedSession() }
+    if !program.audience.isGiven && !HostedScreen(model).isPresenting { loop.offerUnsavedSession() }
     try loop.run()
   }
 }

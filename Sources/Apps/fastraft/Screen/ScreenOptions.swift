@@ -5,7 +5,7 @@ import Raft
 import RaftSimulation
 import UserFiles
 
-/// The options that `fastraft` accepts when it is run without a subcommand.
+/// The options that only `fastraft` without a subcommand accepts.
 struct ScreenOptions: ParsableArguments {
   @Option(
     name: .long, parsing: .unconditional,
@@ -47,10 +47,6 @@ struct ScreenOptions: ParsableArguments {
       Print text instead of opening the interactive screen. Commands are read from standard input, and an empty line advances one step.
       """)
   var plain = false
-
-  @OptionGroup var look: DisplayOptions
-
-  @OptionGroup var audience: PresentationOptions
 
   /// Whether any option for a new cluster was given.
   var describesCluster: Bool { nodes != nil || seed != nil || classic || recommended || tuned || direct || network != nil }
