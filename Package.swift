@@ -117,10 +117,10 @@ let screen: [Target] = [
 ]
 
 let analysis: [Target] = [
-  Layer.analysis.module("ClusterView", ["Raft"]),
+  Layer.analysis.module("ClusterView", ["Raft"], settings: explicitImports + optimized),
   Layer.analysis.module("ClusterViewBuilder", session + ["ClusterView", "RaftExplanation", "TextFormats"]),
   Layer.analysis.module("LatencyTables", ["RaftSimulation", "Tables", "TextFormats"]),
-  Layer.analysis.module("Races", session + ["LatencyTables", "RaftCoding", "TextFormats"]),
+  Layer.analysis.module("Races", session + ["LatencyTables", "RaftCoding", "TextFormats"], settings: explicitImports + optimized),
   Layer.analysis.module("RaftExplanation", session + ["TextFormats"]),
   Layer.analysis.module("RaftLessons", session + ["BuiltInFiles", "ClusterView", "RaftExplanation", "Tables", "TextFormats"]),
   Layer.analysis.module("RaftTraces", ["ClusterView", "Raft", "RaftSimulation", "TextFormats"]),
@@ -160,7 +160,7 @@ let support: [Target] = [
   Layer.support.module("BuiltInFiles", ["CBuiltInFiles"]),
   Layer.support.module("Platform", []),
   Layer.support.module("Tables", ["TextFormats"]),
-  Layer.support.module("TextFormats", []),
+  Layer.support.module("TextFormats", [], settings: explicitImports + optimized),
 ]
 
 let tools: [Target] = [

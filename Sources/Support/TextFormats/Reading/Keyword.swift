@@ -24,8 +24,9 @@ package enum Keyword {
 
   /// Returns the candidate that equals `word` apart from case, hyphens and underscores, if there is one.
   package static func match(_ word: String, in candidates: [String]) -> String? {
+    if candidates.contains(word) { return word }
     let wanted: String = key(word)
-    return candidates.contains(word) ? word : candidates.first { key($0) == wanted }
+    return candidates.first { key($0) == wanted }
   }
 
   /// Returns the candidate that the user most likely meant by a mistyped or abbreviated `word`. Ties go to a candidate that starts with
