@@ -29,7 +29,7 @@ import Testing
   ) {
     var witness = TextWitness()
     var answers = (ways: 0, none: 0)
-    for seed in Seeds.range(usual: 3) {
+    for seed in Seeds.range(usual: 3, sample: 2) {
       var run = Run(settings: kind.settings(seed: seed))
       var inputs = RandomInputs(seed: seed)
       for event in 1...160 {

@@ -3,6 +3,7 @@ import Raft
 import RaftExplanation
 import RaftSession
 import RaftSimulation
+import TestSupport
 import Testing
 
 /// Commits, elections, reads and lagging nodes that are blocked by a disk, a link, an application or a deposed leader.
@@ -76,9 +77,8 @@ import Testing
 
   // MARK: - Many messages
 
-  @Test("If there are too many sets of messages to try, the search tries delivering all of them", arguments: [3, 5, 9]) func manyProposals(
-    nodes: Int
-  ) throws {
+  @Test("If there are too many sets of messages to try, the search tries delivering all of them", arguments: Sample.take(2, of: [3, 5, 9]))
+  func manyProposals(nodes: Int) throws {
     let lines = "campaign 1; settle" + "abcdefgh".map { "; propose 1 \($0)" }.joined()
     let commit = try answer("nodes=\(nodes) classic", lines, .commit(index: 9, content: nil))
     #expect(!commit.ways.isEmpty, "\(text(commit))")

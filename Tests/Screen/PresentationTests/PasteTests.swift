@@ -1,5 +1,6 @@
 import Presentation
 import TerminalUI
+import TestSupport
 import Testing
 
 @Suite("Pasted text never acts as keys, and runs only after confirmation") struct PasteTests {
@@ -36,7 +37,7 @@ import Testing
     #expect(driver.shows("Stopped at line 2 of 3, skipping the rest"))
   }
 
-  @Test("100 KB of typed or pasted text takes linear time")
+  @Test("100 KB of typed or pasted text takes linear time", .enabled(if: Sample.isFull, "\(Sample.skipReason)"))
   func long() throws {
     let text = String(repeating: "The quick brown fox. ", count: 5000)
     let driver = try ScreenDriver()

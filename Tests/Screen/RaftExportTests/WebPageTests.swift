@@ -165,7 +165,7 @@ extension Trait where Self == ConditionTrait {
     }
   }
 
-  @Test("The size per event does not grow with the log") func size() throws {
+  @Test("The size per event does not grow with the log", .enabled(if: Sample.isFull, "\(Sample.skipReason)")) func size() throws {
     let runs = try [30, 60].map { count in try elected(then: (0..<count).flatMap { ["propose 2 v\($0)", "settle"] }) }
     let empty = WebPageExport.text(of: try elected(then: [])).utf8.count
     let perEvent = runs.map { (WebPageExport.text(of: $0).utf8.count - empty) / $0.eventCount }

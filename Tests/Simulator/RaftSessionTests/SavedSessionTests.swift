@@ -9,7 +9,7 @@ import Testing
   @Test("A saved random session replays to the same state, text and event log") func replays() throws {
     var eventCount = 0
     var performed: [String: Int] = [:]
-    for seed in 1...Seeds.count(usual: 40) {
+    for seed in 1...Seeds.count(usual: 40, sample: 20) {
       var session = RandomSession(seed: seed)
       for _ in 0..<25 { session.go() }
       session.askWhatIf()

@@ -2,6 +2,7 @@ import Foundation
 import Presentation
 import RaftExport
 import RaftLessons
+import TestSupport
 import Testing
 
 @Suite struct LessonFileTests {
@@ -14,7 +15,7 @@ import Testing
     return try page(of: "# Long\nteaches patience\npage Start\ncampaign 1\nsettle\n| {S1|leader} leads.\n" + pages.joined()).utf8.count
   }
 
-  @Test func theFileGrowsInProportionToThePages() throws {
+  @Test(.enabled(if: Sample.isFull, "\(Sample.skipReason)")) func theFileGrowsInProportionToThePages() throws {
     let none = try byteCount(pageCount: 0)
     let few = try byteCount(pageCount: 3)
     let many = try byteCount(pageCount: 30)
