@@ -91,14 +91,19 @@ import Testing
   }
 
   @Test("A heartbeat reveals a lost directory even without the handshake") func heartbeat() async throws {
-    let servers = try ServerNodes { ($0.tick, $0.requestTimeoutTicks) = (.milliseconds(50), 400) }
-    for id: NodeID in 1...3 { try await servers.start(id, isLegacy: true) }
+    // Node 1 must stay in office, even on a busy machine. A new leader knows of no acknowledgements, and would refill the log.
+    let servers = try ServerNodes {
+      $0.tick = .milliseconds(50)
+      $0.requestTimeoutTicks = 400
+      $0.raft.checkQuorum = false
+    }
+    for id: NodeID in 1...3 { try await servers.start(id, isLegacy: true, mayCampaign: id == 1) }
     for number in 1...5 { _ = try await servers.nodes[1]?.propose(Array("\(number)".utf8)) }
     _ = try await servers.states(count: 5)
-    let follower = NodeID(try #require(await servers.nodes[1]?.status.softState.leader).value % 3 + 1)
+    let follower: NodeID = 2
     try await servers.stop(follower)
     try FileManager.default.removeItem(at: servers.directory.appending(path: "\(follower)"))
-    let node = try await servers.start(follower, isLegacy: true)
+    let node = try await servers.start(follower, isLegacy: true, mayCampaign: false)
     try await eventually("the node stops") { await node.problem?.contains("it acknowledged index") == true }
     await #expect(throws: DataLossError.self) { try await servers.stop(follower) }
     try await servers.end()
