@@ -1,5 +1,6 @@
 import Foundation
 import Synchronization
+import Testing
 
 /// Ranges of free loopback ports. They are below the ephemeral range, so an outgoing connection cannot take the port of a node.
 enum PortBlock {
@@ -38,6 +39,15 @@ enum PortBlock {
   }
 
   static func release(_ first: Int) { claims.withLock { $0.removeValue(forKey: first) }?.hangUp() }
+
+  /// A process that another test is starting holds a copy of each listening socket for a moment, and a restart could not bind the port.
+  static func waitUntilClosed(_ port: Int) async throws {
+    try await eventually("the port is free") {
+      let probe = LoopbackSocket()
+      defer { probe.hangUp() }
+      return !probe.connects(to: port)
+    }
+  }
 
   private static func isFree(_ port: Int) -> Bool {
     let probe = LoopbackSocket()

@@ -133,12 +133,7 @@ actor ServerNodes {
     run?.cancel()
     nodes[id] = nil
     guard let result = await run?.result else { return }
-    // A process that another test is starting holds a copy of the listening socket for a moment, and a restart could not bind the port.
-    try await eventually("the port is free") { @Sendable [port] in
-      let probe = LoopbackSocket()
-      defer { probe.hangUp() }
-      return !probe.connects(to: port + Int(id))
-    }
+    try await PortBlock.waitUntilClosed(port + Int(id))
     try result.get()
   }
 

@@ -170,14 +170,15 @@
 
     /// Closes all connections.
     public func stop() async {
-      let listener: (any Channel)? = try? await eventLoop.submit {
+      try? await eventLoop.flatSubmit {
+        // Close everything in one turn of the event loop. A peer that reconnected in between would keep sending to this transport.
+        let listenerClosed: EventLoopFuture<Void>? = self.listener?.close()
         for link in self.links.values { link.close() }
         for channel in self.incoming.values { channel.close(promise: nil) }
         self.links = [:]
         self.deliver = nil
-        return self.listener
+        return listenerClosed ?? self.eventLoop.makeSucceededVoidFuture()
       }.get()
-      try? await listener?.close()
     }
   }
 
