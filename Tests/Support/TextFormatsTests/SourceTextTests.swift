@@ -33,6 +33,12 @@ import TextFormats
     #expect(SourceText.lines(of: "a\u{2028}b\nc") == ["a\u{2028}b", "c"])
   }
 
+  @Test(arguments: [
+    ("", ""), ("prevote", "prevote"), ("pre-vote", "prevote"), ("_pre_vote", "prevote"), ("A", "a"), ("Z", "z"), ("@[", "@["),
+    ("pre\u{2011}vo\u{200B}te", "prevote"), ("Ｐｒｅ＿ｖｏｔｅ", "prevote"), ("é-日", "é日"),
+  ])
+  func keywordsAreNormalized(typed: String, key: String) { #expect(Keyword.key(typed) == key) }
+
   @Test func suggestions() {
     let verbs = ["propose", "put", "crash", "forget-leader"]
     for (typed, meant) in [("propsoe", "propose"), ("Prpose", "propose"), ("crahs", "crash"), ("forget", "forget-leader"), ("fly", nil)] {

@@ -2,6 +2,8 @@
 package enum Keyword {
   /// Lowercases a word, replaces typographic dashes, arrows and full-width forms by ASCII, and drops invisible characters.
   package static func folded(_ word: String) -> String {
+    // Parsers call this for every keyword that they try, and almost all words need no change.
+    if word.utf8.allSatisfy(isFolded) { return word }
     var result: String.UnicodeScalarView = String.UnicodeScalarView()
     for scalar in word.unicodeScalars where !SourceText.isInvisible(scalar) {
       switch scalar {
@@ -19,8 +21,17 @@ package enum Keyword {
 
   /// Normalizes a word with `folded` and removes hyphens and underscores, so that `Pre-Vote`, `pre_vote` and `prevote` compare equal.
   package static func key(_ word: String) -> String {
-    String(String.UnicodeScalarView(folded(word).unicodeScalars.filter { $0 != "-" && $0 != "_" }))
+    let word: String = folded(word)
+    guard word.utf8.contains(where: isSeparator) else { return word }
+    return String(decoding: word.utf8.filter { !isSeparator($0) }, as: UTF8.self)
   }
+
+  private static func isFolded(_ byte: UInt8) -> Bool {
+    let isUppercase: Bool = byte >= UInt8(ascii: "A") && byte <= UInt8(ascii: "Z")
+    return UTF8.isASCII(byte) && !isUppercase
+  }
+
+  private static func isSeparator(_ byte: UInt8) -> Bool { byte == UInt8(ascii: "-") || byte == UInt8(ascii: "_") }
 
   /// Returns the candidate that equals `word` apart from case, hyphens and underscores, if there is one.
   package static func match(_ word: String, in candidates: [String]) -> String? {
