@@ -51,4 +51,4 @@ fi
 drop_remark='/^remark: Incremental compilation has been disabled/d'
 
 # build OPTION...: runs swift build with the shared options. It leaves standard input and output to the program that runs next.
-build() { swift build "${build_options[@]}" "$@" </dev/null 2>&1 | LC_ALL=C sed "$drop_remark" >&2; }
+build() { "$root/Tools/with-huge-pages" swift build "${build_options[@]}" "$@" </dev/null 2>&1 | LC_ALL=C sed "$drop_remark" >&2; }
