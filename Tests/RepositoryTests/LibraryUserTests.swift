@@ -37,15 +37,15 @@ import Testing
   }
 
   @Test(
-    "The documented dependency resolves from git, fetches nothing else, and runs the README's example",
+    "The documented dependency resolves from git, fetches nothing else, and runs the manual's example",
     .enabled(if: Sample.isFull, "\(Sample.skipReason)"),
     .enabled(if: swift != nil, "there is no swift command"))
-  func readme() throws {
+  func firstProgram() throws {
     let directory = FileManager.default.temporaryDirectory.appending(path: "library-user-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: directory) }
     try FileManager.default.createDirectory(at: directory.appending(path: "Sources/hello"), withIntermediateDirectories: true)
     try manifest(in: directory).write(to: directory.appending(path: "Package.swift"), atomically: true, encoding: .utf8)
-    let example = try swiftBlock(in: "README.md", below: "## Use the library")
+    let example = try swiftBlock(in: "Documentation/Reference/Libraries.md", below: "## A first program")
     try example.write(to: directory.appending(path: "Sources/hello/main.swift"), atomically: true, encoding: .utf8)
     let output = try run(["swift", "run", "--disable-dependency-cache", "--quiet", "hello"], in: directory)
     #expect(Set(output.split(separator: "\n")).isSuperset(of: ["node 1: hello", "node 2: hello", "node 3: hello"]))
