@@ -5,6 +5,8 @@ import { create, element, focusScreen, setText } from "./dom.js";
 /** The least distance of a menu from the window's edges, in CSS pixels. */
 const MARGIN = 6;
 
+const entriesOf = (dialog) => dialog.lines.map((line) => line.entry);
+
 export class Lists {
   constructor(stage, send) {
     this.stage = stage;
@@ -41,9 +43,9 @@ export class Lists {
     element("list").dataset.kind = element("list-backdrop").dataset.kind = dialog.kind;
     setText(element("list-title"), dialog.title);
     // Rows that are replaced under a finger would not get its click.
-    if (!before || JSON.stringify(before.rows) !== JSON.stringify(dialog.rows)) this.showRows(dialog.rows);
+    if (!before || JSON.stringify(entriesOf(before)) !== JSON.stringify(entriesOf(dialog))) this.showRows(entriesOf(dialog));
     this.place(dialog);
-    this.select(dialog.selected);
+    this.select(dialog.lines.findIndex((line) => line.isSelected));
   }
 
   showRows(rows) {

@@ -17,7 +17,7 @@ import { removeMessage, removePassingMessages, showMessage, showProblem } from "
 import { Play } from "./play.js";
 import { Pointer } from "./pointer.js";
 import { describePlace, Session } from "./session.js";
-import { Sheet } from "./sheet.js";
+import { isSheet, Sheet } from "./sheet.js";
 import { Stage } from "./stage.js";
 import { lastingStorage } from "./storage.js";
 import { Tools } from "./tools.js";
@@ -111,7 +111,7 @@ function showFrame(frame) {
   tools.follow(frame);
   const hasNewCard = "card" in frame;
   if (hasNewCard) card.show(frame.card, address.lessonLink);
-  if ("sheet" in frame) sheet.show(frame.sheet);
+  if ("dialog" in frame) sheet.show(isSheet(frame.dialog) ? frame.dialog : null);
   display.arrange(frame);
   play.follow(frame);
   if (hasNewCard) display.measure();
@@ -119,7 +119,7 @@ function showFrame(frame) {
   stage.follow(frame);
   film.follow(stage.painter.inks);
   film.show(frame.layout === "opening");
-  if ("dialog" in frame) lists.show(frame.dialog);
+  if ("dialog" in frame) lists.show(isSheet(frame.dialog) ? null : frame.dialog);
   if (frame.areas) pointer.areas = frame.areas;
   keyboard.follow(frame, sheet.isShown);
   announcer.follow(frame);

@@ -17,6 +17,8 @@ function contentsOf(spans) {
   return [[opening.replace(MARGIN, ""), ...look], ...rest].map(createSpan);
 }
 
+export const isSheet = (dialog) => dialog?.kind === "beside" || dialog?.kind === "front";
+
 export class Sheet {
   constructor(send) {
     this.pick = (name) => send("pick", name);
@@ -34,8 +36,8 @@ export class Sheet {
     const focusedName = document.activeElement.dataset.name;
     this.isShown = sheet !== null;
     root.hidden = !this.isShown;
-    element("sheet-backdrop").hidden = !this.isShown || sheet.isBeside;
-    document.body.classList.toggle("has-sheet", this.isShown && sheet.isBeside);
+    element("sheet-backdrop").hidden = sheet?.kind !== "front";
+    document.body.classList.toggle("has-sheet", sheet?.kind === "beside");
     if (this.isShown) this.fill(sheet);
     if (!hadFocus) return;
     const same = [...root.querySelectorAll("button")].find((button) => button.dataset.name === focusedName);
@@ -43,9 +45,9 @@ export class Sheet {
     else focusScreen();
   }
 
-  fill({ title, lines, buttons, isBeside }) {
+  fill({ title, lines, buttons, kind }) {
     const isNew = element("sheet-title").dataset.text !== title;
-    element("sheet").classList.toggle("beside", isBeside);
+    element("sheet").classList.toggle("beside", kind === "beside");
     setText(element("sheet-title"), title);
     showButtons(element("sheet-buttons"), buttons, (_, name) => this.pick(name));
     if (this.lines !== JSON.stringify(lines)) element("sheet-lines").replaceChildren(...this.blocksOf(lines));

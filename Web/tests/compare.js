@@ -60,7 +60,7 @@ class Pair {
     }
     const response = JSON.parse(own);
     if (response.rows) [this.frame, frameCount] = [response, frameCount + 1];
-    for (const name of ["card", "scene", "dialog", "sheet"]) if (name in response) this[name] = response[name];
+    for (const name of ["card", "scene", "dialog"]) if (name in response) this[name] = response[name];
     this.areas = response.areas || this.areas;
     for (const [name, text] of response.effects) this.work = { newWork: text, moreWork: this.work + text }[name] || this.work;
     return response;
@@ -200,8 +200,8 @@ async function compareRandom(trace) {
         ["open", "run.log", trace],
       ]));
       for (let count = 0; count < INPUTS_PER_SEED; count++) {
-        const { frame, card, scene, dialog, sheet } = pair;
-        for (const request of random.next({ ...frame, card, scene, dialog, sheet }, pair.areas)) await pair.send(...request);
+        const { frame, card, scene, dialog } = pair;
+        for (const request of random.next({ ...frame, card, scene, dialog }, pair.areas)) await pair.send(...request);
       }
       // Whatever the inputs led to must survive a reload.
       const { work, frame: { place } } = pair;

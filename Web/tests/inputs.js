@@ -83,10 +83,9 @@ export class RandomInputs {
     return key === "Q" ? "q" : key;
   }
 
-  click({ size, scene, dialog, sheet }, areas) {
-    const painted = [...JSON.stringify(sheet ?? scene).matchAll(/"target":"([^"]+)"/g)].map(([, name]) => name);
-    if (sheet) painted.push(...sheet.buttons.map(([name]) => name));
-    const names = dialog ? ["beside", ...dialog.rows.map((_, row) => `choice ${row}`)] : painted;
+  click({ size, scene, dialog }, areas) {
+    const names = [...JSON.stringify(dialog ?? scene).matchAll(/"target":"([^"]+)"/g)].map(([, name]) => name);
+    if (dialog) names.push("beside", ...dialog.buttons.map(([name]) => name));
     if (names.length > 0 && this.below(4) > 0) return [["pick", this.pick(names)]];
     const [x, y, width, height] = areas.length > 0 && this.below(4) > 0 ? this.pick(areas) : [0, 0, ...size];
     const point = [x + this.below(Math.max(width, 1)), y + this.below(Math.max(height, 1))];

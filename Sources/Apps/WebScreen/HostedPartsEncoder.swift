@@ -15,9 +15,8 @@ struct HostedPartsEncoder {
     defer { previous = parts }
     var members: [(String, String)] = []
     if previous == nil { members.append(("inks", Self.inks(of: appearance))) }
-    if previous == nil || parts.dialog != previous?.dialog { members.append(("dialog", parts.dialog.map(Self.json) ?? "null")) }
-    if previous == nil || parts.sheet != previous?.sheet {
-      members.append(("sheet", parts.sheet.map { Self.json(of: $0, appearance) } ?? "null"))
+    if previous == nil || parts.dialog != previous?.dialog {
+      members.append(("dialog", parts.dialog.map { Self.json(of: $0, appearance) } ?? "null"))
     }
     if previous == nil || parts.play != previous?.play { members.append(("play", parts.play.map(Self.json) ?? "null")) }
     if parts != previous { members.append(("scene", scene(of: parts))) }
@@ -55,31 +54,29 @@ struct HostedPartsEncoder {
     ])
   }
 
-  /// A cell is a list of spans, as in a lesson's card.
-  private static func json(of sheet: HostedSheet, _ appearance: Appearance) -> String {
-    let lines = sheet.lines.map { line in
-      JSONText.object([
-        ("kind", JSONText.string(line.kind.rawValue)), ("cells", JSONText.array(line.cells.map(appearance.json(of:)))),
-        ("target", JSONText.string(line.targetName)), ("isSelected", line.isSelected ? "true" : "false"),
-      ])
-    }
+  private static func json(of dialog: HostedDialog, _ appearance: Appearance) -> String {
+    let buttons = dialog.buttons.map { buttonJSON(name: $0.targetName, label: $0.label, isPrimary: $0.isPrimary) }
     return JSONText.object([
-      ("title", JSONText.string(sheet.title)), ("lines", JSONText.array(lines)), ("isBeside", sheet.isBeside ? "true" : "false"),
-      ("buttons", JSONText.array(sheet.buttons.map { buttonJSON(name: $0.targetName, label: $0.label, isPrimary: $0.isPrimary) })),
+      ("kind", JSONText.string(dialog.kind.rawValue)), ("title", JSONText.string(dialog.title)),
+      ("lines", JSONText.array(dialog.lines.map { json(of: $0, appearance) })), ("buttons", JSONText.array(buttons)),
+      ("text", JSONText.string(dialog.text)), ("suggestion", JSONText.string(dialog.suggestion)),
+      ("subject", JSONText.string(dialog.subject)), ("anchor", json(of: dialog.anchor)),
     ])
   }
 
-  private static func json(of dialog: HostedDialog) -> String {
-    let rows = dialog.rows.map { row in
-      JSONText.object([
-        ("label", JSONText.string(row.label)), ("note", JSONText.string(row.note)), ("summary", JSONText.string(row.summary)),
-        ("isHeading", row.isHeading ? "true" : "false"), ("isDone", row.isDone ? "true" : "false"),
-      ])
-    }
+  /// A line of a list has an entry. Any other has cells, which are lists of spans as in a lesson's card.
+  private static func json(of line: HostedDialog.Line, _ appearance: Appearance) -> String {
+    let entry = line.entry.map { ("entry", json(of: $0)) }
     return JSONText.object([
-      ("kind", JSONText.string(dialog.kind.rawValue)), ("title", JSONText.string(dialog.title)), ("rows", JSONText.array(rows)),
-      ("selected", String(dialog.selected)), ("text", JSONText.string(dialog.text)), ("suggestion", JSONText.string(dialog.suggestion)),
-      ("subject", JSONText.string(dialog.subject)), ("anchor", json(of: dialog.anchor)),
+      ("kind", JSONText.string(line.kind.rawValue)), entry ?? ("cells", JSONText.array(line.cells.map(appearance.json(of:)))),
+      ("target", JSONText.string(line.targetName)), ("isSelected", line.isSelected ? "true" : "false"),
+    ])
+  }
+
+  private static func json(of entry: HostedDialog.Entry) -> String {
+    JSONText.object([
+      ("label", JSONText.string(entry.label)), ("note", JSONText.string(entry.note)), ("summary", JSONText.string(entry.summary)),
+      ("isHeading", entry.isHeading ? "true" : "false"), ("isDone", entry.isDone ? "true" : "false"),
     ])
   }
 }

@@ -12,7 +12,6 @@ final class PageDriver {
   private(set) var dialog: [String: Any] = [:]
   private(set) var scene: [String: Any] = [:]
 
-  private(set) var sheet: [String: Any] = [:]
   private(set) var play: [String: Any] = [:]
 
   init(columns: Int = 120, rows: Int = 36, view: String = "panes") throws {
@@ -51,7 +50,6 @@ final class PageDriver {
     }
     if let changed = response["card"] { card = changed as? [String: Any] ?? [:] }
     if let changed = response["dialog"] { dialog = changed as? [String: Any] ?? [:] }
-    if let changed = response["sheet"] { sheet = changed as? [String: Any] ?? [:] }
     if let changed = response["play"] { play = changed as? [String: Any] ?? [:] }
     if let changed = response["scene"] as? [String: Any] { scene = changed }
     if let new = effects("newWork").last { work = new[0] }
@@ -72,7 +70,7 @@ final class PageDriver {
   }
 
   /// The labels of the list that the page shows as HTML.
-  var listed: [String] { (dialog["rows"] as? [[String: Any]] ?? []).compactMap { $0["label"] as? String } }
+  var listed: [String] { (dialog["lines"] as? [[String: Any]] ?? []).compactMap { ($0["entry"] as? [String: Any])?["label"] as? String } }
 
   func choose(_ label: String) throws {
     try send("pick", "choice \(try #require(listed.firstIndex(of: label), "no \(label) in \(listed)"))")

@@ -94,7 +94,7 @@ extension PageDriver {
   fileprivate var lead: String { play["lead"] as? String ?? "" }
 
   fileprivate var sheetText: String {
-    let cells = (sheet["lines"] as? [[String: Any]] ?? []).flatMap { $0["cells"] as? [[[Any]]] ?? [] }
+    let cells = (dialog["lines"] as? [[String: Any]] ?? []).flatMap { $0["cells"] as? [[[Any]]] ?? [] }
     return cells.map { spans in spans.compactMap { $0[0] as? String }.joined() }.joined(separator: " ")
   }
 }

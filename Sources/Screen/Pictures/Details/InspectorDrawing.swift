@@ -3,20 +3,29 @@ import TerminalUI
 
 /// Formats the details of the selected node and message.
 package struct InspectorDrawing {
+  /// The indent of a wrapped paragraph's later rows.
+  package static let indent: Int = 2
+
   let view: InspectorView
 
   package init(view: InspectorView) { self.view = view }
 
+  package var paragraphs: [StyledText] {
+    var texts: [StyledText] = []
+    for section in view.sections {
+      if !texts.isEmpty { texts.append(StyledText()) }
+      let subtitle = StyledText(section.subtitle.isEmpty ? "" : "  " + section.subtitle)
+      texts.append(StyledText(section.title, .heading, .bold) + subtitle)
+      texts += section.rows.map(Self.text)
+    }
+    return texts
+  }
+
   /// Returns the inspector's text, wrapped to `width` and limited to `limit` lines.
   package func lines(width: Int, limit: Int = .max, _ glyphs: GlyphSet) -> [StyledText] {
     var lines: [StyledText] = []
-    for section in view.sections {
-      if !lines.isEmpty { lines.append(StyledText()) }
-      let title: StyledText =
-        StyledText(section.title, .heading, .bold) + StyledText(section.subtitle.isEmpty ? "" : "  " + section.subtitle)
-      for text in [title] + section.rows.map(Self.text) where lines.count < limit {
-        lines += glyphs.show(text).wrapped(toColumns: max(width, 1), hangingIndent: 2)
-      }
+    for text in paragraphs where lines.count < limit {
+      lines += glyphs.show(text).wrapped(toColumns: max(width, 1), hangingIndent: Self.indent)
     }
     return Array(lines.prefix(limit))
   }

@@ -8,8 +8,6 @@ struct Canvas: Sendable {
   var hits: [HitArea] = []
   /// The component that is currently drawing.
   var owner = HitArea.Owner.main
-  /// If set, dialogs fill this area instead of being centred on the screen.
-  var dock: Rect?
   /// Whether a web page shows the lists.
   var isHosted: Bool = false
   /// Whether it also shows explanations and confirmations, as it does on a stage.
@@ -63,54 +61,10 @@ struct Canvas: Sendable {
     return Panel(title, note: note, isFocused: isFocused).draw(in: rect, glyphs: glyphs, on: &buffer)
   }
 
-  /// Draws an empty dialog with key hints on its bottom edge, and returns its interior.
-  mutating func box(_ title: String, note: String? = nil, _ keyHints: [KeyHintSpec] = [], width: Int, height: Int) -> Rect {
-    let rect = dock ?? bounds.centered(Size(width: min(width, buffer.size.width), height: min(height, buffer.size.height)))
-    cover(rect)
-    hit(rect, .nothing)
-    let text = note ?? hintText(keyHints)
-    let room = Panel(StyledText(title, .title, .bold), note: StyledText(text, .dim), isFocused: true).draw(
-      in: rect, glyphs: glyphs, on: &buffer)
-    if note == nil && glyphs.show(text).columns + 6 <= rect.width {
-      hitHints(keyHints, separator: ", ", at: Point(x: rect.maxX - 3 - glyphs.show(text).columns, y: rect.maxY - 1))
-    }
-    return room
-  }
-
-  /// Draws scrollable text in a dialog, starting at line `first`, which is clamped to the text's length.
-  /// - Parameter targets: The click target of each line, if it has one.
-  mutating func text(
-    _ title: String, _ lines: [StyledText], from first: inout Int, width: Int, _ keyHints: [KeyHintSpec], targets: [HitArea.Target?] = []
-  ) {
-    let room = box(title, keyHints, width: width, height: min(lines.count + 2, buffer.size.height - 2))
-    first = min(first, max(lines.count - room.height, 0))
-    for (row, line) in lines.dropFirst(first).prefix(room.height).enumerated() {
-      write(line, row: row, in: room)
-      if targets.indices.contains(first + row), let target = targets[first + row] { hit(room.row(row), target) }
-    }
-    drawMore(first: first, count: lines.count, beside: room)
-  }
-
   /// Draws arrows on the right edge if there are more lines above or below.
   mutating func drawMore(first: Int, count: Int, beside room: Rect) {
     let edge = Rect(x: room.maxX + 1, y: room.y, width: 1, height: room.height)
     if first > 0 { write(StyledText(glyphs.arrowUp, .borderFocused, .bold), row: 0, in: edge) }
     if first + room.height < count { write(StyledText(glyphs.arrowDown, .borderFocused, .bold), row: room.height - 1, in: edge) }
-  }
-
-  /// Draws a list with clickable rows.
-  mutating func list(_ rows: [StyledText], _ cursor: ListCursor, in room: Rect) {
-    for (line, row) in ScrollingList(rows, cursor: cursor).draw(in: room, glyphs: glyphs, on: &buffer).enumerated() {
-      hit(room.row(line), .choice(row))
-    }
-  }
-
-  /// Draws a dialog that contains a selectable list.
-  mutating func choice(_ title: String, _ rows: [StyledText], _ cursor: ListCursor, _ keyHints: [KeyHintSpec]) {
-    if isHosted {
-      return show(HostedDialog(kind: .table, title: title, rows: rows.map { HostedDialog.Row(label: $0.plain) }, selected: cursor.selected))
-    }
-    let width = max(rows.map { $0.columns }.max() ?? 0, title.columns + hintText(keyHints).columns + 4) + 4
-    list(rows, cursor, in: box(title, keyHints, width: width, height: rows.count + 2))
   }
 }

@@ -88,10 +88,6 @@ struct KeyPress: Sendable {
   /// The nodes that the number before the key names, if the action takes nodes.
   var nodes: [NodeID] = []
 
-  /// The default actions for this key in a read-only dialog: close the dialog. Nil for the help key and for unbound keys, which the screen
-  /// handles itself.
-  var closing: [ScreenAction]? { action == nil || action == .help ? nil : [.close] }
-
   /// The number that results from appending this key's digit to `count`. Nil if the key is not a digit.
   var longerCount: Int? {
     guard let digit else { return nil }

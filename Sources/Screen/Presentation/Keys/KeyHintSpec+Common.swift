@@ -15,6 +15,11 @@ extension KeyHintSpec {
     [KeyHintSpec(.pageDown, label: "scroll", place: place), KeyHintSpec(.pageUp, label: "scroll up", place: .help)]
   }
 
+  /// The keys of a list, where `label` says what choosing a row does.
+  static func list(_ label: String, openedBy action: Action? = nil) -> [KeyHintSpec] {
+    [rows("select", place: .bar), KeyHintSpec(.choose, label: label)] + close(openedBy: action)
+  }
+
   /// The keys that every read-only dialog supports.
   static func reading(openedBy action: Action? = nil) -> [KeyHintSpec] {
     [rows("scroll")] + close(openedBy: action) + pages()

@@ -25,6 +25,8 @@ struct KeyHintSpec: Sendable {
   var place: Place
   /// Whether the main screen's table of key bindings already describes these keys. If so, the help omits this hint to avoid a duplicate.
   private(set) var isInKeyTable = false
+  /// Whether a dialog leaves these keys to the screen under it, and stays open.
+  private(set) var passesThrough: Bool = false
 
   init(_ actions: Action..., label: String, help: String? = nil, place: Place = .everywhere) {
     self.actions = actions
@@ -41,6 +43,12 @@ struct KeyHintSpec: Sendable {
     self.label = label
     help = label
     self.place = place
+  }
+
+  func passingThrough() -> KeyHintSpec {
+    var spec = self
+    spec.passesThrough = true
+    return spec
   }
 
   /// A copy of this hint with `isInKeyTable` set. Use it for keys that have the same meaning in a pane as on the main screen, so that the

@@ -3,7 +3,7 @@ import RaftSimulation
 import TerminalUI
 
 /// Shows the run's branches as a tree, with the event at which each one forked.
-struct BranchesOverlay: ListComponent {
+struct BranchesOverlay: ChoiceList {
   static let place = "the branch list"
   static let allKeyHints =
     [KeyHintSpec.rows("select", place: .bar), KeyHintSpec(.choose, label: "go there"), KeyHintSpec(.compareBranch, label: "compare")]
@@ -16,22 +16,18 @@ struct BranchesOverlay: ListComponent {
     "List the branches. If you go back and change the run, a new branch starts and the old one is kept."
   ) { context in
     if let trace = context.source as? TraceSource { return [.open(TraceRunsOverlay(trace))] }
-    let current = rows(context).firstIndex { $0.branch.id == context.source.bookmark.branch }
+    let current = tree(context).firstIndex { $0.branch.id == context.source.bookmark.branch }
     return [.open(BranchesOverlay(cursor: ListCursor(selected: current ?? 0)))]
   }
 
+  let title: String = "Branches"
   var cursor: ListCursor
 
-  private static func rows(_ context: RenderContext) -> [BranchTree.Row] { context.source.run.map { BranchTree($0.branches).rows } ?? [] }
+  private static func tree(_ context: RenderContext) -> [BranchTree.Row] { context.source.run.map { BranchTree($0.branches).rows } ?? [] }
 
-  private func branch(_ row: Int, _ context: RenderContext) -> Branch { Self.rows(context)[row].branch }
-
-  func count(_ context: RenderContext) -> Int { Self.rows(context).count }
-  func take(_ row: Int, _ context: RenderContext) -> [ScreenAction] { [.go(to: Bookmark(branch: branch(row, context).id, event: .max))] }
-
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    if press.action == .compareBranch { return compare(branch(cursor.selected, context), context) }
-    return handleRow(press, context)
+  func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
+    guard let row = Self.tree(context).dropFirst(cursor.selected).first else { return [:] }
+    return [.compareBranch: compare(row.branch, context)]
   }
 
   private func compare(_ branch: Branch, _ context: RenderContext) -> [ScreenAction] {
@@ -42,16 +38,17 @@ struct BranchesOverlay: ListComponent {
     return [.problem("This is the current branch. Select another one and press \(key) to compare.")]
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let glyphs = canvas.glyphs
-    let lines = Self.rows(context).map { row in
+  func rows(_ context: RenderContext) -> [ChoiceRow] {
+    let glyphs = context.ui.glyphs
+    return Self.tree(context).map { row in
       let isCurrent = row.branch.id == context.source.bookmark.branch
       let origin = row.branch.parent == nil ? "from the start" : "from event \(row.branch.forkEvent)"
-      return StyledText(isCurrent ? "\(glyphs.pointer) " : "  ", .borderFocused, .bold)
+      let text =
+        StyledText(isCurrent ? "\(glyphs.pointer) " : "  ", .borderFocused, .bold)
         + StyledText(Self.stem(row.follows, glyphs), .dim) + StyledText(row.branch.name, .branch, isCurrent ? .bold : [])
         + StyledText("   \(origin) to event \(row.branch.eventCount)", .dim)
+      return ChoiceRow(text: text, actions: [.go(to: Bookmark(branch: row.branch.id, event: .max))])
     }
-    canvas.choice("Branches", lines, cursor, keyHints)
   }
 
   private static func stem(_ follows: [Bool], _ glyphs: GlyphSet) -> String {

@@ -3,7 +3,7 @@ import Pictures
 import TerminalUI
 
 /// Shows the clients' operations as bars, and which of them cannot be linearized.
-struct ClientHistoryOverlay: Component {
+struct ClientHistoryOverlay: TextDialog {
   static let place: String = "the client history"
   static let allKeyHints: [KeyHintSpec] =
     [
@@ -17,12 +17,15 @@ struct ClientHistoryOverlay: Component {
     $0.refusal(of: .clientHistory) ?? screenActions($0)
   }
 
+  private static let heightMin: Int = 10
+
   private let view: ClientHistoryView
   private var drawing: ClientHistoryDrawing
   private var onlyCulprits: Bool = false
   /// The rightmost visible column of the chart, which determines the horizontal scroll position.
   private var end: Int
-  private var firstRow: Int = 0
+  let shape: DialogShape = .grid(width: .max)
+  var cursor = ListCursor()
 
   private static func screenActions(_ context: RenderContext) -> [ScreenAction] {
     let isSimulated = context.source.run != nil
@@ -50,37 +53,40 @@ struct ClientHistoryOverlay: Component {
 
   var takesCounts: Bool { true }
 
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+  mutating func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     let steps: Int = press.count ?? 1
     switch press.action {
     case .columnLeft: end -= 20 * steps
     case .columnRight: end += 20 * steps
     case .start: end = 0
     case .end: end = drawing.width
-    case .rowDown: firstRow += steps
-    case .rowUp: firstRow = max(firstRow - steps, 0)
     case .choose: if drawing.culpritColumns != nil { toggle() }
-    default: return press.closing
+    default: return nil
     }
     return []
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let width: Int = max(rect.width - 4, 1)
-    let span: Int = max(width - drawing.gutter, 1)
-    end = max(min(end, drawing.width), span)
-    let lines: [StyledText] = drawing.lines(from: end - span, width: width, canvas.glyphs)
-    let hasCulprits: Bool = drawing.culpritColumns != nil
-    let hints: [KeyHintSpec] = keyHints.filter { hasCulprits || $0.actions != [.choose] }
-    let room: Rect = canvas.box("Client history", hints, width: rect.width, height: min(max(lines.count + 6, 12), rect.height - 2))
-    let scope: String = onlyCulprits ? " The other \(view.operations.count { !$0.isCulprit }) are hidden." : ""
-    canvas.write(StyledText(view.verdict, hasCulprits ? .error : .text, .bold) + StyledText(scope, .dim), row: 0, in: room)
-    canvas.write(lines[0], row: 2, in: room)
-    let rows: Rect = room.rows(3, count: max(room.height - 4, 0))
-    firstRow = min(firstRow, max(lines.count - 1 - rows.height, 0))
-    for (row, line) in lines.dropFirst(1 + firstRow).enumerated() { canvas.write(line, row: row, in: rows) }
-    canvas.drawMore(first: firstRow, count: lines.count - 1, beside: rows)
-    let more: String = (end > span ? "← earlier  " : "") + (end < drawing.width ? "later →  " : "")
-    canvas.write(StyledText(more, .warning) + StyledText("[ is a call, ] a return, ..? no answer", .dim), row: room.height - 1, in: room)
+  /// The number of the chart's columns that are in view.
+  private func span(in room: Size) -> Int { max(room.width - drawing.gutter, 1) }
+
+  mutating func fit(to room: Size, over screen: CellBuffer, _ context: RenderContext) {
+    end = max(min(end, drawing.width), span(in: room))
+  }
+
+  func content(in room: Size, _ context: RenderContext) -> DialogContent {
+    let start = end - span(in: room)
+    let chart = drawing.lines(from: start, width: room.width, context.ui.glyphs).map { DialogLine.row($0) }
+    let hasCulprits = drawing.culpritColumns != nil
+    let scope = onlyCulprits ? " The other \(view.operations.count { !$0.isCulprit }) are hidden." : ""
+    let verdict = StyledText(view.verdict, hasCulprits ? .error : .text, .bold) + StyledText(scope, .dim)
+    let more = (start > 0 ? "← earlier  " : "") + (end < drawing.width ? "later →  " : "")
+    var content = DialogContent(title: "Client history", header: [.row(verdict), .blank, chart[0]], body: Array(chart.dropFirst()))
+    content.footer = [.row(StyledText(more, .warning) + StyledText("[ is a call, ] a return, ..? no answer", .dim))]
+    content.frameHints = keyHints.filter { hasCulprits || $0.actions != [.choose] }
+    let fixedRows = content.header.count + content.footer.count
+    let height = min(max(chart.count + fixedRows, Self.heightMin), room.height)
+    content.height = height
+    content.bodyHeight = height - fixedRows
+    return content
   }
 }

@@ -3,13 +3,14 @@ import RaftSimulation
 import TerminalUI
 
 /// Compares two states. Shows where their branches diverge and lists every difference, highlighting the first.
-struct ComparisonOverlay: Component {
+struct ComparisonOverlay: TextDialog {
   static let place = "a comparison"
   static let allKeyHints =
     [KeyHintSpec.rows("scroll"), KeyHintSpec(.choose, label: "go to the divergence")] + KeyHintSpec.close() + KeyHintSpec.pages()
 
   let comparison: StateComparison
-  var scrolling = Scrolling()
+  let shape: DialogShape = .text(width: 110)
+  var cursor = ListCursor()
 
   init(_ comparison: StateComparison) { self.comparison = comparison }
 
@@ -19,13 +20,11 @@ struct ComparisonOverlay: Component {
     return keyHints
   }
 
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    if scrolling.handle(press.action) { return [] }
-    return press.action == .choose ? [.close, .seek(comparison.branchDivergence?.event ?? comparison.one.event)] : press.closing
+  func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
+    [.choose: [.close, .seek(comparison.branchDivergence?.event ?? comparison.one.event)]]
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let width = min(110, rect.width)
+  func content(in room: Size, _ context: RenderContext) -> DialogContent {
     var lines = [
       StyledText(comparison.one.text, .heading, .bold) + StyledText("  versus  ", .dim)
         + StyledText(comparison.other.text, .heading, .bold)
@@ -43,7 +42,7 @@ struct ComparisonOverlay: Component {
       lines.append(StyledText("first difference  ", .dim) + StyledText(first.text, .conflict, .bold))
       lines += comparison.differences.dropFirst().map { StyledText("  \($0.text)", .text) }
     }
-    let wrapped = lines.flatMap { $0.isEmpty ? [$0] : canvas.glyphs.show($0).wrapped(toColumns: width - 4, hangingIndent: 6) }
-    canvas.text("Compare", wrapped, from: &scrolling.line, width: width, keyHints)
+    let body = lines.map { DialogLine.paragraph($0, hangingIndent: 6) }
+    return DialogContent(title: "Compare", body: body, buttons: [(.choose, "Go there")])
   }
 }

@@ -1,7 +1,7 @@
 import TerminalUI
 
 /// Asks for confirmation before the user discards unsaved changes or leaves a lesson.
-struct ConfirmLeaveOverlay: Component {
+struct ConfirmLeaveOverlay: TextDialog {
   static let place = "the quit confirmation"
   static let allKeyHints = [
     KeyHintSpec(.quitAnyway, label: "quit"), KeyHintSpec(.saveFirst, label: "save first"), KeyHintSpec(.stay, label: "cancel"),
@@ -20,6 +20,8 @@ struct ConfirmLeaveOverlay: Component {
   var lesson: String?
   /// Whether only Enter confirms, and not the key that opened the dialog.
   var ignoresQuitKey: Bool = false
+  let shape: DialogShape = .text(width: 66)
+  var cursor = ListCursor()
 
   var keyHints: [KeyHintSpec] {
     var keyHints = Self.allKeyHints
@@ -30,14 +32,12 @@ struct ConfirmLeaveOverlay: Component {
     return keyHints
   }
 
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    switch press.action {
-    case .quitAnyway, .choose: [.close, opening ?? .ask(.quit)]
-    case .saveFirst: [.close, .open(savePrompt)]
-    case .gallery where lesson != nil: [.close, .open(GalleryOverlay())]
-    case .stay: [.close]
-    default: nil
-    }
+  func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
+    let leaving: [ScreenAction] = [.close, opening ?? .ask(.quit)]
+    return [
+      .quitAnyway: leaving, .choose: leaving,
+      .saveFirst: [.close, .open(savePrompt)], .gallery: [.close, .open(GalleryOverlay())],
+    ]
   }
 
   private var savePrompt: PromptOverlay {
@@ -57,14 +57,9 @@ struct ConfirmLeaveOverlay: Component {
     ]
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let title = "Leave?"
-    var firstLine = 0
-    guard canvas.showsSheets else { return canvas.text(title, lines, from: &firstLine, width: 66, keyHints) }
-    let sheet = HostedSheet(title: title, lines: lines.map { DialogLine($0) }, isBeside: false)
-    let buttons: KeyValuePairs<Action, String> = [
-      .stay: "Cancel", .gallery: "Contents", .saveFirst: "Save first", .quitAnyway: "Leave", .choose: "Leave",
-    ]
-    canvas.show(sheet, buttons: buttons, among: keyHints)
+  func content(in room: Size, _ context: RenderContext) -> DialogContent {
+    DialogContent(
+      title: "Leave?", body: lines.map { .row($0) },
+      buttons: [(.stay, "Cancel"), (.gallery, "Contents"), (.saveFirst, "Save first"), (.quitAnyway, "Leave"), (.choose, "Leave")])
   }
 }

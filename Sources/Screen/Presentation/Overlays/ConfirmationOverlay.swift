@@ -1,7 +1,7 @@
 import TerminalUI
 
 /// A yes-or-no confirmation dialog.
-struct ConfirmationOverlay: Component {
+struct ConfirmationOverlay: TextDialog {
   static let place = "a question"
   static let allKeyHints = [
     KeyHintSpec(.confirm, label: "yes"), KeyHintSpec(.stay, label: "no"), KeyHintSpec(.help, label: "help", place: .bar),
@@ -15,6 +15,8 @@ struct ConfirmationOverlay: Component {
   let answer: String
   /// The actions to perform if the user confirms.
   let screenActions: [ScreenAction]
+  let shape: DialogShape = .text(width: 66)
+  var cursor = ListCursor()
 
   init(_ title: String, _ lines: [String], yes answer: String, _ screenActions: [ScreenAction]) {
     self.title = title
@@ -31,20 +33,11 @@ struct ConfirmationOverlay: Component {
 
   var keyHints: [KeyHintSpec] { [KeyHintSpec(.confirm, label: answer)] + Self.allKeyHints.dropFirst() }
 
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    switch press.action {
-    case .confirm: [.close] + screenActions
-    case .stay: [.close]
-    // Let the user quit without answering.
-    case .leave: [.close, .main(.leave)]
-    default: nil
-    }
+  func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
+    [.confirm: [.close] + screenActions, .leave: [.close, .main(.leave)]]
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    var line = 0
-    let width = min(66, rect.width)
-    let text = lines.flatMap { canvas.glyphs.show(StyledText($0, .text)).wrapped(toColumns: max(width - 4, 1)) }
-    canvas.text(title, text, from: &line, width: width, keyHints)
+  func content(in room: Size, _ context: RenderContext) -> DialogContent {
+    DialogContent(title: title, body: lines.map { .paragraph(StyledText($0)) }, buttons: [(.stay, "No"), (.confirm, "Yes")])
   }
 }

@@ -37,11 +37,6 @@ enum ContentsRow: Sendable {
     }
   }
 
-  func hosted(_ progress: LessonProgress) -> HostedDialog.Row {
-    HostedDialog.Row(
-      label: label, note: note(progress), summary: description, isHeading: isHeading, isDone: item.map(progress.hasFinished) ?? false)
-  }
-
   private var label: String {
     switch self {
     case .chapter(let chapter, _): (chapter.number.map { "\($0)" } ?? " ") + " " + chapter.title
@@ -52,10 +47,13 @@ enum ContentsRow: Sendable {
     }
   }
 
-  func line(width: Int, _ progress: LessonProgress, _ glyphs: GlyphSet) -> StyledText {
-    let right = StyledText(" " + note(progress), .dim)
-    let room = max(width - right.columns, 1)
-    return title(width: room, progress, glyphs) + right
+  func line(width: Int, _ progress: LessonProgress, _ glyphs: GlyphSet) -> DialogLine {
+    let note = note(progress)
+    let right = StyledText(" " + note, .dim)
+    var line = DialogLine.row(title(width: max(width - right.columns, 1), progress, glyphs) + right)
+    let isDone = item.map(progress.hasFinished) ?? false
+    line.entry = HostedDialog.Entry(label: label, note: note, summary: description, isHeading: isHeading, isDone: isDone)
+    return line
   }
 
   private func title(width: Int, _ progress: LessonProgress, _ glyphs: GlyphSet) -> StyledText {

@@ -4,7 +4,7 @@ import RaftSimulation
 import TerminalUI
 
 /// Searches for a safety violation that is reachable from the current state, and shows the progress and the result.
-struct ExploreOverlay: Component {
+struct ExploreOverlay: TextDialog {
   static let place = "a search"
   static let allKeyHints = [KeyHintSpec.rows("scroll"), KeyHintSpec(.choose, label: "go there")] + KeyHintSpec.close()
 
@@ -19,7 +19,8 @@ struct ExploreOverlay: Component {
   private var isRunning = true
   /// The steps that lead to the safety violation that was found, written as simulation commands.
   private var schedule: [OnwardReport.Counterexample.StepText] = []
-  private var scrolling = Scrolling()
+  let shape: DialogShape = .text(width: 92)
+  var cursor = ListCursor()
 
   init(from run: Run, _ options: ExploreOptions) {
     search = OnwardSearch(from: run, bounds: options.bounds)
@@ -50,27 +51,21 @@ struct ExploreOverlay: Component {
     return true
   }
 
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    if scrolling.handle(press.action) { return [] }
-    if press.action == .choose, canContinue {
-      statesMax = statesNext
-      isRunning = true
-      return []
-    }
-    if press.action == .choose { return search.report.counterexample.map { [.close, .follow($0)] } }
-    guard press.action == .close else { return nil }
-    if !isRunning { return [.close] }
-    let text = "Search stopped after \(search.report.states) states. No violation found."
-    return [.close, .showNotice(Notice(text: text, kind: .information))]
+  func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
+    if isRunning { return [.close: [.close, .inform("Search stopped after \(search.report.states) states. No violation found.")]] }
+    if let found = search.report.counterexample { return [.choose: [.close, .follow(found)]] }
+    var continued = self
+    continued.statesMax = statesNext
+    continued.isRunning = true
+    return [.choose: [.close, .open(continued)]]
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let width = min(92, rect.width)
-    var lines = self.lines.flatMap { line in
-      line.isEmpty ? [line] : canvas.glyphs.show(line).wrapped(toColumns: width - 4, hangingIndent: 7)
-    }
-    lines += [StyledText()] + StyledText(Self.rules, .explanation).wrapped(toColumns: width - 4)
-    canvas.text("Explore \(canvas.glyphs.middleDot) from event \(run.cursor)", lines, from: &scrolling.line, width: width, keyHints)
+  func content(in room: Size, _ context: RenderContext) -> DialogContent {
+    var content = DialogContent(title: "Explore \(context.ui.glyphs.middleDot) from event \(run.cursor)")
+    content.body = lines.map { .paragraph($0, hangingIndent: 7) }
+    content.body += [.blank, .paragraph(StyledText(Self.rules, .explanation))]
+    content.buttons = [(.choose, canContinue ? "Search on" : "Go there")]
+    return content
   }
 
   private static let rules =

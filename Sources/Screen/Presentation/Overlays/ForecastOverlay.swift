@@ -6,7 +6,7 @@ import TerminalUI
 import TextFormats
 
 /// Lists every election that the present logs allow, with what its winner would keep, and holds the one that the user chooses.
-struct ForecastOverlay: Component {
+struct ForecastOverlay: ListDialog {
   static let place: String = "the forecast"
   static let allKeyHints: [KeyHintSpec] =
     [
@@ -28,8 +28,6 @@ struct ForecastOverlay: Component {
   private static let listedCountMax: Int = 4
   /// The list of winners makes do with few rows, because it cannot be read without the logs.
   private static let winnersHeight: Int = 12
-  /// The web page wraps a table's cells, so they can be as long as in a wide terminal.
-  private static let sheetTableWidth: Int = 100
 
   let backdrop: Backdrop = .logs
   private var forecast: ElectionForecast
@@ -45,7 +43,7 @@ struct ForecastOverlay: Component {
   private var preferredCandidate: NodeID?
   private var listsEveryQuorum: Bool = false
   private var groups: [ElectionForecast.Group] = []
-  private var firstLine: Int = 0
+  var cursor = ListCursor()
 
   /// - Parameter candidate: The node to offer as the winner, where there is a choice.
   init(of cluster: Cluster, candidate: NodeID? = nil) {
@@ -159,8 +157,19 @@ struct ForecastOverlay: Component {
     select(row: exact ?? fitting.first { forecast.rows[$0].outcome.voters == voters } ?? fitting.first)
   }
 
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    guard forecast.isComplete else { return press.closing }
+  func rowCount(_ context: RenderContext) -> Int { groups.count }
+  func isChosenByClick(_ row: Int) -> Bool { row == selectedGroup }
+  func choose(_ context: RenderContext) -> [ScreenAction] { ballot.map { [.close, .holdElection(forecast.commands(for: $0))] } ?? [] }
+
+  mutating func move(by steps: Int, _ context: RenderContext) -> [ScreenAction] { select(selectedGroup.map { $0 + steps } ?? 0, context) }
+
+  mutating func select(_ row: Int, _ context: RenderContext) -> [ScreenAction] {
+    select(group: row)
+    return []
+  }
+
+  mutating func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    guard forecast.isComplete else { return nil }
     if let digit = press.digit {
       type(NodeID(digit))
       return []
@@ -171,58 +180,44 @@ struct ForecastOverlay: Component {
       return []
     }
     switch press.action {
-    case .rowDown: select(group: selectedGroup.map { $0 + 1 } ?? 0)
-    case .rowUp: select(group: selectedGroup.map { $0 - 1 } ?? 0)
     case .columnLeft: moveToIndex(by: -1)
     case .columnRight: moveToIndex(by: 1)
     case .changeLook: showNextTable()
     case .pageDown: listsEveryQuorum.toggle()
     case .nextPane: return context.source.run.map { [.close, .open(RecoveryOverlay(latestIn: $0))] }
-    case .choose: return holding
-    default: return press.closing
+    default: return nil
     }
     regroup()
     return []
   }
 
-  private var holding: [ScreenAction] { ballot.map { [.close, .holdElection(forecast.commands(for: $0))] } ?? [] }
-
-  /// A click selects a row, and a second one holds its election.
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     guard forecast.isComplete else { return [] }
     switch target {
-    case .choice(let group) where group == selectedGroup: return holding
-    case .choice(let group): select(group: group)
     case .node(let node), .cell(let node, _): type(node)
-    default: break
+    default: return clickRow(target, context)
     }
     return []
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    guard forecast.isComplete else {
-      let text = "Holding every possible election: \(forecast.doneCount) of \(forecast.ballotCount)"
-      if canvas.showsSheets { return canvas.show(HostedSheet(title: "Forecast", lines: [DialogLine(StyledText(text))])) }
-      canvas.dock = nil
-      let room = canvas.box("Forecast", keyHints, width: text.columns + 8, height: 3)
-      return canvas.write(StyledText(text), row: 0, in: room)
-    }
-    if canvas.showsSheets { return showSheet(on: &canvas, context) }
-    canvas.dockBelowLogs(height: position == nil ? Self.winnersHeight : .max, context)
-    let room = canvas.box(title, frameHints, width: rect.width, height: rect.height)
-    let text = ReasonText(glyphs: canvas.glyphs, width: max(room.width, 1))
+  private var progress: String { "Holding every possible election: \(forecast.doneCount) of \(forecast.ballotCount)" }
+
+  var shape: DialogShape {
+    guard forecast.isComplete else { return .text(width: progress.columns + 8) }
+    return .table(height: position == nil ? Self.winnersHeight : .max)
+  }
+
+  func content(in room: Size, _ context: RenderContext) -> DialogContent {
+    guard forecast.isComplete else { return DialogContent(title: "Forecast", header: [.row(StyledText(progress))]) }
     let table = ForecastTable(forecast, groups: groups, at: position, selected: selected, width: room.width, context)
-    var top = text.wrap(answer)
-    var bottom = footer.flatMap(text.wrap)
-    if top.count + table.header.count + table.lines.count + bottom.count + 2 <= room.height {
-      top.append(StyledText())
-      bottom.insert(StyledText(), at: 0)
-    }
-    top += table.header.map { $0.text }
-    for (row, line) in top.enumerated() { canvas.write(line, row: row, in: room) }
-    let body = room.rows(top.count, count: max(min(room.height - top.count - bottom.count, table.lines.count), 0))
-    drawLines(of: table, in: body, on: &canvas)
-    for (row, line) in bottom.enumerated() { canvas.write(line, row: top.count + body.height + row, in: room) }
+    var content = DialogContent(title: title, body: table.lines, scrolling: .table, frameHints: frameHints)
+    content.header = [.reason(answer), DialogLine(kind: .spacer)] + table.header
+    content.footer = [DialogLine(kind: .spacer)] + footer.map { .reason($0) }
+    content.buttons = [
+      (.columnLeft, "Previous index"), (.columnRight, "Next index"), (.pageDown, listsEveryQuorum ? "Group" : "All quorums"),
+      (.changeLook, "Other case"), (.nextPane, "Past elections"), (.choose, "Hold this election"),
+    ]
+    return content
   }
 
   private var title: String {
@@ -236,38 +231,9 @@ struct ForecastOverlay: Component {
     return StyledText(answer.lead, .title, .bold) + StyledText(" " + answer.detail)
   }
 
-  private func showSheet(on canvas: inout Canvas, _ context: RenderContext) {
-    let table = ForecastTable(forecast, groups: groups, at: position, selected: selected, width: Self.sheetTableWidth, context)
-    var lines = [DialogLine(ReasonText.markingCommands(in: answer))] + table.header.map { DialogLine(.header, cells: $0.cells) }
-    for line in table.lines {
-      var row = DialogLine(.row, cells: line.cells)
-      row.target = line.group.map { .choice($0) }
-      row.isSelected = line.group != nil && line.group == selectedGroup
-      lines.append(row)
-    }
-    lines += footer.map { DialogLine(ReasonText.markingCommands(in: $0)) }
-    let buttons: KeyValuePairs<Action, String> = [
-      .columnLeft: "Previous index", .columnRight: "Next index", .pageDown: listsEveryQuorum ? "Group" : "All quorums",
-      .changeLook: "Other case", .nextPane: "Past elections", .choose: "Hold this election",
-    ]
-    canvas.show(HostedSheet(title: title, lines: lines), buttons: buttons, among: keyHints)
-  }
-
   /// The keys that the key bar has no room for at 80 columns.
   private var frameHints: [KeyHintSpec] {
     keyHints.filter { hint in hint.actions.contains { [.pageDown, .changeLook, .nextPane, .close].contains($0) } }
-  }
-
-  private mutating func drawLines(of table: ForecastTable, in body: Rect, on canvas: inout Canvas) {
-    let group = selectedGroup
-    let own = table.lines.indices.filter { group != nil && table.lines[$0].group == group }
-    if let first = own.first, let last = own.last { firstLine = max(min(firstLine, first - 1), last + 1 - body.height) }
-    firstLine = max(min(firstLine, table.lines.count - body.height), 0)
-    for (row, line) in table.lines.dropFirst(firstLine).prefix(body.height).enumerated() {
-      canvas.write(line.text, row: row, in: body)
-      if let group = line.group { canvas.hit(body.row(row), .choice(group)) }
-    }
-    canvas.drawMore(first: firstLine, count: table.lines.count, beside: body)
   }
 
   /// What the selected election would do, and its commands.

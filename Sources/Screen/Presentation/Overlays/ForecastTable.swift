@@ -8,14 +8,6 @@ import TerminalUI
 /// Lays out a forecast: a line for each group of elections, with the voters' reports at one index or with what the winner overwrites.
 /// If the answer depends on a message or a write, both cases stand side by side.
 struct ForecastTable {
-  struct Line {
-    let cells: [StyledText]
-    /// The position of the group that the line belongs to. Nil for a heading.
-    var group: Int?
-
-    var text: StyledText { cells.reduce(StyledText(), +) }
-  }
-
   /// The columns that are kept free for the reason.
   private static let reasonWidthMin: Int = 18
   private static let gap: Int = 2
@@ -25,8 +17,8 @@ struct ForecastTable {
   private static let caseWidthMin: Int = 17
   private static let undecidedLabel: String = "open"
 
-  private(set) var header: [Line] = []
-  private(set) var lines: [Line] = []
+  private(set) var header: [DialogLine] = []
+  private(set) var lines: [DialogLine] = []
   private let forecast: ElectionForecast
   private let groups: [ElectionForecast.Group]
   private let selected: Int?
@@ -72,8 +64,9 @@ struct ForecastTable {
 
   private mutating func add(_ rows: [[StyledText]], for number: Int) {
     let startsRepairs = groups[number].needsRepair && (number == 0 || !groups[number - 1].needsRepair)
-    if startsRepairs { lines.append(Line(cells: [StyledText(" " + forecast.repairCondition, .heading)])) }
-    lines += rows.map { Line(cells: $0, group: number) }
+    if startsRepairs { lines.append(DialogLine(kind: .tableRow, cells: [StyledText(" " + forecast.repairCondition, .heading)])) }
+    let isSelected = groups[number].rows.contains { $0 == selected }
+    lines += rows.map { DialogLine(kind: .tableRow, cells: $0, target: .choice(number), isSelected: isSelected) }
   }
 
   private mutating func addReports(at position: Int, view: ClusterView) {
@@ -123,12 +116,13 @@ struct ForecastTable {
 
   private mutating func addHeader(_ headings: [StyledText], cells: HoldingCells?) {
     let votersWidth = votersWidth
-    header = [Line(cells: [StyledText(" voters".padded(toColumns: votersWidth), .dim)] + (cells?.names ?? []) + headings)]
+    let voters = StyledText(" voters".padded(toColumns: votersWidth), .dim)
+    header = [DialogLine(kind: .tableHeader, cells: [voters] + (cells?.names ?? []) + headings)]
     guard let cells else { return }
     let holdings = [StyledText(" holds".padded(toColumns: votersWidth), .dim)] + cells.holdings(of: forecast.nodeIDs)
     let key = StyledText("· is no entry", .dim).padded(toColumns: max(width - votersWidth - cells.width, 0))
     // The underline parts what the nodes hold from what each quorum reports.
-    header.append(Line(cells: (holdings + [key]).map { cell in cell.restyled { Style($0.role, .underline) } }))
+    header.append(DialogLine(kind: .tableHeader, cells: (holdings + [key]).map { cell in cell.restyled { Style($0.role, .underline) } }))
   }
 
   /// What the winner keeps, and the longest reason that fits.
@@ -144,7 +138,7 @@ struct ForecastTable {
     let indent = votersWidth + Self.winnerWidth
     let losses = "would overwrite" + (forecast.condition(ofTable: forecast.shown, at: nil).map { ", " + $0 } ?? "")
     let headings = [" voters".padded(toColumns: votersWidth), "winner".padded(toColumns: Self.winnerWidth), losses]
-    header = [Line(cells: headings.map { StyledText($0, .dim) })]
+    header = [DialogLine(kind: .tableHeader, cells: headings.map { StyledText($0, .dim) })]
     for (number, group) in groups.enumerated() {
       let outcome = example(of: group)
       let winner = StyledText(nodeName(outcome.winner), .leader, .bold)

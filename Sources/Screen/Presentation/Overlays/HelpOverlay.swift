@@ -8,7 +8,7 @@ import TextFormats
 
 /// One list of every action, followed by the symbols that are on the screen and the glossary. It can be searched, and Enter runs the
 /// selected action. Over a dialog, it lists that dialog's keys.
-struct HelpOverlay: Component {
+struct HelpOverlay: SearchableList {
   static let place: String = "the help"
   static let allKeyHints: [KeyHintSpec] =
     [KeyHintSpec(.search, label: "search"), KeyHintSpec(.choose, label: "run"), KeyHintSpec.rows("select")]
@@ -16,7 +16,7 @@ struct HelpOverlay: Component {
     + [KeyHintSpec(.start, .end, label: "go to the top or the end", place: .help)]
     + [KeyHintSpec(.help, .legend, .glossary, label: "go to that part, or close it", place: .help)]
 
-  private static let sizeMax = Size(width: 96, height: 40)
+  private static let heightMax: Int = 38
   private static let detailRows: Int = 3
   private static let relatedCountMax: Int = 9
 
@@ -27,13 +27,14 @@ struct HelpOverlay: Component {
   private let nodes: [NodeID]
   /// The rows that are listed now, with their headings.
   private var lines: [HelpRow] = []
-  private var cursor = ListCursor()
-  private var filter = ListFilter()
+  let shape: DialogShape = .grid(width: 96)
+  var cursor = ListCursor()
+  var filter = ListFilter()
   /// The part in which the search began. Its matches come first.
   private var searchedPart: HelpRow.Part = .actions
   /// The signs of the symbols that are not on the screen. Nil until a frame needs them, because looking for them is slow.
   private var absentSigns: [String]?
-  /// The height of the list in the last frame.
+  /// The height of the list in the last layout.
   private var height: Int = 10
 
   init(_ rows: [HelpRow], nodes: [NodeID], at part: HelpRow.Part, term: String? = nil) {
@@ -49,8 +50,6 @@ struct HelpOverlay: Component {
     self.dialog = dialog
     listAll { _ in true }
   }
-
-  var isTyping: Bool { filter.isTyping }
 
   var keyHints: [KeyHintSpec] {
     let enter = selection?.part == .actions ? "run" : "close"
@@ -82,45 +81,50 @@ struct HelpOverlay: Component {
 
   private mutating func jump(to position: Int) { cursor = ListCursor(selected: position, offset: position - 1) }
 
-  private mutating func move(by steps: Int) {
+  func rowCount(_ context: RenderContext) -> Int { lines.count }
+  func isChosenByClick(_ row: Int) -> Bool { row == cursor.selected && selection?.part == .actions }
+  func choose(_ context: RenderContext) -> [ScreenAction] { selection.map { [.close] + $0.screenActions } ?? [] }
+
+  mutating func select(_ row: Int, _ context: RenderContext) -> [ScreenAction] {
+    if lines[row].isHeading { return [] }
+    cursor.saveScrollPosition(count: lines.count, height: height)
+    cursor.selected = row
+    return []
+  }
+
+  mutating func move(by steps: Int, _ context: RenderContext) -> [ScreenAction] {
     cursor.move(by: steps, count: lines.count)
     if selection?.isHeading == true { cursor.move(by: steps < 0 && cursor.selected > 0 ? -1 : 1, count: lines.count) }
     cursor.saveScrollPosition(count: lines.count, height: height)
     // Keep the line above in view, since it may be the heading.
     cursor.offset = max(min(cursor.offset, cursor.selected - 1), 0)
+    return []
   }
 
-  private mutating func search() {
+  mutating func beginSearch(_ context: RenderContext) { searchedPart = selection?.part ?? .actions }
+
+  mutating func search(_ context: RenderContext) {
     guard let searchText else { return listAll { [searchedPart] in $0.part == searchedPart } }
     lines = HelpSearch(searchText, among: nodes).results(in: rows, preferring: searchedPart)
     cursor = ListCursor()
   }
 
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    if filter.handle(press.key) {
-      search()
-      return []
-    }
+  mutating func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    if isTyping { return nil }
     if let digit = press.digit { return handle(digit: digit, press.key) }
-    switch filter.forList(press).action {
-    case .search:
-      searchedPart = selection?.part ?? .actions
-      filter.begin()
-    case .rowDown: move(by: 1)
-    case .rowUp: move(by: -1)
-    case .pageDown: move(by: max(height - 1, 1))
-    case .pageUp: move(by: -max(height - 1, 1))
-    case .start: move(by: -lines.count)
-    case .end: move(by: lines.count)
-    case .nextPane: jump(to: (lines.indices.first { $0 > cursor.selected && lines[$0].isHeading } ?? 0) + 1)
-    case .choose: return selection.map { [.close] + $0.screenActions } ?? []
+    switch press.action {
+    case .pageDown: return move(by: max(height - 1, 1), context)
+    case .pageUp: return move(by: -max(height - 1, 1), context)
+    case .start: return move(by: -lines.count, context)
+    case .end: return move(by: lines.count, context)
     case .help: return toggle(.actions)
     case .legend: return toggle(.legend)
     case .glossary: return toggle(.glossary)
-    case .close: return [.close]
-    default: break
+    case .nextPane:
+      jump(to: (lines.indices.first { $0 > cursor.selected && lines[$0].isHeading } ?? 0) + 1)
+      return []
+    default: return nil
     }
-    return []
   }
 
   /// At a term, a digit goes to a related one. At an action, it starts a number, so that `4x` works as soon as it has been read.
@@ -137,65 +141,61 @@ struct HelpOverlay: Component {
     listAll { $0.part == part }
     return []
   }
-
-  /// The first click on an action selects it, and the second runs it.
-  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
-    guard case .choice(let position) = target, lines.indices.contains(position), !lines[position].isHeading else { return [] }
-    if position == cursor.selected && lines[position].part == .actions { return [.close] + lines[position].screenActions }
-    cursor = ListCursor(selected: position, offset: cursor.window(count: lines.count, height: height).lowerBound)
-    return []
-  }
 }
 
-// Drawing.
+// The content.
 extension HelpOverlay {
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    if absentSigns == nil && selection?.part != .actions { leaveOutAbsentSymbols(canvas) }
-    let title = dialog.map { "Help \(canvas.glyphs.middleDot) \($0)" } ?? (selection?.part ?? searchedPart).rawValue
-    // Besides its rows, the box has a frame, the search line, a heading, and a rule above the description.
-    let neededHeight = rows.count + Self.detailRows + 5
-    let boxHeight = min(Self.sizeMax.height, rect.height - 2, neededHeight)
-    let room = canvas.box(title, keyHints, width: Self.sizeMax.width, height: boxHeight)
-    drawSearch(in: room.row(0), on: &canvas)
-    let body = room.rows(1)
-    guard let selection else { return canvas.write(StyledText("Nothing matches. Try fewer or other words.", .dim), row: 1, in: body) }
+  /// Besides its rows, the box has the search line, a heading, and a rule above the description.
+  private func boxHeight(in room: Size) -> Int { min(Self.heightMax, room.height, rows.count + Self.detailRows + 3) }
 
+  mutating func fit(to room: Size, over screen: CellBuffer, _ context: RenderContext) {
+    if absentSigns == nil && selection?.part != .actions { leaveOutSymbols(absentFrom: screen, context.ui.glyphs) }
+    guard let selection else { return }
+    let belowSearch = boxHeight(in: room) - 1
     // A definition needs most of the box.
-    height = max(selection.part == .glossary ? body.height / 4 + 1 : body.height - Self.detailRows - 1, 1)
-    let visible = cursor.window(count: lines.count, height: height)
-    let glyphs = canvas.glyphs
-    let texts = lines.indices.map { visible.contains($0) ? lines[$0].line(width: max(body.width - 2, 0), glyphs) : StyledText() }
-    canvas.list(texts, cursor, in: body.rows(0, count: height))
-    canvas.write(StyledText(String(repeating: glyphs.timelineLine, count: body.width), .border), row: height, in: body)
-    let below = body.rows(height + 1)
-    let detail = description(of: selection, context).flatMap { glyphs.show($0).wrapped(toColumns: max(below.width, 1)) }
-    for (row, line) in detail.enumerated() { canvas.write(line, row: row, in: below) }
-    drawRelatedTerms(in: below.rows(detail.count + 1), on: &canvas)
+    height = max(selection.part == .glossary ? belowSearch / 4 + 1 : belowSearch - Self.detailRows - 1, 1)
   }
 
-  private mutating func leaveOutAbsentSymbols(_ canvas: Canvas) {
+  func content(in room: Size, _ context: RenderContext) -> DialogContent {
+    let glyphs = context.ui.glyphs
+    let title = dialog.map { "Help \(glyphs.middleDot) \($0)" } ?? (selection?.part ?? searchedPart).rawValue
+    var content = DialogContent(title: title, scrolling: .list, height: boxHeight(in: room), bodyHeight: height)
+    content.header = [searchLine(context.keys)]
+    guard let selection else {
+      content.header += [.blank, .row(StyledText("Nothing matches. Try fewer or other words.", .dim))]
+      return content
+    }
+    // There are hundreds of rows, so only those in view get their text.
+    content.body = Array(repeating: DialogLine(kind: .row), count: lines.count)
+    for row in cursor.window(count: lines.count, height: height) {
+      content.body[row] = .row(lines[row].line(width: max(room.width - 2, 0), glyphs))
+    }
+    content.footer = [.row(StyledText(String(repeating: glyphs.timelineLine, count: room.width), .border))]
+    content.footer += description(of: selection, context).map { .paragraph($0) }
+    content.footer += [.blank] + relatedLines(width: room.width)
+    return content
+  }
+
+  private mutating func leaveOutSymbols(absentFrom buffer: CellBuffer, _ glyphs: GlyphSet) {
     // An array is many times faster to search than a string.
-    let screen: [UInt32] = canvas.buffer.picture().unicodeScalars.map { $0.value }
+    let screen: [UInt32] = buffer.picture().unicodeScalars.map { $0.value }
     let present = Set(screen)
     func isOnScreen(_ sign: String) -> Bool {
       let wanted: [UInt32] = sign.unicodeScalars.map { $0.value }
       guard let first = wanted.first else { return true }
       return present.isSuperset(of: wanted) && screen.indices.contains { screen[$0] == first && screen[$0...].starts(with: wanted) }
     }
-    absentSigns = Legend.groups.flatMap { $0.entries }.map { $0.sign }.filter { !isOnScreen(canvas.glyphs.show($0)) }
+    absentSigns = Legend.groups.flatMap { $0.entries }.map { $0.sign }.filter { !isOnScreen(glyphs.show($0)) }
     guard searchText == nil, let current = selection else { return }
     listAll { current.part == .legend ? $0.part == .legend : $0.term == current.term }
   }
 
-  private func drawSearch(in line: Rect, on canvas: inout Canvas) {
-    if let text = filter.text {
-      return LineEditor(text: text).draw(prompt: "/ ", in: line, glyphs: canvas.glyphs, on: &canvas.buffer)
-    }
-    guard let key = canvas.keys.keys(of: .search).first else { return }
+  private func searchLine(_ keys: KeyMap) -> DialogLine {
+    if let text = filter.text { return DialogLine(kind: .input(LineEditor(text: text), suggestion: ""), cells: [StyledText("/ ")]) }
+    guard let key = keys.keys(of: .search).first else { return .blank }
     let hasExamples = !nodes.isEmpty && selection?.part == .actions
     let examples = hasExamples ? " in your own words, such as “kill S4” or “start over”" : ""
-    canvas.write(StyledText(KeyName.text(key), .prompt) + StyledText(" to search" + examples, .dim), row: 0, in: line)
-    canvas.hit(line, .key(key))
+    return .row(StyledText(KeyName.text(key), .prompt) + StyledText(" to search" + examples, .dim), target: .key(key))
   }
 
   private func description(of row: HelpRow, _ context: RenderContext) -> [StyledText] {
@@ -205,20 +205,20 @@ extension HelpOverlay {
     return [StyledText(term.word, .title, .bold), StyledText(term.text)] + rules
   }
 
-  /// Draws the related terms, each with the digit that jumps to it.
-  private func drawRelatedTerms(in room: Rect, on canvas: inout Canvas) {
-    var row = 0
-    var column = 0
+  /// The related terms, each with the digit that jumps to it.
+  private func relatedLines(width: Int) -> [DialogLine] {
+    let gap = StyledText("   ")
+    var lines: [DialogLine] = []
     for (position, word) in relatedTerms.enumerated() {
       let digit = "\(position + 1)"
       let link = StyledText(isTyping ? "" : digit + " ", .key, .bold) + StyledText(word, .match)
-      if column > 0 && column + link.columns > room.width {
-        row += 1
-        column = 0
+      if let last = lines.last, (last.text + gap + link).columns <= width {
+        lines[lines.count - 1].cells.append(gap)
+      } else {
+        lines.append(DialogLine(kind: .row))
       }
-      canvas.write(link, row: row, column: column, in: room)
-      if !isTyping { canvas.hit(room.row(row).columns(column, count: link.columns), .key(.character(Character(digit)))) }
-      column += link.columns + 3
+      lines[lines.count - 1].append(link: link, to: isTyping ? nil : .key(.character(Character(digit))))
     }
+    return lines
   }
 }

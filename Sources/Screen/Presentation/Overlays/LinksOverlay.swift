@@ -6,7 +6,7 @@ import RaftSimulation
 import TerminalUI
 
 /// The link matrix, with senders as rows and receivers as columns. The user can cut or reconnect a link, or act on all of its messages at once.
-struct LinksOverlay: Component {
+struct LinksOverlay: FormDialog {
   static let place = "the link matrix"
   private static let cutting = [
     KeyHintSpec(.cutBothWays, label: "cut or reconnect", help: "Cut or reconnect the link in both directions."),
@@ -34,38 +34,48 @@ struct LinksOverlay: Component {
   static let openingKey = OpeningKey(
     [.character("c")], .links, .network, "cut",
     "Open the link matrix to cut or reconnect links, or to deliver all messages on a link."
-  ) { context, _ in [.open(LinksOverlay(isAlone: context.source.nodeIDs.count < 2))] }
+  ) { context, _ in [.open(LinksOverlay(nodeCount: context.source.nodeIDs.count))] }
 
-  /// Whether the cluster has a single node, and therefore no links.
-  let isAlone: Bool
-  private var row = 0
-  private var column = 1
+  private static let cellWidth: Int = 5
 
-  init(isAlone: Bool) { self.isAlone = isAlone }
+  private let nodeCount: Int
+  var cursor = ListCursor()
+  private var column: Int = 1
 
+  init(nodeCount: Int) { self.nodeCount = nodeCount }
+
+  private var isAlone: Bool { nodeCount < 2 }
+  var shape: DialogShape { .grid(width: max(nodeCount * Self.cellWidth + 12, 64)) }
   var keyHints: [KeyHintSpec] { isAlone ? KeyHintSpec.close(openedBy: .links) : Self.allKeyHints }
 
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+  func rowCount(_ context: RenderContext) -> Int { context.source.nodeIDs.count }
+
+  mutating func moveColumn(by steps: Int, _ context: RenderContext) { column = max(min(column + steps, rowCount(context) - 1), 0) }
+
+  mutating func pick(column: Int, _ context: RenderContext) -> [ScreenAction] {
+    self.column = column
+    return selection(context).map { toggle([$0], context) } ?? []
+  }
+
+  private func selection(_ context: RenderContext) -> Link? {
     let ids = context.source.nodeIDs
-    guard !isAlone, ids.indices.contains(row), ids.indices.contains(column) else { return press.closing }
-    let (from, to) = (ids[row], ids[column])
-    let messages = MessageSelector.all(MessagePattern(from: .id(from), to: .id(to)))
-    switch press.action {
-    case .rowDown: row = min(row + 1, ids.count - 1)
-    case .rowUp: row = max(row - 1, 0)
-    case .columnRight: column = min(column + 1, ids.count - 1)
-    case .columnLeft: column = max(column - 1, 0)
-    case .cutOneWay: return toggle([Link(from: from, to: to)], context)
-    case .cutBothWays: return toggle([Link(from: from, to: to), Link(from: to, to: from)], context)
-    case .isolate: return [.perform(.isolate(.id(from)))]
-    case .heal: return [.perform(.heal())]
-    case .deliverLink: return [.perform(.deliver(messages))]
-    case .drop: return [.perform(.drop(messages))]
-    case .hold: return [.perform(.hold(messages), atRealNodes: .links([.init(from: from, to: to)], .hold(true)))]
-    case .releaseLink: return [.perform(.release(messages), atRealNodes: .links([.init(from: from, to: to)], .hold(false)))]
-    default: return press.closing
-    }
-    return []
+    return max(cursor.selected, column) < ids.count ? Link(from: ids[cursor.selected], to: ids[column]) : nil
+  }
+
+  func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
+    guard let link = selection(context) else { return [:] }
+    let messages = MessageSelector.all(MessagePattern(from: .id(link.from), to: .id(link.to)))
+    func holding(_ isHeld: Bool) -> FaultCommand { .links([.init(from: link.from, to: link.to)], .hold(isHeld)) }
+    return [
+      .cutOneWay: toggle([link], context),
+      .cutBothWays: toggle([link, Link(from: link.to, to: link.from)], context),
+      .isolate: [.perform(.isolate(.id(link.from)))],
+      .heal: [.perform(.heal())],
+      .deliverLink: [.perform(.deliver(messages))],
+      .drop: [.perform(.drop(messages))],
+      .hold: [.perform(.hold(messages), atRealNodes: holding(true))],
+      .releaseLink: [.perform(.release(messages), atRealNodes: holding(false))],
+    ]
   }
 
   private func toggle(_ links: [Link], _ context: RenderContext) -> [ScreenAction] {
@@ -73,48 +83,41 @@ struct LinksOverlay: Component {
     return [.apply(context.source.run?.cluster.network.cutLinks.contains(links[0]) == true ? .reconnect(links) : .cut(links))]
   }
 
-  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
-    guard case .link(let row, let column) = target, context.source.nodeIDs.indices.contains(max(row, column)) else { return [] }
-    (self.row, self.column) = (row, column)
-    return toggle([Link(from: context.source.nodeIDs[row], to: context.source.nodeIDs[column])], context)
+  func content(in room: Size, _ context: RenderContext) -> DialogContent {
+    guard !isAlone, let run = context.source.run else {
+      return DialogContent(title: "Links", header: [.row(StyledText("A single-node cluster has no links.", .explanation))])
+    }
+    let hints = [Self.cutting, Self.healing + KeyHintSpec.close(), Self.messages + [KeyHintSpec(fixed: "all messages", label: "on it")]]
+    let footer = [impairment(in: run.linkView, context)] + hints.map { DialogLine(kind: .hints($0)) }
+    return DialogContent(title: "Links", header: matrix(of: run, context), footer: footer, frameNote: "rows send, columns receive")
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    if isAlone {
-      let room = canvas.box("Links", keyHints, width: 64, height: 3)
-      canvas.write(StyledText("A single-node cluster has no links.", .explanation), row: 0, in: room)
-      return
-    }
-    guard let run = context.source.run else { return }
-    let (view, messages) = (run.linkView, run.messagesInFlight)
+  private func matrix(of run: Run, _ context: RenderContext) -> [DialogLine] {
     let ids = context.source.nodeIDs
-    let room = canvas.box("Links", note: "rows send, columns receive", width: max(ids.count * 5 + 12, 64), height: ids.count + 7)
-    for (column, id) in ids.enumerated() {
-      canvas.write(StyledText(nodeName(id), .heading, .bold), row: 0, column: 6 + column * 5, in: room)
-    }
+    let view = run.linkView
+    let messages = run.messagesInFlight
+    let names = ids.map { StyledText(nodeName($0), .heading, .bold) }
+    var lines = [Self.line(of: [StyledText()] + names)]
     for (row, from) in ids.enumerated() {
-      canvas.write(StyledText(nodeName(from), .heading, .bold), row: row + 1, column: 1, in: room)
-      for (column, to) in ids.enumerated() {
-        canvas.write(Self.text(from, to, view, messages, canvas.glyphs), row: row + 1, column: 6 + column * 5, in: room)
-        let place = room.row(row + 1).columns(5 + column * 5, count: 5)
-        if from != to { canvas.hit(place, .link(row: row, column: column)) }
-        if row == self.row && column == self.column { canvas.buffer.select(place) }
+      var line = Self.line(of: [names[row]] + ids.map { Self.text(from, $0, view, messages, context.ui.glyphs) })
+      line.links = ids.indices.map { column in
+        DialogLine.Link(
+          column: (column + 1) * Self.cellWidth, width: Self.cellWidth, target: row == column ? nil : .link(row: row, column: column),
+          isSelected: row == cursor.selected && column == self.column)
       }
+      lines.append(line)
     }
-    writeImpairment(from: ids, row: ids.count + 1, in: room, on: &canvas, view)
-    for (row, hints) in [
-      Self.cutting, Self.healing + KeyHintSpec.close("close"), Self.messages + [KeyHintSpec(fixed: "all messages", label: "on it")],
-    ].enumerated() {
-      canvas.writeHints(hints, row: ids.count + 2 + row, in: room)
-    }
+    return lines
+  }
+
+  private static func line(of cells: [StyledText]) -> DialogLine {
+    .row(cells.enumerated().reduce(StyledText()) { $0.padded(toColumns: 1 + $1.offset * cellWidth) + $1.element })
   }
 
   /// Describes the selected link's faults, such as message loss or extra delay. Cuts are omitted because the matrix shows them.
-  private func writeImpairment(from ids: [NodeID], row: Int, in room: Rect, on canvas: inout Canvas, _ view: LinkView) {
-    guard ids.indices.contains(self.row), ids.indices.contains(column) else { return }
-    let (from, to) = (ids[self.row], ids[column])
-    guard let text = view.impairment(from: from, to: to) else { return }
-    canvas.write(StyledText(" \(Link(from: from, to: to)): \(text)", .warning), row: row, in: room)
+  private func impairment(in view: LinkView, _ context: RenderContext) -> DialogLine {
+    guard let link = selection(context), let text = view.impairment(from: link.from, to: link.to) else { return .blank }
+    return .row(StyledText(" \(link): \(text)", .warning))
   }
 
   /// Formats one link of the matrix as `→` and the number of messages in flight. The arrow is `~→` if the link drops, delays or blocks

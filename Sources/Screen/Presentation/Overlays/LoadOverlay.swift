@@ -2,7 +2,7 @@ import RaftSession
 import TerminalUI
 
 /// Shows the progress of a large `load`. It works on a copy of the run, so cancelling changes nothing.
-struct LoadOverlay: Component {
+struct LoadOverlay: TextDialog {
   static let place: String = "a load"
   static let allKeyHints: [KeyHintSpec] = KeyHintSpec.close("cancel")
 
@@ -10,8 +10,9 @@ struct LoadOverlay: Component {
   static let instantCountMax: Int = 200
   /// This many events take a few tens of milliseconds.
   private static let eventsPerFrame: Int = 2000
-  private static let size: Size = Size(width: 50, height: 4)
 
+  let shape: DialogShape = .grid(width: 50)
+  var cursor = ListCursor()
   let command: Command
   private(set) var run: Run
   private var generator: LoadGenerator
@@ -36,15 +37,14 @@ struct LoadOverlay: Component {
     return true
   }
 
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    press.action == .close ? [.close, .inform("Cancelled the load. The run is unchanged.")] : nil
+  func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
+    [.close: [.close, .inform("Cancelled the load. The run is unchanged.")]]
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let room = canvas.box("\(command)", keyHints, width: Self.size.width, height: Self.size.height)
+  func content(in room: Size, _ context: RenderContext) -> DialogContent {
     let total = generator.plan.requestCount
-    canvas.write(StyledText("\(generator.madeCount) of \(total) requests"), row: 0, in: room)
+    let count = StyledText("\(generator.madeCount) of \(total) requests")
     let gauge = Gauge(filled: generator.madeCount * room.width / total, total: room.width)
-    canvas.write(gauge.text(glyphs: canvas.glyphs), row: 1, in: room)
+    return DialogContent(title: "\(command)", header: [.row(count), .row(gauge.text(glyphs: context.ui.glyphs))])
   }
 }

@@ -4,16 +4,16 @@ import RaftSimulation
 import TerminalUI
 
 /// A menu of membership changes, leadership transfer, snapshots and log compaction.
-struct MembersOverlay: ListComponent {
+struct MembersOverlay: ChoiceList {
   static let place = "the membership menu"
-  static let allKeyHints =
-    [KeyHintSpec.rows("select", place: .bar), KeyHintSpec(.choose, label: "run")] + KeyHintSpec.close(openedBy: .members)
+  static let allKeyHints = KeyHintSpec.list("run", openedBy: .members)
   static let openingKey = OpeningKey(
     [.character("M")], .members, .cluster, "members",
     "Change the membership, transfer leadership, take a snapshot or compact a log."
   ) { context, _ in [.open(MembersOverlay(context))] }
 
   private var choices: [(command: Command, help: String)]
+  let title: String = "Members"
   var cursor = ListCursor()
 
   init(_ context: RenderContext) {
@@ -37,12 +37,11 @@ struct MembersOverlay: ListComponent {
     ]
   }
 
-  func count(_ context: RenderContext) -> Int { choices.count }
-  func take(_ row: Int, _ context: RenderContext) -> [ScreenAction] { [.perform(choices[row].command)] }
-
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+  func rows(_ context: RenderContext) -> [ChoiceRow] {
     let columns = choices.map { "\($0.command)".columns }.max() ?? 0
-    let lines = choices.map { StyledText("\($0.command)".padded(toColumns: columns), .text, .bold) + StyledText("  " + $0.help, .dim) }
-    canvas.choice("Members", lines, cursor, keyHints)
+    return choices.map { choice in
+      let command = StyledText("\(choice.command)".padded(toColumns: columns), .text, .bold)
+      return ChoiceRow(text: command + StyledText("  " + choice.help, .dim), actions: [.perform(choice.command)])
+    }
   }
 }

@@ -2,7 +2,7 @@ import RaftSimulation
 import TerminalUI
 
 /// The form behind a bare `:new`. It composes the words of a cluster line, and runs `:new` with them.
-struct NewClusterOverlay: Component {
+struct NewClusterOverlay: FormDialog {
   private struct Field: Sendable {
     let title: String
     /// The label of each choice, and its word in a cluster line.
@@ -36,13 +36,11 @@ struct NewClusterOverlay: Component {
   private static let nodesField: Int = 0
   private static let protocolField: Int = 1
   private static let titleColumns: Int = 11
-  private static let width: Int = 64
-  /// A click target is a field's position times this, plus the position of the choice.
-  private static let targetsPerField: Int = 100
 
   /// The position of the choice in each field.
   private var chosen: [Int]
-  private var selectedField: Int = 0
+  let shape: DialogShape = .grid(width: 64)
+  var cursor = ListCursor()
 
   /// - Parameter settings: The cluster whose choices the form starts with.
   init(like settings: ClusterSettings) {
@@ -50,7 +48,7 @@ struct NewClusterOverlay: Component {
     chosen = [min(max(settings.nodeCount, 1), ClusterSettings.nodeCountMax) - 1] + switches.map { $0 ? 1 : 0 }
   }
 
-  /// The positions of the fields that apply to the chosen protocol.
+  /// The positions of the fields that apply to the chosen protocol. They come first.
   private var activeFields: [Int] { Self.fields.indices.filter { !Self.fields[$0].needsFastTrack || chosen[Self.protocolField] == 0 } }
 
   private var command: String {
@@ -58,53 +56,43 @@ struct NewClusterOverlay: Component {
     return (["new"] + words.filter { !$0.isEmpty }).joined(separator: " ")
   }
 
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    if let digit = press.digit {
-      if digit > 0 { chosen[Self.nodesField] = digit - 1 }
-      return []
-    }
-    let choiceCount = Self.fields[selectedField].choices.count
-    switch press.action {
-    case .rowDown: selectedField = activeFields.first { $0 > selectedField } ?? selectedField
-    case .rowUp: selectedField = max(selectedField - 1, 0)
-    case .columnRight: chosen[selectedField] = (chosen[selectedField] + 1) % choiceCount
-    case .columnLeft: chosen[selectedField] = (chosen[selectedField] + choiceCount - 1) % choiceCount
-    case .choose: return [.close, .remember(command), .line(command)]
-    default: return press.closing
-    }
+  func rowCount(_ context: RenderContext) -> Int { activeFields.count }
+
+  mutating func moveColumn(by steps: Int, _ context: RenderContext) {
+    let count = Self.fields[cursor.selected].choices.count
+    chosen[cursor.selected] = (chosen[cursor.selected] + count + steps) % count
+  }
+
+  mutating func pick(column: Int, _ context: RenderContext) -> [ScreenAction] {
+    chosen[cursor.selected] = column
     return []
   }
 
-  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
-    guard case .choice(let number) = target, activeFields.contains(number / Self.targetsPerField) else { return [] }
-    selectedField = number / Self.targetsPerField
-    chosen[selectedField] = number % Self.targetsPerField
-    return []
+  mutating func enter(digit: Int) {
+    if digit > 0 { chosen[Self.nodesField] = digit - 1 }
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    // Below the fields come a blank line, the selected field's help and the command.
-    let room = canvas.box("New cluster", keyHints, width: Self.width, height: Self.fields.count + 5)
-    for position in Self.fields.indices { drawField(at: position, in: room.row(position), on: &canvas) }
-    canvas.write(StyledText(Self.fields[selectedField].help, .explanation), row: Self.fields.count + 1, in: room)
-    canvas.write(StyledText(":" + command, .prompt), row: Self.fields.count + 2, in: room)
+  func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
+    [.choose: [.close, .remember(command), .line(command)]]
   }
 
-  private func drawField(at position: Int, in line: Rect, on canvas: inout Canvas) {
-    let field = Self.fields[position]
-    let isSelected = position == selectedField
-    var text = StyledText((isSelected ? canvas.glyphs.pointer : " ") + field.title, .text, .bold).padded(toColumns: Self.titleColumns)
-    guard activeFields.contains(position) else { return canvas.write(text + StyledText(" only in Fast Raft", .dim), row: 0, in: line) }
-    var chosenPlace = line
-    for (number, choice) in field.choices.enumerated() {
-      let isChosen = number == chosen[position]
+  func content(in room: Size, _ context: RenderContext) -> DialogContent {
+    let fields = Self.fields.indices.map { line(ofField: $0, context.ui.glyphs) }
+    let help = StyledText(Self.fields[cursor.selected].help, .explanation)
+    return DialogContent(title: "New cluster", header: fields, footer: [.blank, .row(help), .row(StyledText(command: command))])
+  }
+
+  private func line(ofField row: Int, _ glyphs: GlyphSet) -> DialogLine {
+    let field = Self.fields[row]
+    let isSelected = row == cursor.selected
+    let title = StyledText((isSelected ? glyphs.pointer : " ") + field.title, .text, .bold).padded(toColumns: Self.titleColumns)
+    guard activeFields.contains(row) else { return .row(title + StyledText(" only in Fast Raft", .dim)) }
+    var line = DialogLine.row(title)
+    for (column, choice) in field.choices.enumerated() {
+      let isChosen = column == chosen[row]
       let label = isChosen ? StyledText("[\(choice.label)]", .match, .bold) : StyledText(" \(choice.label) ")
-      let place = line.columns(text.columns, count: label.columns)
-      canvas.hit(place, .choice(position * Self.targetsPerField + number))
-      if isChosen { chosenPlace = place }
-      text += label
+      line.append(link: label, to: .link(row: row, column: column), isSelected: isSelected && isChosen)
     }
-    canvas.write(text, row: 0, in: line)
-    if isSelected { canvas.buffer.select(chosenPlace) }
+    return line
   }
 }

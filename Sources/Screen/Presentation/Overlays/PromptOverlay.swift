@@ -4,7 +4,7 @@ import RaftSimulation
 import TerminalUI
 
 /// A text prompt at the bottom of the screen. Command completions appear above it.
-struct PromptOverlay: Component {
+struct PromptOverlay: PromptDialog {
   static let place = "a prompt"
   static let allKeyHints: [KeyHintSpec] = []
 
@@ -39,6 +39,7 @@ struct PromptOverlay: Component {
   private var completer: @Sendable (String, any EventSource) -> [Completion] = { _, _ in [] }
 
   private static let completionCountMax = 8
+  private static let completionsWidth: Int = 90
 
   init(_ kind: Kind, suggestion: String = "", text: String = "", usage: String? = nil) {
     self.kind = kind
@@ -56,7 +57,11 @@ struct PromptOverlay: Component {
     self.completer = completer
   }
 
-  var isTyping: Bool { true }
+  var shape: DialogShape {
+    if kind == .studentName { return .name }
+    return .prompt(width: problem == nil ? Self.completionsWidth : .max)
+  }
+
   var backdrop: Backdrop { kind == .command ? .dimmed : .visible }
 
   /// The node that will get the request.
@@ -103,7 +108,7 @@ struct PromptOverlay: Component {
     kind == .command ? completer(editor.textBeforeCursor, source) : []
   }
 
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+  mutating func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     if press.key == .tab, case .propose(let node) = kind, offersStaging, let run = context.source.run {
       return [.close, .open(StagingOverlay(at: node, proposing: answer, in: run))]
     }
@@ -113,12 +118,12 @@ struct PromptOverlay: Component {
       return []
     }
     if case .paste(let text) = press.key, kind == .command, let question = question(pasted: text) { return [.close, .open(question)] }
+    return nil
+  }
+
+  mutating func edit(_ press: KeyPress) {
     problem = nil
-    switch editor.handle(press.key) {
-    case .submitted: return [.close] + submit(context)
-    case .cancelled: return [.close]
-    case .edited, .ignored: return []
-    }
+    _ = editor.handle(press.key)
   }
 
   /// Asks for confirmation before running a multi-line paste, because the user may not know what is in the clipboard. Returns nil for a
@@ -135,7 +140,7 @@ struct PromptOverlay: Component {
 
   private var answer: String { editor.text.isEmpty ? suggestion : editor.text }
 
-  private func submit(_ context: RenderContext) -> [ScreenAction] {
+  func submit(_ context: RenderContext) -> [ScreenAction] {
     switch kind {
     case .propose(let node): return [.apply(.propose(node: node, value: answer))]
     case .read(let node): return [.apply(.read(node: node, key: answer))]
@@ -159,33 +164,20 @@ struct PromptOverlay: Component {
     return []
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    if canvas.isHosted && kind == .studentName {
-      return canvas.show(HostedDialog(kind: .name, title: "Your name", text: editor.text, suggestion: suggestion))
-    }
-    let line = context.ui.layout?.notice ?? rect.row(rect.height - 2)
-    canvas.buffer.fill(line)
-    editor.draw(prompt: " " + label, suggestion: suggestion, in: line, glyphs: canvas.glyphs, on: &canvas.buffer)
-    if let problem { return draw(problem, above: line, on: &canvas) }
-    let completions = completions(in: context.source).prefix(Self.completionCountMax)
-    guard !completions.isEmpty || usage != nil else { return }
-    let height = min(completions.count, max(line.y - 2, 0))
-    let room = Rect(x: 0, y: line.y - height - 1, width: min(rect.width, 90), height: height + 1)
-    canvas.cover(room)
-    for (row, completion) in completions.prefix(height).enumerated() {
-      let text =
-        StyledText(" " + completion.text.padded(toColumns: 28), row == 0 ? .match : .suggestion) + StyledText(" " + completion.help, .dim)
-      canvas.write(text, row: row, in: room)
-      canvas.hit(room.row(row), .choice(row))
-    }
-    if let usage { return canvas.write(StyledText(" Usage: " + usage, .explanation), row: height, in: room) }
-    canvas.writeHints([KeyHintSpec(fixed: "Tab", label: "complete")], row: height, in: room.columns(1))
+  func content(in room: Size, _ context: RenderContext) -> DialogContent {
+    let input = DialogLine(kind: .input(editor, suggestion: suggestion), cells: [StyledText(" " + label)])
+    return DialogContent(title: kind == .studentName ? "Your name" : "", body: linesAbove(in: room, context), footer: [input])
   }
 
-  private func draw(_ problem: String, above line: Rect, on canvas: inout Canvas) {
-    let lines = canvas.glyphs.show(StyledText(problem, .warning)).wrapped(toColumns: max(line.width - 2, 1)).prefix(max(line.y, 0))
-    let room = Rect(x: line.x, y: line.y - lines.count, width: line.width, height: lines.count)
-    canvas.cover(room)
-    for (row, text) in lines.enumerated() { canvas.write(text, row: row, column: 1, in: room) }
+  private func linesAbove(in room: Size, _ context: RenderContext) -> [DialogLine] {
+    if let problem { return [DialogLine(cells: [StyledText(problem, .warning)], margin: 1)] }
+    let completions = completions(in: context.source).prefix(Self.completionCountMax)
+    let lines = completions.prefix(max(room.height - 2, 0)).enumerated().map { row, completion in
+      let text = StyledText(" " + completion.text.padded(toColumns: 28), row == 0 ? .match : .suggestion)
+      return DialogLine.row(text + StyledText(" " + completion.help, .dim), target: .choice(row))
+    }
+    if let usage { return lines + [.row(StyledText(" Usage: " + usage, .explanation))] }
+    if completions.isEmpty { return [] }
+    return lines + [DialogLine(kind: .hints([KeyHintSpec(fixed: "Tab", label: "complete")]), margin: 1)]
   }
 }

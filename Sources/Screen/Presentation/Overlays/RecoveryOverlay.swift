@@ -5,7 +5,7 @@ import RaftSimulation
 import TerminalUI
 
 /// Shows what the winner of an election kept and left behind, and the reports from which it chose (R9, R10).
-struct RecoveryOverlay: Component {
+struct RecoveryOverlay: TextDialog {
   static let place = "the recovery view"
   static let allKeyHints =
     [
@@ -13,7 +13,8 @@ struct RecoveryOverlay: Component {
       KeyHintSpec(.columnLeft, .columnRight, label: "elections"), KeyHintSpec.rows("scroll"),
       KeyHintSpec(fixed: "1-9", label: "go to a vote"), KeyHintSpec(.why, label: "why"),
       KeyHintSpec(.end, label: "go to the end of the election", place: .help),
-      KeyHintSpec(.nextWave, .nextMilestone, label: "play on", help: "Play one message delay, or up to the next milestone.", place: .help),
+      KeyHintSpec(.nextWave, .nextMilestone, label: "play on", help: "Play one message delay, or up to the next milestone.", place: .help)
+        .passingThrough(),
       KeyHintSpec(.command, label: "close, and type a command", place: .help),
     ] + KeyHintSpec.close(openedBy: .recovery) + KeyHintSpec.pages()
   static let openingKey = OpeningKey(
@@ -38,9 +39,6 @@ struct RecoveryOverlay: Component {
     return [.open(ForecastOverlay(of: run.cluster, candidate: context.ui.selectedNode))]
   }
 
-  private static let widthMax: Int = 100
-
-  let backdrop: Backdrop = .logs
   private let reports: [RecoveryReport]
   private let leader: NodeID?
   private let isInExercise: Bool
@@ -49,7 +47,8 @@ struct RecoveryOverlay: Component {
   private var verdict: RecoveryVerdict?
   /// The place in the run up to which the verdict has followed the values.
   private var followed: Bookmark?
-  private var scrolling = Scrolling()
+  let shape: DialogShape = .report(width: 100)
+  var cursor = ListCursor()
 
   /// Opens on the present leader's election, or else on the latest one. The run must have an election.
   init(latestIn run: Run, isInExercise: Bool = false) {
@@ -62,11 +61,13 @@ struct RecoveryOverlay: Component {
 
   private mutating func show(_ position: Int, in run: Run) {
     election = min(max(position, 0), reports.count - 1)
-    verdict = RecoveryVerdict(of: reports[election], in: run)
+    verdict = RecoveryVerdict(of: report, in: run)
     followed = run.bookmark
-    scrolling = Scrolling()
+    cursor = ListCursor()
     _ = elapse(milliseconds: 0)
   }
+
+  private var report: RecoveryReport { reports[election] }
 
   var keyHints: [KeyHintSpec] {
     Self.allKeyHints.compactMap { hint in
@@ -86,24 +87,22 @@ struct RecoveryOverlay: Component {
     return wakeAfterMilliseconds == nil
   }
 
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    guard var run = context.source.run else { return press.closing }
-    if scrolling.handle(press.action) { return [] }
-    let report = reports[election]
+  func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
+    let end = ScreenAction.seek(report.wonByEvent ?? report.event)
+    return [.command: [.close, .main(.command)], .end: [.close, end], .why: [.close, end, .main(.why)]]
+  }
+
+  mutating func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    guard var run = context.source.run else { return nil }
     if let digit = press.digit { return Self.go(toAnswerOf: NodeID(digit), in: report, context.keys) }
     switch press.action {
     case .columnLeft: show(election - 1, in: run)
     case .columnRight: show(election + 1, in: run)
-    case .nextWave: return [.main(.nextWave)]
-    case .nextMilestone: return [.main(.nextMilestone)]
-    case .command: return [.close, .main(.command)]
-    case .end: return [.close, .seek(report.wonByEvent ?? report.event)]
-    case .why: return [.close, .seek(report.wonByEvent ?? report.event), .main(.why)]
     case .nextPane: return [.close, .open(ForecastOverlay(of: run.cluster, candidate: context.ui.selectedNode))]
     case .choose:
       run.seek(to: report.event - 1)
       return [.close, .pause, .seek(run.cursor), .clearNotice, .open(ForecastOverlay(of: run.cluster, candidate: report.candidate))]
-    default: return press.closing
+    default: return nil
     }
     return []
   }
@@ -117,29 +116,21 @@ struct RecoveryOverlay: Component {
     return [.close, .seek(event), .showNotice(Notice(text: "\(answer) \(next)", kind: .information))]
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    if let run = context.source.run, run.bookmark != followed {
-      verdict?.follow(to: run.cluster)
-      followed = run.bookmark
-    }
-    let report = reports[election]
-    let width = min(Self.widthMax, canvas.dock?.width ?? rect.width)
-    let content = RecoveryText(report: report, verdict: verdict, width: width - 4, context: context).lines
-    let title = "Recovery \(canvas.glyphs.middleDot) election \(election + 1) of \(reports.count), term \(report.term)"
-    if canvas.showsSheets { return show(HostedSheet(title: title, lines: content), on: &canvas) }
-    let lines = content.flatMap { $0.wrapped(toColumns: width - 4, glyphs: context.ui.glyphs) }
-    canvas.dockBelowLogs(height: lines.count + 2, context)
-    // The key bar has the first keys, and at 80 columns no room for these.
-    let frameHints = keyHints.filter { hint in !hint.actions.contains { [.choose, .nextPane, .columnLeft].contains($0) } }
-    canvas.text(title, lines, from: &scrolling.line, width: width, frameHints)
+  mutating func follow(_ context: RenderContext) {
+    guard let run = context.source.run, run.bookmark != followed else { return }
+    verdict?.follow(to: run.cluster)
+    followed = run.bookmark
   }
 
-  private func show(_ sheet: HostedSheet, on canvas: inout Canvas) {
-    let forecast = leader.map { "If \(nodeName($0)) crashed now" } ?? "Forecast"
-    let buttons: KeyValuePairs<Action, String> = [
-      .columnLeft: "Earlier election", .columnRight: "Later election", .nextPane: forecast, .choose: "Try other voters",
-    ]
-    let hints = keyHints.filter { reports.count > 1 || !$0.actions.contains(.columnLeft) }
-    canvas.show(sheet, buttons: buttons, among: hints)
+  func content(in room: Size, _ context: RenderContext) -> DialogContent {
+    let title = "Recovery \(context.ui.glyphs.middleDot) election \(election + 1) of \(reports.count), term \(report.term)"
+    let text = RecoveryText(report: report, verdict: verdict, width: room.width, context: context)
+    var content = DialogContent(title: title, body: text.lines)
+    // The key bar has the first keys, and at 80 columns no room for these.
+    content.frameHints = keyHints.filter { hint in !hint.actions.contains { [.choose, .nextPane, .columnLeft].contains($0) } }
+    if reports.count > 1 { content.buttons = [(.columnLeft, "Earlier election"), (.columnRight, "Later election")] }
+    content.buttons.append((.nextPane, leader.map { "If \(nodeName($0)) crashed now" } ?? "Forecast"))
+    content.buttons.append((.choose, "Try other voters"))
+    return content
   }
 }

@@ -8,7 +8,6 @@ import TextFormats
 /// The text about one election: the verdict, then the reports at each index, and last the votes.
 struct RecoveryText {
   private static let rowNameWidth: Int = 14
-  private static let gap = DialogLine(StyledText())
 
   let report: RecoveryReport
   /// Nil unless the election was won.
@@ -17,7 +16,7 @@ struct RecoveryText {
   let context: RenderContext
 
   var lines: [DialogLine] {
-    guard let verdict else { return paragraph(StyledText(report.headline, .title, .bold)) + preview + [Self.gap] + votes }
+    guard let verdict else { return paragraph(StyledText(report.headline, .title, .bold)) + preview + [DialogLine.blank] + votes }
     var lines = paragraph(StyledText(verdict.headline, .title, .bold))
     if let safety = verdict.safety, !safety.isSafe { lines += paragraph(StyledText(safety.text, .error, .bold)) }
     // An index at which something was left behind is what the reader is looking for.
@@ -27,25 +26,25 @@ struct RecoveryText {
     // If nothing was contested or recovered, the winner had every value in its own log.
     let shown = contested.isEmpty && recovered.isEmpty ? withValues : contested + recovered
     for position in shown {
-      lines += [Self.gap] + table(at: position, of: verdict) + reasons(at: position, of: verdict)
+      lines += [DialogLine.blank] + table(at: position, of: verdict) + reasons(at: position, of: verdict)
     }
     if let safety = verdict.safety, safety.isSafe {
-      lines += [Self.gap] + paragraph(StyledText(context.ui.glyphs.check + " ", .success) + StyledText(safety.text), indent: 2)
+      lines += [DialogLine.blank] + paragraph(StyledText(context.ui.glyphs.check + " ", .success) + StyledText(safety.text), indent: 2)
     }
-    if !context.ui.isInExercise && shown.isEmpty { lines += [Self.gap] + paragraph(stagingAdvice) }
-    return lines + [Self.gap] + votes
+    if !context.ui.isInExercise && shown.isEmpty { lines += [.blank, stagingAdvice] }
+    return lines + [DialogLine.blank] + votes
   }
 
-  private var stagingAdvice: StyledText {
-    if context.ui.isOnPlayStage { return StyledText("“Recover a value” crashes the leader while a value is on its way.", .explanation) }
+  private var stagingAdvice: DialogLine {
     let keys = context.keys
     let text =
       "To stage a recovery, press \(keys.name(of: .propose)) and then Tab, which sends a value to chosen nodes only. "
       + "Then crash the leader with \(keys.name(of: .killLeader)), and press \(keys.name(of: .recovery)) to choose the voters."
-    return StyledText(text, .explanation)
+    let button = "“Recover a value” crashes the leader while a value is on its way."
+    return DialogLine(cells: [StyledText(text, .explanation)], textBesideButtons: StyledText(button, .explanation))
   }
 
-  private func paragraph(_ text: StyledText, indent: Int = 0) -> [DialogLine] { [DialogLine(text, hangingIndent: indent)] }
+  private func paragraph(_ text: StyledText, indent: Int = 0) -> [DialogLine] { [.paragraph(text, hangingIndent: indent)] }
 
   private func table(at position: Int, of verdict: RecoveryVerdict) -> [DialogLine] {
     let open = verdict.indexes[position]
@@ -53,7 +52,8 @@ struct RecoveryText {
     let voters = verdict.outcome.voters
     let cells = HoldingCells(open, nodes: nodes, width: width - Self.rowNameWidth, view: context.cluster)
     func row(_ name: String, _ role: StyleRole, _ cells: [StyledText]) -> DialogLine {
-      DialogLine(role == .heading ? .header : .row, cells: [StyledText(name.padded(toColumns: Self.rowNameWidth), role)] + cells)
+      DialogLine(
+        kind: role == .heading ? .tableHeader : .tableRow, cells: [StyledText(name.padded(toColumns: Self.rowNameWidth), role)] + cells)
     }
     var rows = [
       row("index \(open.index)", .heading, cells.names),

@@ -1,8 +1,7 @@
 import TerminalUI
 
-/// Shows a command or a link that reproduces the current state. The dialog spans the full width of the screen, so that the user
-/// can select the command with the mouse without also selecting border characters.
-struct ShareOverlay: Component {
+/// Shows a command or a link that reproduces the current state.
+struct ShareOverlay: TextDialog {
   static let place = "the share dialog"
   static let allKeyHints = KeyHintSpec.reading()
 
@@ -16,28 +15,19 @@ struct ShareOverlay: Component {
   let line: String
   let isLink: Bool
   var isSolution: Bool = false
-  var scrolling = Scrolling()
+  let shape: DialogShape = .copyable
+  var cursor = ListCursor()
 
   private var explanation: String {
     if isSolution { return "This token replays your solution, so you can hand it in. It is now on the clipboard, if copying is allowed." }
     return isLink ? Self.linkHelp : Self.help
   }
 
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    scrolling.handle(press.action) ? [] : press.closing
-  }
-
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let (width, bytes) = (max(rect.width, 1), Array(line.utf8))
-    let token = stride(from: 0, to: bytes.count, by: width).map { StyledText(String(decoding: bytes[$0...].prefix(width), as: UTF8.self)) }
-    let lines = StyledText(explanation, .explanation).wrapped(toColumns: width) + [StyledText()] + token
-    let inside = canvas.box("Share", keyHints, width: rect.width, height: min(lines.count + 2, rect.height - 2))
-    let room = Rect(x: rect.x, y: inside.y, width: rect.width, height: inside.height)
-    canvas.buffer.fill(room)
-    scrolling.line = min(scrolling.line, max(lines.count - room.height, 0))
-    for (row, line) in lines.dropFirst(scrolling.line).prefix(room.height).enumerated() { canvas.buffer.write(line, row: row, in: room) }
-    if scrolling.line + room.height < lines.count {
-      canvas.write(StyledText(" \(canvas.glyphs.arrowDown) more ", .borderFocused, .bold), row: room.maxY - rect.y, column: 2, in: rect)
+  func content(in room: Size, _ context: RenderContext) -> DialogContent {
+    let bytes = Array(line.utf8)
+    let token = stride(from: 0, to: bytes.count, by: room.width).map { start in
+      DialogLine.row(StyledText(String(decoding: bytes[start...].prefix(room.width), as: UTF8.self)))
     }
+    return DialogContent(title: "Share", body: [.paragraph(StyledText(explanation, .explanation)), .blank] + token)
   }
 }

@@ -1,25 +1,17 @@
 import TerminalUI
 
 /// Shows plain text, such as the description of a rule.
-struct TextOverlay: ReadingComponent {
+struct TextOverlay: TextDialog {
   static let place = "a text dialog"
   static let allKeyHints = KeyHintSpec.reading()
-  static let width = 80
 
   let title: String
   let text: String
-  var scrolling = Scrolling()
+  let shape: DialogShape = .text(width: 80)
+  var cursor = ListCursor()
 
-  init(title: String, text: String) {
-    self.title = title
-    self.text = text
-  }
-
-  func title(_ glyphs: GlyphSet) -> String { title }
-
-  func lines(width: Int, _ context: RenderContext) -> [StyledText] {
-    text.split(separator: "\n", omittingEmptySubsequences: false).flatMap { part in
-      part.isEmpty ? [StyledText()] : context.ui.glyphs.show(StyledText(String(part))).wrapped(toColumns: width)
-    }
+  func content(in room: Size, _ context: RenderContext) -> DialogContent {
+    let paragraphs = text.split(separator: "\n", omittingEmptySubsequences: false)
+    return DialogContent(title: title, body: paragraphs.map { .paragraph(StyledText(String($0))) })
   }
 }

@@ -1,11 +1,11 @@
 import TerminalUI
 
 /// Lists the themes and applies each one as the cursor moves to it.
-struct ThemesOverlay: ListComponent {
+struct ThemesOverlay: ChoiceList {
   static let place = "the list of themes"
-  static let allKeyHints =
-    [KeyHintSpec.rows("select", place: .bar), KeyHintSpec(.choose, label: "select")] + KeyHintSpec.close(openedBy: .theme)
+  static let allKeyHints = KeyHintSpec.list("select", openedBy: .theme)
 
+  let title: String = "Theme"
   let names: [String]
   var cursor: ListCursor
 
@@ -14,11 +14,7 @@ struct ThemesOverlay: ListComponent {
     cursor = ListCursor(selected: names.firstIndex(of: current) ?? 0)
   }
 
-  func count(_ context: RenderContext) -> Int { names.count }
-  func point(at row: Int) -> [ScreenAction] { [.ask(.theme(names[row]))] }
-  func take(_ row: Int, _ context: RenderContext) -> [ScreenAction] { [] }
-
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    canvas.choice("Theme", names.map { StyledText($0) }, cursor, keyHints)
+  func rows(_ context: RenderContext) -> [ChoiceRow] {
+    names.map { ChoiceRow(text: StyledText($0), preview: [.ask(.theme($0))]) }
   }
 }

@@ -2,16 +2,16 @@ import RaftTraces
 import TerminalUI
 
 /// Lists the runs in a trace file, such as one per test, and shows whether each has a violation or a failed test.
-struct TraceRunsOverlay: ListComponent {
+struct TraceRunsOverlay: ChoiceList {
   static let place: String = "the list of runs"
-  static let allKeyHints: [KeyHintSpec] =
-    [KeyHintSpec.rows("select", place: .bar), KeyHintSpec(.choose, label: "open")] + KeyHintSpec.close(openedBy: .branches)
+  static let allKeyHints = KeyHintSpec.list("open", openedBy: .branches)
 
-  private let rows: [StyledText]
+  let title: String = "Runs"
+  private let runs: [StyledText]
   var cursor: ListCursor
 
   init(_ trace: TraceSource) {
-    rows = trace.runs.enumerated().map { (number: Int, run: TraceRun) -> StyledText in
+    runs = trace.runs.enumerated().map { (number: Int, run: TraceRun) -> StyledText in
       let verdict: StyledText =
         run.violatedRule(at: run.stepCount).map { StyledText("breaks \($0.rawValue)", .error) }
         ?? (run.hasFailed ? StyledText("test failed", .error) : StyledText("no violation", .dim))
@@ -20,8 +20,7 @@ struct TraceRunsOverlay: ListComponent {
     cursor = ListCursor(selected: trace.bookmark.branch)
   }
 
-  func count(_ context: RenderContext) -> Int { rows.count }
-  func take(_ row: Int, _ context: RenderContext) -> [ScreenAction] { [.line("run \(row + 1)")] }
-
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) { canvas.choice("Runs", rows, cursor, keyHints) }
+  func rows(_ context: RenderContext) -> [ChoiceRow] {
+    runs.enumerated().map { ChoiceRow(text: $0.element, actions: [.line("run \($0.offset + 1)")]) }
+  }
 }

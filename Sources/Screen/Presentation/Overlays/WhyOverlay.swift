@@ -9,9 +9,8 @@ import TerminalUI
 
 /// Explains why an event happened. The user selects one of the event's log lines, and the dialog shows the protocol rule that applied, the
 /// values that were compared and the causes.
-struct WhyOverlay: Component {
+struct WhyOverlay: ListDialog {
   static let place = "the explanation"
-  let backdrop: Backdrop = .logs
   static let allKeyHints =
     [
       KeyHintSpec.rows("lines"), KeyHintSpec(.pageDown, label: "scroll"), KeyHintSpec(.choose, label: "go to cause"),
@@ -32,15 +31,15 @@ struct WhyOverlay: Component {
   }
 
   private let whys: [Why]
-  private var selected: Int
-  private var scrolling = Scrolling()
+  let shape: DialogShape = .docked(width: 92)
+  var cursor = ListCursor()
 
   /// Creates the explanation of an event, with its most important line selected.
   private init?(event: Int, of run: Run) {
     whys = run.lines(of: event).compactMap { run.explainWhy(event: $0.event, part: $0.part) }
     if whys.isEmpty { return nil }
     let mainLine = run.mainLine(of: event)?.part
-    selected = whys.firstIndex { $0.part == mainLine } ?? whys.count - 1
+    cursor.selected = whys.firstIndex { $0.part == mainLine } ?? whys.count - 1
   }
 
   static func open(at event: Int, _ run: Run, _ keys: KeyMap) -> [ScreenAction] {
@@ -50,72 +49,46 @@ struct WhyOverlay: Component {
     return [.open(overlay)]
   }
 
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    if scrolling.turnPage(press.action) { return [] }
-    scrolling = Scrolling()
-    if let digit = press.digit { return jump(toCause: digit, context) }
-    switch press.action {
-    case .rowDown: selected = min(selected + 1, whys.count - 1)
-    case .rowUp: selected = max(selected - 1, 0)
-    case .choose: return jump(toCause: whys[selected].causes.count, context)
-    default: return press.closing
-    }
-    return []
-  }
+  private var why: Why { whys[cursor.selected] }
 
-  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
-    if case .choice(let row) = target { selected = min(row, whys.count - 1) }
-    return []
+  func rowCount(_ context: RenderContext) -> Int { whys.count }
+  func isChosenByClick(_ row: Int) -> Bool { false }
+  func choose(_ context: RenderContext) -> [ScreenAction] { jump(toCause: why.causes.count, context) }
+
+  mutating func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    if cursor.turnPage(press.action) { return [] }
+    cursor.offset = 0
+    return press.digit.map { jump(toCause: $0, context) }
   }
 
   /// Goes to the event that caused this one and explains that event. Pressing Enter repeatedly thus leads back to the root cause.
   private func jump(toCause number: Int, _ context: RenderContext) -> [ScreenAction] {
-    guard number > 0, number <= whys[selected].causes.count, let run = context.source.run else { return [] }
-    let event = whys[selected].causes[number - 1].event
+    guard number > 0, number <= why.causes.count, let run = context.source.run else { return [] }
+    let event = why.causes[number - 1].event
     return [.seek(event), .close] + Self.open(at: event, run, context.keys)
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let width = min(92, rect.width)
-    let why = whys[selected]
-    var lines = whys.indices.map { heading($0, canvas.glyphs) } + [StyledText()] + Self.lines(why)
-    // Find the line of the first cause. The causes are at the end of the text, followed only by the rule citation.
-    let firstCause = lines.count - why.causes.count - (why.citation == nil ? 0 : 2)
-    var targets: [HitArea.Target?] = whys.indices.map { .choice($0) }
-    targets += [HitArea.Target?](repeating: nil, count: max(firstCause - targets.count, 0))
-    targets += why.causes.indices.map { $0 < 9 ? .key(.character(Character("\($0 + 1)"))) : nil }
-    let title = "Why, event \(why.event)"
-    if canvas.showsSheets { return canvas.show(HostedSheet(title: title, lines: sheetLines(lines, targets))) }
-    (lines, targets) = ReasonText(glyphs: canvas.glyphs, width: width - 4).wrap(lines, targets)
-    canvas.text(title, lines, from: &scrolling.line, width: width, keyHints, targets: targets)
-  }
-
-  private func sheetLines(_ lines: [StyledText], _ targets: [HitArea.Target?]) -> [DialogLine] {
-    lines.enumerated().map { position, text in
-      var line = DialogLine(ReasonText.markingCommands(in: text), target: position < targets.count ? targets[position] : nil)
-      line.isSelected = position == selected
-      return line
+  func content(in room: Size, _ context: RenderContext) -> DialogContent {
+    var lines = whys.indices.map { DialogLine.item(heading($0, context.ui.glyphs)).choosing($0, selected: cursor.selected) }
+    lines += [.blank, .reason(StyledText(why.paragraph))]
+    lines += why.arithmetic.map { .item(StyledText("    ") + StyledText($0, .match)) }
+    if !why.causes.isEmpty { lines += [.blank, .paragraph(StyledText("caused by", .dim))] }
+    for (position, cause) in why.causes.enumerated() {
+      let number = "\(position + 1)"
+      let text = StyledText("  \(number) ", .text, .bold) + StyledText("event \(cause.event)  ", .dim) + StyledText(cause.text)
+      lines.append(.item(text, target: KeyName.key(number).map { .key($0) }))
     }
+    if let citation = why.citation { lines += [.blank, .reason(StyledText(citation, .explanation))] }
+    return DialogContent(title: "Why, event \(why.event)", body: lines)
   }
 
   private func heading(_ position: Int, _ glyphs: GlyphSet) -> StyledText {
-    let (why, isSelected) = (whys[position], position == selected)
+    let why = whys[position]
+    let isSelected = position == cursor.selected
     var line = StyledText(isSelected ? "\(glyphs.pointer) " : "  ", .borderFocused, .bold)
     line.append("\(why.label) ".padded(toColumns: 7), .dim)
     line.append(why.node.map { nodeName($0) + " " } ?? "", .text, .bold)
     line.append(why.headline, isSelected ? .title : .dim, isSelected ? .bold : [])
     return line
-  }
-
-  private static func lines(_ why: Why) -> [StyledText] {
-    var lines = [StyledText(why.paragraph, .text)]
-    lines += why.arithmetic.map { StyledText("    ", .text) + StyledText($0, .match) }
-    if !why.causes.isEmpty { lines += [StyledText(), StyledText("caused by", .dim)] }
-    for (position, cause) in why.causes.enumerated() {
-      lines.append(
-        StyledText("  \(position + 1) ", .text, .bold) + StyledText("event \(cause.event)  ", .dim) + StyledText(cause.text, .text))
-    }
-    if let citation = why.citation { lines += [StyledText(), StyledText(citation, .explanation)] }
-    return lines
   }
 }

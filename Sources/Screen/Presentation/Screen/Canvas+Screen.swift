@@ -8,20 +8,8 @@ extension Canvas {
   mutating func draw(overlay: inout AnyComponent, at position: Int, _ context: RenderContext) {
     owner = .top(position)
     hosted.dialog = nil
-    hosted.sheet = nil
-    if !overlay.isFullScreen {
-      hit(bounds, .beside)
-      let isBesidePictures = showsSheets && overlay.backdrop == .logs
-      if overlay.backdrop == .logs, let lower = context.ui.layout?.lower, lower.height >= 5 {
-        dock = lower
-      } else if overlay.backdrop != .visible && !isBesidePictures {
-        buffer.restyle(bounds) { $0 = Style(.dim, on: $0.surface) }
-        hosted.isDimmed = true
-      }
-    }
     overlay.draw(in: bounds, on: &self, context)
     owner = .main
-    dock = nil
   }
 
   /// Draws an overlay's key hints on the last line of the screen.

@@ -38,7 +38,6 @@ extension ClusterScreen {
   private func dialogText(in frame: CellBuffer) -> String? {
     guard focus.showsWelcome || !stack.isEmpty else { return nil }
     if let dialog = hostedParts.dialog { return dialog.spokenText }
-    if let sheet = hostedParts.sheet { return sheet.spokenText }
     if let card = hostedParts.play, stack.last?.isFullScreen != false { return stack.isEmpty ? "" : "\(card.lead) \(card.detail)" }
     let promptRow = frame.size.height - (HostedScreen(self).hidesFooter ? 1 : 2)
     let owner: HitArea.Owner = stack.isEmpty ? .main : .top(stack.count - 1)

@@ -31,7 +31,7 @@ extension ClusterScreen {
   package mutating func press(controlNamed name: String) {
     if let action = PlayAction(rawValue: name) { return press(action) }
     if let control = controls.first(where: { $0.name == name }) {
-      if hostedParts.sheet != nil { interrupt() }
+      if hostedParts.dialog?.isSheet == true { interrupt() }
       return handle(control.key)
     }
     guard let card = lessonCard, let control = (card.answers + card.buttons).first(where: { $0.name == name }) else { return }
@@ -41,7 +41,7 @@ extension ClusterScreen {
 
   /// Whether the buttons belong to the topmost overlay. A sheet has its own, and a race on the stage has those of its card.
   func hasDialogControls(beside parts: HostedParts) -> Bool {
-    guard let top = stack.last, parts.sheet == nil else { return false }
+    guard let top = stack.last, parts.dialog?.isSheet != true else { return false }
     let isMenuOrRace = top.isFullScreen || parts.dialog?.kind == .menu
     return !(isMenuOrRace && parts.play != nil)
   }

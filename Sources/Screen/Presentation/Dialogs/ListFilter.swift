@@ -5,9 +5,9 @@ struct ListFilter: Hashable, Sendable {
   /// The search string, or nil if no filter is active.
   private(set) var text: String?
   /// Whether key presses currently edit the filter.
-  private(set) var isTyping = false
+  var isTyping: Bool { text != nil }
 
-  mutating func begin() { (text, isTyping) = (text ?? "", true) }
+  mutating func begin() { text = text ?? "" }
 
   /// Edits the filter.
   ///
@@ -19,7 +19,7 @@ struct ListFilter: Hashable, Sendable {
       var editor = LineEditor(text: text ?? "")
       _ = editor.handle(key)
       text = editor.text
-    case .escape: (text, isTyping) = (nil, false)
+    case .escape: self = ListFilter()
     default: return false
     }
     return true
@@ -34,8 +34,9 @@ struct ListFilter: Hashable, Sendable {
   }
 
   /// Maps a key that the filter didn't handle to its list action.
-  func forList(_ press: KeyPress) -> KeyPress {
-    isTyping ? KeyPress(key: press.key, action: [.up: .rowUp, .down: .rowDown, .enter: .choose][press.key]) : press
+  func listAction(of press: KeyPress) -> Action? {
+    let fixed: [KeyEvent: Action] = [.up: .rowUp, .down: .rowDown, .enter: .choose]
+    return isTyping ? fixed[press.key] : press.action
   }
 
   /// The suffix for the list's title, such as ` /snap`.

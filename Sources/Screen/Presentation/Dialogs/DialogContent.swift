@@ -1,0 +1,66 @@
+import Raft
+import TerminalUI
+
+/// What a dialog shows, whoever draws it.
+struct DialogContent {
+  enum Scrolling {
+    /// The user scrolls, and arrows on the frame say that there is more.
+    case text
+    /// The same, but the selected lines and the one above them stay in view.
+    case table
+    /// The selected row is highlighted, and stays in view.
+    case list
+    /// The header and the footer say how much more there is.
+    case unmarked
+  }
+
+  var title: String = ""
+  var header: [DialogLine] = []
+  /// The part that scrolls. For a prompt, it appears above the footer, which is the prompt's line.
+  var body: [DialogLine] = []
+  var footer: [DialogLine] = []
+  var scrolling: Scrolling = .text
+  /// The rows inside the frame and those of the body, if they must not change with the lines.
+  var height: Int?
+  var bodyHeight: Int?
+  /// The hints on the frame, if there is no room for all, or else a note in their place.
+  var frameHints: [KeyHintSpec]?
+  var frameNote: String?
+  /// The labels of the actions that deserve a button, as far as the key hints have them.
+  var buttons: [(action: Action, label: String)] = []
+  /// If set, these nodes are marked in the pictures, and a click on any node goes to the dialog.
+  var chosenNodes: [NodeID]?
+}
+
+/// The kind of place that a dialog needs. A width includes the frame, and is cut to the screen's.
+enum DialogShape: Equatable {
+  /// Text in the middle of the screen.
+  case text(width: Int)
+  /// Text that refers to the logs. It goes below them if there is room.
+  case docked(width: Int)
+  /// Text that cannot be read without the logs. It brings its own if there is no room below them.
+  case report(width: Int)
+  /// A report that fills its place, and needs this many rows.
+  case table(height: Int)
+  /// Lines that are aligned in columns of characters.
+  case grid(width: Int)
+  /// Text without side borders, which the mouse would select with it.
+  case copyable
+  case list
+  /// A list beside its subject.
+  case menu(subject: HitArea.Target?)
+  /// A long list with headings and summaries.
+  case contents(width: Int)
+  /// The notice line, and any lines of this width above it.
+  case prompt(width: Int)
+  /// A prompt for a person's name.
+  case name
+
+  var backdrop: Backdrop {
+    switch self {
+    case .docked, .report, .table: .logs
+    case .menu, .prompt, .name: .visible
+    case .text, .grid, .copyable, .list, .contents: .dimmed
+    }
+  }
+}

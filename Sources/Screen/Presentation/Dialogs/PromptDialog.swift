@@ -1,0 +1,48 @@
+import Raft
+import TerminalUI
+
+/// The controller of a dialog that takes an answer on the notice line.
+protocol PromptDialog: Dialog {
+  /// Passes a key to the prompt's editor.
+  mutating func edit(_ press: KeyPress)
+  /// What the answer does, once the prompt has closed.
+  func submit(_ context: RenderContext) -> [ScreenAction]
+}
+
+extension PromptDialog {
+  var isTyping: Bool { true }
+
+  /// A prompt has nothing to select or scroll.
+  var cursor: ListCursor {
+    get { ListCursor() }
+    set {}
+  }
+
+  mutating func control(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    if press.key == .escape { return [.close] }
+    if press.key == .enter { return [.close] + submit(context) }
+    edit(press)
+    return []
+  }
+}
+
+/// A prompt for nodes, which the user types or clicks.
+protocol NodePrompt: PromptDialog {
+  var editor: NodeEditor { get set }
+  func line(_ context: RenderContext) -> DialogLine
+}
+
+extension NodePrompt {
+  var shape: DialogShape { .prompt(width: .max) }
+
+  mutating func edit(_ press: KeyPress) { editor.handle(press) }
+
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
+    if case .node(let node) = target { editor.toggle(node) }
+    return []
+  }
+
+  func content(in room: Size, _ context: RenderContext) -> DialogContent {
+    DialogContent(footer: [line(context)], chosenNodes: editor.chosen)
+  }
+}
