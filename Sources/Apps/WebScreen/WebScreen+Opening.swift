@@ -49,7 +49,7 @@ extension WebScreen {
 
   /// Opens or closes the contents. They do not open over another dialog, which may be waiting for an answer.
   mutating func showContents(_ isShown: Bool) {
-    if isShown && screen.inputMode == .main { screen.interrupt(withActionNamed: "gallery") }
+    if isShown && HostedScreen(screen).inputMode == .main { screen.interrupt(withActionNamed: "gallery") }
     if !isShown && HostedScreen(screen).showsContents { screen.interrupt() }
   }
 
@@ -87,7 +87,9 @@ extension WebScreen {
 
   /// Opens a pasted link or token, unless the user is typing into a prompt.
   mutating func paste(_ text: String) throws(PageProblem) {
-    guard screen.inputMode != .typing, let link = ShareToken.find(in: text).map({ PageLink.token($0) }) ?? PageLink(address: text) else {
+    guard HostedScreen(screen).inputMode != .typing,
+      let link = ShareToken.find(in: text).map({ PageLink.token($0) }) ?? PageLink(address: text)
+    else {
       return screen.handle(.paste(text))
     }
     try follow(link)

@@ -92,19 +92,21 @@ public struct WebScreen {
       ("ground", "[\(appearance.ground.foreground.value),\(appearance.ground.background.value)]"),
       ("rows", encoder.changedRows(of: buffer, appearance)),
       ("cursor", buffer.cursor.map { "[\($0.x),\($0.y)]" } ?? "null"),
-      ("areas", encoder.changedAreas(isMouseOn ? screen.pointerAreas : [])),
-      ("mode", JSONText.string(screen.inputMode.rawValue)),
-      ("controls", JSONText.array(playButtons.map { $0.json } + screen.controls.map { $0.json })),
+      ("areas", encoder.changedAreas(isMouseOn ? HostedScreen(screen).pointerAreas : [])),
+      ("mode", JSONText.string(HostedScreen(screen).inputMode.rawValue)),
+      ("controls", JSONText.array(playButtons.map { $0.json } + HostedScreen(screen).controls.map { $0.json })),
       ("layout", JSONText.string(layout.rawValue)),
       ("canStack", hosted.canStackPanes ? "true" : "false"),
       ("hasPlayStage", screen.hasPlayStage ? "true" : "false"),
       ("speed", JSONText.string(hosted.speedText)),
       ("showsContents", hosted.showsContents ? "true" : "false"),
       ("isPresenting", hosted.isPresenting ? "true" : "false"),
-      ("spoken", JSONText.string(screen.spokenText(of: buffer))),
+      ("spoken", JSONText.string(HostedScreen(screen).spokenText(of: buffer))),
       ("place", Place(of: screen).json),
     ]
-    if let card: String = encoder.card.changed(layout == .stage ? screen.lessonCard : nil, appearance) { members.append(("card", card)) }
+    if let card: String = encoder.card.changed(layout == .stage ? HostedScreen(screen).lessonCard : nil, appearance) {
+      members.append(("card", card))
+    }
     return members + encoder.hosted.changes(in: screen.hostedParts, appearance)
   }
 }

@@ -57,7 +57,7 @@ import Testing
     let driver = ScreenDriver.opening()
     driver.type("p\n")
     #expect(driver.commands(of: "?/duplicate\n") == [])
-    #expect(driver.application.focus.pane == .messages)
+    #expect(driver.application.panes.focus.pane == .messages)
   }
 
   @Test func aDialogsKeysCanBeRunFromItsHelp() {

@@ -25,7 +25,7 @@ import Testing
     driver.type("jjtllllllll")
     #expect(driver.shows("[✓] S3 wins an election") && driver.shows("Copy the token"))
     let playback = try LessonPlayback(try #require(BuiltInLesson.named("elect-a-leader")).lesson(), file: "l")
-    let attempt = try ShareToken.open(try #require(driver.application.lesson?.attempt?.token)).run
+    let attempt = try ShareToken.open(try #require(driver.application.reader?.attempt?.token)).run
     #expect(playback.stops[0].exercise?.grade(attempt, page: 1).result == .solved)
     driver.type("b")
     #expect(driver.shows("[ ] S3 wins an election") && driver.application.run.eventCount == 0)
@@ -35,7 +35,7 @@ import Testing
     let driver = try driver("lesson two-leaders")
     driver.type("!")
     driver.wait(60_000)
-    #expect(driver.shows("The solution has reached the goal") && driver.application.lesson?.attempt?.token == nil)
+    #expect(driver.shows("The solution has reached the goal") && driver.application.reader?.attempt?.token == nil)
   }
 
   @Test("An attempt cannot branch off before the task") func tooEarly() throws {
@@ -53,7 +53,7 @@ import Testing
   func given(name: String) throws {
     let screen = try driver("open \(name)").application
     func logs(_ screen: ClusterScreen) -> [[String]] {
-      screen.source.clusterView(indexes: 1...6, messagesFrom: nil).nodes.map { node in
+      screen.session.source.clusterView(indexes: 1...6, messagesFrom: nil).nodes.map { node in
         ["\(node.term)"] + node.cells.map { "\($0.value) \($0.term ?? 0) \($0.state == .committed)" }
       }
     }
@@ -61,8 +61,8 @@ import Testing
       var (before, after) = (screen, screen)
       before.seek(to: event)
       after.seek(to: event)
-      after.performCommand("given")
-      try #require(after.eventCount == 0, "event \(event): \(after.notice?.text ?? "")")
+      after.dispatch(.line("given"))
+      try #require(after.eventCount == 0, "event \(event): \(after.session.notice?.text ?? "")")
       #expect(logs(after) == logs(before), "event \(event)")
       #expect(try Scenario.parse(after.run.sessionText(), file: "saved").settings == after.run.settings)
     }

@@ -19,6 +19,6 @@ import Testing
     driver.command("given log 3 t1 t2")
     #expect(driver.shows(Self.warning))
     driver.command("given term 1 3")
-    #expect(driver.application.standingNotice == nil && driver.shows("New run"))
+    #expect(driver.application.session.standingNotice == nil && driver.shows("New run"))
   }
 }

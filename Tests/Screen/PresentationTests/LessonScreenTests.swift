@@ -180,7 +180,7 @@ extension ScreenDriver {
     let driver = try ScreenDriver(lesson: name)
     for (width, height) in [(80, 24), (100, 30), (120, 36), (180, 50)] {
       var areBoxes: Set<Bool> = []
-      for position in try #require(driver.application.lesson).stops.indices {
+      for position in try #require(driver.application.reader).stops.indices {
         driver.application.show(stop: position)
         _ = driver.picture(width, height)
         let nodes = driver.application.input.hits.filter { $0.owner == .pane(.cluster) && $0.target == .node(1) }
@@ -236,7 +236,7 @@ extension ScreenDriver {
     arguments: Sample.take(2, of: BuiltInLesson.course.map(\.name)))
   func fits(name: String) throws {
     let driver = try ScreenDriver(lesson: name)
-    for (position, stop) in try #require(driver.application.lesson).stops.enumerated() {
+    for (position, stop) in try #require(driver.application.reader).stops.enumerated() {
       driver.application.show(stop: position)
       let page = driver.picture(80, 24)
       #expect(!page.contains("Read on"), "\(page)")

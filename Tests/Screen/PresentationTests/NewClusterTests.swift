@@ -41,7 +41,7 @@ import Testing
   @Test func presenterModeStaysOn() {
     let driver = ScreenDriver.opening()
     driver.type("v:new nodes=7\n")
-    #expect(driver.application.presenter.isOn)
+    #expect(driver.application.session.presenter.isOn)
     #expect(driver.application.run.nodeIDs.count == 7)
   }
 

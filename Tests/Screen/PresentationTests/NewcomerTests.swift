@@ -20,7 +20,7 @@ import Testing
   }
 
   @Test func theShortLessonIsShortAndPlain() throws {
-    let stops = try #require(try ScreenDriver(lesson: "raft-in-ten-minutes").application.lesson).stops
+    let stops = try #require(try ScreenDriver(lesson: "raft-in-ten-minutes").application.reader).stops
     #expect(stops.count <= 20)
     for stop in stops {
       let text = (stop.paragraphs.map(\.text) + [stop.question?.text ?? ""]).joined(separator: " ")
@@ -132,7 +132,7 @@ import Testing
   @Test(arguments: Set(["figure-8", "partitions-and-stale-leaders"] + Sample.take(2, of: BuiltInLesson.course.map(\.name))).sorted())
   func noPageSpellsANoOpInTwoWaysOrRunsAWallIntoANode(name: String) throws {
     let driver = try ScreenDriver(lesson: name)
-    for position in try #require(driver.application.lesson).stops.indices {
+    for position in try #require(driver.application.reader).stops.indices {
       driver.application.show(stop: position)
       let drawn = pictures(driver.picture(80, 24))
       if drawn.contains("- no-op") { #expect(!drawn.contains(/││[ ▐]S\d.*no-op/), "\(drawn)") }

@@ -7,7 +7,7 @@ import Testing
 @testable import Presentation
 
 extension ScreenDriver {
-  var noticeText: String { application.notice?.text ?? "" }
+  var noticeText: String { application.session.notice?.text ?? "" }
   var downNodes: [NodeID] { application.run.nodeIDs.filter { application.run.cluster.running($0) == nil } }
 
   /// The commands of the events after `event`, up to the cursor.
@@ -56,7 +56,7 @@ extension ScreenDriver {
     #expect(driver.commands(of: "0l").count == 1)
     driver.type("12g")
     #expect(driver.application.cursor == 12)
-    #expect(driver.application.notice == nil)
+    #expect(driver.application.session.notice == nil)
   }
 
   @Test("The number is shown and marks its nodes, also for an audience and in a race", arguments: ["", "v", "F"])
@@ -83,7 +83,7 @@ extension ScreenDriver {
   @Test func numbersNameNodesInARace() throws {
     let driver = ScreenDriver.opening()
     driver.type("F5x34P")
-    let race = try #require(driver.application.openRace).race
+    let race = try #require(driver.application.race).race
     #expect(race.classic.cluster.running(5) == nil)
     #expect(race.fast.cluster.requests.map(\.id.client) == [3, 4])
     driver.type("8x")

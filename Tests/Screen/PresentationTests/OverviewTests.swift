@@ -26,7 +26,7 @@ import Testing
         var key = try #require(screen.cache.viewModel?.key)
         try #require(key.isOverview)
         key.isOverview = false
-        screen.cache.viewModel = CachedViewModel(screen.source, key)
+        screen.cache.viewModel = CachedViewModel(screen.session.source, key)
         let complete = screen.frame(size: Self.size, glyphs: .unicode)
         try #require(screen.cache.viewModel?.key == key)
         try #require(overview.picture() == complete.picture(), "seed \(seed), event \(run.cursor)")

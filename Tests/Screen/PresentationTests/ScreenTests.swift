@@ -258,8 +258,9 @@ import UserFiles
     // The list of runs and the transcript pane belong to other sources, whose own suites draw them.
     #expect(Set(stages.compactMap(\.application.topOverlayName)) == Components.names.subtracting(["the list of runs"]))
     // The logs are never hidden, and a small screen shows one other pane below them.
-    let panes = Set(stages.filter { $0.application.topOverlayName == nil }.map(\.application.visiblePane)).union([.logs, .cluster])
-    let pictures = stages.flatMap { $0.application.lesson?.pictures(at: $0.application.bookmark) ?? [] }
+    let focuses = stages.filter { $0.application.topOverlayName == nil }.map(\.application.panes.focus)
+    let panes = Set(focuses.map { $0.pane == .lesson ? .lesson : $0.lowerPane }).union([.logs, .cluster])
+    let pictures = stages.flatMap { $0.application.reader?.pictures(at: $0.application.session.bookmark) ?? [] }
     #expect(panes.union(pictures) == Set(Pane.allCases).subtracting([.transcript]))
   }
 

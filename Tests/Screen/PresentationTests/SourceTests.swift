@@ -48,9 +48,9 @@ import Testing
   @Test(arguments: Kind.allCases) func pastesAndJumpsShowANotice(kind: Kind) throws {
     var screen = try screen(kind)
     screen.handle(.paste("K"))
-    #expect(screen.notice?.text.hasPrefix("Pasted text was ignored") == true)
+    #expect(screen.session.notice?.text.hasPrefix("Pasted text was ignored") == true)
     type("maG'a", on: &screen)
-    #expect(screen.notice?.text == "Jumped to mark a.")
+    #expect(screen.session.notice?.text == "Jumped to mark a.")
   }
 
   @Test("No key or command changes the events of a read-only source", arguments: [Kind.trace, .transcript])

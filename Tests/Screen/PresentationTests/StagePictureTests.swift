@@ -20,7 +20,7 @@ import Testing
   }
 
   private func draw(
-    _ pane: some Component, _ run: Run, _ width: Int, _ height: Int, _ stage: StageLook? = StageLook(), pointingAt: Set<Highlight> = [],
+    _ pane: some PaneContent, _ run: Run, _ width: Int, _ height: Int, _ stage: StageLook? = StageLook(), pointingAt: Set<Highlight> = [],
     selecting: MessageNumber? = nil
   ) -> Canvas {
     let source = SimulationSource(run)
@@ -31,7 +31,6 @@ import Testing
     context.ui.highlights = pointingAt
     context.ui.selectedMessage = selecting
     var canvas = Canvas(size: Size(width: width, height: height), glyphs: .unicode, keys: .standard)
-    var pane = pane
     pane.draw(in: canvas.bounds, on: &canvas, context)
     return canvas
   }

@@ -135,8 +135,7 @@ struct TraceScreenTests {
       if format == .html || format == .mermaid { #expect(!exported.contains("<b>") && !exported.contains("\n%%end"), "\(format)") }
     }
     for part in [nil, ScreenPart.logs, .messages, .votes, .clients] {
-      var screen = start
-      let picture = screen.picture(.svg, of: part, size: Size(width: 120, height: 36), glyphs: .unicode, theme: theme)
+      let picture = start.picture(.svg, of: part, size: Size(width: 120, height: 36), glyphs: .unicode, theme: theme)
       let svg = try #require(picture)
       #expect(isHarmless(svg) && !svg.contains("<b>") && svg.contains("<svg"))
     }

@@ -10,18 +10,18 @@ import Testing
   func nothingToDrop(keys: String) {
     let driver = ScreenDriver.opening()
     driver.type(keys + "j")
-    #expect(driver.application.focus.node == 3)
+    #expect(driver.application.session.selection.node == 3)
   }
 
   /// Proposes a value, and returns its messages in the order of their rows. The first is selected.
   private func propose(on driver: ScreenDriver, view: String = "") -> [Int] {
     driver.type("p\n")
-    driver.application.focus.pane = .messages
+    driver.application.panes.focus.pane = .messages
     driver.type(view)
     let other = ScreenDriver(driver.application)
     return driver.application.run.messagesInFlight.compactMap { _ in
       defer { other.type("j") }
-      return other.application.panes.messages.selectedMessage
+      return other.application.panes.contents.messages.selectedMessage
     }
   }
 

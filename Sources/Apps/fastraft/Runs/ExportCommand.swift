@@ -218,9 +218,8 @@ struct ExportCommand: ParsableCommand {
     return screen
   }
 
-  private func picture(of shown: ClusterScreen, as format: PictureFormat) throws -> ExportedText {
+  private func picture(of screen: ClusterScreen, as format: PictureFormat) throws -> ExportedText {
     let setting: ScreenSetting = try ScreenSetting(look.displayOptions())
-    var screen: ClusterScreen = shown
     let size: Size = Size(width: width, height: height)
     let glyphs: GlyphSet = setting.options.ascii ? .ascii : .unicode
     if isAnimation, let from {

@@ -9,7 +9,8 @@ struct StatusLine {
   let event: Int
   let eventCount: Int
   /// The playback state, such as `paused` or `playing 2×`, or the state of a live cluster.
-  let mode: String
+  /// What is moving the cursor. Nil while it is paused.
+  let mode: String?
   /// Whether the screen shows a live cluster. In that case `mode` warns that key presses affect real nodes, so `mode` is one of the last
   /// items to be dropped when the line is too long.
   let isLive: Bool
@@ -66,7 +67,8 @@ struct StatusLine {
     if let seed { items.append(Item(text: StyledText("seed \(seed)", .statusBar), rank: 10, isRight: true)) }
     items += [
       Item(text: StyledText("event \(event)/\(eventCount)", .statusBar), rank: 6, isRight: true),
-      Item(text: StyledText(mode, .statusBar, mode == "paused" ? [] : .bold), rank: isLive ? 1 : 7, isRight: true, action: .playPause),
+      Item(
+        text: StyledText(mode ?? "paused", .statusBar, mode == nil ? [] : .bold), rank: isLive ? 1 : 7, isRight: true, action: .playPause),
     ]
     guard let property = view.violatedProperty else {
       let text: String = !view.isComplete ? "no violation so far" : glyphs.hasHalfBlocks ? "✓ safe" : "safe"

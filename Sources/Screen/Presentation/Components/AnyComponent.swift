@@ -13,11 +13,9 @@ struct AnyComponent: Sendable {
   var keyHints: [KeyHintSpec] { box.keyHints }
   var isTyping: Bool { box.isTyping }
   var takesCounts: Bool { box.takesCounts }
-  var isFullScreen: Bool { box.isFullScreen }
   var backdrop: Backdrop { box.backdrop }
   var wakeAfterMilliseconds: Int? { box.wakeAfterMilliseconds }
 
-  func isSame(as other: AnyComponent) -> Bool { box.isSame(as: other) }
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { uniqueBox().handle(press, context) }
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] { uniqueBox().click(target, context) }
   mutating func elapse(milliseconds: Int) -> Bool { uniqueBox().elapse(milliseconds: milliseconds) }
@@ -35,11 +33,9 @@ private class ComponentBox: @unchecked Sendable {
   var keyHints: [KeyHintSpec] { fatalError("abstract") }
   var isTyping: Bool { fatalError("abstract") }
   var takesCounts: Bool { fatalError("abstract") }
-  var isFullScreen: Bool { fatalError("abstract") }
   var backdrop: Backdrop { fatalError("abstract") }
   var wakeAfterMilliseconds: Int? { fatalError("abstract") }
   func copy() -> ComponentBox { fatalError("abstract") }
-  func isSame(as other: AnyComponent) -> Bool { fatalError("abstract") }
   func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { fatalError("abstract") }
   func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] { fatalError("abstract") }
   func elapse(milliseconds: Int) -> Bool { fatalError("abstract") }
@@ -55,11 +51,9 @@ private final class TypedComponentBox<Wrapped: Component>: ComponentBox, @unchec
   override var keyHints: [KeyHintSpec] { component.keyHints }
   override var isTyping: Bool { component.isTyping }
   override var takesCounts: Bool { component.takesCounts }
-  override var isFullScreen: Bool { component.isFullScreen }
   override var backdrop: Backdrop { component.backdrop }
   override var wakeAfterMilliseconds: Int? { component.wakeAfterMilliseconds }
   override func copy() -> ComponentBox { TypedComponentBox(component) }
-  override func isSame(as other: AnyComponent) -> Bool { component.isSame(as: other) }
   override func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { component.handle(press, context) }
   override func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] { component.click(target, context) }
   override func elapse(milliseconds: Int) -> Bool { component.elapse(milliseconds: milliseconds) }

@@ -1,7 +1,7 @@
 import Raft
 import TerminalUI
 
-/// A pane, overlay or full-screen mode. It owns its state, handles its keys and draws itself from a ``RenderContext``. It mutates only
+/// An overlay. It owns its state, handles its keys and draws itself from a ``RenderContext``. It mutates only
 /// itself, and requests other changes by returning ``ScreenAction``s.
 protocol Component: Sendable {
   /// The component's name as shown to the user, such as `the link matrix`.
@@ -17,13 +17,8 @@ protocol Component: Sendable {
   var isTyping: Bool { get }
   /// Whether digits before a key are treated as a repeat count.
   var takesCounts: Bool { get }
-  /// Whether the component fills the screen, so that nothing under it is drawn.
-  var isFullScreen: Bool { get }
   /// The part of the main screen that stays readable while this overlay is open.
   var backdrop: Backdrop { get }
-  /// The parts of the render context that this component reads, such as the selected node. Only frequently changing parts are listed. A
-  /// change to one of those parts redraws the component only if the part is in this set.
-  static var observedAspects: RenderContext.Aspects { get }
   /// The time until the component next needs to update, in milliseconds, or nil if it is idle.
   var wakeAfterMilliseconds: Int? { get }
 
@@ -36,8 +31,6 @@ protocol Component: Sendable {
   /// Advances the component's timers, and returns whether it needs to be redrawn. See ``ClusterScreen/elapse(milliseconds:)``.
   mutating func elapse(milliseconds: Int) -> Bool
   mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext)
-  /// Whether `other` is in the same state, and so would draw the same output for the same context.
-  func isSame(as other: AnyComponent) -> Bool
 }
 
 /// What is known about a type of component without an instance of it.
@@ -45,28 +38,20 @@ struct ComponentKind: Sendable {
   let place: String
   let bindings: [KeyBinding]
   let allKeyHints: [KeyHintSpec]
-  let observedAspects: RenderContext.Aspects
 }
 
 extension Component {
   static var kind: ComponentKind {
-    ComponentKind(place: place, bindings: bindings, allKeyHints: allKeyHints, observedAspects: observedAspects)
+    ComponentKind(place: place, bindings: bindings, allKeyHints: allKeyHints)
   }
   static var bindings: [KeyBinding] { [] }
-  static var observedAspects: RenderContext.Aspects { .all }
   var keyHints: [KeyHintSpec] { Self.allKeyHints }
   var isTyping: Bool { false }
   var takesCounts: Bool { false }
-  var isFullScreen: Bool { false }
   var backdrop: Backdrop { .dimmed }
   var wakeAfterMilliseconds: Int? { nil }
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] { [] }
   mutating func elapse(milliseconds: Int) -> Bool { false }
-  func isSame(as other: AnyComponent) -> Bool { false }
-}
-
-extension Component where Self: Equatable {
-  func isSame(as other: AnyComponent) -> Bool { other.unwrapped() == self }
 }
 
 /// The part of the main screen that stays readable under an overlay.

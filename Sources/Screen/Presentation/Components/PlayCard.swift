@@ -38,6 +38,13 @@ package enum PlayAction: String, Hashable, Sendable {
 }
 
 extension PlayCard {
+  /// The stage does not show the commands behind its buttons.
+  mutating func show(_ notice: Notice?) {
+    guard let notice, notice.kind != .command else { return }
+    self.notice = notice.text
+    isProblem = notice.kind == .problem
+  }
+
   static func buttons(for run: Run, isPlaying: Bool) -> [Button] {
     let hasCutLinks = !run.cluster.network.cutLinks.isEmpty
     var buttons = [Button(.propose, "Propose"), Button(.collide, "Collide"), leaderButton(in: run)]

@@ -39,7 +39,7 @@ enum ScreenAction: Sendable {
   case holdElection([String])
   /// Replay the counterexample that a search found.
   case follow(OnwardReport.Counterexample)
-  case select(NodeID)
+  case select(NodeID, isChosen: Bool = true)
   /// Offer the actions of the selected node, if the source has any.
   case openNodeMenu
   /// Select a message and focus the messages pane.
@@ -55,9 +55,22 @@ enum ScreenAction: Sendable {
   /// Play the recorded events up to this one.
   case playMovement(to: Int)
   case pauseAutoplay
+  case resumeAutoplay
   case endAutoplay
-  /// Bring the event list and the selections up to date with the cursor.
+  /// Select what the current event is about, and drop selections that no longer exist.
+  case followCursor
+  /// Scroll the lists to their newest lines, and drop selections that no longer exist.
   case showNewest
+  /// Focus the summary of the results, if there are any.
+  case showSummary
+  case startRace
+  /// Perform an action in the race, if one is open.
+  case inRace(Action)
+  case leaveRace
+  /// End a talk's detour.
+  case returnToScript
+  /// Close all dialogs, and abandon any half-typed key sequence.
+  case interrupt
   /// Forget whatever refers to events by number, because old events have been discarded.
   case forgetEvents
   /// Empty the redo stack.

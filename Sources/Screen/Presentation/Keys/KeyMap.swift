@@ -78,6 +78,8 @@ public struct KeyMap: Sendable {
     actions.first { rebound.contains($0) && keys(of: $0).contains(key) }
   }
 
+  func binding(of action: Action) -> KeyBinding? { bindings.first { $0.action == action } }
+
   func bindings(in pane: Pane) -> [KeyBinding] { bindings.filter { $0.panes?.contains(pane) ?? true } }
 }
 

@@ -35,6 +35,14 @@ struct NodeNumber {
     throw CommandFailure(.impossible, "There is no \(nodeName(NodeID(number))). Name one node at a time.")
   }
 
+  /// Why an action cannot be performed at the nodes that the user has named in words.
+  static func objection(to action: Action, at nodes: [NodeID], among known: [NodeID]) -> String? {
+    if let unknown = nodes.first(where: { !known.contains($0) }) { return absence(of: unknown, among: known) }
+    if nodes.isEmpty { return "Expected a node's number. The cluster has \(nodeNames(known))." }
+    let takesSeveral = action == .contend || action.repeatsAtNodes
+    return nodes.count > 1 && !takesSeveral ? "Name one node at a time." : nil
+  }
+
   static func absence(of node: NodeID, among known: [NodeID]) -> String {
     "There is no \(nodeName(node)). The cluster has \(nodeNames(known))."
   }

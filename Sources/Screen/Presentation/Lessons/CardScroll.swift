@@ -4,7 +4,7 @@ struct CardScroll: Hashable, Sendable {
   /// The first line below the card in the last frame, or nil if the end of the text was visible.
   private(set) var nextLine: Int?
 
-  /// Records the size of the text and of the card as they are drawn.
+  /// Records the size of the text and of the card as they are laid out.
   mutating func fit(lineCount: Int, rowCount: Int) {
     firstLine = min(firstLine, max(lineCount - rowCount, 0))
     let end = firstLine + rowCount

@@ -58,10 +58,13 @@ struct LessonCardDrawing {
     return key + StyledText(" \(control.label) ", Style(.keyHint, on: .keyHint))
   }
 
-  func draw(in rect: Rect, scroll: inout CardScroll, on canvas: inout Canvas) {
+  func fit(_ scroll: inout CardScroll, in rect: Rect) {
+    scroll.fit(lineCount: body.count, rowCount: max(rect.height - buttons.count, 0))
+  }
+
+  func draw(in rect: Rect, scroll: CardScroll, on canvas: inout Canvas) {
     var room = rect.centered(Size(width: width, height: rect.height))
     let buttonRoom = room.takeBottom(buttons.count)
-    scroll.fit(lineCount: body.count, rowCount: room.height)
     draw(body.dropFirst(scroll.firstLine), in: room, on: &canvas)
     canvas.drawMore(first: scroll.firstLine, count: body.count, beside: room.columns(0, count: width - 1))
     let shownButtons = scroll.nextLine == nil ? buttons : buttonsForUnreadText

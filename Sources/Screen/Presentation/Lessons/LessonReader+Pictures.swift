@@ -50,6 +50,9 @@ extension LessonReader {
     return look
   }
 
+  /// The exhibit of the page or slide, once that has come to rest.
+  func exhibit(at place: Bookmark) -> Exhibit? { attempt == nil && phase(at: place) == .resting ? stop.exhibit : nil }
+
   func readouts(at place: Bookmark) -> PageReadouts? { phase(at: place) == .away ? nil : stop.readouts }
 
   /// An experiment needs room to act on the cluster.

@@ -4,16 +4,8 @@ import Raft
 import TerminalUI
 
 /// Shows the cluster's current state.
-struct ClusterPane: Component {
-  static let place: String = "the cluster"
-  static let observedAspects: RenderContext.Aspects = [.node, .time]
-  static let allKeyHints: [KeyHintSpec] = []
-
-  private var places = TokenPlaces()
-
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { nil }
-
-  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
+struct ClusterPane: PaneContent {
+  func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     switch target {
     case .node(let node): context.ui.isQuestionOpen ? [.select(node)] : [.select(node), .openNodeMenu]
     case .message(let number): [.selectMessage(number)]
@@ -21,17 +13,15 @@ struct ClusterPane: Component {
     }
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+  func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     // A still picture depends only on the current event, not on how the user got there.
-    if context.ui.time == nil { places = TokenPlaces() }
+    var places = context.ui.time == nil ? TokenPlaces() : canvas.tokenPlaces.cluster
+    defer { canvas.tokenPlaces.cluster = places }
     canvas.hit(rect, .pane(.logs))
     let drawing = ClusterDrawing(context)
     if context.ui.paintsVectors { return canvas.place(drawing.scene(places: &places), in: rect) }
     canvas.paint { drawing.drawPane(in: rect, places: &places, on: &$0) }
   }
-
-  /// The tokens' places are a result of drawing, so they don't make a cached picture out of date.
-  func isSame(as other: AnyComponent) -> Bool { true }
 }
 
 extension ClusterDrawing {

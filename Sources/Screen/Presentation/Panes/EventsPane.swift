@@ -2,10 +2,8 @@ import RaftExplanation
 import TerminalUI
 
 /// Lists the events and their reasons, newest last. Below the list, shows the protocol rule that explains the newest event.
-struct EventsPane: Component, Hashable {
-  static let place = "the Events pane"
-  static let observedAspects: RenderContext.Aspects = []
-  static let allKeyHints = [KeyHintSpec.rows("events", place: .help).listedInKeyTable]
+struct EventsPane: PaneContent {
+  static let keyHints = [KeyHintSpec.rows("events", place: .help).listedInKeyTable]
 
   /// The combined width of the two columns that show the event number and the node.
   private static let indent: Int = 11
@@ -26,7 +24,7 @@ struct EventsPane: Component, Hashable {
 
   mutating func showNewest() { back = 0 }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+  func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let room = canvas.panel(.events, StyledText("Events", .title, .bold), isFocused: context.ui.isFocused, in: rect)
     guard room.height > 0 else { return }
     let event = max(context.cursor - back, 0)

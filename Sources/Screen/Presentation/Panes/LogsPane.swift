@@ -4,10 +4,8 @@ import Raft
 import TerminalUI
 
 /// Shows each node's log. This pane is visible in every layout.
-struct LogsPane: Component, Hashable {
-  static let place: String = "the logs"
-  static let observedAspects: RenderContext.Aspects = .node
-  static let allKeyHints: [KeyHintSpec] = [KeyHintSpec(.olderIndexes, .newerIndexes, label: "indexes", place: .help).listedInKeyTable]
+struct LogsPane: PaneContent {
+  static let keyHints: [KeyHintSpec] = [KeyHintSpec(.olderIndexes, .newerIndexes, label: "indexes", place: .help).listedInKeyTable]
 
   /// The last index that is shown, or nil to follow the end of the logs.
   private var lastShown: LogIndex?
@@ -49,7 +47,7 @@ struct LogsPane: Component, Hashable {
     return (last > count ? last - count + 1 : 1)...last
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+  func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     if let stage = context.ui.stage {
       if context.ui.paintsVectors {
         let scene = TableScene(nodes: context.cluster.nodes, stage: stage, highlights: context.ui.highlights)

@@ -8,8 +8,7 @@ import TerminalUI
 
 /// Shows the messages as a sequence diagram. While the pane has the focus, the selected message is drawn on its own line, and key presses
 /// apply to that message.
-struct MessagesPane: Component, Hashable {
-  static let place: String = "the messages"
+struct MessagesPane: PaneContent {
   private static let messageKeyHints: [KeyHintSpec] = [
     KeyHintSpec(.deliver, label: "deliver"), KeyHintSpec(.drop, label: "drop"), KeyHintSpec(.duplicate, label: "duplicate"),
     KeyHintSpec(.hold, label: "hold"), KeyHintSpec.rows("select"), KeyHintSpec(.reorder, label: "last", place: .help),
@@ -19,7 +18,7 @@ struct MessagesPane: Component, Hashable {
     KeyHintSpec(.cause, label: "cause", place: .help), KeyHintSpec(.enlarge, label: "enlarge", place: .help),
     KeyHintSpec(.changeLook, label: "unfold all"), KeyHintSpec(.zoomOut, .zoomIn, label: "zoom", place: .help),
   ]
-  static let allKeyHints: [KeyHintSpec] =
+  private static let allKeyHints: [KeyHintSpec] =
     (messageKeyHints + viewKeyHints).map { $0.listedInKeyTable } + [
       KeyHintSpec(.olderIndexes, .newerIndexes, label: "Go back or forward by a page.", place: .help)
     ]
@@ -158,7 +157,7 @@ struct MessagesPane: Component, Hashable {
     }
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+  func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     var drawing: SequenceDrawing = SequenceDrawing(context)
     (drawing.mode, drawing.selected, drawing.allowsSpacers) = (mode, context.ui.isFocused ? selected : nil, !isDense)
     canvas.hit(rect, .pane(.messages))

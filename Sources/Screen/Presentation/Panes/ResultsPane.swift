@@ -3,10 +3,8 @@ import Pictures
 import TerminalUI
 
 /// Shows what has become of each client request, newest last, or a summary if there are many.
-struct ResultsPane: Component, Hashable {
-  static let place: String = "the results"
-  static let observedAspects: RenderContext.Aspects = []
-  static let allKeyHints: [KeyHintSpec] = [
+struct ResultsPane: PaneContent {
+  private static let allKeyHints: [KeyHintSpec] = [
     KeyHintSpec(.choose, label: "slowest", help: "Go to the answer of the request that waited longest."),
     KeyHintSpec(.changeLook, label: "rows or summary", help: "Show a row for each request, or a summary of them all."), scrollHint,
   ]
@@ -20,7 +18,9 @@ struct ResultsPane: Component, Hashable {
   /// The number of requests up to the last row, if the user has scrolled away from the newest.
   private var scrolledEnd: Int?
   private var prefersRows: Bool = false
-  /// Whether the last frame had too many requests for rows.
+  /// The number of requests whose rows fit.
+  private var capacity: Int = 1
+  /// Whether there are too many requests for rows.
   private var isCrowded: Bool = false
 
   var keyHints: [KeyHintSpec] { isCrowded ? Self.allKeyHints : [Self.scrollHint] }
@@ -60,15 +60,19 @@ struct ResultsPane: Component, Hashable {
     return [.pause, .seek(slowest.events.upperBound), .inform("\(wait) Press \(context.keys.name(of: .end)) to go to the end.")]
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+  /// Chooses between rows and the summary, and keeps the scroll position within the rows.
+  mutating func fit(in rect: Rect, _ context: RenderContext) {
     let count = context.cluster.requestCount
     // The stage's results have a title, but no frame.
     let room = context.ui.isOnPlayStage ? rect.rows(1) : rect.inset(columns: 2)
-    let capacity = max(ResultsDrawing.capacity(of: room.size), 1)
+    capacity = max(ResultsDrawing.capacity(of: room.size), 1)
     isCrowded = count > max(capacity, Self.followedCountMax)
+    if let end = scrolledEnd { scrolledEnd = min(max(end, capacity), count) }
+  }
+
+  func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     if showsSummary { return drawSummary(in: rect, on: &canvas, context) }
-    let end = min(max(scrolledEnd ?? count, capacity), count)
-    if scrolledEnd != nil { scrolledEnd = end }
+    let end = scrolledEnd ?? context.cluster.requestCount
     drawRows(max(end - capacity, 0)..<end, in: rect, on: &canvas, context)
   }
 

@@ -3,14 +3,8 @@ import Pictures
 import TerminalUI
 
 /// Shows each node's key-value store, its applied index and its latest read.
-struct StoresPane: Component, Hashable {
-  static let place: String = "the stores"
-  static let observedAspects: RenderContext.Aspects = []
-  static let allKeyHints: [KeyHintSpec] = []
-
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { nil }
-
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+struct StoresPane: PaneContent {
+  func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     guard let stores = context.cluster(with: .stores).stores else { return }
     if context.ui.paintsVectors, let stage = context.ui.stage {
       let scene = TableScene(nodes: context.cluster.nodes, stage: stage, highlights: context.ui.highlights)

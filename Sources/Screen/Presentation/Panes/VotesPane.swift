@@ -3,17 +3,13 @@ import Pictures
 import TerminalUI
 
 /// Shows the vote tallies: undecided ones first, then the most recently decided.
-struct VotesPane: Component, Hashable {
-  static let place: String = "the votes"
-  static let observedAspects: RenderContext.Aspects = []
-  static let allKeyHints: [KeyHintSpec] = [KeyHintSpec(.whyNot, label: "what is missing").listedInKeyTable]
+struct VotesPane: PaneContent {
+  static let keyHints: [KeyHintSpec] = [KeyHintSpec(.whyNot, label: "what is missing").listedInKeyTable]
 
   /// The height of a frame, a header, two values and a verdict.
   private static let fullHeightMin: Int = 6
 
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { nil }
-
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+  func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     if context.ui.paintsVectors {
       if !context.ui.isQuestionOpen { canvas.place(VotesDrawing(view: context.cluster, glyphs: canvas.glyphs).scene, in: rect) }
       return

@@ -24,9 +24,9 @@ struct ActionList {
   init(_ screen: ClusterScreen) {
     self.screen = screen
     keys = screen.keyMap
-    traits = screen.source.traits
-    let stageHints = screen.isOnStage ? screen.lesson?.keyHints(at: screen.bookmark) : screen.talk?.reader.keyHints(at: screen.bookmark)
-    ownHints = (stageHints ?? screen.panes[screen.focus.pane].keyHints).filter { !$0.isInKeyTable }
+    traits = screen.session.source.traits
+    let reader = screen.mode == .lesson ? screen.reader : screen.talk?.reader
+    ownHints = (reader?.keyHints(at: screen.session.bookmark) ?? screen.panes.keyHints).filter { !$0.isInKeyTable }
   }
 
   var rows: [HelpRow] {
@@ -38,9 +38,9 @@ struct ActionList {
       row.section = "Start here"
       first.append(row)
     }
-    let own = HelpRow.rows(for: ownHints, in: screen.isOnStage ? "In this lesson" : "In this pane", keys)
+    let own = HelpRow.rows(for: ownHints, in: screen.mode == .lesson ? "In this lesson" : "In this pane", keys)
     if screen.talk != nil { return HelpRow.rows(for: ownHints, in: "In this talk", keys) + first + rest }
-    return screen.isOnStage ? own + first + rest : first + own + rest
+    return screen.mode == .lesson ? own + first + rest : first + own + rest
   }
 
   private static func essentialName(of row: HelpRow) -> String {
@@ -53,7 +53,7 @@ struct ActionList {
     let action = binding.action
     let isRefused = screen.isReadOnly && traits.refusal(of: binding) != nil
     if isRefused || ownHints.contains(where: { $0.actions.contains(action) }) { return [] }
-    let pane = screen.focus.pane
+    let pane = screen.panes.focus.pane
     let worksHere = binding.panes?.contains(pane) ?? true
     let keysHere = binding.keys.filter { keys.action(for: $0, among: ownHints) == nil && keys.action(for: $0, in: pane) == action }
     let help = traits.help[action] ?? binding.help
@@ -88,7 +88,7 @@ struct ActionList {
 
   /// The nodes that stand for any node: S4, or S2 and S4, in a cluster of five.
   private func exampleNodes(for action: Action) -> [NodeID] {
-    let nodes = screen.source.nodeIDs.prefix(4)
+    let nodes = screen.session.source.nodeIDs.prefix(4)
     guard let last = nodes.last else { return [] }
     guard action == .contend, let other = nodes.dropLast().prefix(2).last else { return [last] }
     return [other, last]
@@ -97,13 +97,13 @@ struct ActionList {
   /// What a key that acts on the cluster would do now.
   private func preview(of action: Action) -> ScreenAction? {
     guard let intervene = ScreenKey.all.first(where: { $0.binding.action == action })?.intervene else { return nil }
-    return screen.interventions(for: KeyPress(key: .enter, action: action)).flatMap { intervene($0).first }
+    return screen.session.interventions(for: KeyPress(key: .enter, action: action)).flatMap { intervene($0).first }
   }
 
   /// The node that a key acts on. Restarting prefers the only node that is down to the selected one.
   private func node(in preview: ScreenAction?) -> NodeID {
     if case .apply(.restart(let node), _)? = preview { return node }
-    return screen.focus.node
+    return screen.session.selection.node
   }
 
   private func command(of action: Action, _ preview: ScreenAction?) -> String {
@@ -119,8 +119,8 @@ struct ActionList {
     let keyNames = Set(keys.bindings.filter { $0.group != .overlays }.map { $0.action.name })
     let screenVerbs = ScreenVerb.all.filter { verb in
       let hasKey = keyNames.contains(verb.name)
-      let lacksRealNodes = verb.needsRealNodes && screen.live == nil
-      return verb.isAvailable(screen.source) && !hasKey && !lacksRealNodes
+      let lacksRealNodes = verb.needsRealNodes && screen.session.live == nil
+      return verb.isAvailable(screen.session.source) && !hasKey && !lacksRealNodes
     }
     return verbs.map { Self.row(name: $0.name, usage: $0.usage, help: Self.sentence($0.help), in: "Commands for the cluster") }
       + screenVerbs.map { Self.row(name: $0.name, usage: $0.usage, help: $0.help, in: "Commands for the program") }
@@ -140,24 +140,26 @@ struct ActionList {
   private static func sentence(_ help: String) -> String { help.prefix(1).uppercased() + help.dropFirst() + "." }
 }
 
-extension ClusterScreen {
-  /// Opens the help at one of its parts. Over a dialog, it lists that dialog's keys.
-  mutating func openHelp(at part: HelpRow.Part = .actions, term: String? = nil) {
-    if let top = stack.last, part == .actions { return open(HelpOverlay(dialog: top.kind.place, top.keyHints, keyMap)) }
-    let rows = ActionList(self).rows + HelpRow.legend + HelpRow.glossary
-    open(HelpOverlay(rows, nodes: isReadOnly ? [] : source.nodeIDs, at: part, term: term))
+extension ActionList {
+  /// Opens the help at one of its parts. Over a dialog or a race, it lists the keys of that.
+  func help(at part: HelpRow.Part = .actions, term: String? = nil) -> ScreenAction {
+    if part == .actions, let name = screen.topOverlayName, let keyHints = screen.coverKeyHints {
+      return .open(HelpOverlay(dialog: name, keyHints, keys))
+    }
+    let nodes = screen.session.run?.nodeIDs ?? []
+    return .open(HelpOverlay(rows + HelpRow.legend + HelpRow.glossary, nodes: nodes, at: part, term: term))
   }
 
   /// Explains a glossary term or a rule.
-  mutating func explain(_ word: String) {
+  func explanation(of word: String) -> ScreenAction {
     guard let entry = Glossary.entry(for: word) else {
       let near = Glossary.suggestions(for: word).prefix(5).joined(separator: ", ")
-      return problem("\"\(word)\" is not in the glossary" + (near.isEmpty ? "" : "; similar terms: \(near)"))
+      return .problem("\"\(word)\" is not in the glossary" + (near.isEmpty ? "" : "; similar terms: \(near)"))
     }
-    if Glossary.entries.contains(entry) { return openHelp(at: .glossary, term: entry.word) }
+    if Glossary.entries.contains(entry) { return help(at: .glossary, term: entry.word) }
     var text = entry.text
-    for rule in entry.rules(fastPath: simulatedRun?.settings.fastPath ?? false) { text += "\n\n\(rule.citation)" }
+    for rule in entry.rules(fastPath: screen.session.run?.settings.fastPath ?? false) { text += "\n\n\(rule.citation)" }
     if !entry.related.isEmpty { text += "\n\nSee also: \(entry.related.joined(separator: ", "))" }
-    open(TextOverlay(title: entry.word, text: text))
+    return .open(TextOverlay(title: entry.word, text: text))
   }
 }

@@ -1,4 +1,4 @@
-import Pictures
+import Raft
 import TerminalUI
 
 extension Canvas {
@@ -12,23 +12,24 @@ extension Canvas {
     owner = .main
   }
 
-  /// Draws an overlay's key hints on the last line of the screen.
-  mutating func drawKeyBar(of overlay: AnyComponent) {
+  /// Draws the key hints of a dialog or a race on the last line of the screen.
+  mutating func drawLastLine(_ keyHints: [KeyHintSpec]) {
     guard bounds.width >= 40, bounds.height >= 12 else { return }
-    let help: KeyHintSpec? = overlay.keyHints.contains { $0.actions == [.help] } ? KeyHintSpec(.help, label: "help") : nil
-    drawKeyBar(overlay.keyHints.filter { $0.actions != [.help] }, last: help, in: bounds.row(bounds.height - 1))
+    let help: KeyHintSpec? = keyHints.contains { $0.actions == [.help] } ? KeyHintSpec(.help, label: "help") : nil
+    drawKeyBar(keyHints.filter { $0.actions != [.help] }, last: help, in: bounds.row(bounds.height - 1))
   }
 
-  /// Draws a one-line summary of the votes, and tabs for the panes that do not fit.
-  ///
-  /// - Parameter lowerPane: The pane below the logs. Nil if the messages fill the screen.
-  mutating func drawPaneSummaries(_ context: RenderContext, _ layout: ScreenLayout, lowerPane: Pane?) {
-    if !layout.votesLine.isEmpty && !context.ui.isQuestionOpen {
-      write(
-        VotesDrawing(view: context.cluster, glyphs: glyphs).summary(width: layout.votesLine.width - 2), row: 0, column: 1,
-        in: layout.votesLine)
-      hit(layout.votesLine, .pane(.votes))
+  /// Highlights nodes in every picture that has been drawn.
+  mutating func mark(_ nodes: [NodeID]) {
+    if nodes.isEmpty { return }
+    let nameColumns = 4
+    hosted.markedNodes += nodes
+    for area in hits {
+      guard case .node(let node) = area.target, nodes.contains(node) else { continue }
+      let isWholeNode = area.owner == .pane(.cluster) || area.rect.height > 1
+      buffer.restyle(isWholeNode ? area.rect : area.rect.columns(0, count: nameColumns)) {
+        $0 = Style(.prompt, [.bold, .reverse])
+      }
     }
-    if layout.kind == .compact, let lowerPane { drawTabs(layout.lowerPanes, besides: lowerPane, on: layout[lowerPane]) }
   }
 }

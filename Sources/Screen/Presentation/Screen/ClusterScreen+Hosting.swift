@@ -5,68 +5,75 @@ import TerminalUI
 extension ClusterScreen {
   /// The lessons and scenarios that the contents list.
   package var course: Course {
-    get { preferences.course }
+    get { session.preferences.course }
     set {
-      preferences.course = newValue
+      session.preferences.course = newValue
       stack.removeAll { $0.unwrapped(as: GalleryOverlay.self) != nil }
     }
   }
 
   /// The address of the web page that shows the screen, or nil in a terminal.
   package var pageAddress: String? {
-    get { preferences.pageAddress }
-    set { preferences.pageAddress = newValue }
+    get { session.preferences.pageAddress }
+    set { session.preferences.pageAddress = newValue }
   }
 
   /// Whether the host shows ``lessonCard`` and ``hostedParts`` itself, so that the stage has only a line for notices in cells.
   package var isHosted: Bool {
-    get { preferences.isHosted }
-    set { preferences.isHosted = newValue }
+    get { session.preferences.isHosted }
+    set { session.preferences.isHosted = newValue }
   }
 
   /// What the last frame left to the host.
   package var hostedParts: HostedParts { input.hosted }
 
   package var themeNames: [String] {
-    get { preferences.themeNames }
-    set { preferences.themeNames = newValue }
+    get { session.preferences.themeNames }
+    set { session.preferences.themeNames = newValue }
   }
 
-  package var title: String? { scenarioTitle }
-  package var showsWelcome: Bool { focus.showsWelcome }
-  /// How many changes leaving would lose. Actions taken during a lesson don't count.
-  package var unsavedCount: Int { lesson == nil ? content.simulation?.autosave.unsavedCount ?? 0 : 0 }
+  /// The path of the run that the user saved last, which the first screen offers.
+  package var savedRun: String? {
+    get { session.preferences.savedRun }
+    set { session.preferences.savedRun = newValue }
+  }
+
+  /// Whether the file that is being written is the run itself.
+  package var isSavingRun: Bool { session.content.simulation?.autosave.isSaving == true }
+  package var isOnStage: Bool { mode == .lesson }
+  package var isOnPlayStage: Bool { mode == .stage || (mode == .race && usesPlayStage) }
+  package var title: String? { session.title }
+  /// The lesson or scenario of the course that is open, if any.
+  package var origin: RunSource? { session.origin }
+  package var showsWelcome: Bool { panes.focus.showsWelcome }
+  package var unsavedCount: Int { session.unsavedCount }
   /// The index of the lesson's current page, or nil if no lesson is open.
-  package var lessonStop: Int? { lesson?.position }
+  package var lessonStop: Int? { lesson?.reader.position }
   /// The run of the open lesson, without the reader's branches.
-  package var lessonRun: Run? { lesson?.recordedRun }
+  package var lessonRun: Run? { lesson?.reader.recordedRun }
   package var lessonEventCount: Int { lessonRun?.eventCount ?? 0 }
 
   /// The branch of a simulation or the run of a trace, and the current event in it.
   package var position: (branch: Int, event: Int) {
-    get { (bookmark.branch, bookmark.event) }
-    set {
-      go(to: Bookmark(branch: newValue.branch, event: newValue.event))
-      showNewest()
-    }
+    get { (session.bookmark.branch, cursor) }
+    set { perform([.go(to: Bookmark(branch: newValue.branch, event: newValue.event)), .showNewest]) }
   }
 
   /// Continues with the run of an earlier visit. If that was in a lesson, open the lesson first.
   package mutating func resume(_ earlier: Run, lessonStop: Int, unsavedCount: Int) {
     show(stop: lessonStop)
-    content.simulation?.run = earlier
-    playback.news.open(earlier)
-    content.simulation?.autosave.unsavedCount = unsavedCount
-    if lesson?.phase(at: bookmark) == .moving { show(stop: lessonStop) }
-    inLesson { [keyMap] in $0.attempt?.noteOutcome(in: $1, from: 0, keyMap) }
+    session.content.simulation?.run = earlier
+    session.playback.news.open(earlier)
+    session.content.simulation?.autosave.unsavedCount = unsavedCount
+    if lesson?.reader.phase(at: session.bookmark) == .moving { show(stop: lessonStop) }
+    perform(lesson?.reader.attempt?.noteOutcome(in: earlier, from: 0, session.keys) ?? [])
     clearCaches()
-    showNewest()
+    dispatch(.showNewest)
   }
 
   /// Emits an effect that will replace the run, after asking the user if there are unsaved changes.
   package mutating func askBeforeLeaving(for effect: ScreenEffect) {
-    interrupt()
-    if unsavedCount > 0 { open(ConfirmLeaveOverlay(opening: .ask(effect), unsavedCount: unsavedCount)) } else { effects.append(effect) }
+    perform([.interrupt, session.confirmingLoss(.ask(effect))])
   }
 
   /// Performs an action of the main screen, whatever dialog is open. The name is the one in the configuration file.
@@ -79,14 +86,14 @@ extension ClusterScreen {
   /// Runs a line of the command palette, whatever dialog is open.
   package mutating func interrupt(withCommand line: String) {
     interrupt()
-    supervising { $0.performCommand(line) }
+    supervising { $0.dispatch(.lines([line])) }
   }
 
   /// Closes all dialogs, and abandons any half-typed key sequence. A race stays open.
   package mutating func interrupt() {
     cancelNumber()
-    while stack.last?.isFullScreen == false { stack.removeLast() }
+    stack = []
     input.pendingLetter = nil
-    focus.showsWelcome = false
+    panes.focus.showsWelcome = false
   }
 }

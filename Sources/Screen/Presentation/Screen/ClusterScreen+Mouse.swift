@@ -1,92 +1,90 @@
-import Raft
-import RaftSession
-import RaftSimulation
 import TerminalUI
 
+// The route of a click: to whatever drew its target in the last frame.
 extension ClusterScreen {
-  /// Handles a mouse event, using the clickable areas of the last frame.
   mutating func handle(_ event: MouseEvent) {
     switch event.action {
-    case .wheelDown: turnWheel(.down, at: event.position)
-    case .wheelUp: turnWheel(.up, at: event.position)
-    case .press(.left): if let hit = target(at: event.position) { press(hit, at: event.position) }
-    case .drag: drag(to: event.position)
+    case .wheelDown: turnWheel(.down, as: .rowDown, at: event.position)
+    case .wheelUp: turnWheel(.up, as: .rowUp, at: event.position)
+    case .press(.left): if let hit = input.hit(at: event.position) { press(hit, at: event.position) }
+    case .drag: navigate(to: input.draggedEvent(at: event.position))
     case .release: input.dragged = nil
     default: break
     }
   }
 
-  /// The topmost clickable area at a position, which is the one drawn last.
-  private func target(at position: Point) -> HitArea? { input.hits.last { $0.rect.contains(position) } }
-
-  /// Scrolls the topmost overlay, or else the pane under the pointer.
-  private mutating func turnWheel(_ key: KeyEvent, at position: Point) {
-    let action = key == .down ? Action.rowDown : .rowUp
-    if let top = stack.last {
-      if top.keyHints.contains(where: { $0.actions.contains(action) }) { handleInOverlay(key, as: action) }
-      return
-    }
-    if isOnStage {
-      _ = lesson?.scroll.handle(action, movesByRows: true)
-      return
-    }
-    if let pane = input.pane(at: position) { focus.pane = pane }
-    // The stage shows no selection to move.
-    if isOnPlayStage && focus.pane != .results { return }
-    perform(action)
-  }
-
   /// Handles a click on something that the web page has painted or listed. As with cells, an open dialog is in the way.
   package mutating func click(on name: String) {
     guard let hit = input.hits.last(where: { $0.target == .beside || $0.target.hostedName == name }) else { return }
-    playback.motion = nil
+    session.playback.motion = nil
     supervising { $0.press(hit, at: hit.rect.origin) }
+  }
+
+  /// Presses the web page's button with this name, if the button is still there.
+  package mutating func press(controlNamed name: String) {
+    if let button = PlayAction(rawValue: name) { return press(button) }
+    guard let control = HostedScreen(self).control(named: name) else { return }
+    if control.isBehindDialog { interrupt() }
+    handle(control.key)
+  }
+
+  private mutating func press(_ button: PlayAction) {
+    if button == .begin { panes.focus.showsWelcome = false }
+    guard isOnPlayStage else { return }
+    session.playback.motion = nil
+    session.notice = nil
+    if mode == .race { return perform(RaceMode.buttonActions[button].map { [.interrupt, .inRace($0)] } ?? []) }
+    let dialog = stack.last
+    supervising { $0.perform(StageMode.press(button, over: dialog, in: $0.session)) }
+    supervising { $0.perform(StageMode.finish(button, over: dialog, in: $0.session, hasDialog: !$0.stack.isEmpty)) }
+  }
+
+  private mutating func turnWheel(_ key: KeyEvent, as action: Action, at position: Point) {
+    if let keyHints = coverKeyHints {
+      if keyHints.contains(where: { $0.actions.contains(action) }) { handleInCover(key, as: action) }
+    } else if mode == .lesson {
+      _ = lesson?.reader.scroll.handle(action, movesByRows: true)
+    } else {
+      if let pane = input.pane(at: position) { panes.focus.pane = pane }
+      // The stage shows no selection to move.
+      if mode != .stage || panes.focus.pane == .results { perform(action) }
+    }
   }
 
   private mutating func press(_ hit: HitArea, at position: Point) {
     if case .key(let key) = hit.target { return handle(key) }
-    focus.showsWelcome = false
+    panes.focus.showsWelcome = false
     cancelNumber()
     switch hit.target {
     case .event(let number): navigate(to: number)
     case .timeline:
       input.dragged = hit
-      drag(to: position)
-    case .pane(let pane): if !isOnStage && !isOnPlayStage { focus.pane = pane }
+      navigate(to: input.draggedEvent(at: position))
+    case .pane(let pane): if mode != .lesson && !isOnPlayStage { panes.focus.pane = pane }
     case .action(let action): perform(action)
-    case .beside: closeByClick()
-    case .node, .cell, .message, .write, .choice, .link: click(hit)
+    case .beside:
+      guard let actions = stack.last?.keyHints.flatMap({ $0.actions }) else { return }
+      handleInCover(.escape, as: actions.first { $0 == .close || $0 == .stay })
+    case .node, .cell, .message, .write, .choice, .link: perform(answerOfOwner(to: hit) ?? [])
     case .key, .nothing: break
     }
   }
 
-  /// Closes the topmost overlay after a click outside it. In a confirmation dialog, this counts as answering no.
-  private mutating func closeByClick() {
-    guard let top = stack.last else { return }
-    handleInOverlay(.escape, as: top.keyHints.flatMap { $0.actions }.first { $0 == .close || $0 == .stay })
-  }
-
-  /// Sends a click to the component that drew the target.
-  private mutating func click(_ hit: HitArea) {
-    switch hit.owner {
-    case .main: break
-    case .pane where isOnStage: inLesson { [context = context()] in $0.click(hit.target, in: $1, context) }
-    case .pane where isOnPlayStage: clickOnPlayStage(hit.target)
-    case .pane(let pane): perform(panes[pane].click(hit.target, context(of: pane)))
-    case .top(let position):
-      if stack.indices.contains(position) { perform(stack[position].click(hit.target, context())) }
+  private mutating func answerOfOwner(to hit: HitArea) -> [ScreenAction]? {
+    let context = context()
+    return switch (hit.owner, mode) {
+    case (.top(let position), _): position < stack.count ? stack[position].click(hit.target, context) : nil
+    case (_, .race): race?.click(hit.target)
+    case (.main, _): nil
+    case (.pane, .lesson): context.source.run.flatMap { lesson?.reader.click(hit.target, in: $0, context) }
+    case (.pane, .stage): StageMode.click(hit.target, context)
+    case (.pane(let pane), .panes), (.pane(let pane), .talk): panes.click(hit.target, in: pane, context)
     }
   }
 
-  /// Scrubs along the timeline, even if the pointer has moved off it.
-  private mutating func drag(to position: Point) {
-    if let event = input.draggedEvent(at: position) { navigate(to: event) }
-  }
-
-  private mutating func navigate(to event: Int) {
-    if event != cursor { playback.autoplay.pause() }
-    playback.pause()
-    visit(event)
-    showNewest()
+  private mutating func navigate(to event: Int?) {
+    guard let event else { return }
+    if event != cursor { session.playback.autoplay.pause() }
+    perform([.pause, .seek(event), .showNewest])
   }
 }

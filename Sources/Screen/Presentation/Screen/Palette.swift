@@ -1,7 +1,7 @@
 import RaftExplanation
 import RaftSession
 
-/// Provides completions for the command palette.
+/// The command palette: it completes a line, and gives it to a ``ScreenVerb`` or to the simulation.
 struct Palette: Sendable {
   var themeNames: [String] = []
   var course: Course = Course()
@@ -18,4 +18,53 @@ struct Palette: Sendable {
     let simulation = source.run?.suggestions(for: text).map { ($0.text, $0.help) } ?? []
     return (simulation + screen).map { (text: $0.0, help: $0.1) }
   }
+}
+
+extension Palette {
+  /// Gives a prompt its history and its completions. Any other dialog is returned as it is.
+  static func preparing(_ dialog: AnyComponent, on screen: ClusterScreen) -> AnyComponent {
+    guard var prompt = dialog.unwrapped(as: PromptOverlay.self) else { return dialog }
+    let palette = Palette(themeNames: screen.themeNames, course: screen.course)
+    prompt.prepare(history: screen.input.commandHistory, completer: palette.completions)
+    prompt.offersStaging = screen.lesson?.isInExercise != true && screen.session.run?.isAtLiveHead == false
+    return AnyComponent(prompt)
+  }
+
+  /// Runs one line. A `campaign … with` that is won opens its verdict, as it does from a dialog.
+  static func run(typed line: String, on screen: inout ClusterScreen) {
+    let start = screen.cursor
+    run(line, on: &screen)
+    guard isStaged(line), let run = screen.session.run else { return }
+    screen.perform(Simulation.openingVerdict(in: run, ifWonAfter: start))
+  }
+
+  /// Runs lines in order, stopping if one fails or opens a dialog or a file.
+  static func run(_ lines: [String], on screen: inout ClusterScreen) {
+    for (number, line) in lines.enumerated() {
+      let depth = screen.stack.count
+      run(line, on: &screen)
+      let failure = screen.session.notice.flatMap { $0.kind == .problem ? $0.text : nil }
+      let hasOpened = screen.stack.count != depth || !screen.effects.isEmpty
+      guard failure != nil || hasOpened, number + 1 < lines.count else { continue }
+      let reason = failure ?? "that line opened a dialog or a file"
+      return screen.dispatch(.problem("Stopped at line \(number + 1) of \(lines.count), skipping the rest: \(reason)"))
+    }
+  }
+
+  private static func run(_ line: String, on screen: inout ClusterScreen) {
+    if let name = line.split(separator: " ").first, let verb = ScreenVerb.named(name), verb.isAvailable(screen.session.source) {
+      // Pass the argument as typed, because a file name can contain consecutive spaces.
+      let isWellFormed = verb.perform(&screen, ScreenVerb.trimmed(line[name.endIndex...]))
+      if !isWellFormed { screen.dispatch(.problem("Usage: \(verb.usage)   \(verb.help)")) }
+    } else if let source = screen.session.content.readOnly {
+      let names = ScreenVerb.all.filter { $0.isAvailable(source) }.map { $0.name }
+      screen.dispatch(.problem("This is \(source.traits.name), which is read-only. Its commands: \(names.joined(separator: ", "))"))
+    } else if screen.lesson?.isInExercise == true && isStaged(line) {
+      screen.dispatch(StagingOverlay.refusalInExercise)
+    } else {
+      screen.perform(screen.session.perform(line: line))
+    }
+  }
+
+  private static func isStaged(_ line: String) -> Bool { (try? Command.parse(line))?.isStaged == true }
 }

@@ -18,14 +18,14 @@ extension ScreenKey {
       [.character("l"), .right], .forward, .time, "step",
       "Step forward one event. At the end of the run, deliver the oldest message or tick all clocks."
     )
-    .navigating { $0.stepForward($1 ?? 1) },
+    .stepping(isWave: false) { $0.stepForward($1) },
     KeyBinding([.character("h"), .left], .back, .time, "back", "Step back one event. Type a number first to go back that many events.")
       .navigating { $0.seek(to: $0.cursor - ($1 ?? 1)) },
     KeyBinding(
       [.character("}")], .nextWave, .time, "next delay",
       "Play one message delay: deliver the whole wave of messages in flight. If there is none, wait for the next timer that matters."
     )
-    .onlyInSimulations.navigating { $0.playWaves($1 ?? 1) },
+    .onlyInSimulations.stepping(isWave: true) { $0.playWaves($1) },
     KeyBinding([.character("{")], .previousWave, .time, "previous delay", "Go back one message delay, or one wave of messages.")
       .onlyInSimulations.navigating { $0.goBack(waves: $1 ?? 1) },
     KeyBinding(
@@ -43,19 +43,19 @@ extension ScreenKey {
     KeyBinding([.character("G"), .end], .end, .time, "end", "Go to the end of the run.")
       .navigating { $0.goToEnd(or: $1) },
     KeyBinding([.character(" ")], .playPause, .time, "play", "Play or pause. While playing, time passes and messages are delivered.")
-      .once { $0.playOrPause() },
+      .inSession { $0.playOrPause() },
     KeyBinding([.character("[")], .slower, .time, "slower", "Play more slowly.")
-      .once { $0.perform([$0.playback.changeSpeed(by: -1)]) },
+      .inSession { [$0.playback.changeSpeed(by: -1)] },
     KeyBinding([.character("]")], .faster, .time, "faster", "Play faster.")
-      .once { $0.perform([$0.playback.changeSpeed(by: 1)]) },
+      .inSession { [$0.playback.changeSpeed(by: 1)] },
     KeyBinding([.character("u")], .undo, .time, "undo", "Undo your last action. You can redo it.")
       .navigatingSimulation { $0.undo() },
     KeyBinding([.control("r")], .redo, .time, "redo", "Redo the action you undid.")
       .navigatingSimulation { $0.redo() },
     KeyBinding([.character("m")], .mark, .time, "mark", "Mark this event with a letter, so that you can jump back to it.")
-      .navigating { screen, _ in screen.ask(.mark, "Press a letter to mark event \(screen.cursor).") },
+      .asking(for: .mark) { "Press a letter to mark event \($0)." },
     KeyBinding([.character("'")], .jump, .time, "jump", "Jump to an event that you marked with a letter.")
-      .navigating { screen, _ in screen.ask(.jump, "Press the letter of the mark to jump to.") },
+      .asking(for: .jump) { _ in "Press the letter of the mark to jump to." },
     .opening(BranchesOverlay.openingKey),
   ]
 
@@ -121,11 +121,11 @@ extension ScreenKey {
 
   private static let view: [ScreenKey] = [
     KeyBinding([.character("E")], .enlarge, .view, "enlarge", "Toggle full screen for the Messages pane.")
-      .once { $0.focus.toggleEnlargedMessages() },
+      .once { $0.panes.focus.toggleEnlargedMessages() },
     KeyBinding(
       [.character("Y")], .events, .view, "events", "Toggle the event list in the lower pane. Large terminals always show the list."
     )
-    .once { $0.focus.toggleEvents() },
+    .once { $0.panes.focus.toggleEvents() },
     KeyBinding(
       [.character("a")], .changeLook, .view, "unfold", "Switch the message view: grouped, individual or in delivery order.",
       panes: [.messages]
@@ -133,27 +133,27 @@ extension ScreenKey {
     KeyBinding([.character("=")], .zoomIn, .view, "zoom in", "Zoom in to show messages in more detail.", panes: [.messages]).handledByPane,
     KeyBinding([.character("-")], .zoomOut, .view, "zoom out", "Zoom out to show more messages.", panes: [.messages]).handledByPane,
     KeyBinding([.character("j"), .down], .rowDown, .view, "down", "Select the next node, message, event or index.")
-      .performing { $0.selectNode(by: $1.count ?? 1) },
+      .selectingNode(by: 1),
     KeyBinding([.character("k"), .up], .rowUp, .view, "up", "Select the previous node, message, event or index.")
-      .performing { $0.selectNode(by: -($1.count ?? 1)) },
+      .selectingNode(by: -1),
     KeyBinding([.tab], .nextPane, .view, "pane", "Go to the next pane.")
-      .once { $0.moveFocus(by: 1) },
+      .once { $0.panes.focus.move(by: 1, in: $0.session) },
     KeyBinding([.backTab], .previousPane, .view, "pane", "Go to the previous pane.")
-      .once { $0.moveFocus(by: -1) },
-    KeyBinding([.character("<"), .pageUp], .olderIndexes, .view, "older", "Scroll the logs to lower indexes.").handledByPane,
-    KeyBinding([.character(">"), .pageDown], .newerIndexes, .view, "newer", "Scroll the logs to higher indexes.").handledByPane,
+      .once { $0.panes.focus.move(by: -1, in: $0.session) },
+    KeyBinding([.character("<"), .pageUp], .olderIndexes, .view, "older", "Scroll the logs to lower indexes.").handledByMainPane,
+    KeyBinding([.character(">"), .pageDown], .newerIndexes, .view, "newer", "Scroll the logs to higher indexes.").handledByMainPane,
     KeyBinding([.character("I")], .legend, .view, "legend", "Explain the symbols that are on the screen.")
-      .once { $0.openHelp(at: .legend) },
+      .once { $0.dispatch(ActionList($0).help(at: .legend)) },
     KeyBinding([.character("V")], .glossary, .view, "glossary", "Open the glossary of terms.")
-      .once { $0.openHelp(at: .glossary) },
+      .once { $0.dispatch(ActionList($0).help(at: .glossary)) },
     KeyBinding([.character("J")], .names, .view, "names", "Switch between the message names of the Raft paper and of etcd/raft.")
-      .onlyInSimulations.once { $0.changeNames() },
+      .onlyInSimulations.inSession { $0.changeNames() },
     KeyBinding([.character("/")], .search, .view, "search", "Search the events.")
-      .once { $0.open(PromptOverlay(.search, suggestion: $0.input.searchText)) },
+      .once { $0.open(PromptOverlay(.search, suggestion: $0.session.searchText)) },
     KeyBinding([.character("n")], .searchNext, .view, "next", "Go to the next match.")
-      .once { $0.search(forward: true) },
+      .inSession { $0.search(isForward: true) },
     KeyBinding([.character("N")], .searchPrevious, .view, "previous", "Go to the previous match.")
-      .once { $0.search(forward: false) },
+      .inSession { $0.search(isForward: false) },
     .opening(InspectorOverlay.openingKey),
     .opening(WhyOverlay.openingKey),
     .opening(WhyNotOverlay.openingKey),
@@ -163,7 +163,7 @@ extension ScreenKey {
 
   private static let program: [ScreenKey] = [
     KeyBinding([.character("y")], .share, .program, "share", "Copy a command that opens this same state in another terminal.")
-      .onlyInSimulations.once { $0.share() },
+      .onlyInSimulations.once(share),
     KeyBinding(
       [.character("e")], .export, .program, "export",
       "Export the run (web page, JSON Lines, ShiViz, Mermaid, asciicast) or the screen (SVG, text)."
@@ -174,27 +174,36 @@ extension ScreenKey {
     )
     .once { $0.open(PromptOverlay(.command)) },
     .opening(GalleryOverlay.openingKey),
-    Presenter.openingKey.once { $0.present(!$0.presenter.isOn) },
+    Presenter.openingKey.once { $0.present(!$0.session.presenter.isOn) },
     KeyBinding(
       [.character("A")], .autoplay, .program, "autoplay",
       "Play the recorded run automatically, pausing at important events. You can still pause and resume it yourself."
     )
-    .once { $0.autoplay(!$0.playback.autoplay.isOn) },
+    .once { $0.autoplay(!$0.session.playback.autoplay.isOn) },
     KeyBinding([.character("T")], .theme, .program, "theme", "Choose a theme.")
-      .once { $0.open(ThemesOverlay(names: $0.preferences.themeNames, current: $0.preferences.themeName)) },
+      .once { $0.open(ThemesOverlay(names: $0.session.preferences.themeNames, current: $0.session.preferences.themeName)) },
     KeyBinding([.character("?"), .function(1)], .help, .program, "help", "List every action. Search the list, or run an action from it.")
-      .once { $0.openHelp() },
+      .once { $0.dispatch(ActionList($0).help()) },
     KeyBinding(
       [.character("q"), .escape], .leave, .program, "quit",
       "Close the current view. On the main screen, quit (except with Esc). Asks first if there are unsaved changes."
     )
-    .performing { $0.leave(by: $1.key) },
+    .performing { $0.perform($0.panes.leave(by: $1.key, isStillClosing: $0.input.keyFromDialog != nil, in: $0.session)) },
     KeyBinding([.character("Q"), .control("c")], .quit, .program, "quit", "Quit without asking.")
       .once { $0.effects.append(.quit) },
   ]
+
+  private static func share(_ screen: inout ClusterScreen) {
+    if let link = screen.lesson?.link(in: screen.session) {
+      return screen.perform([.ask(.copy(link)), .inform("Copied the link to this page.")])
+    }
+    let token = screen.reader?.attempt?.token(at: screen.cursor)
+    let address = screen.pageAddress
+    screen.inSimulation { $0.share(solvedToken: token, address: address) }
+  }
 }
 
-/// The registry of overlays and full-screen modes.
+/// The registry of the dialogs and the race, whose keys are apart from the global table.
 package enum Components {
   static let all: [ComponentKind] = [
     BranchesOverlay.kind, ComparisonOverlay.kind, ExploreOverlay.kind, GalleryOverlay.kind, HelpOverlay.kind,
@@ -210,12 +219,4 @@ package enum Components {
 
   /// The names of all components. Tests use this set to check that every component is tested.
   package static var names: Set<String> { Set(all.map { $0.place }) }
-}
-
-extension ClusterScreen {
-  /// The name of the topmost overlay.
-  package var topOverlayName: String? { stack.last?.kind.place }
-
-  /// The pane that is shown below the logs in a small terminal.
-  package var visiblePane: Pane { focus.pane == .lesson ? .lesson : focus.lowerPane }
 }

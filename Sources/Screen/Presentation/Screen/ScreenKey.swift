@@ -1,3 +1,7 @@
+import ClusterView
+import RaftSession
+import RaftSimulation
+
 /// Pairs a key binding of the main screen with its handler, which ensures that every binding has a handler.
 struct ScreenKey: Sendable {
   let binding: KeyBinding
@@ -21,7 +25,7 @@ extension KeyBinding {
   /// becomes the selected one.
   func requesting(_ screenActions: @escaping @Sendable (RenderContext) -> [ScreenAction]) -> ScreenKey {
     performing { screen, press in
-      if let node = press.nodes.first { screen.focus.node = node }
+      if let node = press.nodes.first { screen.session.selection.node = node }
       // Don't store the context in a variable: its reference to the run would force a copy when an action mutates the run.
       let asked = screenActions(screen.context())
       screen.perform(asked)
@@ -31,25 +35,62 @@ extension KeyBinding {
   /// Attaches a handler that acts on the simulated cluster.
   func intervening(_ screenActions: @escaping @Sendable (Interventions) -> [ScreenAction]) -> ScreenKey {
     var key = onlyInSimulations.performing { screen, press in
-      let asked = screen.interventions(for: press).map(screenActions) ?? []
+      let asked = screen.session.interventions(for: press).map(screenActions) ?? []
       screen.perform(asked)
     }
     key.intervene = screenActions
     return key
   }
 
-  /// Attaches a handler that moves along the timeline. Playback is paused before the handler runs. The handler receives the repeat count.
-  func navigating(_ go: @escaping @Sendable (inout ClusterScreen, Int?) -> Void) -> ScreenKey {
-    performing { screen, press in
-      screen.playback.pause()
-      go(&screen, press.count)
-      screen.showNewest()
-    }
+  /// Attaches a handler that needs only the session.
+  func inSession(_ act: @escaping @Sendable (inout Session) -> [ScreenAction]) -> ScreenKey { once { $0.perform(act(&$0.session)) } }
+
+  /// Attaches a handler that moves along the timeline. It receives the repeat count.
+  func navigating(_ go: @escaping @Sendable (inout Session, Int?) -> [ScreenAction]) -> ScreenKey {
+    pausing { screen, count in screen.perform(go(&screen.session, count)) }
+  }
+
+  /// The same for a step forward, which is animated.
+  func stepping(isWave: Bool, _ go: @escaping @Sendable (inout Session, Int) -> [ScreenAction]) -> ScreenKey {
+    pausing { screen, count in screen.step(isWave: isWave) { go(&$0, count ?? 1) } }
   }
 
   /// Attaches a handler that moves along a simulation's timeline.
   func navigatingSimulation(_ go: @escaping @Sendable (inout Simulation) -> [ScreenAction]) -> ScreenKey {
-    onlyInSimulations.navigating { screen, _ in screen.inSimulation(go) }
+    onlyInSimulations.navigating { session, _ in session.inSimulation(go) }
+  }
+
+  /// Makes the key wait for a letter. The question receives the number of the current event.
+  func asking(for letter: InputState.PendingLetter, _ question: @escaping @Sendable (Int) -> String) -> ScreenKey {
+    pausing { screen, _ in
+      screen.input.pendingLetter = letter
+      screen.dispatch(.inform(question(screen.cursor)))
+    }
+  }
+
+  private func pausing(_ act: @escaping @Sendable (inout ClusterScreen, Int?) -> Void) -> ScreenKey {
+    performing { screen, press in
+      screen.dispatch(.pause)
+      act(&screen, press.count)
+      screen.dispatch(.showNewest)
+    }
+  }
+
+  /// Makes the key move the selection through the nodes, in the order of the logs' rows.
+  func selectingNode(by direction: Int) -> ScreenKey {
+    performing { screen, press in
+      let hasCutLinks = screen.session.run?.cluster.network.cutLinks.isEmpty == false
+      let nodes = hasCutLinks ? screen.context().cluster.nodesBySide.map { $0.id } : screen.session.source.nodeIDs
+      screen.session.selection.move(by: direction * (press.count ?? 1), among: nodes)
+    }
+  }
+
+  /// Gives the key to the source's main pane, whichever pane has the focus.
+  var handledByMainPane: ScreenKey {
+    performing { screen, press in
+      let actions = screen.panes.contents.handle(press, in: screen.session.source.traits.panes[0], screen.context())
+      screen.perform(actions ?? [])
+    }
   }
 
   /// This binding paired with a no-op handler, for keys that a pane handles before they reach the screen.

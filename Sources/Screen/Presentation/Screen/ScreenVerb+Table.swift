@@ -9,7 +9,9 @@ import RaftTraces
 extension ScreenVerb {
   /// All screen commands, sorted by name.
   package static let all: [ScreenVerb] = [
-    switching("autoplay", help: "Play the recorded run automatically, with pauses.") { $0.autoplay($1 ?? !$0.playback.autoplay.isOn) },
+    switching("autoplay", help: "Play the recorded run automatically, with pauses.") {
+      $0.autoplay($1 ?? !$0.session.playback.autoplay.isOn)
+    },
     naming("branch NAME", help: "Name the current branch.") { screen, name in screen.inSimulation { $0.nameBranch(name) } }.inSimulations,
     naming(
       "compare EVENT EVENT | compare BRANCH",
@@ -18,33 +20,35 @@ extension ScreenVerb {
     .completing { typing in typing.one(of: (typing.run?.branches ?? []).filter { $0.id != typing.run?.branch }.map { ($0.name, "") }) }
     .inSimulations,
     switching("direct", help: "Turn direct commits on or off at every node. A proposer then counts the answers itself.") {
-      $0.switchDirectCommits($1)
+      $0.perform(NewClusterCommand.switchDirectCommits($1, in: &$0.session))
     }.inSimulations,
-    naming("explain WORD", help: "Explain a glossary term or a rule, such as joint configuration or R10.") { $0.explain($1) }
-      .completing { Glossary.suggestions(for: $0.words.joined(separator: " ")).map { ($0, "") } },
+    naming("explain WORD", help: "Explain a glossary term or a rule, such as joint configuration or R10.") {
+      $0.dispatch(ActionList($0).explanation(of: $1))
+    }
+    .completing { Glossary.suggestions(for: $0.words.joined(separator: " ")).map { ($0, "") } },
     explore.inSimulations, export,
     faultVerb("fail", help: "Make a real node's next disk write fail, which stops the node."),
     performing("gallery", help: "Browse the built-in scenarios and lessons.") { $0.open(GalleryOverlay()) },
     ScreenVerb(
       usage: "given [log|term|vote NODE …]", help: "Start a new run from the current logs and terms, with one of them changed if you like."
     ) {
-      $0.startFromCurrentState(changing: $1)
+      $0.dispatch(GivenCommand.action(changing: $1, in: $0.session))
       return true
     }.completing { $0.one(of: [("log ", "set a node's log"), ("term ", "set a node's term"), ("vote ", "set a node's vote")]) }.withLogs,
-    numbered("goto EVENT", help: "Go to an event.") { $0.visit($1) },
+    numbered("goto EVENT", help: "Go to an event.") { $0.dispatch(.seek($1)) },
     performing("hand-in", help: "Save a file with your name and every task that you have solved.") {
       $0.perform([$0.progress.handInPrompt])
     },
-    performing("help", help: "List every action.") { $0.openHelp() },
-    performing("legend", help: "Explain the symbols on the screen.") { $0.openHelp(at: .legend) },
-    naming("lesson NAME [PAGE]", help: "Open a built-in lesson or exercise.") { $0.replaceRun(from: .lesson($1)) }
+    performing("help", help: "List every action.") { $0.dispatch(ActionList($0).help()) },
+    performing("legend", help: "Explain the symbols on the screen.") { $0.dispatch(ActionList($0).help(at: .legend)) },
+    naming("lesson NAME [PAGE]", help: "Open a built-in lesson or exercise.") { $0.dispatch(.replaceRun(.lesson($1))) }
       .completing { $0.one(of: $0.course.items(.lesson).map { ($0.name, $0.summary) }) },
     numbered("line NUMBER", help: "Go to a line of a trace's file.") { screen, line in
-      if let event = screen.trace?.event(atLine: line) { screen.seek(to: event) }
+      if let event = screen.session.trace?.event(atLine: line) { screen.seek(to: event) }
     }.inTraces,
     switching("mouse", help: "Turn mouse support on or off.") {
-      $0.preferences.isMouseOn = $1 ?? !$0.preferences.isMouseOn
-      $0.effects.append(.mouse($0.preferences.isMouseOn))
+      $0.session.preferences.isMouseOn = $1 ?? !$0.session.preferences.isMouseOn
+      $0.effects.append(.mouse($0.session.preferences.isMouseOn))
     },
     ScreenVerb(usage: "names paper|etcd", help: "Switch between the message names of the Raft paper and of etcd/raft.") { screen, word in
       guard let names = MessageNames.allCases.first(where: { $0.rawValue == word }) else { return false }
@@ -55,32 +59,43 @@ extension ScreenVerb {
       usage: "new [SETTING …]",
       help: "Start over with a new cluster, classic or fast, of any size. Give settings, such as nodes=3 classic, or fill in a form."
     ) {
-      $0.offerNewCluster($1)
+      $0.dispatch(NewClusterCommand.action(for: $1, in: $0.session))
       return true
     }.completing { $0.finished(by: clusterWords) },
-    naming("open FILE", help: "Open a scenario file, or a built-in scenario by name.") { $0.replaceRun(from: .scenario($1)) }
+    naming("open FILE", help: "Open a scenario file, or a built-in scenario by name.") { $0.dispatch(.replaceRun(.scenario($1))) }
       .completing { $0.one(of: $0.course.items(.scenario).map { ($0.name, $0.summary) }) },
     faultVerb("pause", help: "Pause a real node's process without losing its in-memory state."),
     switching("present", help: "Turn presenter mode on or off. It shows the keys you press and a banner for each event.") {
-      $0.present($1 ?? !$0.presenter.isOn)
+      $0.present($1 ?? !$0.session.presenter.isOn)
     },
     performing("quit", help: "Quit.") { $0.effects.append(.quit) },
     faultVerb("resume", help: "Resume a paused real node."),
     numbered("run NUMBER", help: "Go to another run in a trace's file.") { screen, number in
-      guard let runs = screen.trace?.runs else { return }
-      guard (1...runs.count).contains(number) else { return screen.problem("expected a run from 1 to \(runs.count)") }
-      screen.go(to: Bookmark(branch: number - 1, event: runs[number - 1].openingStep))
+      guard let runs = screen.session.trace?.runs else { return }
+      guard (1...runs.count).contains(number) else { return screen.dispatch(.problem("expected a run from 1 to \(runs.count)")) }
+      screen.dispatch(.go(to: Bookmark(branch: number - 1, event: runs[number - 1].openingStep)))
     }.inTraces,
     ScreenVerb(usage: "save FILE", help: "Save this branch as a scenario file.") {
-      $0.save(to: $1)
+      save(&$0, to: $1)
       return true
     }.inSimulations,
     ScreenVerb(usage: "theme NAME", help: "Switch to another theme.") { screen, name in
       if name.isEmpty { screen.perform(.theme) } else { screen.effects.append(.theme(name)) }
       return true
     }.completing { $0.one(of: $0.themeNames.map { ($0, "") }) },
-    performing("tour", help: "Watch a 60-second tour.") { $0.startTour() },
+    performing("tour", help: "Watch a 60-second tour.") {
+      $0.session.playback.autoplay.isOn = true
+      $0.session.playback.autoplay.isPaused = false
+      $0.dispatch(.replaceRun(.lesson("tour")))
+    },
   ]
+
+  private static func save(_ screen: inout ClusterScreen, to file: String) {
+    if file.isEmpty { return screen.open(PromptOverlay.saving) }
+    screen.exportWarning = nil
+    let title = screen.title ?? ""
+    screen.inSimulation { $0.save(to: path(file), title: title) }
+  }
 
   private static let explore = ScreenVerb(
     usage: "explore \(explorationBounds.joined(separator: " "))", help: "Search from this state for a schedule that violates an invariant."

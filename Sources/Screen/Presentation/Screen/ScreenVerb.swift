@@ -1,3 +1,5 @@
+import RaftExplanation
+import RaftRecording
 import RaftSession
 import TextFormats
 
@@ -88,7 +90,15 @@ extension ScreenVerb {
 
   /// Creates a fault injection command that works only on a live cluster.
   static func faultVerb(_ name: String, help: String) -> ScreenVerb {
-    ScreenVerb(usage: "\(name) NODE", help: help, needsRealNodes: true) { $0.sendToRealNode($1, to: name) }.inSimulations
+    ScreenVerb(usage: "\(name) NODE", help: help, needsRealNodes: true) { screen, node in
+      let line = "\(name) \(node)"
+      let namesLeader = node == "leader" && screen.session.run?.leaderID != nil
+      guard namesLeader || FaultCommand(line) != nil else { return false }
+      let request = screen.session.faultRequest { run throws(CommandFailure) in try run.faultCommands(for: line) }
+      let program = screen.pageAddress == nil ? "" : " and the terminal program"
+      screen.perform(request ?? [.problem(":\(name) needs a live cluster\(program); run fastraft serve --nodes 3 --allow-faults")])
+      return true
+    }.inSimulations
   }
 
   var inSimulations: ScreenVerb { available { $0.run != nil } }

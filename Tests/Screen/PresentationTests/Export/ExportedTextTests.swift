@@ -85,7 +85,7 @@ import Testing
   @Test(arguments: Sample.take(4, of: Array(delimiters.indices))) func pictures(seed: Int) throws {
     let value = text(seed: seed)
     let run = try run(value)
-    var screen = ClusterScreen(run: run, scenarioTitle: value)
+    let screen = ClusterScreen(run: run, scenarioTitle: value)
     for part in [nil, ScreenPart.messages] {
       let svg = screen.picture(.svg, of: part, size: size, glyphs: .unicode, theme: theme) ?? ""
       let reader = SVGReader()

@@ -14,14 +14,14 @@ import Testing
     let driver = ScreenDriver.opening()
     driver.application.isHosted = true
     driver.application.openLesson(name)
-    let stops = try #require(driver.application.lesson).stops
+    let stops = try #require(driver.application.reader).stops
     // An exercise shows the selected node, which an exported page does not have.
     for position in stops.indices where stops[position].exercise == nil {
       driver.application.show(stop: position)
       _ = driver.picture(120, 40)
       let run = driver.application.run
       let view = run.clusterView(indexes: LogsPane.stageWindow(lastIndex: run.indexLast, highlights: stops[position].highlights))
-      let exported = try #require(driver.application.lesson).scenes(of: view, in: run).map(\.json)
+      let exported = try #require(driver.application.reader).scenes(of: view, in: run).map(\.json)
       #expect(exported.sorted() == driver.application.hostedParts.pictures.map(\.picture.json).sorted(), "page \(position + 1)")
     }
   }

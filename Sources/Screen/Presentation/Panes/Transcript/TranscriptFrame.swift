@@ -1,12 +1,30 @@
+import Pictures
 import Raft
 import RaftTranscripts
 import TerminalUI
 
 /// Draws one frame of the transcript pane.
 struct TranscriptFrame {
+  struct Layout {
+    let nodes: Rect
+    let waiting: Rect
+    let directive: Rect
+    let outputs: Rect
+
+    /// Returns nil if there is room only for the status line.
+    init?(_ step: TranscriptStep, in whole: Rect) {
+      guard whole.height > 6, whole.width > 30 else { return nil }
+      var free = whole.rows(1)
+      nodes = free.takeTop(min(step.environment.nodes.count + 1, 10))
+      waiting = free.takeTop(1)
+      directive = free.takeTop(min(step.directive.input.split(separator: "\n").count + 1, 3))
+      outputs = free
+    }
+  }
+
   var canvas: Canvas
-  /// The first visible line of output. If nil, drawing chooses it.
-  var firstLine: Int?
+  /// The first visible line of output.
+  let firstLine: Int
   let transcript: TranscriptSource
   var glyphs: GlyphSet { canvas.glyphs }
 
@@ -15,17 +33,11 @@ struct TranscriptFrame {
   mutating func draw(in whole: Rect) {
     canvas.hit(whole, .pane(.transcript))
     drawStatus(in: whole.row(0))
-    guard let step, whole.height > 6, whole.width > 30 else { return }
-    let nodes = step.environment.nodes
-    let directiveLines = lines(of: step.directive)
-    let upper = min(nodes.count + 1, 10)
-    drawNodes(nodes, in: whole.rows(1, count: upper))
-    write(waiting(in: step.environment), row: upper + 1, in: whole)
-    let top = upper + 2
-    for (row, line) in directiveLines.prefix(3).enumerated() { write(line, row: top + row, in: whole) }
-    let body = top + min(directiveLines.count, 3)
-    let room = whole.rows(body)
-    drawOutputs(of: step, in: room)
+    guard let step, let layout = Layout(step, in: whole) else { return }
+    drawNodes(step.environment.nodes, in: layout.nodes)
+    write(waiting(in: step.environment), row: 0, in: layout.waiting)
+    for (row, line) in lines(of: step.directive).enumerated() { write(line, row: row, in: layout.directive) }
+    TranscriptOutputs(step, in: layout.outputs).draw(from: firstLine, on: &canvas)
   }
 
   mutating func write(_ text: StyledText, row: Int, column: Int = 0, in rect: Rect) {

@@ -1,9 +1,8 @@
 import TerminalUI
 
 /// Shows a directive of an etcd/raft transcript, the cluster after it, and its expected and actual output.
-struct TranscriptPane: Component {
-  static let place: String = "a transcript"
-  static let allKeyHints: [KeyHintSpec] = [
+struct TranscriptPane: PaneContent {
+  static let keyHints: [KeyHintSpec] = [
     KeyHintSpec(.choose, label: "next", help: "Go to the next directive.", place: .help), KeyHintSpec.rows("scroll").listedInKeyTable,
   ]
   private static let pageLines: Int = 10
@@ -28,18 +27,24 @@ struct TranscriptPane: Component {
     return []
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    guard let transcript = context.source.transcript else { return }
+  /// Keeps the scroll position within the output.
+  mutating func fit(in rect: Rect, _ context: RenderContext) {
     follow(context)
-    var frame = TranscriptFrame(canvas: canvas, firstLine: firstLine, transcript: transcript)
+    guard let step = context.source.transcript?.step, let layout = TranscriptFrame.Layout(step, in: rect) else { return }
+    firstLine = TranscriptOutputs(step, in: layout.outputs).firstLine(near: firstLine)
+  }
+
+  func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    guard let transcript = context.source.transcript else { return }
+    var frame = TranscriptFrame(canvas: canvas, firstLine: firstLine ?? 0, transcript: transcript)
     frame.draw(in: rect)
-    (canvas, firstLine) = (frame.canvas, frame.firstLine)
+    canvas = frame.canvas
   }
 
   private mutating func follow(_ context: RenderContext) {
     if event != context.cursor { (event, firstLine) = (context.cursor, nil) }
   }
 
-  /// The position is clamped to the end of the output when the next frame is drawn.
+  /// The position is clamped to the end of the output when the next frame is laid out.
   private mutating func scroll(by lines: Int) { firstLine = max((firstLine ?? 0) + lines, 0) }
 }

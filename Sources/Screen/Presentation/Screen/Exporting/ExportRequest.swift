@@ -35,21 +35,22 @@ struct ExportRequest {
 
   /// Returns the action that writes the file, asks for its name, or says why it cannot be written.
   func action(on screen: ClusterScreen) -> ScreenAction {
-    let source = screen.source
+    let source = screen.session.source
     let picture = PictureFormat(rawValue: format)
     guard let path else {
-      let name = screen.openRace == nil ? "run" : "race"
+      let name = screen.race == nil ? "run" : "race"
       return .open(PromptOverlay(.fileName(command: "export \(format)"), suggestion: "\(name).\(fileExtension)"))
     }
     if let part, !screen.canExport(part) { return .problem("The \(part.rawValue) cannot be exported from \(source.traits.name).") }
-    let meansRace = part == .race || (part == nil && screen.openRace != nil)
+    let meansRace = part == .race || (part == nil && screen.race != nil)
     if format == ExportFormat.html.rawValue, meansRace, let page = screen.racePage() { return .export(.save(path: path, text: page)) }
     if let part, picture?.hasParts != true { return .problem("\(format) cannot export the \(part.rawValue) alone; use svg or text") }
     if let picture {
       let truncation = picture == .asciicast ? ScreenFilm.truncation(ofRecording: source.recordedEvents) : nil
       return .export(.picture(path: path, picture, of: part), warning: truncation?.warning)
     }
-    guard let kind = ExportFormat(rawValue: format), let exported = source.export(kind, title: screen.title, names: screen.names) else {
+    guard let kind = ExportFormat(rawValue: format), let exported = source.export(kind, title: screen.title, names: screen.session.names)
+    else {
       return .problem("Only pictures can be exported from \(source.traits.name); use svg, text or asciicast.")
     }
     return .export(.save(path: path, text: exported.text), warning: exported.truncation?.warning)

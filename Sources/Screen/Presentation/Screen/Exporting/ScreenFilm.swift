@@ -32,23 +32,23 @@ public struct ScreenFilm {
     self.theme = theme
   }
 
-  private var title: String { screen.scenarioTitle ?? "fastraft" }
+  private var title: String { screen.title ?? "fastraft" }
 
   /// Returns an SVG that plays the events in a loop, starting with the state before the first.
   ///
   /// - Parameter part: The part of the screen to show, or nil for all of it.
   public func animation(of events: ClosedRange<Int>, part: ScreenPart?) -> ExportedText {
     let last = min(events.upperBound, events.lowerBound + Self.animatedEventCountMax - 1)
-    var screen = screen.forExport
+    var screen = ScreenExport(screen).still
     screen.isAnimationEnabled = true
     var frames: [(buffer: CellBuffer, milliseconds: Int)] = []
     for event in max(events.lowerBound - 1, 0)...last {
       screen.show(event: event)
-      let hold = frames.isEmpty || !screen.source.milestoneNames.isEmpty ? Hold.milestone : Hold.event
+      let hold = frames.isEmpty || !screen.session.source.milestoneNames.isEmpty ? Hold.milestone : Hold.event
       frames.append((frame(of: &screen, part: part), event == last ? Hold.last : hold))
       guard event < last, part == nil || part == .cluster else { continue }
       for time in screen.simulatedRun.map(Self.movingTimes) ?? [] {
-        screen.playback.scene = Playback.Scene(position: screen.bookmark, pace: Pace(at: time))
+        screen.session.playback.scene = Playback.Scene(position: screen.session.bookmark, pace: Pace(at: time))
         frames.append((frame(of: &screen, part: part), Hold.moving))
       }
     }
@@ -60,7 +60,7 @@ public struct ScreenFilm {
 
   private func frame(of screen: inout ClusterScreen, part: ScreenPart?) -> CellBuffer {
     guard let part else { return screen.frame(size: size, glyphs: glyphs) }
-    return screen.buffer(of: part, from: nil, size: size, glyphs: glyphs)
+    return ScreenExport(screen).buffer(of: part, from: nil, size: size, glyphs: glyphs)
   }
 
   /// The simulated times at which to draw the way to the next event, if it delivers a message that has far to go.
@@ -78,9 +78,9 @@ public struct ScreenFilm {
   public func recording(of events: ClosedRange<Int>) -> ExportedText {
     var recording = ScreenRecording(size: size, theme: theme, title: title)
     var time = 0
-    var source = screen.source
+    var source = screen.session.source
     var preferences = Preferences(themeName: theme.name, themeNames: [], keyMap: .standard, isMouseOn: false)
-    preferences.messageNames = screen.preferences.messageNames
+    preferences.messageNames = screen.session.preferences.messageNames
     for event in events.prefix(Self.recordedEventCountMax + 1) {
       source = source.moved(to: Bookmark(branch: source.bookmark.branch, event: event))
       var still = ClusterScreen(source, preferences, title: title)

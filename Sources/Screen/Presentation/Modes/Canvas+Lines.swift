@@ -1,0 +1,35 @@
+import ClusterView
+import Pictures
+import TerminalUI
+
+// The lines around the panes, which several modes draw.
+extension Canvas {
+  mutating func draw(_ notice: Notice, in rect: Rect) {
+    write(StyledText(" " + notice.text, notice.role), row: 0, in: rect)
+  }
+
+  mutating func drawVotesLine(in rect: Rect, _ context: RenderContext) {
+    guard !rect.isEmpty, !context.ui.isQuestionOpen else { return }
+    let summary = VotesDrawing(view: context.cluster, glyphs: glyphs).summary(width: rect.width - 2)
+    write(summary, row: 0, column: 1, in: rect)
+    hit(rect, .pane(.votes))
+  }
+
+  /// Draws the banner and the headline.
+  mutating func drawNews(_ layout: ScreenLayout, _ context: RenderContext) {
+    let text = HeadlineText(context)
+    Banner(text: text.headline.lead, role: text.headline.tone.role).draw(in: layout.banner, on: &self)
+    text.draw(in: layout.headline, includesLead: layout.banner.isEmpty, on: &self)
+  }
+
+  /// Draws the notice, or else a trace's line, or else the news that has no other place.
+  mutating func drawNoticeLine(of session: Session, _ layout: ScreenLayout, _ context: RenderContext) {
+    if let notice = session.shownNotice {
+      draw(notice, in: layout.notice)
+    } else if let line = session.trace?.sourceLine {
+      write(StyledText(" " + line, .dim), row: 0, in: layout.notice)
+    } else if !layout.banner.isEmpty && layout.headline.isEmpty {
+      HeadlineText(context).draw(in: layout.notice, includesLead: false, on: &self)
+    }
+  }
+}

@@ -1,0 +1,122 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TerminalUI
+
+/// Free play among all the panes. A lesson, a talk and the stage draw some of these panes too, and
+/// the last two leave them the keys that they don't use.
+struct PanesMode: Sendable {
+  var focus = Focus()
+  var contents = Panes()
+
+  init(_ source: any EventSource) {
+    // The recordings of real nodes do not say which entry belongs to which request.
+    focus.hasResults = source.run.map { !$0.settings.isRecorded } ?? false
+    focus.pane = source.traits.panes[0]
+  }
+
+  var keyHints: [KeyHintSpec] { contents.keyHints(of: focus.pane) }
+
+  func visiblePanes(in plan: FramePlan) -> [Pane] { plan.shownPanes.filter { !focus.hides($0, in: plan.layout) } }
+
+  /// Adapts the state that depends on the layout, before anything is drawn.
+  mutating func fit(to plan: FramePlan, _ playback: inout Playback, _ context: RenderContext) {
+    if plan.setsTabOrder { focus.isCompact = plan.layout.kind == .compact }
+    if !plan.panes.isEmpty { playback.hasAnimatedPane = plan.shownPanes.contains { $0 == .cluster || $0 == .messages } }
+    for pane in visiblePanes(in: plan) { contents.fit(pane, in: plan.layout[pane], context) }
+  }
+
+  mutating func followCursor(in session: inout Session) {
+    if let subject = session.content.readOnly?.subject {
+      contents.messages.select(subject.message)
+      contents.logs.show(subject.index)
+    }
+    revalidateSelection(in: &session)
+  }
+
+  mutating func showNewest(in session: inout Session) {
+    contents.events.showNewest()
+    contents.results.showNewest()
+    revalidateSelection(in: &session)
+  }
+
+  /// Replaces the selected message and node if they no longer exist.
+  mutating func revalidateSelection(in session: inout Session) {
+    if let run = session.run { contents.messages.revalidateSelection(run) }
+    session.selection.revalidate(among: session.source.nodeIDs)
+  }
+
+  mutating func showSummary() {
+    guard focus.hasResults else { return }
+    contents.results.showSummary()
+    focus.pane = .results
+  }
+
+  mutating func select(message number: MessageNumber) {
+    contents.messages.select(number)
+    focus.pane = .messages
+  }
+
+  /// Dismisses the welcome. Returns nil if the key is not one of its choices.
+  mutating func leaveWelcome(by key: KeyEvent, in session: Session) -> [ScreenAction]? {
+    guard focus.showsWelcome, key.isTyped else { return nil }
+    focus.showsWelcome = false
+    if key == .enter, let path = session.preferences.savedRun { return [.ask(.open(path: path))] }
+    return WelcomePanel.command(for: key, keys: session.keys).map { [.lines([$0])] }
+  }
+
+  /// Returns nil if the focused pane leaves the key to the global table.
+  mutating func handle(_ key: KeyEvent, count: Int?, in session: Session, _ context: RenderContext) -> [ScreenAction]? {
+    let action = context.keys.action(for: key, among: keyHints)
+    if let refusal = action.flatMap(session.refusal) { return refusal }
+    let press = KeyPress(key: key, action: action, count: count)
+    guard let actions = contents.handle(press, in: focus.pane, context) else { return nil }
+    return action?.pausesAutoplay == true ? [.pauseAutoplay] + actions : actions
+  }
+
+  mutating func click(_ target: HitArea.Target, in pane: Pane, _ context: RenderContext) -> [ScreenAction] {
+    var context = context
+    context.ui.isFocused = pane == focus.pane
+    return contents.click(target, in: pane, context)
+  }
+
+  /// Closes the enlarged messages, or else quits. Esc never quits, and unsaved changes or a lesson need a confirmation.
+  ///
+  /// - Parameter isStillClosing: Whether the user has kept pressing the key since it closed a dialog, which is no decision to quit.
+  mutating func leave(by key: KeyEvent, isStillClosing: Bool, in session: Session) -> [ScreenAction] {
+    if focus.enlargesMessages {
+      focus.toggleEnlargedMessages()
+      return []
+    }
+    if key == .escape { return session.isLesson ? [.clearNotice, .focus(.lesson)] : [.clearNotice] }
+    guard session.unsavedCount > 0 || session.isLesson else { return [.ask(.quit)] }
+    let lesson = session.isLesson ? session.title : nil
+    return [.open(ConfirmLeaveOverlay(opening: nil, unsavedCount: session.unsavedCount, lesson: lesson, ignoresQuitKey: isStillClosing))]
+  }
+
+  /// Answers a key that is bound to nothing in the focused pane.
+  func actions(forUnbound key: KeyEvent, in session: Session) -> [ScreenAction] {
+    let action = session.keys.action(for: key, in: .messages)
+    if action == .drop, let node = session.content.simulation?.crashedNode {
+      let hasLeftMessages = session.run?.messagesInFlight.contains { $0.sender == node } == true
+      guard hasLeftMessages else { return [.inform("\(nodeName(node)) has left no messages to drop.")] }
+      return [.perform(.drop(.all(MessagePattern(from: .id(node)))))]
+    }
+    if let action, let actions = turningToMessages(for: action, in: session) { return actions }
+    return [.problem("\(KeyName.text(key)) does nothing here. Press \(session.keys.name(of: .help)) for help.")]
+  }
+
+  /// Focuses the messages for an action that works only there, and returns nil for any other. The
+  /// action is not performed, so that the user can first see which message it would affect.
+  func turningToMessages(for action: Action, in session: Session) -> [ScreenAction]? {
+    let keys = session.keys
+    guard let binding = keys.binding(of: action), binding.panes == [.messages], focus.pane != .messages else { return nil }
+    if let refusal = session.refusal(of: action) { return refusal }
+    let actsOnMessage = binding.group == .network
+    if actsOnMessage && session.run?.messagesInFlight.isEmpty == true { return [.inform("Nothing is in flight.")] }
+    let press = "\(keys.name(of: action)) again (\(binding.hint))"
+    let choice = "Select one with \(keys.name(of: .rowDown)) or \(keys.name(of: .rowUp)), then press"
+    return [.focus(.messages), .inform("Switched to Messages. \(actsOnMessage ? choice : "Press") \(press).")]
+  }
+}

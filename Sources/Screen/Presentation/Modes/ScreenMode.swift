@@ -1,0 +1,53 @@
+import Pictures
+import TerminalUI
+
+/// What fills the screen behind any dialogs. Each mode has a folder with its state, keys and layout.
+enum ScreenMode: Sendable {
+  case panes, lesson, talk, stage, race
+}
+
+/// The one value from which a mode lays out a frame.
+struct FrameInput {
+  let size: Size
+  let session: Session
+  let focus: Focus
+  let context: RenderContext
+  let hasDialog: Bool
+  /// A dialog that refers to the logs needs them at full width, and the rows below them.
+  let hasDockedDialog: Bool
+  /// The number that is being typed.
+  let count: Int?
+  /// What the current slide or page shows instead of its usual pictures.
+  let exhibit: ExhibitPicture?
+
+  var glyphs: GlyphSet { context.ui.glyphs }
+}
+
+/// What the screen needs to know of a mode's layout, in order to draw the panes and the dialogs.
+struct FramePlan {
+  var layout: ScreenLayout
+  var look: StageLook?
+  /// The panes that are drawn if the layout has a place for them.
+  var panes: [Pane] = Pane.allCases
+  var allowsKeyHints: Bool = true
+  var isOnPlayStage: Bool = false
+  /// Whether the layout decides which panes Tab visits. A lesson's or a race's says nothing about that.
+  var setsTabOrder: Bool = true
+
+  var shownPanes: [Pane] { panes.filter { $0 != .lesson && !layout[$0].isEmpty } }
+
+  func applied(to context: RenderContext) -> RenderContext {
+    var context = context
+    context.ui.layout = layout
+    context.ui.stage = look
+    context.ui.isOnPlayStage = isOnPlayStage
+    return context
+  }
+}
+
+/// One frame of a mode, laid out and ready to draw.
+protocol ModeFrame {
+  var plan: FramePlan { get }
+  /// Draws what the mode has besides the panes, the timeline and the footer.
+  func draw(on canvas: inout Canvas, _ context: RenderContext)
+}

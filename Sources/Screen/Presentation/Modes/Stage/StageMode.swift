@@ -1,0 +1,89 @@
+import ClusterView
+import ClusterViewBuilder
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TerminalUI
+
+/// Free play in the web page, with buttons and clicks. It has no state of its own.
+enum StageMode {
+  private static let loadCommand: String = "load 50"
+
+  /// The panes that can have the focus. A key that needs another brings up all of them.
+  static let panes: [Pane] = [.logs, .results]
+
+  static func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
+    guard let run = context.source.run else { return [] }
+    return switch target {
+    case .node(let node): [.select(node), .openNodeMenu]
+    case .cell(let node, let index): [.inform(LogsPane.describe(node, index, in: context.cluster))]
+    case .message(let number): [.pause, ActionMenus(run: run, context: context).link(of: number)]
+    default: []
+    }
+  }
+
+  /// A button closes the open dialog, unless that can follow a step.
+  static func press(_ button: PlayAction, over dialog: AnyComponent?, in session: Session) -> [ScreenAction] {
+    guard let run = session.run else { return [] }
+    let isInspecting = button.isStep && dialog?.unwrapped(as: InspectorOverlay.self) != nil
+    let followsValues = button == .next && dialog?.unwrapped(as: RecoveryOverlay.self) != nil
+    let actions = actions(for: button, in: run, selected: session.selection.node)
+    return isInspecting || followsValues ? actions : [.interrupt] + actions
+  }
+
+  /// The rest of a button's work, which depends on the outcome of ``press(_:over:in:)``.
+  static func finish(_ button: PlayAction, over dialog: AnyComponent?, in session: Session, hasDialog: Bool) -> [ScreenAction] {
+    guard let run = session.run else { return [] }
+    let wasExplaining = dialog?.unwrapped(as: WhyOverlay.self) != nil
+    if button.isStep && wasExplaining && !hasDialog { return [.main(.why)] }
+    return switch button {
+    case .stageRecovery, .forecast: [.pause, .open(ForecastOverlay(of: run.cluster, candidate: session.selection.node))]
+    // The dialog's default puts the leader into a minority.
+    case .partition where hasDialog: [.key(.enter)]
+    // A race that has no result to show yet begins at once.
+    case .compare where !run.hasCommittedRequest: [.inRace(.playPause)]
+    default: []
+    }
+  }
+
+  private static func actions(for button: PlayAction, in run: Run, selected: NodeID) -> [ScreenAction] {
+    switch button {
+    case .next: [.main(.nextWave)]
+    case .back: [.main(.previousWave)]
+    case .play: [.main(.playPause)]
+    case .propose: [proposal(in: run, selected: selected)]
+    case .collide: [.main(.contend)]
+    case .crashLeader: [.main(.killLeader)]
+    case .restart: run.firstCrashedNode.map { [.apply(.restart($0))] } ?? []
+    case .elect: [.main(.campaign)]
+    case .partition: [.main(.partition)]
+    case .heal: [.main(.heal)]
+    case .load: [.lines([loadCommand])]
+    case .compare: [.main(.race)]
+    case .why: [.main(.why)]
+    case .stageRecovery: crashWithValueUnderWay(in: run, selected: selected)
+    case .useFastTrack: run.cluster.fastProposalsOn ? [] : [.main(.fastSwitch)]
+    case .useClassicTrack: run.cluster.fastProposalsOn ? [.main(.fastSwitch)] : []
+    case .begin, .forecast, .network, .sweep, .nextChart, .otherSettings, .leaveRace: []
+    }
+  }
+
+  /// Only a follower's proposal shows what the fast track changes.
+  private static func proposal(in run: Run, selected: NodeID) -> ScreenAction {
+    let followers = run.runningFollowers
+    let node = followers.contains(selected) ? selected : followers.first ?? run.leaderID
+    guard let node else { return .problem("Every node is down. Click one to restart it.") }
+    return .apply(.propose(node: node, value: run.suggestedValue))
+  }
+
+  private static func crashWithValueUnderWay(in run: Run, selected: NodeID) -> [ScreenAction] {
+    let latest = run.results(run.requestCount - 1..<run.requestCount).first
+    if latest?.outcome == .waiting { return [.pause, .main(.killLeader)] }
+    return [.pause, proposal(in: run, selected: selected), .main(.nextWave), .main(.killLeader)]
+  }
+}
+
+extension PlayAction {
+  fileprivate var isStep: Bool { self == .next || self == .back }
+}

@@ -1,0 +1,119 @@
+import ClusterView
+import Pictures
+import Races
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TerminalUI
+
+/// The results, a race or a forecast as a slide. It is worked out once, for the run up to the slide's event.
+struct ExhibitPicture: Sendable {
+  private enum Content: Sendable {
+    /// The Results pane draws these.
+    case results
+    case race(RaceMode)
+    case forecast(ElectionForecast)
+  }
+
+  /// At this width, each result gets two lines.
+  private static let widthMax: Int = 110
+  private static let resultRowsMin: Int = 12
+
+  let exhibit: Exhibit
+  let bookmark: Bookmark
+  private let content: Content
+
+  init(_ exhibit: Exhibit, of run: Run, _ context: RenderContext) {
+    self.exhibit = exhibit
+    bookmark = run.bookmark
+    switch exhibit {
+    case .results: content = .results
+    case .forecast: content = .forecast(ElectionForecast(completing: run.cluster))
+    case .race:
+      // A race replays its whole branch, and the audience has not seen the rest of this one.
+      var past = run
+      past.fork()
+      var context = context
+      context.ui.selectedNode = run.nodeIDs.first { $0 != run.leaderID } ?? 1
+      content = .race(RaceMode(settled: past, context))
+    }
+  }
+
+  var banner: Banner? {
+    switch content {
+    case .results: nil
+    case .race(let race): RaceWording(mode: race, rows: race.race.rows).headline
+    case .forecast(let forecast): Banner(text: forecast.answer(at: Self.positions(in: forecast)[0]).lead, role: .candidate)
+    }
+  }
+
+  /// The sentences that follow the banner's.
+  var detail: String {
+    switch content {
+    case .results: ""
+    case .race(let race): RaceWording(mode: race, rows: race.race.rows).explanation
+    case .forecast(let forecast): forecast.answer(at: Self.positions(in: forecast)[0]).detail
+    }
+  }
+
+  /// Gives the exhibit the room of the panes.
+  func place(in rect: Rect, of plan: inout FramePlan, scroll: inout CardScroll, _ context: RenderContext) {
+    plan.panes = []
+    switch content {
+    case .results:
+      plan.panes = [.results]
+      plan.layout[.results] = Self.frame(height: max(2 * context.cluster.requestCount + 2, Self.resultRowsMin), in: rect)
+    case .forecast(let forecast):
+      let lineCount = Self.lines(of: forecast, in: rect, context).count
+      scroll.fit(lineCount: lineCount, rowCount: max(min(lineCount, rect.height - 2), 0))
+    case .race: break
+    }
+  }
+
+  private static func frame(height: Int, in rect: Rect) -> Rect {
+    rect.centered(Size(width: min(rect.width, widthMax), height: min(height, rect.height)))
+  }
+
+  func draw(in rect: Rect, scroll: CardScroll, on canvas: inout Canvas, _ context: RenderContext) {
+    switch content {
+    case .results: break
+    case .race(let race):
+      var drawing = RaceDrawing(race, on: canvas)
+      drawing.canvas.showsKeyHints = false
+      drawing.paintsVectors = context.ui.paintsVectors
+      drawing.drawRace(in: rect)
+      drawing.canvas.showsKeyHints = canvas.showsKeyHints
+      canvas = drawing.canvas
+    case .forecast(let forecast):
+      let title = forecast.question(at: Self.positions(in: forecast)[0])
+      let lines = Self.lines(of: forecast, in: rect, context)
+      let frame = Self.frame(height: lines.count + 2, in: rect)
+      let room = Panel(StyledText(title, .title, .bold)).draw(in: frame, glyphs: canvas.glyphs, on: &canvas.buffer)
+      for (row, line) in lines.dropFirst(scroll.firstLine).prefix(room.height).enumerated() { canvas.write(line, row: row, in: room) }
+      canvas.drawMore(first: scroll.firstLine, count: lines.count, beside: room)
+    }
+  }
+
+  /// The open indexes, each of which has a table. Without any, a single table lists the winners.
+  private static func positions(in forecast: ElectionForecast) -> [Int?] {
+    guard forecast.isFastPath && !forecast.indexes.isEmpty else { return [nil] }
+    return forecast.indexes.indices.map { Optional($0) }
+  }
+
+  /// Every quorum at every open index.
+  private static func lines(of forecast: ElectionForecast, in rect: Rect, _ context: RenderContext) -> [StyledText] {
+    let width = frame(height: rect.height, in: rect).inset(columns: 2).width
+    var lines: [StyledText] = []
+    for position in positions(in: forecast) {
+      if !lines.isEmpty {
+        let heading = StyledText(forecast.question(at: position), .title, .bold) + StyledText(" " + forecast.answer(at: position).text)
+        lines += [StyledText()] + context.ui.glyphs.show(heading).wrapped(toColumns: max(width, 1))
+      }
+      let groups = forecast.groups(at: position, listingUpTo: position == nil ? 0 : .max)
+      let table = ForecastTable(forecast, groups: groups, at: position, selected: nil, width: width, context)
+      lines += (table.header + table.lines).map { $0.text }
+    }
+    return lines
+  }
+}

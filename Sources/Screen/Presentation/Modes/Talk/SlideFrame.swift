@@ -1,0 +1,62 @@
+import ClusterView
+import Pictures
+import TerminalUI
+
+/// A frame of a talk: a slide, or a detour in the slide's layout.
+struct SlideFrame: ModeFrame {
+  private(set) var plan: FramePlan
+  /// The talk's reader, with its scroll positions fitted to this frame.
+  private(set) var reader: LessonReader
+  private let input: FrameInput
+  /// Nil on a detour.
+  private let header: SlideHeader?
+  private let exhibitBanner: Banner?
+  private let exhibitRect: Rect
+
+  /// Returns nil if the screen is too small.
+  init?(_ talk: TalkMode, _ input: FrameInput) {
+    let context = input.context
+    let session = input.session
+    let header = SlideHeader(talk, size: input.size, glyphs: input.glyphs, allowsLargeText: !session.preferences.isHosted)
+    var needs = ScreenLayout.Requirements(input)
+    if talk.requestCount == 0 && context.cluster.requestCount == 0 { needs.hasResults = false }
+    guard var layout = ScreenLayout(slide: needs, headerRows: header.height, requestCount: talk.requestCount) else { return nil }
+    let isOnDetour = talk.isOnDetour(at: session.bookmark)
+    if context.ui.paintsVectors && layout[.logs].x > 0 { layout.shareRoomBesideCluster() }
+    if isOnDetour { layout.giveCaptionsRowsToBanner() }
+    let hasFooter = context.ui.showsKeyHints && (input.hasDialog || talk.showsKeys(in: session))
+    if hasFooter || session.shownNotice != nil { layout.headline = .empty }
+
+    var look = StageLook.presenting
+    look.showsSelection = isOnDetour || input.hasDialog
+    look.showsTimers = isOnDetour || context.cluster.leader == nil
+    plan = FramePlan(layout: layout, look: look, allowsKeyHints: isOnDetour)
+    reader = talk.reader
+    self.input = input
+    self.header = isOnDetour ? nil : header
+    exhibitBanner = input.exhibit?.banner
+    let exhibitTop = exhibitBanner == nil ? layout.banner.y : layout.banner.maxY
+    exhibitRect = Rect(input.size).rows(exhibitTop, count: layout.notice.y - exhibitTop)
+    self.header?.fit(&reader.scroll)
+    input.exhibit?.place(in: exhibitRect, of: &plan, scroll: &reader.exhibitScroll, context)
+  }
+
+  func draw(on canvas: inout Canvas, _ context: RenderContext) {
+    let layout = plan.layout
+    header?.draw(in: layout.status, scroll: reader.scroll, on: &canvas)
+    if let exhibit = input.exhibit { return draw(exhibit, on: &canvas, context) }
+    canvas.drawVotesLine(in: layout.votesLine, context)
+    canvas.drawNews(layout, context)
+    canvas.drawNoticeLine(of: input.session, layout, context)
+  }
+
+  private func draw(_ exhibit: ExhibitPicture, on canvas: inout Canvas, _ context: RenderContext) {
+    let layout = plan.layout
+    exhibit.draw(in: exhibitRect, scroll: reader.exhibitScroll, on: &canvas, context)
+    exhibitBanner?.draw(in: layout.banner, on: &canvas)
+    if let notice = input.session.shownNotice { return canvas.draw(notice, in: layout.notice) }
+    let place = (layout.headline.isEmpty ? layout.notice : layout.headline).inset(columns: 1, rows: 0)
+    let lines = canvas.glyphs.show(StyledText(exhibit.detail)).wrapped(toColumns: place.width)
+    for (row, line) in lines.prefix(place.height).enumerated() { canvas.write(line, row: row, in: place) }
+  }
+}

@@ -1,0 +1,86 @@
+import ClusterView
+import Pictures
+import RaftLessons
+import TerminalUI
+
+/// Lays out the top of a talk's screen: the caption and the slide's number, or the way back from a detour. It is as high as the talk's
+/// longest caption, so that the pictures keep their places.
+struct SlideHeader {
+  /// From this size on, the heading is repeated in large letters.
+  private static let largeSizeMin = Size(width: 140, height: 40)
+  /// The caption's text gets at most this share of the screen's height. The clicker scrolls a longer one.
+  private static let heightShare: Int = 10
+  private static let gap: Int = 2
+
+  private let lines: [StyledText]
+  private let number: String
+  private let largeHeading: [String]?
+  /// The rows of the large heading and its margin.
+  private let largeRowCount: Int
+  private let textRowCount: Int
+
+  init(_ talk: TalkMode, size: Size, glyphs: GlyphSet, allowsLargeText: Bool) {
+    let count = talk.reader.stops.count
+    let width = size.width - 2
+    let headingWidth = width - "\(count) of \(count)".columns - Self.gap
+    func wrap(_ caption: SlideCaption) -> [StyledText] {
+      caption.lines(headingWidth: headingWidth, textWidth: width, glyphs: glyphs)
+    }
+    func enlarge(_ caption: SlideCaption) -> [String]? { LargeText.rows(of: caption.heading).flatMap { $0[0].columns <= width ? $0 : nil } }
+    let caption = SlideCaption(talk.reader.stop)
+    lines = wrap(caption)
+    number = "\(talk.reader.position + 1) of \(count)"
+    textRowCount = min(talk.captions.reduce(0) { max($0, wrap($1).count - 1) }, size.height / Self.heightShare)
+    let mayBeLarge = allowsLargeText && glyphs.hasHalfBlocks && size.holds(Self.largeSizeMin)
+    let isLarge = mayBeLarge && talk.captions.contains { enlarge($0) != nil }
+    largeHeading = isLarge ? enlarge(caption) : nil
+    largeRowCount = isLarge ? LargeText.height + 1 : 0
+  }
+
+  var height: Int { 1 + largeRowCount + textRowCount }
+
+  func fit(_ scroll: inout CardScroll) {
+    let rowCount = largeHeading == nil ? largeRowCount + textRowCount : textRowCount
+    scroll.fit(lineCount: lines.dropFirst().count, rowCount: rowCount)
+  }
+
+  func draw(in rect: Rect, scroll: CardScroll, on canvas: inout Canvas) {
+    var room = rect.inset(columns: 1, rows: 0)
+    let top = room.takeTop(1)
+    canvas.write(lines.first ?? StyledText(), row: 0, in: top)
+    canvas.buffer.write(StyledText(number, .dim), row: 0, aligned: .right, in: top)
+    if let largeHeading {
+      let place = room.takeTop(largeRowCount)
+      for (row, line) in largeHeading.enumerated() { canvas.write(StyledText(line, .leader, .bold), row: row, in: place) }
+    }
+    let text = lines.dropFirst()
+    for (row, line) in text.dropFirst(scroll.firstLine).prefix(room.height).enumerated() { canvas.write(line, row: row, in: room) }
+    canvas.drawMore(first: scroll.firstLine, count: text.count, beside: room.columns(0, count: room.width - 1))
+  }
+}
+
+extension TalkMode {
+  /// Names a broken safety property on the pictures' frame, where it covers no caption.
+  static func drawViolation(below banner: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    guard !banner.isEmpty, let property = context.cluster.violatedProperty else { return }
+    let frame = canvas.bounds.row(banner.maxY).inset(columns: 2, rows: 0)
+    canvas.buffer.write(StyledText(" VIOLATED: \(property) ", .error, [.bold, .reverse]), row: 0, aligned: .right, in: frame)
+  }
+
+  /// Says that the speaker has left the script, and how to return.
+  ///
+  /// - Parameter isBrief: Whether to leave most of the row to a mode that fills the screen.
+  func drawWayBack(in row: Rect, isBrief: Bool, on canvas: inout Canvas) {
+    var text = StyledText(" Off the script ", .fault, [.bold, .reverse])
+    let returnKeys = keys.keys(of: .nextPage)
+    let key = canvas.showsKeyHints ? returnKeys.first { $0.isClick } ?? returnKeys.first : nil
+    if let key {
+      text.append(" " + (key == .pageDown ? "Page Down" : KeyName.text(key)), .text, .bold)
+      text.append(isBrief ? " returns " : " returns to “\(reader.stop.title)”", .text)
+    }
+    let place = isBrief ? row.columns(max(row.width - text.columns, 0)) : row
+    canvas.buffer.fill(place)
+    canvas.write(text, row: 0, in: place)
+    if let key { canvas.hit(place, .key(key)) }
+  }
+}

@@ -1,0 +1,129 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftLessons
+import RaftSession
+import RaftSimulation
+import TerminalUI
+
+/// A scenario in presenter mode. Its script is the start of the run's first branch, and anything else is a detour.
+struct TalkMode: Sendable {
+  let script: ScenarioScript
+  var reader: LessonReader
+  /// The key bindings, in which nothing else uses the clicker's keys.
+  let keys: KeyMap
+  /// Each caption once.
+  let captions: [SlideCaption]
+  /// The number of requests in the script, for which the slides keep room.
+  let requestCount: Int
+  /// The title and the origin of the talk's run while a detour has replaced it, as `:new` does.
+  var suspension: (title: String?, origin: RunSource?)?
+
+  /// Returns nil outside presenter mode, and if the scenario only sets the scene, so that there is nothing to click through.
+  init?(_ session: Session) {
+    guard session.presenter.isOn, let script = session.script, let run = session.run else { return nil }
+    let stops = SlideCutter.slides(of: script, in: run)
+    guard stops.count > 1 else { return nil }
+    self.script = script
+    reader = LessonReader(talk: stops, titled: script.title.heading, run: run)
+    keys = session.keys.reservingClicker
+    var captions: [SlideCaption] = []
+    for caption in stops.map(SlideCaption.init) where caption != captions.last { captions.append(caption) }
+    self.captions = captions
+    requestCount = run.branches[0].ownMilestones.count { $0.kind == .request && $0.event <= script.eventCount }
+  }
+
+  var isSuspended: Bool { suspension != nil }
+
+  func suspended(from session: Session) -> TalkMode {
+    var talk = self
+    talk.suspension = suspension ?? (session.title, session.origin)
+    return talk
+  }
+
+  func isOnDetour(at place: Bookmark) -> Bool { isSuspended || reader.phase(at: place) == .away }
+
+  /// The news of the slide, from the start of its movement. Nil if the speaker has stepped to an event of their own choice.
+  func news(at place: Bookmark, isMoving: Bool) -> News? {
+    guard !isOnDetour(at: place), !reader.wasSteppedTo, isMoving || place.event == reader.stop.event else { return nil }
+    return reader.stop.news
+  }
+
+  /// Whether there is a footer. Otherwise the last line is left to the slide.
+  func showsKeys(in session: Session) -> Bool { isOnDetour(at: session.bookmark) || session.playback.autoplay.isOn }
+
+  static func buttonHints(isOnSlide: Bool) -> [KeyHintSpec] {
+    let nextDelay = KeyHintSpec(.nextWave, label: "next delay")
+    guard isOnSlide else { return [KeyHintSpec(.nextPage, label: "back to the talk"), KeyHintSpec(.undo, label: "undo"), nextDelay] }
+    return [KeyHintSpec(.previousPage, label: "previous slide"), KeyHintSpec(.nextPage, label: "next slide"), nextDelay]
+  }
+
+  /// Turns to the slide of the current event.
+  mutating func begin(in session: inout Session) -> [ScreenAction] {
+    let firstEvent = reader.stop.event
+    session.content.simulation?.scriptEnd = script.eventCount
+    let lastScripted = min(session.cursor, session.content.simulation?.scriptedEventCount ?? 0)
+    reader.turn(toSlideWith: lastScripted)
+    let place = Bookmark(branch: 0, event: max(lastScripted, firstEvent))
+    let actions = session.cursor == lastScripted ? session.go(to: place) : []
+    // Only a follower's proposal takes the fast track, and the opening election may have made the selected node the leader.
+    if !session.selection.isChosen, let leader = session.run?.leaderID, leader == session.selection.node {
+      session.selection.node = reader.recordedRun.nodeIDs.first { $0 != leader } ?? leader
+    }
+    return session.playback.autoplay.isRunning ? actions + [.read(.resume)] : actions
+  }
+
+  /// Returns nil if the talk has no use for the key now.
+  ///
+  /// - Parameters:
+  ///   - isOnSlide: Whether a slide is showing, with nothing in front of it.
+  ///   - isKeyAwaited: Whether a dialog, a race or a half-typed sequence expects the key.
+  mutating func handle(
+    _ key: KeyEvent, isOnSlide: Bool, isKeyAwaited: Bool, in session: Session, _ panes: inout PanesMode
+  ) -> [ScreenAction]? {
+    guard let action = reader.action(for: key, at: session.bookmark, keys) else { return nil }
+    let isClick = action == .nextPage || action == .previousPage
+    if isKeyAwaited && !(isClick && key.isClick) { return nil }
+    // The other keys keep their meaning during a detour, in a list, and while autoplay is in charge.
+    let isForAutoplay = action == .playPause && session.playback.autoplay.isOn
+    let keepsMeaning = !isOnSlide || panes.focus.pane != .logs || isForAutoplay
+    if !isClick && keepsMeaning { return nil }
+    if isClick || action == .choose || action == .playPause { panes.contents.logs.show(nil) }
+    guard isOnSlide else { return [.leaveRace, .interrupt, .returnToScript] }
+    return reader.turnSlides(action, isMoving: session.playback.movement != nil).map { [.interrupt] + $0 }
+  }
+
+  /// Turns to the slide of the event that the speaker has stepped to, and notices when undo has taken back a whole detour.
+  ///
+  /// - Parameter wasOnSlide: Whether the step began on a slide. If not, the talk keeps its place for the way back.
+  mutating func followStep(from start: Bookmark, wasOnSlide: Bool, in session: inout Session) -> [ScreenAction] {
+    let isScripted = !isSuspended && session.cursor <= session.content.simulation?.scriptedEventCount ?? 0
+    guard session.bookmark != start, isScripted, session.playback.movement == nil else { return [] }
+    let place = Bookmark(branch: 0, event: session.cursor)
+    if wasOnSlide && place.event != reader.stop.event {
+      reader.turn(toSlideWith: place.event)
+      reader.wasSteppedTo = true
+    }
+    // A step is animated from its start, which must not look like a detour.
+    if wasOnSlide && isOnDetour(at: start) { session.playback.motion = nil }
+    return session.bookmark == place || isOnDetour(at: place) ? [] : [.go(to: place)]
+  }
+}
+
+extension KeyMap {
+  /// The same bindings, except that the clicker's keys scroll nothing, unless the user has asked for that.
+  fileprivate var reservingClicker: KeyMap {
+    let clicker = (keys(of: .nextPage) + keys(of: .previousPage)).filter { $0.isClick }
+    var map = self
+    for action in [Action.pageDown, .pageUp, .newerIndexes, .olderIndexes] {
+      let kept = keys(of: action).filter { !clicker.contains($0) || reboundAction(for: $0, among: [action]) != nil }
+      try? map.rebind(action.name, to: kept.map(KeyName.text))
+    }
+    return map
+  }
+}
+
+extension KeyEvent {
+  /// Whether a clicker sends this key. It means the same in a dialog, unlike the arrows.
+  var isClick: Bool { self == .pageDown || self == .pageUp }
+}

@@ -1,0 +1,87 @@
+import RaftLessons
+import RaftSession
+
+// Going from one mode to another, and from page to page.
+extension ClusterScreen {
+  /// The reader of the open lesson or talk.
+  var reader: LessonReader? { talk?.isSuspended == false ? talk?.reader : lesson?.reader }
+
+  /// Whether a talk's slide is showing, with nothing in front of it.
+  var isOnSlide: Bool { !isCovered && talk?.isOnDetour(at: session.bookmark) == false }
+
+  /// Whether the user can choose between the web page's stage and all the panes.
+  package var hasPlayStage: Bool { isHosted && !isReadOnly && !session.presenter.isOn && (lesson == nil || race != nil) }
+  var usesPlayStage: Bool { session.preferences.prefersStage && hasPlayStage }
+
+  package mutating func showPlayStage(_ isShown: Bool) {
+    session.preferences.prefersStage = isShown
+    if isShown && lesson == nil { panes.focus.pane = .logs }
+  }
+
+  /// Shows the introduction until the first key press.
+  public mutating func welcome() {
+    panes.focus.showsWelcome = true
+    dropTalk()
+  }
+
+  /// Turns presenter mode on or off.
+  public mutating func present(_ isOn: Bool) {
+    session.presenter = Presenter(isOn: isOn)
+    race?.isPresented = isOn
+    panes.focus.showsWelcome = false
+    if talk == nil || !isOn { restartTalk() }
+    dispatch(isOn ? Presenter.greeting(in: session, hasTalk: talk != nil) : .clearNotice)
+  }
+
+  /// Turns presenter mode on for an audience that is already watching, so a talk shows its first slide and no notice.
+  package mutating func presentFromStart() {
+    present(true)
+    guard let talk else { return }
+    if talk.script.savedEvent == nil { read(.page(0)) }
+    session.notice = nil
+  }
+
+  /// Says which scenario the run was made from, so that presenter mode can play it as a talk.
+  package mutating func adopt(_ script: ScenarioScript?) {
+    session.script = script
+    dropTalk()
+    guard script?.hasExhibits == true, !session.presenter.isOn else { return restartTalk() }
+    present(true)
+    session.presenter.endsWithTalk = true
+  }
+
+  private mutating func restartTalk() {
+    session.content.simulation?.scriptEnd = nil
+    talk = TalkMode(session)
+    perform(talk?.begin(in: &session) ?? [])
+  }
+
+  mutating func dropTalk() {
+    talk = nil
+    if session.presenter.endsWithTalk { session.presenter = Presenter() }
+  }
+
+  mutating func returnToScript() {
+    guard var resumed = talk else { return }
+    if let run = resumed.suspension.take() {
+      let presenter = session.presenter
+      replace(with: resumed.reader.recordedRun, title: run.title, origin: run.origin)
+      session.presenter = presenter
+      session.script = resumed.script
+      session.content.simulation?.scriptEnd = resumed.script.eventCount
+      talk = resumed
+    }
+    read(.page(resumed.reader.position))
+  }
+
+  /// Shows a page of the open lesson at rest, by its position in ``LessonPlayback/stops``.
+  public mutating func show(stop position: Int) { read(.page(position)) }
+
+  mutating func read(_ step: LessonNavigation) {
+    guard var reader else { return }
+    let actions = session.read(step, with: &reader)
+    if lesson == nil { talk?.reader = reader } else { lesson?.reader = reader }
+    perform(actions)
+    if session.playback.autoplay.isRunning, let time = self.reader?.readingTime { session.playback.wait(time) }
+  }
+}

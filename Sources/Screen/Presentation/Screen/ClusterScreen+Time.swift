@@ -1,0 +1,91 @@
+import Raft
+import RaftLessons
+import RaftRecording
+import RaftSession
+import RaftSimulation
+import RaftTraces
+
+// What moves the cursor besides keys: the executable, the clock, and events from outside.
+extension ClusterScreen {
+  /// Moves to an event of the current branch or run.
+  public mutating func seek(to event: Int) { perform(session.seek(to: event)) }
+
+  /// Moves to an event. In a lesson, also turns to the page that the event belongs to.
+  public mutating func show(event: Int) {
+    guard let position = lesson?.reader.position(ofEvent: event) else { return seek(to: event) }
+    show(stop: position)
+    if event != cursor { dispatch(.go(to: Bookmark(branch: 0, event: event))) }
+  }
+
+  /// Goes to the first event that violated an invariant and explains it.
+  public mutating func explainViolation() {
+    guard let event = simulatedRun?.cluster.violations.first?.event else { return }
+    perform(session.seek(to: event) + [.main(.why)])
+  }
+
+  public mutating func autoplay(_ isOn: Bool) { perform(session.autoplay(isOn, reader: reader)) }
+
+  /// The time until the next automatic update, in milliseconds, or nil if the screen is idle.
+  public var wakeAfterMilliseconds: Int? {
+    if let timedDialog { return stack[timedDialog].wakeAfterMilliseconds }
+    if let race { return race.wakeAfterMilliseconds }
+    return session.playback.wakeAfterMilliseconds(of: session.run, surroundings)
+  }
+
+  /// Advances playback and animations, and returns whether the screen needs to be redrawn.
+  public mutating func elapse(milliseconds: Int) -> Bool {
+    if let timedDialog {
+      defer { finishLoad(at: timedDialog) }
+      return stack[timedDialog].elapse(milliseconds: milliseconds)
+    }
+    if let needsRedraw = race?.elapse(milliseconds: milliseconds) { return needsRedraw }
+    return supervising { screen in
+      let update = screen.session.elapse(milliseconds: milliseconds, screen.surroundings)
+      screen.perform(update.actions)
+      if update.needsRedraw { screen.panes.revalidateSelection(in: &screen.session) }
+      return update.needsRedraw
+    }
+  }
+
+  private var timedDialog: Int? { stack.lastIndex { $0.wakeAfterMilliseconds != nil } }
+
+  private var surroundings: Playback.Surroundings {
+    Playback.Surroundings(keys: keyMap, hasOverlay: isCovered, hasLesson: reader != nil, showsCountdown: session.presenter.isOn)
+  }
+
+  private mutating func finishLoad(at position: Int) {
+    // Unwrapping a running load is harmless only because the copy is gone before the next step.
+    guard let load = stack[position].unwrapped(as: LoadOverlay.self), load.outcome != nil else { return }
+    stack.removeSubrange(position...)
+    supervising { $0.perform($0.session.finish(load)) }
+  }
+
+  /// Appends new events from a live cluster, and returns whether the screen needs to be redrawn.
+  public mutating func follow(_ steps: [RecordedStep], _ state: LiveState) -> Bool {
+    let textBefore = session.liveText
+    let start = session.bookmark
+    let actions = session.follow(steps, state, hasDialog: stack.contains { $0.unwrapped(as: PromptOverlay.self) == nil })
+    perform(actions)
+    if session.bookmark != start, let run = session.run { session.playback.news.follow(from: start, in: run) }
+    let hasChanged = !steps.isEmpty || !actions.isEmpty
+    if hasChanged { dispatch(.followCursor) }
+    return hasChanged || session.liveText != textBefore
+  }
+
+  /// Records that the real nodes have accepted a command.
+  public mutating func faultApplied(_ fault: FaultCommand) {
+    guard let state = session.live?.state else { return }
+    session.live?.faults.note(fault)
+    _ = follow([RecordedStep(node: fault.nodes.first ?? session.selection.node, time: 0, event: fault.event)], state)
+    dispatch(.echo(":\(fault.shownText)   applied to the live cluster"))
+  }
+
+  /// Appends the next batch of events while long recordings are being loaded.
+  public mutating func readMore(_ steps: [RecordedStep], isAtEnd: Bool) { perform(session.readMore(steps, isAtEnd: isAtEnd)) }
+
+  /// Replaces a trace's runs after more input has been read. An empty list keeps the runs.
+  public mutating func update(_ runs: [TraceRun], isLive: Bool) {
+    clearCaches()
+    perform(session.update(runs, isLive: isLive))
+  }
+}

@@ -1,0 +1,93 @@
+import ClusterView
+import RaftExplanation
+import RaftExport
+import RaftLessons
+import RaftSession
+import RaftSimulation
+import TerminalUI
+
+/// Exports a still of the screen, or of one of its parts.
+struct ScreenExport {
+  private let screen: ClusterScreen
+  private let source: any EventSource
+
+  init(_ screen: ClusterScreen) {
+    self.screen = screen
+    source = screen.session.source
+  }
+
+  /// The screen as a picture shows it: without prompts, notices and key hints.
+  var still: ClusterScreen {
+    var still = screen
+    still.isExported = true
+    still.session.notice = nil
+    still.panes.focus.showsWelcome = false
+    still.input.number.value = nil
+    still.stack.removeAll { $0.isTyping }
+    return still
+  }
+
+  private var title: String { screen.title ?? "fastraft" }
+
+  /// The open race, or else a finished race of the simulation's proposals.
+  private var race: RaceMode? { screen.race ?? source.run.map { RaceMode(settled: $0, screen.context()) } }
+
+  func has(_ part: ScreenPart) -> Bool { part == .race ? !screen.isReadOnly : source.traits.panes.contains(.logs) }
+
+  func picture(_ format: PictureFormat, size: Size, glyphs: GlyphSet, theme: Theme) -> String {
+    if format == .asciicast {
+      return ScreenFilm(screen, size: size, glyphs: glyphs, theme: theme).recording(of: source.recordedEvents).text
+    }
+    var still = still
+    return format.text(of: still.frame(size: size, glyphs: glyphs), theme: theme, title: title)
+  }
+
+  func picture(_ format: PictureFormat, of part: ScreenPart, from first: Int?, size: Size, glyphs: GlyphSet, theme: Theme) -> String? {
+    guard format.hasParts, has(part) else { return nil }
+    let title = "\(title): \(part.rawValue)"
+    if format == .svg && part == .messages, let diagram = source.timeDiagram(from: first, names: screen.session.names) {
+      return TimeDiagramSVG(diagram: diagram, theme: theme, ground: .matching(theme)).text(title: title)
+    }
+    return format.text(of: buffer(of: part, from: first, size: size, glyphs: glyphs), theme: theme, title: title)
+  }
+
+  func buffer(of part: ScreenPart, from first: Int?, size: Size, glyphs: GlyphSet) -> CellBuffer {
+    if part == .race, let race {
+      var drawing = RaceDrawing(race, on: Canvas(size: size, glyphs: glyphs, keys: screen.keyMap))
+      drawing.canvas.showsKeyHints = false
+      drawing.drawRace(in: Rect(size))
+      return drawing.canvas.buffer.trimmed()
+    }
+    let indexes = screen.shownIndexes(width: size.width, lastIndex: source.lastIndex)
+    let key = CachedViewModel.Key(position: CachedViewModel.Position(source), indexes: indexes)
+    var context = screen.context(of: screen.session, CachedViewModel(source, key, messagesFrom: first))
+    if screen.isReadOnly { context.ui.highlights = [] }
+    context.ui.glyphs = glyphs
+    context.ui.showsKeyHints = false
+    context.ui.time = part == .cluster ? screen.session.playback.shownTime(at: source.bookmark) : nil
+    return part.buffer(context, size: size, growsToFit: first != nil)
+  }
+
+  func racePage() -> String? {
+    let title = "Fast track or classic Raft?" + (screen.title.map { " \($0)" } ?? "")
+    return race.map { RacePageExport.text(of: $0.race, title: title, names: screen.session.names) }
+  }
+}
+
+extension ClusterScreen {
+  /// The events that a screen recording covers by default.
+  public var recordedEvents: ClosedRange<Int> { session.source.recordedEvents }
+  public func canExport(_ part: ScreenPart) -> Bool { ScreenExport(self).has(part) }
+  /// Returns a web page of the race between the fast track and classic Raft, or nil if the source is read-only.
+  public func racePage() -> String? { ScreenExport(self).racePage() }
+
+  /// Exports the screen, or a part of it cropped to its contents. Returns nil if the format or the source lacks that part.
+  ///
+  /// - Parameter first: The first event whose messages a part shows, growing to fit them. If nil, it shows the most recent.
+  public func picture(
+    _ format: PictureFormat, of part: ScreenPart?, from first: Int? = nil, size: Size, glyphs: GlyphSet, theme: Theme
+  ) -> String? {
+    guard let part else { return ScreenExport(self).picture(format, size: size, glyphs: glyphs, theme: theme) }
+    return ScreenExport(self).picture(format, of: part, from: first, size: size, glyphs: glyphs, theme: theme)
+  }
+}

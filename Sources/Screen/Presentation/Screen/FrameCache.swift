@@ -1,0 +1,110 @@
+import ClusterView
+import ClusterViewBuilder
+import Raft
+import RaftExplanation
+import RaftSession
+import TerminalUI
+
+/// What a frame can reuse from the previous one.
+///
+/// It must not store the `Run`. A second reference would trigger a copy-on-write of the run at the next step.
+struct FrameCache: Sendable {
+  /// Every input that affects how a pane is drawn.
+  private struct PaneKey: Equatable, Sendable {
+    let state: Panes
+    let viewModel: CachedViewModel.Key?
+    let ui: RenderContext.UIState
+  }
+
+  private struct PanePicture: Sendable {
+    let key: PaneKey
+    let cells: CellBuffer
+    let hits: [HitArea]
+    let scenes: [HostedParts.PlacedPicture]
+  }
+
+  var viewModel: CachedViewModel?
+  private(set) var answeredResults = AnsweredResults()
+  /// The number of panes that were not in the cache.
+  private(set) var drawingCount: Int = 0
+  private var names: MessageNames?
+  private var history = RecentHistory()
+  private var pictures: [Pane: PanePicture] = [:]
+  private var exhibit: ExhibitPicture?
+  /// A long run has tens of thousands of milestones, too many to go through in every frame of an animation.
+  private var timeline: (position: CachedViewModel.Position, width: Int, view: TimelineView)?
+
+  /// The last frame's view model, if it still applies. A key can bring up the messages, and the next act on them, between two frames.
+  func viewModel(at source: any EventSource, allowsOverview: Bool) -> CachedViewModel? {
+    guard let viewModel, viewModel.key.position == CachedViewModel.Position(source) else { return nil }
+    return allowsOverview || !viewModel.key.isOverview ? viewModel : nil
+  }
+
+  mutating func updateViewModel(
+    of source: any EventSource, names: MessageNames, indexes: ClosedRange<LogIndex>, isOverview: Bool
+  ) -> CachedViewModel? {
+    if self.names != names { self = FrameCache() }
+    self.names = names
+    if let known = viewModel(at: source, allowsOverview: isOverview), known.key.indexes == indexes { return known }
+    let key = CachedViewModel.Key(position: CachedViewModel.Position(source), indexes: indexes, isOverview: isOverview)
+    if let run = source.run, !run.isAtLiveHead {
+      answeredResults.update(for: run)
+      let recent = history.history(of: run)
+      let view = isOverview ? run.overview(indexes: indexes, history: recent) : run.clusterView(indexes: indexes, history: recent)
+      viewModel = CachedViewModel(view, key)
+    } else {
+      viewModel = CachedViewModel(source, key)
+    }
+    return viewModel
+  }
+
+  mutating func picture(of wanted: Exhibit, _ context: RenderContext) -> ExhibitPicture? {
+    if let exhibit, exhibit.exhibit == wanted, exhibit.bookmark == context.source.bookmark { return exhibit }
+    exhibit = context.source.run.map { ExhibitPicture(wanted, of: $0, context) }
+    return exhibit
+  }
+
+  /// Draws a mode's frame with its panes and its timeline. Only the canvas and the cache change.
+  mutating func draw(_ frame: some ModeFrame, _ panes: PanesMode, hidesFuture: Bool, on canvas: inout Canvas, _ context: RenderContext) {
+    let plan = frame.plan
+    var context = context
+    if !plan.allowsKeyHints { context.ui.showsKeyHints = false }
+    for pane in panes.visiblePanes(in: plan) { draw(pane, of: panes, plan.layout, on: &canvas, context) }
+    frame.draw(on: &canvas, context)
+    drawTimeline(of: context.source, hidesFuture: hidesFuture, in: plan.layout.timeline, on: &canvas)
+  }
+
+  private mutating func draw(_ pane: Pane, of panes: PanesMode, _ layout: ScreenLayout, on canvas: inout Canvas, _ context: RenderContext) {
+    let dependencies = panes.contents.dependencies(of: pane)
+    var context = context
+    context.ui.isFocused = pane == panes.focus.pane
+    context.ui.hideAll(but: dependencies.aspects)
+    // If the cluster pane is visible, move the messages only there, so that the other panes can be drawn from the cache.
+    if pane != .cluster && !layout[.cluster].isEmpty { context.ui.time = nil }
+    let key = PaneKey(state: dependencies.state, viewModel: viewModel?.key, ui: context.ui)
+    if let picture = pictures[pane], picture.key == key {
+      canvas.buffer.put(picture.cells, at: layout[pane].origin)
+      canvas.hits += picture.hits
+      canvas.hosted.pictures += picture.scenes
+      return
+    }
+    drawingCount += 1
+    let hitCount = canvas.hits.count
+    let sceneCount = canvas.hosted.pictures.count
+    canvas.owner = .pane(pane)
+    key.state.draw(pane, in: layout[pane], on: &canvas, context)
+    canvas.owner = .main
+    pictures[pane] = PanePicture(
+      key: key, cells: canvas.buffer.part(layout[pane]), hits: Array(canvas.hits[hitCount...]),
+      scenes: Array(canvas.hosted.pictures[sceneCount...]))
+  }
+
+  private mutating func drawTimeline(of source: any EventSource, hidesFuture: Bool, in rect: Rect, on canvas: inout Canvas) {
+    guard !rect.isEmpty else { return }
+    let position = CachedViewModel.Position(source)
+    if timeline?.position != position || timeline?.width != rect.width {
+      timeline = (position, rect.width, source.timeline(resolution: rect.width - 2, hidesFuture: hidesFuture))
+    }
+    if let timeline { Timeline(view: timeline.view).draw(in: rect, on: &canvas) }
+  }
+}

@@ -1,0 +1,46 @@
+import ClusterView
+import RaftLessons
+import TerminalUI
+
+// Describes the last frame to screen readers.
+extension HostedScreen {
+  /// The open dialog, or else the lesson's page or the headline, followed by the notice.
+  package func spokenText(of frame: CellBuffer) -> String {
+    if let dialog = dialogText(in: frame) { return dialog }
+    let headline = screen.context().headline.map { "\($0.lead) \($0.detail)" } ?? screen.title ?? ""
+    let feedback: [String] = screen.session.notice.flatMap { $0.kind == .command ? nil : [$0.text] } ?? []
+    return (spokenCaption + [spokenPage(after: headline) ?? headline] + feedback).joined(separator: " ")
+  }
+
+  private var spokenCaption: [String] {
+    guard let slide = screen.talk?.reader.stop else { return [] }
+    return screen.isOnSlide ? ["\(slide.title)."] + slide.paragraphs.map { $0.text } : ["Off the script."]
+  }
+
+  /// Once the reader has acted on a lesson's cluster, they need to hear what happened, and not the whole page again.
+  private func spokenPage(after headline: String) -> String? {
+    guard let card = lessonCard else { return nil }
+    guard screen.lesson?.hasActed(at: screen.session.bookmark) == true else { return card.spokenText }
+    let responses = card.blocks.filter { $0.kind == .verdict || $0.kind == .hint }
+    return ([headline] + responses.map { $0.text.plain }).joined(separator: " ")
+  }
+
+  /// The text of the topmost dialog. Of a list, only the title and the selected row are read.
+  private func dialogText(in frame: CellBuffer) -> String? {
+    guard screen.showsWelcome || screen.isCovered else { return nil }
+    let parts = screen.hostedParts
+    if let dialog = parts.dialog { return dialog.spokenText }
+    if let card = parts.play, screen.stack.isEmpty { return screen.mode == .race ? "\(card.lead) \(card.detail)" : "" }
+    let promptRow = frame.size.height - (hidesFooter ? 1 : 2)
+    let owner: HitArea.Owner = screen.stack.isEmpty ? .main : .top(screen.stack.count - 1)
+    // A prompt has no box: it is on the notice line.
+    let box: Rect =
+      screen.input.hits.last { $0.owner == owner && $0.target == .nothing }?.rect
+      ?? (screen.isTyping ? frame.bounds.row(promptRow) : frame.bounds)
+    let selected: Point? = frame.selection.flatMap { box.contains($0) && box != frame.bounds ? $0 : nil }
+    let rows: [Int] = selected.map { [box.y, $0.y] } ?? Array(box.y..<box.maxY)
+    return rows.filter { (0..<frame.size.height).contains($0) }.map { row in
+      String(frame.row(row).dropFirst(max(box.x, 0)).prefix(box.width).filter { !$0.isContinuation }.map { $0.character })
+    }.joined(separator: " ")
+  }
+}

@@ -1,0 +1,85 @@
+import TerminalUI
+
+/// The state of user input: incomplete key sequences, dragging, and the input history.
+struct InputState: Sendable {
+  /// A key command that is waiting for a bookmark letter: either setting a bookmark or jumping to one.
+  enum PendingLetter: Hashable, Sendable {
+    case mark
+    case jump
+
+    var keyHints: [KeyHintSpec] {
+      [KeyHintSpec(fixed: "a-z", label: self == .mark ? "set mark" : "jump to mark"), KeyHintSpec(fixed: "Esc", label: "cancel")]
+    }
+
+    func finish(with key: KeyEvent, in session: inout Session) -> [ScreenAction] {
+      guard case .character(let letter) = key else { return [.clearNotice] }
+      if self == .mark {
+        session.marks[letter] = session.bookmark
+        return [.inform("Set mark \(letter) at event \(session.cursor).")]
+      }
+      guard let mark = session.marks[letter] else { return [.problem("Mark \(letter) is not set.")] }
+      return [.go(to: mark), .inform("Jumped to mark \(letter).")]
+    }
+  }
+
+  var number = TypedNumber()
+  /// The key that the user last pressed in a dialog, for as long as they keep pressing that key.
+  var keyFromDialog: KeyEvent?
+  var pendingLetter: PendingLetter?
+  var commandHistory: [String] = []
+  /// The prompt of the file that is being written.
+  var filePrompt: AnyComponent?
+  /// The clickable areas of the last frame.
+  var hits: [HitArea] = []
+  var hosted = HostedParts()
+  var tokenPlaces = DrawnTokens()
+  var dragged: HitArea?
+
+  mutating func remember(_ frame: Canvas) {
+    hits = frame.hits
+    hosted = frame.hosted
+    tokenPlaces = frame.tokenPlaces
+  }
+
+  mutating func note(_ key: KeyEvent, isInDialog: Bool) {
+    keyFromDialog = isInDialog || key == keyFromDialog ? key : nil
+  }
+
+  /// Remembers the prompt whose command has just asked for a file to be written, or reopens it if the command has failed.
+  mutating func keep(filePrompt prompt: AnyComponent, after notice: Notice?) -> [ScreenAction] {
+    filePrompt = prompt
+    guard let notice, notice.kind == .problem else { return [] }
+    return retryFilePrompt(after: notice.text)
+  }
+
+  mutating func retryFilePrompt(after problem: String) -> [ScreenAction] {
+    guard var prompt = filePrompt.take()?.unwrapped(as: PromptOverlay.self) else { return [] }
+    prompt.problem = problem
+    return [.open(prompt)]
+  }
+
+  /// The topmost clickable area at a position, which is the one drawn last.
+  func hit(at position: Point) -> HitArea? { hits.last { $0.rect.contains(position) } }
+
+  /// The pane under the pointer.
+  func pane(at position: Point) -> Pane? {
+    for hit in hits.reversed() where hit.rect.contains(position) { if case .pane(let pane) = hit.target { return pane } }
+    return nil
+  }
+
+  /// Returns the event at the pointer's column while the user drags along the timeline, even if the pointer has left the timeline.
+  func draggedEvent(at position: Point) -> Int? {
+    guard let dragged, case .timeline(let events) = dragged.target, !events.isEmpty else { return nil }
+    return events[min(max(position.x - dragged.rect.x, 0), events.count - 1)]
+  }
+}
+
+extension KeyEvent {
+  /// Whether the user pressed a key, as opposed to using the mouse or resizing the terminal.
+  var isTyped: Bool {
+    switch self {
+    case .mouse, .resize: false
+    default: true
+    }
+  }
+}

@@ -1,0 +1,43 @@
+import TerminalUI
+
+/// Draws what no dialog dims or covers: a talk's way back, the notice of the stage or a race, and the footer.
+struct ScreenEdges {
+  let screen: ClusterScreen
+  /// The session as the frame shows it.
+  let shown: Session
+  let layout: ScreenLayout
+
+  func draw(on canvas: inout Canvas, _ context: RenderContext) {
+    if canvas.hosted.play != nil {
+      if HostedScreen(screen).hasCoverControls(beside: canvas.hosted) { canvas.hosted.play?.buttons = [] }
+      canvas.hosted.play?.show(shown.shownNotice)
+    } else if screen.mode == .race, screen.stack.isEmpty, let notice = shown.notice {
+      canvas.write(StyledText(" " + notice.text, notice.role).padded(toColumns: layout.notice.width), row: 0, in: layout.notice)
+    }
+    if let talk = screen.talk {
+      let isOffScript = screen.isCovered || talk.isOnDetour(at: shown.bookmark)
+      if isOffScript { talk.drawWayBack(in: canvas.bounds.row(0), isBrief: screen.mode == .race, on: &canvas) }
+      if !screen.isCovered { TalkMode.drawViolation(below: layout.banner, on: &canvas, context) }
+    }
+    if canvas.showsKeyHints && !HostedScreen(screen).hidesFooter { drawFooter(on: &canvas, context) }
+  }
+
+  /// Lists the keys of whatever gets the next one.
+  private func drawFooter(on canvas: inout Canvas, _ context: RenderContext) {
+    if let keyHints = screen.coverKeyHints { return canvas.drawLastLine(keyHints) }
+    if screen.talk?.showsKeys(in: shown) == false { return }
+    let help = KeyHintSpec(.help, label: "help")
+    if shown.presenter.isOn {
+      shown.presenter.draw(in: layout.hints, on: &canvas, shown.playback.autoplay)
+    } else if let letter = screen.input.pendingLetter {
+      canvas.drawKeyBar(letter.keyHints, in: layout.hints)
+    } else if let footer = context.source.traits.footer {
+      canvas.drawKeyBar(footer, last: footer.contains { $0.actions == [.help] } ? nil : help, in: layout.hints)
+    } else if screen.mode == .lesson, let reader = screen.reader {
+      canvas.drawKeyBar(reader.footerHints, last: help, in: layout.hints)
+    } else {
+      let own = MainKeyHints.wayBack(in: shown) + screen.panes.keyHints
+      canvas.drawKeyBar(MainKeyHints.footer(after: own, in: screen.panes.focus.pane, context), last: help, in: layout.hints)
+    }
+  }
+}

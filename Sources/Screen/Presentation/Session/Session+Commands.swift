@@ -1,0 +1,65 @@
+import Raft
+import RaftRecording
+import RaftSession
+import RaftSimulation
+
+// Acting on the cluster: on its real nodes if they accept the fault, and otherwise in the simulation.
+extension Session {
+  /// Gives a handler the simulation. In a read-only source, says why nothing happens.
+  mutating func inSimulation(_ act: (inout Simulation) -> [ScreenAction]) -> [ScreenAction] {
+    content.simulation?.recording(act) ?? [.problem(source.traits.cannotAct)]
+  }
+
+  /// Lets a lesson or a talk change the run, which does not count as the user's work.
+  mutating func withRun(_ change: (inout Run) -> [ScreenAction]?) -> [ScreenAction] {
+    content.simulation?.lend { change(&$0.run) ?? [] } ?? []
+  }
+
+  mutating func apply(_ input: Input, times: Int, offersDrop: Bool) -> [ScreenAction] {
+    let request = faultRequest { run throws(CommandFailure) in try run.faultCommands(for: input) }
+    return request ?? inSimulation { $0.apply(input, times: times, offersDrop: offersDrop) }
+  }
+
+  /// - Parameter fault: What real nodes do instead of the command.
+  mutating func perform(_ command: Command, atRealNodes fault: FaultCommand?) -> [ScreenAction] {
+    if let fault, let request = faultRequest({ _ in [fault] }) { return request }
+    let request = faultRequest { run throws(CommandFailure) in try run.faultCommands(for: command) }
+    return request ?? inSimulation { $0.perform("\(command)") { run throws(CommandFailure) in try run.perform(command) } }
+  }
+
+  mutating func perform(line: String) -> [ScreenAction] {
+    let request = faultRequest { run throws(CommandFailure) in try run.faultCommands(for: line) }
+    if let request { return request }
+    if let command = try? Command.parse(line), case .load(let plan)? = command.request { return startLoad(command, plan) }
+    return inSimulation { $0.perform(line) { run throws(CommandFailure) in try run.perform(line: line) } }
+  }
+
+  /// `load` is the one command that can take seconds.
+  private mutating func startLoad(_ command: Command, _ plan: LoadPlan) -> [ScreenAction] {
+    // A live run grows meanwhile, so a copy could not replace it.
+    guard plan.requestCount > LoadOverlay.instantCountMax, !isLive, let run else {
+      return performLoad(command) { run throws(CommandFailure) in try run.perform(command) }
+    }
+    do { return [.pause, .open(try LoadOverlay(command, plan, in: run))] } catch { return [.problem("\(error)")] }
+  }
+
+  /// Adopts the run of a load that has ended.
+  mutating func finish(_ load: LoadOverlay) -> [ScreenAction] {
+    guard let outcome = load.outcome else { return [] }
+    return performLoad(load.command) { run throws(CommandFailure) in
+      run = load.run
+      return try outcome.get()
+    }
+  }
+
+  private mutating func performLoad(_ command: Command, _ change: (inout Run) throws(CommandFailure) -> PerformResult) -> [ScreenAction] {
+    let start = bookmark
+    let actions = inSimulation { $0.perform("\(command)", change) }
+    return bookmark == start ? actions : actions + [.showSummary]
+  }
+
+  func interventions(for press: KeyPress) -> Interventions? {
+    let node = press.nodes.first ?? selection.node
+    return run.map { Interventions(run: $0, selectedNode: node, repeats: press.count, keys: keys, namedNodes: press.nodes) }
+  }
+}

@@ -1,0 +1,131 @@
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+
+// Moving the cursor.
+extension Session {
+  private static let waveCountMax: Int = 100
+  private static let milestoneCountMax: (forward: Int, back: Int) = (100, 10_000)
+
+  func place(of event: Int) -> Bookmark { Bookmark(branch: bookmark.branch, event: event) }
+
+  mutating func go(to place: Bookmark) -> [ScreenAction] {
+    if let source = content.readOnly { return show(source.moved(to: place)) }
+    content.simulation?.run.go(to: place)
+    return [.followCursor]
+  }
+
+  mutating func seek(to event: Int) -> [ScreenAction] { go(to: place(of: event)) }
+
+  /// Replaces a read-only source, and selects the node that its current event is about.
+  mutating func show(_ source: any EventSource) -> [ScreenAction] {
+    if source.bookmark != bookmark { notice = nil }
+    content = ScreenContent(source, keys: keys)
+    if let node = source.subject?.node { selection.node = node }
+    return [.followCursor]
+  }
+
+  /// Goes to an event that the user has picked. The news is that event's, not that of all on the way.
+  mutating func visit(_ event: Int) -> [ScreenAction] {
+    defer { tellEvent() }
+    return seek(to: event)
+  }
+
+  /// Goes to `event`, or without one to the end.
+  mutating func goToEnd(or event: Int?) -> [ScreenAction] {
+    if event != nil || isReadOnly { return visit(event ?? source.eventCount) }
+    return inSimulation { $0.goToEnd() }
+  }
+
+  mutating func stepForward(_ times: Int) -> [ScreenAction] {
+    isReadOnly ? seek(to: cursor + times) : inSimulation { $0.stepForward(times: times) }
+  }
+
+  mutating func playWaves(_ count: Int) -> [ScreenAction] {
+    var actions: [ScreenAction] = []
+    for _ in 0..<min(count, Self.waveCountMax) {
+      let start = bookmark
+      actions += inSimulation { $0.playWave() }
+      if bookmark == start || run?.violation(after: start.event) != nil { break }
+    }
+    return actions
+  }
+
+  mutating func goBack(waves count: Int) -> [ScreenAction] {
+    var actions: [ScreenAction] = []
+    for _ in 0..<min(count, Self.waveCountMax) where cursor > 0 {
+      actions += inSimulation { $0.goBackOneWave() }
+    }
+    if let run, !playback.news.isCurrent(at: bookmark) {
+      playback.news.tell(since: Waves(around: run, looksAhead: false).end(before: cursor), in: run)
+    }
+    return actions
+  }
+
+  /// Goes to a later milestone. A simulation runs on past its last event to reach it.
+  mutating func goForward(milestones count: Int) -> [ScreenAction] {
+    var remaining = min(count, Self.milestoneCountMax.forward)
+    var target = cursor
+    while remaining > 0, let event = source.milestone(after: target) {
+      target = event
+      remaining -= 1
+    }
+    if remaining == 0 { return seek(to: target) }
+    let actions = seek(to: source.eventCount)
+    if isReadOnly { return actions + [.inform("There is no later \(source.traits.milestones).")] }
+    return actions + inSimulation { $0.simulate(milestones: remaining) }
+  }
+
+  func goBack(milestones count: Int) -> [ScreenAction] {
+    var actions: [ScreenAction] = []
+    var target = cursor
+    for _ in 0..<min(count, Self.milestoneCountMax.back) {
+      guard let event = source.milestone(before: target) else {
+        return actions + [.inform("There is no earlier \(source.traits.milestones).")]
+      }
+      target = event
+      actions.append(.go(to: place(of: event)))
+    }
+    return actions
+  }
+
+  /// - Parameter text: Nil to repeat the last search.
+  mutating func search(for text: String? = nil, isForward: Bool = true) -> [ScreenAction] {
+    if let text { searchText = text }
+    return EventSearch(source: source, text: searchText, isForward: isForward).actions(keys)
+  }
+}
+
+// A step is all that one key, click or tick of the clock does.
+extension Session {
+  struct StepStart {
+    let place: Bookmark
+    let branchCount: Int
+  }
+
+  mutating func beginStep() -> StepStart {
+    // An undo, a new run or a page turn may have replaced the run since the last step.
+    let names = names
+    content.simulation?.run.messageNames = names
+    return StepStart(place: bookmark, branchCount: content.simulation?.run.branches.count ?? 0)
+  }
+
+  /// Closes the step for undo, and ends a page's movement if the reader has left it.
+  mutating func endStep(reader: LessonReader?) {
+    content.simulation?.history.finishAction()
+    if reader?.phase(at: bookmark) != .moving { playback.movement = nil }
+  }
+
+  /// Makes the headline tell the step, unless that has brought its own news.
+  mutating func tellStep(from start: StepStart) {
+    guard !playback.news.isCurrent(at: bookmark), let run else { return }
+    var first = run.branch == start.place.branch ? start.place.event : run.cursor
+    if run.branch >= start.branchCount { first = run.branches[run.branch].forkEvent }
+    playback.news.tell(since: run.bookmark == start.place ? run.cursor : first, in: run)
+  }
+
+  /// Makes the headline tell the current event alone.
+  mutating func tellEvent() {
+    if let run { playback.news.tell(since: run.cursor, in: run) }
+  }
+}

@@ -1,0 +1,125 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+
+/// What all modes share: the events, one playback, one selection and one notice. It knows nothing
+/// of modes or panes, so its methods return what the rest of the screen should do.
+struct Session: Sendable {
+  var content: ScreenContent
+  /// The state of the live cluster, or nil if the run isn't following one.
+  var live: LiveCluster?
+  let title: String?
+  /// The lesson or scenario of the course that is open, if any.
+  var origin: RunSource?
+  /// The captions of the scenario that the run was made from.
+  var script: ScenarioScript?
+  var isLesson: Bool = false
+  var playback = Playback()
+  var selection: Selection
+  var marks: [Character: Bookmark] = [:]
+  var searchText: String = ""
+  /// The feedback for the last key press.
+  var notice: Notice?
+  /// A warning about the whole run, shown whenever there is no other notice.
+  let standingNotice: Notice?
+  var preferences: Preferences
+  var presenter = Presenter()
+
+  init(_ source: any EventSource, _ preferences: Preferences, title: String?) {
+    content = ScreenContent(source, keys: preferences.keyMap)
+    self.preferences = preferences
+    self.title = title
+    let warning = source.run.flatMap { GivenWarning($0.settings) }
+    standingNotice = warning.map { Notice(text: "Warning: \($0.summary).", kind: .problem) }
+    // The fast track only speeds up proposals that are made at a follower.
+    let follower = source.nodeIDs.first { $0 != source.run?.leaderID }
+    selection = Selection(node: source.subject?.node ?? follower ?? 1)
+    guard source.run?.isLive == true else { return }
+    let text = "Press \(keys.name(of: .back)) to go back in time while the cluster runs, and \(keys.name(of: .end)) to return."
+    notice = Notice(text: text, kind: .information)
+  }
+
+  /// Don't keep the result while the run changes, because that would force a copy of the run.
+  var source: any EventSource { content.source(names: names, liveHistory: live?.history) }
+  /// Nil if the source is read-only.
+  var run: Run? { content.simulation?.run.using(names) }
+  var trace: TraceSource? { content.readOnly.flatMap { $0 as? TraceSource } }
+  var isReadOnly: Bool { content.readOnly != nil }
+  var bookmark: Bookmark { content.simulation?.run.bookmark ?? source.bookmark }
+  var cursor: Int { bookmark.event }
+  var keys: KeyMap { preferences.keyMap }
+
+  /// How many changes leaving would lose. Actions taken during a lesson don't count.
+  var unsavedCount: Int { isLesson ? 0 : content.simulation?.autosave.unsavedCount ?? 0 }
+
+  /// A stage defaults to the Raft paper's names for messages, which readers are more likely to know.
+  var names: MessageNames {
+    let isForNewcomers = isLesson || (preferences.prefersStage && !isReadOnly)
+    return preferences.messageNames ?? (isForNewcomers ? .paper : .etcd)
+  }
+
+  /// An audience is not shown the commands behind the keys.
+  var shownNotice: Notice? {
+    presenter.isOn && notice?.kind == .command ? standingNotice : notice ?? standingNotice
+  }
+
+  /// The session as it is drawn: while a step is animated, with the run as it was before the step.
+  var beforeMotion: Session {
+    var shown = self
+    if let motion = playback.motion { shown.content.simulation?.run = motion.before }
+    return shown
+  }
+
+  /// Takes over the user's settings from the session that this one replaces.
+  mutating func inheritSettings(from earlier: Session) {
+    presenter = earlier.presenter
+    playback.isAnimated = earlier.playback.isAnimated
+    preferences = earlier.preferences
+  }
+
+  mutating func takeAutosaveUpdate() -> AutosaveUpdate {
+    let hasUnsaved = unsavedCount > 0
+    return content.simulation?.lend { $0.autosave.takeAutosaveUpdate(of: $0.run, hasUnsaved: hasUnsaved) } ?? .nothing
+  }
+
+  mutating func changeNames() -> [ScreenAction] {
+    preferences.messageNames = names == .paper ? .etcd : .paper
+    let origin = names == .paper ? "the Raft paper" : "etcd/raft"
+    return [.inform("Message names now follow \(origin) (for example, \(names.name(of: .append))).")]
+  }
+
+  /// Why an action is not available, if the source is read-only and lacks it.
+  func refusal(of action: Action) -> [ScreenAction]? {
+    guard isReadOnly, let text = keys.binding(of: action).flatMap(source.traits.refusal) else { return nil }
+    return [.problem(text)]
+  }
+
+  /// Returns an action that replaces the run, or a question first if that would lose changes.
+  func confirmingLoss(_ action: ScreenAction) -> ScreenAction {
+    unsavedCount > 0 ? .open(ConfirmLeaveOverlay(opening: action, unsavedCount: unsavedCount)) : action
+  }
+
+  /// The part of the render context that is the same in every mode.
+  func context(_ viewModel: CachedViewModel?, keys: KeyMap) -> RenderContext {
+    let source = source
+    var context = RenderContext(source, viewModel: viewModel, selectedNode: selection.node, keys: keys)
+    context.course = preferences.course
+    context.stepNews = playback.news.at(source.bookmark)
+    context.ui.names = names
+    context.ui.prefersNames = preferences.messageNames != nil
+    context.ui.title = title
+    context.ui.savedRunName = preferences.savedRunName
+    context.ui.isPresented = presenter.isOn
+    context.ui.isPlaying = playback.isRunning || playback.autoplay.isOn
+    context.ui.isAnimated = playback.isAnimated
+    context.ui.restProgress = playback.scene(at: source.bookmark)?.restProgress ?? 1
+    if let message = source.subject?.message { context.ui.highlights = [.message(message)] }
+    if let live, let run = source.run, run.isAtLiveHead {
+      context.ui.liveLines = live.lines
+      context.ui.trackChoices = live.state.trackChoices(in: run, startingWith: selection.node)
+    }
+    return context
+  }
+}
