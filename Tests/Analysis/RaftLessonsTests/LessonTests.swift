@@ -47,20 +47,42 @@ import Testing
     }
   }
 
+  /// The pages, by lesson, whose query has the same answer before and after their events.
+  private static let pagesWithUnchangedAnswers: [String: [String]] = [
+    // The right prediction is that things stay as they are.
+    "figure-2": ["Why the vote is on disk"],
+    "figure-8": ["An entry on three nodes", "Why that is safe"],
+    "membership-changes": ["One half is not enough"],
+    "partitions-and-stale-leaders": ["The network splits"],
+    "pre-vote": ["Ask before campaigning"],
+    "raft-in-ten-minutes": ["Is the entry in danger?"],
+    "reads": ["A read at the stale leader"],
+    "reads-by-lease": ["A read at the old leader"],
+    "replication-and-commit": ["One crash too many"],
+    "split-votes-and-timers": ["Two candidates"],
+    "timed-leases": ["A read without a lease"],
+    "two-frontiers": ["A new term for a committed entry"],
+    "why-consensus": ["One side decides"],
+    // The answer can already be computed, but the page shows it only afterwards.
+    "leader-dies-after-a-fast-commit": ["Voters report their entries"],
+    "quorum-arithmetic": ["A fast quorum of six"],
+  ]
+
   @Test("The cluster on the screen does not give away the answer to any question", arguments: names)
   func openQuestions(name: String) throws {
     let playback = try LessonPlayback(try #require(BuiltInLesson.named(name)).lesson(), file: name)
     var run = playback.run
+    var unchanged: [String] = []
     for (stop, next) in zip(playback.stops, playback.stops.dropFirst()) {
       guard let question = stop.question, let query = question.query else { continue }
       run.checkout(0, at: next.event)
       let answer = try run.answer(query)
       run.checkout(0, at: stop.event)
-      #expect(
-        try run.answer(query) != answer || question.text.lowercased().contains(" will ") || stop.event == next.event,
-        "\(question.text)")
+      let eventsFollow = stop.event != next.event
+      if eventsFollow, try run.answer(query) == answer { unchanged.append(stop.title) }
       #expect(run.cluster.network.messages.allSatisfy { !$0.message.reject }, "\(question.text)")
     }
+    #expect(unchanged == Self.pagesWithUnchangedAnswers[name, default: []])
   }
 
   @Test("Falsifying any claim fails the check at its line", arguments: names) func wrongSentence(name: String) throws {
