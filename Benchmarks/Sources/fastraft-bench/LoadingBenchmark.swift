@@ -14,8 +14,11 @@ struct LoadingBenchmark: ParsableCommand {
     abstract: "Open scenarios and lessons of 1, 10 and 100 times the usual size.",
     discussion: """
       Growth is the time per line relative to the usual size, so 1.0 is linear. It also times the load command, from the key to the last \
-      frame, and the three charts of a race's sweep. The limits: 1 s for 1,000 requests, 12 times that for 10,000, and 2 s for the sweep.
+      frame, and the three charts of a race's sweep. The limits: 1 s for 1,000 requests, 12 times that for 10,000, and 2 s for the sweep. \
+      Pasting and typing 100 KB may take 20 times as long as 10 KB.
       """)
+
+  private static let size = Size(width: 80, height: 24)
 
   func run() throws {
     print("input            scale    lines       ms  growth")
@@ -25,7 +28,7 @@ struct LoadingBenchmark: ParsableCommand {
       _ = try LessonPlayback(try Lesson.parse($0, file: "lesson"), file: "lesson", checksProse: true)
     }
     print("peak memory: \(Self.peakMebibytes) MiB")
-    let holds = [measureLoad(""), measureLoad(" with crashes"), measureSweep()]
+    let holds = [measureLoad(""), measureLoad(" with crashes"), measureSweep(), measureLongText()]
     if holds.contains(false) { throw ExitCode(1) }
   }
 
@@ -50,9 +53,28 @@ struct LoadingBenchmark: ParsableCommand {
     return verdict("the sweep by load, loss and proposer", time, 2000, "ms")
   }
 
+  /// Linear growth gives a ratio of 10, and quadratic growth 100.
+  private func measureLongText() -> Bool {
+    let usual = Self.bestMilliseconds { Self.pasteAndType(byteCount: 10_000) }
+    let large = Self.bestMilliseconds { Self.pasteAndType(byteCount: 100_000) }
+    return verdict("pasting and typing 100 KB, relative to 10 KB", large / usual, 20, "times")
+  }
+
+  /// Pastes a text as a proposal's value, and then types it into the palette.
+  private static func pasteAndType(byteCount: Int) {
+    let sentence = "The quick brown fox. "
+    let text = String(repeating: sentence, count: byteCount / sentence.utf8.count)
+    var screen = ClusterScreen(run: Start(newCluster: ClusterSettings()).run)
+    screen.handle(.character("p"))
+    screen.handle(.paste(text))
+    _ = screen.frame(size: size, glyphs: .unicode)
+    screen.handle(.escape)
+    for character in ":" + text { screen.handle(.character(character)) }
+    _ = screen.frame(size: size, glyphs: .unicode)
+  }
+
   /// Types a command into the palette of a new cluster, and draws frames until the screen is idle.
   private static func enter(_ command: String) {
-    let size = Size(width: 80, height: 24)
     var screen = ClusterScreen(run: Start(newCluster: ClusterSettings()).run)
     for character in ":" + command { screen.handle(.character(character)) }
     screen.handle(.enter)

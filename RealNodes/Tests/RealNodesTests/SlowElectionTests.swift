@@ -1,7 +1,8 @@
 import Raft
-import RaftRecording
 import RaftServer
 import Testing
+
+@testable import RaftRecording
 
 /// The nodes tick every 10 ms, so their election timeout starts at 100 to 200 ms.
 @Suite("Elections that take longer than the election timeout", .serialized, .hangLimit) struct SlowElectionTests {
@@ -43,16 +44,19 @@ import Testing
     try await servers.end()
   }
 
-  @Test("--election-timeout delays the first campaign after a leader's crash") func option() async throws {
+  /// `Benchmarks/servers/failover` measures the wait itself.
+  @Test("--election-timeout sets the core's election timeout") func option() async throws {
     try await ServerProcesses.with(founderCount: 2) { servers in
       await servers.use(["--election-timeout", "2000"])
       try await servers.start(1...2)
       let leader = try await servers.leader(of: 1...2)
       try await servers.retryUntilOK(3 - leader, "health")
-      let start = ContinuousClock.now
       await servers.kill(leader)
       try await eventually("a campaign") { try await servers.status(of: 3 - leader).role == "pre-candidate" }
-      #expect(start.duration(to: .now) > .milliseconds(1500))
+      try await servers.stop(3 - leader)
+      let recordings = try Recording.load([servers.data(of: 3 - leader).path])
+      // A tick of fastraft-node lasts 50 ms.
+      #expect(recordings.first?.header.config.electionTicks == 40)
       for value in ["499", "60001", "1s"] {
         let node = ["--id", "9", "--join", servers.address(of: 9), "--data", servers.data(of: 9).path]
         #expect(try await servers.run(node + ["--election-timeout", value]).status == 64)

@@ -37,21 +37,16 @@ import Testing
     #expect(driver.shows("Stopped at line 2 of 3, skipping the rest"))
   }
 
-  @Test("100 KB of typed or pasted text takes linear time", .enabled(if: Sample.isFull, "\(Sample.skipReason)"))
+  /// `fastraft-bench loading` measures how long this takes.
+  @Test("100 KB of text can be pasted or typed", .enabled(if: Sample.isFull, "\(Sample.skipReason)"))
   func long() throws {
     let text = String(repeating: "The quick brown fox. ", count: 5000)
     let driver = try ScreenDriver()
-    let clock = ContinuousClock()
-    let time = clock.measure {
-      driver.type("p")
-      driver.press(.paste(text))
-      _ = driver.picture(80, 24)
-      driver.press(.escape)
-      driver.type(":" + text)
-      _ = driver.picture(80, 24)
-    }
-    // A quadratic algorithm would take minutes on this input.
-    #expect(time < .seconds(60))
+    driver.type("p")
+    driver.press(.paste(text))
+    _ = driver.picture(80, 24)
+    driver.press(.escape)
+    driver.type(":" + text)
     #expect(driver.shows("fox."))
   }
 }
