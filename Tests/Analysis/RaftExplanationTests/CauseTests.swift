@@ -108,7 +108,6 @@ import Testing
         misses.append("\(planting.cluster); \(planting.fault); \(planting.request): \(text)")
       }
     }
-    print("The planted fault was named in \(stallCount - misses.count) of \(stallCount) stalls")
     #expect(stallCount > 0 && misses.count * 20 <= stallCount, "\(misses.joined(separator: "\n\n"))")
   }
 }

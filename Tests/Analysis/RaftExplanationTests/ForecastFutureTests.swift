@@ -20,10 +20,9 @@ import Testing
       if let first = problems.first { Issue.record("seed \(seed): \(first)") }
       if !problems.isEmpty { counts["contradicted states", default: 0] += 1 }
     }
-    print(counts.sorted { $0.key < $1.key }.map { "\($0.key): \($0.value)" }.joined(separator: ", "))
     for name in ["elections", "universal sentences", "verdicts"] + (Sample.isFull ? ["qualified states", "entries that W calls kept"] : [])
     {
-      #expect(counts[name, default: 0] > 0, "\(name)")
+      #expect(counts[name, default: 0] > 0, "no \(name) in \(counts)")
     }
   }
 

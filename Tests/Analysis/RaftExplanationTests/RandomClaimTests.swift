@@ -154,7 +154,6 @@ struct RandomRun {
     }
     // Claims are classified by kind only for seeds up to 20, so skip this check unless the seeds start at 1.
     if Seeds.range(usual: 6, sample: 1).contains(1) { #expect(kinds.keys.count { $0 != "other" } > 25, "\(kinds)") }
-    print("\(kind): \(kinds.values.reduce(0, +)) claims about events")
   }
 
   @Test(
@@ -181,6 +180,5 @@ struct RandomRun {
     }
     if Sample.isFull { #expect(remedies > 0) }
     #expect(witness.counts["claims", default: 0] > answers)
-    print("\(kind): \(answers) answers, \(witness.counts["claims", default: 0]) claims, \(remedies) remedies")
   }
 }

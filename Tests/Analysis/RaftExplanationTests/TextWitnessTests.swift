@@ -60,8 +60,6 @@ import Testing
       #expect(witness.counts[name, default: 0] > 0, "\(name)")
     }
     #expect(answers.ways > 0 && answers.none > 0, "\(answers)")
-    print(
-      "\(kind): sentences counted again: \(witness.counts.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }), answers \(answers)")
   }
 
   /// Checks that the event log shows an outcome for every request, and that every delivery has an explanation.

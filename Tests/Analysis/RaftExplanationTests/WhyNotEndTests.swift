@@ -134,7 +134,6 @@ import Testing
       }
     }
     #expect(witness.counts["sets", default: 0] > 5 && witness.counts["none", default: 0] > 0, "\(witness.counts)")
-    print("answers checked: \(witness.counts.sorted { $0.key < $1.key })")
   }
 
   private static func subject(_ turn: Int, in cluster: Cluster) -> WhyNot.Subject {

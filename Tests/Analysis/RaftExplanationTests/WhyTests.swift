@@ -98,7 +98,6 @@ import Testing
       for (name, count) in witness.counts { counts[name, default: 0] += count }
       for (name, count) in independent.counts { before[name, default: 0] += count }
     }
-    print("guards evaluated on the state before, in \(seeds) runs: \(before.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" })")
     for name in [
       "granted", "refused", "polled", "filled", "taken", "not filled", "counted", "decided", "committed fast", "committed classic",
       "recovered", "opened", "rejected",

@@ -51,10 +51,6 @@ import Testing
     for fast in [false, true] {
       let waits = try waits(fast: fast, differs: true)
       let mean = Double(waits.reduce(0, +)) / Double(waits.count)
-      let share = Double(waits.count { $0 > 120 }) / Double(waits.count)
-      print(
-        "four different logs, \(fast ? "fast" : "classic"): median \(waits[waits.count / 2]), p99 \(waits[waits.count * 99 / 100]), "
-          + "most \(waits.last ?? 0), mean \(mean) ticks; longer than 120: \(share)")
       // The expected mean follows from the length of an election round (11.4 ticks) and its failure rate (just over 50%). If 70% of the
       // rounds failed, the mean would be 38 ticks.
       #expect(mean > 17 && mean < 33)
@@ -64,7 +60,6 @@ import Testing
 
   @Test("With equal logs nine rounds of ten succeed") func equalLogs() throws {
     let waits = try waits(fast: false, differs: false)
-    print("four equal logs: median \(waits[waits.count / 2]), p99 \(waits[waits.count * 99 / 100]), most \(waits.last ?? 0) ticks")
     #expect(waits[waits.count / 2] < 15)
     #expect(waits[waits.count * 9 / 10] < 30)
   }

@@ -20,7 +20,6 @@ import Testing
       }
     }
     guard Sample.isFull else { return }
-    print(coverage)
     // Guard against a vacuous pass. Situations that are too rare to occur in so few seeds are left to `fastraft soak`.
     let rare: Set<Sometimes> = [.snapshotRebased, .recoveryOfFastCommit, .learnerPromoted, .leaseRefusal]
     #expect(coverage.missing().filter { !rare.contains($0) } == [])

@@ -122,6 +122,5 @@ import Testing
     let fast = try eventsAndTicks(fastPath: true)
     let classic = try eventsAndTicks(fastPath: false)
     #expect(fast.ticks <= 2 && fast.events < classic.events)
-    print("64 proposals that reach only the leader: \(fast.events) events, \(fast.ticks) ticks; classic \(classic.events) events")
   }
 }
