@@ -29,7 +29,7 @@ jobs:
           ref: cdfbeed3149e6dd1c7881853d8ed5993ffcd6be2
           path: .build-etcd-raft
       # A checkout gives the sources new dates, so only the builds of the dependencies are reused.
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: |
             .build
@@ -38,7 +38,7 @@ jobs:
       - run: FASTRAFT_ETCD_DATA="$PWD/.build-etcd-raft" .ci/run
       # DocC's file names have colons, which an artifact may not have.
       - run: Packaging/make-reference && tar -C .build/packages -czf reference.tar.gz fastraft.doccarchive
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with:
           name: reference
           path: reference.tar.gz
@@ -52,7 +52,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       # The page's build compares the contents of its sources, so it reuses every module below the first changed one.
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: .build/web
           key: page-${{ hashFiles('Sources/**/*.swift', 'Packaging/make-web-module') }}
@@ -62,7 +62,7 @@ jobs:
       - run: node Web/tests/page.js
       - run: xvfb-run -a node Web/tests/webkit.js
       - run: cp .build/packages/fastraft.html .
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with:
           name: page
           path: fastraft.html
@@ -76,7 +76,7 @@ jobs:
     timeout-minutes: 15
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v7
         with:
           name: page
       - run: sudo safaridriver --enable
@@ -114,11 +114,11 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - run: apt-get update && apt-get install -y python3-venv
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v7
         with:
           name: page
           path: .build/packages
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v7
         with:
           name: reference
       - run: tar -C .build/packages -xzf reference.tar.gz
@@ -155,7 +155,7 @@ jobs:
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: .build/releases
           key: releases-${{ hashFiles('.ci/test-upgrades') }}
@@ -170,7 +170,7 @@ jobs:
       - uses: actions/checkout@v5
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: apt-get update && apt-get install -y curl dpkg-dev libncurses-dev lintian
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: |
             .build
@@ -200,7 +200,7 @@ jobs:
           repository: etcd-io/raft
           ref: cdfbeed3149e6dd1c7881853d8ed5993ffcd6be2
           path: .build-etcd-raft
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: |
             .build
