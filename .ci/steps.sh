@@ -9,6 +9,7 @@ cd "$root" || exit
 
 .ci/install
 export FASTRAFT_STRICT=1
+export FASTRAFT_PROGRAM=$products/fastraft
 
 toolchain=$(dirname "$(readlink -f "$(command -v swift)")")
 work=$(mktemp -d)
@@ -65,22 +66,23 @@ finish() {
 step() {
   local status=0
   echo "== $1 (at $SECONDS s)"
-  timed "$@" | LC_ALL=C sed -u "$drop_remark" | tee "$work/output" || status=$?
+  timed "$@" | LC_ALL=C sed -u "$drop_noise" | tee "$work/output" || status=$?
   conclude "$1" "$status"
 }
 
 # start NAME SECONDS COMMAND...: starts a step in the background.
 start() {
+  touch "$work/$1.log"
   timed "$@" >"$work/$1.log" &
   background_steps[$1]=$!
 }
 
-# await NAME: waits for a background step, and prints its output.
+# await NAME: waits for a background step, and prints its output as it appears.
 await() {
   local status=0
   echo "== $1 (waiting from $SECONDS s)"
+  tail --lines=+1 --follow --pid="${background_steps[$1]}" "$work/$1.log" | LC_ALL=C sed -u "$drop_noise"
   wait "${background_steps[$1]}" || status=$?
-  LC_ALL=C sed "$drop_remark" "$work/$1.log"
   conclude "$1" "$status"
 }
 

@@ -2,6 +2,8 @@
 # Shared by the scripts in this directory, which all run from the package root.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+# shellcheck source=Tools/build-system.sh
+source Tools/build-system.sh
 
 fail() {
   echo "$(basename "$0"): $1" >&2

@@ -4,6 +4,9 @@ set -euo pipefail
 
 root=$(CDPATH='' cd "$(dirname "$0")/.." && pwd)
 
+# shellcheck source=Tools/build-system.sh
+source "$root/Tools/build-system.sh"
+
 fail() {
   echo "$0: $1" >&2
   exit 2
@@ -33,8 +36,19 @@ if [ "$(uname)" = Linux ]; then
     has apt-get || fail "ncurses.h is missing; install your system's development package for ncurses"
     install_packages libncurses-dev
   fi
-  # These only save time. The index cannot be disabled altogether, because SwiftPM discovers tests with it.
-  build_options+=(-debug-info-format none -Xswiftc -index-ignore-system-modules)
+  # This option and those below only save time.
+  build_options+=(-debug-info-format none)
+fi
+
+products=$(products_of "$root")
+
+if is_from_swift_build "$products"; then
+  # Swift Build compiles a debug build file by file. If a flag asks for whole modules, as those of
+  # FASTRAFT_OPTIMIZED do, it fails with "unable to open dependencies file".
+  build_options+=(-Xswiftc -no-whole-module-optimization)
+elif [ "$(uname)" = Linux ]; then
+  # The index cannot be disabled altogether, because SwiftPM discovers tests with it.
+  build_options+=(-Xswiftc -index-ignore-system-modules)
   if has ld.lld; then build_options+=(-Xswiftc -use-ld=lld); fi
   if [ "${FASTRAFT_INCREMENTAL:-1}" = 1 ]; then
     # Every batch of files repeats some work, so make only one for each core.
@@ -47,8 +61,12 @@ if [ "$(uname)" = Linux ]; then
   fi
 fi
 
-# SwiftPM asks for incremental compilation in every debug build, and no option silences the remark about it. This sed command does.
-drop_remark='/^remark: Incremental compilation has been disabled/d'
+# This sed script drops the messages that no option silences: two about the compiler's mode, and one
+# about a flag that Swift Build itself passes.
+drop_noise='
+  /^remark: Incremental compilation has been disabled/d
+  /^warning: ignoring -num-threads argument/d
+  /warning: argument unused during compilation: .-rdynamic/d'
 
 # build OPTION...: runs swift build with the shared options. It leaves standard input and output to the program that runs next.
-build() { "$root/Tools/with-huge-pages" swift build "${build_options[@]}" "$@" </dev/null 2>&1 | LC_ALL=C sed "$drop_remark" >&2; }
+build() { "$root/Tools/with-huge-pages" swift build "${build_options[@]}" "$@" </dev/null 2>&1 | LC_ALL=C sed -u "$drop_noise" >&2; }

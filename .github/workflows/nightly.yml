@@ -24,8 +24,21 @@ jobs:
           repository: etcd-io/raft
           ref: cdfbeed3149e6dd1c7881853d8ed5993ffcd6be2
           path: .build-etcd-raft
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # Nothing is cached, so that this job also shows that a new machine builds everything.
       - run: FASTRAFT_ETCD_DATA="$PWD/.build-etcd-raft" .ci/full
+
+  swift-build:
+    runs-on: ubuntu-24.04
+    container:
+      image: swift:6.3-bookworm
+      options: --init
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/install
+      - run: .ci/check-swift-build --all
 
   soak:
     runs-on: ubuntu-24.04
@@ -35,7 +48,7 @@ jobs:
       - uses: actions/checkout@v5
       - run: .ci/soak
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: failing-schedules
           path: .build/soak

@@ -1,6 +1,5 @@
 import Races
 import Raft
-import RaftExplanation
 import RaftSession
 import RaftSimulation
 import TestSupport
