@@ -1,4 +1,5 @@
 import ClusterView
+import Raft
 import RaftSession
 import RaftSimulation
 

@@ -1,4 +1,5 @@
 import ClusterView
+import Raft
 import RaftExplanation
 import RaftExport
 import RaftLessons
