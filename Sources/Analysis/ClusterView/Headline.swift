@@ -4,18 +4,42 @@ public struct Headline: Hashable, Sendable {
     case neutral, fastTrack, replication, election, commit, fault, violation
   }
 
+  /// The two parts of a sentence such as `S1 steps down: S2 leads term 3.`
+  struct Clauses: Hashable, Sendable {
+    let statement: String
+    let cause: String
+  }
+
   public var tone: Tone
   /// The short opening sentence.
   public var lead: String
+  /// The parts of the opening sentence, if it gives a cause.
+  private var clauses: Clauses?
   /// The sentences that follow from the opening one.
   public var explanations: [String] = []
   /// The step's other moments. They come last, but an explanation gives way to them.
   public var moments: [String] = []
 
+  /// A headline of running text.
   public init(_ tone: Tone, _ lead: String, _ explanation: String = "") {
     self.tone = tone
     self.lead = lead
-    if !explanation.isEmpty { explanations = [explanation] }
+    clauses = Self.clauses(in: lead)
+    explanations = Self.sentences(in: explanation)
+  }
+
+  init(_ item: NewsItem) {
+    tone = item.tone
+    lead = item.sentence
+    clauses = item.clauses
+    explanations = item.reasons
+  }
+
+  /// Makes the opening sentence's cause, if it has one, the first explanation.
+  package mutating func shortenLead() {
+    guard let clauses = clauses.take() else { return }
+    lead = clauses.statement + "."
+    explanations.insert(clauses.cause.prefix(1).uppercased() + clauses.cause.dropFirst(), at: 0)
   }
 
   /// Everything after the opening sentence. May be empty.

@@ -16,8 +16,7 @@ public struct News: Hashable, Sendable {
   public var isQuiet: Bool { lead.kind == .quiet }
 
   public var headline: Headline {
-    var headline = Headline(lead.tone, lead.sentence)
-    headline.explanations = lead.reasons
+    var headline = Headline(lead)
     // Nothing may crowd out what the violation is.
     if lead.kind == .violation { return headline }
     let rest = items.dropFirst()
@@ -25,7 +24,7 @@ public struct News: Hashable, Sendable {
     let others = rest.filter { ($0.kind.isMoment && $0.kind != .leadersCommit) || $0.kind == .campaign }
     headline.moments = others.map { $0.sentence }
     let hasRoomForProgress = headline.moments.isEmpty && (lead.reasons.isEmpty || !lead.kind.isMoment)
-    if hasRoomForProgress, let next = rest.first { headline.explanations.append(next.sentence) }
+    if hasRoomForProgress, let next = rest.first { headline.explanations += next.sentences }
     return headline
   }
 }
@@ -61,6 +60,9 @@ public struct NewsItem: Hashable, Sendable {
   public let event: Int
   public let tone: Headline.Tone
   public let sentence: String
+  private(set) var clauses: Headline.Clauses?
+  /// More than one only if the item quotes running text.
+  private(set) var sentences: [String]
   /// The sentences that explain it, most important first.
   public var reasons: [String] = []
   /// The nodes that the sentence is about.
@@ -75,5 +77,19 @@ public struct NewsItem: Hashable, Sendable {
     self.event = event
     self.tone = tone
     self.sentence = sentence
+    sentences = [sentence]
+  }
+
+  /// An item whose sentence ends with its cause, if there is one. Neither part has a full stop.
+  package init(_ kind: Kind, event: Int, _ tone: Headline.Tone, _ statement: String, cause: String?, nodes: [NodeID] = []) {
+    self.init(kind, event: event, tone, statement + (cause.map { ": " + $0 } ?? "") + ".")
+    clauses = cause.map { Headline.Clauses(statement: statement, cause: $0 + ".") }
+    self.nodes = nodes
+  }
+
+  package init(_ kind: Kind, event: Int, _ tone: Headline.Tone, quoting prose: String) {
+    self.init(kind, event: event, tone, prose)
+    clauses = Headline.clauses(in: prose)
+    sentences = Headline.sentences(in: prose)
   }
 }

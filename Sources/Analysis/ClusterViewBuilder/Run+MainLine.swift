@@ -9,7 +9,7 @@ extension Run {
     let lines: [EventLine] = lines(of: event)
     let weight: Int? = lines.map { $0.kind.weight }.max()
     // If the event elected a leader, prefer the line about the election to the line about the leader's no-op.
-    if weight == LineKind.election.weight, record(of: event)?.milestones.contains(.election) == true,
+    if weight == LineKind.election.weight, record(of: event)?.changes.contains(.election) == true,
       let elected = lines.last(where: { $0.kind == .election })
     {
       return elected

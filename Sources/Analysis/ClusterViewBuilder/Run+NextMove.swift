@@ -10,7 +10,7 @@ extension Run {
   /// - Parameter news: The news on the screen, which may be worth an explanation.
   public func nextMove(at selected: NodeID, in view: ClusterView, after news: News?, offersForecast: Bool) -> NextMove? {
     if isLive { return nil }
-    let marks = news.flatMap { record(of: $0.lead.event)?.milestones } ?? []
+    let marks = news.flatMap { record(of: $0.lead.event)?.changes } ?? []
     if view.violatedProperty != nil || marks.contains(.commitFast) { return .explain }
     if marks.contains(.recovery) { return .showReports }
     if !isAtHead { return cursor == 0 ? .stepForward : nil }

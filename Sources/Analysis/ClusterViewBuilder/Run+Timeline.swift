@@ -59,7 +59,7 @@ extension Run {
   private static let valueLengthMax: Int = 10
 }
 
-extension Development.Kind {
+extension ChangeKind {
   var mark: TimelineView.Kind {
     switch self {
     case .violation: .violation
@@ -68,7 +68,7 @@ extension Development.Kind {
     case .heal: .heal
     case .snapshot: .snapshot
     case .loss: .loss
-    case .decision: .decision
+    case .decision, .recovery: .decision
     case .commitFast: .fastCommit
     case .commitClassic: .classicCommit
     case .directCommit: .directCommit

@@ -160,7 +160,7 @@ import Testing
   @Test("Milestones mark elections, commits, faults and recoveries, and can be navigated") func milestones() throws {
     let run = try story()
     let kinds = Set(run.milestones.map(\.kind))
-    for kind in [Development.Kind.election, .decision, .commitFast, .commitClassic, .fault, .heal] { #expect(kinds.contains(kind)) }
+    for kind in [ChangeKind.election, .decision, .commitFast, .commitClassic, .fault, .heal] { #expect(kinds.contains(kind)) }
     let first = try #require(run.nextMilestone(after: 0))
     #expect(run.previousMilestone(before: first) == nil)
     #expect(run.previousMilestone(before: first + 1) == first)

@@ -15,8 +15,8 @@ struct ActionNews {
 
   private var violations: [NewsItem] {
     step.milestones { if case .violation(let violation) = $0 { violation } else { nil } }.prefix(1).map { found in
-      var item = NewsItem(.violation, event: found.event, .violation, "Safety violation: \(found.value.checker).")
-      item.reasons = [found.value.explanation + "."]
+      var item = NewsItem(.violation, event: found.event, .violation, "Safety violation", cause: "\(found.value.checker)")
+      item.reasons = Headline.sentences(in: found.value.explanation + ".")
       return item
     }
   }
@@ -47,7 +47,7 @@ struct ActionNews {
     let sides = step.run.network(step.run.linkView, step.run.membership).sides
     if sides.isEmpty { return step.run.lines(of: change.event).first.map { NewsItem(.network, line: $0) } }
     let shape = sides.map { $0.nodes.map(nodeName).joined(separator: " ") }.joined(separator: " | ")
-    var item = NewsItem(.network, event: change.event, .fault, "The network splits: \(shape).")
+    var item = NewsItem(.network, event: change.event, .fault, "The network splits", cause: shape)
     let majority = sides.first { $0.hasQuorum }
     item.reasons = [majority.map { "Only the side with \(nodeNames($0.nodes)) has a quorum." } ?? "No side has a quorum."]
     return item
@@ -57,7 +57,8 @@ struct ActionNews {
     step.milestones { if case .acted = $0 { true } else { nil } }.compactMap { action in
       let lines = step.run.lines(of: action.event)
       guard var item = lines.first.map({ NewsItem(.command, line: $0) }) else { return nil }
-      item.reasons = lines.dropFirst().filter { $0.kind == .refused || $0.kind == .fault }.prefix(1).map { $0.fullSentence }
+      let consequence = lines.dropFirst().first { $0.kind == .refused || $0.kind == .fault }
+      if let consequence { item.reasons = Headline.sentences(in: consequence.fullSentence) }
       return item
     }
   }

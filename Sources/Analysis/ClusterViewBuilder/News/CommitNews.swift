@@ -28,8 +28,9 @@ struct CommitNews {
     let commit = group.last
     let isOne = group.values.count == 1
     let start = "\(nodeName(commit.committedBy)) commits \(group.values.map { $0.value }.newsNames)"
-    let sentence = start + (isOne ? circumstances(of: commit) : circumstances(ofSeveral: group.values)) + "."
-    var item = NewsItem(.commit, event: group.lastEvent, .commit, sentence, about: Subject([commit.committedBy]))
+    let detour = isOne ? detour(of: commit) : nil
+    let statement = start + (isOne ? circumstances(of: commit, hasDetour: detour != nil) : circumstances(ofSeveral: group.values))
+    var item = NewsItem(.commit, event: group.lastEvent, .commit, statement, cause: detour, nodes: [commit.committedBy])
     item.indexes = group.values.map { $0.index }
     item.requests = group.values.compactMap { $0.requestPosition }
     if isOne { item.reasons = reasons(for: commit) }
@@ -38,13 +39,18 @@ struct CommitNews {
 
   private func delays(of commit: CommitRecord) -> Int? { cluster.request(of: commit)?.commit?.path.count }
 
-  private func circumstances(of commit: CommitRecord) -> String {
+  private func detour(of commit: CommitRecord) -> String? {
+    guard !commit.isDirect, let position = commit.requestPosition else { return nil }
+    return ResultBuilder(cluster: cluster, position: position).detour.last
+  }
+
+  private func circumstances(of commit: CommitRecord, hasDetour: Bool) -> String {
     let cost = after(delays: delays(of: commit))
     if commit.isDirect { return " directly" + cost }
-    guard let detour = commit.requestPosition.flatMap({ ResultBuilder(cluster: cluster, position: $0).detour.last }) else {
+    guard hasDetour else {
       return (cluster.settings.fastPath ? track(of: commit) : " at index \(commit.index)") + cost
     }
-    return cost + (cluster.settings.fastPath && commit.track != .fast ? ", not fast: " : ": ") + detour
+    return cost + (cluster.settings.fastPath && commit.track != .fast ? ", not fast" : "")
   }
 
   /// Only what holds for all of them. A value that took a detour was not simply fast.

@@ -46,8 +46,9 @@ struct LeaderNews {
   private var splitVotes: [NewsItem] {
     step.milestones { if case .voteSplit(let split) = $0 { split } else { nil } }.reversed().map { found in
       let split = found.value
-      let sentence = "The vote is split: nobody can win term \(split.term)."
-      var item = NewsItem(.splitVote, event: found.event, .election, sentence, about: Subject(split.shares.map { $0.candidate }))
+      let cause = "nobody can win term \(split.term)"
+      let candidates = Subject(split.shares.map { $0.candidate })
+      var item = NewsItem(.splitVote, event: found.event, .election, "The vote is split", cause: cause, nodes: candidates.nodes)
       item.term = split.term
       let shares = split.shares.map { "\(nodeName($0.candidate)) has \(counted($0.count.agreeing.count, "vote"))" }
       item.reasons = [list(shares) + ".", "The next timer to run out starts another term."]
@@ -68,8 +69,8 @@ struct LeaderNews {
         case .noQuorum: "it has not heard from a majority"
         case .removed: "it is no longer a voter"
         }
-      let sentence = "\(nodeName(former.node)) steps down: \(reason)."
-      var item = NewsItem(.stepDown, event: found.event, .election, sentence, about: Subject([former.node]))
+      let statement = "\(nodeName(former.node)) steps down"
+      var item = NewsItem(.stepDown, event: found.event, .election, statement, cause: reason, nodes: [former.node])
       item.term = former.term
       return item
     }
@@ -82,9 +83,9 @@ struct LeaderNews {
     return Group.groups(of: failures) { $0.term == $1.term }.reversed().map { group in
       let subject = Subject(group.values.map { $0.node })
       let term = group.first.term
-      var sentence = "\(subject.names) did not win term \(term)"
-      if subject.isOne, let reason = step.election(of: group.first.node, in: term).flatMap(Self.shortfall) { sentence += ": " + reason }
-      var item = NewsItem(.failedCandidacy, event: group.lastEvent, .election, sentence + ".", about: subject)
+      let statement = "\(subject.names) did not win term \(term)"
+      let cause = subject.isOne ? step.election(of: group.first.node, in: term).flatMap(Self.shortfall) : nil
+      var item = NewsItem(.failedCandidacy, event: group.lastEvent, .election, statement, cause: cause, nodes: subject.nodes)
       item.term = term
       if !cluster.isQuorumAlive { item.reasons = ["There is no quorum, so nobody can win."] }
       return item

@@ -89,16 +89,19 @@ struct LogNews {
       if !voters.nodes.isEmpty { parts.append(voters.says("are now voters", one: "is now a voter")) }
       if !learners.nodes.isEmpty { parts.append(learners.says("are now learners", one: "is now a learner")) }
       if !removed.nodes.isEmpty { parts.append(removed.says("are no longer members", one: "is no longer a member")) }
-      var sentence = parts.isEmpty ? "The voters are now \(nodeNames(new.voters))." : list(parts) + "."
+      var statement = parts.isEmpty ? "The voters are now \(nodeNames(new.voters))" : list(parts)
+      var cause: String?
       var reason = "A majority is now \(QuorumSize.classic(voters: new.voters.count)) of \(counted(new.voters.count, "voter"))."
       if !new.votersOutgoing.isEmpty {
-        sentence = "The configuration is now joint: the new voters are \(nodeNames(new.voters))."
+        statement = "The configuration is now joint"
+        cause = "the new voters are \(nodeNames(new.voters))"
         reason = "A commit also needs a majority of the old voters, \(nodeNames(new.votersOutgoing))."
       } else if !old.votersOutgoing.isEmpty {
-        sentence = "The joint configuration ends: " + (parts.isEmpty ? "the voters are \(nodeNames(new.voters))" : list(parts)) + "."
+        statement = "The joint configuration ends"
+        cause = parts.isEmpty ? "the voters are \(nodeNames(new.voters))" : list(parts)
       }
-      var item = NewsItem(
-        .membership, event: found.event, .neutral, sentence, about: Subject(voters.nodes + learners.nodes + removed.nodes))
+      let changed = Subject(voters.nodes + learners.nodes + removed.nodes)
+      var item = NewsItem(.membership, event: found.event, .neutral, statement, cause: cause, nodes: changed.nodes)
       item.reasons = [reason]
       return item
     }

@@ -38,7 +38,8 @@ struct ProgressNews {
     }.map { found in
       let choice = found.value
       let start = "\(nodeName(choice.leader)) chooses \(choice.value.newsName) for index \(choice.index)"
-      var item = NewsItem(.choice, event: found.event, .replication, start + Self.ground(of: choice) + ".", about: Subject([choice.leader]))
+      let ground = Self.ground(of: choice)
+      var item = NewsItem(.choice, event: found.event, .replication, start + ground.manner, cause: ground.cause, nodes: [choice.leader])
       item.indexes = [choice.index]
       let needed = QuorumSize.fast(voters: choice.voters)
       if case .quorum = choice.cause, choice.votesForValue < needed {
@@ -48,14 +49,14 @@ struct ProgressNews {
     }
   }
 
-  private static func ground(of choice: Choice) -> String {
+  private static func ground(of choice: Choice) -> (manner: String, cause: String?) {
     switch choice.cause {
-    case .quorum where choice.votesForValue == choice.votes: ": it has the first \(counted(choice.votes, "vote"))"
-    case .quorum: ": it has \(choice.votesForValue) of the first \(choice.votes) votes"
-    case .overdue(ticks: 0), .askedAlone: " without waiting for votes"
-    case .overdue: ": the other votes are overdue"
-    case .classicFollows: ", because another entry must follow it"
-    case .fastTrackClosed: " without votes: the fast track is closed"
+    case .quorum where choice.votesForValue == choice.votes: ("", "it has the first \(counted(choice.votes, "vote"))")
+    case .quorum: ("", "it has \(choice.votesForValue) of the first \(choice.votes) votes")
+    case .overdue(ticks: 0), .askedAlone: (" without waiting for votes", nil)
+    case .overdue: ("", "the other votes are overdue")
+    case .classicFollows: (", because another entry must follow it", nil)
+    case .fastTrackClosed: (" without votes", "the fast track is closed")
     }
   }
 

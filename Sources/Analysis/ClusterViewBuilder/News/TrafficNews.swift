@@ -68,9 +68,9 @@ struct TrafficNews {
     let refusals = groups.filter { $0.first.refusal != nil }.map { group in
       let subject = Subject(group.values.map { $0.voter })
       let isOneReason = group.values.allSatisfy { Self.words(for: $0) == Self.words(for: group.first) }
-      let sentence =
-        "\(subject.says("refuse")) \(nodeName(group.first.candidate))" + (isOneReason ? ": " + Self.words(for: group.first) : "")
-      return NewsItem(.ballots, event: group.lastEvent, .election, sentence + ".", about: subject)
+      let statement = "\(subject.says("refuse")) \(nodeName(group.first.candidate))"
+      let cause = isOneReason ? Self.words(for: group.first) : nil
+      return NewsItem(.ballots, event: group.lastEvent, .election, statement, cause: cause, nodes: subject.nodes)
     }
     guard let event = grants.map({ $0.lastEvent }).max() else { return refusals }
     let clauses = grants.map { group in
@@ -102,10 +102,12 @@ struct TrafficNews {
       let poll = group.last
       let name = nodeName(poll.node)
       guard let role = cluster.running(poll.node)?.role, !moments.contains(where: { $0.nodes.contains(poll.node) }) else { return nil }
-      var sentence = "\(name) counts its \(poll.isPreVote ? "pre-votes" : "votes"): \(poll.count.progress)."
-      if poll.isPreVote && role == .follower { sentence = "\(name) gives up: its pre-vote has failed." }
+      let hasFailed = poll.isPreVote && role == .follower
+      let votes = poll.isPreVote ? "pre-votes" : "votes"
+      let statement = hasFailed ? "\(name) gives up" : "\(name) counts its \(votes)"
+      let cause = hasFailed ? "its pre-vote has failed" : poll.count.progress
       guard poll.isPreVote ? role == .preCandidate || role == .follower : role == .candidate else { return nil }
-      return NewsItem(.ballots, event: group.lastEvent, .election, sentence, about: Subject([poll.node]))
+      return NewsItem(.ballots, event: group.lastEvent, .election, statement, cause: cause, nodes: [poll.node])
     }
   }
 
@@ -115,9 +117,9 @@ struct TrafficNews {
       guard case .decision(let node, .appendRejected(let leader, _, _, _)) = fact else { return nil }
       return (node, leader)
     }
-    let noticed = lagItems(repairs(after: .heartbeatResponse)) { "\($1) learns that \($0.says("are", one: "is")) behind." }
-    let rejected = lagItems(rejections) { "\($0.says("reject")) \($1)'s append: the entry before it does not match." }
-    let retried = lagItems(repairs(after: .appendResponse)) { "\($1) goes back, and sends \($0.names) earlier entries." }
+    let noticed = lagItems(repairs(after: .heartbeatResponse)) { "\($1) learns that \($0.says("are", one: "is")) behind" }
+    let rejected = lagItems(rejections, cause: "the entry before it does not match") { "\($0.says("reject")) \($1)'s append" }
+    let retried = lagItems(repairs(after: .appendResponse)) { "\($1) goes back, and sends \($0.names) earlier entries" }
     return retried + rejected + noticed
   }
 
@@ -138,11 +140,13 @@ struct TrafficNews {
   }
 
   private func lagItems(
-    _ pairs: [Occurrence<(node: NodeID, leader: NodeID)>], _ sentence: (_ followers: Subject, _ leader: String) -> String
+    _ pairs: [Occurrence<(node: NodeID, leader: NodeID)>], cause: String? = nil,
+    _ statement: (_ followers: Subject, _ leader: String) -> String
   ) -> [NewsItem] {
     groups(ofLagging: pairs).map { group in
       let subject = Subject(group.values.map { $0.node })
-      return NewsItem(.lag, event: group.lastEvent, .replication, sentence(subject, nodeName(group.first.leader)), about: subject)
+      let text = statement(subject, nodeName(group.first.leader))
+      return NewsItem(.lag, event: group.lastEvent, .replication, text, cause: cause, nodes: subject.nodes)
     }
   }
 
@@ -190,8 +194,9 @@ struct TrafficNews {
       return cluster.values.value(of: content).map { (node, $0) }
     }
     return Group.groups(of: found) { $0.node == $1.node && $0.value == $1.value }.map { group in
-      let sentence = "\(nodeName(group.first.node)) sends \(group.first.value.newsName) again: it has not heard the outcome."
-      return NewsItem(.resend, event: group.lastEvent, .fastTrack, sentence, about: Subject([group.first.node]))
+      let statement = "\(nodeName(group.first.node)) sends \(group.first.value.newsName) again"
+      let cause = "it has not heard the outcome"
+      return NewsItem(.resend, event: group.lastEvent, .fastTrack, statement, cause: cause, nodes: [group.first.node])
     }
   }
 
@@ -234,8 +239,8 @@ struct TrafficNews {
     let slowness = step.cluster.slowness(of: node)
     let name = nodeName(node)
     guard slowness > 0 else { return NewsItem(.remark, event: record.number, .neutral, "\(name) is not slow now.", about: Subject([node])) }
-    let sentence = "\(name) is slow: each message to or from it takes \(milliseconds(slowness)) longer."
-    return NewsItem(.remark, event: record.number, .fault, sentence, about: Subject([node]))
+    let cause = "each message to or from it takes \(milliseconds(slowness)) longer"
+    return NewsItem(.remark, event: record.number, .fault, "\(name) is slow", cause: cause, nodes: [node])
   }
 
   /// What is too rare for a sentence of its own, in the words of the event log.

@@ -28,8 +28,8 @@ struct ValueNews {
       let isOne = group.values.count == 1
       let subject = group.first.isRead ? "The \(isOne ? "read" : "reads") of \(names)" : names
       let shared = isOne ? group.first.reason : sharedReason(forLosing: group.values.map { $0.position })
-      let sentence = "\(subject) \(isOne ? "is" : "are") lost" + (shared.map { ": " + $0 } ?? "") + "."
-      var item = NewsItem(.loss, event: group.lastEvent, .fault, sentence)
+      let statement = "\(subject) \(isOne ? "is" : "are") lost"
+      var item = NewsItem(.loss, event: group.lastEvent, .fault, statement, cause: shared)
       if shared == nil { item.reasons = group.values.prefix(3).map { "\(request($0.position).value.newsName): \($0.reason)." } }
       item.requests = group.values.map { $0.position }
       return item

@@ -96,6 +96,8 @@ public struct WhyNot: Hashable, Sendable {
   public var headline: String
   /// The first sentence of ``headline``.
   public var conclusion: String
+  /// Its other sentences.
+  package let mainCauses: [String]
   /// The inputs to apply before any of the solutions in ``ways``, such as starting a campaign.
   public var opening: [Input]
   public var needs: [Need]
@@ -130,6 +132,7 @@ extension WhyNot {
     (opening, ways, wait, remedy, isComplete) = (search.opening, search.ways, search.wait, search.remedy, search.isComplete)
     rule = findings.rule
     headline = wording.sentences(findings.summary) + "."
+    mainCauses = wording.sentenceList(findings.summary).dropFirst().map { $0 + "." }
     conclusion = wording.sentences(Array(findings.summary.prefix(1))) + "."
     needs = findings.needs.map { Need($0, text: wording.sentences([$0])) }
     obstacles = findings.rows.sorted { $0.key < $1.key }.map { node, claims in

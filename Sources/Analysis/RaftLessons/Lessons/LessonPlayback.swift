@@ -170,7 +170,7 @@ extension LessonPlayback {
     let readouts = scene.readouts.isEmpty ? LessonReadout.defaults(for: stop, records: records, settings: run.settings) : scene.readouts
     if !readouts.isEmpty { stop.readouts = PageReadouts(readouts, of: stop, in: run) }
     // Once an election is won, the tally moves on to the leader's first entry, which a page without logs is not about.
-    let isWon = records.contains { $0.milestones.contains(.election) }
+    let isWon = records.contains { $0.changes.contains(.election) }
     if isWon && readouts.contains(.ballots) && stop.pictures == [.cluster, .votes] { stop.pictures = [.cluster] }
     if readouts.contains(.latency) { stop.linkMarks = LinkMark.latencies(in: run.cluster) }
     let answersRead = run.cluster.readAnswers.contains { $0.event > stop.firstEvent }

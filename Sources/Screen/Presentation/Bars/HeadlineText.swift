@@ -2,7 +2,6 @@ import ClusterView
 import Pictures
 import Raft
 import TerminalUI
-import TextFormats
 
 /// The headline text: the news of the last step, followed by a suggestion for the next key to press if there is room.
 struct HeadlineText {
@@ -13,7 +12,7 @@ struct HeadlineText {
   private var styledLead: StyledText { StyledText(headline.lead + " ", headline.tone.role, .bold) }
 
   private var styledExplanations: [StyledText] {
-    headline.explanations.flatMap { $0.split(atText: ". ") }.map { StyledText($0 + ($0.hasSuffix(".") ? " " : ". ")) }
+    headline.explanations.map { StyledText($0 + ($0.hasSuffix(".") ? " " : ". ")) }
   }
 
   private var styledMoments: [StyledText] { headline.moments.map { StyledText($0 + " ", .text, .bold) } }
@@ -59,26 +58,17 @@ extension HeadlineText {
     headline = context.headline ?? start
     advice = context.ui.showsKeyHints ? Self.advice(context) : ""
     if let layout = context.ui.layout, !layout.banner.isEmpty {
-      moveReason(outOf: layout.banner)
+      if !fits([headline.lead], in: layout.banner) { headline.shortenLead() }
       shareMoments(with: layout)
     }
   }
 
-  /// Makes the clause after a colon a sentence of its own, if the banner would cut it off.
-  private mutating func moveReason(outOf banner: Rect) {
-    guard StyledText(headline.lead).wrapped(toColumns: max(banner.width - 2, 1)).count > banner.height else { return }
-    let clauses = headline.lead.split(atText: ": ").map { String($0) }
-    // The colon may be part of a user's value.
-    guard clauses.count == 2, clauses[0].unicodeScalars.last(where: { $0 == "‘" || $0 == "’" }) != "‘" else { return }
-    headline.lead = clauses[0] + "."
-    headline.explanations.insert(clauses[1].prefix(1).uppercased() + clauses[1].dropFirst(), at: 0)
+  private func fits(_ sentences: [String], in rect: Rect) -> Bool {
+    StyledText(sentences.joined(separator: " ")).wrapped(toColumns: max(rect.width - 2, 1)).count <= rect.height
   }
 
   /// Moves moments up into the banner, as far as the lines under it cannot hold them all.
   private mutating func shareMoments(with layout: ScreenLayout) {
-    func fits(_ sentences: [String], in rect: Rect) -> Bool {
-      StyledText(sentences.joined(separator: " ")).wrapped(toColumns: max(rect.width - 2, 1)).count <= rect.height
-    }
     let below = layout.headline.isEmpty ? layout.notice : layout.headline
     while let next = headline.moments.first, !fits(headline.moments, in: below), fits([headline.lead, next], in: layout.banner) {
       headline.lead += " " + headline.moments.removeFirst()

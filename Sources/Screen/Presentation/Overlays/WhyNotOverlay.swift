@@ -62,7 +62,7 @@ struct WhyNotOverlay: ListDialog {
   }
 
   func content(in room: Size, _ context: RenderContext) -> DialogContent {
-    let causes = String(subject.headline.unicodeScalars.dropFirst(subject.conclusion.unicodeScalars.count))
+    let causes = subject.mainCauses.map { " " + $0 }.joined()
     var lines: [DialogLine] = [tabs, .blank, .reason(StyledText(subject.conclusion, .title, .bold) + StyledText(causes))]
     if let outlook = subject.outlook { lines.append(.reason(StyledText(outlook))) }
     if let advice = subject.advice { lines += Self.lines(of: advice, width: room.width) }

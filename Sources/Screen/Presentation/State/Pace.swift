@@ -80,13 +80,13 @@ struct Pace: Sendable {
   }
 }
 
-extension Development.Kind {
+extension ChangeKind {
   /// Nil for what passes like any other event.
   fileprivate var holdMilliseconds: Double? {
     switch self {
     case .violation, .election, .commitFast, .commitClassic, .loss: 2000
     case .fault, .heal, .snapshot, .directCommit, .retry, .read, .setback, .replacement, .repair, .membership: 1200
-    case .request, .command, .decision: nil
+    case .request, .command, .decision, .recovery: nil
     }
   }
 }

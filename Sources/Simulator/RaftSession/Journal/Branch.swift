@@ -35,7 +35,7 @@ public struct Milestone: Hashable, Sendable {
     self.development = development
   }
 
-  package var kind: Development.Kind { development.kind }
+  package var kind: ChangeKind { development.kind }
 }
 
 /// The branches of a run as a tree, with children in the order of their forks.

@@ -62,8 +62,8 @@ public struct Run: Sendable {
   package func milestones(in events: ClosedRange<Int>) -> [Milestone] { journal.milestones(of: branch, in: events) }
 
   /// The last of the most important milestones in each range of events that has any.
-  package func topMilestones(in ranges: [ClosedRange<Int>], importance: (Development.Kind) -> Int) -> [Milestone] {
-    let importances = Development.Kind.allCases.map(importance)
+  package func topMilestones(in ranges: [ClosedRange<Int>], importance: (ChangeKind) -> Int) -> [Milestone] {
+    let importances = ChangeKind.allCases.map(importance)
     return ranges.compactMap { journal.topMilestone(of: branch, in: $0, importances: importances) }
   }
 }

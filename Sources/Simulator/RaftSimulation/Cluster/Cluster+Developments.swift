@@ -37,17 +37,17 @@ extension Cluster {
       }
     }
     if !found.isEmpty { return found }
-    if record.milestones.contains(.fault) { return [.acted(.fault)] }
-    if record.milestones.contains(.heal) { return [record.input == .heal ? .networkHealed : .acted(.heal)] }
+    if record.changes.contains(.fault) { return [.acted(.fault)] }
+    if record.changes.contains(.heal) { return [record.input == .heal ? .networkHealed : .acted(.heal)] }
     switch record.input {
-    case .snapshot, .compact: return record.milestones.contains(.snapshot) ? [.acted(.snapshot)] : []
+    case .snapshot, .compact: return record.changes.contains(.snapshot) ? [.acted(.snapshot)] : []
     default: return record.facts.contains { $0.isCommand } ? [.acted(.command)] : []
     }
   }
 
   private func firstCommits(in record: EventRecord) -> [Development] {
-    let isFast = record.milestones.contains(.commitFast)
-    guard isFast || record.milestones.contains(.commitClassic) else { return [] }
+    let isFast = record.changes.contains(.commitFast)
+    guard isFast || record.changes.contains(.commitClassic) else { return [] }
     let made = Array(commits.records.reversed().prefix { $0.event == record.number })
     guard let last = made.first, let first = made.last else { return [] }
     let main = made.first { $0.entry.isClientsValue } ?? last

@@ -19,8 +19,8 @@ package struct RequestHistory: Sendable {
   mutating func note(_ record: inout EventRecord, in cluster: Cluster, horizon: CommitHorizon) {
     chains.note(record)
     for fact in record.facts { note(fact, of: &record, in: cluster) }
-    if record.milestones.contains(.fault) || record.milestones.contains(.heal) { noteOutages(record, in: cluster) }
-    if record.milestones.contains(.commitFast) || record.milestones.contains(.commitClassic) { noteCommits(of: &record, in: cluster) }
+    if record.changes.contains(.fault) || record.changes.contains(.heal) { noteOutages(record, in: cluster) }
+    if record.changes.contains(.commitFast) || record.changes.contains(.commitClassic) { noteCommits(of: &record, in: cluster) }
     if !record.isRoutine {
       noteAnswers(of: &record, in: cluster)
       noteLosses(in: &record, cluster, horizon: horizon)

@@ -13,7 +13,7 @@ package indirect enum Development: Hashable, Sendable {
   case linksCut
   case networkHealed
   /// A rarer action, which the event log describes well enough.
-  case acted(Kind)
+  case acted(ChangeKind)
 
   // The fate of a value. `request` is a position in the history of requests.
   case lost(request: Int, EntryValue)
@@ -54,24 +54,7 @@ package indirect enum Development: Hashable, Sendable {
     case removed
   }
 
-  /// The kind of mark on the timeline.
-  package enum Kind: UInt8, CaseIterable, Hashable, Sendable {
-    case violation
-    case request, fault, heal, snapshot, command
-    case loss, decision, commitFast, commitClassic, directCommit, retry, read
-    case election, setback
-    case replacement, repair, membership
-
-    /// Whether the user or a client caused it.
-    package var isAction: Bool {
-      switch self {
-      case .request, .fault, .heal, .snapshot, .command: true
-      default: false
-      }
-    }
-  }
-
-  package var kind: Kind {
+  package var kind: ChangeKind {
     switch self {
     case .violation: .violation
     case .proposed, .readAsked: .request

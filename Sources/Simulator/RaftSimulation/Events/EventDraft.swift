@@ -4,7 +4,7 @@ import Raft
 struct EventDraft: Sendable {
   private(set) var facts: [Fact] = []
   private(set) var touched: [TouchedEntry] = []
-  private(set) var milestones: [MilestoneKind] = []
+  private(set) var changes: [ChangeKind] = []
   private(set) var violations: [Violation] = []
   private(set) var developments: [Development] = []
   var context = EventContext()
@@ -25,8 +25,8 @@ struct EventDraft: Sendable {
     if !touched.contains(entry) { touched.append(entry) }
   }
 
-  mutating func mark(_ kind: MilestoneKind) {
-    if !milestones.contains(kind) { milestones.append(kind) }
+  mutating func mark(_ kind: ChangeKind) {
+    if !changes.contains(kind) { changes.append(kind) }
   }
 
   mutating func add(development: Development) { developments.append(development) }

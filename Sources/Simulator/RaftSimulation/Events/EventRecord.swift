@@ -11,8 +11,10 @@ public struct EventRecord: Hashable, Sendable {
   public var facts: [Fact] = []
   /// The leader-approved and self-approved entries that any node wrote during the event.
   public var touched: [TouchedEntry] = []
-  /// The kinds of things that happened in the event, without duplicates, as the JSON export lists them.
-  public var milestones: [MilestoneKind] = []
+  /// The kinds of change that the cluster noted during the event, without duplicates.
+  package var changes: [ChangeKind] = []
+  /// The same, as the JSON export lists them.
+  public var milestones: [MilestoneKind] { changes.compactMap { $0.exported } }
   /// The invariant violations detected during the event.
   public var violations: [Violation] = []
   /// The context needed to explain the event.
@@ -34,7 +36,7 @@ public struct EventRecord: Hashable, Sendable {
   init(number: Int, input: Input, time: UInt64, draft: consuming EventDraft) {
     (self.number, self.input, self.time, facts) = (number, input, time, draft.facts)
     touched = draft.touched
-    milestones = draft.milestones
+    changes = draft.changes
     developments = draft.developments
     violations = draft.violations
     context = draft.context

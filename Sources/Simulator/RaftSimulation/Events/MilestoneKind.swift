@@ -1,4 +1,4 @@
-/// The kinds of event that exports mark and that random schedules react to. The screen's milestones are ``Development``s.
+/// The names that exports give to kinds of change. They are released, so the program itself uses `ChangeKind`.
 public enum MilestoneKind: UInt8, Hashable, Sendable, CaseIterable {
   /// A node became leader.
   case election

@@ -20,7 +20,7 @@ package struct Operator: Sendable {
 
   /// Updates the operator's state from an event.
   package mutating func observe(_ record: EventRecord) {
-    guard record.milestones.contains(.membership) else { return }
+    guard record.changes.contains(.membership) else { return }
     mustCheckRemovedNodes = true
     hasMembershipChanged = true
   }

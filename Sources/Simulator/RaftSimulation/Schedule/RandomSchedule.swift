@@ -73,8 +73,8 @@ public struct RandomSchedule: Sendable {
     coverage.count(record, in: cluster)
     sawNewGuardOutcome = coverage.outcomesMet > outcomesMet
     supervisor.observe(record)
-    justCommittedFast = record.milestones.contains(.commitFast) || followerAppliedFastCommit(record)
-    if record.milestones.contains(.election) { readAfterElectionEnd = inputs.count + Self.readAfterElectionLength }
+    justCommittedFast = record.changes.contains(.commitFast) || followerAppliedFastCommit(record)
+    if record.changes.contains(.election) { readAfterElectionEnd = inputs.count + Self.readAfterElectionLength }
     if let overdue = deadlineChecker.observe(record, in: cluster) { failure = overdue }
     if cluster.settings.options[.avoidStalls] || cluster.settings.options[.boundProposals],
       let wrong: ScheduleFailure = cluster.wrongOutcome(in: record)

@@ -189,7 +189,7 @@ struct EventAnalysis {
     if let closure = cluster.running(leader)?.fastStatus.closedReason { return [.fastTrack(leader: leader, closure: closure)] }
     if cluster.progress(of: proposer, at: leader) == nil { return [.notMember(node: proposer, viewer: leader)] }
     let goal: Goal = Goal(subject: .commit(index: index, content: content))
-    return goal.outcome(from: cluster, to: Forecast(cluster).end).map { [.wouldEnd(goal: goal, outcome: $0)] } ?? []
+    return goal.outcome(from: cluster, to: Playout(cluster).end).map { [.wouldEnd(goal: goal, outcome: $0)] } ?? []
   }
 
   private func nonVoter(_ node: NodeID) -> [EventClaim] {

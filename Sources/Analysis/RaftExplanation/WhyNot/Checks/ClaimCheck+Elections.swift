@@ -9,7 +9,7 @@ extension ClaimCheck {
 
   func cannotWin(_ node: NodeID, _ term: Term, _ opponents: [NodeID]) -> Bool {
     !opponents.isEmpty && cluster.opponents(of: node) == opponents && cluster.running(node)?.term == term
-      && !Forecast(cluster).facts.contains(.decision(node, .roleChanged(role: .leader, term: term, leader: node)))
+      && !Playout(cluster).facts.contains(.decision(node, .roleChanged(role: .leader, term: term, leader: node)))
   }
 
   func newerLog(_ node: NodeID, _ last: EntryPosition, _ candidate: NodeID, _ candidateLast: EntryPosition) -> Bool {

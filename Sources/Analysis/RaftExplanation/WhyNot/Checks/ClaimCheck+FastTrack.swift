@@ -21,7 +21,7 @@ extension ClaimCheck {
 
   func fastQuorumLost(_ leader: NodeID, _ index: LogIndex) -> Bool {
     cluster.isFastVoteSplit(at: index, of: leader)
-      && Forecast(cluster).end.commits[index].map { $0.track == .fast && $0.committedBy == leader } != true
+      && Playout(cluster).end.commits[index].map { $0.track == .fast && $0.committedBy == leader } != true
   }
 
   func wouldForward(_ node: NodeID, _ hasStaleSlots: Bool) -> Bool {

@@ -3,8 +3,8 @@ import RaftSimulation
 
 extension ClaimCheck {
   func wouldWin(_ candidates: [NodeID], _ winner: NodeID?) -> Bool {
-    let forecast: Forecast = Forecast(cluster)
-    return forecast.isComplete && forecast.winner(among: candidates) == winner
+    let playout = Playout(cluster)
+    return playout.isComplete && playout.winner(among: candidates) == winner
   }
 
   func enough(_ goal: Goal, _ opening: [Input], _ way: WhyNot.Solution) -> Bool {

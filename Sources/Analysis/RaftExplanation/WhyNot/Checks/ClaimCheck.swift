@@ -119,9 +119,9 @@ extension Claim {
 
     case .after(let inputs, let claim): return claim.holds(in: cluster.applying(inputs))
     case .wouldRespond(let node, let verdict, let overtaking):
-      return Forecast(cluster, first: overtaking).verdicts(of: node).contains(verdict)
-    case .wouldRespondLater(let node, let verdict): return Forecast(cluster).verdicts(of: node).contains(verdict)
-    case .wouldCount(let node, let receiver, let quorum): return Forecast(cluster, counting: quorum, at: receiver).origins[node] != nil
+      return Playout(cluster, first: overtaking).verdicts(of: node).contains(verdict)
+    case .wouldRespondLater(let node, let verdict): return Playout(cluster).verdicts(of: node).contains(verdict)
+    case .wouldCount(let node, let receiver, let quorum): return Playout(cluster, counting: quorum, at: receiver).origins[node] != nil
     case .wouldWin(let candidates, let winner): return check.wouldWin(candidates, winner)
     case .wouldDropProposal(let leader):
       return cluster.facts(proposingAt: leader).contains { if case .denied(leader, .tailFull) = $0 { true } else { false } }
@@ -130,8 +130,8 @@ extension Claim {
     case .wouldForward(let node, let hasStaleSlots): return check.wouldForward(node, hasStaleSlots)
     case .staleSlot(let node, let index, let value):
       return cluster.replica(of: node).map { !$0.isFresh(at: index) && $0.slots.entry(at: index).map(EntryValue.init) == value } == true
-    case .wouldCommit(let entry, let commits): return Forecast(cluster).commits(entry) == commits
-    case .wouldEnd(let goal, let outcome): return goal.outcome(from: cluster, to: Forecast(cluster).end) == outcome
+    case .wouldCommit(let entry, let commits): return Playout(cluster).commits(entry) == commits
+    case .wouldEnd(let goal, let outcome): return goal.outcome(from: cluster, to: Playout(cluster).end) == outcome
     case .noFastCommit(let leader, let voters, let needed, let hindrance): return check.noFastCommit(leader, voters, needed, hindrance)
     case .enough(let goal, let opening, let way): return check.enough(goal, opening, way)
     case .notEnough(let goal, let opening): return check.notEnough(goal, opening)

@@ -20,7 +20,8 @@ struct Wording {
   private var entry: String { approval + "entry" }
 
   /// Renders claims as sentences, without the final period.
-  func sentences(_ claims: [Claim]) -> String { Self.sentences(phrases(claims)).joined(separator: ". ") }
+  func sentences(_ claims: [Claim]) -> String { sentenceList(claims).joined(separator: ". ") }
+  func sentenceList(_ claims: [Claim]) -> [String] { Self.sentences(phrases(claims)) }
 
   private static func sentences(_ phrases: [Phrase]) -> [String] {
     phrases.indices.map { position in

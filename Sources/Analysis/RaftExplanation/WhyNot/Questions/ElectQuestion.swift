@@ -116,29 +116,29 @@ struct ElectQuestion: Question {
     findings.summary += facts(
       .notCampaigning(node: id), .campaigning(nodes: [id], isPreVote: false), .campaigning(nodes: [id], isPreVote: true),
       .ownVoteUnwritten(node: id))
-    let forecast: Forecast = Forecast(script.state)
+    let playout = Playout(script.state)
     let opponents: [NodeID] = script.state.opponents(of: id)
     if !opponents.isEmpty, let term = script.state.running(id)?.term {
       findings.summary.append(afterOpening(.cannotWin(node: id, term: term, opponents: opponents)))
       findings.rule = nil
-    } else if forecast.isComplete && script.state.running(id)?.role != .leader {
-      findings.summary.append(afterOpening(.wouldWin(candidates: [id], winner: forecast.winner(among: [id]))))
+    } else if playout.isComplete && script.state.running(id)?.role != .leader {
+      findings.summary.append(afterOpening(.wouldWin(candidates: [id], winner: playout.winner(among: [id]))))
     }
     // A candidate that hears from a leader of its own term gives up, even if every voter would have granted its vote.
-    if forecast.winner(among: [id]) == nil, let term = script.state.running(id)?.term {
-      for case .follows(let leader, term) in forecast.verdicts(of: id).filter({ !$0.isAboutProposal }).prefix(1) {
+    if playout.winner(among: [id]) == nil, let term = script.state.running(id)?.term {
+      for case .follows(let leader, term) in playout.verdicts(of: id).filter({ !$0.isAboutProposal }).prefix(1) {
         findings.add([afterOpening(.wouldRespond(node: id, verdict: .follows(leader: leader, term: term), overtaking: nil))], to: id)
       }
     }
     // A successful campaign can overwrite entries that the candidate lacks.
-    if let outcome = goal.outcome(from: script.state, to: forecast.end), outcome.severity > 0 {
+    if let outcome = goal.outcome(from: script.state, to: playout.end), outcome.severity > 0 {
       return findings.summary.append(afterOpening(.wouldEnd(goal: goal, outcome: outcome)))
     }
     guard !isRunning, let leader = cluster.actingLeader.flatMap(cluster.node), let node = cluster.node(id),
       let entry = leader.logEntries(from: cluster.commits.lastIndex + 1).first(where: {
         !$0.data.isEmpty && node.entry(at: $0.index)?.data != $0.data
       }),
-      let commits = forecast.commits(entry)
+      let commits = playout.commits(entry)
     else { return }
     findings.summary.append(afterOpening(.wouldCommit(entry: entry, commits: commits)))
   }
@@ -159,7 +159,7 @@ struct ElectQuestion: Question {
     if let claim = outdated.first(where: { $0.holds(in: cluster) }) { findings.add([claim], to: id) }
     if candidate.tracker.config.voters.isJoint && findings.rule == .r1 { findings.rule = .jointQuorums }
     let term: Term = candidate.role == .preCandidate ? candidate.term + 1 : candidate.term
-    let forecast: Forecast = Forecast(state)
+    let playout = Playout(state)
     for voter in Set(counts.flatMap { $0.voters }).sorted() where voter != id && candidate.campaignVote(of: voter) != true {
       let messages: [InFlightMessage] = state.network.messages.filter {
         $0.link.joins(voter, id) && ($0.sender == id ? Quorum.votes.requests : Quorum.votes.replies).contains($0.message.kind)
@@ -172,7 +172,7 @@ struct ElectQuestion: Question {
         continue
       }
       let verdicts: [Claim] =
-        reply == nil ? verdicts(of: voter, term: term, in: state, forecast, request: messages.first { $0.sender == id }) : []
+        reply == nil ? verdicts(of: voter, term: term, in: state, playout, request: messages.first { $0.sender == id }) : []
       var row: [Claim] = facts(.refused(node: voter, candidate: id)) + (reply.map(claims(about:)) ?? []) + verdicts.map(afterOpening)
       if verdicts.isEmpty { row += reasonsToRefuse(voter, term: term) }
       row += obstacles(at: voter, .votes, receiver: id, term: term)
@@ -185,9 +185,9 @@ struct ElectQuestion: Question {
 
   /// Predicts the voter's response to the vote request if messages arrive in order. Adds a second prediction if the voter would grant its
   /// vote only when the request overtakes the other messages.
-  private func verdicts(of voter: NodeID, term: Term, in state: Cluster, _ forecast: Forecast, request: InFlightMessage?) -> [Claim] {
-    func responses(_ forecast: Forecast) -> [Verdict] {
-      forecast.verdicts(of: voter).filter {
+  private func verdicts(of voter: NodeID, term: Term, in state: Cluster, _ playout: Playout, request: InFlightMessage?) -> [Claim] {
+    func responses(_ playout: Playout) -> [Verdict] {
+      playout.verdicts(of: voter).filter {
         switch $0 {
         // A pre-candidate is counting pre-votes, so leave out the votes that would follow them.
         case .grants(id, term, let isPreVote): isPreVote == (state.running(id)?.role == .preCandidate)
@@ -196,7 +196,7 @@ struct ElectQuestion: Question {
         }
       }
     }
-    let inOrder: Verdict? = responses(forecast).last
+    let inOrder: Verdict? = responses(playout).last
     var claims: [Claim] = inOrder.map { [$0.claim(about: voter, in: state)] } ?? []
     // If the voter's log is already newer, say so, instead of suggesting that the refusal depends on messages still in flight.
     if case .wouldRespondLater(_, .refuses(_, _, .logNotUpToDate, let last, _))? = claims.first,
@@ -207,7 +207,7 @@ struct ElectQuestion: Question {
     }
     if inOrder?.isGrant != true, let request, state.network.linkStatus(of: request) == .inFlight,
       state.nextStepInput != .deliver(request.number),
-      let first = responses(Forecast(state, first: request.number)).first, first.isGrant
+      let first = responses(Playout(state, first: request.number)).first, first.isGrant
     {
       claims.append(.wouldRespond(node: voter, verdict: first, overtaking: request.number))
     }
@@ -250,7 +250,7 @@ extension ElectQuestion {
       for approach in approaches where best.ways.isEmpty || best.severity > 0 && approach.maySaveEntries {
         guard let script = script(for: approach), script.inputs != opening else { continue }
         // Check whether the node wins if all messages arrive in order. If it doesn't, limit the search to vote messages.
-        let wins: Bool = goal.isReached(in: Forecast(script.state).end)
+        let wins: Bool = goal.isReached(in: Playout(script.state).end)
         if approach.campaignCount == 0 && !wins { continue }
         let other: SearchResult = goal.ways(in: cluster, after: script.inputs, isBroad: wins) {
           approach.campaignCount == 0 ? [] : ballotSteps(in: $0)
@@ -279,7 +279,7 @@ extension ElectQuestion {
     for approach in [Approach(campaignCount: 1), Approach(deliversAppends: true, campaignCount: 1)] {
       for id in cluster.nodes.map({ $0.id }) where cluster.isVoter(id, at: id) {
         guard let script = ElectQuestion(cluster: cluster, id: id).script(for: approach),
-          script.state.node(id)?.entry(at: expected.index)?.data == expected.data, goal.isReached(in: Forecast(script.state).end)
+          script.state.node(id)?.entry(at: expected.index)?.data == expected.data, goal.isReached(in: Playout(script.state).end)
         else { continue }
         let result: SearchResult = goal.ways(in: cluster, after: script.inputs)
         if !result.ways.isEmpty { return result }

@@ -48,7 +48,7 @@ struct FastTrackQuestion: Question {
       return
     }
     let probes: [FastProbe] = FastProbe.all(in: cluster, leader: leader)
-    guard probes.allSatisfy({ $0.forecast.isComplete && !$0.commitsFast }), let best = FastProbe.best(of: probes) else { return }
+    guard probes.allSatisfy({ $0.playout.isComplete && !$0.commitsFast }), let best = FastProbe.best(of: probes) else { return }
     let voters: [NodeID] = replica.tracker.voterNodes
     let needed: Int = replica.fastCommitQuorum(voters: voters.count)
     findings.summary.append(.noFastCommit(leader: leader, voters: best.voters, needed: needed, hindrance: best.hindrance))

@@ -12,14 +12,14 @@ extension Question {
   }
 
   func addRows(for voters: [NodeID], _ quorum: Quorum, at receiver: NodeID, to findings: inout Findings) {
-    let forecast: Forecast = Forecast(cluster, counting: quorum, at: receiver)
+    let playout = Playout(cluster, counting: quorum, at: receiver)
     let helpful: [WhyNot.Step] = findings.search.ways.flatMap { $0.steps }.filter { $0.isSent }
     for voter in voters where !quorum.hasCounted(voter, at: receiver, in: cluster) {
       if voter == receiver {
         findings.add(pendingWrites(of: voter) + facts(.fault(fault: .stalledDisk(voter))), to: voter)
       } else {
         let (lost, row): ([Claim], [Claim]) = (
-          lostAppend(to: voter, from: receiver, quorum), row(of: voter, quorum, at: receiver, helpful, forecast)
+          lostAppend(to: voter, from: receiver, quorum), row(of: voter, quorum, at: receiver, helpful, playout)
         )
         findings.add(
           lost + row.filter { lost.isEmpty || $0 != .nothingInFlight(node: voter, receiver: receiver, quorum: quorum) }, to: voter)
@@ -29,7 +29,7 @@ extension Question {
 
   /// Explains why a voter has not been counted yet. To stay consistent with the solutions that the search found, the explanation cites
   /// messages from those solutions where possible.
-  private func row(of voter: NodeID, _ quorum: Quorum, at receiver: NodeID, _ helpful: [WhyNot.Step], _ forecast: Forecast) -> [Claim] {
+  private func row(of voter: NodeID, _ quorum: Quorum, at receiver: NodeID, _ helpful: [WhyNot.Step], _ playout: Playout) -> [Claim] {
     let steps: [WhyNot.Step] = helpful.filter { $0.producesReply(from: voter, to: receiver) }
     // A voter's own read would start another round of heartbeats, but it is not what this round waits for.
     let used: [InFlightMessage] = steps.compactMap { $0.message.flatMap(cluster.network.message) }.filter { $0.message.kind != .readIndex }
@@ -40,12 +40,12 @@ extension Question {
     }
     // A reply that is already in flight can still be counted, even if its sender has crashed since.
     if let reply, cluster.network.linkStatus(of: reply) == .inFlight { return [.inFlight(message: reply)] }
-    let rejections: [Claim] = forecast.verdicts(of: voter).filter {
+    let rejections: [Claim] = playout.verdicts(of: voter).filter {
       if case .rejectsAppend(receiver, _) = $0 { quorum.requests.contains(.append) } else { false }
     }.prefix(1).map { .wouldRespond(node: voter, verdict: $0, overtaking: nil) }
     if steps.contains(where: { $0.message == nil }) { return pendingWrites(of: voter) }
     if let item = used.first { return [.inFlight(message: item)] + rejections }
-    if case .deliver(let number)? = forecast.origins[voter], let item = cluster.network.message(number),
+    if case .deliver(let number)? = playout.origins[voter], let item = cluster.network.message(number),
       item.link.to == voter || item.sender == voter && item.message.reject
     {
       return [.inFlight(message: item)] + rejections + pendingWrites(of: voter)
@@ -54,7 +54,7 @@ extension Question {
     if case .fastVotes(let index) = quorum, let entry = cluster.node(voter)?.entry(at: index) {
       missing += facts(.staleSlot(node: voter, index: index, value: EntryValue(entry)))
     }
-    if forecast.origins[voter] != nil {
+    if playout.origins[voter] != nil {
       return missing + pendingWrites(of: voter) + [.wouldCount(node: voter, receiver: receiver, quorum: quorum)]
     }
     let obstacles: [Claim] =

@@ -162,9 +162,9 @@ extension Question {
     for role in [Role.candidate, .preCandidate] {
       let nodes: [NodeID] = cluster.nodes.filter { $0.raft?.role == role }.map { $0.id }
       if nodes.isEmpty { continue }
-      let forecast: Forecast = Forecast(cluster)
+      let playout = Playout(cluster)
       return [.campaigning(nodes: nodes, isPreVote: role == .preCandidate)]
-        + (forecast.isComplete ? [.wouldWin(candidates: nodes, winner: forecast.winner(among: nodes))] : [])
+        + (playout.isComplete ? [.wouldWin(candidates: nodes, winner: playout.winner(among: nodes))] : [])
         + cluster.network.messages.filter { $0.isHeld && Quorum.votes.concerns($0.message) }.flatMap(claims(about:))
     }
     return []

@@ -45,7 +45,7 @@ struct SlideCutter {
   /// The wave keys take actions in a row as one step. An audience needs to see a crash before the request or the election that follows it.
   private static func endsAmongActions(in records: [EventRecord]) -> [Int] {
     var ends: [Int] = []
-    var lastKind: Development.Kind?
+    var lastKind: ChangeKind?
     for record in records {
       guard record.isUsersAction else {
         lastKind = nil

@@ -4,17 +4,17 @@ import RaftSimulation
 
 /// Predicts what happens if all deliverable messages arrive in order and no clock ticks. Messages that the user is holding back are not
 /// delivered.
-struct Forecast {
+struct Playout {
   private(set) var end: Cluster
   private(set) var facts: [Fact] = []
   private var sent: [(kind: MessageKind, link: Link)] = []
   /// Maps a voter to the pending delivery or disk write that leads to its reply. Contains only the voters whose replies are counted toward
-  /// the quorum during the forecast.
+  /// the quorum during the playout.
   private(set) var origins: [NodeID: Input] = [:]
-  /// Whether the forecast ran until no messages were left. False if it gave up because there were too many messages.
+  /// Whether the playout ran until no messages were left. False if it gave up because there were too many messages.
   private(set) var isComplete: Bool = false
 
-  /// Runs the forecast on a copy of `start`.
+  /// Runs the playout on a copy of `start`.
   ///
   /// - Parameter first: A message to deliver before all others.
   init(_ start: Cluster, first: MessageNumber? = nil, counting quorum: Quorum? = nil, at receiver: NodeID = noNode) {
@@ -64,8 +64,8 @@ struct Forecast {
     return nil
   }
 
-  /// Keeps the cluster running past the end of the forecast, and returns whether `entry` is the value committed at its index. Returns nil
-  /// if the forecast is incomplete or nothing is committed at that index.
+  /// Keeps the cluster running past the end of the playout, and returns whether `entry` is the value committed at its index. Returns nil
+  /// if the playout is incomplete or nothing is committed at that index.
   func commits(_ entry: Entry) -> Bool? {
     var state: Cluster = end
     guard isComplete, state.advance(idleTicksMax: 0, until: { $0.commits[entry.index] != nil }).isMet else { return nil }
@@ -76,7 +76,7 @@ struct Forecast {
 /// The result of trying a proposal on a copy of the cluster, to find out whether it would commit on the fast track.
 struct FastProbe {
   let proposer: NodeID
-  let forecast: Forecast
+  let playout: Playout
   let commitsFast: Bool
   /// The voters that count toward the fast quorum of the proposal's first attempt: every voter whose fast vote reaches the leader, and the
   /// leader itself if it hears of the value, can write it and has no other value at the index.
@@ -128,8 +128,8 @@ struct FastProbe {
     self.proposer = proposer
     var start: Cluster = cluster
     let opening: [Fact] = start.apply(.propose(node: proposer, value: Self.value)).facts
-    forecast = Forecast(start)
-    commitsFast = forecast.end.commits.records.contains {
+    playout = Playout(start)
+    commitsFast = playout.end.commits.records.contains {
       $0.event > cluster.eventCount && $0.value == .text(Self.value) && $0.track == .fast
     }
     let canWrite: Bool = cluster.node(leader).map { !$0.isDiskStalled && $0.crashPoint == nil } == true
@@ -140,17 +140,17 @@ struct FastProbe {
       (voters, hindrance) = (canWrite && cluster.isVoter(leader, at: leader) ? [leader] : [], .classicTrack)
       return
     }
-    let leading: SimulatedNode? = forecast.end.node(leader)
-    let held: Entry? = forecast.end.commits[index]?.entry ?? leading?.entry(at: index)
+    let leading: SimulatedNode? = playout.end.node(leader)
+    let held: Entry? = playout.end.commits[index]?.entry ?? leading?.entry(at: index)
     let hasRival: Bool = held.map { $0.content != content } == true
     var heard: Set<NodeID> = []
-    for case .delivered(let item) in forecast.facts where item.message.to == leader && !item.message.reject {
+    for case .delivered(let item) in playout.facts where item.message.to == leader && !item.message.reject {
       guard item.message.entries.contains(where: { $0.index == index && $0.content == content }) else { continue }
       if item.message.kind == .fastVote && item.message.term == before.term { heard.insert(item.sender) }
       if canWrite && !hasRival { heard.insert(leader) }
     }
     voters = heard.filter { cluster.isVoter($0, at: leader) }.sorted()
-    let after: RunningNode? = forecast.end.running(leader)
+    let after: RunningNode? = playout.end.running(leader)
     if after?.term != before.term || after?.role != .leader {
       hindrance = .leaderChanges
     } else if after?.fastStatus.closedReason != nil {
@@ -162,10 +162,10 @@ struct FastProbe {
     } else {
       hindrance = before.tracker.voterNodes == [leader] ? .soleVoter : .other
     }
-    for case .decision(let node, .slotRefused(index, content, let reason)) in forecast.facts where node != leader {
+    for case .decision(let node, .slotRefused(index, content, let reason)) in playout.facts where node != leader {
       refusals[node] = .refusesProposal(index: index, reason)
     }
-    for case .decision(let node, .slotTaken(index, let held, content)) in forecast.facts where node != leader && held != content {
+    for case .decision(let node, .slotTaken(index, let held, content)) in playout.facts where node != leader && held != content {
       refusals[node] = .keepsSlot(index: index)
     }
   }
