@@ -88,9 +88,9 @@ enum ScreenAction: Sendable {
   /// Search later events for a string.
   case search(String)
   /// Open an overlay.
-  case push(AnyComponent)
+  case push(AnyDialog)
   /// Reopen this prompt if its file cannot be written.
-  case keepForRetry(AnyComponent)
+  case keepForRetry(AnyDialog)
   /// Close the topmost overlay.
   case close
   /// Show a notice.
@@ -102,7 +102,7 @@ enum ScreenAction: Sendable {
   case ask(ScreenEffect)
 
   /// Opens an overlay.
-  static func open(_ component: some Component) -> ScreenAction { .push(AnyComponent(component)) }
+  static func open(_ dialog: some Dialog) -> ScreenAction { .push(AnyDialog(dialog)) }
 
   /// Shows an error notice.
   static func problem(_ text: String) -> ScreenAction { .showNotice(Notice(text: text, kind: .problem)) }

@@ -155,7 +155,7 @@ struct PromptOverlay: PromptDialog {
   private func run(_ line: String) -> [ScreenAction] {
     let verb = line.utf8.split(separator: UInt8(ascii: " ")).first.map { String(decoding: $0, as: UTF8.self).lowercased() }
     guard verb == "save" || verb == "export" else { return [.remember(line), .line(line)] + followUp }
-    return [.remember(line), .clearNotice, .line(line)] + followUp + [.keepForRetry(AnyComponent(self))]
+    return [.remember(line), .clearNotice, .line(line)] + followUp + [.keepForRetry(AnyDialog(self))]
   }
 
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {

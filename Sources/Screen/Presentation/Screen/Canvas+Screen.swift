@@ -2,15 +2,6 @@ import Raft
 import TerminalUI
 
 extension Canvas {
-  /// Draws an overlay on top of the canvas's current contents.
-  ///
-  /// - Parameter position: The overlay's index in the stack of open overlays.
-  mutating func draw(overlay: inout AnyComponent, at position: Int, _ context: RenderContext) {
-    owner = .top(position)
-    hosted.dialog = nil
-    overlay.draw(in: bounds, on: &self, context)
-    owner = .main
-  }
 
   /// Draws the key hints of a dialog or a race on the last line of the screen.
   mutating func drawLastLine(_ keyHints: [KeyHintSpec]) {

@@ -105,7 +105,7 @@ extension ClusterScreen {
     }
   }
 
-  mutating func open(_ dialog: some Component) { dispatch(.open(dialog)) }
+  mutating func open(_ dialog: some Dialog) { dispatch(.open(dialog)) }
   mutating func inSimulation(_ act: (inout Simulation) -> [ScreenAction]) { perform(session.inSimulation(act)) }
 
   /// Takes a step, which is animated if the user can see it.

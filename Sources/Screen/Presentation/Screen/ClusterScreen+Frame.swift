@@ -78,7 +78,10 @@ extension ClusterScreen {
     canvas.showsSheets = context.ui.paintsVectors
     canvas.tokenPlaces = input.tokenPlaces
     cache.draw(frame, panes, hidesFuture: session.isLesson, on: &canvas, context)
-    for position in stack.indices { canvas.draw(overlay: &stack[position], at: position, context) }
+    for position in stack.indices {
+      let dialog = stack[position].layOut(over: canvas, context)
+      canvas.draw(dialog, over: stack[position].backdrop, at: position, context)
+    }
     canvas.mark(input.number.nodes(in: numberScope))
     ScreenEdges(screen: self, shown: frameInput.session, layout: frame.plan.layout).draw(on: &canvas, context)
     input.remember(canvas)

@@ -12,7 +12,7 @@ public struct ClusterScreen: Sendable {
   var talk: TalkMode?
   var race: RaceMode?
   /// The open dialogs. The last one is on top and receives key presses.
-  var stack: [AnyComponent] = []
+  var stack: [AnyDialog] = []
   var input = InputState()
   var cache = FrameCache()
   var progress = LessonProgress()

@@ -28,7 +28,7 @@ struct InputState: Sendable {
   var pendingLetter: PendingLetter?
   var commandHistory: [String] = []
   /// The prompt of the file that is being written.
-  var filePrompt: AnyComponent?
+  var filePrompt: AnyDialog?
   /// The clickable areas of the last frame.
   var hits: [HitArea] = []
   var hosted = HostedParts()
@@ -46,7 +46,7 @@ struct InputState: Sendable {
   }
 
   /// Remembers the prompt whose command has just asked for a file to be written, or reopens it if the command has failed.
-  mutating func keep(filePrompt prompt: AnyComponent, after notice: Notice?) -> [ScreenAction] {
+  mutating func keep(filePrompt prompt: AnyDialog, after notice: Notice?) -> [ScreenAction] {
     filePrompt = prompt
     guard let notice, notice.kind == .problem else { return [] }
     return retryFilePrompt(after: notice.text)

@@ -22,12 +22,12 @@ struct Palette: Sendable {
 
 extension Palette {
   /// Gives a prompt its history and its completions. Any other dialog is returned as it is.
-  static func preparing(_ dialog: AnyComponent, on screen: ClusterScreen) -> AnyComponent {
+  static func preparing(_ dialog: AnyDialog, on screen: ClusterScreen) -> AnyDialog {
     guard var prompt = dialog.unwrapped(as: PromptOverlay.self) else { return dialog }
     let palette = Palette(themeNames: screen.themeNames, course: screen.course)
     prompt.prepare(history: screen.input.commandHistory, completer: palette.completions)
     prompt.offersStaging = screen.lesson?.isInExercise != true && screen.session.run?.isAtLiveHead == false
-    return AnyComponent(prompt)
+    return AnyDialog(prompt)
   }
 
   /// Runs one line. A `campaign … with` that is won opens its verdict, as it does from a dialog.

@@ -24,7 +24,7 @@ enum StageMode {
   }
 
   /// A button closes the open dialog, unless that can follow a step.
-  static func press(_ button: PlayAction, over dialog: AnyComponent?, in session: Session) -> [ScreenAction] {
+  static func press(_ button: PlayAction, over dialog: AnyDialog?, in session: Session) -> [ScreenAction] {
     guard let run = session.run else { return [] }
     let isInspecting = button.isStep && dialog?.unwrapped(as: InspectorOverlay.self) != nil
     let followsValues = button == .next && dialog?.unwrapped(as: RecoveryOverlay.self) != nil
@@ -33,7 +33,7 @@ enum StageMode {
   }
 
   /// The rest of a button's work, which depends on the outcome of ``press(_:over:in:)``.
-  static func finish(_ button: PlayAction, over dialog: AnyComponent?, in session: Session, hasDialog: Bool) -> [ScreenAction] {
+  static func finish(_ button: PlayAction, over dialog: AnyDialog?, in session: Session, hasDialog: Bool) -> [ScreenAction] {
     guard let run = session.run else { return [] }
     let wasExplaining = dialog?.unwrapped(as: WhyOverlay.self) != nil
     if button.isStep && wasExplaining && !hasDialog { return [.main(.why)] }

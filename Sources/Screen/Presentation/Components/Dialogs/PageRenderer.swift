@@ -1,7 +1,7 @@
 import Pictures
 import TerminalUI
 
-/// Leaves a dialog to the web page, which shows it as HTML.
+/// Describes a dialog to the web page, which shows it as HTML.
 struct PageRenderer {
   /// The page wraps and scrolls, so a dialog can be as large as in a wide terminal.
   static let room = Size(width: 100, height: 40)
@@ -26,7 +26,7 @@ struct PageRenderer {
     }
   }
 
-  func render(_ content: DialogContent, _ keyHints: [KeyHintSpec], on canvas: inout Canvas) {
+  func render(_ content: DialogContent, _ keyHints: [KeyHintSpec], over canvas: Canvas) -> HostedDialog {
     var dialog = HostedDialog(kind: kind, title: content.title)
     dialog.subject = subject?.hostedName ?? ""
     dialog.anchor = canvas.anchor(of: subject) ?? .empty
@@ -41,10 +41,8 @@ struct PageRenderer {
     for (action, label) in content.buttons {
       guard let key = canvas.keys.shownKey(of: action, among: keyHints) else { continue }
       dialog.buttons.append(HostedDialog.Button(key: key, label: label))
-      canvas.hit(.empty, .key(key))
     }
-    for target in dialog.lines.compactMap({ $0.target }) { canvas.hit(.empty, target) }
-    canvas.hosted.dialog = dialog
+    return dialog
   }
 
   private static func lines(for line: DialogLine, hasButtons: Bool) -> [HostedDialog.Line] {

@@ -5,7 +5,6 @@ import TerminalUI
 struct DialogPlacement {
   /// What the frame and its padding add to the lines.
   static let frame = Size(width: 4, height: 2)
-  private static let dockHeightMin: Int = 5
   /// A report needs this many rows. It gives up the rest of its height to show the logs.
   private static let reportHeightMin: Int = 16
 
@@ -19,8 +18,7 @@ struct DialogPlacement {
     self.context = context
   }
 
-  /// The place that the mode keeps for dialogs that refer to its pictures.
-  var dock: Rect? { context.ui.layout.flatMap { $0.lower.height >= Self.dockHeightMin ? $0.lower : nil } }
+  private var dock: Rect? { context.dialogDock }
   var noticeLine: Rect { context.ui.layout?.notice ?? screen.row(screen.height - 2) }
   /// The screen without its status line and its footer.
   private var middle: Rect { screen.rows(1, count: screen.height - 2) }
@@ -93,6 +91,13 @@ struct DialogPlacement {
     menu.x = min(menu.x, area.maxX - menu.width)
     return menu
   }
+}
+
+extension RenderContext {
+  private static let dockHeightMin: Int = 5
+
+  /// The place that the mode keeps for dialogs that refer to its pictures.
+  var dialogDock: Rect? { ui.layout.flatMap { $0.lower.height >= Self.dockHeightMin ? $0.lower : nil } }
 }
 
 extension Canvas {

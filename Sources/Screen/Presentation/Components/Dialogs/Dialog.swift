@@ -1,10 +1,25 @@
 import TerminalUI
 
-/// A component that opens over the screen. It does not draw: it returns its content as a value.
+/// Opens over the screen. It changes only itself, and returns its content and its requests as values.
 ///
 /// Adopt it through a controller, which handles the usual keys: ``TextDialog``, ``ListDialog``,
 /// ``FormDialog`` or ``PromptDialog``.
-protocol Dialog: Component {
+protocol Dialog: Sendable {
+  /// Its name as shown to the user, such as `the link matrix`.
+  static var place: String { get }
+  /// The key bindings that only this dialog uses.
+  static var bindings: [KeyBinding] { get }
+  /// Every action that it can handle, in any state. Their keys must not conflict.
+  static var allKeyHints: [KeyHintSpec] { get }
+
+  /// The actions that are available now, most useful first.
+  var keyHints: [KeyHintSpec] { get }
+  var isTyping: Bool { get }
+  /// Whether digits before a key are a repeat count.
+  var takesCounts: Bool { get }
+  /// Nil if it has no work to do between frames.
+  var wakeAfterMilliseconds: Int? { get }
+  var backdrop: Backdrop { get }
   var shape: DialogShape { get }
   /// The selected row, and the first visible line of the body.
   var cursor: ListCursor { get set }
@@ -21,15 +36,33 @@ protocol Dialog: Component {
   mutating func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]?
   /// The controller's key handler. Returns nil for a key that it does not know.
   mutating func control(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]?
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction]
+  /// Does some of its work, and returns whether it needs to be redrawn.
+  mutating func elapse(milliseconds: Int) -> Bool
+}
+
+/// What is known about a type of dialog or mode without an instance of it.
+struct ComponentKind: Sendable {
+  let place: String
+  let bindings: [KeyBinding]
+  let allKeyHints: [KeyHintSpec]
 }
 
 extension Dialog {
+  static var kind: ComponentKind { ComponentKind(place: place, bindings: bindings, allKeyHints: allKeyHints) }
+  static var bindings: [KeyBinding] { [] }
+  var keyHints: [KeyHintSpec] { Self.allKeyHints }
+  var isTyping: Bool { false }
+  var takesCounts: Bool { false }
+  var wakeAfterMilliseconds: Int? { nil }
   var backdrop: Backdrop { shape.backdrop }
 
   func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] { [:] }
   func follow(_ context: RenderContext) {}
   func fit(to room: Size, over screen: CellBuffer, _ context: RenderContext) {}
   func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { nil }
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] { [] }
+  mutating func elapse(milliseconds: Int) -> Bool { false }
 
   /// A declared key with no other meaning closes the dialog. Help is left to the screen.
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
@@ -44,16 +77,16 @@ extension Dialog {
     return press.action == nil || press.action == .help ? nil : [.close]
   }
 
-  mutating func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    let placement = DialogPlacement(shape, in: rect, context)
-    canvas.drawBackdrop(backdrop, hasDock: placement.dock != nil)
+  /// Lays the dialog out over what has been drawn so far, and keeps its scroll position in range.
+  mutating func layOut(over canvas: Canvas, _ context: RenderContext) -> DialogPicture {
     follow(context)
     if let page = PageRenderer(shape, backdrop, on: canvas) {
-      return page.render(content(in: PageRenderer.room, context), keyHints, on: &canvas)
+      return .page(page.render(content(in: PageRenderer.room, context), keyHints, over: canvas))
     }
+    let placement = DialogPlacement(shape, in: canvas.bounds, context)
     fit(to: placement.room, over: canvas.buffer, context)
     let layout = DialogLayout(content(in: placement.room, context), keyHints, cursor, placement, over: canvas)
     cursor = layout.cursor
-    CellRenderer(layout: layout).render(on: &canvas, context)
+    return .cells(layout)
   }
 }

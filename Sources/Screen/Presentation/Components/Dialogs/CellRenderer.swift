@@ -90,14 +90,3 @@ struct CellRenderer {
     }
   }
 }
-
-extension Canvas {
-  /// Puts everything that has been drawn behind a dialog.
-  mutating func drawBackdrop(_ backdrop: Backdrop, hasDock: Bool) {
-    hit(bounds, .beside)
-    let isBesideLogs = backdrop == .logs && (hasDock || showsSheets)
-    if backdrop == .visible || isBesideLogs { return }
-    buffer.restyle(bounds) { $0 = Style(.dim, on: $0.surface) }
-    hosted.isDimmed = true
-  }
-}

@@ -64,3 +64,12 @@ enum DialogShape: Equatable {
     }
   }
 }
+
+/// The part of the main screen that stays readable under a dialog.
+enum Backdrop: Hashable, Sendable {
+  case dimmed
+  /// The logs stay visible, because the dialog refers to them. The dialog occupies the rows below the logs.
+  case logs
+  /// The whole screen stays visible, because the dialog covers only the bottom lines.
+  case visible
+}

@@ -1,0 +1,31 @@
+import Pictures
+import TerminalUI
+
+/// A dialog that has been laid out.
+indirect enum DialogPicture {
+  case cells(DialogLayout)
+  case page(HostedDialog)
+}
+
+extension Canvas {
+  /// - Parameter position: The dialog's index in the stack of open dialogs.
+  mutating func draw(_ dialog: DialogPicture, over backdrop: Backdrop, at position: Int, _ context: RenderContext) {
+    owner = .top(position)
+    defer { owner = .main }
+    hit(bounds, .beside)
+    let isBesideLogs = backdrop == .logs && (context.dialogDock != nil || showsSheets)
+    if backdrop != .visible && !isBesideLogs {
+      buffer.restyle(bounds) { $0 = Style(.dim, on: $0.surface) }
+      hosted.isDimmed = true
+    }
+    switch dialog {
+    case .cells(let layout):
+      hosted.dialog = nil
+      CellRenderer(layout: layout).render(on: &self, context)
+    case .page(let page):
+      hosted.dialog = page
+      for button in page.buttons { hit(.empty, .key(button.key)) }
+      for target in page.lines.compactMap({ $0.target }) { hit(.empty, target) }
+    }
+  }
+}
