@@ -89,6 +89,7 @@ import Testing
     arguments: [
       ("cd5349e2", PortBlock.compatibilityClusterPort), ("0fb69db9", PortBlock.secondCompatibilityClusterPort),
       ("a8df16e9", PortBlock.thirdCompatibilityClusterPort), ("a613b046", PortBlock.fourthCompatibilityClusterPort),
+      ("849b64a3", PortBlock.fifthCompatibilityClusterPort),
     ])
   func released(commit: String, port: Int) async throws {
     try await ServerProcesses.with(port: port) { servers in
@@ -117,7 +118,7 @@ import Testing
       var etagsInBackup = expected.etags
       // From 0.5 on, the backup was taken before the last write, which repeats the key's value.
       if commit == "a8df16e9" { etagsInBackup["direct"] = "\"67\"" }
-      if commit == "a613b046" { etagsInBackup["direct"] = "\"69\"" }
+      if ["a613b046", "849b64a3"].contains(commit) { etagsInBackup["direct"] = "\"69\"" }
       try await expectKeys(at: 1, etags: etagsInBackup)
     }
   }
@@ -127,6 +128,7 @@ import Testing
     "In released data, a direct commit that the leader never learned of survives, and removed nodes disturb nobody",
     arguments: [
       ("a8df16e9", PortBlock.thirdCompatibilityClusterPort, 5...5), ("a613b046", PortBlock.fourthCompatibilityClusterPort, 5...6),
+      ("849b64a3", PortBlock.fifthCompatibilityClusterPort, 5...6),
     ])
   func directCommitAndRemovedNodes(commit: String, port: Int, removed: ClosedRange<Int>) async throws {
     try await ServerProcesses.with(founderCount: 4, port: port) { servers in
@@ -160,7 +162,10 @@ import Testing
     }
   }
 
-  @Test("In the data of 0.6, the survivor of a pair serves its keys alone") func survivor() async throws {
+  @Test(
+    "In released data, the survivor of a pair serves its keys alone",
+    arguments: [("a613b046", PortBlock.fourthCompatibilityClusterPort), ("849b64a3", PortBlock.fifthCompatibilityClusterPort)])
+  func survivor(commit: String, port: Int) async throws {
     struct ExpectedPair: Decodable {
       struct Pair: Decodable {
         let survivor: Int
@@ -169,8 +174,8 @@ import Testing
 
       let pair: Pair
     }
-    try await ServerProcesses.with(port: PortBlock.fourthCompatibilityClusterPort) { servers in
-      _ = try await releasedBackup(servers, commit: "a613b046")
+    try await ServerProcesses.with(port: port) { servers in
+      _ = try await releasedBackup(servers, commit: commit)
       let pair = try JSONDecoder().decode(ExpectedPair.self, from: Data(contentsOf: servers.directory.appending(path: "expected.json")))
         .pair
       try files.moveItem(at: servers.directory.appending(path: "pair-data/\(pair.survivor)"), to: servers.data(of: pair.survivor))

@@ -69,6 +69,8 @@ import Testing
       ("a8df16e9", "data", "fastraft-data", 2806, [2383, 1655, 1728, 870, 232], [74, 51, 53, 27, 7]),
       ("a613b046", "data", "fastraft-data", 1827, [1401, 1120, 1393, 621, 122, 109], [43, 35, 43, 19, 3, 3]),
       ("a613b046", "data", "pair-data", 170, [331, 473, 136], [10, 14, 4]),
+      ("849b64a3", "data", "fastraft-data", 2365, [1735, 1554, 1692, 693, 130, 125], [58, 48, 53, 21, 4, 4]),
+      ("849b64a3", "data", "pair-data", 233, [480, 331, 137], [18, 11, 4]),
     ])
   func recordings(release: String, archive: String, folder: String, arrivedCount: Int, inputCounts: [Int], comparedCounts: [Int]) throws {
     _ = try unpack(folder, of: release, archive: archive)
@@ -95,7 +97,8 @@ import Testing
   /// Opening a token checks its digest. Its scenario must also still produce the same run, and so the same token, unless the scenario says
   /// `recommended`, which may gain settings.
   @Test(
-    "Tokens with optional settings replay unchanged", arguments: [("cd5349e2", 5), ("0fb69db9", 8), ("a8df16e9", 13), ("a613b046", 21)])
+    "Tokens with optional settings replay unchanged",
+    arguments: [("cd5349e2", 5), ("0fb69db9", 8), ("a8df16e9", 13), ("a613b046", 21), ("849b64a3", 23)])
   func tokensWithSettings(release: String, count: Int) throws {
     struct Expected: Decodable {
       struct Token: Decodable {
@@ -127,6 +130,7 @@ import Testing
     arguments: [
       ("a8df16e9", "homework.lesson"), ("a8df16e9", "commit-a-value"), ("a613b046", "homework.lesson"), ("a613b046", "commit-a-value"),
       ("a613b046", "recommended.lesson"),
+      ("849b64a3", "homework.lesson"), ("849b64a3", "commit-a-value"), ("849b64a3", "recommended.lesson"),
     ])
   func handIn(release: String, lesson: String) throws {
     _ = try unpack("fastraft-data", of: release, archive: "data")
@@ -134,7 +138,8 @@ import Testing
     #expect(try output(of: ["lesson", source, "--grade", files.file("hand-in.txt").path]).contains("Zoë Example: solved page 1"))
   }
 
-  @Test("A released progress file gives the same hand-in", arguments: ["a8df16e9", "a613b046"]) func progress(release: String) throws {
+  @Test("A released progress file gives the same hand-in", arguments: ["a8df16e9", "a613b046", "849b64a3"])
+  func progress(release: String) throws {
     _ = try unpack("fastraft-data", of: release, archive: "data")
     let solved = SolvedTasks(storedText: try String(contentsOf: files.file("progress"), encoding: .utf8))
     #expect(try solved.handInText == String(contentsOf: files.file("hand-in.txt"), encoding: .utf8))
@@ -142,7 +147,7 @@ import Testing
 
   @Test(
     "A trace that a released build exported still passes its checks",
-    arguments: [("cd5349e2", 569), ("0fb69db9", 578), ("a8df16e9", 576), ("a613b046", 572)])
+    arguments: [("cd5349e2", 569), ("0fb69db9", 578), ("a8df16e9", 576), ("a613b046", 572), ("849b64a3", 577)])
   func trace(release: String, eventCount: Int) throws {
     _ = try unpack("fastraft-data", of: release, archive: "data")
     #expect(

@@ -43,6 +43,13 @@ async function resumeLessonAndWork(open, [reading, working]) {
   assert.match(await savedSession(await openWithStorage(open, working, "#fast-commit")), /propose 3 kept\ncrash 5/);
 }
 
+/** Also opens the third state, which releases have stored since 0.6. */
+async function resumeStagedWork(open, [reading, working, staged]) {
+  await resumeLessonAndWork(open, [reading, working]);
+  const saved = await savedSession(await openWithStorage(open, staged, ""));
+  assert.match(saved, /^cluster .* share-commit[^]*\npropose 2 kept\n[^]*\nconfigure 5 direct=off\n[^]*\ncampaign 4\n/m);
+}
+
 export const cases = {
   async "the address and Copy link keep a lesson's page, which Page Down and Page Up turn"(open) {
     const tab = await open("#lesson/figure-8");
@@ -109,10 +116,11 @@ export const cases = {
   },
 
   async "the storage of release 0.6 still opens"(open) {
-    const [reading, working, staged] = releasedStorage("a613b046");
-    await resumeLessonAndWork(open, [reading, working]);
-    const saved = await savedSession(await openWithStorage(open, staged, ""));
-    assert.match(saved, /^cluster .* share-commit[^]*\npropose 2 kept\n[^]*\nconfigure 5 direct=off\n[^]*\ncampaign 4\n/m);
+    await resumeStagedWork(open, releasedStorage("a613b046"));
+  },
+
+  async "the storage of release 0.7 still opens"(open) {
+    await resumeStagedWork(open, releasedStorage("849b64a3"));
   },
 
   async "links open lessons and scenarios, and the address follows the screen"(open) {

@@ -12,11 +12,16 @@ enum PortBlock {
   static let thirdCompatibilityClusterPort = 21_400
   /// The same for the two clusters of release 0.6.
   static let fourthCompatibilityClusterPort = 21_440
+  /// The same for the two clusters of release 0.7.
+  static let fifthCompatibilityClusterPort = 21_840
 
   private static let size = 320
   private static let firstPorts = stride(from: 10_000, to: 32_000, by: size).filter { first in
-    [compatibilityClusterPort, secondCompatibilityClusterPort, thirdCompatibilityClusterPort, fourthCompatibilityClusterPort]
-      .allSatisfy { abs(first - $0) >= size }
+    [
+      compatibilityClusterPort, secondCompatibilityClusterPort, thirdCompatibilityClusterPort, fourthCompatibilityClusterPort,
+      fifthCompatibilityClusterPort,
+    ]
+    .allSatisfy { abs(first - $0) >= size }
   }
   private static let tried = Atomic(0)
   private static let claims = Mutex<[Int: LoopbackSocket]>([:])
