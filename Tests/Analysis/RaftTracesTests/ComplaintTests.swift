@@ -24,6 +24,19 @@ struct ComplaintTests {
     #expect(run.location(of: run.openingStep).line == 42)
   }
 
+  @Test(arguments: ["apply error: server 2 apply out of order 3", "    a_test.go:1: something else\n--- FAIL: TestLateAppend"])
+  func truncationOfSkippedEntry(message: String) throws {
+    let run = try labCase("cut-then-skip", replacing: "apply error: server 2 apply out of order 3", with: message)
+    #expect(run.mainFinding?.rule == .truncateOnConflict)
+    #expect(run.location(of: run.openingStep).line == 71)
+  }
+
+  @Test("A truncation does not explain a skip if the entry was back before it was due") func repairedTruncation() throws {
+    let run = try labCase("cut-then-skip", replacing: #""commit": 2, "time": 506"#, with: #""commit": 1, "time": 506"#)
+    #expect(run.firstViolation?.rule == .truncateOnConflict)
+    #expect(run.mainFinding?.rule == .applyInOrder)
+  }
+
   @Test(arguments: ["Raft size too large", "Log size too large", "logs were not trimmed (9000 > 8*1000)"])
   func size(message: String) throws {
     #expect(try labCase("size-message-of-2026", replacing: "Raft size too large", with: message).mainFinding?.rule == .compactLog)

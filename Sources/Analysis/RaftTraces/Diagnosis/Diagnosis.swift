@@ -29,6 +29,12 @@ struct Diagnosis {
 
   /// Nil if the run has neither a violation nor a hint, nor a warning that explains its failure.
   var mainFinding: Finding? {
+    guard let finding = rootOfComplaint else { return nil }
+    guard let skipped = SkippedEntry(finding, replay) else { return finding }
+    return first(of: SkippedEntry.causes, among: findings(where: skipped.includes)) ?? finding
+  }
+
+  private var rootOfComplaint: Finding? {
     let all = found.sorted
     let earliest = all.first { $0.certainty == .violation } ?? all.first { $0.certainty == .hint }
     guard let complaint = replay.complaint else { return earliest.map { root(of: $0, among: all) } }
