@@ -203,6 +203,19 @@ import TextFormats
     #expect(try marks(message(from: "ada@example.org", reply)) == ["f solved solved"])
   }
 
+  @Test(arguments: ["\n", "\r\n"], ["Content-Transfer-Encoding: base64", "content-transfer-encoding:\tBASE64"])
+  func anEncodedMailIsRefused(newline: String, header: String) throws {
+    let mail = ["From: ada@example.org", header, "", "RGVhciBEciBSZWVkLAo="].joined(separator: newline)
+    #expect(try marks(mail) == ["f unusable unusable"])
+    let text = try grade(mail).rows[0].overall.grade.text
+    #expect(text.contains(text: "line 2: this is a mail encoded in Base64; open it in a mail program"))
+    #expect(HandInFile(name: "f", bytes: Array(mail.utf8)).isRecognizable)
+
+    let withAttachment = ["From: ada@example.org", "", "$1 $2", "", "--part", header, "", "QWRhCg=="].joined(separator: newline)
+    #expect(try marks(withAttachment) == ["f solved solved"])
+    #expect(try grade(withAttachment).rows[0].warnings.contains { $0.contains(text: "line 6: a part of this mail is encoded") })
+  }
+
   @Test(arguments: ["$1", "$2", "$W"]) func aSingleTokenKeepsItsGrade(key: String) throws {
     let run = try ShareToken.open(try #require(tokens[key])).run
     let rows = try grade("Hi, my name is Ada\nhere it is, \(key)\nBye, Ada").rows

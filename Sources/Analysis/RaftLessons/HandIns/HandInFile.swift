@@ -18,7 +18,8 @@ package struct HandInFile {
   package var isRecognizable: Bool {
     if bytes.count > InputLimits.fileBytes { return false }
     let text = TableText(bytes)?.text ?? String(decoding: bytes, as: UTF8.self)
-    return isNamedAsTable || TokenSearch.hasToken(text) || text.contains(text: HandIn.signature)
+    if isNamedAsTable || TokenSearch.hasToken(text) || text.contains(text: HandIn.signature) { return true }
+    return Mailbox.base64Header(in: SourceText.lines(of: text)) != nil
   }
 
   private var isNamedAsTable: Bool { [".csv", ".tsv", ".tab"].contains { Keyword.folded(name).hasSuffix($0) } }
@@ -54,6 +55,15 @@ package struct HandInFile {
       let cause = "another message starts here, so this is a mailbox of \(messageStarts.count) messages"
       return unreadable("line \(messageStarts[1]): \(cause); save each student's message as a separate file")
     }
+    guard let header = Mailbox.base64Header(in: lines) else { return handIns(in: text, lines: lines) }
+    let advice = "open it in a mail program, and save its attachment or copy its text into a file"
+    if TokenSearch.tokens(in: text).isEmpty { return unreadable("line \(header): this is a mail encoded in Base64; \(advice)") }
+    var readable = handIns(in: text, lines: lines)
+    readable[0].warnings.append("line \(header): a part of this mail is encoded and was not read; if a task is missing, \(advice)")
+    return readable
+  }
+
+  private func handIns(in text: String, lines: [String]) -> [HandIn] {
     do throws(ScenarioError) {
       let scenario = try Scenario.parse(text, file: name)
       if !scenario.steps.isEmpty || scenario.settingsLine != nil { return [HandIn(file: name, attempt: .scenario(scenario))] }
