@@ -49,7 +49,7 @@ extension Explainer {
     return "a rejection\(what), with a hint to try index \(message.rejectHint)"
   }
 
-  private func sharedCommit(in message: Message) -> String { message.commitPosition.map { ", commit index \($0.index)" } ?? "" }
+  private func sharedCommit(in message: Message) -> String { message.sharedCommit.map { ", commit index \($0.index)" } ?? "" }
 
   private func grant(_ message: Message) -> String {
     if message.reject {

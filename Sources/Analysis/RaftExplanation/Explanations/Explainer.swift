@@ -5,12 +5,18 @@ import RaftSimulation
 /// to be looked up.
 package struct Explainer: Sendable {
   let settings: ClusterSettings
+  private let configuredOptions: [NodeID: OptionalSettings]
   private let values: ValueRegistry
   private let commits: CommitHistory
   /// The values proposed in the event being explained. The registry never sees a value whose proposer crashes before writing it.
   private var proposed: [ContentID: EntryValue] = [:]
 
-  package init(_ cluster: Cluster) { (settings, values, commits) = (cluster.settings, cluster.values, cluster.commits) }
+  package init(_ cluster: Cluster) {
+    settings = cluster.settings
+    configuredOptions = cluster.configuredOptions
+    values = cluster.values
+    commits = cluster.commits
+  }
 
   init(_ cluster: Cluster, explaining facts: [Fact]) {
     self.init(cluster)
@@ -20,6 +26,8 @@ package struct Explainer: Sendable {
       if case .decision(_, .fastProposed(_, let content, 1)) = fact { proposed[content] = asked }
     }
   }
+
+  func uses(_ setting: OptionalSetting, at node: NodeID) -> Bool { (configuredOptions[node] ?? settings.options)[setting] }
 
   private func value(of content: ContentID) -> EntryValue? { values.value(of: content) ?? proposed[content] }
 

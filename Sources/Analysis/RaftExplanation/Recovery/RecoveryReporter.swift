@@ -14,6 +14,7 @@ package struct RecoveryReporter {
     let grants = grants(of: election)
     let counted = grants.count { !$0.isLate }
     let slots = found.0.map { slot($0, of: election) }
+    let options = cluster.configuredOptions[election.candidate] ?? cluster.settings.options
     return RecoveryReport(
       candidate: election.candidate, term: election.term, event: election.event, outcome: election.outcome,
       isFastPath: cluster.settings.fastPath, logEnd: election.logEnd, grants: grants,
@@ -22,7 +23,7 @@ package struct RecoveryReporter {
         return RecoveryReport.Refusal(voter: voter, message: answer?.message, event: answer?.event ?? election.event)
       },
       quorum: election.quorum, isJoint: isJoint(election), majority: QuorumSize.reports(grants: counted), slots: slots,
-      lateReports: lateReports(of: election), endIndex: found.1, needsMajority: cluster.settings.options[.boundProposals],
+      lateReports: lateReports(of: election), endIndex: found.1, needsMajority: options[.boundProposals],
       headline: headline(of: election, grantCount: counted, slotCount: slots.count))
   }
 

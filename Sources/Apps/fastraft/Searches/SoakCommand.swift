@@ -20,7 +20,9 @@ struct Soak: ParsableCommand {
       proposals that cannot be compared, by reason. \
       With --tuned, this includes busy leaders, distant proposers, and proposers whose link from the leader is cut. There may then be at \
       most two no-ops for each proposal, and an idle cluster's log must stop growing. With --direct too, faults also hit proposals \
-      in flight, the uncommitted log can be full, and some seeds have the setting on only some nodes.
+      in flight, and the uncommitted log can be full.
+
+      In half of the seeds, each node has only some of the chosen optional settings, and changes them when it restarts.
 
       A membership change keeps a quorum of the old voters, unless --share-commit or --recommended is given.
 

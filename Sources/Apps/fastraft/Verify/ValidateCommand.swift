@@ -78,8 +78,10 @@ struct ValidateCommand: ParsableCommand {
 
   private func trace(of seed: UInt64) -> (name: String, trace: FullStateTrace) {
     let mutants = `break`.flatMap(Mutant.named).map { [$0] } ?? []
+    // A state trace has one list of settings for all nodes.
     let schedule = SoakSeed(
-      seed: seed, eventCount: events, fastPath: !classic, options: optional.options, isRecommended: optional.recommended, mutants: mutants
+      seed: seed, eventCount: events, fastPath: !classic, options: optional.options, isRecommended: optional.recommended, mutants: mutants,
+      mayMixSettings: false
     ).schedule
     return ("seed \(seed)", FullStateTrace(settings: schedule.cluster.settings, inputs: schedule.inputs.prefix(events)))
   }

@@ -52,6 +52,7 @@ extension Config: StateArchivable {
     visit(&sharesCommitInElections)
     visit(&confirmsReadsAlone)
     visit(&avoidsMembershipStalls)
+    visit(&guardsGrantedCommit)
   }
 
   private mutating func serializeLimits(through archive: inout some StateArchive) {

@@ -133,6 +133,9 @@ public struct Config: Hashable, Sendable {
   /// Whether a leader that is the only voter answers its pending reads at the next tick. It is false only in recordings of release 0.5 and
   /// earlier, whose leaders waited for a learner's response.
   package var confirmsReadsAlone: Bool = true
+  /// Whether the node follows rule E9.3. It is false only in recordings of release 0.7 and earlier, and in simulated nodes that stand for
+  /// release 0.6.
+  package var guardsGrantedCommit: Bool = true
   /// Whether the node is replaying a recording with redacted payloads. If so, the node cannot compute the digests of the original payloads.
   package var hasRedactedPayloads: Bool = false
   /// Fast track: the maximum number of this node's fast proposals in flight. Further proposals use the classic track (rule L6).

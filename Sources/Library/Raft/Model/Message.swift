@@ -33,7 +33,7 @@ public struct Message: Hashable, Sendable {
   /// The sender's fast commit index: the highest index that it knows to be committed on the fast track (rule R15). In the rejection of a
   /// fast proposal, the last index that the sender knows to be committed (rule E3).
   public var fastCommit: LogIndex
-  /// In a rejection, the index that the sender suggests trying next.
+  /// In a rejection, the index that the sender suggests trying next. In a granted pre-vote, the term of the entry at ``commit`` (rule E9.3).
   public var rejectHint: LogIndex
   /// The entries to append or propose. In fast votes and vote responses, the entries that the sender holds.
   public var entries: [Entry]
@@ -139,6 +139,7 @@ extension Message {
 
   /// In a vote or pre-vote request, or in the rejection of one, the sender's classic commit index and that entry's term (rule E8).
   /// With rule E9, a granted vote or pre-vote has it too. A granted pre-vote then also has the sender's current term in ``logTerm``.
+  /// If the entry is from an earlier term than that, ``commit`` and ``rejectHint`` take the place of this field.
   public var commitPosition: EntryPosition? {
     get { attachments?.commitPosition }
     set { attachments = attached.with(commitPosition: .some(newValue)) }
@@ -162,6 +163,8 @@ extension Message {
 
 extension Message: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
+    // Share tokens of release 0.7 hold digests of the messages in flight.
+    if let revealed: Message = revealingCommitPosition { return revealed.encode(into: &encoder) }
     encoder.encode(kind)
     encoder.encode(reject)
     encoder.encode(fastPath)

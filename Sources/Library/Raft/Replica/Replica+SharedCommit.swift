@@ -11,9 +11,20 @@ extension Replica {
     let index: LogIndex = broken.contains(.electionSharesFastCommit) ? min(log.knownCommit, log.lastIndex) : log.committed
     let committedTerm: Term = log.termOrZero(at: index)
     guard committedTerm > 0 else { return }
-    message.commitPosition = EntryPosition(term: committedTerm, index: index)
+    let position = EntryPosition(term: committedTerm, index: index)
     // A granted pre-vote repeats the term of the request, which does not tell whether this node has already entered it.
-    if isGrant && message.kind == .preVoteResponse { message.logTerm = term }
+    if message.isGrantedPreVote { message.logTerm = term }
+    if message.isGrantedPreVote && mustHide(position) {
+      message.setHiddenCommitPosition(position)
+    } else {
+      message.commitPosition = position
+    }
+  }
+
+  /// Rule E9.3: release 0.6 takes the index from a granted pre-vote, but stays in its term. That is safe only if holding the entry proves
+  /// that it has reached this node's term. The term of its request proves nothing, because a crash can roll that back.
+  private func mustHide(_ position: EntryPosition) -> Bool {
+    config.guardsGrantedCommit && position.term < term && !broken.contains(.grantedCommitNotHidden)
   }
 
   private func sharesCommit(withGrantTo candidate: NodeID) -> Bool {
@@ -22,7 +33,8 @@ extension Replica {
 
   /// Raises the commit index to the sender's, if this log has that very entry. By log matching, it then has all earlier ones too.
   mutating func learnCommitPosition(from message: Message) {
-    guard let position: EntryPosition = message.commitPosition else { return }
+    let shared: EntryPosition? = config.guardsGrantedCommit ? message.sharedCommit : message.commitPosition
+    guard let position: EntryPosition = shared else { return }
     guard role != .leader || broken.contains(.leaderTakesSharedCommit) else { return }
     guard position.index > log.committed, position.index <= log.lastIndex, position.term > 0 else { return }
     guard log.termOrZero(at: position.index) == position.term || broken.contains(.sharedCommitUnmatched) else { return }
@@ -40,8 +52,8 @@ extension Replica {
   /// Returns the sender's current term for the two kinds of message that do not bring their receiver into it, and nil for any other.
   private func unadoptedTerm(ofSenderOf message: Message) -> Term? {
     if message.kind == .preVote && message.term > 0 && !broken.contains(.sharedCommitKeepsTerm) { return Term(message.term.value - 1) }
-    let isGrantedPreVote: Bool = message.kind == .preVoteResponse && !message.reject
-    if isGrantedPreVote && config.avoidsMembershipStalls && !broken.contains(.grantedCommitKeepsTerm) { return message.logTerm }
+    let entersTermOfGrant: Bool = config.avoidsMembershipStalls || config.guardsGrantedCommit
+    if message.isGrantedPreVote && entersTermOfGrant && !broken.contains(.grantedCommitKeepsTerm) { return message.logTerm }
     return nil
   }
 

@@ -12,7 +12,7 @@ extension Replica {
       if refusesDuringLease(message) { return }
       adoptHigherTerm(of: message)
     }
-    if config.sharesCommitInElections && message.hasAttachments { learnCommitPosition(from: message) }
+    if config.sharesCommitInElections && (message.hasAttachments || message.isGrantedPreVote) { learnCommitPosition(from: message) }
     if message.term < term && message.term != 0 && !broken.acceptsOlderTerm(of: message.kind) {
       handleLowerTerm(message)
       return

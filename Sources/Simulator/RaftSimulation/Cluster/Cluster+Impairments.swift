@@ -44,10 +44,23 @@ extension Cluster {
     draft.add(.configured(id, setting, isUp: nodes[position].isAlive))
   }
 
+  /// The optional settings of each node that `configure` has changed. Those of a node that is down are the ones for its next start.
+  package var configuredOptions: [NodeID: OptionalSettings] {
+    var result: [NodeID: OptionalSettings] = [:]
+    for position in nodes.indices where !nodes[position].ownSettings.isEmpty {
+      let node: SimulatedNode = nodes[position]
+      result[node.id] = OptionalSettings(of: node.raft?.replica.config ?? node.config(settings: settings, seed: 0))
+    }
+    return result
+  }
+
   /// Returns why the setting is invalid for this cluster, or nil if it is valid.
   package func validationError(to setting: NodeSetting) -> String? {
     if setting.name == .checkQuorum, setting.value == 0, settings.readMethod != .quorum {
       return "this cluster uses lease reads, which require checkquorum"
+    }
+    if let optional: OptionalSetting = setting.name.optionalSetting, optional != .direct, !settings.options[optional] {
+      return "this cluster runs without \(setting.word); start one with that setting, and turn it off at single nodes"
     }
     if setting.name == .inflightBytes, setting.value != 0, UInt64(setting.value) < settings.messageBytesMax {
       return "\(setting.text) is less than the message size limit of \(settings.messageBytesMax) bytes"

@@ -133,7 +133,7 @@ extension SimulatedNode {
     confState = snapshot.confState
   }
 
-  private func config(settings: ClusterSettings, seed: UInt64) -> Config {
+  func config(settings: ClusterSettings, seed: UInt64) -> Config {
     if var config = recorded?.config {
       (config.applied, config.seed) = (application.appliedIndex, seed)
       for own in ownSettings { own.apply(to: &config) }

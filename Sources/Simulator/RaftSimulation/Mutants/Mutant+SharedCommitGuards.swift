@@ -50,5 +50,9 @@ extension Mutant {
       rule: "E9", .newerSnapshotNotRequested, nodes: 2, verdict: .livenessOnly,
       "the leader asks for no newer snapshot when it sends one that predates the receiver",
       "a new member without the setting rejects the snapshot again and again"),
+    Mutant(
+      rule: "E9", .grantedCommitNotHidden, nodes: 7,
+      "a granted pre-vote shows the commit of an earlier term's entry to a node without the setting",
+      "that node acknowledges a deposed leader's entry that it lacks"),
   ]
 }

@@ -104,4 +104,7 @@ enum EventDraw: UInt64 {
   case isDirectMixed = 91
   /// Whether a node runs without direct commits. The node ID is added to the raw value.
   case lacksDirect = 200
+
+  /// Whether a restart changes a setting. The raw value of the setting's name is added.
+  case isSettingChanged = 400
 }

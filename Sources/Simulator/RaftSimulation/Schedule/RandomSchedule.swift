@@ -25,6 +25,10 @@ public struct RandomSchedule: Sendable {
   private let ignoredCheckers: [String]
   /// After an election, the schedule issues extra reads until it reaches this event number.
   var readAfterElectionEnd = 0
+  /// Whether a restart changes the node's optional settings.
+  private var isMixingSettings: Bool = false
+  /// The first false match index. The schedule runs on, because a violation that follows from it can be shrunk and shown.
+  private var falseMatch: ScheduleFailure?
 
   /// Creates the schedule for a seed. The seed determines the settings, the mix of faults and, unless given, the number of nodes.
   ///
@@ -55,18 +59,31 @@ public struct RandomSchedule: Sendable {
   private static let readAfterElectionLength = 40
 
   /// Runs `eventCount` random events, then removes all faults and lets the cluster settle. Stops at the first failure.
-  public mutating func run(eventCount: Int) {
-    if cluster.settings.options[.direct] { mixDirectSettings() }
-    while inputs.count < eventCount && failure == nil { apply(nextInput()) }
+  ///
+  /// With `mixesSettings`, nodes differ in every optional setting of the cluster. Otherwise they differ at most in direct commits.
+  public mutating func run(eventCount: Int, mixesSettings: Bool = false) {
+    var end: Int = eventCount
+    isMixingSettings = mixesSettings
+    if mixesSettings {
+      mixSettings()
+      end += inputs.count
+    } else if cluster.settings.options[.direct] {
+      mixDirectSettings()
+    }
+    while inputs.count < end && failure == nil { apply(nextInput()) }
+    isMixingSettings = false
+    if mixesSettings { restoreMembershipRules() }
     if failure == nil { endFaults() }
     if failure == nil { settle() }
     if failure == nil { proposeEverywhere() }
+    if failure == nil { failure = falseMatch }
     coverage.finish(cluster.commits)
   }
 
   /// Applies an input, updates coverage and checks for failures.
   @inline(never)
   mutating func apply(_ input: Input) {
+    if isMixingSettings, case .restart(let node) = input { changeSettings(of: node) }
     inputs.append(input)
     let record = cluster.apply(input)
     let outcomesMet = coverage.outcomesMet
@@ -75,6 +92,7 @@ public struct RandomSchedule: Sendable {
     supervisor.observe(record)
     justCommittedFast = record.changes.contains(.commitFast) || followerAppliedFastCommit(record)
     if record.changes.contains(.election) { readAfterElectionEnd = inputs.count + Self.readAfterElectionLength }
+    if falseMatch == nil && ignoredCheckers.isEmpty { falseMatch = cluster.falseMatch }
     if let overdue = deadlineChecker.observe(record, in: cluster) { failure = overdue }
     if cluster.settings.options[.avoidStalls] || cluster.settings.options[.boundProposals],
       let wrong: ScheduleFailure = cluster.wrongOutcome(in: record)

@@ -13,6 +13,8 @@ public enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
   case overdue(node: NodeID, index: LogIndex, ticks: Int)
   /// A proposer reported an outcome for its proposal at this index that contradicts the commit history (rules L1, E3).
   case wrongOutcome(node: NodeID, index: LogIndex)
+  /// After this event, a leader's match index for a follower covered an entry that was not on the follower's disk.
+  case falseMatch(leader: NodeID, follower: NodeID, index: LogIndex, event: Int)
   /// Fast Raft stalled where classic Raft did not: under the same faults, the fast proposal still had no outcome one election timeout after
   /// classic Raft had committed the value.
   case stalled(value: String)
@@ -29,6 +31,8 @@ public enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
       "\(nodeName(node)) is the leader but has not decided index \(index) for \(ticks) ticks (rule L3)"
     case .wrongOutcome(let node, let index):
       "\(nodeName(node)) reported an outcome for index \(index) that does not match what was committed (rule L1)"
+    case .falseMatch(let leader, let follower, let index, let event):
+      "\(nodeName(leader)) has the match index \(index) for \(nodeName(follower)), which lacks that entry (event \(event))"
     case .stalled(let value): "classic Raft committed \(value), but the fast track had no outcome for it an election timeout later"
     case .flooded(let count): "the leader appended \(count) no-ops, which is more than the proposals can account for"
     case .revived(let value): "the leader of an idle cluster appended \(value) after every proposal should have expired (rules E4, E5)"

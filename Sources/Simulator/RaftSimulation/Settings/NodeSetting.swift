@@ -13,8 +13,23 @@ public struct NodeSetting: Hashable, Sendable {
     case inflightBytes
     /// The uncommitted log size above which proposals are dropped (`Config.uncommittedEntriesSizeMax`), or 0 for no limit.
     case uncommittedBytes
-    /// Whether direct commits are enabled (`Config.commitsDirectly`): 1 or 0.
-    case direct
+    /// Whether the ``OptionalSetting`` of the same name is on: 1 or 0.
+    case direct, eager, avoidStalls, votesByID, mergeMessages, boundProposals, timedLeases, shareCommit, avoidMembershipStalls
+
+    package var optionalSetting: OptionalSetting? {
+      switch self {
+      case .preVote, .checkQuorum, .inflightMessages, .inflightBytes, .uncommittedBytes: nil
+      case .direct: .direct
+      case .eager: .eager
+      case .avoidStalls: .avoidStalls
+      case .votesByID: .votesByID
+      case .mergeMessages: .mergeMessages
+      case .boundProposals: .boundProposals
+      case .timedLeases: .timedLeases
+      case .shareCommit: .shareCommit
+      case .avoidMembershipStalls: .avoidMembershipStalls
+      }
+    }
   }
 
   public var name: Name
@@ -31,20 +46,22 @@ extension NodeSetting {
   package var word: String { Self.words[Int(name.rawValue)] }
 
   /// The keyword for each setting in the command language, in the order of the `Name` cases.
-  package static let words = ["prevote", "checkquorum", "inflight", "inflight-bytes", "uncommitted", "direct"]
+  package static let words: [String] =
+    ["prevote", "checkquorum", "inflight", "inflight-bytes", "uncommitted"]
+    + Name.allCases.compactMap { $0.optionalSetting?.declaration.name }
 
   /// The setting as written in a command, such as `prevote=on` or `inflight=2`.
   package var text: String { "\(word)=\(isSwitch ? value == 0 ? "off" : "on" : "\(value)")" }
 
   /// Whether the setting is a Boolean.
-  package var isSwitch: Bool { name == .preVote || name == .checkQuorum || name == .direct }
+  package var isSwitch: Bool { name == .preVote || name == .checkQuorum || name.optionalSetting != nil }
 
   /// Returns the valid values for a setting.
   package static func range(of name: Name) -> ClosedRange<Int> {
     switch name {
-    case .preVote, .checkQuorum, .direct: 0...1
     case .inflightMessages: 1...1 << 16
     case .inflightBytes, .uncommittedBytes: 0...1 << 30
+    default: 0...1
     }
   }
 
@@ -55,8 +72,10 @@ extension NodeSetting {
     case .inflightMessages: config.inflightMessagesMax = value
     case .inflightBytes: config.inflightBytesMax = UInt64(value)
     case .uncommittedBytes: config.uncommittedEntriesSizeMax = UInt64(value)
-    case .direct: config.commitsDirectly = value == 1
+    default: name.optionalSetting?.declaration.set(&config, value == 1)
     }
+    // Without rule E9, the node stands for release 0.6, which the others must be safe beside.
+    if name == .avoidMembershipStalls { config.guardsGrantedCommit = value == 1 }
   }
 }
 

@@ -12,7 +12,7 @@ public enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
     package let label: String
     package let help: String
     let isOn: @Sendable (Config) -> Bool
-    let turnOn: @Sendable (inout Config) -> Void
+    let set: @Sendable (inout Config, Bool) -> Void
     /// The guards that only this setting reaches. Disabling one of them in a search turns the setting on.
     var guards: BrokenRules = []
     /// The other settings that a search needs to expose a missing guard.
@@ -28,26 +28,26 @@ public enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
     case .eager:
       Declaration(
         name: "eager", label: "eager", help: "The leader appends a fast proposal at once, without waiting for votes.",
-        isOn: { $0.appendsEagerly }, turnOn: { $0.appendsEagerly = true }, guards: [.eagerLeaderCountsAnyVote])
+        isOn: { $0.appendsEagerly }, set: { $0.appendsEagerly = $1 }, guards: [.eagerLeaderCountsAnyVote])
     case .avoidStalls:
       Declaration(
         name: "avoid-stalls", label: "avoiding stalls", help: "A proposer that lags or was removed uses the classic track.",
-        isOn: { $0.avoidsStalls }, turnOn: { $0.avoidsStalls = true },
+        isOn: { $0.avoidsStalls }, set: { $0.avoidsStalls = $1 },
         guards: [.rejectionOverstatesCommit, .compactedRejectionMovesProposal])
     case .votesByID:
       Declaration(
         name: "votes-by-id", label: "votes by ID", help: "Fast votes carry a content ID instead of the value.",
-        isOn: { $0.votesByContentID }, turnOn: { $0.votesByContentID = true }, guards: [.decidesWithoutPayload])
+        isOn: { $0.votesByContentID }, set: { $0.votesByContentID = $1 }, guards: [.decidesWithoutPayload])
     case .mergeMessages:
       Declaration(
         name: "merge-messages", label: "merged messages",
         help: "A node merges messages of the same kind that it sends to the same peer at once.",
-        isOn: { $0.mergesMessages }, turnOn: { $0.mergesMessages = true }, guards: [.mergesAcrossTerms])
+        isOn: { $0.mergesMessages }, set: { $0.mergesMessages = $1 }, guards: [.mergesAcrossTerms])
     case .boundProposals:
       Declaration(
         name: "bound-proposals", label: "bounded proposals",
         help: "A fast proposal that loses its index continues on the classic track, and an unanswered one expires.",
-        isOn: { $0.boundsProposals }, turnOn: { $0.boundsProposals = true },
+        isOn: { $0.boundsProposals }, set: { $0.boundsProposals = $1 },
         guards: [
           .loserAimsAgain, .proposalsNeverExpire, .expiredProposalHandedOver, .staleSlotsCountAsFresh, .staleSlotOverwritten,
           .minorityRecovered,
@@ -58,14 +58,14 @@ public enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
       Declaration(
         name: "timed-leases", label: "timed leases",
         help: "Leaders serve reads under a lease that ends before a successor can be elected. Turns check-quorum on.",
-        isOn: { $0.usesTimedLeases }, turnOn: { $0.usesTimedLeases = true },
+        isOn: { $0.usesTimedLeases }, set: { $0.usesTimedLeases = $1 },
         guards: [.campaignDespitePromise, .leaseStartsAtResponse, .restartForgetsPromise, .transferKeepsLease], needsFastTrack: false,
         needsTimeouts: true)
     case .direct:
       Declaration(
         name: "direct", label: "direct commits",
         help: "A proposer counts acknowledgements and votes itself, instead of waiting for the leader.",
-        isOn: { $0.commitsDirectly }, turnOn: { $0.commitsDirectly = true },
+        isOn: { $0.commitsDirectly }, set: { $0.commitsDirectly = $1 },
         guards: [
           .leaderAppendAcknowledges, .votesCountAsAcknowledgements, .directCommitOutOfOrder, .votesCommitWithoutEntry, .releasesWhileClosed,
           .countsWithLaggingConfiguration, .readsIgnoreRelease, .votesNeverExpire, .handoversNotHeld, .compactionEndsProposal,
@@ -75,7 +75,7 @@ public enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
       Declaration(
         name: "share-commit", label: "commit index in elections",
         help: "Vote requests and refusals carry the commit index, so that a membership change cannot prevent every election.",
-        isOn: { $0.sharesCommitInElections }, turnOn: { $0.sharesCommitInElections = true },
+        isOn: { $0.sharesCommitInElections }, set: { $0.sharesCommitInElections = $1 },
         guards: [
           .electionSharesFastCommit, .sharedCommitUnmatched, .sharedCommitKeepsTerm, .sharedCommitKeepsCampaign,
           .appliedChangeNotRecommitted, .changeAtAppliedIndexTaken, .leaderTakesSharedCommit,
@@ -84,9 +84,10 @@ public enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
       Declaration(
         name: "avoid-membership-stalls", label: "avoiding membership stalls",
         help: "A new member accepts a snapshot from before it joined. With share-commit, granted votes carry the commit index too.",
-        isOn: { $0.avoidsMembershipStalls }, turnOn: { $0.avoidsMembershipStalls = true },
+        isOn: { $0.avoidsMembershipStalls }, set: { $0.avoidsMembershipStalls = $1 },
         guards: [
           .grantsOmitCommit, .grantedCommitKeepsTerm, .outgrownSnapshotWithheld, .outgrownSnapshotRejected, .newerSnapshotNotRequested,
+          .grantedCommitNotHidden,
         ], guardsNeed: [.shareCommit], needsFastTrack: false)
     }
   }

@@ -61,6 +61,6 @@ public struct OptionalSettings: Hashable, Sendable, ExpressibleByArrayLiteral {
 
   /// Turns the settings on in a node's configuration.
   package func apply(to config: inout Config) {
-    for setting in enabled { setting.declaration.turnOn(&config) }
+    for setting in enabled { setting.declaration.set(&config, true) }
   }
 }

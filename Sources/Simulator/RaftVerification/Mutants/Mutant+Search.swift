@@ -12,7 +12,7 @@ extension Mutant {
       bounds.change == nil ? "configuration changes" : "several configuration changes in a row"
     case [.readsBeforeNoop], [.readsIgnoreRelease]: bounds.hasReads ? nil : "reads"
     case [.incarnationForgotten]: "restarts that lose clients' proposals"
-    case [.memberWithFastPathOff]: "members with different settings"
+    case [.memberWithFastPathOff], [.grantedCommitNotHidden]: "members with different settings"
     case [.voteRequestBeforeDurable], [.leaderAppendAcknowledges]: bounds.hasSlowDisks ? nil : "writes that wait for a slow disk"
     case [.proposalsNeverExpire], [.expiredProposalHandedOver], [.votesNeverExpire]: "proposers that wait for two election timeouts"
     case [.campaignDespitePromise], [.leaseStartsAtResponse], [.restartForgetsPromise], [.transferKeepsLease]: "leases that expire"

@@ -91,6 +91,7 @@ extension ScheduleFailure {
     case .unresolved: "not committed"
     case .overdue: "undecided"
     case .wrongOutcome: "wrong outcome"
+    case .falseMatch: "false match"
     case .stalled: "stalled"
     case .flooded: "no-ops"
     case .revived: "revived"

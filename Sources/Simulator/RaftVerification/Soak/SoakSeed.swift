@@ -25,9 +25,11 @@ public struct SoakSeed: Sendable {
   public static let nodeCounts = [3, 4, 5, 7]
 
   /// Runs the schedule for a seed. Violations found by `ignoredCheckers` do not stop the run.
+  ///
+  /// In half of the seeds, the nodes differ in the optional settings, unless `mayMixSettings` is false.
   public init(
     seed: UInt64, eventCount: Int, nodeCount: Int? = nil, fastPath: Bool = true, options: OptionalSettings = [],
-    isRecommended: Bool = false, mutants: [Mutant] = [], ignoredCheckers: [String] = []
+    isRecommended: Bool = false, mutants: [Mutant] = [], ignoredCheckers: [String] = [], mayMixSettings: Bool = true
   ) {
     self.seed = seed
     self.ignoredCheckers = ignoredCheckers
@@ -35,7 +37,10 @@ public struct SoakSeed: Sendable {
     var schedule = RandomSchedule(
       seed: seed, nodeCount: count, fastPath: fastPath, options: options, isRecommended: isRecommended, mutants: mutants,
       ignoredCheckers: ignoredCheckers)
-    schedule.run(eventCount: eventCount)
+    // Alternate between whole cycles of sizes, so that every size gets both kinds of run.
+    let isMixedCycle: Bool = !(seed / UInt64(Self.nodeCounts.count)).isMultiple(of: 2)
+    let hasOptions: Bool = schedule.cluster.settings.options != []
+    schedule.run(eventCount: eventCount, mixesSettings: mayMixSettings && isMixedCycle && hasOptions)
     self.schedule = schedule
     self.eventCount = schedule.inputs.count
     coverage = schedule.coverage

@@ -9,12 +9,16 @@ import Testing
   }
 
   /// A follower that holds an entry of term 2 at index 2.
-  private func follower(term: Term = 2, commit: LogIndex, avoidsStalls: Bool = true) throws -> RawNode<MemoryStorage> {
+  private func follower(term: Term = 2, commit: LogIndex, avoidsStalls: Bool = true, isOldRelease: Bool = false) throws -> RawNode<
+    MemoryStorage
+  > {
     let snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3, 4, 5]), index: 1, term: 1)
     var storage = MemoryStorage(snapshot: snapshot, hardState: HardState(term: 2, commit: 1, incarnation: 1))
     try storage.append([Entry(term: 2, index: 2, content: ContentID(node: 2, incarnation: 1, sequence: 1), data: [7])])
     storage.setHardState(HardState(term: term, commit: commit, incarnation: 1))
-    return try RawNode(underTest: config(1, avoidsStalls: avoidsStalls), storage: storage)
+    var config = config(1, avoidsStalls: avoidsStalls)
+    config.guardsGrantedCommit = !isOldRelease
+    return try RawNode(underTest: config, storage: storage)
   }
 
   @Test("A grant carries the commit index only with the setting", arguments: [MessageKind.vote, .preVote], [false, true])
@@ -26,20 +30,35 @@ import Testing
     #expect(response.commitPosition == (avoidsStalls ? EntryPosition(term: 2, index: 2) : nil))
   }
 
-  @Test("A node that learns from a granted pre-vote enters the voter's term", arguments: [Term(2), 3])
-  func voterAhead(voterTerm: Term) throws {
-    var voter = try follower(term: voterTerm, commit: 2)
-    try voter.step(Message(kind: .preVote, to: 1, from: 2, term: 3, logTerm: 2, index: 2, fastPath: true))
+  /// The pre-vote that a voter which has committed index 2 grants to node 1.
+  private func grantedPreVote(voterTerm: Term, requestedTerm: Term = 3, isOldRelease: Bool = false) throws -> Message {
+    var voter = try follower(term: voterTerm, commit: 2, isOldRelease: isOldRelease)
+    try voter.step(Message(kind: .preVote, to: 1, from: 2, term: requestedTerm, logTerm: 2, index: 2, fastPath: true))
     var grant = try #require(voter.ready().messages.last)
     #expect(!grant.reject)
     grant.from = 2
     grant.to = 1
+    return grant
+  }
 
-    var candidate = try follower(commit: 1)
-    try candidate.campaign()
-    try candidate.step(grant)
-    #expect(candidate.basicStatus.hardState.commit == 2)
-    #expect(candidate.basicStatus.hardState.term == voterTerm)
+  @Test("A node that learns from a granted pre-vote enters the voter's term", arguments: [Term(2), 3], [false, true])
+  func voterAhead(voterTerm: Term, avoidsStalls: Bool) throws {
+    for isOldRelease in [false, true] {
+      var candidate = try follower(commit: 1, avoidsStalls: avoidsStalls)
+      try candidate.campaign()
+      try candidate.step(grantedPreVote(voterTerm: voterTerm, isOldRelease: isOldRelease))
+      #expect(candidate.basicStatus.hardState.commit == 2)
+      #expect(candidate.basicStatus.hardState.term == voterTerm)
+    }
+  }
+
+  /// A node in term 2 has asked for term 4 if a crash has rolled its term back since.
+  @Test("Release 0.6 learns nothing from a voter in a later term", arguments: [Term(2), 3], [Term(3), 4])
+  func olderCandidate(voterTerm: Term, requestedTerm: Term) throws {
+    var candidate = try follower(commit: 1, avoidsStalls: false, isOldRelease: true)
+    try candidate.step(grantedPreVote(voterTerm: voterTerm, requestedTerm: requestedTerm))
+    #expect(candidate.basicStatus.hardState.term == 2)
+    #expect(candidate.basicStatus.hardState.commit == (voterTerm == 2 ? 2 : 1))
   }
 
   /// Three voters whose leader has compacted its log and then added node 4. The leader's requests for a snapshot are not served.

@@ -14,7 +14,7 @@ struct EventAnalysis {
   /// Whether the event delivers a commit index in an election (rule E8), whose sender need not be a leader.
   private var deliversSharedCommit: Bool {
     guard case .delivered(let item)? = record.facts.first else { return false }
-    return item.message.commitPosition != nil
+    return item.message.sharedCommit != nil
   }
 
   /// The event's lines: first the input, then its effects, then any safety violations.

@@ -26,7 +26,7 @@ extension EventWording {
     case .appendRejected(let leader, let previous, let ownTerm, let hint): return appendRejected(node, leader, previous, ownTerm, hint)
     case .entriesCut(let leader, let positions, let contents): return entriesCut(node, leader, positions, contents)
     case .committedClassic(let from, let to, let count): return committedClassic(node, from + 1, to, count)
-    case .frontiersLearned(let sender, let commit, _) where message?.commitPosition != nil: return learnedFromElection(node, sender, commit)
+    case .frontiersLearned(let sender, let commit, _) where message?.sharedCommit != nil: return learnedFromElection(node, sender, commit)
     case .frontiersLearned(let leader, let commit, let fast): return learnedFromLeader(node, leader, commit, fast)
     case .snapshotRestored(let position, rebased: true): return logReplaced(node, position)
     case .snapshotRestored(let position, _): return logKept(node, position)
@@ -55,7 +55,7 @@ extension EventWording {
       return committedFast(node, index, content, holders, votes: votes, quorum: quorum, voters: voters)
     case .recovered(let index, let content, let reports, let grants, let byMajority):
       return recovered(node, index, content, reports, grants, byMajority)
-    case .recoveryEnded(let index, _) where settings.options[.boundProposals]: return recoveryEndedWithoutMajority(node, index)
+    case .recoveryEnded(let index, _) where explainer.uses(.boundProposals, at: node): return recoveryEndedWithoutMajority(node, index)
     case .recoveryEnded(let index, _): return recoveryEnded(node, index)
     case .fastTrackOpened(let commit, let barrier): return fastTrackOpened(node, commit, barrier)
     case .fastTrackClosed(let reason): return fastTrackClosed(node, reason)

@@ -32,7 +32,7 @@ extension EventWording {
         node, "retries \(explainer.quoted(content)) at index \(to), because another value won index \(from)", .selfApproved, .l1
       )
       .inGeneral("A proposal moves to a new index only after another value is committed at the old one, so it cannot be committed twice.")
-    case .unknown(let content, let index) where settings.options[.boundProposals] && facts.hasTick:
+    case .unknown(let content, let index) where explainer.uses(.boundProposals, at: node) && facts.hasTick:
       line(node, "gives up on its proposal \(explainer.quoted(content)) for index \(index) after two election timeouts", .refused, .e4)
     case .unknown(let content, let index):
       line(node, "cannot tell whether \(explainer.quoted(content)) was committed: index \(index) is covered by a snapshot", .refused, .l1)
@@ -151,11 +151,11 @@ extension EventWording {
           "Choosing only puts the value in the leader's log. A commit takes a fast quorum of votes or a majority of acknowledgements."
         )
       case .eager where votes == 0 && ownSlot.isNone: (" immediately, to fill the gap below a later proposal", .l3, noGaps)
-      case .eager where !settings.options[.eager] && !ownSlot.isNone && releases(index):
+      case .eager where !explainer.uses(.eager, at: node) && !ownSlot.isNone && releases(index):
         (" without waiting for a quorum of votes", .e6, "A proposer that counts for itself needs the leader's entry as early as possible.")
       case .eager:
         (
-          " without waiting for a quorum of votes", settings.options[.eager] && !ownSlot.isNone ? .e1 : nil,
+          " without waiting for a quorum of votes", explainer.uses(.eager, at: node) && !ownSlot.isNone ? .e1 : nil,
           "A leader may choose any value for an undecided index."
         )
       case .overdue(let ticks):

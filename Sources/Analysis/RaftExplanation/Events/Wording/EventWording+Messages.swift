@@ -72,7 +72,7 @@ extension EventWording {
       case .readIndex, .readIndexResponse: "The client retries a read that has had no reply."
       case .fastProposal:
         "Unless it crashes, a proposer resends its value until it knows what is committed at that index"
-          + (settings.options[.boundProposals] ? ", for at most two election timeouts." : ".")
+          + (explainer.uses(.boundProposals, at: item.message.from) ? ", for at most two election timeouts." : ".")
       default: ""
       }
     return line(nil, text, .fault).about(.messageFault).because(report).inGeneral(remedy)

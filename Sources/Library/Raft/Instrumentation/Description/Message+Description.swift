@@ -20,6 +20,7 @@ extension Message {
   }
 
   private func describeScalars() -> String {
+    if let hidden: EntryPosition = hiddenCommitPosition { return " Committed:\(hidden.term)/\(hidden.index)" }
     var text = ""
     if reject { text += " Rejected (Hint: \(rejectHint))" }
     if commit != 0 { text += " Commit:\(commit)" }

@@ -386,4 +386,6 @@ package enum BrokenRule: String, CaseIterable, Hashable, Sendable {
   case outgrownSnapshotRejected
   /// Breaks E9.2: the leader sends a snapshot that does not name the receiver, but asks for no newer one.
   case newerSnapshotNotRequested
+  /// Breaks E9.3: a granted pre-vote shows the commit of an earlier term's entry to a node that will not enter the sender's term.
+  case grantedCommitNotHidden
 }

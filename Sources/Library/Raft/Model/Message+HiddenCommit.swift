@@ -1,0 +1,27 @@
+/// Rule E9.3: a granted pre-vote can carry its commit position in fields that release 0.6 does not read.
+extension Message {
+  var isGrantedPreVote: Bool { kind == .preVoteResponse && !reject }
+
+  /// The commit position that a message of an election carries, hidden or not.
+  package var sharedCommit: EntryPosition? { commitPosition ?? hiddenCommitPosition }
+
+  var hiddenCommitPosition: EntryPosition? {
+    guard isGrantedPreVote, commit > 0, commitPosition == nil else { return nil }
+    return EntryPosition(term: Term(rejectHint), index: commit)
+  }
+
+  mutating func setHiddenCommitPosition(_ position: EntryPosition) {
+    commit = position.index
+    rejectHint = position.term.value
+  }
+
+  /// The message as release 0.7 sent it, or nil if it hides nothing.
+  var revealingCommitPosition: Message? {
+    guard let position: EntryPosition = hiddenCommitPosition else { return nil }
+    var message: Message = self
+    message.commitPosition = position
+    message.commit = 0
+    message.rejectHint = 0
+    return message
+  }
+}
