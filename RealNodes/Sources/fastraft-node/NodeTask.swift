@@ -29,9 +29,9 @@ struct NodeTask {
     MetricsSystem.bootstrap(metrics)
     var network: TCPTransport.Options = TCPTransport.Options()
     network.security = try options.security()
-    try checkCertificate(network.security)
     let transport: TCPTransport = try TCPTransport(node: id, address: address, options: network)
     var log: WriteAheadLog? = try directory.examine()
+    try checkCertificate(network.security, log: log)
     try await checkPorts(security: network.security)
     Logger(label: "raft").info("fastraft-node \(programVersion) is starting node \(id) at \(address)")
     warnAboutUnusedOptions()
@@ -70,10 +70,13 @@ struct NodeTask {
     try await serve(services)
   }
 
-  /// A sole founder may never have peers, and its certificate may still serve clients, so it only gets a warning.
-  private func checkCertificate(_ security: (any ConnectionSecurity)?) throws {
+  /// A sole voter may never have peers, and its certificate may still serve clients, so it only gets a warning.
+  private func checkCertificate(_ security: (any ConnectionSecurity)?, log: WriteAheadLog?) throws {
     guard let objection: NodeError = options.objection(to: security, of: id) else { return }
-    if members.count != 1 { throw objection }
+    let stored: StoredCluster?
+    do { stored = try log.flatMap { try StoredCluster($0) } } catch { throw NodeError(error, otherwise: .badData) }
+    let voters: Set<NodeID> = stored?.voters ?? Set(members.keys)
+    if voters != [id] { throw objection }
     Logger(label: "raft").warning("no other node will be able to connect: \(objection)")
   }
 

@@ -18,6 +18,18 @@ struct CertificateAdviceTests {
     }
   }
 
+  @Test("A sole founder whose cluster has grown does not start with another node's certificate") func grownCluster() async throws {
+    try await ServerProcesses.with(founderCount: 1) { servers in
+      try await servers.start(1...2)
+      try await servers.retryUntilOK(1, "members/2", put: servers.address(of: 2))
+      await servers.kill(1)
+      await servers.use(try Certificates.options(of: 1, authority: "own", uri: "fastraft:node:2", in: servers.directory))
+      try await servers.start(1)
+      #expect(try await servers.exitStatus(of: 1) == 64)
+      #expect(servers.log(of: 1).contains("was issued for fastraft:node:2, not for node 1"))
+    }
+  }
+
   @Test("A node warns if its certificate or its authority expires within 30 days", arguments: [(10, 100), (100, 10), (100, 100)])
   func expiry(nodeDays: Int, rootDays: Int) async throws {
     try await ServerProcesses.with(founderCount: 1) { servers in
