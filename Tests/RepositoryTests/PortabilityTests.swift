@@ -14,6 +14,7 @@ struct PortabilityTests {
     "Sources/Library/RaftRecording/Files/FileCalls.swift": "the C library",
     "Sources/Library/RaftServer/Background/BackgroundOutput.swift": "the C library",
     "Sources/Library/RaftServer/HTTP/HTTPDate.swift": "the C library",
+    "Sources/Library/RaftServer/Network/HostLookup.swift": "the C library, and the type of a socket constant",
     "Sources/Library/RaftServer/Network/SocketLimits.swift": "the C library, and the TCP timeout options",
     "Sources/Library/RaftStorage/DirectoryLock.swift": "the C library",
     "Sources/Library/RaftStorage/DiskCalls.swift": "the C library, and the call that syncs a file",

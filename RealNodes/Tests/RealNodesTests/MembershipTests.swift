@@ -24,7 +24,8 @@ import Testing
       await servers.kill(dead)
       for (method, node, member) in [("DELETE", leader, alive), ("DELETE", alive, leader), ("PUT", alive, alive)] {
         let reply = try await servers.request(method, node, "members/\(member)", servers.address(of: 9))
-        try #require(reply.status == 409 && reply.text.contains("no reachable majority"), "\(reply.text)")
+        try #require(reply.status == 409)
+        #expect(reply.text.contains(method == "PUT" ? "does not answer at" : "no reachable majority"), "\(reply.text)")
       }
       #expect(try await servers.request("PUT", alive, "members/4", servers.address(of: 4)).status == 409)
       try await servers.retryUntilOK(alive, "keys/key", put: "value")

@@ -71,6 +71,12 @@ actor ServerProcesses {
       try output.map { try Shell.start(command, output: $0) } ?? Shell.start(command, log: directory.appending(path: "\(node).txt"))
   }
 
+  /// Starts a founding member with its own `--members`, and with environment variables such as `NAME=value`.
+  func start(_ node: Int, members: String, environment: [String] = []) throws {
+    let command = environment + [program.path] + arguments(for: node, offset: 0).dropLast() + [members]
+    processes[node] = try Shell.start(command + options, log: directory.appending(path: "\(node).txt"))
+  }
+
   private func arguments(for node: Int, offset: Int) -> [String] {
     if program == .example { return ["\(node)", "\(port)", data(of: node).path] }
     let members = (1...founderCount).map { "\($0)=\(address(of: $0 + offset))" }.joined(separator: ",")

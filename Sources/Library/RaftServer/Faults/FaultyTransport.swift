@@ -138,7 +138,13 @@
     }
   }
 
-  extension FaultyTransport: AddressProbing {
-    func probe(_ address: String, for node: NodeID) async -> ProbeResult? { await (base as? any AddressProbing)?.probe(address, for: node) }
+  extension FaultyTransport: ConnectingTransport {
+    private var connections: (any ConnectingTransport)? { base as? any ConnectingTransport }
+
+    func setLimits(_ limits: ConnectionLimits) { connections?.setLimits(limits) }
+
+    func connectionFailure(of peer: NodeID) -> String? { connections?.connectionFailure(of: peer) }
+
+    func probe(_ address: String, for node: NodeID) async -> ProbeResult? { await connections?.probe(address, for: node) }
   }
 #endif

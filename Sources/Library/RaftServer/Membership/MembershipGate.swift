@@ -194,15 +194,24 @@
             reason: responds(node) ? .catchingUp : .unreachable,
             description: "node \(node) \(problem), so it is a learner without a vote; \(next) once it has caught up"))
       }
-      // A voter whose address changes does not count as reachable, because the other nodes may be unable to reach its new address.
-      let doubtful: [NodeID] = voters.filter { !responds($0) || (moves($0) && voters != [view.leader]) }.sorted()
-      if voters.count - doubtful.count > voters.count / 2 { return verdict(onMovesIn: request, view, isExpired: isExpired) ?? .admit }
+      if let refusal: Verdict = verdict(onMajorityOf: voters, without: voters.filter { !responds($0) }) { return refusal }
+      if let verdict: Verdict = verdict(onMovesIn: request, view, isExpired: isExpired) { return verdict }
+      if voters == [view.leader] { return .admit }
+      // A voter whose address changes counts as reachable only if it has answered at the new one.
+      let probes: [NodeID: ProbeResult] = history[request.note.request].probeResults
+      let doubtful: Set<NodeID> = voters.filter { !responds($0) || (moves($0) && probes[$0] != .expectedNode) }
+      return verdict(onMajorityOf: voters, without: doubtful) ?? .admit
+    }
+
+    /// Returns nil if the other voters are a majority.
+    private func verdict(onMajorityOf voters: Set<NodeID>, without doubtful: Set<NodeID>) -> Verdict? {
+      if voters.count - doubtful.count > voters.count / 2 { return nil }
       let list: ([NodeID]) -> String = { $0.map(\.description).joined(separator: ", ") }
       return .wait(
         MembershipRefusal(
           reason: .unsafe,
           description: "the change would leave no reachable majority: of the voters \(list(voters.sorted())), the leader cannot confirm "
-            + "that it reaches \(list(doubtful))"))
+            + "that it reaches \(list(doubtful.sorted()))"))
     }
 
     /// Returns nil if each member whose address changes either answers at its new address, or is down while that address is free.
@@ -214,7 +223,7 @@
         let problem: String = "node \(node) does not answer at \(address)"
         switch record.probeResults[node] {
         case nil: return .hold
-        case .expectedNode?: continue
+        case .expectedNode?, .unknown?: continue
         case .other(let reason)?: return .reject("\(problem), so its address is unchanged: \(reason)")
         case .nobody?:
           // A sole member has no peer from which it could be cut off.

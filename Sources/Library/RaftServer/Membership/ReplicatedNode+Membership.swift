@@ -76,9 +76,9 @@
     private func probe(_ address: String, for member: NodeID, in request: RequestID) {
       // If the transport cannot tell, only another member's address is known to be wrong.
       let owner: NodeID? = state.cluster.addresses.filter { $0.value == address }.keys.min()
-      let presumed: ProbeResult = owner.map { .other("that is the address of node \($0)") } ?? .expectedNode
+      let presumed: ProbeResult = owner.map { .other("that is the address of node \($0)") } ?? .unknown
       Task {
-        let result: ProbeResult? = await (self.transport as? any AddressProbing)?.probe(address, for: member)
+        let result: ProbeResult? = await self.connections?.probe(address, for: member)
         self.gate.probed(member, in: request, result: result ?? presumed)
         self.scheduleWork()
       }

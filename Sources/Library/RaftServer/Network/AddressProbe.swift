@@ -8,12 +8,8 @@
     /// Something else, or a node that cannot be connected, with the reason.
     case other(String)
     case nobody
-  }
-
-  /// A transport that can test an address without disturbing its connections.
-  protocol AddressProbing: Sendable {
-    /// Returns nil if the transport or the peer cannot tell.
-    func probe(_ address: String, for node: NodeID) async -> ProbeResult?
+    /// The transport or the peer cannot tell.
+    case unknown
   }
 
   /// Begins a handshake, and closes the connection at the reply. The other side opens nothing until a handshake is confirmed.
@@ -33,7 +29,7 @@
     /// Must be called on the event loop of `channel`, which is a new connection.
     static func run(on channel: any Channel, for peer: NodeID, shared: PeerContext) -> EventLoopFuture<ProbeResult?> {
       let result: EventLoopPromise<ProbeResult?> = channel.eventLoop.makePromise()
-      let timeout: Scheduled<Void> = channel.eventLoop.scheduleTask(in: .seconds(Handshake.timeoutSeconds)) { result.succeed(.nobody) }
+      let timeout: Scheduled<Void> = channel.eventLoop.scheduleTask(in: TimeAmount(shared.limits.handshake)) { result.succeed(.nobody) }
       channel.closeFuture.whenComplete { _ in result.succeed(.nobody) }
       result.futureResult.whenComplete { _ in
         timeout.cancel()

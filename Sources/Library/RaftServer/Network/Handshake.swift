@@ -12,7 +12,6 @@
   /// empty frame. Either side may instead reject the connection by sending the reason for the rejection and closing the connection.
   struct Handshake: Hashable, Sendable {
     static let byteCountMax: Int = 512
-    static let timeoutSeconds: Int64 = 5
     /// The reply to a version 2 handshake from a node that supports only version 1. The exact text is part of the protocol.
     static let unknownVersionReply: String = "it does not greet as a node does"
 

@@ -10,6 +10,7 @@
     let options: TCPTransport.Options
     let logger: Logger
     var founders: String = ""
+    var limits = ConnectionLimits()
     /// Checks the peers' credentials. If it is nil, the transport uses only version 1 of the handshake, which has no credentials.
     var verifier: (any PeerVerifier)?
 

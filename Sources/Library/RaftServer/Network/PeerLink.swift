@@ -15,7 +15,6 @@
       case closed
     }
 
-    static let connectTimeout: TimeAmount = .seconds(2)
     private static let firstDelay: TimeAmount = .milliseconds(20)
     private static let longestDelay: TimeAmount = .seconds(2)
     /// Shorter than an election timeout, so that a peer that comes back without its data is reached before it campaigns.
@@ -25,7 +24,9 @@
     private let shared: PeerContext
     private let eventLoop: any EventLoop
     private let deliver: @Sendable (TransportEvent) -> Void
-    private var address: String
+    private var addresses: PeerAddresses
+    /// Why the last attempt at each address has failed, since the link was last open.
+    private var failures: [String: String] = [:]
     private var state: State = .waiting
     private var retry: Scheduled<Void>?
     private var delay: TimeAmount = PeerLink.firstDelay
@@ -47,15 +48,26 @@
       to peer: NodeID, at address: String, shared: PeerContext, eventLoop: any EventLoop,
       deliver: @escaping @Sendable (TransportEvent) -> Void
     ) {
-      (self.peer, self.address, self.shared, self.eventLoop) = (peer, address, shared, eventLoop)
+      self.peer = peer
+      self.shared = shared
+      self.eventLoop = eventLoop
+      addresses = PeerAddresses(stored: address)
       // Always deliver events asynchronously, so that a send that fails immediately does not re-enter the node.
       self.deliver = { event in eventLoop.execute { deliver(event) } }
       connect()
     }
 
-    func move(to address: String) {
-      if address == self.address { return }
-      self.address = address
+    /// Why the attempts to connect fail, or nil if none has failed since the link was last open.
+    var failure: String? {
+      let reasons: [String] = failures.sorted { $0.key < $1.key }.map { "at \($0.key), \($0.value)" }
+      return reasons.isEmpty ? nil : reasons.joined(separator: ", and ")
+    }
+
+    func updateAddresses(_ update: (inout PeerAddresses) -> Void) {
+      let former: String = addresses.current
+      update(&addresses)
+      failures = failures.filter { addresses.candidates.contains($0.key) }
+      if addresses.current == former { return }
       delay = Self.firstDelay
       if let channel { channel.close(promise: nil) } else { connect() }
     }
@@ -103,25 +115,49 @@
 
     /// Connects now, unless there is a connection or an attempt is in progress.
     func connect() {
+      let address: String = addresses.current
       guard case .waiting = state, let target: NetworkAddress = try? NetworkAddress(address) else { return }
       state = .connecting
       retry?.cancel()
       let isLegacy: Bool = isNextAttemptLegacy || shared.verifier == nil
       isNextAttemptLegacy = false
-      ClientBootstrap(group: eventLoop).connectTimeout(Self.connectTimeout).channelOption(.tcpOption(.tcp_nodelay), value: 1)
-        .channelOption(.tcpOption(SocketLimits.timeoutOption), value: SocketLimits.timeout)
+      let lookup = HostLookup(target, on: eventLoop)
+      ClientBootstrap(group: eventLoop).resolver(lookup).connectTimeout(TimeAmount(shared.limits.connect))
+        .channelOption(.tcpOption(.tcp_nodelay), value: 1)
+        .channelOption(.tcpOption(SocketLimits.timeoutOption), value: SocketLimits.timeout(shared.limits.acknowledgement))
         .channelInitializer { [bound] channel in
           channel.eventLoop.makeCompletedFuture { try bound.value.configure(channel, isLegacy: isLegacy) }
         }
         .connect(host: target.host, port: target.port)
-        .whenComplete { [bound, address] result in
+        .whenComplete { [bound] result in
           switch result {
           case .success(let channel): bound.value.startHandshake(on: channel, to: address, isLegacy: isLegacy)
-          case .failure(let error):
-            bound.value.delay = min(bound.value.delay, PeerLink.longestDelayWhileDown)
-            bound.value.reconnectLater(because: "\(error)")
+          case .failure(let error): bound.value.connectionFailed(to: address, with: error, after: lookup)
           }
         }
+    }
+
+    private func connectionFailed(to address: String, with error: any Error, after lookup: HostLookup) {
+      var reason: String = lookup.failure ?? "nothing accepts the connection"
+      if case ChannelError.connectTimeout = error {
+        reason = Self.explainTimeout(lookup.failure ?? "nothing answers", limit: shared.limits.connect)
+      }
+      shared.logger.debug("not connected: \(error)", metadata: ["raft.peer": "\(peer)", "raft.address": "\(address)"])
+      noteFailure(at: address, reason: reason)
+      delay = min(delay, Self.longestDelayWhileDown)
+      reconnectLater()
+    }
+
+    private static func explainTimeout(_ cause: String, limit: Duration) -> String {
+      "\(cause) (the limit of \(limit.wholeMilliseconds) ms grows with the election timeout)"
+    }
+
+    private func noteFailure(at address: String, reason: String) {
+      if case .closed = state { return }
+      addresses.alternate(after: address)
+      guard addresses.candidates.contains(address) else { return }
+      let isNew: Bool = failures.updateValue(reason, forKey: address) != reason
+      if isNew { shared.logger.warning("cannot reach node \(peer): at \(address), \(reason)") }
     }
 
     private func configure(_ channel: any Channel, isLegacy: Bool) throws {
@@ -137,16 +173,24 @@
       channel.sendFrame(shared.handshake(to: peer, isLegacy: isLegacy).encoded)
       if isLegacy { open(channel, isLegacy: true) }
       let start: NIODeadline = .now()
-      let timeout: Scheduled<Void> = eventLoop.scheduleTask(in: .seconds(Handshake.timeoutSeconds)) { [bound] in
+      let deadline: NIODeadline = start + TimeAmount(shared.limits.handshake)
+      let timeout: Scheduled<Void> = eventLoop.scheduleTask(deadline: deadline) { [bound] in
         if case .handshaking = bound.value.state { channel.close(promise: nil) }
       }
       channel.closeFuture.whenComplete { [bound] _ in
         timeout.cancel()
+        bound.value.noteUnfinishedHandshake(at: address, isOverdue: NIODeadline.now() >= deadline)
         // Reset the backoff only if the connection stayed open for a while, because a peer may close every connection immediately.
         if NIODeadline.now() - start > PeerLink.longestDelay { bound.value.delay = PeerLink.firstDelay }
-        bound.value.reconnectLater(because: "the connection was closed")
+        bound.value.reconnectLater()
       }
-      if address != self.address { channel.close(promise: nil) }
+      if address != addresses.current { channel.close(promise: nil) }
+    }
+
+    private func noteUnfinishedHandshake(at address: String, isOverdue: Bool) {
+      guard case .handshaking = state, !isNextAttemptLegacy else { return }
+      let timeout: String = Self.explainTimeout("the handshake takes too long", limit: shared.limits.handshake)
+      noteFailure(at: address, reason: isOverdue ? timeout : "the handshake fails")
     }
 
     private func handle(_ reply: PeerDialer.Reply) {
@@ -161,15 +205,16 @@
 
     private func open(_ channel: any Channel, isLegacy: Bool) {
       state = .open(channel, isLegacy: isLegacy)
+      failures = [:]
+      let address: String = addresses.current
       shared.logger.info(
         "connected", metadata: ["raft.peer": "\(peer)", "raft.address": "\(address)", "raft.protocol": isLegacy ? "1" : "2"])
     }
 
-    private func reconnectLater(because reason: String) {
+    private func reconnectLater() {
       if case .closed = state { return }
       state = .waiting
       if isNextAttemptLegacy { return connect() }
-      shared.logger.debug("not connected: \(reason)", metadata: ["raft.peer": "\(peer)", "raft.address": "\(address)"])
       retry = eventLoop.scheduleTask(in: delay) { [bound] in bound.value.connect() }
       delay = min(delay + delay, Self.longestDelay)
     }

@@ -35,7 +35,7 @@
 
     func handlerAdded(context: ChannelHandlerContext) {
       let channel: any Channel = context.channel
-      timeout = context.eventLoop.scheduleTask(in: .seconds(Handshake.timeoutSeconds)) { channel.close(promise: nil) }
+      timeout = context.eventLoop.scheduleTask(in: TimeAmount(shared.limits.handshake)) { channel.close(promise: nil) }
     }
 
     func handlerRemoved(context: ChannelHandlerContext) { timeout?.cancel() }

@@ -10,23 +10,27 @@
   #endif
 
   enum SocketLimits {
-    // Drop a connection after five seconds without a TCP acknowledgement. The default is about 15 minutes, with retransmissions so far apart
-    // that a healed network would go unnoticed for minutes.
+    /// Drop a connection after this long without a TCP acknowledgement. The default is about 15 minutes, with retransmissions so far apart
+    /// that a healed network would go unnoticed for minutes.
+    static let acknowledgementLimit: Duration = .seconds(5)
     #if os(Linux)
       /// TCP_USER_TIMEOUT, in milliseconds.
       static let timeoutOption: NIOBSDSocket.Option = NIOBSDSocket.Option(rawValue: 18)
-      static let timeout: SocketOptionValue = 5_000
+      private static let timeoutUnit: Duration = .milliseconds(1)
       /// TCP_KEEPIDLE.
       static let keepAliveIdleOption: NIOBSDSocket.Option = NIOBSDSocket.Option(rawValue: 4)
     #else
       /// TCP_RXT_CONNDROPTIME, in seconds.
       static let timeoutOption: NIOBSDSocket.Option = NIOBSDSocket.Option(rawValue: 0x80)
-      static let timeout: SocketOptionValue = 5
+      private static let timeoutUnit: Duration = .seconds(1)
       /// TCP_KEEPALIVE.
       static let keepAliveIdleOption: NIOBSDSocket.Option = NIOBSDSocket.Option(rawValue: 0x10)
     #endif
     static let keepAliveIntervalOption: NIOBSDSocket.Option = NIOBSDSocket.Option(rawValue: TCP_KEEPINTVL)
     static let keepAliveSeconds: SocketOptionValue = 2
+
+    /// The value of ``timeoutOption`` for a limit.
+    static func timeout(_ limit: Duration) -> SocketOptionValue { SocketOptionValue(Int32(clamping: Int(limit / timeoutUnit))) }
 
     /// How many files this process may open.
     static var descriptorCountMax: Int {

@@ -61,11 +61,12 @@
 
     /// Listens, and connects to every peer whose address is known.
     public func start(_ deliver: @escaping @Sendable (TransportEvent) -> Void) async throws {
+      let limits: ConnectionLimits = try await eventLoop.submit { self.shared.limits }.get()
       let listener: any Channel = try await ServerBootstrap(group: group).serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
         .childChannelOption(.socketOption(.so_keepalive), value: 1)
         .childChannelOption(.tcpOption(SocketLimits.keepAliveIdleOption), value: SocketLimits.keepAliveSeconds)
         .childChannelOption(.tcpOption(SocketLimits.keepAliveIntervalOption), value: SocketLimits.keepAliveSeconds)
-        .childChannelOption(.tcpOption(SocketLimits.timeoutOption), value: SocketLimits.timeout)
+        .childChannelOption(.tcpOption(SocketLimits.timeoutOption), value: SocketLimits.timeout(limits.acknowledgement))
         .childChannelInitializer { channel in channel.eventLoop.makeCompletedFuture { try self.receive(on: channel, deliver) } }
         .bind(host: shared.address.host, port: shared.address.port).get()
       try await eventLoop.submit {
@@ -105,11 +106,13 @@
         addresses[peer] = handshake.address
         open(peer, handshake.address)
       }
+      links[peer]?.updateAddresses { $0.announce(handshake.address) }
       // The peer is up, so skip the backoff.
       links[peer]?.connect()
       channel.closeFuture.whenComplete { _ in
         guard self.incomingByPeer[peer]?.channel === channel else { return }
         self.incomingByPeer[peer] = nil
+        self.links[peer]?.updateAddresses { $0.announce(nil) }
         if self.handshakeOnlyPeers.contains(peer) { self.forget(peer) }
       }
     }
@@ -128,8 +131,9 @@
 
     private func open(_ peer: NodeID, _ address: String) {
       guard let deliver, peer != shared.node else { return }
-      if let link: PeerLink = links[peer] { return link.move(to: address) }
+      if let link: PeerLink = links[peer] { return link.updateAddresses { $0.store(address) } }
       links[peer] = PeerLink(to: peer, at: address, shared: shared, eventLoop: eventLoop, deliver: deliver)
+      links[peer]?.updateAddresses { $0.announce(incomingByPeer[peer]?.address) }
     }
 
     private func onEventLoop(_ body: @escaping @Sendable () -> Void) {
@@ -182,14 +186,20 @@
     }
   }
 
-  extension TCPTransport: AddressProbing {
+  extension TCPTransport: ConnectingTransport {
+    func setLimits(_ limits: ConnectionLimits) { onEventLoop { self.shared.limits = limits } }
+
+    func connectionFailure(of peer: NodeID) -> String? { links[peer]?.failure }
+
     func probe(_ address: String, for node: NodeID) async -> ProbeResult? {
       // Version 1 of the handshake has no reply, and would replace the peer's real connection.
       let hasVerifier: Bool? = try? await eventLoop.submit { self.shared.verifier != nil }.get()
       guard hasVerifier == true, let target: NetworkAddress = try? NetworkAddress(address) else { return nil }
-      let result: EventLoopFuture<ProbeResult?> = ClientBootstrap(group: eventLoop).connectTimeout(PeerLink.connectTimeout)
-        .connect(host: target.host, port: target.port)
-        .flatMap { channel in AddressProbe.run(on: channel, for: node, shared: self.shared) }
+      let result: EventLoopFuture<ProbeResult?> = eventLoop.flatSubmit { [self] in
+        ClientBootstrap(group: eventLoop).connectTimeout(TimeAmount(shared.limits.connect))
+          .connect(host: target.host, port: target.port)
+          .flatMap { channel in AddressProbe.run(on: channel, for: node, shared: self.shared) }
+      }
       do { return try await result.get() } catch { return .nobody }
     }
   }

@@ -91,6 +91,8 @@
     private var jobCount: Int = 0
     private var requestCount: UInt64 = 0
 
+    var connections: (any ConnectingTransport)? { transport as? any ConnectingTransport }
+
     /// The transport's executor.
     public nonisolated var unownedExecutor: UnownedSerialExecutor { transport.executor.asUnownedSerialExecutor() }
 
@@ -175,6 +177,7 @@
       guard phase == .new else { throw ServerError.notRunning }
       phase = .running
       if hasIdentity { transport.setVerifier(Verifier(node: self)) }
+      connections?.setLimits(ConnectionLimits(electionTimeout: electionTimeout))
       // Apply the stored entries before starting the transport, so that the addresses and the state machine version are current when the
       // first peer connects.
       for (node, address) in state.members.voters.isEmpty ? config.members : state.cluster.addresses {
@@ -342,8 +345,14 @@
       if let diskProblem { return diskProblem }
       if isRemoved { return Self.removalReason }
       if let damage: SnapshotTransfers.Damage = transfers.damage { return damage.description }
-      guard node.basicStatus.softState.leader == nil else { return nil }
-      let causes: [String] = refusals.reasons.sorted { $0.key < $1.key }.map { "node \($0.key) is not connected: \($0.value)" }
+      if let leader: NodeID = node.basicStatus.softState.leader {
+        guard let failure: String = connections?.connectionFailure(of: leader) else { return nil }
+        let refusal: String = refusals.reasons[leader].map { " (\($0))" } ?? ""
+        return "this node cannot reach its leader, node \(leader): \(failure)\(refusal)"
+      }
+      var reasons: [NodeID: String] = refusals.reasons
+      for peer in state.members.all where reasons[peer] == nil { reasons[peer] = connections?.connectionFailure(of: peer) }
+      let causes: [String] = reasons.sorted { $0.key < $1.key }.map { "node \($0.key) is not connected: \($0.value)" }
       return (["there is no leader"] + causes + electionProblems).joined(separator: "; ")
     }
 

@@ -57,7 +57,7 @@
       let queue = ObserverQueue(eventLoop: group.next(), recorder: recorder, options: options, logger: logger)
       do {
         let listener = try await ServerBootstrap(group: group).serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
-          .childChannelOption(.tcpOption(SocketLimits.timeoutOption), value: SocketLimits.timeout)
+          .childChannelOption(.tcpOption(SocketLimits.timeoutOption), value: SocketLimits.timeout(SocketLimits.acknowledgementLimit))
           .childChannelInitializer { channel in channel.eventLoop.makeCompletedFuture { try queue.receive(on: channel) } }
           .bind(host: address.host, port: address.port).get()
         try? await gracefulShutdown()

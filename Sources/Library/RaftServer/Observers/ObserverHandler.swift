@@ -22,7 +22,7 @@
     func handlerAdded(context: ChannelHandlerContext) {
       self.context = context
       let channel = context.channel
-      timeout = context.eventLoop.scheduleTask(in: .seconds(Handshake.timeoutSeconds)) { channel.close(promise: nil) }
+      timeout = context.eventLoop.scheduleTask(in: TimeAmount(ConnectionLimits().handshake)) { channel.close(promise: nil) }
     }
 
     func handlerRemoved(context: ChannelHandlerContext) {

@@ -1,0 +1,85 @@
+import Raft
+import RaftCoding
+import Testing
+
+@Suite("A node that moves to another address", .serialized, .hangLimit) struct MovedNodeTests {
+  /// Moves node 1 as the manual says. No other node is given the new address.
+  private func moveFirstNode(of count: Int, leader: Int, _ servers: ServerProcesses) async throws {
+    let address = servers.address(of: 11)
+    try await servers.stop(1)
+    try await servers.start(1, members: servers.members(1...count).replacing(servers.address(of: 1), with: address))
+    try await servers.retryUntilOK(leader, "leader/\(leader)", put: "")
+    try await servers.retryUntilOK(leader, "members/1", put: address)
+    try await servers.retryUntilOK(1, "leader/1", put: "")
+    try await servers.retryUntilOK(1, "health")
+    #expect(try await servers.retryUntilOK(1, "status").contains(address))
+  }
+
+  @Test("A joiner catches up from a moved leader, through a long log with its old address") func joiner() async throws {
+    try await ServerProcesses.with { servers in
+      try await servers.start(1...3)
+      // These need several appends.
+      for number in 1...4 { try await servers.retryUntilOK(1, "keys/\(number)", put: String(repeating: "v", count: 600_000)) }
+      try await moveFirstNode(of: 3, leader: 2, servers)
+      await servers.use(["--allow-faults"])
+      try await servers.start(4)
+      try await servers.retryUntilOK(4, "status")
+      // The joiner then applies the old address before its first acknowledgement leaves.
+      try await servers.inject("latency 4>1 200", at: 4)
+      try await servers.retryUntilOK(1, "members/4", put: servers.address(of: 4))
+      try await servers.retryUntilOK(4, "health")
+      #expect(try await servers.status(of: 4).voters == [1, 2, 3, 4])
+    }
+  }
+
+  @Test("A voter that was down during the move serves under the moved leader") func absentVoter() async throws {
+    try await ServerProcesses.with(founderCount: 5) { servers in
+      try await servers.start(1...5)
+      try await servers.leader(of: 1...5)
+      try await servers.stop(5)
+      try await moveFirstNode(of: 5, leader: 2, servers)
+      try await servers.retryUntilOK(1, "keys/key", put: "value")
+      try await servers.start(5)
+      #expect(try await servers.retryUntilOK(5, "keys/key") == "value")
+    }
+  }
+
+  @Test("Two voters store a move, whichever of them leads", arguments: [1, 2]) func twoVoters(leader: Int) async throws {
+    try await ServerProcesses.with(founderCount: 2) { servers in
+      try await servers.start(1...2)
+      try await servers.leader(of: 1...2)
+      try await moveFirstNode(of: 2, leader: leader, servers)
+    }
+  }
+
+  @Test("A process that is refused does not change a member's address") func refusedProcess() async throws {
+    try await ServerProcesses.with(founderCount: 2) { servers in
+      try await servers.start(1...2)
+      try await servers.leader(of: 1...2)
+      await servers.kill(2)
+      let stranger = try #require(HostilePeer(port: servers.port + 1))
+      defer { stranger.hangUp() }
+      stranger.sendFrame(Array("fastraft 2 fastraft 2 1 \(servers.address(of: 12)) 1:1:1:1:0:0:0:0:0:0:4:2".utf8))
+      #expect(stranger.closingReason()?.contains("a different data directory") == true)
+      try await eventually("the old address") { try await servers.status(of: 1).problem?.contains(servers.address(of: 2)) == true }
+      #expect(!servers.log(of: 1).contains(servers.address(of: 12)))
+    }
+  }
+
+  @Test("A node that hears its leader but cannot reach it says so") func unreachableLeader() async throws {
+    try await ServerProcesses.with { servers in
+      try await servers.start(1)
+      try await servers.retryUntilOK(1, "status")
+      // The test plays node 2, and listens at neither of its addresses.
+      let leader = try #require(HostilePeer(port: servers.port + 1))
+      defer { leader.hangUp() }
+      leader.sendFrame(Array("fastraft 1 fastraft 2 1 \(servers.address(of: 12))".utf8))
+      let causes = [2, 12].map { "at \(servers.address(of: $0)), nothing accepts the connection" }
+      let expected = "this node cannot reach its leader, node 2: " + causes.joined(separator: ", and ")
+      try await eventually("the problem") {
+        leader.sendFrame(Message(kind: .heartbeat, to: 1, from: 2, term: 2, fastPath: true).encoded())
+        return try await servers.status(of: 1).problem == expected
+      }
+    }
+  }
+}

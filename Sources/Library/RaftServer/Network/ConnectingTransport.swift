@@ -1,0 +1,15 @@
+#if RealNodes
+  import Raft
+
+  /// What a node can ask of a transport that keeps connections.
+  protocol ConnectingTransport: Sendable {
+    /// Called before the transport starts.
+    func setLimits(_ limits: ConnectionLimits)
+
+    /// Why the attempts to connect to `peer` fail, or nil if none has failed since the last connection. Called on the transport's executor.
+    func connectionFailure(of peer: NodeID) -> String?
+
+    /// Tests an address without disturbing the connections. Returns nil if the transport or the peer cannot tell.
+    func probe(_ address: String, for node: NodeID) async -> ProbeResult?
+  }
+#endif
