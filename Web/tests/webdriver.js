@@ -95,7 +95,7 @@ async function proposeInNewCluster(browser) {
   await browser.press(`3${ENTER}`);
   await browser.shows("#controls", /Crash leader/);
   await browser.click("#view");
-  await browser.shows("#text", /Logs/);
+  await browser.shows("#text", /S1 LEAD/);
   await browser.press("p");
   await browser.shows("#text", /propose at S2/);
   await browser.press(`milk${ENTER}`);

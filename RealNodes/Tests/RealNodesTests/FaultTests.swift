@@ -53,26 +53,26 @@ import Testing
     do {
       let first = try await leader()
       let (one, other) = (first % 3 + 1, (first + 1) % 3 + 1)
-      try await screen.see(#"(?s)(no-op t\d ?✓.*){3}"#)
+      try await screen.see(#"(?s)(no-op( t\d)? ?✓.*){3}"#)
       // A node sends its first proposal through the leader. It tries the fast track only after it has seen that there is no contention.
       try await screen.type(":propose \(one) w\r")
-      try await screen.see(#"(?s)(w t\d ?✓.*){3}"#)
+      try await screen.see(#"(?s)(w( t\d)? ?✓.*){3}"#)
       // With appends blocked, only the fast track can commit, and only the leader learns of the commit.
       try await screen.type(":block \(first)>\(one) \(first)>\(other) MsgApp\r:propose \(one) x\r")
       // The resent appends soon push the commit out of the Messages pane, but the logs keep it.
-      try await screen.see(#"(?s)committed [^\n]* FAST .*LEADER [^\n]* x t\d ?✓"#)
+      try await screen.see(#"(?s) FAST\s.*LEADER [^\n]* x( t\d)? ?✓"#)
       try await screen.type("K")
       let second = try await leader(besides: first)
       try await screen.type("R")
       try await screen.see("kept ‘x’ at index")
       try await screen.type("qCX")
-      try await screen.see("S\(first) follower.* x( t\\d)? ?✓ +no-op t\\d ?✓")
+      try await screen.see("S\(first) follower.* x( t\\d)? ?✓ +no-op( t\\d)? ?✓")
       try await screen.type(":pause \(second)\r")
       let third = try await leader(besides: second)
       try await screen.type(":resume \(second)\r")
       try await screen.see("S\(second) follower")
       try await screen.type(":cut \(third)>\(second)\r")
-      try await screen.see("S\(second) pre-candidate")
+      try await screen.see("S\(second) pre-vote")
       try await screen.see("✓ safe")
     } catch { Issue.record("\(error)") }
     await screen.end()

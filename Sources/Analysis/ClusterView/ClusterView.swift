@@ -42,6 +42,10 @@ public struct ClusterView: Hashable, Sendable {
   public var time: UInt64 = 0
   /// Recent messages and events, grouped into rows.
   public var sequence: [SequenceRow] = []
+  /// The same messages as the board shows them, oldest first.
+  package var waves: [Wave] = []
+  /// The delays of the latest requests, oldest request first.
+  package var requestDelays: [RequestDelays] = []
   /// The vote tallies: undecided ones first, then recently decided ones, newest first.
   public var tallies: [VoteTally] = []
   /// A description of the cluster's configuration. Nil unless it has learners or a membership change is under way.

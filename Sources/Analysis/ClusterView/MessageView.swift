@@ -43,6 +43,12 @@ public struct MessageView: Hashable, Sendable {
     public var isCopy: Bool = false
     /// Whether `value` names entries. An append without entries only announces the commit index.
     public var hasEntries: Bool = false
+    /// What a reply says, such as `x` or `yes`. Empty if its label says it all.
+    package var answer: String = ""
+    /// Set if the verb and the value or detail would not suit every message of a fan.
+    package var sharedLabel: Fan.Label?
+
+    package var fanLabel: Fan.Label { sharedLabel ?? Fan.Label(verb, value.isEmpty ? detail : value) }
 
     public init(kind: MessageKind, verb: String, purpose: Purpose) {
       self.kind = kind
@@ -77,6 +83,8 @@ public struct MessageView: Hashable, Sendable {
   public var endedIn: Int?
   /// Whether this is a heartbeat, or a reply that had no effect on its receiver. Such messages are shown only while they are in flight.
   public var isRoutine: Bool = false
+  /// Whether the message only confirms what is already committed.
+  package var isBookkeeping: Bool = false
   /// The simulated times of sending and of the scheduled arrival, in microseconds. Nil if the source has no times.
   public var flight: ClosedRange<UInt64>?
   /// Whether the message had to wait for its receiver to restart or its link to heal.

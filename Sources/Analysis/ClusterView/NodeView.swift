@@ -60,6 +60,10 @@ public struct NodeView: Hashable, Sendable {
   public var cells: [LogCell] = []
   /// The writes that are waiting for a slow disk, oldest first.
   public var pendingWrites: [String] = []
+  /// What is wrong with the node's disk, its clock or the links from it, apart from cuts.
+  package var faults: [String] = []
+  /// The candidate that has the node's vote in its current term.
+  package var vote: NodeID?
 
   public init(id: NodeID, name: String, role: Role, term: Term) {
     self.id = id
@@ -77,7 +81,7 @@ public struct NodeView: Hashable, Sendable {
   public var termText: String { isTermKnown ? "\(term)" : "?" }
 }
 
-/// The column header for one log index in the logs pane.
+/// The column header for one log index.
 public struct LogColumn: Hashable, Sendable {
   public enum Track: Hashable, Sendable {
     case fast, classic
@@ -90,6 +94,8 @@ public struct LogColumn: Hashable, Sendable {
   public var isRetried: Bool = false
   /// The number of message delays (network hops) from the proposal to the commit, if it is known.
   public var delays: Int?
+  /// The count that decides the index, if it is open or was decided recently.
+  package var tally: VoteTally?
 
   public init(index: LogIndex) { self.index = index }
 }

@@ -37,7 +37,7 @@ public struct SequenceNote: Hashable, Sendable {
   }
 }
 
-/// A broadcast, or the replies to one: messages with the same content and either the same sender or the same receiver.
+/// The messages of one ``Fan`` that have the same content.
 public struct MessageGroup: Hashable, Sendable {
   /// The messages in the order in which they were sent. Never empty, and has at most one message per peer.
   public private(set) var messages: [MessageView]
@@ -54,7 +54,7 @@ public struct MessageGroup: Hashable, Sendable {
   /// Whether the messages are replies, and so share a receiver rather than a sender.
   public var isReply: Bool { messages[0].content.kind.isResponse }
   /// The node that all the messages have in common: the sender of a broadcast, or the receiver of replies.
-  public var hub: NodeID { isReply ? messages[0].to : messages[0].from }
+  public var hub: NodeID { messages[0].hub }
 
   /// Returns the receiver of a broadcast message, or the sender of a reply.
   public func peer(of message: MessageView) -> NodeID { isReply ? message.from : message.to }
@@ -80,12 +80,7 @@ public struct MessageGroup: Hashable, Sendable {
   }
 
   fileprivate func accepts(_ message: MessageView) -> Bool {
-    guard message.delay == delay, message.content.kind == messages[0].content.kind else { return false }
-    let isReply: Bool = isReply
-    // A message triggered by a client or a timer (`delay` is 1) belongs to this broadcast only if it was sent in the same event as the
-    // broadcast. Otherwise the message is a retry.
-    guard isReply ? message.to == messages[0].to : message.from == messages[0].from && (delay > 1 || message.sentIn == messages[0].sentIn)
-    else { return false }
+    guard message.delay == delay, message.sharesFan(with: messages[0]) else { return false }
     return message.content == messages[0].content && !messages.contains { $0.from == message.from && $0.to == message.to }
   }
 

@@ -31,6 +31,8 @@ public struct VoteTally: Hashable, Sendable {
     public var hasLost: Bool = false
     /// Whether the leader has put this value in its log.
     public var isChosen: Bool = false
+    /// The node that the votes are for: a candidate, or a leader that confirms a read.
+    package var node: NodeID?
 
     public init(label: String, marks: [NodeID: Mark]) {
       self.label = label
@@ -94,11 +96,24 @@ public struct VoteTally: Hashable, Sendable {
   public var obstacle: String?
   /// The proposer that keeps this tally for a direct commit. Nil if a leader or a candidate keeps it.
   public var proposer: NodeID?
+  /// The log indexes that the tally is about.
+  package var indexes: ClosedRange<LogIndex>?
+  /// The number of equal votes that commit fast, even if no value can get them any more.
+  package var fastQuorum: Int?
+  /// An index that has to be filled or committed before this one can commit.
+  package var awaitedIndex: LogIndex?
 
   public init(title: String, purpose: MessageView.Purpose) {
     self.title = title
     self.purpose = purpose
   }
+
+  package init(index: LogIndex, purpose: MessageView.Purpose) {
+    self.init(title: "index \(index)", purpose: purpose)
+    indexes = index...index
+  }
+
+  package func has(_ mark: Mark) -> Bool { options.contains { $0.marks.values.contains(mark) } }
 
   /// What stands in place of an option's count once it has won or lost, such as `chosen` or `2 late`. Nil if the count still matters.
   public func standing(of option: Option) -> String? {

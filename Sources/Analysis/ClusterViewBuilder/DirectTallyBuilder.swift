@@ -44,7 +44,7 @@ struct DirectTallyBuilder {
   }
 
   private func emptyTally(at index: LogIndex, of node: NodeID, _ track: CommitTrack, _ count: QuorumCount) -> VoteTally {
-    var tally = VoteTally(title: "index \(index)", purpose: track == .fast ? .fastTrack : .replication)
+    var tally = VoteTally(index: index, purpose: track == .fast ? .fastTrack : .replication)
     let noun = track == .fast ? "vote" : "ack"
     tally.thresholds = count.thresholds(noun, noun + "s", to: "commit directly")
     tally.proposer = node

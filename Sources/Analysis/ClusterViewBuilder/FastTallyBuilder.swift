@@ -42,7 +42,9 @@ struct FastTallyBuilder {
 
   /// - Complexity: Linear in the number of votes in flight.
   func tally(_ record: FastTally) -> VoteTally {
-    var tally: VoteTally = VoteTally(title: "index \(record.index)", purpose: .fastTrack)
+    var tally = VoteTally(index: record.index, purpose: .fastTrack)
+    tally.fastQuorum = record.fastQuorum
+    if record.index > leader.log.lastIndex + 1 { tally.awaitedIndex = leader.log.lastIndex + 1 }
     let explainer: Explainer = Explainer(cluster)
     let voters: [NodeID] = record.candidates.flatMap { $0.voters } + leader.tracker.config.voters.voters.ids
     let chosen: Entry? = leader.log.entry(at: record.index)
@@ -99,7 +101,10 @@ struct FastTallyBuilder {
         VoteTally.Threshold(count, of: record.fastQuorum, "vote", plural: "equal votes", to: "commit fast", isReached: false))
     }
     let next = leader.log.knownCommit + 1
-    if hasFastQuorum && record.index > next { tally.note = "index \(next) has to commit first" }
+    if hasFastQuorum && record.index > next {
+      tally.note = "index \(next) has to commit first"
+      tally.awaitedIndex = next
+    }
     return tally
   }
 

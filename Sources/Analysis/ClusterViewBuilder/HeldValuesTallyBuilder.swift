@@ -3,7 +3,7 @@ import Raft
 import RaftExplanation
 import RaftSimulation
 
-/// While there is no leader, builds tallies of which nodes hold which value at the uncommitted indexes.
+/// Builds tallies of which nodes hold which value, at the open indexes that no leader is counting.
 struct HeldValuesTallyBuilder {
   let cluster: Cluster
   let values: ValueNames
@@ -16,13 +16,13 @@ struct HeldValuesTallyBuilder {
     return (first..<first + Self.indexCountMax).compactMap(tally)
   }
 
-  private func tally(at index: LogIndex) -> VoteTally? {
+  func tally(at index: LogIndex) -> VoteTally? {
     let entries = cluster.nodes.map { $0.entry(at: index) }
     var distinct: [Entry] = []
     for case let entry? in entries where !distinct.contains(where: entry.isSameEntry) { distinct.append(entry) }
     guard !distinct.isEmpty else { return nil }
     let isSelfApproved = cluster.nodes.contains { $0.logEntry(at: index) == nil && $0.entry(at: index) != nil }
-    var tally = VoteTally(title: "index \(index)", purpose: isSelfApproved ? .fastTrack : .replication)
+    var tally = VoteTally(index: index, purpose: isSelfApproved ? .fastTrack : .replication)
     tally.options = distinct.map { value in
       var option = VoteTally.Option(label: values.label(value), marks: [:])
       for (node, entry) in zip(cluster.nodes, entries) {

@@ -4,7 +4,7 @@ import RaftExplanation
 import RaftSession
 import RaftSimulation
 
-/// Builds the contents of the Logs pane: each node's role, and the state of its log at each index.
+/// Builds each node's role, and the state of its log at each index.
 struct LogViewBuilder {
   private let cluster: Cluster
   private let window: LogWindow
@@ -53,6 +53,8 @@ struct LogViewBuilder {
         view.timer = NodeView.Timer(ticksLeft: max(replica.randomizedElectionTimeout - replica.electionElapsed, 0), scale: scale)
       }
       if view.role != .leader { view.progress = progress?[node.id].map { NodeView.Progress(next: $0.next, match: $0.match) } }
+      view.faults = cluster.faults(of: node)
+      if node.currentHardState.vote != noNode { view.vote = node.currentHardState.vote }
       view.site = cluster.settings.siteName(of: node.id)
       view.slownessMicroseconds = cluster.slowness(of: node.id)
       guard let indexes = window.indexes else { return view }

@@ -50,6 +50,7 @@ public struct MessageHistory: Hashable, Sendable {
   private(set) var messages: [EndedMessage] = []
   private(set) var notes: [Note] = []
   private(set) var votes = VoteHistory()
+  private(set) var board = BoardHistory()
 
   public init() {}
 
@@ -80,6 +81,7 @@ public struct MessageHistory: Hashable, Sendable {
       }
       addMessages(of: record)
       votes.add(record)
+      board.add(record, commit: commits[record.number]?.last, in: run)
     }
   }
 
@@ -87,6 +89,7 @@ public struct MessageHistory: Hashable, Sendable {
     messages += later.messages
     notes += later.notes
     votes.append(later.votes)
+    board.append(later.board)
   }
 
   func part(_ events: ClosedRange<Int>) -> MessageHistory {
@@ -94,6 +97,7 @@ public struct MessageHistory: Hashable, Sendable {
     part.messages.removeAll { !events.contains($0.event) }
     part.notes.removeAll { !events.contains($0.event) }
     part.votes.keep(events)
+    part.board.keep(events)
     return part
   }
 
@@ -102,6 +106,7 @@ public struct MessageHistory: Hashable, Sendable {
   public mutating func trim(toMessageCount count: Int, inFlight: [InFlightMessage] = []) {
     notes = notes.suffix(count)
     votes.trim()
+    board.trim(to: count)
     guard messages.count >= count else { return }
     let recent: ArraySlice<EndedMessage> = messages.suffix(count)
     if let first = recent.first?.item.sentByEvent { notes.removeAll { $0.event < first } }

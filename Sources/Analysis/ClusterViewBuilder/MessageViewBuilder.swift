@@ -30,14 +30,14 @@ struct MessageViewBuilder {
   private static let recentCountMax: Int = 8
 
   private let values: ValueNames
-  private let settings: ClusterSettings
+  private let cluster: Cluster
   /// The latest gists and their labels. The messages of a broadcast, and the replies to it, share one.
   private var gists: [Gist] = []
   private var labels: [MessageView] = []
 
-  init(values: ValueNames, settings: ClusterSettings) {
+  init(values: ValueNames, cluster: Cluster) {
     self.values = values
-    self.settings = settings
+    self.cluster = cluster
   }
 
   private mutating func labelled(_ item: InFlightMessage) -> MessageView {
@@ -59,10 +59,11 @@ struct MessageViewBuilder {
   private mutating func view(of item: InFlightMessage, status: MessageStatus) -> MessageView {
     var view: MessageView = labelled(item)
     view.delay = item.delay
-    view.shownDelay = item.shownDelay(hasSlowDisks: settings.hasSlowDisks)
+    view.shownDelay = item.shownDelay(hasSlowDisks: cluster.settings.hasSlowDisks)
     view.isReceiverDown = status == .receiverDown
     view.sentIn = item.sentByEvent
     view.isRoutine = item.isHeartbeat
+    view.isBookkeeping = acknowledgesCommit(item.message, before: .max)
     view.flight = item.sentAt...max(item.sentAt, item.dueAt)
     view.status =
       switch status {
@@ -80,7 +81,16 @@ struct MessageViewBuilder {
     view.isReceiverDown = ended.wasReceiverDown
     view.endedIn = ended.event
     view.isRoutine = ended.changedNothing
+    view.isBookkeeping = acknowledgesCommit(ended.item.message, before: ended.event)
+    // Once it has arrived, the logs show what an append without entries did.
+    if ended.item.message.kind == .append && ended.item.message.entries.isEmpty { view.isBookkeeping = true }
     return view
+  }
+
+  /// Whether the message acknowledges an entry that was committed before an event.
+  private func acknowledgesCommit(_ message: Message, before event: Int) -> Bool {
+    guard message.kind == .appendResponse, !message.reject, message.index > 0 else { return false }
+    return cluster.commits[message.index].map { $0.event < event } ?? false
   }
 
   private func content(of message: Gist) -> MessageView.Content {
@@ -110,7 +120,33 @@ struct MessageViewBuilder {
     content.word = Self.word(of: message, value: content.value) ?? content.verb
     content.isCopy = message.isCopy
     if message.isCopy { content.verb += " copy" }
+    content.sharedLabel = Self.sharedLabel(of: message, content)
+    content.answer = Self.answer(of: message, content)
     return content
+  }
+
+  private static func sharedLabel(of message: Gist, _ content: MessageView.Content) -> Fan.Label? {
+    switch message.kind {
+    case .append where message.entries.isEmpty: Fan.Label("append", "commit \(max(message.commit, message.fastCommit))")
+    case .fastVote where message.reject && message.hasHint: Fan.Label("no vote", content.detail)
+    case .fastVote: Fan.Label(content.verb, content.detail)
+    case .vote: Fan.Label("request", "vote t\(message.term)")
+    case .voteResponse: Fan.Label("vote", "reply")
+    case .preVoteResponse: Fan.Label("pre-vote", "reply")
+    case .heartbeat where message.isForRead: Fan.Label("heartbeat", "for read")
+    case .heartbeatResponse: Fan.Label("heartbeat", "reply")
+    case .readIndex: Fan.Label("read", "request")
+    default: nil
+    }
+  }
+
+  private static func answer(of message: Gist, _ content: MessageView.Content) -> String {
+    switch message.kind {
+    case .fastVote: content.value
+    case .voteResponse where content.hasEntries: "yes (\(content.value))"
+    case .voteResponse, .preVoteResponse: content.word
+    default: ""
+    }
   }
 
   /// Returns the word for a token, if the verb is too long or says too little.

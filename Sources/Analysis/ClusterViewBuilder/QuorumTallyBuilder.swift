@@ -7,7 +7,7 @@ import TextFormats
 /// Builds the tallies of elections, reads and appends. The votes and thresholds come from the Raft core.
 struct QuorumTallyBuilder {
   /// The maximum number of entry groups to show.
-  private static let groupCountMax: Int = 3
+  private static let groupCountMax: Int = 10
 
   private let cluster: Cluster
   private let values: ValueNames
@@ -64,6 +64,7 @@ struct QuorumTallyBuilder {
     return groups.filter { $0.last > cluster.commits.lastIndex }.map { first, last, count in
       let range: ClosedRange<LogIndex> = max(first, cluster.commits.lastIndex + 1)...last
       var tally: VoteTally = VoteTally(title: "index \(range.lowerBound)" + (range.count == 1 ? "" : "-\(last)"), purpose: .replication)
+      tally.indexes = range
       let label: String = (range.count == 1 ? "" : "…") + (replica.log.entry(at: last).map(values.label) ?? "")
       let marks: [NodeID: VoteTally.Mark] = marks(count, at: replica.id) { $0.kind == .appendResponse && !$0.reject && $0.index >= last }
       tally.options = [VoteTally.Option(label: label, marks: marks)]
@@ -71,6 +72,7 @@ struct QuorumTallyBuilder {
       let of: String = counted == last ? "" : " of index \(counted)"
       tally.thresholds = copies(of: counted).thresholds("ack" + of, "acks" + of, to: "commit")
       if counted != last {
+        tally.awaitedIndex = counted
         for position in tally.thresholds.indices { tally.thresholds[position].needsUnit = true }
         tally.note = "term \(replica.log.termOrZero(at: last)) entry: waits for a term \(replica.term) entry to commit"
       }
@@ -138,6 +140,7 @@ struct QuorumTallyBuilder {
     let count: QuorumCount = replica.count { replica.campaignVote(of: $0) }
     var tally: VoteTally = VoteTally(title: "pre-vote", purpose: .election)
     tally.options = [VoteTally.Option(label: nodeName(node.id), marks: marks(count, at: node.id) { $0.kind == .preVoteResponse })]
+    tally.options[0].node = node.id
     tally.thresholds = count.thresholds("pre-vote", "pre-votes", to: "campaign")
     return tally
   }
@@ -148,6 +151,7 @@ struct QuorumTallyBuilder {
     guard let count = election.count ?? candidate.map({ replica in replica.count { replica.campaignVote(of: $0) } }) else { return nil }
     var tally: VoteTally = VoteTally(title: "term \(election.term)", purpose: .election)
     tally.options = [VoteTally.Option(label: nodeName(election.candidate), marks: marks(count, of: election))]
+    tally.options[0].node = election.candidate
     tally.thresholds = count.thresholds("vote", "votes", to: "win")
     switch election.outcome {
     case .running: return (election.event, tally)
@@ -163,6 +167,7 @@ struct QuorumTallyBuilder {
   private func tally(of request: ReadRequest, _ count: QuorumCount, marks: [NodeID: VoteTally.Mark]) -> VoteTally {
     var tally: VoteTally = VoteTally(title: "read", purpose: .other)
     tally.options = [VoteTally.Option(label: values.label(request.key), marks: marks)]
+    tally.options[0].node = cluster.leader
     tally.thresholds = count.thresholds("ack", "acks", to: "confirm the read")
     return tally
   }

@@ -75,6 +75,7 @@ struct ReportTallyBuilder {
     -> VoteTally
   {
     var tally: VoteTally = VoteTally(title: "report \(index)", purpose: .election)
+    tally.indexes = index...index
     let voters: [NodeID] = election.count?.halves.flatMap { $0.voters } ?? reports.map { $0.voter }
     let known: [Entry] = entries + election.answers.flatMap { $0.entries }
     var contents: [ContentID?] = []

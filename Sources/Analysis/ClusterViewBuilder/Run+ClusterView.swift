@@ -13,21 +13,23 @@ extension Run {
   ///   - tallyCount: The number of vote tallies that the caller will draw. Further tallies may be omitted or have only a title.
   public func clusterView(indexes: ClosedRange<LogIndex>? = nil, history: MessageHistory? = nil, tallyCount: Int = .max) -> ClusterView {
     var recent = RecentHistory()
-    return clusterView(indexes: indexes, history: history ?? recent.history(of: self), tallyCount: tallyCount, isOverview: false)
+    return clusterView(indexes: indexes, history: history ?? recent.history(of: self), tallyCount: tallyCount, pictures: .all)
   }
 
-  /// Builds the view model for a screen that shows no sequence diagram and only the first tally. It omits the diagram's rows and the
-  /// tallies of older commits.
-  package func overview(indexes: ClosedRange<LogIndex>?, history: MessageHistory) -> ClusterView {
-    clusterView(indexes: indexes, history: history, tallyCount: .max, isOverview: true)
-  }
+  /// The pictures of the messages that a view model serves. Each takes time to build.
+  package enum MessagePictures: Hashable, Sendable { case board, sequence, all }
 
-  private func clusterView(indexes: ClosedRange<LogIndex>?, history: MessageHistory, tallyCount: Int, isOverview: Bool) -> ClusterView {
+  /// A board alone has no use for the tallies of older commits.
+  private static let boardCommitCount: Int = 2
+
+  package func clusterView(
+    indexes: ClosedRange<LogIndex>?, history: MessageHistory, tallyCount: Int = .max, pictures: MessagePictures
+  ) -> ClusterView {
     let window: LogWindow = LogWindow(cluster, indexes: indexes)
     let members: MembershipView = membership
     let values: ValueNames = ValueNames(history: history, cluster: cluster, window: window)
     let logs: LogViewBuilder = LogViewBuilder(cluster: cluster, window: window, touched: record(of: cursor)?.touched ?? [], values: values)
-    var messages = MessageViewBuilder(values: values, settings: settings)
+    var messages = MessageViewBuilder(values: values, cluster: cluster)
 
     var view: ClusterView = ClusterView()
     view.nodes = logs.nodes(members)
@@ -48,10 +50,13 @@ extension Run {
     view.time = cluster.time
     view.delayInFlight = cluster.requestHistory.delayInFlight(in: cluster) ?? view.delayWithoutClients
     view.requestCount = requestCount
-    if !isOverview { view.sequence = SequenceRow.rows(messages: ended + view.messages, notes: history.notes.map { $0.note(values) }) }
-    view.tallies =
-      TallyViewBuilder(cluster: cluster, values: values, history: history.votes, countMax: tallyCount, omitsOlderCommits: isOverview)
-      .tallies
+    if pictures != .board {
+      view.sequence = SequenceRow.rows(messages: ended + view.messages, notes: history.notes.map { $0.note(values) })
+    }
+    var tallies = TallyViewBuilder(cluster: cluster, values: values, history: history.votes, countMax: tallyCount)
+    if pictures == .board { tallies.recentCommitCount = Self.boardCommitCount }
+    view.tallies = tallies.tallies
+    if pictures != .sequence { addBoard(to: &view, ended: ended, history.board, values) }
     view.membership = members.summary(in: view)
     view.voters = members.voters
     view.outgoingVoters = members.votersOutgoing

@@ -77,5 +77,5 @@ extension Cluster {
 }
 
 extension RequestRecord {
-  fileprivate func label(_ value: String) -> String { isRead ? "read " + value : value }
+  func label(_ value: String) -> String { isRead ? "read " + value : value }
 }

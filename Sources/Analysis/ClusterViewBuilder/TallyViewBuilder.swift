@@ -10,10 +10,8 @@ struct TallyViewBuilder {
   let history: VoteHistory
   /// The number of tallies to build in full. Beyond this limit, undecided tallies have only a title, and decided ones may be omitted.
   var countMax: Int = .max
-  /// Whether to omit the tallies of all commits but the newest.
-  var omitsOlderCommits: Bool = false
-
-  private static let recentCommitCount: Int = 12
+  /// How many of the latest commits get a tally.
+  var recentCommitCount: Int = 12
 
   private var direct: DirectTallyBuilder { DirectTallyBuilder(cluster: cluster, values: values) }
 
@@ -23,9 +21,9 @@ struct TallyViewBuilder {
     let votes: FastTallyBuilder? = FastTallyBuilder(cluster: cluster, values: values, history: history)
     let records: [FastTally] = votes?.records ?? []
     let fast: [VoteTally] = records.filter { cluster.commits[$0.index] == nil }.enumerated().compactMap { position, record in
-      position < countMax ? votes?.tally(record) : VoteTally(title: "index \(record.index)", purpose: .fastTrack)
+      position < countMax ? votes?.tally(record) : VoteTally(index: record.index, purpose: .fastTrack)
     }
-    let room: Int = min(countMax - fast.count, Self.recentCommitCount)
+    let room: Int = min(countMax - fast.count, recentCommitCount)
     // Votes for a value that has lost its index matter less than the entry that took it.
     let atLeader: [VoteTally] =
       fast.filter { !$0.hasLoser } + builder.reads + builder.entries + fast.filter { $0.hasLoser }
@@ -43,8 +41,7 @@ struct TallyViewBuilder {
   /// Returns the tallies for the recent commits, the last election and the last read, newest first.
   private func decided(_ builder: QuorumTallyBuilder, with reports: [(event: Int, tally: VoteTally)], commitCount: Int) -> [VoteTally] {
     guard commitCount > 0 else { return [] }
-    var commits = recentCommits(count: commitCount)
-    if omitsOlderCommits, let newest = commits.max(by: { $0.event < $1.event }) { commits = [newest] }
+    let commits = recentCommits(count: commitCount)
     var found: [(event: Int, tally: VoteTally)] = builder.finished + reports
     for (event, index, isDirect) in commits {
       guard let commit = cluster.commits[index] else { continue }
@@ -58,7 +55,7 @@ struct TallyViewBuilder {
   private func recentCommits(count: Int) -> [(event: Int, index: LogIndex, isDirect: Bool)] {
     var found: [(event: Int, index: LogIndex, isDirect: Bool)] = []
     var index: LogIndex = cluster.commits.lastIndex
-    while cluster.commits.lastIndex - index < LogIndex(Self.recentCommitCount), found.count < count, let commit = cluster.commits[index] {
+    while cluster.commits.lastIndex - index < LogIndex(recentCommitCount), found.count < count, let commit = cluster.commits[index] {
       if !commit.isDirect && commit.count != nil { found.append((commit.event, index, false)) }
       if let first = commit.directCommits.first { found.append((first.event, index, true)) }
       index -= 1
@@ -69,7 +66,7 @@ struct TallyViewBuilder {
   private func tally(_ commit: CommitRecord, _ builder: QuorumTallyBuilder) -> VoteTally? {
     guard let count = commit.count else { return nil }
     let isFast: Bool = commit.track == .fast
-    var tally: VoteTally = VoteTally(title: "index \(commit.index)", purpose: isFast ? .fastTrack : .replication)
+    var tally = VoteTally(index: commit.index, purpose: isFast ? .fastTrack : .replication)
     let marks = builder.marks(count, committing: commit.entry, on: commit.track, at: commit.committedBy, in: commit.event)
     tally.options = [VoteTally.Option(label: values.label(commit.entry), marks: marks)]
     if isFast {

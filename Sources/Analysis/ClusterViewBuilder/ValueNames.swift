@@ -52,6 +52,8 @@ struct ValueNames {
     label((entry.data.isEmpty ? registry.value(of: entry.content)?.displayText : nil) ?? entry.displayValue)
   }
 
+  func label(of content: ContentID) -> String? { registry.value(of: content).map { label($0.displayText) } }
+
   /// Returns a label for a batch of entries: `x` or `x,y`, or `x…z` if there are more than two. Equal ends would hide the
   /// values between them, so such a batch is only counted.
   func label(_ entries: [Entry]) -> String {

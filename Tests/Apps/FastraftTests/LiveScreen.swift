@@ -26,10 +26,10 @@ struct LiveScreen {
     }
   }
 
-  /// A node's row in the logs pane, without spaces.
+  /// A node's row on the board, from its label on and without spaces.
   func row(_ node: String) throws -> String {
     try terminal.poll("a row of \(node)") {
-      try terminal.screen().firstMatch(of: Regex("\(node) (LEADER|follower|crashed|candidate|stale leader) .*"))?.output[0].substring.map {
+      try terminal.screen().firstMatch(of: Regex("\(node) (LEADER|follower|CRASHED|candidate|STALE) .*"))?.output[0].substring.map {
         $0.filter { $0 != " " }
       }
     }

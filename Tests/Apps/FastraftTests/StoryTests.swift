@@ -12,8 +12,8 @@ struct StoryTests {
     let screen = try LiveScreen(width: width, height: height)
     let terminal = screen.terminal
     try terminal.wait(for: "leader S1")
-    // The smallest screen names the roles beside the logs once Tab has left the overview.
-    if width == 80 { try terminal.press("Tab") }
+    // With the focus on the logs, no index is folded away.
+    if width == 80 { try terminal.press("BTab") }
 
     // A follower proposes. Enter accepts the suggested value.
     try terminal.press("p")
@@ -26,14 +26,14 @@ struct StoryTests {
     // The leader crashes while it is the only node that knows about the commit. The value must survive.
     try terminal.press("K")
     try terminal.wait(for: "no leader")
-    #expect(try screen.row("S1").contains("crashed"))
+    #expect(try screen.row("S1").contains("CRASHED"))
     try terminal.press("t")
     try terminal.wait(for: ":campaign 2")
     // S2 may lose the election if other nodes have more of the old leader's log. In that case, keep stepping until another node wins.
     try screen.step(until: "a new leader") { try screen.status().contains("leader S") }
     #expect(try !screen.status().contains("leader S1"))
     try screen.command("settle")
-    for node in ["S2", "S3", "S4", "S5"] { try screen.wait(for: #"xt\d✓"#, inRowOf: node) }
+    for node in ["S2", "S3", "S4", "S5"] { try screen.wait(for: #"x(t\d)?✓"#, inRowOf: node) }
 
     // Cut the link between S3 and S4 using the link matrix, then heal it.
     try terminal.press("c")
@@ -49,7 +49,7 @@ struct StoryTests {
     try screen.command("restart 1")
     try screen.command("settle")
     try screen.wait(for: "follower", inRowOf: "S1")
-    try screen.wait(for: #"xt\d✓"#, inRowOf: "S1")
+    try screen.wait(for: #"x(t\d)?✓"#, inRowOf: "S1")
 
     try terminal.press("Q")
     #expect(try terminal.exitStatus() == 0)
@@ -85,7 +85,7 @@ struct StoryTests {
     try terminal.wait(for: "Tab: Messages")
     try terminal.resize(width: 40, height: 10)
     try terminal.wait(for: "80x24")
-    for node in ["S1", "S5"] { _ = try screen.row(node) }
+    for node in ["S1 LEAD", "S5 "] { try terminal.wait(for: node) }
     // The program must survive terminal sizes that are too small for its layout.
     for (width, height) in [(12, 2), (1, 1), (40, 10)] { try terminal.resize(width: width, height: height) }
     try terminal.wait(for: "80x24")
@@ -135,7 +135,7 @@ struct StoryTests {
       try screen.terminal.wait(for: ":propose")
       let picture = try screen.terminal.screen()
       #expect(!picture.unicodeScalars.contains { !$0.isASCII }, "\(picture)")
-      #expect(picture.contains("+- Votes"))
+      #expect(picture.contains("- Results"))
       try screen.terminal.press("Q")
       #expect(try screen.terminal.exitStatus() == 0)
     }
@@ -145,15 +145,16 @@ struct StoryTests {
   func mouse() throws {
     let screen = try LiveScreen(width: 80, height: 24, "--mouse")
     // tmux uses X10 mouse reports, which have one byte each for the button, the column and the row. Coordinates are 1-based, and 32 is
-    // added to each byte. `P` is column 48, where the logs name the nodes.
+    // added to each byte. `j` is column 74, where the logs are.
     let lines = try screen.terminal.screen().split(separator: "\n", omittingEmptySubsequences: false)
-    let row = try #require(lines.firstIndex { $0.contains("││ S3 ") })
+    let row = try #require(lines.firstIndex { $0.contains("S3 follower") })
     let code = try #require(Unicode.Scalar(UInt32(row + 1 + 32)))
-    try screen.terminal.send("\u{1B}[M P\(Character(code))")
+    try screen.terminal.send("\u{1B}[M j\(Character(code))")
     try screen.terminal.wait(for: "▸S3")
     // Send a mouse press and its release together, as a tap on a touchpad does.
-    let below = try #require(lines.firstIndex { $0.contains("││ S4 ") }.flatMap { Unicode.Scalar(UInt32($0 + 1 + 32)) })
-    try screen.terminal.send("\u{1B}[M P\(Character(below))\u{1B}[M#P\(Character(below))")
+    let moved = try screen.terminal.settledScreen().split(separator: "\n", omittingEmptySubsequences: false)
+    let below = try #require(moved.firstIndex { $0.contains("S4 follower") }.flatMap { Unicode.Scalar(UInt32($0 + 1 + 32)) })
+    try screen.terminal.send("\u{1B}[M j\(Character(below))\u{1B}[M#j\(Character(below))")
     try screen.terminal.wait(for: "▸S4")
     try screen.terminal.press("q")
     #expect(try screen.terminal.exitStatus() == 0)

@@ -67,10 +67,10 @@ import Testing
       let page = try PageDriver(view: view)
       try page.press("F")
       try page.tap("Next delay", "Next delay")
-      let earlier = "\(page.objects("arrows", of: "cluster").map { $0["target"] as? String })"
+      let earlier = page.text
       try page.tap("Next delay", "Back")
-      #expect("\(page.objects("arrows", of: "cluster").map { $0["target"] as? String })" == earlier)
-      #expect(earlier.contains("message"))
+      #expect(page.text == earlier)
+      #expect(earlier.contains("▷"))
     }
   }
 

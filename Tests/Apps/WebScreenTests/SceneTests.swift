@@ -5,7 +5,7 @@ import Testing
 
   private func texts(_ member: String, in objects: [[String: Any]]) -> [String] { objects.map { $0[member] as? String ?? "" } }
 
-  @Test func onlyTheViewOfAllPanesStaysInCells() throws {
+  @Test func onlyThePanesAndARacesBoardsStayInCells() throws {
     let page = try PageDriver()
     try page.press("p", "Enter")
     #expect(kinds(page) == [])
@@ -13,8 +13,8 @@ import Testing
     #expect(kinds(page) == ["cluster", "logs", "results", "tally"])
     #expect(!page.text.contains("╭"))
     try page.send("action", "race")
-    #expect(kinds(page).count { $0 == "cluster" } == 2)
-    #expect(kinds(page).contains("results"))
+    #expect(kinds(page) == ["results"])
+    #expect(page.text.ranges(of: "S1 LEADER ┄").count == 2)
   }
 
   @Test func aFastCommitIsInEveryPicture() throws {

@@ -24,7 +24,7 @@ import Testing
     let driver = ScreenDriver(ClusterScreen(run: run))
     driver.type("FLLLLLL")
     let picture = driver.picture(180, 50)
-    #expect(picture.contains(/CLASSIC by \d+ ms +│/) && picture.contains("it was proposed at the leader"), "\(picture)")
+    #expect(picture.contains(/CLASSIC by \d+ ms\n/) && picture.contains("it was proposed at the leader"), "\(picture)")
   }
 
   @Test("A side of a partition counts only its voters") func learnerSide() throws {
@@ -41,25 +41,25 @@ import Testing
     #expect(driver.picture(120, 36).contains("S1 is down. Press X to restart it."))
   }
 
-  @Test("In presenter mode, a race shows its clusters, its messages or its logs") func raceDiagrams() throws {
+  @Test("In presenter mode, a race shows its boards, and its logs on request") func raceDiagrams() throws {
     let driver = try ScreenDriver()
     driver.type("vFL")
-    #expect(driver.picture(100, 30).ranges(of: "║ LEADER  ║").count == 2)
-    driver.type("E")
-    #expect(driver.picture(100, 30).contains("S2→all propose") && !driver.picture(100, 30).contains("x t1"))
+    #expect(driver.picture(100, 30).ranges(of: "commits┄").count == 2)
+    #expect(!driver.picture(100, 30).contains("x t1"))
     driver.type("E")
     #expect(driver.picture(100, 30).contains("x t1"))
   }
 
-  @Test("Both diagrams of a race start at the last proposal, also after a leader change") func inStep() throws {
+  @Test("Both boards of a race start at the last proposal, also after a leader change") func inStep() throws {
     let driver = try ScreenDriver()
-    driver.type("vFEpLKLPLpL")
-    #expect(driver.picture(100, 30).ranges(of: "S2 proposes u").count == 2)
+    driver.type("vFpLKLPLpL")
+    #expect(driver.picture(100, 30).ranges(of: /(propose|forward) u/).count == 2)
   }
 
   @Test("The tally that confirmed a read is not changed by later responses", arguments: [1, 2]) func readStays(node: Int) throws {
     let driver = try ScreenDriver()
     for line in ["put 1 k v", "settle", "read \(node) k", "settle"] { driver.command(line) }
+    driver.press(.tab, .tab)
     #expect(driver.shows("enough acks to confirm the read ✓"))
   }
 
@@ -100,12 +100,15 @@ import Testing
   @Test("The tally that won an election stays visible", arguments: [true, false]) func elected(isFast: Bool) throws {
     let driver = try ScreenDriver(isFast: isFast)
     driver.type("KtL")
+    #expect(driver.picture(80, 24).contains(/●●●│[○◌·]+ elected/))
+    driver.press(.tab, .tab)
     #expect(driver.picture(120, 36).contains(/term \d +S\d +[◆●○◌· ]+elected/), "\(driver.picture(120, 36))")
   }
 
   @Test("The message diagram has a column for each node") func lanes() throws {
     let (six, nine) = (try ScreenDriver(nodes: 6), try ScreenDriver(nodes: 9))
     for driver in [six, nine] { driver.command("propose 2 x") }
+    six.press(.tab)
     #expect(six.picture(120, 36).contains(/S5 +S6/))
     nine.press(.tab)
     #expect(nine.picture(80, 24).contains(/S1 +S2 +S3 +S4 +S5 +S6 +S7 +S8 +S9/))

@@ -34,10 +34,12 @@ import Testing
     let run = driver.application.run
     #expect(run.cluster.network.messages.count { $0.message.to == 3 } == (drops ? 0 : 1))
     #expect(try ShareToken.open(try ShareToken(run).text).run.settings.dropsWhenDown == drops)
+    driver.type("E")
     #expect(driver.shows("S3 down") == drops)
     guard !drops else { return }
     driver.command("deliver 1>3")
-    let rows = lines(driver)
+    driver.type("E")
+    let rows = lines(driver, 180, 50)
     let order = ["S3 waited", "S3 restarts", "S1→S3 append x (resumed)"].compactMap { text in rows.firstIndex { $0.contains(text) } }
     #expect(order.count == 3 && order == order.sorted())
   }
@@ -65,10 +67,10 @@ import Testing
 
   @Test("a split vote shows every candidate at 80x24") func splitVote() throws {
     let driver = try screen("cluster nodes=5 classic\ncampaign 1\ncampaign 3\ncampaign 5")
-    #expect(["◆S1", "◆S3", "◆S5", "3 needed to win"].allSatisfy(driver.picture(80, 24).contains))
+    #expect(driver.picture(80, 24).ranges(of: "●··│·· 1 of 3").count == 3)
+    #expect(driver.picture(80, 24).contains("3 needed to win"))
     driver.press(.tab)
-    let line = try #require(lines(driver, 80, 24).first { $0.contains("votes, term 1:") })
-    #expect(["S1 ◆", "S3 ··◆", "S5 ····◆", "needs 3 votes to win"].allSatisfy(line.contains))
+    #expect(driver.picture(80, 24).ranges(of: "1 of 3").count == 3)
   }
 
   @Test("three competing values have three colours") func colours() throws {
@@ -80,14 +82,16 @@ import Testing
   @Test("the logs mark hidden indexes, keep the newest value whole, and draw a snapshot as one block") func logs() throws {
     let writes = (1...14).map { "propose 1 \"set x=\($0)\"\nsettle\n" }.joined()
     let driver = try screen("cluster nodes=3 classic\ncampaign 1\nsettle\n\(writes)compact 1 to 13")
-    #expect(driver.shows("←1-") && driver.shows("set x=14 t1✓") && driver.picture(120, 36).contains(/snapshot (up to index|to) 13/))
+    driver.press(.backTab)
+    #expect(driver.shows("index 1-") && driver.shows("set x=14 t1✓") && driver.picture(120, 36).contains(/snapshot (up to index|to) 13/))
     driver.type("3<")
-    #expect(driver.shows("13-15→"))
+    #expect(driver.picture(120, 36).contains(/12 +→/))
   }
 
   @Test("the logs show the leader's next and match index during a repair") func repair() throws {
     let driver = try screen("cluster nodes=3 classic\ncampaign 1\nsettle\ncampaign 2\nplay until leader 2")
-    #expect(driver.shows("next match") && lines(driver).count { $0.hasSuffix("    2     0 │") } == 2)
+    driver.press(.backTab)
+    #expect(lines(driver).count { $0.contains("next 2, match 0") } == 2)
   }
 
   @Test("an index that is listed for both tracks says what each row counts") func bothTracks() {
@@ -142,7 +146,7 @@ import Testing
 
   @Test("one long wait leaves the race's other bars and its logs readable") func longWait() {
     let driver = ScreenDriver.opening()
-    driver.type("Fp\nLLKp\nL")
+    driver.type("Fp\nLLKp\nLE")
     #expect(
       driver.picture(120, 36).contains(/1 +2 +3 ▲ 4 ✓/) && driver.shows("waited")
         && driver.picture(120, 36).matches(of: /x( t1)? ?✓/).count >= 8)

@@ -95,7 +95,7 @@ import Testing
     driver.type("p")
     driver.press(.enter)
     driver.type("7lY")
-    #expect(driver.shows("33.2   S1  commits ‘x’ at index 2") && driver.shows("needed)") && driver.shows("Rule R5 "))
+    for text in ["33.2   S1  commits ‘x’ at index 2", "needed)", "Rule R5 "] { #expect(driver.picture(80, 40).contains(text)) }
   }
 
   @Test("q asks before discarding work, s saves it first, and Q never asks")

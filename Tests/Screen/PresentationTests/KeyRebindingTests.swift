@@ -38,7 +38,7 @@ import Testing
     driver.press(.escape)
     #expect(driver.shows("FAST by 10 ms"), "closing the help returns to the race")
     driver.type("Z")
-    #expect(driver.shows("─ Messages"))
+    #expect(driver.shows("Tab: Messages"))
   }
 
   @Test("a candidate in a race is drawn as one")
@@ -50,7 +50,7 @@ import Testing
     driver.type("F")
     driver.type("t")
     driver.type("E")
-    let candidates = driver.picture(120, 36).ranges(of: "▸S2 candidate").count
+    let candidates = driver.picture(120, 36).ranges(of: "▸S2 cand.  ┄").count
     #expect(candidates == 2, "one in each lane")
   }
 

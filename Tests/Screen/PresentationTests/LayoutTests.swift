@@ -28,13 +28,13 @@ import Testing
     }
   }
 
-  @Test("the cluster pane has a box for every node", arguments: 1...9) func boxes(nodes: Int) throws {
+  @Test("the board has a row for every node", arguments: 1...9) func rows(nodes: Int) throws {
     let driver = try ScreenDriver(nodes: nodes)
     for isSplit in nodes > 1 ? [false, true] : [false] {
       if isSplit { driver.press(.character("|"), .enter) }
-      for (width, height) in Self.sizes where width >= 108 {
+      for (width, height) in Self.sizes {
         let text = driver.picture(width, height)
-        #expect(text.ranges(of: "╔").count == 1 && text.ranges(of: /╭[ ▸]S\d t/).count == nodes - 1, "\(text)")
+        #expect(text.matches(of: /S(\d) (LEADER|follower) +t1/).map { Int($0.1) } == Array(1...nodes), "\(text)")
       }
     }
   }
@@ -42,15 +42,14 @@ import Testing
   @Test("explanations leave the logs visible", arguments: ["w", "W", "R", "i"]) func explanations(key: String) throws {
     let driver = try ScreenDriver()
     driver.type("P5l")
-    func logs(of driver: ScreenDriver, _ width: Int, _ height: Int) -> [String] {
-      driver.picture(width, height).split(separator: "\n").prefix(width < 108 ? 7 : 13).map(String.init)
+    func logs(of driver: ScreenDriver, _ width: Int, _ height: Int) -> [Character?] {
+      let logs = ScreenReader(driver.application.frame(size: Size(width: width, height: height), glyphs: .unicode)).logs
+      return logs.keys.sorted().map { logs[$0]?.blocks[2]?.text.first(where: \.isLetter) }
     }
     for (width, height) in Self.sizes {
       let explained = ScreenDriver(driver.application)
       let plain = ScreenDriver(driver.application)
-      // The overview gives way to logs of full width, as it does for Tab.
-      _ = plain.picture(width, height)
-      if width < 108 { plain.press(.tab) }
+      #expect(logs(of: plain, width, height).contains("x"))
       explained.type(key)
       #expect(explained.application.topOverlayName != nil)
       #expect(logs(of: explained, width, height) == logs(of: plain, width, height))
@@ -69,7 +68,7 @@ import Testing
     lessons.type("b")
     #expect(tour.application.wakeAfterMilliseconds != nil && lessons.shows("Why consensus?"))
     driver.press(.character("p"), .enter, .character("l"))
-    #expect(driver.shows("S2→all propose x") && !driver.shows("Welcome"))
+    #expect(driver.shows("client waits: x") && !driver.shows("Welcome"))
   }
 
   @Test("the footer has at most ten keys, and the legend only what is on the screen") func footerAndLegend() throws {
@@ -86,6 +85,6 @@ import Testing
     driver.type("Y")
     #expect(driver.shows("─ Events") && driver.picture(80, 24).contains("─ Events"))
     driver.type("Y")
-    #expect(driver.shows("─ Messages"))
+    #expect(!driver.shows("─ Events"))
   }
 }

@@ -119,7 +119,7 @@ extension ScreenDriver {
   @Test("An open question hides the votes, W and R until the reader answers or experiments") func covers() throws {
     let driver = try story()
     driver.type("LL")
-    #expect(!driver.shows("╭─ Votes"))
+    #expect(!driver.shows("tally: "))
     for (key, name) in ["W": WhyNotOverlay.place, "R": RecoveryOverlay.place] {
       driver.type(key)
       #expect(driver.application.topOverlayName == nil && driver.shows("That would reveal the answer"))
@@ -127,11 +127,12 @@ extension ScreenDriver {
       experiment.type("." + key)
       #expect(experiment.application.topOverlayName == name)
     }
-    driver.press(.tab)
+    driver.press(.tab, .tab, .tab)
     #expect(driver.shows("The votes are hidden"))
+    #expect(!driver.shows("tally: "))
     driver.press(.escape)
     driver.type("bH")
-    #expect(driver.shows("╭─ Votes"))
+    #expect(driver.shows("tally: "))
   }
 
   @Test("The reader answers a question about a node by selecting it") func pointing() throws {
@@ -139,7 +140,7 @@ extension ScreenDriver {
     driver.type("GH")
     try driver.tap(inCluster: .node(1))
     try driver.tap("Answer S1")
-    #expect(driver.shows("✓ Right: S1") && driver.shows("╭─ Stores") && !driver.shows("╭─ Logs"))
+    #expect(driver.shows("✓ Right: S1") && driver.shows("stored data") && !driver.shows("t1 ✓"))
   }
 
   @Test("The main button submits no node that the reader has not selected") func notPointing() throws {
@@ -170,23 +171,23 @@ extension ScreenDriver {
     let driver = try ScreenDriver(
       lessonText: Self.story + "\npage Later\npropose 2 y\nsettle\n| A client sends ‘{y|committed 3}’.\npage End\n| No client.")
     driver.type("GH")
-    #expect(driver.picture(80, 24).contains("client: y ✓") && driver.picture(80, 24).contains("faded = delivered"))
+    #expect(driver.picture(80, 24).contains("client: y ✓") && driver.picture(80, 24).contains("▶ arrived"))
     driver.type("G")
-    #expect(!driver.picture(80, 24).contains("client: y") && !driver.picture(80, 24).contains("faded = delivered"))
+    #expect(!driver.picture(80, 24).contains("client: y") && !driver.picture(80, 24).contains("▶ arrived"))
   }
 
-  @Test("Nodes keep one shape through a lesson", arguments: Sample.take(2, of: BuiltInLesson.all.map(\.name)))
+  @Test("Nodes keep one shape through a lesson, once it has messages", arguments: Sample.take(2, of: BuiltInLesson.all.map(\.name)))
   func shapes(name: String) throws {
     let driver = try ScreenDriver(lesson: name)
     for (width, height) in [(80, 24), (100, 30), (120, 36), (180, 50)] {
-      var areBoxes: Set<Bool> = []
+      var heights: Set<Int> = []
       for position in try #require(driver.application.reader).stops.indices {
         driver.application.show(stop: position)
-        _ = driver.picture(width, height)
+        guard driver.picture(width, height).contains(" now ") else { continue }
         let nodes = driver.application.input.hits.filter { $0.owner == .pane(.cluster) && $0.target == .node(1) }
-        areBoxes.formUnion(nodes.map { $0.rect.height == 3 })
+        heights.formUnion(nodes.map { $0.rect.height })
       }
-      #expect(areBoxes.count == 1, "\(width)×\(height)")
+      #expect(heights == [1], "\(width)×\(height)")
     }
   }
 
@@ -240,16 +241,18 @@ extension ScreenDriver {
       driver.application.show(stop: position)
       let page = driver.picture(80, 24)
       #expect(!page.contains("Read on"), "\(page)")
-      // If the page points at every token in the picture, none gets a pointer.
-      let tokens = driver.application.input.hits.compactMap { hit -> Highlight? in
-        if case .message(let number) = hit.target { .message(number) } else { nil }
-      }
-      let pointsAtAllTokens = !tokens.isEmpty && stop.highlights.isSuperset(of: tokens)
-      #expect(stop.highlights.isEmpty || pointsAtAllTokens || page.contains("▐") || page.contains("▌"), "\(page)")
+      // Messages are pointed at by their label.
+      let buffer = driver.application.frame(size: Size(width: 80, height: 24), glyphs: .unicode)
+      let marksLabel = (1...3).contains { buffer.row($0).contains { $0.style.attributes.contains(.reverse) } }
+      #expect(stop.highlights.isEmpty || marksLabel || page.contains("▐") || page.contains("▌"), "\(page)")
       let narrow = driver.picture(44, 28)
       for picture in stop.pictures where picture != .votes {
-        let title = "╭─ " + picture.rawValue
-        #expect(page.lowercased().contains(title) && narrow.lowercased().contains(title), "\(page)\(narrow)")
+        let signs = [
+          "cluster": " now|┄|S1\\n|S1  |S1 [a-zA-Z]", "logs": "index +\\d|empty logs", "stores": "stored data|applied|last read",
+        ]
+        let sign = try Regex(signs[picture.rawValue] ?? "(?i)╭─ " + picture.rawValue)
+        #expect(page.contains(sign), "\(page)")
+        #expect(narrow.contains(sign), "\(page)\(narrow)")
       }
     }
   }
@@ -283,9 +286,9 @@ extension ScreenDriver {
     #expect((50_000...75_000).contains(milliseconds))
   }
 
-  @Test("Free play at 80×24 opens on the cluster, and the messages are one Tab away") func compactCluster() {
+  @Test("Free play at 80×24 opens on the board, and the messages are one Tab away") func compactCluster() {
     let driver = ScreenDriver.opening()
-    #expect(["╭─ Cluster", "╭─ Logs", "╭─ Votes", "╭─ Results"].allSatisfy(driver.picture(80, 24).contains))
+    #expect(driver.picture(80, 24).contains("┄ S1 LEADER"))
     driver.press(.tab)
     #expect(driver.picture(80, 24).contains("╭─ Messages"))
   }

@@ -101,6 +101,7 @@ import Testing
     let queueing = TrackReport(isFast: false, reason: "a queue")
     state.trackReports = [2: queueing, 3: TrackReport(isFast: true, reason: "forced"), 4: queueing]
     _ = driver.application.follow([], state)
+    driver.press(.tab, .tab)
     #expect(driver.shows("S2 S4 use the classic track: a queue.") && driver.shows("S3 uses the fast track: forced."))
     driver.type("h")
     #expect(!driver.shows("uses the fast track"))

@@ -12,8 +12,8 @@ import UserFiles
   /// Each label points at the first row that has its anchor text, from the nearer side.
   private static let labels: [(anchor: String, lines: [String])] = [
     ("fastraft", ["Status", "term, leader"]), ("safe", ["Safety checks"]),
-    ("follower │", ["Nodes", "role, term and", "election timer"]), ("x t1", ["Logs", "a row per node,", "a block per", "entry"]),
-    ("delay 1 ", ["Messages", "time runs down"]), ("equal votes", ["Votes", "who voted, and", "what is missing"]),
+    ("propose ", ["Messages", "time runs to", "the right"]), ("LEADER", ["Nodes and logs", "as they are now"]),
+    ("●●●", ["Tally", "the votes for", "each index"]), ("─ Results", ["Results", "one per request"]),
     ("S1 chooses", ["This step"]), ("S1 elected", ["Timeline"]), ("back", ["Keys"]),
   ]
 

@@ -11,6 +11,7 @@ import Testing
   @Test("J switches the names on the whole screen") func key() throws {
     let driver = try ScreenDriver(isFast: false)
     driver.command("propose 1 x")
+    driver.press(.tab)
     #expect(driver.shows("MsgApp ") && !driver.shows("AppendEntries"))
     driver.type("J")
     #expect(driver.shows("AppendEntries") && !driver.shows("MsgApp"))

@@ -82,12 +82,13 @@ private struct Pointer {
     pointer.driver.press(.enter)
     pointer.click("S4 follower")
     #expect(pointer.picture().contains("▸S4"))
-    pointer.click("(    x    )", offset: 2)
+    pointer.driver.press(.escape)
+    pointer.click("(   x", offset: 2)
     #expect(pointer.picture().contains("S2 has ‘x’ at index 2, self-approved."))
     let number = pointer.driver.application.run.cursor
-    pointer.click("S2→all propose x, index 2")
+    pointer.click("╭─▷")
     #expect(pointer.driver.application.run.cursor == number)
-    // The broadcast is now expanded into one row per message. Clicking the selected message delivers it.
+    // That selects the message in the Messages pane. Clicking the selected message delivers it.
     pointer.click("S2→S1 propose x")
     #expect(pointer.driver.application.run.cursor == number + 1)
     pointer.click("client at S2 proposes")
@@ -95,7 +96,7 @@ private struct Pointer {
     pointer.driver.type("G")
     pointer.click("d drop")
     #expect(pointer.picture().contains(":drop"))
-    pointer.click("─ Votes ")
+    pointer.click("Votes")
     pointer.driver.press(.tab)
     #expect(pointer.picture().contains("─ Events"))
   }
@@ -247,7 +248,7 @@ private struct Pointer {
     pointer.driver.type("E")
     #expect(pointer.picture().contains("▸S4"))
     pointer.click("q back")
-    #expect(pointer.picture().contains("─ Messages"))
+    #expect(pointer.picture().contains("Tab: Messages"))
   }
 
   @Test("the wheel scrolls the topmost overlay, or the pane under the pointer")

@@ -16,7 +16,7 @@ import Testing
 
   /// The pictures of a page, without its header and its text.
   private func pictures(_ page: String) -> String {
-    page.split(separator: "\n").dropFirst().prefix { !$0.hasPrefix("    ") }.joined(separator: "\n")
+    page.split(separator: "\n", omittingEmptySubsequences: false)[1..<15].joined(separator: "\n")
   }
 
   @Test func theShortLessonIsShortAndPlain() throws {
@@ -119,14 +119,16 @@ import Testing
 
   @Test(arguments: [("lose-an-entry", 1, true), ("partitions-and-stale-leaders", 4, true), ("elect-a-leader", 1, false)])
   func timersAreDrawnWhereOneCanRunOut(lesson: String, number: Int, isDrawn: Bool) throws {
-    #expect(try page(number, of: lesson).contains(/S\d[^│]* ━*─*━*─* +\d+/) == isDrawn)
+    #expect(try page(number, of: lesson).contains(/━─* +\d+/) == isDrawn)
   }
 
   @Test func aPageDrawsTheVotesThatItSpeaksOf() throws {
-    #expect(try pictures(page(9, of: "leader-election")).ranges(of: "yes").count == 2)
+    let election = try pictures(page(9, of: "leader-election"))
+    #expect(election.contains("yes─"), "\(election)")
+    #expect(election.contains("3 votes: enough"), "\(election)")
     let arrivals = try pictures(page(5, of: "the-fast-track"))
-    #expect(arrivals.matches(of: /vote x/).count == 2)
-    #expect(arrivals.contains("faded = delivered"))
+    #expect(arrivals.contains("x─"), "\(arrivals)")
+    #expect(arrivals.contains("▶ arrived"), "\(arrivals)")
   }
 
   @Test(arguments: Set(["figure-8", "partitions-and-stale-leaders"] + Sample.take(2, of: BuiltInLesson.course.map(\.name))).sorted())

@@ -72,14 +72,14 @@ import Testing
     func drawings(_ apply: () -> Void) -> Int {
       let before = driver.application.drawingCount
       apply()
-      _ = driver.picture(120, 36)
+      _ = driver.picture(180, 50)
       return driver.application.drawingCount - before
     }
     driver.type("p")
     driver.press(.enter)
-    _ = (driver.picture(120, 36), driver.picture(120, 36))
+    _ = (driver.picture(180, 50), driver.picture(180, 50))
     #expect(drawings {} == 0)
-    #expect(drawings { driver.type("j") } == 3)
+    #expect(drawings { driver.type("j") } == 2)
     #expect(drawings { driver.type("l") } == 2)
     for _ in 0..<3 { #expect(drawings { _ = driver.application.elapse(milliseconds: 40) } == 1) }
     #expect(drawings { _ = driver.application.elapse(milliseconds: 400) } == 5)

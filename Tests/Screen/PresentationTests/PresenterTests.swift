@@ -49,7 +49,7 @@ import Testing
     driver.press(.enter)
     let text = driver.picture(120, 36)
     #expect(text.contains("keys  : command  Enter"))
-    #expect(text.contains("S3 crashed"))
+    #expect(text.contains("S3 CRASHED"))
   }
 
   @Test(
@@ -148,7 +148,7 @@ import Testing
       let text = driver.picture(width, height)
       #expect(["Joint configuration: new", "S1,S3-S6, old S1-S5;", ":leave"].allSatisfy { text.contains($0) }, "\(width)×\(height)")
     }
-    #expect(plain.split(separator: "\n").count == driver.picture(80, 24).split(separator: "\n").count)
+    #expect(plain.ranges(of: "┄ S").count + 1 == driver.picture(80, 24).ranges(of: "┄ S").count)
   }
 
   @Test(":present, :autoplay and :mouse toggle without an argument, and reject an invalid one")

@@ -47,13 +47,13 @@ import UserFiles
     #expect(picture.contains("Results: 50 requests, \(2 * rows.count { $0.outcome == .fast })% fast"))
     for outcome in Set(rows.map(\.outcome)) {
       let count = rows.count { $0.outcome == outcome }
-      #expect(picture.contains(try Regex("│ \(outcome.rawValue) +\(count) +\(2 * count)%")), "\(picture)")
+      #expect(picture.contains(try Regex("\n \(outcome.rawValue) +\(count) +\(2 * count)%")), "\(picture)")
     }
     let answered = run.cluster.requestHistory.records.filter { $0.answer != nil }
     let slowest = try #require(answered.max { $0.answer!.time - $0.time < $1.answer!.time - $1.time })
     driver.press(.enter)
     #expect(driver.application.cursor == slowest.answer?.event)
-    #expect(picture.contains("│ \(slowest.value.tag) "))
+    #expect(picture.contains("\n \(slowest.value.tag) "))
     driver.type("Gu")
     #expect(driver.application.run.requestCount == 0)
   }
@@ -96,7 +96,7 @@ import UserFiles
 
   @Test("A race opens with the run's result, and its far node is that result's proposer") func race() {
     driver.type("4p\n}}F")
-    #expect(picture.contains("from S4: FAST by"))
+    #expect(driver.shows("from S4: FAST by"))
     driver.type("knn")
     #expect(picture.contains("S4 is far"))
     #expect(picture.contains(/x classic .* 15\d ms/))

@@ -29,15 +29,11 @@ import Testing
       var screen = ClusterScreen(run: run)
       screen.use(.etcd)
       let size = Self.sizes[Int(seed % 3)]
-      let isSmall = size == Self.sizes[0]
-      if isSmall {
-        let overview = ScreenReader(screen.frame(size: size, glyphs: .unicode))
-        #expect(overview.overviewLogs.count == run.cluster.nodes.count, "seed \(seed)\n\(overview.buffer.picture())")
-        _ = checkEntries(overview.overviewLogs, overview, run.cluster, seed: seed)
-      }
+      shapes.formUnion(checkLogs(ScreenReader(screen.frame(size: size, glyphs: .unicode)), run.cluster, seed: seed))
       let reader = ScreenReader(Self.withFullLogs(screen, size: size))
       shapes.formUnion(checkLogs(reader, run.cluster, seed: seed))
-      guard isSmall || checkMessages(reader, run.cluster, seed: seed) > 0 else { continue }
+      let hasAllPanes = size == Self.sizes[2]
+      guard !hasAllPanes || checkMessages(reader, run.cluster, seed: seed) > 0 else { continue }
       screen.handle(.character("E"))
       let tall = ScreenReader(screen.frame(size: Size(width: 100, height: 10 + run.cluster.network.messages.count + 14), glyphs: .unicode))
       #expect(checkMessages(tall, run.cluster, seed: seed) == 0, "seed \(seed)")
@@ -45,12 +41,10 @@ import Testing
     if Sample.isFull { #expect(shapes == ["empty", "self-approved", "leader-approved", "committed", "conflict"]) }
   }
 
-  /// The smallest screen shows the roles beside the logs once Tab has left the overview.
+  /// With the focus, the logs take the whole width.
   private static func withFullLogs(_ screen: ClusterScreen, size: Size) -> CellBuffer {
     var screen = screen
-    let first = screen.frame(size: size, glyphs: .unicode)
-    guard size == sizes[0] else { return first }
-    screen.handle(.tab)
+    screen.handle(.backTab)
     return screen.frame(size: size, glyphs: .unicode)
   }
 
@@ -80,7 +74,7 @@ import Testing
       guard let role = logs[node.id]?.role else { continue }
       let leads = node.raft?.replica.role == .leader
       #expect((role == "LEADER") == (leads && node.raft?.replica.term == winner?.term), "seed \(seed), S\(node.id) is \(role)")
-      #expect((role == "crashed") == !node.isAlive, "seed \(seed), S\(node.id) is \(role)")
+      #expect((role == "CRASHED") == !node.isAlive, "seed \(seed), S\(node.id) is \(role)")
     }
     return checkEntries(logs.mapValues(\.blocks), reader, cluster, seed: seed)
   }
@@ -108,7 +102,7 @@ import Testing
   /// Returns the expected state of a node's entry at `index`, and the acceptable ways to draw it, ignoring spaces.
   private func expectation(_ node: SimulatedNode, _ index: LogIndex, reference: Entry?) -> (state: String, texts: [String]) {
     let slot = node.raft.map { $0.replica.slots.entry(at: index) } ?? node.disk.slots.first { $0.index == index }
-    guard let entry = node.approved(at: index) ?? slot else { return ("empty", [""]) }
+    guard let entry = node.approved(at: index) ?? slot else { return ("empty", ["", "gap"]) }
     let value = entry.data.isEmpty ? "no-op" : EntryValue(entry).tag
     let isApproved = node.approved(at: index) != nil
     if isApproved && index <= max(node.raft?.knownCommit ?? node.disk.hardState.commit, node.application.appliedIndex) {
@@ -131,7 +125,7 @@ import Testing
       ["campaign 1", "settle", "partition 1 2 | 3 4 5", "propose 1 x", "campaign 4", "settle", "propose 4 y", "settle", "crash leader"],
       size: size)
     let logs = reader.logs
-    #expect(logs[1]?.role == "stale" && logs[1]?.blocks[2]?.text == "[xt1≠]" && logs[3]?.blocks[2]?.text == "no-opt2✓")
+    #expect(logs[1]?.role == "STALE" && logs[1]?.blocks[2]?.text == "[xt1≠]" && logs[3]?.blocks[2]?.text == "no-opt2✓")
     let status = reader.buffer.picture().prefix { $0 != "\n" }
     #expect(status.contains("Partitioned: S1 S2 | S3 S4 S5") && status.contains("no leader"))
   }

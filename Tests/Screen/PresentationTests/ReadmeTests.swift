@@ -25,7 +25,7 @@ import UserFiles
 
   /// A picture in the README or the manual.
   enum Picture: String, CaseIterable {
-    case demo, lesson, election, safety, collision, race, recovery, violation
+    case board, demo, lesson, election, safety, collision, race, recovery, violation
     case classicMessages = "messages-classic"
     case fastMessages = "messages-fast"
 
@@ -35,6 +35,7 @@ import UserFiles
     func svg(theme: Theme) throws -> String? {
       let driver = ScreenDriver.opening()
       switch self {
+      case .board: return Self.board(theme: theme)
       case .demo: return Self.demo(theme: theme)
       case .classicMessages, .fastMessages: return try Self.messages(isFast: self == .fastMessages, theme: theme)
       case .lesson:
@@ -74,6 +75,21 @@ import UserFiles
       }
       #expect(driver.block(2, 2) == "xt1✓")
       return driver.application.picture(.svg, of: .messages, from: first, size: Size(width: 80, height: 24), glyphs: .unicode, theme: theme)
+    }
+
+    /// An animation in which a value commits fast, the leader crashes, and the next one recovers the value.
+    private static func board(theme: Theme) -> String {
+      let driver = ScreenDriver.opening()
+      var frames: [(buffer: CellBuffer, milliseconds: Int)] = []
+      for keys in ["p\n", "}", "}", "Kd", "}", "}", "}", "}", "}", "}"] {
+        driver.type(keys)
+        frames.append((driver.application.frame(size: Size(width: 100, height: 25), glyphs: .unicode), 2200))
+      }
+      frames[frames.count - 1].milliseconds = 5000
+      for text in ["commits ‘x’ on the fast track", "CRASHED", "keeps x", "answers"] {
+        #expect(frames.contains { $0.buffer.picture().contains(text) })
+      }
+      return SVGExport.animation(of: frames, theme: theme, ground: .dark, title: "fastraft: a fast commit survives the leader's crash")
     }
 
     /// An animation of a fast and a classic commit, with one message delay per frame.

@@ -28,32 +28,21 @@ struct ScreenReader {
     var style: Style
   }
 
-  /// Each node's role and its log entries by index, as drawn in the logs pane.
+  /// Each node's role and its log entries by index, as drawn on the board.
   var logs: [NodeID: (role: String, blocks: [LogIndex: Block])] {
-    guard let header = find(" index ") else { return [:] }
-    let end = rows[header.y][(header.x + 1)...].firstIndex(of: "│") ?? buffer.size.width
-    var titles = words(header.y, header.x..<end).dropFirst().prefix { $0.text != "index" && $0.text != "next" }
-    if titles.last?.text.hasPrefix("delay") == true { titles.removeLast(2) }
-    let columns = titles.compactMap { word in LogIndex(word.text).map { (index: $0, x: word.x) } }
     var result: [NodeID: (role: String, blocks: [LogIndex: Block])] = [:]
-    for y in header.y + 1..<(find("─ Messages", from: header.y)?.y ?? rows.count) {
-      let label = words(y, header.x + 1..<end)
-      guard label.count > 1, label[0].x == header.x + 1, label[0].text.first == "S", let node = NodeID(label[0].text.dropFirst()) else {
-        continue
+    var columns: [(index: LogIndex, x: Int)] = []
+    for y in rows.indices.dropFirst(2).prefix(while: { !"─╭".contains(rows[$0][0]) }) {
+      let line = String(rows[y])
+      guard let label = line.firstMatch(of: /S(\d+) +([A-Za-z.?\- ]*?) +t[\d?]+/), let node = NodeID(label.1) else { continue }
+      if result.isEmpty {
+        let start = line.distance(from: line.startIndex, to: label.range.upperBound)
+        let titles = words(y - 1, start..<buffer.size.width).prefix { !$0.text.contains("│") }
+        // A fold of the first index alone has a mark, but no entry.
+        let entries = titles.filter { $0.text != "1" || !"✓…".contains(rows[y][$0.x]) || rows[y][$0.x - 1] != " " }
+        columns = entries.compactMap { word in LogIndex(word.text).map { (index: $0, x: word.x) } }
       }
-      result[node] = (label[1].text, Dictionary(uniqueKeysWithValues: columns.map { ($0.index, block(x: $0.x, y: y)) }))
-    }
-    return result
-  }
-
-  /// Each node's log entries by index, as drawn in the narrow logs of the overview. Rows that are scrolled out of view are missing.
-  var overviewLogs: [NodeID: [LogIndex: Block]] {
-    guard let title = find("─ Logs"), let end = rows[title.y][title.x...].firstIndex(of: "╮") else { return [:] }
-    let columns = words(title.y + 1, title.x..<end).compactMap { word in LogIndex(word.text).map { (index: $0, x: word.x) } }
-    var result: [NodeID: [LogIndex: Block]] = [:]
-    for y in (title.y + 2..<rows.count).prefix(while: { rows[$0][title.x - 1] != "╰" }) {
-      guard let label = words(y, title.x..<end).first?.text, let node = NodeID(label.filter(\.isNumber)) else { continue }
-      result[node] = Dictionary(uniqueKeysWithValues: columns.map { ($0.index, block(x: $0.x, y: y)) })
+      result[node] = (String(label.2), Dictionary(uniqueKeysWithValues: columns.map { ($0.index, block(x: $0.x, y: y)) }))
     }
     return result
   }

@@ -257,9 +257,9 @@ import UserFiles
     let stages = try Moment.allCases.map { try driver(at: $0) }
     // The list of runs and the transcript pane belong to other sources, whose own suites draw them.
     #expect(Set(stages.compactMap(\.application.topOverlayName)) == Components.names.subtracting(["the list of runs"]))
-    // The logs are never hidden, and a small screen shows one other pane below them.
+    // The board, with its logs, is never hidden.
     let focuses = stages.filter { $0.application.topOverlayName == nil }.map(\.application.panes.focus)
-    let panes = Set(focuses.map { $0.pane == .lesson ? .lesson : $0.lowerPane }).union([.logs, .cluster])
+    let panes = Set(focuses.map(\.pane)).union([.logs, .cluster])
     let pictures = stages.flatMap { $0.application.reader?.pictures(at: $0.application.session.bookmark) ?? [] }
     #expect(panes.union(pictures) == Set(Pane.allCases).subtracting([.transcript]))
   }
@@ -301,12 +301,14 @@ import UserFiles
   @Test("values are shown in full while there is room, and shortened as the log grows") func room() throws {
     let driver = try ScreenDriver()
     for line in ["propose 2 a-value-that-is-rather-long", "settle"] { driver.command(line) }
+    driver.press(.backTab)
     #expect(driver.block(1, 2) == "a-value-that-is-rather-longt1✓")
-    driver.press(.tab)
     #expect(driver.picture(80, 24).contains("a-value-that-is-rather-long t1 ✓"))
     for _ in 0..<9 { driver.command("propose leader another-long-value") }
     driver.command("settle")
-    #expect(driver.block(1, 11) == "another-lon…t1✓" && driver.shows("index ←1-7 "))
+    driver.press(.tab)
+    #expect(driver.block(1, 11)?.hasPrefix("another-lon") == true)
+    #expect(driver.shows("index 1-10 "))
   }
 
   @Test("the recovery view names the reports that arrived too late to count") func lateReport() throws {

@@ -24,6 +24,7 @@ import Testing
   @Test("f switches proposals between the classic track and the fast track")
   func classicSwitch() throws {
     let driver = try ScreenDriver()
+    driver.press(.tab)
     driver.type("fp")
     driver.press(.enter)
     driver.command("settle")

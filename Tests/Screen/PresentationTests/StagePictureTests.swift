@@ -13,6 +13,19 @@ import Testing
 @Suite("The pictures fit small panes") struct StagePictureTests {
   private static let detailed = StageLook(showsTimers: true, showsTerms: true)
 
+  private static var messages: BoardContents {
+    var contents = BoardContents()
+    contents.hasLogs = false
+    return contents
+  }
+
+  private static var stores: BoardContents {
+    var contents = BoardContents.logs
+    contents.hasLogs = false
+    contents.hasStores = true
+    return contents
+  }
+
   private func run(nodes: Int = 5, isFast: Bool = false, _ commands: String...) throws -> Run {
     var run = Run(settings: ClusterSettings(nodeCount: nodes, seed: 7, fastPath: isFast))
     for line in ["campaign 1", "settle"] + commands { _ = try run.perform(line: line) }
@@ -20,7 +33,7 @@ import Testing
   }
 
   private func draw(
-    _ pane: some PaneContent, _ run: Run, _ width: Int, _ height: Int, _ stage: StageLook? = StageLook(), pointingAt: Set<Highlight> = [],
+    _ contents: BoardContents, _ run: Run, _ width: Int, _ height: Int, _ stage: StageLook? = StageLook(), pointingAt: Set<Highlight> = [],
     selecting: MessageNumber? = nil
   ) -> Canvas {
     let source = SimulationSource(run)
@@ -31,12 +44,12 @@ import Testing
     context.ui.highlights = pointingAt
     context.ui.selectedMessage = selecting
     var canvas = Canvas(size: Size(width: width, height: height), glyphs: .unicode, keys: .standard)
-    pane.draw(in: canvas.bounds, on: &canvas, context)
+    canvas.paint { BoardDrawing(context, contents: contents).draw(in: $0.bounds, on: &$0) }
     return canvas
   }
 
-  private func tokens(_ canvas: Canvas) -> [MessageNumber] {
-    canvas.hits.compactMap { if case .message(let number) = $0.target { number } else { nil } }
+  private func tokens(_ canvas: Canvas) -> Set<MessageNumber> {
+    Set(canvas.hits.compactMap { if case .message(let number) = $0.target { number } else { nil } })
   }
 
   @Test("the recorded pictures are unchanged") func recorded() throws {
@@ -47,49 +60,49 @@ import Testing
     for line in ["settle", "read 3 shape", "settle", "read 1 shape"] { _ = try read.perform(line: line) }
     var pictures: [Canvas] = []
     for (run, stage) in [(proposal, StageLook()), (election, Self.detailed), (split, StageLook(showsTerms: true))] {
-      pictures += [draw(ClusterPane(), run, 44, 9, stage), draw(ClusterPane(), run, 46, 15, stage), draw(ClusterPane(), run, 80, 9, nil)]
+      pictures += [draw(Self.messages, run, 44, 9, stage), draw(Self.messages, run, 46, 15, stage), draw(Self.messages, run, 80, 9, nil)]
     }
-    pictures += [draw(LogsPane(), proposal, 34, 8), draw(StoresPane(), read, 34, 8), draw(StoresPane(), read, 52, 8)]
-    pictures += [8, 13].map { draw(LogsPane(), split, 44, $0, StageLook(showsProgress: true)) }
+    pictures += [draw(.logs, proposal, 34, 8), draw(Self.stores, read, 44, 8), draw(Self.stores, read, 52, 8)]
+    pictures += [8, 13].map { draw(.logs, split, 44, $0, StageLook(showsProgress: true)) }
     try Recording.expect(pictures.map { $0.buffer.picture() + "\n" }.joined(), as: "pictures")
   }
 
   @Test("every node and every message of a broadcast has a place of its own", arguments: 2...9) func broadcast(nodes: Int) throws {
     let run = try run(nodes: nodes, "propose 1 x")
-    for (width, height) in [(44, 9), (46, 15), (80, 9), (68, 25)] {
-      let canvas = draw(ClusterPane(), run, width, height, Self.detailed)
+    for (width, height) in [(44, 10), (46, 15), (80, 10), (68, 25)] {
+      let canvas = draw(Self.messages, run, width, height, Self.detailed)
       let rects = canvas.hits.map(\.rect).filter { $0 != canvas.bounds }
-      #expect(tokens(canvas).count == nodes - 1 && rects.count == 2 * nodes - 1, "\(canvas.buffer.picture())")
+      #expect(tokens(canvas).count == nodes - 1, "\(canvas.buffer.picture())")
       #expect(rects.allSatisfy { rect in rects.count { !$0.intersection(rect).isEmpty } == 1 })
-      #expect(rects.allSatisfy { $0.intersection(canvas.bounds.inset()) == $0 })
+      #expect(rects.allSatisfy { $0.intersection(canvas.bounds) == $0 })
     }
   }
 
-  @Test("hidden messages are left out, and a selected one is shown in front of the others on its link") func choosing() throws {
-    let run = try run("propose 1 x", "propose 1 y")
+  @Test("hidden messages are left out, and a selected one is shown in front of the others") func choosing() throws {
+    let run = try run("propose 1 x", "propose 1 y", "propose 1 z")
     let numbers = run.cluster.network.messages.map(\.number).sorted()
     let last = try #require(numbers.last)
-    #expect(tokens(draw(ClusterPane(), run, 46, 15, StageLook(hiddenMessages: Set(numbers.dropLast())))) == [last])
-    #expect(!tokens(draw(ClusterPane(), run, 46, 15)).contains(last))
-    let canvas = draw(ClusterPane(), run, 46, 15, StageLook(showsSelection: true), selecting: last)
+    #expect(tokens(draw(Self.messages, run, 46, 15, StageLook(hiddenMessages: Set(numbers.dropLast())))) == [last])
+    #expect(!tokens(draw(Self.messages, run, 46, 15)).contains(last))
+    let canvas = draw(Self.messages, run, 46, 15, StageLook(showsSelection: true), selecting: last)
     #expect(try #require(canvas.hits.first { $0.target == .message(last) }).rect.origin == canvas.buffer.selection)
   }
 
   @Test("the stage reports a joint configuration") func joint() throws {
     let run = try run("joint add 6 remove 2 explicit", "settle")
-    #expect(draw(ClusterPane(), run, 44, 9).buffer.picture().contains("old S1-S5, new S1,S3-S6"))
+    #expect(draw(Self.messages, run, 44, 9).buffer.picture().contains("old S1-S5, new S1,S3-S6"))
   }
 
   @Test("an index that the page points at stays in view") func pointing() throws {
     var run = try run(nodes: 3)
     for number in 1...30 { _ = try run.perform(line: "propose 1 v\(number)") }
     for index: LogIndex in [1, 7, 20, 31] {
-      let canvas = draw(LogsPane(), run, 34, 6, pointingAt: [.cell(1, index)])
+      let canvas = draw(.logs, run, 34, 6, pointingAt: [.cell(1, index)])
       #expect(canvas.hits.contains { $0.target == .cell(1, index) })
     }
   }
 
-  @Test("twelve entries that have only terms fit 34 columns") func figure() {
+  @Test("twelve entries that have only terms fit 27 columns") func figure() {
     let terms: [Term] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7]
     var view = ClusterView()
     view.nodes = [NodeView(id: 1, name: "S1", role: .follower, term: 7)]
@@ -100,27 +113,29 @@ import Testing
       view.nodes[0].cells.append(cell)
       view.columns.append(LogColumn(index: LogIndex(position + 1)))
     }
-    let room = Rect(x: 0, y: 0, width: 34, height: 10).inset()
-    let layout = StageLogsLayout(view, StageLook(), highlights: [], in: room, glyphs: .unicode)
-    #expect(layout.grid.columns.map { $0.blocks[0].label } == terms.map { "\($0)" } && layout.grid.end < room.width)
+    let look = ClusterLook(selectedNode: nil, stage: StageLook())
+    let logs = BoardLogs(view, look, hasTallies: false, widths: 27...27, foldsEarly: false, glyphs: .unicode)
+    #expect(logs.columns.map { $0.blocks[0].label } == terms.map { "\($0)" })
+    #expect(logs.width <= 27)
   }
 
   @Test("the rows of the logs keep the selected node, and stay above the footer") func logRows() throws {
     let view = try run("partition 1 2 | 3 4 5").clusterView()
     for height in 4...40 {
-      let rows = LogRows(view, size: Size(width: 80, height: height), selectedNode: 5, glyphs: .unicode)
-      let lines = rows.nodes.map(\.line) + rows.wallLines
-      #expect(rows.nodes.last?.position == 4 && Set(lines).count == lines.count)
-      #expect(lines.allSatisfy { (rows.headerHeight..<min(rows.footerLine, height)).contains($0) })
+      let rows = NodeRows(view, in: Rect(x: 0, y: 0, width: 80, height: height), footerMin: 2, selected: 5)
+      let lines = rows.lines + rows.walls
+      #expect(rows.ids.last == 5)
+      #expect(Set(lines).count == lines.count)
+      #expect(lines.allSatisfy { (rows.header.maxY..<rows.footer.y).contains($0) })
     }
   }
 
-  @Test("the views and the bars of a race fill its height", arguments: 0...2) func race(choice: Int) {
+  @Test("the views and the bars of a race fill its height", arguments: [false, true]) func race(prefersLogs: Bool) {
     for height in 18...60 {
-      let layout = RaceLayout(in: Rect(x: 0, y: 0, width: 120, height: height), nodeCount: 5, hasCutLinks: false, choice: choice)
-      let rects = layout.views.map(\.rect) + [layout.bars]
+      let layout = RaceLayout(in: Rect(x: 0, y: 0, width: 120, height: height), nodeCount: 5, proposalCount: 1, prefersLogs: prefersLogs)
+      let rects = [layout.boards, layout.logs, layout.bars].filter { !$0.isEmpty }
       #expect(rects.map(\.y) + [height] == [0] + rects.map(\.maxY))
-      #expect(layout.views.contains { $0.view == RaceMode.View.allCases[choice] })
+      #expect(!(prefersLogs ? layout.logs : layout.boards).isEmpty)
     }
   }
 }

@@ -156,7 +156,7 @@ import Testing
     driver.command("leave")
     driver.command("settle")
     #expect(!driver.shows("Joint configuration"))
-    #expect(driver.shows("not a member"))
+    #expect(driver.shows("outside"))
   }
 
   @Test("Learners and the index that the fast track waits for after a membership change are visible at every size")
@@ -221,10 +221,11 @@ import Testing
     let text = driver.picture(80, 24)
     #expect(text.contains("Fast track") && text.contains("Classic Raft"))
     #expect(text.contains("commits: fast 3/3, classic 3/3   overall, classic leads by"))
-    #expect(text.contains("the last 2 of 3") && text.contains("CLASSIC by 47 ms") && driver.shows("FAST by 10 ms"))
+    for words in ["the last 2 of 3", "CLASSIC by 47 ms"] { #expect(text.contains(words), "\(text)") }
+    #expect(driver.shows("FAST by 10 ms"))
     // Switch the comparison of the two tracks from milliseconds to message delays, then rerun it from the start.
     driver.type("a")
-    #expect(driver.picture(80, 24).contains("Results in message delays:") && driver.shows("FAST by 1 delay"))
+    #expect(driver.picture(80, 24).contains("a for time") && driver.shows("FAST by 1 delay"))
     driver.type("ag")
     #expect(driver.picture(80, 24).contains("Press Space or l to start."))
     driver.type("LLL")

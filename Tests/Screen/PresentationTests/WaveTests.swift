@@ -25,15 +25,16 @@ import Testing
     #expect(banner(driver).contains("S2 answers its client for ‘x’ after \(pressCount + 1) delays."))
   }
 
-  @Test("The cluster's title never counts a waiting value's delays differently from its result", arguments: ["fast", "fast nodes=7"])
+  @Test("A wave's title never counts a waiting value's delays differently from its result", arguments: ["fast", "fast nodes=7"])
   func titleOfRetry(cluster: String) throws {
     let driver = try presenter(cluster)
     driver.type("24P")
     var retryCount = 0
     for _ in 0..<12 {
-      let picture = driver.picture(80, 24)
-      let soFar = picture.matches(of: #/(\d+) delays? so far/#).compactMap { Int($0.1) }.max()
-      if let soFar, let title = picture.firstMatch(of: #/delay (\d+) in flight/#) {
+      let picture = driver.picture(120, 36)
+      let title = picture.firstMatch(of: #/delay (\d+)(?: of (\w+))?, in flight/#)
+      let rows = picture.matches(of: #/\n (\w+) S\d .* (\d+) delays? so far/#)
+      if let title, let soFar = rows.first(where: { $0.1 == title.2 ?? $0.1 }).flatMap({ Int($0.2) }) {
         #expect(Int(title.1) == soFar + 1, "\(picture)")
         if picture.contains("~") { retryCount += 1 }
       }
@@ -173,15 +174,16 @@ import Testing
     let driver = try presenter()
     driver.type("p\nLLL")
     let picture = driver.picture(80, 24)
-    for text in ["last wave", "client: x ✓", "S2 answers its client", "FAST", "committed after 2 delays, answered after 3"] {
+    for text in ["▶answers", "client: x ✓", "S2 answers its client", "FAST", "committed after 2 delays, answered after 3"] {
       #expect(picture.contains(text))
     }
   }
 
-  @Test("A small screen opens on the cluster, the logs, the tally and the results") func overview() {
+  @Test("A small screen opens on the board, and the results come with the first request") func overview() {
     let driver = ScreenDriver.opening()
-    for title in ["Cluster", "Logs", "Votes", "Results"] { #expect(driver.picture(80, 24).contains("╭─ " + title)) }
+    #expect(!driver.picture(80, 24).contains("─ Results"))
     driver.type("p\n}}")
+    #expect(driver.picture(80, 24).contains("─ Results"))
     #expect(driver.picture(80, 24).contains("F vs classic Raft"))
     driver.press(.tab)
     #expect(driver.picture(80, 24).contains("╭─ Messages"))
@@ -202,6 +204,6 @@ import Testing
     #expect(different.shows("Your run differed: FAST, committed after 2 delays, answered after 3."))
     let hidden = ScreenDriver.opening()
     hidden.type("p\n6}1p\n6}1p\n6}1p\n6}FDLLLL")
-    #expect(hidden.picture(80, 24).contains("your run differed in an earlier one"))
+    #expect(hidden.picture(80, 24).contains("your run differed"))
   }
 }

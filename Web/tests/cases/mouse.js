@@ -45,7 +45,7 @@ export const cases = {
   async "clicks on nodes form a partition"(open) {
     const tab = await open();
     await tab.click("Partition");
-    for (const name of ["S3 t1", "S4 t1", "S5 follower", "S4 t1"]) await tab.touch(await tab.locate(name));
+    for (const name of ["S3 follower", "S4 follower", "S5 follower", "S4 follower"]) await tab.touch(await tab.locate(name));
     await tab.shows("S3 S5 | S1 S2 S4");
     await tab.click("Split");
     await tab.shows(":partition 3 5 | 1 2 4");

@@ -27,7 +27,7 @@ async function collideCompareAndRecover(tab) {
   assert.deepEqual((await tab.texts("#sheet th")).slice(0, 3).map((text) => text.trim()), ["index 2", "S1", "S2"]);
   assert.deepEqual(await cutButtons(tab), []);
   await tab.click("×", "Compare with classic");
-  await until(async () => (await tab.texts("#scene .cluster")).length === 2);
+  await tab.shows("Classic Raft ");
   assert.deepEqual(await cutButtons(tab), []);
   await tab.click("Leave the race");
   assert.equal((await tab.texts("#scene .cluster")).length, 1);

@@ -60,7 +60,7 @@ export const cases = {
 
   async "a phone held upright has readable text, and suggests turning it for all the panes"(open) {
     const tab = await open("", { device: UPRIGHT_PHONE });
-    for (const [text, label] of [["Start the lessons", "Step"], ["Logs", "Lessons"], ["Contents: ", "Open"], ["One server", "All panes"]]) {
+    for (const [text, label] of [["Start the lessons", "Step"], ["LEAD", "Lessons"], ["Contents: ", "Open"], ["One server", "All panes"]]) {
       await tab.shows(text);
       assert.ok(await tab.run(() => parseFloat(document.getElementById("text").style.fontSize)) >= 12, text);
       assert.deepEqual([await awkwardButtons(tab), await tab.texts("#turn")], [[], []]);

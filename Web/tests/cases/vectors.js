@@ -19,7 +19,7 @@ export const cases = {
     }
   },
 
-  async "presenter mode and the race are vectors, and all the panes are cells"(open) {
+  async "presenter mode is vectors, and the race's boards and all the panes are cells"(open) {
     const tab = await open("#fast-commit");
     assert.deepEqual(await tab.texts("#scene text"), []);
     await tab.press("G");
@@ -27,7 +27,7 @@ export const cases = {
     assert.ok((await tab.texts("#scene .results text")).includes("FAST"));
     await tab.menu("Present");
     await tab.press("F");
-    await until(async () => (await tab.texts("#scene .cluster")).length >= 2);
+    await until(async () => (await tab.rows()).some((row) => row.includes("─ Classic Raft ")));
   },
 
   async "Present enlarges a lesson's text, and Page Down does what its notice says"(open) {

@@ -48,7 +48,7 @@ extension Glossary {
       related: ["tally", "fast commit"], rules: [.r4]),
     Entry(
       "fast commit",
-      "A commit based on fast votes: a fast quorum has voted for the leader's value, and every lower index is committed. The Logs pane "
+      "A commit based on fast votes: a fast quorum has voted for the leader's value, and every lower index is committed. The board "
         + "marks such an index FAST.", related: ["fast quorum"], rules: [.r5]),
     Entry(
       "eligible voter", aliases: ["gate", "voter's gate"],

@@ -83,8 +83,8 @@ extension Glossary {
       related: ["open fast track"], rules: [.r3]),
     Entry(
       "committed", aliases: ["commit"],
-      "A committed entry is permanent: no later leader can have a different value at that index. The Logs pane marks committed "
-        + "entries with ✓. The pane's header shows which track committed each index first.",
+      "A committed entry is permanent: no later leader can have a different value at that index. The logs mark committed "
+        + "entries with ✓. Their header shows which track committed each index first.",
       related: ["commit index", "fast commit", "applied"],
       rules: [.commitRule]),
     Entry(

@@ -28,6 +28,8 @@ extension TraceRun {
     view.messages = messages.filter { $0.status.isPending }
     view.sequence = SequenceRow.rows(messages: messages, notes: notes)
     view.tallies = tallies(states(at: step), at: step, view)
+    view.assignTalliesToColumns()
+    view.waves = Wave.waves(of: messages, notes: milestones[range].suffix(notes.count).map(BoardNote.init))
     return view
   }
 
@@ -149,7 +151,7 @@ extension TraceRun {
     return bytes.isEmpty ? "\"\"" : TraceReport.oneLine(String(decoding: bytes.prefix(1024), as: UTF8.self))
   }
 
-  /// Returns two tallies for display, based on what the nodes report: which nodes store the leader's first uncommitted entry, and the
+  /// Returns the tallies for display, based on what the nodes report: which nodes store the leader's uncommitted entries, and the
   /// election votes in the highest term.
   private func tallies(_ states: [NodeState], at step: Int, _ view: ClusterView) -> [VoteTally] {
     func marks(_ owner: Node, _ isCounted: (NodeState) -> Bool) -> [NodeID: VoteTally.Mark] {
@@ -160,13 +162,15 @@ extension TraceRun {
       return Dictionary(keepingFirst: pairs)
     }
     var tallies: [VoteTally] = []
-    if let leader = view.leader.map({ Node($0.value - 1) }), let index = states[Int(leader)].commit.map({ $0 + 1 }),
-      let entry = replay.logs.entry(at: index, in: states[Int(leader)].log), entry.term != nil
-    {
-      var tally: VoteTally = VoteTally(title: "index \(index)", purpose: .replication)
+    let leader = view.leader.map { Node($0.value - 1) }
+    let firstOpen = leader.flatMap { states[Int($0)].commit }.map { $0 + 1 }
+    let laterOpen = view.columns.map { Int($0.index) }.filter { $0 > firstOpen ?? .max }
+    for index in firstOpen.map({ [$0] + laterOpen }) ?? [] {
+      guard let leader, let entry = replay.logs.entry(at: index, in: states[Int(leader)].log), entry.term != nil else { continue }
+      var tally = VoteTally(index: LogIndex(index), purpose: .replication)
       let holders: [NodeID: VoteTally.Mark] = marks(leader) { replay.logs.entry(at: index, in: $0.log)?.term == entry.term }
       tally.options = [VoteTally.Option(label: Replay.shortened(entry.value.map(value) ?? "?", to: 12), marks: holders)]
-      tally.note = "Nodes that report having the entry. The leader may not know of them yet."
+      if tallies.isEmpty { tally.note = "Nodes that report having the entry. The leader may not know of them yet." }
       tallies.append(tally)
     }
     guard let term = states.compactMap({ $0.term }).max() else { return tallies }
@@ -175,10 +179,26 @@ extension TraceRun {
     for candidate in replay.allNodes where states.contains(where: { $0.term == term && $0.vote == .node(candidate) }) {
       var option: VoteTally.Option = VoteTally.Option(
         label: view.name(of: Self.id(candidate)), marks: marks(candidate) { $0.term == term && $0.vote == .node(candidate) })
+      option.node = Self.id(candidate)
       option.hasLost = winner != nil && winner != candidate
       tally.options.append(option)
     }
     if winner != nil { tally.outcome = .reached("elected") }
     return tally.options.isEmpty ? tallies : tallies + [tally]
+  }
+}
+
+extension BoardNote {
+  fileprivate init(_ milestone: SequenceNote) {
+    let kind: Kind =
+      switch milestone.kind {
+      case .elected: .election
+      case .commit: .commit
+      case .crash: .crash
+      case .restart: .restart
+      case .violation: .violation
+      default: .other
+      }
+    self.init(kind, event: milestone.event, node: milestone.node, milestone.text)
   }
 }

@@ -3,14 +3,12 @@ import ClusterView
 /// What the colour of a log entry tells.
 enum LogColouring {
   case state
-  case term
   /// The term, until the entry is committed. A lesson's committed entries always have one colour.
   case termUntilCommitted
 
   func showsTerm(of cell: LogCell) -> Bool {
     switch self {
     case .state: false
-    case .term: true
     case .termUntilCommitted: cell.state != .committed
     }
   }

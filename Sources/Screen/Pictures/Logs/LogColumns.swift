@@ -26,8 +26,6 @@ struct LogColumns {
   }
 
   private(set) var columns: [Column] = []
-  /// The width of the columns that have no entries yet.
-  private(set) var emptyWidth: Int
   private let view: ClusterView
   private let needs: LogNeeds
   private let width: Int
@@ -50,15 +48,13 @@ struct LogColumns {
     self.needs = needs
     self.width = width
     self.glyphs = glyphs
-    emptyWidth = needs.unpaddedWidth
+
     pointed = view.columns.indices.filter { position in
       !needs.highlights.isEmpty && view.nodes.contains { needs.highlights.contains(.cell($0.id, view.columns[position].index)) }
     }
-    for paddedWidth in needs.paddedWidths where view.columns.count * (paddedWidth + 1) - 1 <= width {
-      layOut(paddedWidth: paddedWidth)
-      guard spareWidth >= 0 else { continue }
-      emptyWidth = paddedWidth
-      return
+    if view.columns.count * (LogNeeds.paddedWidth + 1) - 1 <= width {
+      layOut(paddedWidth: LogNeeds.paddedWidth)
+      if spareWidth >= 0 { return }
     }
     layOut(paddedWidth: nil)
     if isFigure { fitFigure() } else { fitValues() }
@@ -204,7 +200,7 @@ extension LogColumns {
   private mutating func column(_ position: Int, _ form: Form) -> Column {
     let index = view.columns[position].index
     let labels = labels(length: form.valueLength)
-    var column = Column(position: position, form: form, width: titleWidth(at: position))
+    var column = Column(position: position, form: form, width: max(titleWidth(at: position), needs.leastWidths[index] ?? 0))
     for node in view.nodes {
       let cell = node.cells[position]
       // Most nodes have the same entry, and measuring one is slow.
@@ -227,7 +223,7 @@ extension LogColumns {
     let indexWidth = "\(view.columns[position].index)".utf8.count
     let namesTrack = needs.isOnStage && (pointed.contains(position) || position == view.columns.count - 1)
     guard namesTrack, let track = view.track(at: position) else { return indexWidth }
-    return indexWidth + 1 + track.word.columns
+    return max(indexWidth, track.word.columns)
   }
 
   private mutating func labels(length: Int) -> ValueLabels {

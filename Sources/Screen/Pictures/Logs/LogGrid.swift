@@ -2,13 +2,15 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Draws the columns that ``LogColumns`` has fitted, for the pane and the stage.
+/// Draws the columns that ``LogColumns`` has fitted.
 struct LogGrid {
   let columns: [LogColumns.Column]
   /// Where each column starts, counted from the left end of a row.
   private(set) var offsets: [Int] = []
   /// The offset after the last column.
   private(set) var end: Int
+  /// Whether the entries that the last event wrote light up.
+  var isFlashing: Bool = false
 
   init(_ columns: [LogColumns.Column], startingAt start: Int) {
     self.columns = columns
@@ -20,28 +22,25 @@ struct LogGrid {
   }
 
   /// Draws the log of the node at `position`.
-  ///
-  /// - Parameter area: The rows that the blocks fill. Their text is in the middle one.
   func drawLog(
-    at position: Int, of view: ClusterView, highlights: Set<Highlight>, colouring: LogColouring, in area: Rect,
+    at position: Int, of view: ClusterView, highlights: Set<Highlight>, colouring: LogColouring, in row: Rect,
     on canvas: inout PictureCanvas
   ) {
     let node = view.nodes[position]
-    let row = area.row(area.height / 2)
-    drawSnapshot(at: position, of: view, highlights: highlights, in: area, on: &canvas)
+    drawSnapshot(at: position, of: view, highlights: highlights, in: row, on: &canvas)
     for (column, x) in zip(columns, offsets) {
       let block = column.blocks[position]
       let index = view.columns[column.position].index
-      let place = area.columns(x, count: column.width)
+      let place = row.columns(x, count: column.width)
       canvas.hit(place, .cell(node.id, index))
       if block.cell.state == .compacted { continue }
-      let text = block.text(width: column.width, isRunning: node.isRunning, coloursByTerm: colouring.showsTerm(of: block.cell))
-      if area.height > 1, var style = text.spans.first?.style {
-        style.attributes.remove(.underline)
-        canvas.buffer.fill(place, style)
+      var text = block.text(width: column.width, isRunning: node.isRunning, coloursByTerm: colouring.showsTerm(of: block.cell))
+      if isFlashing && block.cell.isNew { text = text.restyled { _ in Style(.title, [.bold, .reverse]) } }
+      if node.hasGap(at: column.position) { text = StyledText("gap", .warning) }
+      canvas.buffer.write(text, row: 0, aligned: .center, in: place)
+      if !highlights.isEmpty, highlights.contains(.cell(node.id, index)) {
+        canvas.point(at: place.x..<place.maxX, in: canvas.bounds.row(row.y))
       }
-      canvas.buffer.write(text, row: area.height / 2, in: place)
-      if !highlights.isEmpty, highlights.contains(.cell(node.id, index)) { canvas.point(at: x..<x + column.width, in: row) }
     }
   }
 
@@ -62,8 +61,16 @@ struct LogGrid {
     let text = forms.first { $0.count <= block.width } ?? ""
     let style = node.isRunning ? Style(.dim, .reverse) : Style(.crashed)
     canvas.buffer.fill(block, style)
-    canvas.buffer.write(StyledText(text, style), row: block.height / 2, aligned: .center, in: block)
+    canvas.buffer.write(StyledText(text, style), row: 0, aligned: .center, in: block)
     let isPointedAt = indexes.contains { highlights.contains(.cell(node.id, $0)) }
-    if isPointedAt { canvas.point(at: x..<x + width, in: area.row(area.height / 2)) }
+    if isPointedAt { canvas.point(at: block.x..<block.maxX, in: canvas.bounds.row(area.y)) }
+  }
+}
+
+extension NodeView {
+  /// Whether the node has nothing in this column, but a self-approved entry in a later one.
+  fileprivate func hasGap(at position: Int) -> Bool {
+    let cell = cells[position]
+    return cell.state == .empty && cell.isKnown && !cell.isViolation && cells[position...].contains { $0.hasEntry }
   }
 }

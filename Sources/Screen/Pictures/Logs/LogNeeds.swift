@@ -12,8 +12,8 @@ struct LogNeeds {
     case atEndOfTerm
   }
 
-  /// The least widths of a padded column, to be tried in this order.
-  var paddedWidths: [Int]
+  /// The least width of a padded column.
+  static let paddedWidth: Int = 9
   /// The least width of a column that has terms, but no padding.
   var unpaddedWidth: Int
   var termRule: TermRule
@@ -23,18 +23,24 @@ struct LogNeeds {
   var recentCount: Int = 0
   /// The cells that the text points at. Their indexes are abbreviated last, and stay in view.
   var highlights: Set<Highlight> = []
-  /// Whether the picture is a stage's. That names a track beside its index, and has a legend for shorthand: a dash for a no-op, and
+  /// Whether the picture is a stage's. That has a legend for shorthand: a dash for a no-op, and
   /// blocks that are only a term.
   var isOnStage: Bool = false
+  /// The width that some indexes need for their tallies.
+  var leastWidths: [LogIndex: Int] = [:]
 
-  /// - Parameter isLarge: Whether there is room for blocks that are several rows high.
-  static func pane(isLarge: Bool) -> LogNeeds {
-    LogNeeds(paddedWidths: isLarge ? [17, 11] : [11], unpaddedWidth: "classic".count, termRule: .atEndOfTerm, recentCount: 2)
+  init(_ look: ClusterLook) {
+    highlights = look.highlights
+    guard let stage = look.stage, stage.isLesson else {
+      unpaddedWidth = "classic".count
+      termRule = .atEndOfTerm
+      recentCount = 2
+      return
+    }
+    unpaddedWidth = LogColumns.widthMin
+    termRule = stage.showsTerms ? .untilSettled : .nowhere
+    spellsTerms = stage.spellsTerms
+    isOnStage = true
   }
 
-  static func stage(_ look: StageLook, highlights: Set<Highlight>) -> LogNeeds {
-    LogNeeds(
-      paddedWidths: [10], unpaddedWidth: LogColumns.widthMin, termRule: look.showsTerms ? .untilSettled : .nowhere,
-      spellsTerms: look.spellsTerms, highlights: highlights, isOnStage: true)
-  }
 }

@@ -6,27 +6,23 @@ import TerminalUI
 package struct ClusterScene {
   private let view: ClusterView
   private let look: ClusterLook
-  var title: String = ""
   /// The figures that a lesson states under the nodes.
-  var readouts: [String] = []
+  package var readouts: [String] = []
 
-  /// How far a message that has just been sent moves out while time stands still, as a share for ``TokenMotion``.
-  private static let restingShare: Double = 0.61
   private static let captionLengthMax: Int = 60
   private static let valueLengthMax: Int = 14
 
   package init(view: ClusterView, look: ClusterLook) {
-    self.view = view
+    self.view = look.visiblePart(of: view)
     self.look = look
   }
 
   /// - Parameter places: What the last frame knew of the messages. On return, what this one does.
-  func picture(at moment: PictureMoment, places: inout TokenPlaces) -> ScenePicture {
+  package func picture(at moment: PictureMoment, places: inout TokenPlaces) -> ScenePicture {
     let tokens = look.tokens(of: view, lastWave: look.lastWave(of: view, at: moment))
-    let motion = TokenMotion(moment, eventTime: view.time, slots: nil, after: places)
+    let motion = TokenMotion(moment, eventTime: view.time, after: places)
     places = motion.places(of: tokens.map { $0.message })
     var picture = emptyPicture
-    picture.title = title
     picture.nodes = view.nodes.map(node)
     picture.arrows = arrows(of: tokens, motion)
     picture.isMoving = moment.isPlaying && moment.restProgress >= 1
@@ -100,7 +96,7 @@ extension ClusterScene {
     let pointsAtAll = tokens.allSatisfy { look.pointsAt($0.message) }
     return tokens.map { token in
       var arrow = arrow(of: token)
-      let share = motion.shares(of: token.message, clearance: Self.restingShare).now / TokenMotion.end
+      let share = motion.share(of: token.message) / TokenMotion.end
       arrow.share = Int(min(share, 1) * 1000)
       arrow.isPointedAt = !pointsAtAll && look.pointsAt(token.message)
       arrow.isSelected = token.message.number == look.selectedMessage
@@ -144,15 +140,5 @@ extension ClusterView {
     let wallCount = ids.indices.count { network.isPartitioned(between: ids[$0], and: ids[($0 + 1) % ids.count]) }
     let sideBySide = nodesBySide.map { $0.id }
     return wallCount <= network.sides.count ? ids : sideBySide + ids.filter { !sideBySide.contains($0) }
-  }
-}
-
-extension ClusterDrawing {
-  /// The same picture for the web page's painter.
-  package func scene(title: String = "", places: inout TokenPlaces) -> ScenePicture {
-    var scene = ClusterScene(view: view, look: look)
-    scene.title = title
-    scene.readouts = readouts
-    return scene.picture(at: moment, places: &places)
   }
 }

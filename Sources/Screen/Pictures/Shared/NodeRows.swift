@@ -2,54 +2,84 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// The rows of a table on a lesson's stage: a header, and one row for each node, spread over the available height.
+/// Divides a board's height between its header, a row for each node, and its footer.
 struct NodeRows {
-  let header: Rect
-  /// The row of each node, for as many nodes as fit.
-  let rects: [Rect]
-  /// The distance from one row to the next.
+  /// The positions in `ClusterView.nodes` of the nodes that fit.
+  let positions: Range<Int>
+  let ids: [NodeID]
+  /// The screen row of each of those nodes.
+  private(set) var lines: [Int] = []
+  /// The distance from one node to the next.
   let step: Int
-  /// The width of the names, with a column for a pointer on each side, and of the roles if they are shown.
-  let nameWidth: Int
-  private let nodes: [NodeView]
-  private let showsRoles: Bool
+  /// The screen rows that divide the sides of a partition. Empty if walls cannot divide them.
+  private(set) var walls: [Int] = []
+  /// Whether the sides of a partition need letters, because walls alone do not tell them apart.
+  let needsLetters: Bool
+  /// Whether one side of a partition lies in the middle of the other.
+  private let isEnclosure: Bool
+  let header: Rect
+  let footer: Rect
 
-  private static let stepMax: Int = 6
-  /// A table this wide is usually the only picture, so it also says which node leads and which are down.
-  private static let widthForRoles: Int = 76
-  private static let roleWidth: Int = "candidate".count
+  /// A wave's title, and the two lines of a fan's label.
+  static let fullHeaderHeight: Int = 3
+  private static let fewNodesCount: Int = 5
+  private static let stepMax: Int = 4
+  /// What the header and the footer keep before the nodes are spread beyond every second row.
+  private static let roomyReserve: Int = 6
 
-  /// - Parameter reservesLineBelow: Whether the last node needs a free line under it, like the others.
-  init(_ nodes: [NodeView], in room: Rect, reservesLineBelow: Bool = false) {
-    let body = room.rows(1)
-    let usableHeight = reservesLineBelow ? body.height : body.height + 1
-    let step = min(max(usableHeight / max(nodes.count, 1), 1), Self.stepMax)
-    let spare = body.height - step * (nodes.count - 1) - 1
-    let top = min(max(spare / 2, 0), step / 2)
-    self.nodes = nodes
-    self.step = step
-    header = room.row(0)
-    rects = nodes.indices.prefix(body.height).map { body.row(top + $0 * step) }
-    showsRoles = room.width >= Self.widthForRoles
-    let longestName = nodes.map { $0.name.columns }.max() ?? 0
-    nameWidth = longestName + 2 + (showsRoles ? Self.roleWidth + 1 : 0)
+  /// - Parameters:
+  ///   - footerMin: The rows that the footer keeps before the nodes are spread at all.
+  ///   - selected: The node that stays in view if not all fit.
+  init(
+    _ view: ClusterView, in room: Rect, headerMax: Int = fullHeaderHeight, footerMin: Int, selected: NodeID?
+  ) {
+    let count = min(view.nodes.count, max(room.height - 1, 0))
+    let selectedPosition = view.nodes.firstIndex { $0.id == selected } ?? 0
+    let first = min(max(selectedPosition + 1 - count, 0), view.nodes.count - count)
+    positions = first..<first + count
+    ids = view.nodes[positions].map { $0.id }
+
+    let gapCount = max(count - 1, 0)
+    // A few nodes are worth spreading even at the cost of the titles.
+    let reserve = (count > Self.fewNodesCount ? headerMax + 1 : min(headerMax, 2)) + footerMin
+    var spare = room.height - count
+    step = Self.step(spare: spare, gapCount: gapCount, reserve: reserve)
+    spare -= (step - 1) * gapCount
+
+    var borders = Self.borders(between: ids, in: view.network)
+    let wallHeight = step == 1 ? 1 : 0
+    if spare - reserve < wallHeight * borders.count { borders = [] }
+    spare -= wallHeight * borders.count
+    isEnclosure = view.network.sides.count == 2 && borders.count == 2
+    needsLetters = !view.network.sides.isEmpty && !isEnclosure && borders.count != view.network.sides.count - 1
+
+    header = room.rows(0, count: min(max(spare - footerMin, 1), headerMax))
+    var line = header.maxY
+    for row in ids.indices {
+      if borders.contains(row) {
+        line += wallHeight
+        walls.append(line - max(step / 2, 1))
+      }
+      lines.append(line)
+      line += step
+    }
+    footer = room.rows((lines.last ?? room.y) + 1 - room.y)
   }
 
-  /// The width to the right of the names.
-  var contentWidth: Int { header.width - nameWidth }
+  /// The screen rows of a box around one side, from wall to wall.
+  var enclosedLines: ClosedRange<Int>? { isEnclosure ? walls[0]...walls[1] : nil }
 
-  /// A warning for the pane's border, if some nodes do not fit.
-  var notes: [StyledText] { rects.count < nodes.count ? [StyledText("\(rects.count) of \(nodes.count) nodes", .warning)] : [] }
+  func line(of node: NodeID) -> Int? { ids.firstIndex(of: node).map { lines[$0] } }
 
-  func drawNames(highlights: Set<Highlight>, on canvas: inout PictureCanvas) {
-    for (node, row) in zip(nodes, rects) {
-      let style = node.role == .follower ? Style(.text, .bold) : node.role.style
-      canvas.write(StyledText(node.name, style), row: 0, column: 1, in: row)
-      if showsRoles, node.role != .follower, let word = node.role.words.first(where: { $0.count <= Self.roleWidth }) {
-        canvas.write(StyledText(word, style), row: 0, column: nameWidth - Self.roleWidth - 1, in: row)
-      }
-      canvas.hit(row, .node(node.id))
-      if highlights.contains(.node(node.id)) { canvas.point(at: 1..<1 + node.name.columns, in: row) }
-    }
+  private static func step(spare: Int, gapCount: Int, reserve: Int) -> Int {
+    guard spare - reserve >= gapCount else { return 1 }
+    let roomyStep = 1 + (spare - roomyReserve) / max(gapCount, 1)
+    return min(max(roomyStep, 2), stepMax)
+  }
+
+  /// The rows at which a new side begins. Empty if the sides are too mixed for walls.
+  private static func borders(between ids: [NodeID], in network: NetworkView) -> [Int] {
+    let borders = ids.indices.dropFirst().filter { network.isPartitioned(between: ids[$0 - 1], and: ids[$0]) }
+    return borders.count <= network.sides.count ? borders : []
   }
 }

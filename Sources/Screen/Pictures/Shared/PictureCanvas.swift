@@ -34,6 +34,17 @@ package struct PictureCanvas: Sendable {
     buffer.write(glyphs.show(text), row: row, column: column, in: rect, ellipsis: glyphs.ellipsis)
   }
 
+  /// Writes a text that is known to fit.
+  mutating func write(_ text: StyledText, at point: Point) {
+    buffer.write(glyphs.hasHalfBlocks ? text : glyphs.show(text), row: point.y, column: point.x, in: bounds)
+  }
+
+  /// Repeats a symbol across some screen columns.
+  package mutating func rule(_ symbol: String, _ style: Style, over columns: Range<Int>, y: Int) {
+    let line = Rect(x: columns.lowerBound, y: y, width: columns.count, height: 1)
+    buffer.draw(glyphs.show(symbol).first ?? " ", style, over: line)
+  }
+
   /// Draws one symbol, or its ASCII fallback, in the first row of a rectangle.
   package mutating func put(_ symbol: String, _ style: Style, column: Int, in rect: Rect) {
     buffer.write(glyphs.hasHalfBlocks ? symbol : glyphs.show(symbol), style, row: 0, column: column, in: rect)

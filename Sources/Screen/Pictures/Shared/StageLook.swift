@@ -29,8 +29,6 @@ package struct StageLook: Hashable, Sendable {
   package var isAtRest: Bool = false
   /// The rows to keep for readouts even if this page has fewer, so that the nodes stay in their places.
   package var readoutRows: Int = 0
-  /// The smallest cluster pane of the lesson. The nodes have the shape that suits it on every page.
-  package var smallestPane: Size?
   /// Whether a cluster that is alone on its page is as wide as it would be beside another picture.
   package var keepsSecondPlace: Bool = false
   package var widensLogs: Bool = false

@@ -90,13 +90,13 @@ extension Term {
 
 extension NodeView {
   /// The election timer as a bar that shrinks, and the number of ticks left. Nil if the node has no timer.
-  package func timerBar(width: Int, emptyRole: StyleRole = .border) -> StyledText? {
+  package func timerBar(width: Int, role: StyleRole) -> StyledText? {
     guard let timer else { return nil }
     let number: String = " " + String(timer.ticksLeft).padded(toColumns: max(String(timer.scale).count, 2), .right)
     let length: Int = max(width - number.count, 0)
     let filled: Int = (timer.ticksLeft * length + timer.scale - 1) / timer.scale
-    let style: Style = 4 * timer.ticksLeft <= timer.scale ? Style(.candidate, .bold) : Style(.text)
-    return StyledText(String(repeating: "━", count: filled), style) + StyledText(String(repeating: "─", count: length - filled), emptyRole)
+    let style: Style = 4 * timer.ticksLeft <= timer.scale ? Style(.candidate, .bold) : Style(role)
+    return StyledText(String(repeating: "━", count: filled), style) + StyledText(String(repeating: "─", count: length - filled), .border)
       + StyledText(number, style)
   }
 }
@@ -125,5 +125,20 @@ extension StyledText {
       if longer.columns <= width { result = longer }
     }
     return result
+  }
+}
+
+extension MessageView.Content {
+  /// What lessons call the message, if it is not the token's usual word: the name in the Raft paper or thesis.
+  var paperName: String? {
+    switch kind {
+    case .append: "AppendEntries"
+    case .vote: "RequestVote"
+    case .snapshot: "InstallSnapshot"
+    case .heartbeat: "heartbeat"
+    case .readIndex: "read index?"
+    case .readIndexResponse: "read index"
+    default: nil
+    }
   }
 }

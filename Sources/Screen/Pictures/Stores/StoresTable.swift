@@ -15,7 +15,7 @@ struct StoresTable {
   private(set) var columns: [Column] = []
   /// The space between two columns.
   private(set) var gap: Int = 1
-  /// Remarks for the pane's border.
+  /// Remarks for the board's legend.
   private(set) var notes: [StyledText] = []
 
   private struct Density {
@@ -62,6 +62,19 @@ struct StoresTable {
   }
 
   var totalWidth: Int { columns.reduce(-gap) { $0 + $1.width + gap } }
+
+  func draw(_ rows: NodeRows, in area: Rect, on canvas: inout PictureCanvas) {
+    let titleRow = rows.header.maxY - 1 - area.y
+    canvas.write(StyledText("stored data", .dim), row: titleRow - 1, in: area)
+    var x = 0
+    for column in columns {
+      canvas.write(StyledText(column.title, .dim), row: titleRow, column: x, in: area)
+      for (position, y) in zip(rows.positions, rows.lines) {
+        canvas.write(column.cells[position], row: y - area.y, column: x, in: area)
+      }
+      x += column.width + gap
+    }
+  }
 
   private static func latestReadKey(in view: StoresView, after lastHiddenEvent: Int) -> String? {
     var reads = view.stores.flatMap { $0.waitingReads }

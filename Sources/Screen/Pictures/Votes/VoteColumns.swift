@@ -4,7 +4,7 @@ import TerminalUI
 
 /// The widths in a table of votes. A line has a title, a label, one mark per node, and a result.
 struct VoteColumns {
-  /// The width of the title and the space after it. 0 if the title is in the header, to leave room for the labels.
+  /// The width of the title and the space after it.
   let titleWidth: Int
   /// The width of the title and the label together.
   let labelWidth: Int
@@ -17,25 +17,17 @@ struct VoteColumns {
   private static let numberedNodeWidth: Int = 2
   /// The nodes' columns are narrowed before the labels get less than this.
   private static let labelWidthMin: Int = 15
-  /// The widths of a node's column for an audience, widest first.
-  private static let spaciousWidths: [(node: Int, paneMin: Int, nodeCountMax: Int)] = [(6, 80, .max), (4, 46, 5), (namedNodeWidth, 0, 7)]
 
-  /// - Parameter isSpacious: Whether the marks are spread out, to be read from the back of a room.
-  init(_ tallies: [VoteTally], nodeCount: Int, width: Int, isSpacious: Bool) {
+  init(_ tallies: [VoteTally], nodeCount: Int, width: Int) {
     let longestTitle = tallies.map { $0.title.count }.max() ?? 0
     let longestLabel = tallies.flatMap { $0.options }.map { $0.label.columns }.max() ?? 0
     let wanted = longestTitle + 1 + longestLabel + 1
     let free = width - Self.resultWidth
-    if isSpacious {
-      let widest = Self.spaciousWidths.first { width >= $0.paneMin && nodeCount <= $0.nodeCountMax }
-      nodeWidth = widest?.node ?? Self.numberedNodeWidth
-    } else {
-      let hasRoomForNames = free - Self.namedNodeWidth * nodeCount >= min(wanted, Self.labelWidthMin)
-      nodeWidth = hasRoomForNames ? Self.namedNodeWidth : Self.numberedNodeWidth
-    }
+
+    let hasRoomForNames = free - Self.namedNodeWidth * nodeCount >= min(wanted, Self.labelWidthMin)
+    nodeWidth = hasRoomForNames ? Self.namedNodeWidth : Self.numberedNodeWidth
     labelWidth = max(min(wanted, free - nodeWidth * nodeCount), 0)
-    let isCramped = labelWidth < wanted
-    titleWidth = isSpacious && isCramped ? 0 : longestTitle + 1
+    titleWidth = longestTitle + 1
   }
 
   var showsNames: Bool { nodeWidth >= Self.namedNodeWidth }

@@ -11,7 +11,7 @@ struct CachedViewModel: Sendable {
     var position: Position
     /// The log indexes that may be shown.
     var indexes: ClosedRange<LogIndex>
-    /// Whether the view model has only what the overview of a compact screen draws.
+    /// Whether the view model has only what the board draws.
     var isOverview: Bool = false
   }
 

@@ -1,11 +1,26 @@
+import Pictures
 import TerminalUI
 
-// Notices for a terminal that is too small to show every pane.
+// The lines between the panes, and the notices for those that do not fit.
 extension Canvas {
+  /// The most columns that the tabs take from the line above the results.
+  static let tabsWidth: Int = " Tab: Messages Votes Events Logs ──".count
+
+  /// Draws a line across the top of a pane without a frame, with as many headings on it as fit.
+  ///
+  /// - Parameter margin: The columns to leave free at the right.
+  mutating func divider(_ headings: [StyledText], margin: Int = 0, isFocused: Bool = false, in rect: Rect) {
+    guard !rect.isEmpty else { return }
+    paint { $0.rule("─", Style(isFocused ? .borderFocused : .border), over: rect.x..<rect.maxX, y: rect.y) }
+    guard let title = headings.first else { return }
+    let rest = StyledText.joining(Array(headings.dropFirst()), within: rect.width - margin - title.columns - 5, glyphs)
+    write(" " + title + StyledText(rest.isEmpty ? "" : "  ") + rest + " ", row: 0, column: 1, in: rect)
+  }
+
   /// Draws the names of the hidden panes as tabs on the visible pane's border.
-  mutating func drawTabs(_ panes: [Pane], besides visible: Pane, on frame: Rect) {
+  mutating func drawTabs(_ hidden: [Pane], on frame: Rect) {
     guard showsKeyHints else { return }
-    let hidden: [Pane] = panes.filter { $0 != visible }
+
     let key: String = " \(keys.name(of: .nextPane)):"
     var column: Int = frame.width - 3 - hidden.reduce(key.columns) { $0 + $1.title.count + 1 }
     write(StyledText(key, .dim), row: 0, column: column, in: frame)

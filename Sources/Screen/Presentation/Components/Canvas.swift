@@ -1,13 +1,6 @@
 import Pictures
 import TerminalUI
 
-/// Where a frame has drawn the moving tokens. The next frame starts from there, so that they don't jump.
-struct DrawnTokens: Sendable {
-  var cluster = TokenPlaces()
-  /// The fast and the classic cluster of a race.
-  var lanes: [TokenPlaces] = [TokenPlaces(), TokenPlaces()]
-}
-
 /// The surface that components draw on: a cell buffer and its clickable areas.
 struct Canvas: Sendable {
   private var picture: PictureCanvas
@@ -22,7 +15,7 @@ struct Canvas: Sendable {
   var hosted = HostedParts()
   /// False in an exported picture, where no key can be pressed.
   var showsKeyHints: Bool = true
-  var tokenPlaces = DrawnTokens()
+  var tokenPlaces = TokenPlaces()
   let keys: KeyMap
 
   init(size: Size, glyphs: GlyphSet, keys: KeyMap) {

@@ -19,9 +19,9 @@ extension RenderContext.UIState {
   /// Resets the fields that a pane doesn't read, so that changes to them can't invalidate the pane's cached drawing.
   mutating func hideAll(but aspects: RenderContext.Aspects) {
     if !aspects.contains(.node) { selectedNode = noNode }
-    // On a lesson's stage, messages are selected in the picture of the cluster.
-    if !aspects.contains(.message) && stage == nil { selectedMessage = nil }
+    if !aspects.contains(.message) { selectedMessage = nil }
     if !aspects.contains(.time) {
+      subject = nil
       time = nil
       restProgress = 1
     }

@@ -14,6 +14,10 @@ struct RenderContext: Sendable {
   struct UIState: Hashable, Sendable {
     var selectedNode: NodeID
     var selectedMessage: MessageNumber?
+    /// Whether the board marks the selected message.
+    var marksMessage: Bool = false
+    /// The news that the headline tells.
+    var subject: NewsItem?
     var glyphs = GlyphSet.unicode
     var names: MessageNames = .etcd
     /// Whether the user explicitly chose a naming scheme for message types.

@@ -4,13 +4,11 @@ import TerminalUI
 /// Where each part of the screen goes. A part that is not shown has an empty rectangle.
 struct ScreenLayout: Hashable, Sendable {
   enum Kind: Hashable, Sendable {
-    /// Shows only the logs, for terminals smaller than 80×24.
+    /// Shows only the board, for terminals smaller than 80×24.
     case tiny
-    /// Shows the logs above one other pane.
+    /// Shows the board above one other pane at most.
     case compact
-    /// Shows the cluster and logs panes above the messages and votes panes.
-    case medium
-    /// Shows the event list in addition to the panes of the medium layout.
+    /// Shows all the panes.
     case wide
     /// A lesson or presenter mode: a few large pictures.
     case stage
@@ -25,27 +23,25 @@ struct ScreenLayout: Hashable, Sendable {
       } else if size.holds(Size(width: 160, height: 44)) {
         self = .wide
       } else {
-        self = size.holds(Size(width: 108, height: 30)) ? .medium : .compact
+        self = .compact
       }
     }
   }
 
   var kind: Kind = .tiny
   private var panes: [Rect] = Pane.allCases.map { _ in .empty }
-  /// Whether a compact screen shows the cluster, the logs, the tally and the results, all drawn sparsely.
-  var isOverview: Bool = false
-  /// The panes that take turns in the lower part of a compact screen.
-  var lowerPanes: [Pane] = []
+  /// What the pane `.cluster` shows in cells.
+  var board = BoardContents()
+  /// The line that names the panes that are a Tab away.
+  var tabs: Rect = .empty
   var status: Rect = .empty
   var banner: Rect = .empty
-  /// The one-line summary of the votes.
-  var votesLine: Rect = .empty
   var inspector: Rect = .empty
   var headline: Rect = .empty
   var timeline: Rect = .empty
   var notice: Rect = .empty
   var hints: Rect = .empty
-  /// The area between the logs pane and the notice line. The welcome panel and explanation dialogs are drawn over this area.
+  /// The area between the board and the notice line. The welcome panel and explanation dialogs are drawn over this area.
   var lower: Rect = .empty
 
   subscript(pane: Pane) -> Rect {

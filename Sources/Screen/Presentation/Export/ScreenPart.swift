@@ -14,7 +14,7 @@ public enum ScreenPart: String, CaseIterable, Sendable {
     case .messages: "the message diagram; in SVG, time is drawn to scale"
     case .race: "the run's proposals on the fast track and on the classic track"
     case .clients: "the clients' operations on a timeline"
-    case .cluster: "the nodes and the messages in flight"
+    case .cluster: "the board: the messages, the nodes and their logs"
     }
   }
 }

@@ -1,8 +1,6 @@
 import TerminalUI
 
 extension KeyMap {
-  /// The keys that move down and up, such as `j and k`.
-  var rowKeysText: String { "\(name(of: .rowDown)) and \(name(of: .rowUp))" }
 
   /// Returns the name of the first key bound to an action, for use in notices, or a placeholder if the action is unbound.
   func name(of action: Action) -> String {

@@ -73,10 +73,10 @@ extension LessonReader {
       switch pane {
       case .cluster:
         let look = ClusterLook(selectedNode: nil, highlights: highlights, stage: stage)
-        var drawing = ClusterDrawing(view: view, look: look, moment: PictureMoment(event: place.event, time: nil, isPlaying: false))
-        drawing.readouts = readouts(at: place)?.lines(in: run) ?? []
+        var scene = ClusterScene(view: view, look: look)
+        scene.readouts = readouts(at: place)?.lines(in: run) ?? []
         var places = TokenPlaces()
-        return drawing.scene(places: &places)
+        return scene.picture(at: PictureMoment(event: place.event, time: nil, isPlaying: false), places: &places)
       case .logs: return table.picture(ofLogsIn: view)
       case .stores: return table.picture(of: run.storesView)
       case .votes: return VotesDrawing(view: view, glyphs: .unicode).scene

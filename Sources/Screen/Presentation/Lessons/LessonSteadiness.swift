@@ -8,8 +8,7 @@ struct LessonSteadiness: Sendable {
   /// The most readouts on any page.
   let readoutRows: Int
   /// Whether any page has a picture beside the cluster.
-  let sharesWidth: Bool
-  let widensLogs: Bool
+  private let sharesWidth: Bool
   /// Whether some page that shows the logs is about terms.
   let spellsTerms: Bool
   /// The length of the logs at the end, as far as it is worth keeping room for.
@@ -28,7 +27,6 @@ struct LessonSteadiness: Sendable {
     readoutRows = stops.map { $0.readouts?.count ?? 0 }.max() ?? 0
     isAlone = stops.map { $0.pictures == [.cluster] }
     sharesWidth = isAlone.contains(false)
-    widensLogs = stops.contains { $0.details.contains(.wide) && $0.pictures.contains(.cluster) }
   }
 
   /// Whether a page that shows only the cluster leaves room for the second picture of the pages around it.

@@ -8,13 +8,6 @@ extension Canvas {
     write(StyledText(" " + notice.text, notice.role), row: 0, in: rect)
   }
 
-  mutating func drawVotesLine(in rect: Rect, _ context: RenderContext) {
-    guard !rect.isEmpty, !context.ui.isQuestionOpen else { return }
-    let summary = VotesDrawing(view: context.cluster, glyphs: glyphs).summary(width: rect.width - 2)
-    write(summary, row: 0, column: 1, in: rect)
-    hit(rect, .pane(.votes))
-  }
-
   /// Draws the banner and the headline.
   mutating func drawNews(_ layout: ScreenLayout, _ context: RenderContext) {
     let text = HeadlineText(context)

@@ -13,7 +13,7 @@ struct FrameInput {
   let focus: Focus
   let context: RenderContext
   let hasDialog: Bool
-  /// A dialog that refers to the logs needs them at full width, and the rows below them.
+  /// Whether a dialog needs the rows below the board.
   let hasDockedDialog: Bool
   /// The number that is being typed.
   let count: Int?
@@ -31,8 +31,6 @@ struct FramePlan {
   var panes: [Pane] = Pane.allCases
   var allowsKeyHints: Bool = true
   var isOnPlayStage: Bool = false
-  /// Whether the layout decides which panes Tab visits. A lesson's or a race's says nothing about that.
-  var setsTabOrder: Bool = true
 
   var shownPanes: [Pane] { panes.filter { $0 != .lesson && !layout[$0].isEmpty } }
 

@@ -29,9 +29,19 @@ package enum Legend {
       entries: [
         LegendEntry("▸", "The selected node. Your key presses act on it."),
         LegendEntry("━━── 7", sign: "━", "The ticks until the node times out and starts an election."),
-        LegendEntry("stale", "A node that acts as leader although a newer leader exists.", Style(.leader)),
-        LegendEntry("•• x → ··", sign: "•", "A message on its way. Two arrows mean several messages.", Style(.selfApproved)),
-        LegendEntry("┃ ╍╍", sign: "Partitioned", "A partition. No message crosses it.", Style(.linkCut)),
+        LegendEntry("STALE", "A node that acts as leader although a newer leader exists.", Style(.leader)),
+        LegendEntry("╍╍ A B", sign: "Partitioned", "A partition and its sides. No message crosses it.", Style(.linkCut)),
+      ]),
+    Group(
+      title: "Board",
+      entries: [
+        LegendEntry("●─┤ ├─▶", sign: "▶", "A message has arrived: follow the wire from the left to the arrow."),
+        LegendEntry("x─┤ ├─▷", sign: "▷", "A message in flight. A reply's content stands at its sender."),
+        LegendEntry("1st 2nd", sign: "2nd", "The order in which rival proposals or candidates reached the node."),
+        LegendEntry("+vote", "The proposer's own vote goes to the leader beside its proposal."),
+        LegendEntry("+commit", "A second append follows on the same wires, with the commit index."),
+        LegendEntry("▶late", "The message was sent with an earlier wave."),
+        LegendEntry("●●○○│○", sign: "needed to", "A tally, with a mark for each voter and a bar at the threshold."),
       ]),
     Group(
       title: "Logs",
@@ -43,7 +53,7 @@ package enum Legend {
         LegendEntry("[ y t1 ≠ ]", sign: "≠", "Conflicts with a committed entry or the latest leader's log.", Style(.conflict, .reverse)),
         LegendEntry("underlined", sign: "index", "An entry that was written in the current event.", Style(.text, .underline)),
         LegendEntry("{ x t1 }", sign: "{", "Not on disk yet. If self-approved, \"}\" is drawn as \")\"."),
-        LegendEntry("next match", "The next index that the leader will send, and the last that matches.", Style(.dim)),
+        LegendEntry("next, match", sign: ", match", "The next index that the leader will send, and the last that matches.", Style(.dim)),
         LegendEntry("!!", "This entry violates a safety property.", Style(.error, [.bold, .reverse])),
       ]),
     Group(
@@ -53,13 +63,13 @@ package enum Legend {
         LegendEntry("▲", "Committed: the first node knew that the value was committed."),
         LegendEntry("✓", sign: "✓ answered", "Answered: the client's own node knew it, and told the client."),
         LegendEntry("~", sign: "~ waited", "A wait for a timer, which takes much longer than a message delay."),
-        LegendEntry("client: x", sign: "client:", "A client beside its node. A check mark means that it has its answer."),
+        LegendEntry("client: x", sign: "client", "A client beside its node. A check mark means that it has its answer."),
       ]),
     Group(
       title: "Messages",
       entries: [
         LegendEntry("●───▶", sign: "received", "A received message. A broadcast is drawn on a single row."),
-        LegendEntry("○┄┄┄▷", sign: "┄", "A message in flight."),
+        LegendEntry("○┄┄┄▷", sign: "○ ▷", "A message in flight."),
         LegendEntry("═══", sign: "══●", "A second value that competes for the same index.", Style(.rival)),
         LegendEntry("×", "A lost message.", Style(.linkCut)),
         LegendEntry("ø", "Blocked or unreachable: a link is cut or a node is down.", Style(.linkCut)),
@@ -71,7 +81,7 @@ package enum Legend {
     Group(
       title: "Votes",
       entries: [
-        LegendEntry("●", sign: "◆", "A vote or an acknowledgement that has been counted."),
+        LegendEntry("●", sign: "● counted", "A vote or an acknowledgement that has been counted."),
         LegendEntry("◆", "The leader's or candidate's own vote."),
         LegendEntry("○", sign: "○ in flight", "A vote in flight."),
         LegendEntry("◌", "A late vote, which came after the choice, commit or win.", Style(.dim)),

@@ -1,34 +1,52 @@
 import ClusterView
 import Pictures
-import Raft
+import RaftSession
 import TerminalUI
 
-/// Shows the cluster's current state.
+/// Shows the board or, where the web page paints vectors, the ring of nodes.
 struct ClusterPane: PaneContent {
   func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     switch target {
-    case .node(let node): context.ui.isQuestionOpen ? [.select(node)] : [.select(node), .openNodeMenu]
+    // A click that answers a lesson's question must do nothing else.
+    case .node(let node) where context.ui.isQuestionOpen, .cell(let node, _) where context.ui.isQuestionOpen: [.select(node)]
+    case .node(let node): [.select(node), .openNodeMenu]
+    case .cell(let node, let index): [.select(node), .inform(LogsPane.describe(node, index, in: context.cluster))]
     case .message(let number): [.selectMessage(number)]
     default: []
     }
   }
 
   func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    canvas.hit(rect, .pane(.cluster))
+    if context.ui.paintsVectors { return placeRing(in: rect, on: &canvas, context) }
+    let drawing = BoardDrawing(context, contents: context.ui.layout?.board ?? BoardContents())
+    canvas.paint { drawing.draw(in: rect, on: &$0) }
+  }
+
+  private func placeRing(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    let ui = context.ui
     // A still picture depends only on the current event, not on how the user got there.
-    var places = context.ui.time == nil ? TokenPlaces() : canvas.tokenPlaces.cluster
-    defer { canvas.tokenPlaces.cluster = places }
-    canvas.hit(rect, .pane(.logs))
-    let drawing = ClusterDrawing(context)
-    if context.ui.paintsVectors { return canvas.place(drawing.scene(places: &places), in: rect) }
-    canvas.paint { drawing.drawPane(in: rect, places: &places, on: &$0) }
+    if ui.time == nil { canvas.tokenPlaces = TokenPlaces() }
+    var scene = ClusterScene(view: context.cluster, look: ClusterLook(ui))
+    scene.readouts = context.readouts
+    let moment = PictureMoment(event: context.cursor, time: ui.time, isPlaying: ui.isPlaying, restProgress: ui.restProgress)
+    let picture = scene.picture(at: moment, places: &canvas.tokenPlaces)
+    canvas.place(picture, in: rect)
   }
 }
 
-extension ClusterDrawing {
-  init(_ context: RenderContext) {
-    let ui = context.ui
-    let moment = PictureMoment(event: context.cursor, time: ui.time, isPlaying: ui.isPlaying, restProgress: ui.restProgress)
-    self.init(view: context.cluster, look: ClusterLook(ui), moment: moment, isFocused: ui.isFocused && ui.stage == nil)
+extension BoardDrawing {
+  init(_ context: RenderContext, contents: BoardContents) {
+    let view = contents.hasStores ? context.cluster(with: .stores) : context.cluster
+    self.init(view: view, look: ClusterLook(context.ui), contents: contents)
+    // The counts would give away the answer.
+    if context.ui.isQuestionOpen {
+      self.contents.hasTallies = false
+      self.contents.hasBallots = false
+    }
+    time = context.ui.time
+    subject = context.ui.subject
+    if context.ui.prefersNames { nameOfKind = context.ui.names.name(of:) }
     readouts = context.readouts
   }
 }
@@ -36,6 +54,8 @@ extension ClusterDrawing {
 extension ClusterLook {
   fileprivate init(_ ui: RenderContext.UIState) {
     self.init(selectedNode: ui.selectedNode, highlights: ui.highlights, stage: ui.stage)
+    isPlaying = ui.isPlaying
+    if ui.marksMessage { selectedMessage = ui.selectedMessage }
     guard let stage = ui.stage else { return }
     if stage.showsSelection && stage.isLesson { selectedMessage = ui.selectedMessage }
     if !stage.showsSelection || selectedMessage != nil { selectedNode = nil }

@@ -11,6 +11,9 @@ struct EventsPane: PaneContent {
   /// How many events the list is scrolled back.
   private var back = 0
 
+  /// A lower pane needs all its lines for the events.
+  private static let heightForRule: Int = 8
+
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     let steps = press.count ?? 1
     switch press.action {
@@ -28,7 +31,7 @@ struct EventsPane: PaneContent {
     let room = canvas.panel(.events, StyledText("Events", .title, .bold), isFocused: context.ui.isFocused, in: rect)
     guard room.height > 0 else { return }
     let event = max(context.cursor - back, 0)
-    let hasRule = context.ui.layout?.kind != .compact && room.height >= 6
+    let hasRule = room.height >= Self.heightForRule
     let citation = hasRule ? citation(at: event, width: room.width, linesMax: room.height < 9 ? 1 : 2, context) : []
     let list = room.rows(0, count: room.height - (citation.isEmpty ? 0 : citation.count + 1))
     let live = back == 0 ? context.ui.liveLines?.suffix(list.height).map(EventRow.init) : nil

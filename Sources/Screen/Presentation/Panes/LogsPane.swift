@@ -3,7 +3,7 @@ import Pictures
 import Raft
 import TerminalUI
 
-/// Shows each node's log. This pane is visible in every layout.
+/// The indexes that the board shows. Only the web page paints the logs as a picture of their own.
 struct LogsPane: PaneContent {
   static let keyHints: [KeyHintSpec] = [KeyHintSpec(.olderIndexes, .newerIndexes, label: "indexes", place: .help).listedInKeyTable]
 
@@ -16,17 +16,6 @@ struct LogsPane: PaneContent {
     let target: Int = max(Int(lastShown ?? last) + (press.count ?? 1) * (press.action == .olderIndexes ? -1 : 1), 1)
     lastShown = target >= Int(last) ? nil : LogIndex(target)
     return []
-  }
-
-  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
-    switch target {
-    // Clicking a node to answer a lesson's question must not take the focus from the lesson.
-    case .node(let node) where context.ui.isQuestionOpen, .cell(let node, _) where context.ui.isQuestionOpen: [.select(node)]
-    case .node(let node): [.select(node), .focus(.logs)]
-    case .cell(let node, let index):
-      [.select(node), .focus(.logs), .showNotice(Notice(text: Self.describe(node, index, in: context.cluster), kind: .information))]
-    default: []
-    }
   }
 
   /// Scrolls so that `index` is visible. If `index` is nil, scrolls to the end of the logs.
@@ -48,21 +37,8 @@ struct LogsPane: PaneContent {
   }
 
   func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    if let stage = context.ui.stage {
-      if context.ui.paintsVectors {
-        let scene = TableScene(nodes: context.cluster.nodes, stage: stage, highlights: context.ui.highlights)
-        return canvas.place(scene.picture(ofLogsIn: context.cluster), in: rect)
-      }
-      let drawing = StageLogsDrawing(view: context.cluster, stage: stage, highlights: context.ui.highlights)
-      if !stage.isLesson { canvas.hit(rect, .pane(.logs)) }
-      return canvas.paint { drawing.drawPane(in: rect, on: &$0) }
-    }
-    let isBesideCluster = context.ui.layout.map { $0.kind != .compact && !$0[.cluster].isEmpty } ?? false
-    var drawing = LogsDrawing(view: context.cluster, selectedNode: context.ui.selectedNode, scrollKeys: context.keys.rowKeysText)
-    drawing.isFocused = context.ui.isFocused
-    drawing.highlights = context.ui.highlights
-    canvas.hit(rect, .pane(.logs))
-    canvas.paint { drawing.drawPane(in: rect, hasFrame: isBesideCluster, on: &$0) }
+    let scene = TableScene(nodes: context.cluster.nodes, stage: context.ui.stage ?? .presenting, highlights: context.ui.highlights)
+    canvas.place(scene.picture(ofLogsIn: context.cluster), in: rect)
   }
 
   /// Describes in one sentence what a node has at a log index.

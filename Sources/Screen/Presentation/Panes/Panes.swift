@@ -21,41 +21,40 @@ struct Panes: Hashable, Sendable {
     case .events: (Panes(events: events), [])
     case .results: (Panes(results: results), [])
     case .transcript: (Panes(transcript: transcript), [])
-    case .cluster: (Panes(), [.node, .time])
+    case .cluster: (Panes(), .all)
     case .votes, .stores: (Panes(), [])
     }
   }
 
   func keyHints(of pane: Pane) -> [KeyHintSpec] {
     switch pane {
-    case .logs, .lesson: LogsPane.keyHints
+    case .cluster, .logs, .lesson: LogsPane.keyHints
     case .messages: messages.keyHints
     case .votes: VotesPane.keyHints
     case .events: EventsPane.keyHints
     case .results: results.keyHints
     case .transcript: TranscriptPane.keyHints
-    case .cluster, .stores: []
+    case .stores: []
     }
   }
 
   /// Returns nil if the pane does not handle the key.
   mutating func handle(_ press: KeyPress, in pane: Pane, _ context: RenderContext) -> [ScreenAction]? {
     switch pane {
-    case .logs, .lesson: logs.handle(press, context)
+    case .cluster, .logs, .lesson: logs.handle(press, context)
     case .messages: messages.handle(press, context)
     case .events: events.handle(press, context)
     case .results: results.handle(press, context)
     case .transcript: transcript.handle(press, context)
-    case .cluster, .votes, .stores: nil
+    case .votes, .stores: nil
     }
   }
 
   mutating func click(_ target: HitArea.Target, in pane: Pane, _ context: RenderContext) -> [ScreenAction] {
     switch pane {
-    case .logs, .lesson: logs.click(target, context)
     case .messages: messages.click(target, context)
     case .results: results.click(target, context)
-    case .cluster: ClusterPane().click(target, context)
+    case .cluster, .logs, .lesson: ClusterPane().click(target, context)
     case .events, .transcript, .votes, .stores: []
     }
   }

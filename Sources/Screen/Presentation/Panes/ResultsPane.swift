@@ -12,8 +12,12 @@ struct ResultsPane: PaneContent {
 
   /// So few requests are followed one by one, even if their rows have to scroll.
   static let followedCountMax: Int = 8
-  /// From this many requests on, the pane asks for the height of a summary with every usual outcome.
-  private static let tallSummary: (requestCount: Int, height: Int) = (20, 10)
+  /// The height of a summary with every usual outcome.
+  private static let summaryHeight: Int = 10
+  /// The least height at which the web page can paint the results.
+  static let sceneHeightMin: Int = 6
+  /// From this width on, the title has room to name the unit.
+  private static let widthForLongTitle: Int = 100
 
   /// The number of requests up to the last row, if the user has scrolled away from the newest.
   private var scrolledEnd: Int?
@@ -26,8 +30,10 @@ struct ResultsPane: PaneContent {
   var keyHints: [KeyHintSpec] { isCrowded ? Self.allKeyHints : [Self.scrollHint] }
   private var showsSummary: Bool { isCrowded && !prefersRows && scrolledEnd == nil }
 
-  /// The height that the pane asks for, with its frame. 0 if the usual one will do.
-  static func preferredHeight(requestCount: Int) -> Int { requestCount >= tallSummary.requestCount ? tallSummary.height : 0 }
+  /// The height that shows all there is: a title, and two lines for each request or a summary.
+  static func height(requestCount: Int) -> Int { min(1 + 2 * max(requestCount, 1), summaryHeight) }
+
+  private static func room(in rect: Rect) -> Rect { rect.rows(1).inset(columns: 1, rows: 0) }
 
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     let count = context.cluster.requestCount
@@ -63,8 +69,7 @@ struct ResultsPane: PaneContent {
   /// Chooses between rows and the summary, and keeps the scroll position within the rows.
   mutating func fit(in rect: Rect, _ context: RenderContext) {
     let count = context.cluster.requestCount
-    // The stage's results have a title, but no frame.
-    let room = context.ui.isOnPlayStage ? rect.rows(1) : rect.inset(columns: 2)
+    let room = Self.room(in: rect)
     capacity = max(ResultsDrawing.capacity(of: room.size), 1)
     isCrowded = count > max(capacity, Self.followedCountMax)
     if let end = scrolledEnd { scrolledEnd = min(max(end, capacity), count) }
@@ -87,15 +92,22 @@ struct ResultsPane: PaneContent {
       canvas.hit(rect, .pane(.results))
       return canvas.place(scene.picture, in: rect)
     }
-    let room = canvas.panel(.results, StyledText(title, .title, .bold), isFocused: context.ui.isFocused, in: rect)
+    let room = Self.room(in: rect)
+    let drawing = ResultsDrawing(view.results, size: room.size, glyphs: canvas.glyphs)
+    let legend = view.results.isEmpty ? [] : drawing.legend
+    drawTitle(rect.width < Self.widthForLongTitle ? "Results" + range : title, legend, in: rect, on: &canvas, context)
     guard !view.results.isEmpty else {
       canvas.write(invitation, row: 0, in: room)
       if !context.ui.isPresented { canvas.write(Self.whatIfHint(context.keys), row: 1, in: room) }
       return
     }
-    let drawing = ResultsDrawing(view.results, size: room.size, glyphs: canvas.glyphs)
     for (row, line) in drawing.rows.joined().enumerated() { canvas.write(line, row: row, in: room) }
-    canvas.writeLegend(drawing.legend, below: rect)
+  }
+
+  private func drawTitle(_ title: String, _ legend: [StyledText], in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    let margin = context.ui.layout?.kind == .compact && canvas.showsKeyHints ? Canvas.tabsWidth : 0
+    canvas.hit(rect, .pane(.results))
+    canvas.divider([StyledText(title, .title, .bold)] + legend, margin: margin, isFocused: context.ui.isFocused, in: rect)
   }
 
   private static func invitation(_ context: RenderContext) -> StyledText {
@@ -117,7 +129,9 @@ struct ResultsPane: PaneContent {
       canvas.hit(rect, .pane(.results))
       return canvas.place(drawing.scene(rowCountMax: max(rect.height - 1, 1)), in: rect)
     }
-    let room = canvas.panel(.results, StyledText(drawing.title, .title, .bold), isFocused: context.ui.isFocused, in: rect)
+    drawTitle(drawing.title, [], in: rect, on: &canvas, context)
+    var room = Self.room(in: rect)
+    let footer = room.takeBottom(1)
     for (row, line) in drawing.lines(in: room.size, glyphs: canvas.glyphs).enumerated() { canvas.write(line, row: row, in: room) }
     guard let waits = drawing.waitsText else { return }
     var legend = [StyledText(waits)]
@@ -125,7 +139,7 @@ struct ResultsPane: PaneContent {
       let place = context.ui.isFocused ? "" : " in this pane"
       legend.append(StyledText("\(context.keys.name(of: .choose))\(place) goes to the slowest", .dim))
     }
-    canvas.writeLegend(legend, below: rect)
-    canvas.hit(rect.row(rect.height - 1), .choice(0))
+    canvas.write(StyledText.joining(legend, within: footer.width, canvas.glyphs), row: 0, in: footer)
+    canvas.hit(footer, .choice(0))
   }
 }

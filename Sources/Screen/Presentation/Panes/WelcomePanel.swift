@@ -25,8 +25,8 @@ enum WelcomePanel {
     let keys: KeyMap = canvas.keys
     canvas.hit(rect, .nothing)
     canvas.hosted.covers.append(rect)
-    let inside: Rect = Panel(StyledText("Welcome", .title, .bold), isFocused: true).draw(
-      in: rect, glyphs: canvas.glyphs, on: &canvas.buffer)
+    canvas.divider([StyledText("Welcome", .title, .bold)], isFocused: true, in: rect)
+    let inside = rect.rows(1).inset(columns: 2, rows: 0)
     let width: Int = min(inside.width, widthMax)
     var lines: [(text: StyledText, key: KeyEvent?)] = StyledText(introduction, .text, .bold).wrapped(toColumns: width).map { ($0, nil) }
     var options: [(name: String, text: String, key: KeyEvent?)] = choices.map {

@@ -13,12 +13,11 @@ extension Canvas {
   /// Highlights nodes in every picture that has been drawn.
   mutating func mark(_ nodes: [NodeID]) {
     if nodes.isEmpty { return }
-    let nameColumns = 4
+
     hosted.markedNodes += nodes
     for area in hits {
       guard case .node(let node) = area.target, nodes.contains(node) else { continue }
-      let isWholeNode = area.owner == .pane(.cluster) || area.rect.height > 1
-      buffer.restyle(isWholeNode ? area.rect : area.rect.columns(0, count: nameColumns)) {
+      buffer.restyle(area.rect) {
         $0 = Style(.prompt, [.bold, .reverse])
       }
     }

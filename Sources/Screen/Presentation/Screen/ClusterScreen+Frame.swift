@@ -1,3 +1,4 @@
+import ClusterView
 import Raft
 import RaftLessons
 import RaftSession
@@ -45,13 +46,13 @@ extension ClusterScreen {
 
   private var hasDockedDialog: Bool { stack.contains { $0.backdrop == .logs } }
   /// Whether a compact screen would have no pane or dialog that reads the sequence diagram.
-  private var allowsOverview: Bool { panes.focus.lowerPane == .results && panes.focus.pane != .messages && !hasDockedDialog }
+  private var allowsOverview: Bool { panes.focus.hasResults && panes.focus.list == nil && mode != .lesson && !hasDockedDialog }
 
   private mutating func frameInput(size: Size, glyphs: GlyphSet) -> FrameInput {
     let shown = isCovered ? session : session.beforeMotion
     let source = shown.source
     let isPresenting = shown.presenter.isOn
-    let indexes = shownIndexes(width: ScreenLayout.logsWidth(in: size, isPresenting: isPresenting), lastIndex: source.lastIndex)
+    let indexes = shownIndexes(width: panes.focus.pane == .logs ? size.width : size.width * 3 / 5, lastIndex: source.lastIndex)
     let isOverview = allowsOverview && ScreenLayout.Kind(size, isPresenting: isPresenting) == .compact
     let viewModel = cache.updateViewModel(of: source, names: shown.names, indexes: indexes, isOverview: isOverview)
     var context = context(of: shown, viewModel)
@@ -61,7 +62,9 @@ extension ClusterScreen {
     context.ui.glyphs = glyphs
     context.ui.time = shown.playback.shownTime(at: shown.bookmark)
     context.ui.paintsVectors = isHosted && (mode != .panes || isPresenting)
-    let showsPage = mode == .lesson || (mode == .talk && panes.focus.pane == .logs)
+    context.ui.subject = mode == .lesson ? nil : context.news?.lead
+    context.ui.marksMessage = panes.focus.pane == .messages || source.subject != nil
+    let showsPage = mode == .lesson || (mode == .talk && panes.focus.pane == .cluster)
     let exhibit = showsPage ? reader?.exhibit(at: shown.bookmark) : nil
     return FrameInput(
       size: size, session: shown, focus: panes.focus, context: context, hasDialog: !stack.isEmpty, hasDockedDialog: hasDockedDialog,

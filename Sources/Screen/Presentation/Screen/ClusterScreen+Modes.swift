@@ -15,7 +15,7 @@ extension ClusterScreen {
 
   package mutating func showPlayStage(_ isShown: Bool) {
     session.preferences.prefersStage = isShown
-    if isShown && lesson == nil { panes.focus.pane = .logs }
+    if isShown && lesson == nil { panes.focus.pane = .cluster }
   }
 
   /// Shows the introduction until the first key press.

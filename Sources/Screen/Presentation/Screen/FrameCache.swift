@@ -50,7 +50,7 @@ struct FrameCache: Sendable {
     if let run = source.run, !run.isAtLiveHead {
       answeredResults.update(for: run)
       let recent = history.history(of: run)
-      let view = isOverview ? run.overview(indexes: indexes, history: recent) : run.clusterView(indexes: indexes, history: recent)
+      let view = run.clusterView(indexes: indexes, history: recent, pictures: isOverview ? .board : .all)
       viewModel = CachedViewModel(view, key)
     } else {
       viewModel = CachedViewModel(source, key)
@@ -69,7 +69,7 @@ struct FrameCache: Sendable {
     let plan = frame.plan
     var context = context
     if !plan.allowsKeyHints { context.ui.showsKeyHints = false }
-    for pane in panes.visiblePanes(in: plan) { draw(pane, of: panes, plan.layout, on: &canvas, context) }
+    for pane in plan.shownPanes { draw(pane, of: panes, plan.layout, on: &canvas, context) }
     frame.draw(on: &canvas, context)
     drawTimeline(of: context.source, hidesFuture: hidesFuture, in: plan.layout.timeline, on: &canvas)
   }

@@ -1,3 +1,4 @@
+import Pictures
 import TerminalUI
 
 /// The state of user input: incomplete key sequences, dragging, and the input history.
@@ -32,7 +33,7 @@ struct InputState: Sendable {
   /// The clickable areas of the last frame.
   var hits: [HitArea] = []
   var hosted = HostedParts()
-  var tokenPlaces = DrawnTokens()
+  var tokenPlaces = TokenPlaces()
   var dragged: HitArea?
 
   mutating func remember(_ frame: Canvas) {

@@ -42,7 +42,7 @@ extension Session {
     let isAnimated = playback.isAnimated
     let actions = withRun { reader.navigate(step, in: &$0, isAnimated: isAnimated) }
     if step == .autoplay || step == .resume { return actions }
-    return [.pauseAutoplay, .focus(reader.isTalk ? .logs : .lesson)] + actions
+    return [.pauseAutoplay, .focus(reader.isTalk ? .cluster : .lesson)] + actions
   }
 
   /// Calls `step`. If that takes a single step or a wave, animates the deliveries.

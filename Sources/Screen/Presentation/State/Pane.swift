@@ -1,9 +1,11 @@
-/// A part of the main screen. Tab visits the panes in this order.
+/// A part of the main screen.
 public enum Pane: Int, CaseIterable, Hashable, Sendable {
-  case logs, messages, votes, events
+  /// The logs. While they have the focus, they take the board's whole width.
+  case logs
+  case messages, votes, events
   /// A lesson's card. While it has the focus, the screen is the lesson's stage.
   case lesson
-  /// The diagram of the nodes. Tab visits it only if it does not fit beside the logs.
+  /// The board.
   case cluster
   /// The directives of an etcd/raft transcript, which fill the screen.
   case transcript
@@ -12,11 +14,8 @@ public enum Pane: Int, CaseIterable, Hashable, Sendable {
   /// What has become of the clients' requests. Only a simulation has it.
   case results
 
-  /// The panes of a cluster that Tab visits.
-  static let focusable: [Pane] = [.logs, .messages, .votes, .events]
-
-  /// The panes that take turns below the logs when only one fits there. The results come with the cluster.
-  static func lower(hasResults: Bool) -> [Pane] { [.messages, .votes, .events, hasResults ? .results : .cluster] }
+  /// The panes of a cluster that Tab visits, in order.
+  static let focusable: [Pane] = [.cluster, .messages, .votes, .events, .results, .logs]
 
   public var title: String {
     switch self {
@@ -25,7 +24,7 @@ public enum Pane: Int, CaseIterable, Hashable, Sendable {
     case .votes: "Votes"
     case .events: "Events"
     case .lesson: "Lesson"
-    case .cluster: "Cluster"
+    case .cluster: "Board"
     case .transcript: "Transcript"
     case .stores: "Stores"
     case .results: "Results"

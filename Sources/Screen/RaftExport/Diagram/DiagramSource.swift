@@ -19,7 +19,7 @@ extension DiagramSource {
   package init(_ run: Run, from first: Int) {
     let first: Int = max(first, 1)
     firstEvent = first
-    view = run.clusterView(indexes: 1...1, history: run.messageHistory(from: first))
+    view = run.clusterView(indexes: 1...1, history: run.messageHistory(from: first), pictures: .sequence)
     times = first <= run.cursor ? run.records(first...run.cursor).map { $0.time } : []
     let rows: [SequenceRow] = view.sequence.compactMap { (row: SequenceRow) -> SequenceRow? in
       guard let group = row.group else { return row }

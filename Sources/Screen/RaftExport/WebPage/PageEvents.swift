@@ -69,7 +69,8 @@ struct PageEvents {
     let last: LogIndex = max(run.indexLast, 1)
     let changed: ClosedRange<LogIndex>? = logChanges.take(from: run)
     var view: ClusterView = run.clusterView(
-      indexes: changed ?? last...last, history: kept == nil ? history : history.votesOnly, tallyCount: ViewEncoder.tallyCount)
+      indexes: changed ?? last...last, history: kept == nil ? history : history.votesOnly, tallyCount: ViewEncoder.tallyCount,
+      pictures: .sequence)
     if changed != nil { writer.logs.add(view, event: run.cursor) }
     let headline: Headline = run.latestNews?.headline ?? Headline(.neutral, "This is the start of the run.")
     view.sequence = (kept ?? []) + view.sequence

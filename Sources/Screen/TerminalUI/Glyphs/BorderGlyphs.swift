@@ -29,11 +29,4 @@ public struct BorderGlyphs: Hashable, Sendable {
     teeDown: "+",
     teeUp: "+", cross: "+")
 
-  public static let double: BorderGlyphs = BorderGlyphs(
-    horizontal: "═", vertical: "║", topLeft: "╔", topRight: "╗", bottomLeft: "╚", bottomRight: "╝", teeRight: "╠", teeLeft: "╣",
-    teeDown: "╦", teeUp: "╩", cross: "╬")
-
-  public static let heavyASCII: BorderGlyphs = BorderGlyphs(
-    horizontal: "#", vertical: "#", topLeft: "#", topRight: "#", bottomLeft: "#", bottomRight: "#", teeRight: "#", teeLeft: "#",
-    teeDown: "#", teeUp: "#", cross: "#")
 }

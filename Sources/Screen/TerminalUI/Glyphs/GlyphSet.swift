@@ -50,8 +50,6 @@ public struct GlyphSet: Hashable, Sendable {
   public var branchThrough: String { show("│") }
   /// `├`, a branch that is followed by siblings.
   public var branchTee: String { show("├") }
-  /// The double-line border that marks the leader's box.
-  public var doubleBorder: BorderGlyphs { isASCII ? .heavyASCII : .double }
   /// A check mark for use next to log values. If `✓` is unavailable, this is `ok`, because the usual fallback `y` could be mistaken for a
   /// value.
   public var tick: String { hasHalfBlocks ? "✓" : "ok" }

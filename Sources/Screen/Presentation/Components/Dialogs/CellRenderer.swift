@@ -4,8 +4,6 @@ import TerminalUI
 
 /// Draws any dialog in cells.
 struct CellRenderer {
-  /// The part of a node's row in a table that has its name.
-  private static let nameColumns: Int = 4
 
   let layout: DialogLayout
 
@@ -13,7 +11,7 @@ struct CellRenderer {
 
   func render(on canvas: inout Canvas, _ context: RenderContext) {
     if let logs = layout.logs {
-      let drawing = LogsDrawing(view: context.cluster, scrollKeys: context.keys.rowKeysText)
+      let drawing = BoardDrawing(view: context.cluster, contents: .logs)
       canvas.cover(logs)
       canvas.paint { drawing.draw(in: logs, on: &$0) }
     }
@@ -85,8 +83,7 @@ struct CellRenderer {
       guard case .node(let node) = area.target else { continue }
       canvas.hit(area.rect, area.target)
       guard chosen.contains(node) else { continue }
-      let marked = area.owner == .pane(.cluster) ? area.rect : area.rect.columns(0, count: Self.nameColumns)
-      canvas.buffer.restyle(marked) { $0 = NodeEditor.chosenStyle }
+      canvas.buffer.restyle(area.rect) { $0 = NodeEditor.chosenStyle }
     }
   }
 }

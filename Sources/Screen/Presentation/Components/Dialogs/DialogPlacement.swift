@@ -1,4 +1,4 @@
-import Pictures
+import ClusterView
 import TerminalUI
 
 /// Decides where on the screen a dialog of some shape goes.
@@ -68,9 +68,9 @@ struct DialogPlacement {
 
   private func placeWithLogs(height: Int) -> (box: Rect, logs: Rect?) {
     let heightMin = min(height, Self.reportHeightMin)
-    let showsLogs = context.ui.layout?[.logs].isEmpty == false
+    let showsLogs = context.ui.layout?[.cluster].isEmpty == false
     if let dock, showsLogs, dock.height >= heightMin { return (dock, nil) }
-    let logsHeight = LogsDrawing.height(for: context.cluster)
+    let logsHeight = context.cluster.nodes.count + 1
     guard middle.height - logsHeight >= heightMin else { return (middle, nil) }
     return (middle.rows(logsHeight), middle.rows(0, count: logsHeight))
   }

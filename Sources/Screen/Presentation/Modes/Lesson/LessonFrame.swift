@@ -24,19 +24,16 @@ struct LessonFrame: ModeFrame {
     let place = context.source.bookmark
     let page = ScreenLayout.Page(
       size: input.size, pictures: input.exhibit == nil ? reader.pictures(at: place) : [.results],
-      nodeCount: context.cluster.nodes.count, cardRows: card?.height, widensLogs: reader.widensLogs(at: place),
-      keepsSecondPlace: reader.steadiness.keepsSecondPlace(at: reader.position))
+      nodeCount: context.cluster.nodes.count, cardRows: card?.height)
     guard let layout = ScreenLayout(lesson: page) else { return nil }
     exhibitRect = layout[.results]
-    plan = FramePlan(layout: layout, look: context.ui.stage, setsTabOrder: false)
-    plan.look?.smallestPane = ScreenLayout.smallestClusterPane(like: page, reader.steadiness)
+    plan = FramePlan(layout: layout, look: context.ui.stage)
     card?.fit(&reader.scroll, in: layout[.lesson])
     input.exhibit?.place(in: exhibitRect, of: &plan, scroll: &reader.exhibitScroll, context)
   }
 
   func draw(on canvas: inout Canvas, _ context: RenderContext) {
     let layout = plan.layout
-    canvas.drawVotesLine(in: layout.votesLine, context)
     card?.drawHeader(in: layout.status, on: &canvas)
     card?.draw(in: layout[.lesson], scroll: reader.scroll, on: &canvas)
     input.exhibit?.draw(in: exhibitRect, scroll: reader.exhibitScroll, on: &canvas, context)

@@ -1,48 +1,27 @@
-/// The focused pane, and which panes are visible when they don't all fit.
+/// The focused pane, which also decides what is below the board when not all panes fit.
 struct Focus: Sendable {
-  var pane: Pane = .logs {
-    didSet {
-      if Pane.lower(hasResults: hasResults).contains(pane) { lowerPane = pane }
-      // The event list replaces the messages pane only while the event list has the focus.
-      if lowerPane == .events && pane != .events { lowerPane = .messages }
-      if hasResults && pane == .logs { lowerPane = .results }
-      if pane != .messages { enlargesMessages = false }
-    }
+  var pane: Pane = .cluster {
+    didSet { if pane != .messages { enlargesMessages = false } }
   }
-  /// The pane that is shown below the logs when only one pane fits there.
-  var lowerPane: Pane = .messages
-  /// Whether the screen has a pane for the results. A small screen then opens on it.
-  var hasResults: Bool = false {
-    didSet { lowerPane = hasResults ? .results : .messages }
-  }
-  /// Whether the screen is too small to show the cluster beside the logs, so that it takes turns with the lower panes.
-  var isCompact: Bool = false {
-    didSet {
-      if !isCompact && pane == .cluster { pane = .logs }
-      if !isCompact && lowerPane == .cluster { lowerPane = .messages }
-    }
-  }
+  /// Whether the source has results.
+  var hasResults: Bool = false
   private(set) var enlargesMessages: Bool = false
   /// Whether the welcome panel is still shown.
   var showsWelcome: Bool = false
   /// The pane that regains the focus when the user leaves the enlarged messages pane or the event list.
-  private var previous: Pane = .logs
+  private var previous: Pane = .cluster
 
-  /// Whether the welcome takes a pane's place.
-  func hides(_ pane: Pane, in layout: ScreenLayout) -> Bool {
-    let isAboveWelcome = pane == .logs || pane == .cluster || (pane == .votes && layout.isOverview)
-    return showsWelcome && !isAboveWelcome
+  /// The focused pane, if it is a list that appears only for the focus.
+  var list: Pane? { [.messages, .votes, .events].contains(pane) ? pane : nil }
+
+  /// The panes that Tab visits, in order.
+  func order(in session: Session) -> [Pane] {
+    let panes = session.source.traits.panes.filter { $0 != .results || hasResults }
+    return session.isLesson ? panes + [.lesson] : panes
   }
 
-  /// Moves through a source's panes, and then to the results, the cluster and a lesson's stage where those apply.
   mutating func move(by steps: Int, in session: Session) {
-    var order = session.source.traits.panes
-    if hasResults {
-      order.append(.results)
-    } else if isCompact {
-      order.append(.cluster)
-    }
-    if session.isLesson { order.append(.lesson) }
+    let order = order(in: session)
     let current = order.firstIndex(of: pane) ?? 0
     pane = order[(current + steps + order.count) % order.count]
   }
@@ -52,16 +31,18 @@ struct Focus: Sendable {
       enlargesMessages = false
       pane = previous
     } else {
-      (previous, pane) = (pane, .messages)
+      previous = pane
+      pane = .messages
       enlargesMessages = true
     }
   }
 
   mutating func toggleEvents() {
     if pane == .events {
-      pane = previous == .events ? .logs : previous
+      pane = previous == .events ? .cluster : previous
     } else {
-      (previous, pane) = (pane, .events)
+      previous = pane
+      pane = .events
     }
   }
 }

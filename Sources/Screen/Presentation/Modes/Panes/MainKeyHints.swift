@@ -15,7 +15,7 @@ enum MainKeyHints {
     let view = context.cluster
     let hasFaultyLinks = view.network != NetworkView()
     let canRace = view.fastTrack != .unsupported && context.source.run?.settings.isRecorded == false
-    var actions: [Action] = pane == .logs ? [] : [.nextPane]
+    var actions: [Action] = pane == .cluster ? [] : [.nextPane]
     // Once there is a result, the next question is how classic Raft would have done.
     let offersComparison = canRace && context.source.run?.hasCommittedRequest == true
     actions += offersComparison ? [.nextWave, .forward, .propose, .race] : [.nextWave, .forward, .back, .propose]

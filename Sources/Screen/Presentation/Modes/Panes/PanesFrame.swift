@@ -11,15 +11,12 @@ struct PanesFrame: ModeFrame {
 
   init(_ input: FrameInput) {
     self.input = input
-    let needs = ScreenLayout.Requirements(input)
-    var layout = ScreenLayout(upright: needs) ?? ScreenLayout(panes: needs)
+    var needs = ScreenLayout.Requirements(input)
     if input.session.trace?.hasVerdict == true {
-      layout.growHeadline(to: HeadlineText(input.context).height(inWidth: layout.headline.width, glyphs: input.glyphs))
+      let verdictRows = HeadlineText(input.context).height(inWidth: input.size.width, glyphs: input.glyphs)
+      needs.headlineRows = max(needs.headlineRows, verdictRows)
     }
-    let paintsVectors = input.context.ui.paintsVectors
-    if paintsVectors { layout.shareRoomBesideCluster() }
-    if input.focus.showsWelcome { layout.timeline = .empty }
-    plan = FramePlan(layout: layout, look: layout.isSmallStage || paintsVectors ? .presenting : nil)
+    plan = FramePlan(layout: ScreenLayout(panes: needs), look: needs.paintsVectors ? .presenting : nil)
   }
 
   func draw(on canvas: inout Canvas, _ context: RenderContext) {
@@ -32,13 +29,18 @@ struct PanesFrame: ModeFrame {
     if input.focus.showsWelcome {
       WelcomePanel.draw(in: layout.lower, context, on: &canvas)
     } else {
-      canvas.drawVotesLine(in: layout.votesLine, context)
-      if layout.kind == .compact, let shown = layout.lowerPanes.last(where: { !layout[$0].isEmpty }) {
-        canvas.drawTabs(layout.lowerPanes, besides: shown, on: layout[shown])
-      }
+      if layout.kind == .compact { drawTabs(on: &canvas) }
       canvas.drawNews(layout, context)
     }
     canvas.drawNoticeLine(of: input.session, layout, context)
+  }
+
+  private func drawTabs(on canvas: inout Canvas) {
+    let layout = plan.layout
+    guard !layout.tabs.isEmpty else { return }
+    if plan.shownPanes == [.cluster] { canvas.divider([], in: layout.tabs) }
+    let hidden = input.focus.order(in: input.session).filter { layout[$0].isEmpty && $0 != input.focus.pane && $0 != .lesson }
+    canvas.drawTabs(hidden, on: layout.tabs)
   }
 
   private var statusLine: StatusLine {

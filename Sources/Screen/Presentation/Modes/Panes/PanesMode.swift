@@ -18,13 +18,10 @@ struct PanesMode: Sendable {
 
   var keyHints: [KeyHintSpec] { contents.keyHints(of: focus.pane) }
 
-  func visiblePanes(in plan: FramePlan) -> [Pane] { plan.shownPanes.filter { !focus.hides($0, in: plan.layout) } }
-
   /// Adapts the state that depends on the layout, before anything is drawn.
   mutating func fit(to plan: FramePlan, _ playback: inout Playback, _ context: RenderContext) {
-    if plan.setsTabOrder { focus.isCompact = plan.layout.kind == .compact }
     if !plan.panes.isEmpty { playback.hasAnimatedPane = plan.shownPanes.contains { $0 == .cluster || $0 == .messages } }
-    for pane in visiblePanes(in: plan) { contents.fit(pane, in: plan.layout[pane], context) }
+    for pane in plan.shownPanes { contents.fit(pane, in: plan.layout[pane], context) }
   }
 
   mutating func followCursor(in session: inout Session) {

@@ -7,180 +7,173 @@ extension ScreenLayout {
   struct Requirements {
     let size: Size
     let nodeCount: Int
-    /// The minimum height of the logs pane.
-    var logRows: Int
-    /// The pane to show in the largest area below the logs.
-    let lowerPane: Pane
-    let focusedPane: Pane
-    /// Whether the logs have a note about the membership.
-    let hasMembershipNote: Bool
-    /// The number of values or candidates that compete in the tally.
-    let tallyOptionCount: Int
-    var hasResults: Bool
+    let focus: Focus
+    /// 0 if the source has no results.
+    let requestCount: Int
     let isPresenting: Bool
-    let enlargesMessages: Bool
-    let showsWelcome: Bool
+    let hasDockedDialog: Bool
+    let paintsVectors: Bool
     let canStackPanes: Bool
     /// The pane that fills the screen, if the source has only one.
     let onlyPane: Pane?
-    /// The height that the results ask for beyond their usual share.
-    let resultRows: Int
+    var headlineRows: Int = 2
 
     init(_ input: FrameInput) {
       let view = input.context.cluster
-      let focus = input.focus
       size = input.size
       nodeCount = view.nodes.count
-      logRows = LogsDrawing.height(for: view)
-      lowerPane = input.hasDockedDialog && focus.lowerPane == .results ? .messages : focus.lowerPane
-      focusedPane = focus.pane
-      hasMembershipNote = view.membership != nil
-      tallyOptionCount = VotesDrawing(view: view, glyphs: input.glyphs).contestantCount
-      hasResults = focus.hasResults
+      focus = input.focus
+      requestCount = focus.hasResults ? view.requestCount : 0
       isPresenting = input.session.presenter.isOn
-      enlargesMessages = focus.enlargesMessages
-      showsWelcome = focus.showsWelcome
+      hasDockedDialog = input.hasDockedDialog
+      paintsVectors = input.context.ui.paintsVectors
       canStackPanes = ScreenLayout.canStackPanes(in: input.session)
       onlyPane = input.context.source.traits.panes.count == 1 ? focus.pane : nil
-      resultRows = ResultsPane.preferredHeight(requestCount: view.requestCount)
     }
-
-    /// The height of sparse logs: the nodes, a header and the frame, and three narrow lines for a note.
-    var sparseLogRows: Int { nodeCount + 3 + (hasMembershipNote ? 3 : 0) }
   }
 
-  /// The preferred minimum height of the pane below the logs: its frame, a header and six rows of messages.
-  private static let lowerPaneRows: Int = 9
-  /// The height of the results, with their frame, on the smallest screen: in free play, beside the messages, and for an audience.
-  private static let resultRowsMin: (overview: Int, withMessages: Int, presented: Int) = (6, 4, 8)
-  /// The least height of a tally that has no header.
-  private static let briefTallyRows: Int = 4
+  /// The height of a list below the board: what it needs, and what it gets before the board's rows are spread.
+  private static let listRows: (least: Int, wanted: Int) = (9, 13)
+  private static let dockedDialogRows: (least: Int, wanted: Int) = (13, 18)
+  private static let welcomeRows: (least: Int, wanted: Int) = (8, 12)
+  /// The results' title and three requests.
+  private static let usualResultRowsMin: Int = 4
+  /// The part of a larger screen that the results usually get.
+  private static let resultShare: Int = 5
+  /// What the board keeps for its header and its tallies when the results need room.
+  private static let boardMarginMin: Int = 4
+  private static let uprightSizeMin = Size(width: 44, height: 24)
+  private static let singlePaneSizeForBars = Size(width: 31, height: 9)
+  private static let widthForInspector: Int = 200
+  private static let inspectorWidth: Int = 44
+  /// The painter puts the cluster, the logs and the tally side by side from this width on.
+  private static let widthForSharedScenes: Int = 80
+  static let heightForTallBanner: Int = 30
+  static let tallBannerRows: Int = 3
+
+  /// Whether free play also works on an upright phone, where 80 columns would be too small to read.
+  static func canStackPanes(in session: Session) -> Bool {
+    session.preferences.isHosted && !session.isLesson && !session.isReadOnly
+  }
 
   init(panes needs: Requirements) {
     self.init()
     let size = needs.size
-    kind = Kind(size, isPresenting: needs.isPresenting)
-    var free: Rect = Rect(size)
+    var free = Rect(size)
     if let pane = needs.onlyPane {
-      if size.holds(Size(width: 31, height: 9)) { (hints, notice) = (free.takeBottom(1), free.takeBottom(1)) }
-      (kind, self[pane]) = (.single, free)
+      if size.holds(Self.singlePaneSizeForBars) { takeLastLines(from: &free) }
+      kind = .single
+      self[pane] = free
       return
     }
+    kind = Kind(size, isPresenting: needs.isPresenting)
+    let isUpright = kind == .tiny && needs.canStackPanes && size.holds(Self.uprightSizeMin)
+    if isUpright { kind = .stage }
     status = free.takeTop(1)
     if kind == .tiny {
       notice = free.takeBottom(1)
-      self[.logs] = free
+      self[.cluster] = free
       return
     }
+    takeLastLines(from: &free)
+    if needs.isPresenting && !isUpright {
+      banner = free.takeTop(size.height >= Self.heightForTallBanner ? Self.tallBannerRows : 1)
+    }
+    if needs.focus.showsWelcome {
+      placeBoard(in: free.takeTop(Self.boardHeight(in: free, leaving: Self.welcomeRows, needs)), needs)
+      lower = free
+      return
+    }
+    if banner.isEmpty {
+      timeline = free.takeBottom(1)
+      headline = free.takeBottom(min(needs.headlineRows + (isUpright ? 1 : 0), free.height / 2))
+    }
+    arrange(in: free, needs)
+  }
+
+  private mutating func takeLastLines(from free: inout Rect) {
     hints = free.takeBottom(1)
     notice = free.takeBottom(1)
-    if needs.isPresenting { banner = free.takeTop(size.height >= 30 ? 3 : 1) }
-    if needs.enlargesMessages {
-      timeline = free.takeBottom(1)
-      headline = free.takeBottom(2)
-      (self[.messages], lower) = (free, free)
+  }
+
+  /// Places the board, and below it what the moment needs.
+  mutating func arrange(in area: Rect, _ needs: Requirements) {
+    var free = area
+    var body = area
+    body.height = notice.y - area.y
+    if needs.focus.enlargesMessages {
+      self[.messages] = area
+      lower = area
       return
     }
-    // Cap the height of the logs, so that a very large cluster still leaves room for the messages. The logs then scroll.
-    lowerPanes = Pane.lower(hasResults: needs.hasResults)
-    var needs: Requirements = needs
-    needs.logRows = min(needs.logRows, free.height - (kind == .compact || isSmallStage ? 7 : 13))
-    switch kind {
-    case .compact where needs.lowerPane == .results: arrangeOverview(free, needs)
-    case .compact: arrangeCompact(free, needs)
-    case .stage: arrangeStage(free, needs)
-    default: arrangeWide(free, needs)
-    }
-  }
-
-  /// The width of the logs, which is needed before the rest of the layout to decide how many indexes to show.
-  static func logsWidth(in size: Size, isPresenting: Bool) -> Int {
-    let kind = Kind(size, isPresenting: isPresenting)
-    return [.medium, .wide, .stage].contains(kind) ? splitTop(Rect(size), kind)[1].width : size.width
-  }
-
-  /// Splits the top area into columns for the cluster, the logs and the inspector.
-  private static func splitTop(_ area: Rect, _ kind: Kind) -> [Rect] {
-    let clusterWidth: Int = kind == .stage ? leadWidth(of: area.width) : max(area.width * 2 / 5 - 1, 47)
-    return area.splitColumns([.exactly(clusterWidth), .share(1), .exactly(kind == .wide && area.width >= 200 ? 44 : 0)])
-  }
-
-  private mutating func arrangeStage(_ area: Rect, _ needs: Requirements) {
-    // The messages and the event list take the cluster's place while they have the focus.
-    let lead: Pane = [.messages, .events].contains(needs.focusedPane) ? needs.focusedPane : .cluster
-    var pictures = area
-    if needs.hasResults { self[.results] = pictures.takeBottom(max(Self.resultRowsMin.presented, area.height * 3 / 10)) }
-    // Besides its frame, a detailed logs pane needs a row for its legend.
-    let tableRows = isSmallStage ? needs.sparseLogRows : needs.logRows + 3
-    placeWithTally(lead, in: pictures, tableRows: tableRows, needs)
-    lower = area.rows(self[.logs].height)
-  }
-
-  private mutating func arrangeOverview(_ area: Rect, _ needs: Requirements) {
-    isOverview = true
-    var free = area
-    timeline = free.takeBottom(1)
-    headline = free.takeBottom(2)
-    self[.results] = free.takeBottom(max(Self.resultRowsMin.overview, area.height * 3 / 10, needs.resultRows))
-    placeWithTally(.cluster, in: free, tableRows: needs.sparseLogRows, needs)
-    lower = area.rows(free.height)
-  }
-
-  /// Places a picture beside the logs and the tally. The results give up rows, so that neither a log nor a candidate is cut off.
-  mutating func placeWithTally(_ lead: Pane, in area: Rect, tableRows: Int, _ needs: Requirements) {
-    var area = area
-    let hasRoomForTally = area.height >= tableRows + Self.briefTallyRows
-    let tallyRows = hasRoomForTally ? needs.tallyOptionCount + 2 : 1
-    let missingRows = tableRows + tallyRows - area.height
-    let spareRows = self[.results].height - Self.resultRowsMin.withMessages
-    area.height += self[.results].takeTop(max(min(missingRows, spareRows), 0)).height
-    place([lead, .logs, .votes], in: area, tableRows: tableRows, tallyRowsMin: Self.briefTallyRows)
-  }
-
-  private mutating func arrangeCompact(_ area: Rect, _ needs: Requirements) {
-    var free: Rect = area
-    // Spare rows go to optional lines in this order: the log legend, the headline's second line, the votes, the timeline.
-    let spare: Int = free.height - needs.logRows - Self.lowerPaneRows - 1
-    let extra: Int = max(spare - 4, 0) / 3
-    self[.logs] = free.takeTop(needs.logRows + (spare >= 1 ? 1 : 0) + min(extra, 2))
-    lower = free
-    let showsCluster = needs.lowerPane == .cluster
-    if spare >= 4 && !showsCluster { timeline = free.takeBottom(1) }
-    if spare >= 3 && needs.lowerPane != .votes { votesLine = free.takeTop(1) }
-    headline = free.takeBottom(spare >= 2 ? 2 : 1)
-    self[needs.lowerPane] = free
-  }
-
-  private mutating func arrangeWide(_ area: Rect, _ needs: Requirements) {
-    var free: Rect = area
-    let topHeight: Int = max(min((free.height - 3) * 16 / 30, 16 + (free.height - 33) / 2), 13, needs.logRows + 3)
-    let top: [Rect] = Self.splitTop(free.takeTop(topHeight), kind)
-    (self[.cluster], self[.logs], inspector) = (top[0], top[1], top[2])
-    lower = free
-    timeline = free.takeBottom(1)
-    headline = free.takeBottom(2)
-
-    let votesWidth = needs.nodeCount > 5 ? 44 : 41
-    // A wide screen keeps its right column whole. On a medium one, a focused list needs the results' rows.
-    let hasFocusedList = [.messages, .events].contains(needs.focusedPane)
-    if kind == .medium && !hasFocusedList { takeResults(from: &free, needs) }
-    let sideWidth = kind == .wide ? free.width * 21 / 50 : votesWidth
-    var bottom: [Rect] = free.splitColumns([.share(1), .exactly(sideWidth)])
-    if kind == .wide { takeResults(from: &bottom[0], needs) }
     if kind == .wide {
-      var side: Rect = bottom[1]
-      self[.votes] = side.takeTop(side.height * 2 / 5)
-      self[.events] = side
-      self[.messages] = bottom[0]
-    } else {
-      self[needs.lowerPane == .events ? .events : .messages] = bottom[0]
-      self[.votes] = bottom[1]
+      arrangeAllPanes(in: &free, needs)
+    } else if needs.hasDockedDialog && !needs.paintsVectors {
+      free.height = Self.boardHeight(in: body, leaving: Self.dockedDialogRows, needs)
+    } else if let list = Self.list(in: free, needs) {
+      self[list] = free.takeBottom(free.height - Self.boardHeight(in: free, leaving: Self.listRows, needs))
+      tabs = self[list].row(0)
+    } else if needs.requestCount > 0 || needs.focus.pane == .results {
+      self[.results] = free.takeBottom(Self.resultsHeight(in: free, needs))
+      tabs = self[.results].row(0)
+    } else if kind != .stage {
+      tabs = free.takeBottom(1)
     }
+    placeBoard(in: free, needs)
+    lower = body.rows(free.height)
   }
 
-  private mutating func takeResults(from area: inout Rect, _ needs: Requirements) {
-    guard needs.hasResults else { return }
-    let share = needs.focusedPane == .results ? area.height / 2 : area.height * 3 / 8
-    self[.results] = area.takeBottom(max(Self.resultRowsMin.withMessages, share, min(needs.resultRows, area.height * 2 / 3)))
+  /// The focused list. A source without results has its messages there, if they leave the board enough room.
+  private static func list(in area: Rect, _ needs: Requirements) -> Pane? {
+    if let focused = needs.focus.list { return focused }
+    let spareRows = area.height - BoardDrawing.height(nodeCount: needs.nodeCount, step: 2)
+    return !needs.focus.hasResults && spareRows >= listRows.wanted ? .messages : nil
+  }
+
+  /// Leaves the board's room in `free`.
+  private mutating func arrangeAllPanes(in free: inout Rect, _ needs: Requirements) {
+    let rows = (least: 2 * Self.listRows.least, wanted: free.height / 2)
+    let bottom = free.takeBottom(free.height - Self.boardHeight(in: free, leaving: rows, needs))
+    var halves = bottom.splitColumns([.share(3), .share(2)])
+    if needs.requestCount > 0 || needs.focus.pane == .results {
+      let wanted = ResultsPane.height(requestCount: needs.requestCount)
+      self[.results] = halves[0].takeTop(min(wanted, bottom.height / 2))
+    }
+    self[.messages] = halves[0]
+    self[.votes] = halves[1].takeTop(bottom.height * 2 / 5)
+    self[.events] = halves[1]
+    guard free.width >= Self.widthForInspector else { return }
+    inspector = free.columns(free.width - Self.inspectorWidth)
+    free.width -= inspector.width
+  }
+
+  /// The web page paints the board's parts as scenes of their own.
+  private mutating func placeBoard(in area: Rect, _ needs: Requirements) {
+    var free = area
+    if !needs.paintsVectors {
+      if needs.focus.pane == .logs { board = .logs }
+    } else if area.width >= Self.widthForSharedScenes {
+      self[.logs] = area
+      self[.votes] = self[.votes].isEmpty ? area : self[.votes]
+    } else {
+      self[.logs] = free.takeBottom(min(needs.nodeCount + 3, area.height / 2))
+    }
+    self[.cluster] = free
+  }
+
+  /// The height of the roomiest board that leaves enough for what is below it.
+  private static func boardHeight(in area: Rect, leaving rows: (least: Int, wanted: Int), _ needs: Requirements) -> Int {
+    let heights = (1...4).map { BoardDrawing.height(nodeCount: needs.nodeCount, step: $0) }
+    if let roomy = heights.dropFirst().last(where: { area.height - $0 >= rows.wanted }) { return roomy }
+    let least = min(needs.nodeCount + 1, area.height * 3 / 5)
+    return max(min(area.height - rows.least, heights[1]), least)
+  }
+
+  private static func resultsHeight(in area: Rect, _ needs: Requirements) -> Int {
+    if needs.paintsVectors { return max(ResultsPane.sceneHeightMin, area.height * 3 / 10) }
+    let wanted = ResultsPane.height(requestCount: needs.requestCount)
+    let needsAll = needs.focus.pane == .results || needs.requestCount > ResultsPane.followedCountMax
+    guard needsAll else { return min(wanted, max(usualResultRowsMin, (area.height + 1) / resultShare)) }
+    return min(wanted, max(area.height - needs.nodeCount - boardMarginMin, area.height / 3))
   }
 }

@@ -10,7 +10,7 @@ struct RaceFrame: ModeFrame {
     let stage = prefersStage ? ScreenLayout(playStageOfSize: input.size, results: .race) : nil
     var cells = ScreenLayout()
     cells.notice = Rect(input.size).row(input.size.height - 2)
-    plan = FramePlan(layout: stage ?? cells, panes: [], isOnPlayStage: stage != nil, setsTabOrder: false)
+    plan = FramePlan(layout: stage ?? cells, panes: [], isOnPlayStage: stage != nil)
   }
 
   func draw(on canvas: inout Canvas, _ context: RenderContext) {

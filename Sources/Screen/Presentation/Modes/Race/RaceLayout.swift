@@ -1,74 +1,32 @@
 import Pictures
 import TerminalUI
 
-/// Divides the height of a race between the result bars and as many views of the two clusters as fit.
+/// Divides the height of a race between the boards, the logs and the result bars.
 struct RaceLayout {
-  /// The views from top to bottom. Each shows the two clusters side by side.
-  private(set) var views: [(view: RaceMode.View, rect: Rect)] = []
+  private(set) var boards: Rect = .empty
+  /// The logs of the two clusters, side by side.
+  private(set) var logs: Rect = .empty
   let bars: Rect
 
-  private static let barsHeightMin: Int = 7
-  /// The bars take this many spare rows, and then half of the rest, up to as many again.
-  private static let barsGrowth: Int = 4
-  /// A view that the user did not choose is added only if this many rows stay spare.
-  private static let spareAfterView: Int = 2
-  /// The logs get blank lines between the nodes only if this many rows stay spare.
-  private static let spareAfterSpacing: Int = 10
+  /// A title and one result for each track.
+  private static let barsHeightMin: Int = 3
+  /// What the bars keep before the pictures grow, for one proposal and for more.
+  private static let barsHeights: (one: Int, more: Int) = (5, 11)
+  /// The logs' title, header and legend.
+  private static let logsMargin: Int = 3
 
-  /// - Parameter choice: How many times the user has switched to the next view. The chosen view is always shown.
-  init(in area: Rect, nodeCount: Int, hasCutLinks: Bool, choice: Int) {
-    let possible = RaceMode.View.allCases.filter { area.width / 2 >= Self.widthMin(of: $0, nodeCount: nodeCount) }
-    let chosen = possible[choice % possible.count]
-    let others = [RaceMode.View.logs, .clusters, .messages].filter { $0 != chosen && possible.contains($0) }
-    var heights: [RaceMode.View: Int] = [:]
-    var spare = area.height - Self.barsHeightMin
-    for view in [chosen] + others {
-      let height = Self.heightMin(of: view, nodeCount: nodeCount, hasCutLinks: hasCutLinks)
-      guard view == chosen || spare - height >= Self.spareAfterView else { break }
-      heights[view] = height
-      spare -= height
-    }
-    let spacing = nodeCount + 2
-    if let height = heights[.logs], heights.count > 1, spare - spacing >= Self.spareAfterSpacing {
-      heights[.logs] = height + spacing
-      spare -= spacing
-    }
-
+  /// - Parameter prefersLogs: Whether the logs take the boards' place if both do not fit.
+  init(in area: Rect, nodeCount: Int, proposalCount: Int, prefersLogs: Bool) {
     var free = area
-    bars = free.takeBottom(Self.barsHeight(spare: max(spare, 0)))
-    let order = RaceMode.View.allCases.filter { heights[$0] != nil }
-    for view in order.dropFirst().reversed() { views.insert((view, free.takeBottom(heights[view] ?? 0)), at: 0) }
-    views.insert((order[0], free), at: 0)
-  }
-
-  /// The bars keep their share whatever they hold, so that the clusters don't move.
-  private static func barsHeight(spare: Int) -> Int {
-    let first = min(spare, barsGrowth)
-    let second = min((spare - first) / 2, barsGrowth)
-    return barsHeightMin + first + second
-  }
-
-  private static func widthMin(of view: RaceMode.View, nodeCount: Int) -> Int {
-    switch view {
-    case .logs: return 0
-    case .messages:
-      let laneWidth = 3
-      let labelWidth = 24
-      return nodeCount * laneWidth + labelWidth
-    case .clusters:
-      let boxesPerRow = max((nodeCount - 1) / 2, 3)
-      let boxWidth = 11
-      let frameWidth = 2
-      return boxesPerRow * boxWidth + frameWidth
+    let barsHeight = proposalCount > 1 ? Self.barsHeights.more : Self.barsHeights.one
+    let tight = RaceBoards.height(nodeCount: nodeCount, step: 1)
+    let spread = RaceBoards.height(nodeCount: nodeCount, step: 2)
+    let logsHeight = nodeCount + Self.logsMargin
+    let room = area.height - barsHeight - (prefersLogs ? logsHeight : 0)
+    if room >= tight || !prefersLogs {
+      boards = free.takeTop(room >= spread ? spread : max(min(tight, area.height - Self.barsHeightMin), 0))
     }
-  }
-
-  private static func heightMin(of view: RaceMode.View, nodeCount: Int, hasCutLinks: Bool) -> Int {
-    let frameAndHeader = 3
-    return switch view {
-    case .logs: frameAndHeader + nodeCount + (hasCutLinks ? 1 : 0)
-    case .clusters: 14
-    case .messages: 9
-    }
+    if prefersLogs || free.height - logsHeight >= barsHeight { logs = free.takeTop(logsHeight) }
+    bars = free
   }
 }

@@ -9,10 +9,6 @@ import TerminalUI
 
 /// Race mode: runs a fast-track cluster and a classic cluster side by side, with the same seed, network and proposals.
 struct RaceMode: Sendable {
-  /// The ways to show a cluster, from the top of the screen to the bottom.
-  enum View: CaseIterable {
-    case clusters, messages, logs
-  }
 
   static let kind = ComponentKind(place: "a race", bindings: bindings, allKeyHints: raceKeyHints + chartKeyHints)
   /// What the buttons of the web page's stage do in a race.
@@ -40,7 +36,7 @@ struct RaceMode: Sendable {
     KeyHintSpec(.back, label: "step back", help: "Go back one event.", place: .help),
     KeyHintSpec(.playPause, label: "play", help: "Play or pause both clusters."),
     KeyHintSpec(.propose, label: "propose", help: "Propose a value at the selected node in both clusters."),
-    KeyHintSpec(.enlarge, label: "view", help: "Show the clusters, their messages or their logs, when there is no room for all."),
+    KeyHintSpec(.enlarge, label: "view", help: "Show the boards or the logs, when there is no room for both."),
     KeyHintSpec(.forward, label: "step", help: "Step to the next event in either cluster."),
     KeyHintSpec(.nextMilestone, label: "finish", help: "Run until both clusters are idle."),
     KeyHintSpec(.contend, label: "two at once", help: "In each cluster, make two followers propose at the same time."),
@@ -94,8 +90,8 @@ struct RaceMode: Sendable {
   private(set) var unit = RaceUnit.time
   /// Whether presenter mode is on.
   var isPresented: Bool
-  /// The number of times that the user has asked for the next view.
-  private(set) var viewChoice: Int = 0
+  /// Whether the logs take the boards' place when both do not fit.
+  private(set) var prefersLogs: Bool = false
   private(set) var play = PlayState()
   /// Nil unless the last event was played rather than stepped.
   private var pace: Pace?
@@ -148,8 +144,7 @@ struct RaceMode: Sendable {
     proposeFirst()
     script.skipToLastStep()
     script.settle()
-    // A still picture says more with the messages than with an idle cluster.
-    viewChoice = 1
+
   }
 
   var keyHints: [KeyHintSpec] { sweeps == nil ? Self.raceKeyHints : Self.sweepKeyHints }
@@ -252,7 +247,7 @@ struct RaceMode: Sendable {
       proposeFirst()
       script.settle()
     case .changeLook: unit = unit == .time ? .delays : .time
-    case .enlarge: viewChoice += 1
+    case .enlarge: prefersLogs.toggle()
     case .start:
       script.rewind()
       inform("race restarted; \(context.keys.name(of: .forward)) steps, \(context.keys.name(of: .playPause)) plays")

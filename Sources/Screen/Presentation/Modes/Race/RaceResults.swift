@@ -25,6 +25,8 @@ struct RaceResults {
   private(set) var pairs: [(results: [RequestResult], notes: [StyledText])] = []
   /// Whether the user's run differed for a proposal that does not fit.
   private(set) var hidesDifference: Bool = false
+  /// Whether it differed for the latest one, and the note that says so does not fit.
+  private(set) var hidesLatestDifference: Bool = false
 
   init(mode: RaceMode, rows: [RaceRow], size: Size, glyphs: GlyphSet) {
     self.mode = mode
@@ -38,9 +40,14 @@ struct RaceResults {
       pairs.insert((results, notes), at: 0)
       room.height -= notes.count
     }
-    hidesDifference = rows.indices.dropLast(pairs.count).suffix(Self.hiddenCountMax).contains { position in
-      differingOriginal(of: position, in: rows, fast: results(of: rows[position]).first) != nil
+    if room.height < linesPerPair, let latest = pairs.last {
+      hidesLatestDifference = differingOriginal(of: rows.count - 1, in: rows, fast: latest.results.first) != nil
     }
+    hidesDifference =
+      hidesLatestDifference
+      || rows.indices.dropLast(pairs.count).suffix(Self.hiddenCountMax).contains { position in
+        differingOriginal(of: position, in: rows, fast: results(of: rows[position]).first) != nil
+      }
   }
 
   var drawing: ResultsDrawing { ResultsDrawing(pairs.flatMap { $0.results }, size: room, isTimeScale: mode.unit == .time, glyphs: glyphs) }

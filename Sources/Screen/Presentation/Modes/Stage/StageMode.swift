@@ -11,7 +11,7 @@ enum StageMode {
   private static let loadCommand: String = "load 50"
 
   /// The panes that can have the focus. A key that needs another brings up all of them.
-  static let panes: [Pane] = [.logs, .results]
+  static let panes: [Pane] = [.cluster, .results]
 
   static func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     guard let run = context.source.run else { return [] }

@@ -18,11 +18,9 @@ struct SlideFrame: ModeFrame {
     let context = input.context
     let session = input.session
     let header = SlideHeader(talk, size: input.size, glyphs: input.glyphs, allowsLargeText: !session.preferences.isHosted)
-    var needs = ScreenLayout.Requirements(input)
-    if talk.requestCount == 0 && context.cluster.requestCount == 0 { needs.hasResults = false }
-    guard var layout = ScreenLayout(slide: needs, headerRows: header.height, requestCount: talk.requestCount) else { return nil }
+    let needs = ScreenLayout.Requirements(input)
+    guard var layout = ScreenLayout(slide: needs, headerRows: header.height) else { return nil }
     let isOnDetour = talk.isOnDetour(at: session.bookmark)
-    if context.ui.paintsVectors && layout[.logs].x > 0 { layout.shareRoomBesideCluster() }
     if isOnDetour { layout.giveCaptionsRowsToBanner() }
     let hasFooter = context.ui.showsKeyHints && (input.hasDialog || talk.showsKeys(in: session))
     if hasFooter || session.shownNotice != nil { layout.headline = .empty }
@@ -45,7 +43,6 @@ struct SlideFrame: ModeFrame {
     let layout = plan.layout
     header?.draw(in: layout.status, scroll: reader.scroll, on: &canvas)
     if let exhibit = input.exhibit { return draw(exhibit, on: &canvas, context) }
-    canvas.drawVotesLine(in: layout.votesLine, context)
     canvas.drawNews(layout, context)
     canvas.drawNoticeLine(of: input.session, layout, context)
   }

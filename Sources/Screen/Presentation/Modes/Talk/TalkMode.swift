@@ -14,8 +14,6 @@ struct TalkMode: Sendable {
   let keys: KeyMap
   /// Each caption once.
   let captions: [SlideCaption]
-  /// The number of requests in the script, for which the slides keep room.
-  let requestCount: Int
   /// The title and the origin of the talk's run while a detour has replaced it, as `:new` does.
   var suspension: (title: String?, origin: RunSource?)?
 
@@ -30,7 +28,6 @@ struct TalkMode: Sendable {
     var captions: [SlideCaption] = []
     for caption in stops.map(SlideCaption.init) where caption != captions.last { captions.append(caption) }
     self.captions = captions
-    requestCount = run.branches[0].ownMilestones.count { $0.kind == .request && $0.event <= script.eventCount }
   }
 
   var isSuspended: Bool { suspension != nil }
@@ -86,7 +83,7 @@ struct TalkMode: Sendable {
     if isKeyAwaited && !(isClick && key.isClick) { return nil }
     // The other keys keep their meaning during a detour, in a list, and while autoplay is in charge.
     let isForAutoplay = action == .playPause && session.playback.autoplay.isOn
-    let keepsMeaning = !isOnSlide || panes.focus.pane != .logs || isForAutoplay
+    let keepsMeaning = !isOnSlide || panes.focus.pane != .cluster || isForAutoplay
     if !isClick && keepsMeaning { return nil }
     if isClick || action == .choose || action == .playPause { panes.contents.logs.show(nil) }
     guard isOnSlide else { return [.leaveRace, .interrupt, .returnToScript] }

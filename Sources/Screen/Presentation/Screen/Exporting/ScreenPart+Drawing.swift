@@ -16,26 +16,23 @@ extension ScreenPart {
     let clients = self == .clients ? context.source.clientHistory?.lines(width: size.width, context.ui.glyphs) ?? [] : []
     let height: Int =
       switch self {
-      case .logs: LogsDrawing.height(for: view) + view.nodes.count + 3
+      case .logs, .cluster: BoardDrawing.height(nodeCount: view.nodes.count, step: 2)
       case .messages: min(SequenceLines(view).lines.count + 1, growsToFit ? .max : size.height)
       case .clients: clients.count
-      case .cluster: size.height * 2 / 3
       case .votes, .race: size.height
       }
     var canvas: Canvas = Canvas(size: Size(width: size.width, height: height), glyphs: context.ui.glyphs, keys: context.keys)
     switch self {
-    case .logs: canvas.paint { LogsDrawing(view: view, scrollKeys: context.keys.rowKeysText).draw(in: $0.bounds, on: &$0) }
     case .votes: for (row, line) in VotesPane.lines(context, size: size).enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
     case .messages:
       var drawing: SequenceDrawing = SequenceDrawing(context)
       (drawing.allowsSpacers, drawing.dimsOldRows) = (false, false)
       canvas.paint { drawing.draw(in: $0.bounds, on: &$0) }
     case .clients: for (row, line) in clients.enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
-    case .cluster:
-      var places: TokenPlaces = TokenPlaces()
-      var drawing = ClusterDrawing(context)
+    case .cluster, .logs:
+      var drawing = BoardDrawing(context, contents: self == .logs ? .logs : BoardContents())
       drawing.look.selectedNode = nil
-      canvas.paint { drawing.drawPane(in: Rect(x: 0, y: 0, width: size.width * 3 / 5, height: height), places: &places, on: &$0) }
+      canvas.paint { drawing.draw(in: $0.bounds, on: &$0) }
     case .race: break
     }
     return canvas.buffer.trimmed()

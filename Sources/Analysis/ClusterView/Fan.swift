@@ -1,0 +1,81 @@
+import Raft
+
+/// The messages of one kind and subject that leave one node together, or that go to one node.
+///
+/// A fan never has several senders and several receivers, so every message can be read off it.
+package struct Fan: Hashable, Sendable {
+  package struct Label: Hashable, Sendable {
+    /// Such as `append`.
+    package var kind: String
+    /// Such as `x` or `index 2`. May be empty.
+    package var subject: String
+
+    package init(_ kind: String, _ subject: String = "") {
+      self.kind = kind
+      self.subject = subject
+    }
+  }
+
+  /// One message of a fan, and what came of its arrival.
+  package struct Wire: Hashable, Sendable {
+    package let message: MessageView
+    /// 1 if this was the first of several rival proposals or candidates to reach the receiver.
+    package internal(set) var arrivalRank: Int?
+    /// What the receiver did about the message.
+    package internal(set) var notes: [BoardNote] = []
+  }
+
+  /// Never empty, and at most one for each peer. The wires of replies all have the same status.
+  package var wires: [Wire]
+  package let label: Label
+  package let isReply: Bool
+  /// Whether the messages were sent with an earlier wave.
+  package let isLate: Bool
+  /// Messages that travel beside the wires and share their fates, so that the label can stand for
+  /// them: a proposer's own vote, or the commit index that follows an append.
+  package var riders: [MessageView] = []
+  /// Whether the messages neither changed anything nor can.
+  package internal(set) var isBookkeeping: Bool
+
+  package var first: MessageView { wires[0].message }
+
+  package var messages: [MessageView] { wires.map { $0.message } + riders }
+
+  package var notes: [BoardNote] { wires.flatMap { $0.notes } }
+
+  package var isHeartbeat: Bool {
+    let kind = first.content.kind
+    return isBookkeeping && (kind == .heartbeat || kind == .heartbeatResponse)
+  }
+
+  package func contains(where predicate: (MessageView) -> Bool) -> Bool {
+    wires.contains { predicate($0.message) } || riders.contains(where: predicate)
+  }
+
+  package func has(_ status: MessageView.Status) -> Bool {
+    wires.contains { $0.message.status == status }
+  }
+
+  /// Whether a message of `other` was sent because one of this fan's arrived.
+  package func causes(_ other: Fan) -> Bool {
+    contains { cause in
+      cause.status == .received && other.contains { $0.sentIn == cause.endedIn }
+    }
+  }
+}
+
+extension MessageView {
+  package var link: NodeLink { NodeLink(from: from, to: to) }
+
+  /// The sender of a request, or the receiver of a reply.
+  package var hub: NodeID { content.kind.isResponse ? to : from }
+
+  /// Whether two messages on different links belong to one fan. The board divides a fan by wave
+  /// and fate, and the sequence diagram by content.
+  func sharesFan(with other: MessageView) -> Bool {
+    guard content.kind == other.content.kind, hub == other.hub else { return false }
+    guard content.fanLabel == other.content.fanLabel else { return false }
+    // What a client or a timer causes in another event is a retry.
+    return content.kind.isResponse || delay > 1 || sentIn == other.sentIn
+  }
+}

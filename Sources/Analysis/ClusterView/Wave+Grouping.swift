@@ -1,0 +1,152 @@
+import Raft
+
+extension Wave {
+  /// How many of a wave's latest fans a message may join, which keeps grouping linear.
+  private static let openFanCount: Int = 24
+
+  /// Groups messages into fans, and those into waves, oldest first.
+  package static func waves(of unsorted: [MessageView], notes: [BoardNote]) -> [Wave] {
+    let order = unsorted.indices.filter { unsorted[$0].from != unsorted[$0].to }.sorted {
+      (unsorted[$0].sentIn, unsorted[$0].number) < (unsorted[$1].sentIn, unsorted[$1].number)
+    }
+    let messages = order.map { unsorted[$0] }
+    let schedule = WaveSchedule(messages, notes)
+    let ranks = arrivalRanks(of: messages)
+    let repeats = repeatedVotes(in: messages)
+    var waves = schedule.waves
+    for (position, message) in messages.enumerated() {
+      let effects = schedule.effects[position] ?? []
+      let wire = Fan.Wire(message: message, arrivalRank: ranks[position], notes: effects)
+      let isIdle = message.isRoutine || message.isBookkeeping || repeats.contains(position)
+      let place = schedule.shownIn[position]
+      let isLate = place > schedule.sentWith[position]
+      waves[place].add(wire, isLate: isLate, isBookkeeping: isIdle && effects.isEmpty)
+    }
+    for place in waves.indices {
+      waves[place].foldRiders()
+      waves[place].putArrivedRepliesFirst()
+    }
+    return waves.filter { !$0.isEmpty }
+  }
+
+  private mutating func add(_ wire: Fan.Wire, isLate: Bool, isBookkeeping: Bool) {
+    let content = wire.message.content
+    // A proposer's own vote stays apart from the others, so that it can ride with the proposal.
+    let isOwnVote =
+      content.kind == .fastVote && fans.last?.first.content.kind == .fastProposal && fans.last?.first.sentIn == wire.message.sentIn
+    for place in fans.indices.suffix(isOwnVote ? 0 : Self.openFanCount) where fans[place].isLate == isLate {
+      guard fans[place].accepts(wire.message) else { continue }
+      if content.kind == .fastVote && fans[place].mayRide(with: fans[..<place].last) { continue }
+      // A repeated vote would look like a new one.
+      if content.kind == .fastVote && fans[place].isBookkeeping != isBookkeeping { continue }
+      fans[place].wires.append(wire)
+      if !isBookkeeping { fans[place].isBookkeeping = false }
+      return
+    }
+    let fan = Fan(
+      wires: [wire], label: content.fanLabel, isReply: content.kind.isResponse, isLate: isLate,
+      isBookkeeping: isBookkeeping)
+    fans.append(fan)
+  }
+
+  private mutating func foldRiders() {
+    for place in fans.indices.dropFirst().reversed() where fans[place].mayRide(with: fans[place - 1]) {
+      let rider = fans[place]
+      if fans[place - 1].carry(rider) {
+        fans.remove(at: place)
+      } else if rider.isReply, let others = fans.lastIndex(where: { $0.isLike(rider) && $0.accepts(rider.first) }), others > place {
+        fans[others].wires += rider.wires
+        fans.remove(at: place)
+      }
+    }
+  }
+
+  /// Replies that are still in flight belong nearer to the present.
+  private mutating func putArrivedRepliesFirst() {
+    for place in fans.indices.dropFirst() where fans[place].isReply && fans[place].has(.received) {
+      let before = fans[place - 1].first
+      if before.status == .inFlight && before.sharesFan(with: fans[place].first) { fans.swapAt(place - 1, place) }
+    }
+  }
+
+  /// The positions of the votes that say what an earlier one on the same link has said.
+  private static func repeatedVotes(in messages: [MessageView]) -> Set<Int> {
+    var latest: [NodeLink: Int] = [:]
+    var repeats: Set<Int> = []
+    for (position, message) in messages.enumerated() where message.content.kind == .fastVote {
+      if let earlier = latest[message.link], messages[earlier].content == message.content {
+        // A repeat that overtakes the original is the one that counts.
+        let isOvertaking = message.endedIn ?? .max < messages[earlier].endedIn ?? .max
+        if !isOvertaking {
+          repeats.insert(position)
+          continue
+        }
+        repeats.insert(earlier)
+      }
+      if message.status == .received || message.status == .inFlight { latest[message.link] = position }
+    }
+    return repeats
+  }
+
+  /// The order in which rivals for one index or term reached each node, by the messages' positions.
+  private static func arrivalRanks(of messages: [MessageView]) -> [Int: Int] {
+    var contests: [String: [Int]] = [:]
+    for (position, message) in messages.enumerated() {
+      let isBid = message.content.kind == .fastProposal || message.content.kind == .vote
+      guard isBid, !message.content.isForeign else { continue }
+      contests[message.content.detail, default: []].append(position)
+    }
+    var ranks: [Int: Int] = [:]
+    for bids in contests.values {
+      guard bids.contains(where: { messages[$0].from != messages[bids[0]].from }) else { continue }
+      for position in bids where messages[position].status == .received {
+        let message = messages[position]
+        let earlier = bids.filter { messages[$0].isKnown(to: message.to, before: message.endedIn ?? 0) }
+        let rivals = Set(earlier.map { messages[$0].from })
+        if !rivals.contains(message.from) { ranks[position] = rivals.count + 1 }
+      }
+    }
+    return ranks
+  }
+}
+
+extension MessageView {
+  fileprivate func isKnown(to node: NodeID, before event: Int) -> Bool {
+    if from == node { return sentIn < event }
+    return to == node && status == .received && endedIn ?? .max < event
+  }
+}
+
+extension Fan {
+  fileprivate func accepts(_ message: MessageView) -> Bool {
+    guard wires[0].message.sharesFan(with: message) else { return false }
+    if isReply && wires[0].message.status != message.status { return false }
+    return !wires.contains { $0.message.link == message.link }
+  }
+
+  fileprivate func isLike(_ other: Fan) -> Bool { isLate == other.isLate && isBookkeeping == other.isBookkeeping }
+
+  fileprivate func mayRide(with carrier: Fan?) -> Bool {
+    guard let carrier, carrier.isLate == isLate, !first.content.isForeign else { return false }
+    let main = carrier.first
+    switch first.content.kind {
+    case .fastVote: return main.content.kind == .fastProposal && main.sentIn == first.sentIn
+    case .append:
+      let followsEntries = main.content.kind == .append && main.content.hasEntries
+      return followsEntries && !first.content.hasEntries && wires.count == carrier.wires.count
+    default: return false
+    }
+  }
+
+  /// Returns false unless each of the rider's messages has the link and the fate of a wire.
+  fileprivate mutating func carry(_ rider: Fan) -> Bool {
+    let places = rider.wires.compactMap { riding in
+      wires.firstIndex { $0.message.link == riding.message.link && $0.message.status == riding.message.status }
+    }
+    guard places.count == rider.wires.count else { return false }
+    for (place, riding) in zip(places, rider.wires) { wires[place].notes += riding.notes }
+    riders = rider.messages
+    return true
+  }
+
+}

@@ -1,0 +1,87 @@
+import Raft
+
+/// The messages that travel together, and what the nodes did on their own just before and after.
+///
+/// A message belongs to the wave in which it arrives, so its effects are always in a later one.
+package struct Wave: Hashable, Sendable {
+  /// The idle time before the wave, in microseconds. 0 if it was too short to mention.
+  package var pause: UInt64 = 0
+  package internal(set) var notesBefore: [BoardNote] = []
+  /// In the order in which they were sent.
+  package var fans: [Fan] = []
+  /// The crashes of the wave's senders.
+  package internal(set) var notesAfter: [BoardNote] = []
+
+  package var notes: [BoardNote] { notesBefore + notesAfter }
+
+  package var isEmpty: Bool { fans.isEmpty && notesBefore.isEmpty && notesAfter.isEmpty }
+
+  /// Whether anything in the wave happened after an event.
+  package func continues(after event: Int) -> Bool {
+    if notes.contains(where: { $0.event > event }) { return true }
+    return fans.contains { fan in fan.contains { ($0.endedIn ?? $0.sentIn) > event } }
+  }
+}
+
+/// What a node did, as a word on its row, or a change to the network.
+package struct BoardNote: Hashable, Sendable {
+  package enum Kind: Hashable, Sendable {
+    case timeout, crash, restart, cut, heal
+    case election, stepDown, commit, answer, violation, other
+    /// Why the node did not support a proposal or a candidate.
+    case refusal
+    /// The same, if the reason is that a rival came first.
+    case earlierRival
+  }
+
+  package let kind: Kind
+  package let event: Int
+  /// Nil for a change to the network.
+  package let node: NodeID?
+  package var text: String
+  /// The simulated time in microseconds, if the source has times.
+  package var time: UInt64?
+
+  package init(_ kind: Kind, event: Int, node: NodeID?, _ text: String) {
+    self.kind = kind
+    self.event = event
+    self.node = node
+    self.text = text
+  }
+}
+
+/// The message delays that one request has waited for. They number the waves.
+package struct RequestDelays: Hashable, Sendable {
+  /// The request's position in the results.
+  package let position: Int
+  package let label: String
+  /// The event in which the client made the request.
+  package let event: Int
+  /// The index of the value, or 0 if it has none.
+  package var index: LogIndex = 0
+  /// The event that ended each delay.
+  package var arrivals: [Int] = []
+  package var isWaiting: Bool = false
+
+  package init(position: Int, label: String, event: Int) {
+    self.position = position
+    self.label = label
+    self.event = event
+  }
+
+  /// Which of the request's delays a wave is, counted from 1.
+  package func number(of wave: Wave) -> Int? {
+    for fan in wave.fans {
+      let ended = arrivals.lastIndex { arrival in fan.contains { $0.endedIn == arrival } }
+      if let ended { return ended + 1 }
+    }
+    let isUnderWay = isWaiting && wave.fans.contains { $0.contains(where: isAwaited) }
+    return isUnderWay ? arrivals.count + 1 : nil
+  }
+
+  private func isAwaited(_ message: MessageView) -> Bool {
+    let start = arrivals.last ?? event
+    guard message.status == .inFlight, message.sentIn >= start else { return false }
+    return message.shownDelay == arrivals.count + 1
+  }
+}

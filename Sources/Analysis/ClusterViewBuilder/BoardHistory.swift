@@ -1,0 +1,135 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+
+/// What the board needs of past events, beyond the messages of the sequence diagram.
+struct BoardHistory: Hashable, Sendable {
+  private struct Item: Hashable, Sendable {
+    var note: BoardNote
+    /// The value that ends the note's text.
+    var content: ContentID?
+    /// The position of the request that was committed or answered.
+    var request: Int?
+  }
+
+  private var items: [Item] = []
+  /// The delivered heartbeats that had an effect.
+  private(set) var heartbeats: [MessageHistory.EndedMessage] = []
+
+  /// The requests that were committed or answered, oldest first.
+  var requests: [Int] { items.compactMap { $0.request } }
+
+  func notes(_ values: ValueNames) -> [BoardNote] {
+    items.map { item in
+      var note = item.note
+      if let content = item.content { note.text += " " + (values.label(of: content) ?? "an entry") }
+      return note
+    }
+  }
+
+  mutating func append(_ later: BoardHistory) {
+    items += later.items
+    heartbeats += later.heartbeats
+  }
+
+  mutating func keep(_ events: ClosedRange<Int>) {
+    items.removeAll { !events.contains($0.note.event) }
+    heartbeats.removeAll { !events.contains($0.event) }
+  }
+
+  mutating func trim(to count: Int) {
+    items = items.suffix(count)
+    heartbeats = heartbeats.suffix(count)
+  }
+
+  mutating func add(_ record: EventRecord, commit: CommitRecord?, in run: Run) {
+    if record.isRoutine { return }
+    if let heartbeat = record.endedHeartbeat, heartbeat.wasReceived { heartbeats.append(heartbeat) }
+    for fact in record.facts { add(fact, of: record, in: run) }
+    if let commit { add(.commit, "commits", at: commit.committedBy, record, request: commit.requestPosition) }
+    for request in record.answeredRequests.suffix(1) {
+      add(.answer, "answers", at: run.cluster.requestHistory.records[request].node, record, request: request)
+    }
+  }
+
+  private mutating func add(_ fact: Fact, of record: EventRecord, in run: Run) {
+    switch fact {
+    case .crashed(let node, _): add(.crash, "crashed", at: node, record)
+    case .restarted(let node, _): add(.restart, "restarts", at: node, record)
+    case .joined(let node): add(.restart, "starts", at: node, record)
+    case .linksCut(let links): add(.cut, run.splitsCluster(links) ? "split" : "cut", at: nil, record)
+    case .linksHealed: add(.heal, "healed", at: nil, record)
+    case .diskFailed(let fault): add(.refusal, "loses writes", at: fault.node, record)
+    case .denied(let node, .noLeader), .denied(let node, .handingOver), .denied(let node, .removed),
+      .denied(let node, .tailFull):
+      add(.refusal, "drops request", at: node, record)
+    case .decision(let node, let decision): add(decision, at: node, of: record)
+    default: break
+    }
+  }
+
+  private mutating func add(_ decision: Decision, at node: NodeID, of record: EventRecord) {
+    switch decision {
+    case .campaignStarted: add(.timeout, record.isTimer ? "times out" : "campaigns", at: node, record)
+    case .fastProposalRepeated where record.isTimer: add(.other, "resends", at: node, record)
+    case .roleChanged(.leader, _, _): add(.election, "wins", at: node, record)
+    case .roleChanged where record.wasLeader(node), .quorumLost: add(.stepDown, "steps down", at: node, record)
+    case .recovered(_, let content, _, _, _): add(.other, "keeps", at: node, record, content: content)
+    case .voteRefused(_, _, _, let reason, _, _): add(reason, at: node, of: record)
+    case .slotTaken(_, let held, let proposed) where held != proposed:
+      add(.earlierRival, "has", at: node, record, content: held)
+    case .slotRefused(_, let proposed, .covered(_, let held)) where held != proposed:
+      add(.earlierRival, "has", at: node, record, content: held)
+    case .slotRefused(_, _, .gateClosed), .slotRefused(_, _, .beyondWindow):
+      add(.refusal, "is behind", at: node, record)
+    default: break
+    }
+  }
+
+  private mutating func add(_ refusal: VoteRefusal, at node: NodeID, of record: EventRecord) {
+    switch refusal {
+    case .votedFor(let rival): add(.earlierRival, "voted " + nodeName(rival), at: node, record)
+    case .leaderKnown, .leaseNotExpired: add(.refusal, "has leader", at: node, record)
+    case .logNotUpToDate, .belowCompacted: add(.refusal, "newer log", at: node, record)
+    case .staleTerm: add(.refusal, "newer term", at: node, record)
+    }
+  }
+
+  /// Keeps only the first note of a kind for each event and node.
+  private mutating func add(
+    _ kind: BoardNote.Kind, _ text: String, at node: NodeID?, _ record: EventRecord,
+    content: ContentID? = nil, request: Int? = nil
+  ) {
+    if let last = items.last?.note, last.event == record.number, last.kind == kind, last.node == node { return }
+    var note = BoardNote(kind, event: record.number, node: node, text)
+    note.time = record.time
+    items.append(Item(note: note, content: content, request: request))
+  }
+}
+
+extension EventRecord {
+  /// The heartbeat, or the reply to one, that arrived or was lost in the event.
+  var endedHeartbeat: MessageHistory.EndedMessage? {
+    for fact in facts {
+      switch fact {
+      case .delivered(let item) where item.isHeartbeat:
+        return MessageHistory.EndedMessage(item: item, event: number, wasReceived: true, changedNothing: true)
+      case .lost(let item, _) where item.isHeartbeat, .dropped(let item) where item.isHeartbeat:
+        return MessageHistory.EndedMessage(item: item, event: number, wasReceived: false, changedNothing: true)
+      default: break
+      }
+    }
+    return nil
+  }
+
+  fileprivate var isTimer: Bool {
+    if case .ticked? = facts.first { true } else { false }
+  }
+
+  fileprivate func wasLeader(_ node: NodeID) -> Bool {
+    for case .was(node, let state) in facts { return state.role == .leader }
+    return false
+  }
+}

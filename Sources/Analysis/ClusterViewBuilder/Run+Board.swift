@@ -1,0 +1,65 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+
+extension Run {
+  /// More messages than the widest board can draw.
+  private static let boardMessageCountMax: Int = 300
+  /// How many of the newest requests, and of the last to be decided, can number the waves.
+  private static let numberedRequestCount: Int = 4
+
+  /// Adds the waves, their numbers and a tally for every open index.
+  ///
+  /// - Parameter ended: The views of the history's messages.
+  func addBoard(to view: inout ClusterView, ended: [MessageView], _ history: BoardHistory, _ values: ValueNames) {
+    var builder = MessageViewBuilder(values: values, cluster: cluster)
+    let idleHeartbeats = latestHeartbeats.filter { latest in
+      !history.heartbeats.contains { $0.event == latest.event }
+    }
+    var messages = (history.heartbeats + idleHeartbeats).map { builder.view(of: $0) }
+    messages += ended.suffix(Self.boardMessageCountMax)
+    messages += view.messages.prefix(Self.boardMessageCountMax)
+    view.waves = Wave.waves(of: messages, notes: history.notes(values))
+
+    let newest = (0..<requestCount).suffix(Self.numberedRequestCount)
+    let requests = Set(history.requests.suffix(Self.numberedRequestCount)).union(newest)
+    view.requestDelays = requests.sorted().map { delays(ofRequestAt: $0, values) }
+
+    view.assignTalliesToColumns()
+    let holders = HeldValuesTallyBuilder(cluster: cluster, values: values)
+    for (position, column) in view.columns.enumerated() where column.track == nil && column.tally == nil {
+      view.columns[position].tally = holders.tally(at: column.index)
+    }
+  }
+
+  /// What has ended of the last round of heartbeats, if nothing else has happened since.
+  private var latestHeartbeats: [MessageHistory.EndedMessage] {
+    let inFlight = cluster.network.messages.last { $0.isHeartbeat && $0.message.kind == .heartbeat }
+    // A round has two messages for each follower, and a few ticks may have followed it.
+    var start = max(cursor - 3 * cluster.nodes.count, inFlight?.sentByEvent ?? 0)
+    var found: [MessageHistory.EndedMessage] = []
+    var event = cursor
+    while event > start, let record = record(of: event) {
+      event -= 1
+      guard let heartbeat = record.endedHeartbeat else { continue }
+      found.append(heartbeat)
+      if heartbeat.item.message.kind == .heartbeat { start = max(start, heartbeat.item.sentByEvent) }
+    }
+    // Half a round would look like a loss.
+    let isWhole = inFlight != nil || found.contains { $0.item.message.kind == .heartbeat && $0.item.sentByEvent == start }
+    return isWhole ? found : []
+  }
+
+  private func delays(ofRequestAt position: Int, _ values: ValueNames) -> RequestDelays {
+    let request = cluster.requestHistory.records[position]
+    let label = request.label(values.label(request.value.displayText))
+    var delays = RequestDelays(position: position, label: label, event: request.event)
+    delays.index = request.index
+    delays.isWaiting = request.answer == nil && request.loss == nil
+    let path = cluster.requestHistory.wait(ofRequestAt: position, in: cluster)
+    delays.arrivals = path.steps.filter { $0.message != nil }.map { $0.event }
+    return delays
+  }
+}

@@ -1,0 +1,25 @@
+import ClusterView
+import Raft
+import TerminalUI
+
+/// Which parts a board has beside its nodes.
+package struct BoardContents: Hashable, Sendable {
+  package var hasMessages: Bool = true
+  package var hasLogs: Bool = true
+  /// Whether the indexes have their tallies.
+  package var hasTallies: Bool = true
+  /// Whether the candidates have theirs.
+  package var hasBallots: Bool = true
+  package var hasStores: Bool = false
+  /// False if another board on the screen already says how the nodes are.
+  package var hasBadges: Bool = true
+
+  package init() {}
+
+  /// The logs at the whole width.
+  package static var logs: BoardContents {
+    var contents = BoardContents()
+    contents.hasMessages = false
+    return contents
+  }
+}

@@ -1,0 +1,44 @@
+import ClusterView
+import Raft
+import TerminalUI
+
+/// What the picture of a cluster shows and marks.
+package struct ClusterLook {
+  package var selectedNode: NodeID?
+  package var selectedMessage: Int?
+  /// Whether the run is playing, so that timers and heartbeats move.
+  package var isPlaying: Bool = false
+  var highlights: Set<Highlight> = []
+  var stage: StageLook?
+
+  package init(selectedNode: NodeID?, highlights: Set<Highlight> = [], stage: StageLook? = nil) {
+    self.selectedNode = selectedNode
+    self.highlights = highlights
+    self.stage = stage
+  }
+
+  /// Whether the picture is part of a lesson's page.
+  var isOnStage: Bool { stage?.isLesson == true }
+  var showsTerms: Bool { stage?.showsTerms ?? true }
+  var showsTimers: Bool { stage?.showsTimers ?? true }
+  var hiddenMessages: Set<Int> { stage?.hiddenMessages ?? [] }
+
+  /// The view without the nodes that a lesson has not introduced yet.
+  func visiblePart(of view: ClusterView) -> ClusterView {
+    guard stage?.showsOnlyFirstNode == true else { return view }
+    var view = view
+    view.nodes = Array(view.nodes.prefix(1))
+    view.network = NetworkView()
+    view.messages = []
+    view.lostMessages = []
+    view.lastArrivals = []
+    return view
+  }
+
+  func showsClient(of node: NodeView) -> Bool {
+    guard let stage, stage.isLesson else { return true }
+    return stage.clientStates.contains { $0 == node.client?.state }
+  }
+
+  func pointsAt(_ message: MessageView) -> Bool { highlights.contains(.message(message.number)) }
+}

@@ -1,0 +1,57 @@
+import ClusterView
+import Raft
+import TerminalUI
+
+extension ClusterLook {
+  /// The waves that a board may show, with only the messages between nodes that have a row.
+  func waves(of view: ClusterView, among nodes: [NodeID]) -> [Wave] {
+    let hidden = hiddenMessages
+    func isHidden(_ message: MessageView) -> Bool { message.status.isPending && hidden.contains(message.number) }
+    func hasRows(_ message: MessageView) -> Bool { nodes.contains(message.from) && nodes.contains(message.to) }
+    func isShown(_ message: MessageView) -> Bool { hasRows(message) && !isHidden(message) }
+    var waves = view.waves
+    for place in waves.indices {
+      guard waves[place].fans.contains(where: { fan in fan.contains { !isShown($0) } }) else { continue }
+      waves[place].fans = waves[place].fans.compactMap { fan in
+        var fan = fan
+        // Half a broadcast would look like the whole.
+        let staysWhole = !fan.isReply && fan.has(.received)
+        let decisive = fan.wires.filter { fan.isReply && !$0.notes.isEmpty && !hasRows($0.message) }
+        fan.wires.removeAll { staysWhole ? !hasRows($0.message) : !isShown($0.message) }
+        // What the receiver did stays, even if the reply that made it do so has no row.
+        if !fan.wires.isEmpty { fan.wires += decisive }
+        let links = fan.wires.map { $0.message.link }
+        fan.riders.removeAll { !links.contains($0.link) }
+        return fan.wires.isEmpty ? nil : fan
+      }
+    }
+    guard let firstEvent = stage?.firstEvent else { return waves }
+    // The page says when time passes.
+    for place in waves.indices { waves[place].pause = 0 }
+    return Array(waves[start(ofPageAfter: firstEvent, in: waves)...])
+  }
+
+  /// The numbers of the messages that a lesson's page is about, besides those that it points at:
+  /// those that change the leader or, on a page with nothing else, its bookkeeping.
+  func topics(among waves: [Wave]) -> [Int] {
+    guard let stage, let firstEvent = stage.firstEvent else { return [] }
+    let own = waves.flatMap { $0.fans }.filter { fan in fan.contains { ($0.endedIn ?? $0.sentIn) > firstEvent } }
+    if own.allSatisfy({ $0.isBookkeeping }) { return own.prefix(2).map { $0.first.number } }
+    guard stage.isAtRest else { return [] }
+    let changes = own.filter { fan in fan.notes.contains { $0.kind == .election || $0.kind == .stepDown } }
+    return changes.suffix(1).map { $0.first.number }
+  }
+
+  /// A lesson's page shows its own waves, and the earlier ones that led to them.
+  private func start(ofPageAfter event: Int, in waves: [Wave]) -> Int {
+    let first = waves.firstIndex { wave in
+      wave.continues(after: event) || wave.fans.contains { $0.has(.inFlight) || $0.contains(where: pointsAt) }
+    }
+    guard var start = first else { return waves.count }
+    for place in waves.indices.prefix(start).reversed() {
+      let effects = waves[start].fans
+      if waves[place].fans.contains(where: { effects.contains(where: $0.causes) }) { start = place }
+    }
+    return start
+  }
+}

@@ -1,0 +1,112 @@
+import ClusterView
+import Raft
+import TerminalUI
+
+/// Draws the wires of one fan, and a token on each while time passes.
+struct FanDrawing {
+  let shape: FanShape
+  let rows: NodeRows
+  /// The screen column of the fan's left edge.
+  let x: Int
+  /// Added to every style: bold for what is in flight, and dim for earlier waves.
+  let weight: Attributes
+
+  private var trunkX: Int { x + shape.trunk }
+
+  func draw(selectedMessage: Int?, on canvas: inout PictureCanvas) {
+    drawTrunk(on: &canvas)
+    for end in shape.senders {
+      guard let y = rows.line(of: end.node) else { continue }
+      let wire = String(repeating: "─", count: shape.trunk - end.text.columns)
+      canvas.write(weighted(end.text + StyledText(wire, shape.role)), at: Point(x: x, y: y))
+    }
+    for end in shape.receivers {
+      guard let y = rows.line(of: end.node) else { continue }
+      canvas.write(weighted(end.text) + end.remark, at: Point(x: trunkX + 1, y: y))
+      let spareLine = y == rows.lines.last ? y - 1 : y + 1
+      canvas.write(end.overflow, at: Point(x: trunkX + 1 + end.text.columns, y: spareLine))
+    }
+    for end in shape.fan.isReply ? shape.senders : shape.receivers {
+      guard let y = rows.line(of: end.node) else { continue }
+      let width = shape.fan.isReply ? shape.trunk : end.text.columns
+      let arm = Rect(x: shape.fan.isReply ? x : trunkX, y: y, width: width + 1, height: 1)
+      if end.message.status.isPending { canvas.hit(arm, .message(end.message.number)) }
+      if end.message.number == selectedMessage { canvas.buffer.select(arm) }
+    }
+  }
+
+  /// Draws each message in flight as far along its wire as it has come.
+  func drawTokens(at time: UInt64, on canvas: inout PictureCanvas) {
+    var takenLines: [Int] = []
+    for wire in shape.fan.wires where wire.message.status == .inFlight {
+      let path = path(of: wire.message)
+      let progress = wire.message.progress(at: time)
+      guard progress > 0, !path.isEmpty else { continue }
+      let point = path[min(Int(progress * Double(path.count)), path.count - 1)]
+      // Tokens that travel together are one.
+      if takenLines.contains(point.y) { continue }
+      takenLines.append(point.y)
+      let end = path[path.count - 1].x + 1
+      let start = path[0].x
+      let text = Self.token(of: wire.message.content, widthMax: end - start, canvas.glyphs)
+      let left = min(max(point.x - text.columns / 2, start), end - text.columns)
+      let place = Rect(x: left, y: point.y, width: text.columns, height: 1)
+      canvas.buffer.write(
+        text, Style(wire.message.content.isRefusal ? .linkCut : wire.message.content.role, [.bold, .reverse]), row: 0, in: place)
+      canvas.hit(place, .message(wire.message.number))
+    }
+  }
+
+  private static func token(of content: MessageView.Content, widthMax: Int, _ glyphs: GlyphSet) -> String {
+    // A reply's answer stands at its sender already.
+    let isBare = content.kind == .heartbeat || content.kind.isResponse || content.isForeign
+    let forms = isBare ? [] : [glyphs.show(content.word)]
+    return forms.first { $0.columns <= widthMax } ?? glyphs.show("●")
+  }
+
+  /// The cells between the sender's mark and the arrowhead.
+  private func path(of message: MessageView) -> [Point] {
+    guard let from = rows.line(of: message.from), let to = rows.line(of: message.to),
+      let sender = shape.senders.first(where: { $0.node == message.from }),
+      let receiver = shape.receivers.first(where: { $0.node == message.to })
+    else { return [] }
+    var path = (x + sender.text.columns..<trunkX).map { Point(x: $0, y: from) }
+    path += stride(from: from, through: to, by: to > from ? 1 : -1).map { Point(x: trunkX, y: $0) }
+    path += (1..<receiver.text.columns).map { Point(x: trunkX + $0, y: to) }
+    return path
+  }
+
+  private func drawTrunk(on canvas: inout PictureCanvas) {
+    let left = shape.senders.compactMap { rows.line(of: $0.node) }
+    let right = shape.receivers.compactMap { rows.line(of: $0.node) }
+    guard let top = (left + right).min(), let bottom = (left + right).max() else { return }
+    guard canvas.bounds.contains(Point(x: trunkX, y: bottom)) else { return }
+    let reached = reachedLines
+    for y in top...bottom {
+      let isReached = reached?.contains(y) ?? true
+      // A wall cuts the wires that do not get through it.
+      let isCut = !isReached && rows.walls.contains(y) && canvas.buffer[trunkX, y].style.role == .linkCut
+      if isCut { continue }
+      let joinsLeft = left.contains(y)
+      let symbol: String =
+        switch y {
+        case top: joinsLeft ? "╮" : "╭"
+        case bottom: joinsLeft ? "╯" : "╰"
+        case _ where joinsLeft: "┤"
+        default: right.contains(y) ? "├" : "│"
+        }
+      canvas.put(symbol, isReached ? Style(shape.role, weight) : Style(.dim), column: trunkX, in: canvas.bounds.row(y))
+    }
+  }
+
+  /// The part of a broadcast's trunk that some message gets through. Nil for replies.
+  private var reachedLines: ClosedRange<Int>? {
+    guard !shape.fan.isReply, let source = rows.line(of: shape.senders[0].node) else { return nil }
+    let lines = shape.receivers.filter { !$0.message.status.isStopped }.compactMap { rows.line(of: $0.node) }
+    return lines.reduce(source, min)...lines.reduce(source, max)
+  }
+
+  private func weighted(_ text: StyledText) -> StyledText {
+    text.restyled { $0.role == .linkCut || $0.role == .dim ? $0 : Style($0.role, $0.attributes.union(weight)) }
+  }
+}

@@ -1,0 +1,50 @@
+import ClusterView
+import Raft
+import TerminalUI
+
+/// The waves of one lane of a race, from its latest request on and without the bookkeeping.
+struct RaceWaves {
+  private var waves: [(columns: [WaveColumn], number: Int?)] = []
+
+  init(_ view: ClusterView, among nodes: [NodeID], _ style: WaveStyle) {
+    let request = view.requestDelays.last
+    let all = ClusterLook(selectedNode: nil).waves(of: view, among: nodes)
+    let start = Self.start(of: request, in: all)
+    for position in all.indices.dropFirst(start) {
+      let number = request?.number(of: all[position])
+      var columns: [WaveColumn] = []
+      var freeWidth = style.width
+      for candidate in WaveColumn.columns(of: all[position], at: position) {
+        let isAwaited = candidate.fan?.contains { request?.arrivals.contains($0.endedIn ?? 0) == true } == true
+        guard isAwaited || candidate.fan?.isBookkeeping != true else { continue }
+        let column = candidate.measured(style)
+        guard column.width <= freeWidth else { break }
+        columns.append(column)
+        freeWidth -= column.width
+      }
+      if !columns.isEmpty { waves.append((columns, number)) }
+    }
+  }
+
+  /// Before any request, a lane begins with the latest fault or election after the opening one.
+  private static func start(of request: RequestDelays?, in waves: [Wave]) -> Int {
+    guard let request else { return waves.lastIndex { wave in wave.notes.contains { $0.event > 1 } } ?? waves.count }
+    return waves.firstIndex { wave in wave.fans.contains { $0.first.sentIn >= request.event } } ?? waves.count
+  }
+
+  var count: Int { waves.count }
+
+  /// The last wave in which a node commits.
+  var commitPosition: Int? {
+    waves.lastIndex { wave in
+      wave.columns.flatMap { $0.fan?.notes ?? [] }.contains { $0.kind == .commit }
+    }
+  }
+
+  func columns(at position: Int) -> [WaveColumn] { position < count ? waves[position].columns : [] }
+
+  func width(at position: Int) -> Int { columns(at: position).reduce(0) { $0 + $1.width } }
+
+  /// Which of the request's delays a wave is.
+  func number(at position: Int) -> Int? { position < count ? waves[position].number : nil }
+}

@@ -1,0 +1,131 @@
+import ClusterView
+import Raft
+import TerminalUI
+
+/// Chooses the columns that fit on a board: first what the text speaks of, then what is in flight,
+/// then earlier waves, and last the bookkeeping.
+struct WaveSelection {
+  /// From left to right.
+  private(set) var columns: [WaveColumn] = []
+  /// The first wave of the latest exchange, which nothing to its left has caused.
+  private(set) var exchangeStart: Int = 0
+  private let style: WaveStyle
+  private var freeWidth: Int
+
+  /// No fan is narrower, so there is no need to measure one in less room.
+  private static let fanWidthMin: Int = 9
+  /// How far back to look for the causes of what is in flight.
+  private static let causeWaveCount: Int = 4
+
+  /// - Parameter isSubject: Whether the headline, a lesson or the selection refers to a message.
+  init(_ waves: [Wave], _ style: WaveStyle, isPlaying: Bool, isSubject: (MessageView) -> Bool) {
+    self.style = style
+    // The last column needs no gap.
+    freeWidth = style.width + 1
+    let byWave = waves.enumerated().map { WaveColumn.columns(of: $1, at: $0) }
+    let all = byWave.flatMap { $0 }
+    let lastNews = all.lastIndex { $0.fan?.isBookkeeping != true } ?? -1
+
+    add(all.filter { $0.fan?.contains(where: isSubject) == true })
+    add(all.filter { $0.fan?.isBookkeeping == false && $0.fan?.has(.inFlight) == true })
+    addIdleHeartbeats(all.dropFirst(lastNews + 1).filter { $0.fan?.isHeartbeat == true }, isPlaying: isPlaying)
+    add(causes(among: byWave.suffix(Self.causeWaveCount).flatMap { $0 }, of: columns.filter { $0.fan?.has(.inFlight) == true }))
+    let firstNeeded = columns.map { $0.wave }.min() ?? .max
+    let isWhole = byWave.reversed().allSatisfy { addEarlier($0) }
+    let starts = exchangeStarts(in: waves)
+    exchangeStart = starts.last ?? 0
+    if !isWhole, let start = starts.first, start <= firstNeeded { dropLeftovers(before: start) }
+    add(all.filter { $0.fan?.has(.inFlight) == true || $0.fan?.has(.held) == true })
+    columns.sort { ($0.wave, $0.order) < ($1.wave, $1.order) }
+    // A pause means nothing without something before it.
+    if let first = columns.first, first.fan == nil, first.notes.isEmpty { columns.removeFirst() }
+    markOmissions(among: all, exchangeStarts: starts)
+  }
+
+  private mutating func markOmissions(among all: [WaveColumn], exchangeStarts: [Int]) {
+    var place = 0
+    var skippedWave: Int?
+    for column in all where place < columns.count {
+      if column.isSame(as: columns[place]) {
+        // What came before a whole exchange is not missed.
+        let opensExchange = place == 0 && skippedWave != column.wave && exchangeStarts.contains(column.wave)
+        columns[place].followsOmission = skippedWave != nil && !opensExchange
+        skippedWave = nil
+        place += 1
+      } else if column.fan?.isBookkeeping == false {
+        skippedWave = column.wave
+      }
+    }
+  }
+
+  /// The shown waves whose news all come from clients and timers, in order.
+  private func exchangeStarts(in waves: [Wave]) -> [Int] {
+    Set(columns.map { $0.wave }).sorted().filter { position in
+      let news = waves[position].fans.filter { !$0.isBookkeeping && !$0.isCommitIndex }
+      return !news.isEmpty && news.allSatisfy { $0.first.delay == 1 && !$0.isLate && !$0.isReply }
+    }
+  }
+
+  /// The last messages of an exchange that went well say nothing without its start.
+  private mutating func dropLeftovers(before start: Int) {
+    let leftovers = columns.filter { $0.wave < start }
+    let wentWell = leftovers.allSatisfy { $0.fan?.hasArrived == true }
+    let hasEnded = leftovers.contains { column in column.fan?.notes.contains { $0.kind == .commit || $0.kind == .answer } == true }
+    guard wentWell && hasEnded else { return }
+    columns.removeAll { $0.wave < start }
+    freeWidth += leftovers.reduce(0) { $0 + $1.width }
+  }
+
+  /// Heartbeats are all that an idle cluster does.
+  private mutating func addIdleHeartbeats(_ heartbeats: [WaveColumn], isPlaying: Bool) {
+    let start = heartbeats.last { $0.fan?.isReply == false }?.wave ?? 0
+    let round = heartbeats.filter { $0.wave >= start }
+    let isOver = round.allSatisfy { $0.fan?.hasArrived == true }
+    guard isPlaying || !isOver else { return }
+    add(round)
+    // Keep the replies' room, or the earlier waves would move with every round.
+    if isPlaying && round.count == 1 { freeWidth -= round[0].measured(style).width }
+  }
+
+  /// Adds a wave's news, beginning with the causes of what is shown. Returns whether all of it fits.
+  private mutating func addEarlier(_ wave: [WaveColumn]) -> Bool {
+
+    let fans = wave.filter { $0.fan?.isBookkeeping == false }
+    let hasAllFans = add(causes(among: wave, of: columns) + fans.reversed())
+    // A timeout or a pause would seem to lead to whatever is drawn next.
+    let hasAnyFan = columns.contains { $0.wave == wave.first?.wave }
+    guard hasAllFans || hasAnyFan else { return false }
+    return add(wave.filter { $0.fan == nil }.reversed()) && hasAllFans
+  }
+
+  private func causes(among candidates: [WaveColumn], of effects: [WaveColumn]) -> [WaveColumn] {
+    effects.flatMap { effect -> [WaveColumn] in
+      guard let fan = effect.fan else { return [] }
+      let arrivals = candidates.filter { $0.wave < effect.wave && $0.fan?.causes(fan) == true }
+      let timers = candidates.filter { column in column.notes.contains { $0.event == fan.first.sentIn } }
+      return arrivals + timers
+    }
+  }
+
+  /// Returns whether all the candidates fit.
+  @discardableResult
+  private mutating func add(_ candidates: [WaveColumn]) -> Bool {
+    var isComplete = true
+    for candidate in candidates where !columns.contains(where: candidate.isSame) {
+      let mayFit = candidate.fan == nil || freeWidth >= Self.fanWidthMin
+      guard mayFit, case let column = candidate.measured(style), column.width <= freeWidth else {
+        isComplete = false
+        continue
+      }
+      columns.append(column)
+      freeWidth -= column.width
+    }
+    return isComplete
+  }
+}
+
+extension Fan {
+  fileprivate var hasArrived: Bool { wires.allSatisfy { $0.message.status == .received } }
+
+  fileprivate var isCommitIndex: Bool { first.content.kind == .append && !first.content.hasEntries }
+}

@@ -1,0 +1,87 @@
+import ClusterView
+import Raft
+import TerminalUI
+import TextFormats
+
+/// Writes above each wave which delay of a request it is, and whether it is still in flight.
+struct WaveTitles {
+  private struct Title {
+    let x: Int
+    let width: Int
+    let number: Int?
+    let isInFlight: Bool
+    /// Whether some of the wave has arrived already, or cannot.
+    let isMixed: Bool
+  }
+
+  private var titles: [Title] = []
+  /// The request's label, if the numbers could be taken for another request's.
+  private var name: String?
+
+  /// - Parameter subject: The news that the headline tells.
+  init(_ drawing: WavesDrawing, waves: [Wave], subject: NewsItem?) {
+    var positions: [Int] = []
+    for item in drawing.placed where item.column.fan != nil && item.column.wave != positions.last {
+      positions.append(item.column.wave)
+    }
+    func number(ofWaveAt position: Int, for request: RequestDelays) -> Int? {
+      let drawn = drawing.placed.filter { $0.column.wave == position }.compactMap { $0.column.fan }
+      // A number above nothing but other values would seem to be theirs.
+      return drawn.allSatisfy { Self.isAboutOtherValues($0, than: request) } ? nil : request.number(of: waves[position])
+    }
+    let requests = drawing.view.requestDelays.filter { request in
+      !drawing.look.isOnStage && positions.contains { number(ofWaveAt: $0, for: request) != nil }
+    }
+    let request = Self.request(among: requests, about: subject)
+    if requests.count > 1 { name = request.map { drawing.style.word($0.label) } }
+    for position in positions {
+      let fans = drawing.placed.filter { $0.column.wave == position && $0.column.fan != nil }
+      let title = Title(
+        x: fans[0].x, width: fans.reduce(0) { $0 + $1.column.width }, number: request.flatMap { number(ofWaveAt: position, for: $0) },
+        isInFlight: fans.contains { $0.column.fan?.has(.inFlight) == true },
+        isMixed: fans.contains { $0.column.fan?.has(.received) == true || $0.column.fan?.has(.inFlight) == false })
+      if title.number != nil || title.isInFlight { titles.append(title) }
+    }
+  }
+
+  private static func isAboutOtherValues(_ fan: Fan, than request: RequestDelays) -> Bool {
+    fan.first.content.purpose == .fastTrack && !fan.contains { $0.content.value.contains(text: request.label) }
+  }
+
+  private static func request(among requests: [RequestDelays], about subject: NewsItem?) -> RequestDelays? {
+    if let told = requests.last(where: { subject?.requests.contains($0.position) == true }) { return told }
+    if let open = requests.first(where: { $0.isWaiting && subject?.indexes.contains($0.index) == true }) { return open }
+    return requests.last { $0.isWaiting } ?? requests.last
+  }
+
+  /// Returns the screen column after the last title.
+  func draw(in row: Rect, on canvas: inout PictureCanvas) -> Int {
+    let axis = canvas.glyphs.show(StyledText(" time →", .dim))
+    var end = row.x
+    if titles.first?.x ?? row.maxX > row.x + axis.columns + 1 {
+      canvas.write(axis, at: row.origin)
+      end += axis.columns
+    }
+    for (position, title) in titles.enumerated() {
+      let next = titles.dropFirst(position + 1).first
+      let room = (next.map { $0.x - FanShape.labelGap } ?? row.maxX) - title.x
+      guard let text = forms(of: title).first(where: { $0.columns <= room }) else { continue }
+      let ruleStart = title.x + text.columns + 1
+      let ruleEnd = title.x + title.width - FanShape.labelGap
+      if ruleEnd > ruleStart + 1 { canvas.rule("─", Style(.border), over: ruleStart..<ruleEnd, y: row.y) }
+      let style = title.isInFlight ? Style(.title, .bold) : Style(.dim)
+      canvas.write(StyledText(text, style), at: Point(x: title.x, y: row.y))
+      end = max(ruleStart, ruleEnd)
+    }
+    return end
+  }
+
+  /// Longest first.
+  private func forms(of title: Title) -> [String] {
+    let state = title.isMixed ? "some in flight" : "in flight"
+    guard let number = title.number else { return title.isMixed ? [state, "some ▷"] : [state] }
+    let plain = "delay \(number)"
+    let named = name.map { "\(plain) of \($0)" } ?? plain
+    return (title.isInFlight ? ["\(named), \(state)", "\(plain), \(state)"] : []) + [named, plain]
+  }
+}

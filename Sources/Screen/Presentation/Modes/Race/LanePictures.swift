@@ -1,0 +1,53 @@
+import ClusterView
+import ClusterViewBuilder
+import Pictures
+import Races
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TerminalUI
+
+/// One of the two clusters of a race, as its pictures show it.
+struct LanePictures {
+  let title: StyledText
+  private let run: Run
+  /// The event of the latest proposal, or the cursor if there is none.
+  private let start: Int
+
+  /// The events before the proposal that may hold its rivals.
+  private static let rivalEventCount: Int = 40
+  private static let eventCountMax: Int = 500
+
+  static func lanes(of mode: RaceMode, latest: RaceRow?) -> [LanePictures] {
+    let race = mode.race
+    let fastTitle = mode.script.options.commitsDirectly ? "Fast + direct" : "Fast track"
+    return [
+      LanePictures(
+        title: StyledText(fastTitle, .selfApproved, .bold), run: race.fast, start: latest?.fast.proposedByEvent ?? race.fast.cursor),
+      LanePictures(
+        title: StyledText("Classic Raft", .leaderApproved, .bold), run: race.classic,
+        start: latest?.classic.proposedByEvent ?? race.classic.cursor),
+    ]
+  }
+
+  var board: RaceBoards.Lane {
+    let members = run.membership
+    let needed = run.settings.fastPath ? members.fastQuorum : members.classicQuorum
+    let quorum = "needs \(needed) of \(members.voters.count)"
+    let result = run.results(run.requestCount - 1..<run.requestCount).first
+    let counts = result?.counts ?? []
+    // A value that has left the fast track does not need its quorum.
+    let needsQuorum = !run.settings.fastPath || [.fast, .waiting].contains(result?.outcome ?? .waiting)
+    var summaries = counts
+    if needsQuorum { summaries = counts.map { "\(quorum) · \($0)" } + counts + [quorum] }
+    return RaceBoards.Lane(title: title, summaries: summaries, view: view(indexes: 1...1))
+  }
+
+  func logs(width: Int) -> ClusterView { view(indexes: LogsPane().window(width: width, lastIndex: run.indexLast)) }
+
+  private func view(indexes: ClosedRange<LogIndex>) -> ClusterView {
+    let history = run.messageHistory(from: max(start - Self.rivalEventCount, run.cursor - Self.eventCountMax))
+    return run.clusterView(indexes: indexes, history: history, tallyCount: 0, pictures: .board)
+  }
+}

@@ -1,0 +1,111 @@
+import Raft
+import TerminalUI
+
+/// Reads a board's messages from its characters alone, by following the wires as a person would.
+struct BoardReader {
+  struct Wire: Hashable {
+    var kind: MessageKind
+    var from: NodeID
+    /// Nil for a proposer's own vote, which goes to whichever node it takes for the leader.
+    var to: NodeID?
+    /// Nil for that vote too.
+    var fate: String?
+  }
+
+  struct DrawnFan {
+    var x: Int
+    var label: String
+    var wires: [Wire] = []
+    /// What stands at each sender, and after each arrowhead.
+    var answers: [NodeID: String] = [:]
+    var remarks: [NodeID: String] = [:]
+  }
+
+  struct Unreadable: Error {
+    let reason: String
+  }
+
+  private let rows: [[Character]]
+  private(set) var nodes: [(id: NodeID, y: Int)] = []
+  private var nodesX = 0
+
+  private static let fates = [("▶", "arrived"), ("▷", "in flight"), ("ø", "blocked"), ("lost", "lost"), ("held", "held")]
+  /// A label that begins with another comes first.
+  private static let kinds: [(String, MessageKind)] = [
+    ("propose", .fastProposal), ("forward", .propose), ("vote reply", .voteResponse), ("vote", .fastVote), ("no vote", .fastVote),
+    ("ask for value", .fastVote), ("append", .append), ("ack", .appendResponse), ("reject", .appendResponse),
+    ("reply", .appendResponse), ("request vote", .vote), ("pre-vote reply", .preVoteResponse), ("pre-vote", .preVote),
+    ("heartbeat reply", .heartbeatResponse), ("heartbeat", .heartbeat), ("snapshot", .snapshot), ("read request", .readIndex),
+    ("read reply", .readIndexResponse), ("campaign now", .timeoutNow), ("transfer", .transferLeader),
+  ]
+
+  init(_ buffer: CellBuffer) {
+    rows = (0..<buffer.size.height).map { buffer.row($0).map(\.character) }
+    for (y, row) in rows.enumerated() {
+      if "─╭".contains(row[0]) { break }
+      guard let name = String(row.prefix(5)).prefixMatch(of: /\sS(\d+)[\s…┃]/), let id = NodeID(name.1) else { continue }
+      nodes.append((id, y))
+      // The label has a background, which no text among the messages has across a node's name.
+      let label = row.indices.dropFirst(4).first { x in
+        let style = buffer[x, y].style
+        return row[x...].starts(with: "S\(id)") && (style.surface != nil || style.role == .selection || style.attributes.contains(.reverse))
+      }
+      nodesX = (label ?? 1) - 1
+    }
+  }
+
+  private var header: Range<Int> { 1..<(nodes.first?.y ?? 1) }
+
+  /// The number of messages that the board says it has left out.
+  var leftOutCount: Int {
+    let counts = header.compactMap { String(rows[$0][nodesX...]).prefixMatch(of: /\s?(\d+) more/) }
+    return counts.first.flatMap { Int($0.1) } ?? 0
+  }
+
+  func fans() throws -> [DrawnFan] {
+    var fans: [DrawnFan] = []
+    for x in 0..<nodesX {
+      guard let top = nodes.first(where: { "╭╮".contains(rows[$0.y][x]) }) else { continue }
+      guard let bottom = nodes.first(where: { "╰╯".contains(rows[$0.y][x]) }), top.y < bottom.y,
+        (top.y + 1..<bottom.y).allSatisfy({ "│├┤╍".contains(rows[$0][x]) })
+      else { throw Unreadable(reason: "the trunk at \(x) is broken") }
+      fans.append(try fan(withTrunkAt: x))
+    }
+    return fans
+  }
+
+  private func fan(withTrunkAt trunk: Int) throws -> DrawnFan {
+    let senders = nodes.filter { "╮┤╯".contains(rows[$0.y][trunk]) }
+    let receivers = nodes.filter { "╭├╰".contains(rows[$0.y][trunk]) }
+    guard min(senders.count, receivers.count) == 1 else { throw Unreadable(reason: "the fan at \(trunk) is ambiguous") }
+    var fan = try label(before: trunk)
+    guard let kind = Self.kinds.first(where: { (fan.label + " ").hasPrefix($0.0 + " ") })?.1 else {
+      throw Unreadable(reason: "‘\(fan.label)’ names no kind")
+    }
+    for receiver in receivers {
+      let end = String(rows[receiver.y][trunk + 1..<nodesX].drop { $0 == "─" })
+      guard let (mark, fate) = Self.fates.first(where: { end.hasPrefix($0.0) }) else { throw Unreadable(reason: "no fate in ‘\(end)’") }
+      fan.remarks[receiver.id] = String(end.dropFirst(mark.count).prefix { !"┄…┃".contains($0) })
+      fan.wires += senders.map { Wire(kind: kind, from: $0.id, to: receiver.id, fate: fate) }
+    }
+    for sender in senders {
+      // If two labels had run together, the one that was found would start left of this sender.
+      let arm = String(rows[sender.y][fan.x..<trunk])
+      guard let answer = arm.wholeMatch(of: /([^─┄│]+)─+/)?.1 else { throw Unreadable(reason: "‘\(arm)’ is no sender") }
+      fan.answers[sender.id] = String(answer)
+    }
+    if fan.label.hasSuffix("+commit") { fan.wires += fan.wires }
+    if fan.label.hasSuffix("+vote") { fan.wires.append(Wire(kind: .fastVote, from: senders[0].id)) }
+    return fan
+  }
+
+  /// The nearest label to the left. Two spaces end a label.
+  private func label(before trunk: Int) throws -> DrawnFan {
+    func starts(_ x: Int, _ y: Int) -> Bool { rows[y][x] != " " && rows[y][x - 2..<x] == [" ", " "] }
+    guard let y = header.last, let x = (2..<trunk).last(where: { starts($0, y) }) else {
+      throw Unreadable(reason: "the fan at \(trunk) has no label")
+    }
+    let lines = header.suffix(2).filter { starts(x, $0) }.map { String(rows[$0][x..<nodesX]).split(separator: "  ")[0] }
+    return DrawnFan(x: x, label: lines.flatMap { $0.split(separator: " ") }.joined(separator: " "))
+  }
+}
