@@ -143,7 +143,7 @@ package struct BoardDrawing {
     let leftOut = drawing.leftOut
     drawNodesHeader(leftOut: leftOut, in: layout.nodesArea.intersection(rows.header).columns(1), on: &canvas)
     let undrawn = UndrawnMessages(leftOut, beside: selection.columns, in: view)
-    var notes = undrawn.inFlightTexts
+    var notes = undrawn.inFlightTexts(width: layout.noteLines.map { $0.width }.min() ?? 0)
     // A lesson's text says what has happened, and a trace may not know what is in flight.
     if !look.isOnStage && !look.isPlaying {
       let isQuiet = view.isComplete && !view.messages.contains { $0.status == .inFlight }

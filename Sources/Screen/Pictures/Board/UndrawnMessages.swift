@@ -2,81 +2,100 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Names what a board has no room for: messages in flight, and those that caused them.
+/// Names what a board has no room for: messages in flight, and what caused them.
 struct UndrawnMessages {
   private struct Group {
     let name: String
-    let hub: NodeID
-    var links: [NodeLink] = []
+    var messages: [MessageView]
   }
 
   private let view: ClusterView
-  private let inFlight: [MessageView]
+  private let undrawn: [MessageView]
   private let drawsAnyInFlight: Bool
-  private var causes: [MessageView] = []
-  /// The causes that are no messages.
-  private var timers: [BoardNote] = []
+  /// The drawn messages in flight whose cause is not drawn.
+  private let unexplained: [MessageView]
+  /// What happened in each event that sent one of those messages.
+  private var causes: [Int: String] = [:]
   private var repeatedVotes: Set<Int> = []
 
   /// More would not fit in the footer.
   private static let groupCountMax: Int = 6
 
   /// - Parameter leftOut: The messages in the network that no drawn fan shows.
-  init(_ leftOut: [MessageView], beside drawn: [WaveColumn], in view: ClusterView) {
+  init(_ leftOut: [MessageView], beside columns: [WaveColumn], in view: ClusterView) {
     self.view = view
-    inFlight = leftOut.filter { $0.status == .inFlight }
-    let drawnMessages = drawn.flatMap { $0.fan?.messages ?? [] }
-    drawsAnyInFlight = drawnMessages.contains { $0.status == .inFlight }
-    let drawnNotes = drawn.flatMap { $0.notes }
-    var unexplained = Set((drawnMessages + inFlight).filter { $0.status == .inFlight }.map { $0.sentIn })
-    unexplained.subtract(drawnMessages.filter { $0.status == .received }.compactMap { $0.endedIn })
-    if inFlight.isEmpty && unexplained.isEmpty { return }
-    for wave in view.waves {
-      timers += wave.notesBefore.filter { unexplained.contains($0.event) && !drawnNotes.contains($0) }
-      for fan in wave.fans {
-        let isRepeat = fan.isBookkeeping && fan.first.content.kind == .fastVote
-        for message in fan.messages {
-          if isRepeat { repeatedVotes.insert(message.number) }
-          if message.status == .received && unexplained.contains(message.endedIn ?? 0) { causes.append(message) }
-        }
+    undrawn = leftOut.filter { $0.status == .inFlight }
+    let drawn = columns.flatMap { $0.fan?.messages ?? [] }
+    var drawnEvents = Set(drawn.filter { $0.status == .received }.compactMap { $0.endedIn })
+    drawnEvents.formUnion(columns.flatMap { $0.notes }.map { $0.event })
+    drawsAnyInFlight = drawn.contains { $0.status == .inFlight }
+    unexplained = drawn.filter { $0.status == .inFlight && !drawnEvents.contains($0.sentIn) }
+    let events = Set((undrawn + unexplained).map { $0.sentIn })
+    if events.isEmpty { return }
+    for wave in view.waves { findCauses(of: events, in: wave) }
+  }
+
+  /// Each kind with its senders and receivers, and with its cause if that fits in `width`.
+  func inFlightTexts(width: Int) -> [StyledText] {
+    groups(of: undrawn).enumerated().map { position, group in
+      let heading = drawsAnyInFlight || position > 0 ? "also in flight: " : "in flight: "
+      let text = StyledText(heading, .dim) + StyledText(group.name + " " + route(of: group))
+      guard let cause = cause(of: group) else { return text }
+      let explained = text + StyledText(" after " + cause, .dim)
+      return explained.columns <= width ? explained : text
+    }
+  }
+
+  var causeTexts: [StyledText] {
+    groups(of: unexplained).compactMap { group in
+      cause(of: group).map { StyledText("\(group.name) was sent after \($0)", .dim) }
+    }
+  }
+
+  private mutating func findCauses(of events: Set<Int>, in wave: Wave) {
+    for note in wave.notesBefore where events.contains(note.event) {
+      if let node = note.node { causes[note.event] = "“\(view.name(of: node)) \(note.text)”" }
+    }
+    for fan in wave.fans {
+      let isRepeat = fan.isBookkeeping && fan.first.content.kind == .fastVote
+      for message in fan.messages {
+        if isRepeat { repeatedVotes.insert(message.number) }
+        guard message.status == .received, let event = message.endedIn, events.contains(event) else { continue }
+        causes[event] = "\(view.name(of: message.from))'s \(name(of: message))"
       }
     }
   }
 
-  var inFlightTexts: [StyledText] { texts(of: inFlight, first: drawsAnyInFlight ? "also in flight: " : "in flight: ", later: "also ▷ ") }
-
-  var causeTexts: [StyledText] {
-    let actions = timers.compactMap { note in
-      note.node.map { StyledText("cause: ", .dim) + StyledText(view.name(of: $0) + " " + note.text) }
+  private func cause(of group: Group) -> String? {
+    var names: [String] = []
+    for message in group.messages {
+      if let name = causes[message.sentIn], !names.contains(name) { names.append(name) }
     }
-    return actions + texts(of: causes, first: "caused by: ", later: "and by: ")
+    return names.isEmpty ? nil : names.joined(separator: " and ")
   }
 
-  private static func name(of content: MessageView.Content) -> String {
+  private func route(of group: Group) -> String {
+    let senders = view.list(Set(group.messages.map { $0.from }).sorted())
+    let receivers = view.list(Set(group.messages.map { $0.to }).sorted())
+    let hasSharedLinks = Set(group.messages.map { $0.link }).count < group.messages.count
+    return "\(senders)→\(receivers)" + (hasSharedLinks ? " (\(group.messages.count) in all)" : "")
+  }
+
+  private func name(of message: MessageView) -> String {
+    if repeatedVotes.contains(message.number) { return "repeated vote" }
+    let content = message.content
     let isBallot = content.kind == .voteResponse && !content.isForeign
     return isBallot ? "vote reply " + content.answer : content.summary
-  }
-
-  /// Each kind with its senders and receivers. Every text has a heading, because the footer may part them.
-  private func texts(of messages: [MessageView], first: String, later: String) -> [StyledText] {
-    groups(of: messages).enumerated().map { position, group in
-      let senders = view.list(Set(group.links.map { $0.from }).sorted())
-      let receivers = view.list(Set(group.links.map { $0.to }).sorted())
-      let linkCount = Set(group.links).count
-      var count = linkCount < group.links.count ? " (\(group.links.count) in all)" : ""
-      if group.links.allSatisfy({ link in group.links.count { $0 == link } == 2 }) { count = " twice" }
-      return StyledText(position == 0 ? first : later, .dim) + StyledText("\(group.name) \(senders)→\(receivers)\(count)")
-    }
   }
 
   private func groups(of messages: [MessageView]) -> [Group] {
     var groups: [Group] = []
     for message in messages {
-      let name = repeatedVotes.contains(message.number) ? "repeated vote" : Self.name(of: message.content)
-      if let place = groups.firstIndex(where: { $0.name == name && $0.hub == message.hub }) {
-        groups[place].links.append(message.link)
+      let name = name(of: message)
+      if let place = groups.firstIndex(where: { $0.name == name && $0.messages[0].hub == message.hub }) {
+        groups[place].messages.append(message)
       } else if groups.count < Self.groupCountMax {
-        groups.append(Group(name: name, hub: message.hub, links: [message.link]))
+        groups.append(Group(name: name, messages: [message]))
       }
     }
     return groups

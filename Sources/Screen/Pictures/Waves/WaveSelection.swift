@@ -91,7 +91,7 @@ struct WaveSelection {
   private mutating func addEarlier(_ wave: [WaveColumn]) -> Bool {
 
     let fans = wave.filter { $0.fan?.isBookkeeping == false }
-    let hasAllFans = add(causes(among: wave, of: columns) + fans.reversed())
+    let hasAllFans = add(causes(among: wave, of: columns) + fans.reversed(), skipsRetries: wave.allSatisfy { $0.notes.isEmpty })
     // A timeout or a pause would seem to lead to whatever is drawn next.
     let hasAnyFan = columns.contains { $0.wave == wave.first?.wave }
     guard hasAllFans || hasAnyFan else { return false }
@@ -109,9 +109,12 @@ struct WaveSelection {
 
   /// Returns whether all the candidates fit.
   @discardableResult
-  private mutating func add(_ candidates: [WaveColumn]) -> Bool {
+  private mutating func add(_ candidates: [WaveColumn], skipsRetries: Bool = false) -> Bool {
     var isComplete = true
     for candidate in candidates where !columns.contains(where: candidate.isSame) {
+      // A node that keeps trying a dead link would fill the board.
+      let isRetry = columns.contains { candidate.fan?.failsLike($0.fan) == true }
+      if isRetry && skipsRetries { continue }
       let mayFit = candidate.fan == nil || freeWidth >= Self.fanWidthMin
       guard mayFit, case let column = candidate.measured(style), column.width <= freeWidth else {
         isComplete = false
@@ -126,6 +129,14 @@ struct WaveSelection {
 
 extension Fan {
   fileprivate var hasArrived: Bool { wires.allSatisfy { $0.message.status == .received } }
+
+  fileprivate func failsLike(_ other: Fan?) -> Bool {
+    guard wires.allSatisfy({ $0.message.status.isStopped }), let other else { return false }
+    return wires.elementsEqual(other.wires) { own, others in
+      own.message.link == others.message.link && own.message.status == others.message.status
+        && own.message.content == others.message.content
+    }
+  }
 
   fileprivate var isCommitIndex: Bool { first.content.kind == .append && !first.content.hasEntries }
 }
