@@ -1,3 +1,4 @@
+import ClusterViewBuilder
 import Raft
 import RaftSession
 import RaftSimulation
@@ -14,71 +15,35 @@ import Testing
   @Test("Two events of a branch: the first difference is named with its node, its field and both values") func events() throws {
     let run = try run("propose 2 a", "deliver 2>3 MsgFastProp")
     let comparison = run.compare(run.cursor - 1, run.cursor)
-    let first = try #require(comparison.differences.first)
-    #expect(first.text == "S3 slot 2: nothing vs. (a1)")
-    #expect(comparison.branchDivergence == nil)
-    #expect(comparison.one.text == "event \(run.cursor - 1) of main")
-    #expect(comparison.other.text == "event \(run.cursor) of main")
-    #expect(run.compare(5, 5).differences.isEmpty)
+    #expect(comparison.topics.first?.heading == "S3 slot 2")
+    #expect(comparison.topics.first?.texts == ["nothing", "‘a’ of term 1, self-approved"])
+    #expect(comparison.names == ["event \(run.cursor - 1)", "event \(run.cursor)"])
+    #expect(run.compare(5, 5).topics.isEmpty)
   }
 
-  @Test("Two branches diverge at the first event after which their states differ") func branches() throws {
-    var run = try run("propose 2 a")
+  @Test("Branches are compared by their ends, wherever the cursor is") func branches() throws {
+    var run = try run("propose 3 both", "settle", "propose 1 a")
     let fork = run.cursor
-    try run.perform(line: "deliver 2>3 MsgFastProp")
     try run.perform(line: "settle")
+    #expect(run.compare(branch: 0) == nil)
     run.seek(to: fork)
-    try run.perform(line: "crash 3")
-    try run.perform(line: "settle")
+    for line in ["crash 1", "drop all", "campaign 2", "settle", "propose 2 b", "settle"] { try run.perform(line: line) }
+    run.seek(to: 3)
     let comparison = try #require(run.compare(branch: 0))
-    let branchDivergence = try #require(comparison.branchDivergence)
-    #expect(branchDivergence.event == fork + 1)
-    #expect(branchDivergence.one == "crash 3" && branchDivergence.other?.hasPrefix("deliver ") == true)
-    #expect(branchDivergence.differences.first?.text == "S3 process: down vs. up")
-    #expect(comparison.one.branchName == "branch 1" && comparison.other.branchName == "main")
+    #expect(comparison.names == ["main", "branch 1"])
+    #expect(comparison.conclusion == "The leaders differ, and 2 of 3 requests end differently.")
+    let topics = comparison.topics
+    try #require(topics.map(\.heading) == ["They part after event \(fork)", "Who leads", "‘a’", "‘b’", "‘both’"])
+    #expect(topics[0].texts[1].hasPrefix("S1 crashes."))
+    #expect(topics[1].texts == ["S1 leads term 1.", "S2 leads term 2. S1 is down."])
+    #expect(topics[2].texts[0].contains("at index 3"))
+    #expect(topics[2].texts[1].hasPrefix("Lost"))
+    #expect(topics[3].texts[0] == "Never proposed.")
+    #expect(!topics[4].differs)
     #expect(run.compare(branch: 9) == nil)
   }
 
-  @Test("Branches are compared at the cursor, or at the last event that both have") func sameMoment() throws {
-    var run = try run("propose 2 a", "settle")
-    let (end, fork) = (run.eventCount, run.eventCount - 9)
-    run.seek(to: fork)
-    try run.perform(line: "crash 3")
-    try run.perform(line: "tick 4")
-    func moment(at event: Int) throws -> [Int] {
-      run.seek(to: event)
-      let comparison = try #require(run.compare(branch: 0))
-      return [comparison.one.event, comparison.other.event]
-    }
-    #expect(run.eventCount < end)
-    #expect(try moment(at: fork + 2) == [fork + 2, fork + 2])
-    #expect(run.compare(branch: 0)?.momentText == "both at the current event, \(fork + 2)")
-    #expect(try moment(at: fork) == [fork + 5, fork + 5], "there they are still one")
-    #expect(run.compare(branch: 0)?.momentText == "both at event \(fork + 5), the last one they both have")
-    run.checkout(0)
-    #expect(run.cursor == end && run.compare(branch: 1)?.one.event == fork + 5)
-    #expect(run.compare(1, 2).momentText == nil)
-  }
-
-  @Test("Different commands without an effect are not a divergence") func lateParting() throws {
-    var run = try run("propose 2 a", "tick 3")
-    let fork = run.cursor - 3
-    run.seek(to: fork)
-    // The message is not in flight, so the event has no effect.
-    run.apply(.drop(9_999))
-    try run.perform(line: "tick")
-    let branchDivergence = try #require(run.compare(branch: 0)?.branchDivergence)
-    #expect(branchDivergence.event == fork + 1, "a tick against nothing")
-    run.seek(to: fork)
-    run.apply(.drop(9_998))
-    let ticked = run.branch
-    run.apply(.tick(nil))
-    run.checkout(1)
-    #expect(try #require(run.compare(branch: ticked)).branchDivergence == nil, "both did nothing, then ticked")
-    #expect(try #require(run.compare(branch: ticked)).differences.isEmpty)
-  }
-
-  @Test("Nested branches diverge where their histories do") func nested() throws {
+  @Test("Nested branches part where their histories do") func nested() throws {
     var run = try run("propose 2 a", "tick 5")
     run.seek(to: 30)
     run.apply(.crash(4, .now))
@@ -86,10 +51,10 @@ import Testing
     run.seek(to: 31)
     run.apply(.crash(5, .now))
     #expect(run.branches[2].parent == 1)
-    #expect(try #require(run.compare(branch: 1)?.branchDivergence).event == 32)
-    #expect(try #require(run.compare(branch: 0)?.branchDivergence).event == 31)
+    #expect(run.compare(branch: 1)?.event == 31)
+    #expect(run.compare(branch: 0)?.event == 30)
     run.checkout(0)
-    #expect(try #require(run.compare(branch: 2)?.branchDivergence).event == 31)
+    #expect(run.compare(branch: 2)?.event == 30)
   }
 
   @Test("States have no differences exactly when their fingerprints are equal") func digests() {
@@ -103,7 +68,7 @@ import Testing
         var (left, right) = (run, run)
         left.seek(to: one)
         right.seek(to: other)
-        let isSame = run.compare(one, other).differences.isEmpty
+        let isSame = run.compare(one, other).topics.isEmpty
         #expect(isSame == (left.stateDigest() == right.stateDigest()), "seed \(seed), events \(one) and \(other)")
         differing += isSame ? 0 : 1
       }

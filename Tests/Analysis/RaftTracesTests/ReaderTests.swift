@@ -80,7 +80,8 @@ struct ReaderTests {
     let run = try #require(try TraceReader.runs(in: text).first)
     let view = run.view(at: run.stepCount, indexes: 129...129)
     #expect(run.findings.isEmpty && run.nodeNames == (1...10).map(String.init) && view.leader == 2 && view.lastIndex == 129)
-    #expect(run.search("sends match", from: 0, direction: 1) != nil && run.skippedChecks.contains { $0.rule == .logMatching })
+    #expect((1...run.stepCount).flatMap(run.searchableTexts).contains { $0.lowercased().contains("sends match") })
+    #expect(run.skippedChecks.contains { $0.rule == .logMatching })
     let usurper = #"{"event":{"name":"BecomeLeader","nid":"3","state":{"term":2,"vote":"2","commit":129},"role":"StateLeader","log":129}}"#
     #expect(try TraceReader.runs(in: text + "\n" + usurper).first?.findings.contains { $0.rule == .oneLeader } == true)
   }

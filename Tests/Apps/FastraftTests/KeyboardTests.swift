@@ -153,8 +153,6 @@ struct KeyboardTests {
     try terminal.start(Fastraft.path)
     try terminal.wait(for: "Resume your last session?")
     try terminal.press("y")
-    try terminal.wait(for: "event 0/")
-    try terminal.press("G")
     try screen.wait(for: "CRASHED", inRowOf: "S1")
     try screen.wait(for: "precious", inRowOf: "S2")
     try terminal.press("Q")

@@ -29,7 +29,7 @@ import Testing
     driver.type("HHx")
     #expect(shows(driver, "started a new branch (B lists all branches)"))
     driver.type("B=")
-    #expect(shows(driver, "versus"))
+    #expect(shows(driver, "They part after event"))
   }
 
   @Test("the headline says what to press at the start and without a leader")

@@ -294,6 +294,14 @@ import Testing
     #expect(driver.application.run.cursor == marked + 1)
   }
 
+  @Test("A search finds the headline of a command, and shows it again")
+  func searchHeadline() throws {
+    let driver = try ScreenDriver(isFast: false)
+    driver.type(":propose 1 a\n}:propose 1 b\n:settle\ng/commits a and b\n")
+    #expect(driver.shows("S1 commits ‘a’ and ‘b’"))
+    #expect(driver.shows("match 1 of 1"))
+  }
+
   @Test("A search wraps around at the last event, and says so")
   func searchAround() throws {
     let driver = try ScreenDriver()
@@ -303,9 +311,9 @@ import Testing
     let end = driver.application.run.cursor
     driver.press(.enter)
     let found = driver.application.run.cursor
-    #expect(found < end && driver.shows("event \(found), wrapped to the start"))
+    #expect(found < end && driver.shows("match 1 of 1, wrapped to the start"))
     driver.type("n")
-    #expect(driver.application.run.cursor == found && driver.shows("No other event matches \"proposes ‘x’\""))
+    #expect(driver.application.run.cursor == found && driver.shows("match 1 of 1"))
     driver.type("/S9")
     driver.press(.enter)
     #expect(driver.application.run.cursor == found && driver.shows("No event matches \"S9\""))

@@ -16,36 +16,36 @@ import Testing
     return driver
   }
 
-  @Test("= compares two branches and names their first difference, and Enter goes there")
+  @Test("The hints at 80x24 lead to the comparison of two branches' ends, and Enter goes to where they part")
   func compareBranches() throws {
     let driver = try branched()
-    driver.type("Bk=")
-    #expect(driver.shows("event 29 of branch 1  versus  event 29 of main"))
-    #expect(driver.shows("they diverge at event 29: branch 1 continues with :crash 4, main continues with :deliver 29"))
-    #expect(driver.shows("first difference  S1 fast votes: x at index 2 by S1 vs. x at index 2 by S1 and S2"))
+    #expect(driver.picture(80, 24).contains("B branches"))
+    driver.type("B")
+    #expect(driver.picture(80, 24).contains("= compare ends"))
+    driver.type("=")
+    for text in ["The ends of main and branch 1", "They part after event 28", "branch 1: S4 crashes.", "S1 leads term 1.", "Still waiting"]
+    {
+      #expect(driver.picture(80, 24).contains(text))
+    }
     driver.press(.enter)
-    #expect(driver.application.run.cursor == 29 && driver.application.run.branch == 1)
-    driver.type("B=")
-    #expect(driver.shows("event 29 of branch 1  versus  event 29 of main"), "the current branch is compared with its parent")
-    driver.press(.escape)
-    driver.type("Bk")
-    driver.press(.enter)
-    driver.type("B=")
-    #expect(driver.shows("This is the current branch"))
+    #expect(driver.application.run.cursor == 28)
+    driver.type("Bk\nB=")
+    #expect(driver.application.run.branch == 0)
+    #expect(driver.shows("The ends of main and branch 1"))
   }
 
   @Test(":compare takes two events or a branch, and rejects anything else")
   func compareByCommand() throws {
     let driver = try branched()
     driver.command("compare 27 28")
-    #expect(driver.shows("event 27 of branch 1  versus  event 28 of branch 1"))
+    #expect(driver.shows("Events 27 and 28 of branch 1"))
     driver.press(.escape)
     driver.command("branch what if")
     driver.type("B")
     #expect(driver.shows("└─ what if"))
     driver.press(.escape)
     driver.command("compare main")
-    #expect(driver.shows("event 29 of what if  versus  event 29 of main"))
+    #expect(driver.shows("The ends of main and what if"))
     driver.press(.escape)
     driver.command("compare 0")
     #expect(driver.shows("of main"))

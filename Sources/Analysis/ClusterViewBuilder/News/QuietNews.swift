@@ -17,7 +17,7 @@ struct QuietNews {
     return item
   }
 
-  private var activity: String {
+  var activity: String {
     let wave = step.records.reversed().prefix { record in !record.facts.contains { if case .ticked = $0 { true } else { false } } }
     let delivered = wave.compactMap { $0.delivered }
     guard let last = delivered.first(where: { !$0.isHeartbeat }) ?? delivered.first else {

@@ -75,10 +75,9 @@ struct StateComparer {
     if differences.count == count { field("internal state") { $0.fingerprint() == one.fingerprint() ? "one state" : "a different state" } }
   }
 
-  /// Formats a node's entry as its value and term: `[x2]` if it is leader-approved, or `(x2)` if it is self-approved.
   private static func text(at index: LogIndex, of node: SimulatedNode) -> String {
     guard let entry = node.entry(at: index) else { return "nothing" }
-    return index > node.lastLogIndex ? "(\(EntryValue(entry).tag)\(entry.term))" : "[\(EntryValue(entry).tag)\(entry.term)]"
+    return "\(EntryValue(entry).quoted) of term \(entry.term)" + (index > node.lastLogIndex ? ", self-approved" : "")
   }
 
   private static func text(of tally: FastTally) -> String {

@@ -12,6 +12,6 @@ public struct StateDifference: Hashable, Sendable {
   /// The value in the second state.
   public var other: String
 
-  /// A description such as `S3 slot 5: (a2) vs. (b2)`.
-  public var text: String { "\(node.map { nodeName($0) + " " } ?? "")\(field): \(one) vs. \(other)" }
+  /// Such as `S3 slot 5`.
+  public var subject: String { (node.map { nodeName($0) + " " } ?? "") + field }
 }

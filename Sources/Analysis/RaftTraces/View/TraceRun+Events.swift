@@ -187,18 +187,11 @@ extension TraceRun {
     }
   }
 
-  /// Returns the next event, forwards (`direction` 1) or backwards (-1), whose source line or description contains `text`. The search
-  /// ignores the case of ASCII letters.
-  public func search(_ text: String, from step: Int, direction: Int) -> Int? {
-    func folded(_ byte: UInt8) -> UInt8 { byte &- 0x41 < 26 ? byte | 0x20 : byte }
-    let needle: [UInt8] = text.utf8.map(folded)
-    func matches(_ bytes: ArraySlice<UInt8>) -> Bool {
-      bytes.indices.contains { folded(bytes[$0]) == needle.first && bytes[$0...].starts(with: needle) { folded($0) == $1 } }
-    }
-    return stride(from: step + direction, through: direction > 0 ? stepCount : 1, by: direction).first { (other: Int) -> Bool in
-      if matches(replay.events.source.text(of: replay.events[other - 1].line)) { return true }
-      let subject: String = nodeLine(of: other).map { replay.name($0.node) + " " } ?? ""
-      return matches(ArraySlice((subject + line(of: other).text).utf8))
-    }
+  /// An event's source line, description and headline.
+  public func searchableTexts(at step: Int) -> [String] {
+    let source = String(decoding: replay.events.source.text(of: replay.events[step - 1].line), as: UTF8.self)
+    let subject = nodeLine(of: step).map { replay.name($0.node) + " " } ?? ""
+    let headline = headline(at: step)
+    return [source, subject + line(of: step).text, "\(headline.lead) \(headline.detail)"]
   }
 }

@@ -163,6 +163,8 @@ struct ScreenLoop {
       case .open(let path): open(path)
       }
     }
+    // A save can lead to another effect, such as quitting.
+    if !application.effects.isEmpty { performEffects() }
   }
 
   private mutating func use(theme name: String) {

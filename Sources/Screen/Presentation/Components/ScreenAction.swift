@@ -25,8 +25,6 @@ enum ScreenAction: Sendable {
   case start(ClusterSettings, note: String)
   /// Replace the current run with a new cluster that has a leader.
   case startCluster(ClusterSettings)
-  /// Do so once the save that is under way has succeeded.
-  case startClusterOnceSaved(ClusterSettings)
   /// Go to an event on this branch.
   case seek(Int)
   /// Go to an event on another branch, or in another run of a trace.

@@ -6,14 +6,14 @@ import TerminalUI
 struct BranchesOverlay: ChoiceList {
   static let place = "the branch list"
   static let allKeyHints =
-    [KeyHintSpec.rows("select", place: .bar), KeyHintSpec(.choose, label: "go there"), KeyHintSpec(.compareBranch, label: "compare")]
+    [KeyHintSpec.rows("select", place: .bar), KeyHintSpec(.choose, label: "go there"), KeyHintSpec(.compareBranch, label: "compare ends")]
     + KeyHintSpec.close(openedBy: .branches)
   static let bindings = [
-    KeyBinding(onTop: [.character("=")], .compareBranch, "In the branch list: compare the current branch with the selected one.")
+    KeyBinding(onTop: [.character("=")], .compareBranch, "In the branch list: compare the ends of the current branch and the selected one.")
   ]
   static let openingKey = OpeningKey(
     [.character("B")], .branches, .time, "branches",
-    "List the branches. If you go back and change the run, a new branch starts and the old one is kept."
+    "List the branches, and compare their ends. If you go back and change the run, a new branch starts and the old one is kept."
   ) { context in
     if let trace = context.source as? TraceSource { return [.open(TraceRunsOverlay(trace))] }
     let current = tree(context).firstIndex { $0.branch.id == context.source.bookmark.branch }
@@ -27,15 +27,7 @@ struct BranchesOverlay: ChoiceList {
 
   func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
     guard let row = Self.tree(context).dropFirst(cursor.selected).first else { return [:] }
-    return [.compareBranch: compare(row.branch, context)]
-  }
-
-  private func compare(_ branch: Branch, _ context: RenderContext) -> [ScreenAction] {
-    if branch.id != context.source.bookmark.branch { return [.close, .compare(branch.id)] }
-    // If the current branch is selected, compare it with its parent.
-    if let parent = branch.parent { return [.close, .compare(parent)] }
-    let key = context.keys.name(of: .compareBranch)
-    return [.problem("This is the current branch. Select another one and press \(key) to compare.")]
+    return [.compareBranch: [.close, .compare(row.branch.id)]]
   }
 
   func rows(_ context: RenderContext) -> [ChoiceRow] {

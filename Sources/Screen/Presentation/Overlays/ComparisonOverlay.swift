@@ -1,48 +1,39 @@
-import RaftExplanation
-import RaftSimulation
+import ClusterViewBuilder
 import TerminalUI
 
-/// Compares two states. Shows where their branches diverge and lists every difference, highlighting the first.
+/// Compares two events, or the ends of two branches.
 struct ComparisonOverlay: TextDialog {
   static let place = "a comparison"
   static let allKeyHints =
-    [KeyHintSpec.rows("scroll"), KeyHintSpec(.choose, label: "go to the divergence")] + KeyHintSpec.close() + KeyHintSpec.pages()
+    [KeyHintSpec.rows("scroll"), KeyHintSpec(.choose, label: "go there")] + KeyHintSpec.close() + KeyHintSpec.pages()
+  /// Every line is wrapped again for each frame.
+  private static let topicCountMax: Int = 200
+  private static let indentMax: Int = 20
 
-  let comparison: StateComparison
+  let comparison: Comparison
   let shape: DialogShape = .text(width: 110)
   var cursor = ListCursor()
 
-  init(_ comparison: StateComparison) { self.comparison = comparison }
-
   var keyHints: [KeyHintSpec] {
     var keyHints = Self.allKeyHints
-    if comparison.branchDivergence == nil { keyHints[1].label = "go to the first state" }
+    keyHints[1].label = "go to event \(comparison.event)"
     return keyHints
   }
 
-  func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
-    [.choose: [.close, .seek(comparison.branchDivergence?.event ?? comparison.one.event)]]
-  }
+  func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] { [.choose: [.close, .seek(comparison.event)]] }
 
   func content(in room: Size, _ context: RenderContext) -> DialogContent {
-    var lines = [
-      StyledText(comparison.one.text, .heading, .bold) + StyledText("  versus  ", .dim)
-        + StyledText(comparison.other.text, .heading, .bold)
-    ]
-    if let moment = comparison.momentText { lines.append(StyledText(moment, .dim)) }
-    if let branchDivergence = comparison.branchDivergence {
-      lines += [StyledText(), StyledText(branchDivergence.text(comparison), .text)]
-      if let first = branchDivergence.differences.first {
-        lines.append(StyledText("  first difference there: ", .dim) + StyledText(first.text, .conflict))
+    let labels = comparison.names.map { "  \($0): " }
+    let indent = min(max(labels[0].columns, labels[1].columns), Self.indentMax)
+    var body: [DialogLine] = [.paragraph(StyledText(comparison.conclusion, .title, .bold))]
+    for topic in comparison.topics.prefix(Self.topicCountMax) {
+      body += [DialogLine(kind: .spacer), .paragraph(StyledText(topic.heading, .heading, .bold))]
+      for (label, text) in zip(topic.differs ? labels : ["  both: "], topic.texts) {
+        body.append(.paragraph(StyledText(label, .branch).padded(toColumns: indent) + StyledText(text), hangingIndent: indent))
       }
     }
-    lines.append(StyledText())
-    if comparison.differences.isEmpty { lines.append(StyledText("The two states are identical.", .success)) }
-    if let first = comparison.differences.first {
-      lines.append(StyledText("first difference  ", .dim) + StyledText(first.text, .conflict, .bold))
-      lines += comparison.differences.dropFirst().map { StyledText("  \($0.text)", .text) }
-    }
-    let body = lines.map { DialogLine.paragraph($0, hangingIndent: 6) }
-    return DialogContent(title: "Compare", body: body, buttons: [(.choose, "Go there")])
+    let omittedCount = comparison.topics.count - Self.topicCountMax
+    if omittedCount > 0 { body.append(.paragraph(StyledText("and \(omittedCount) more", .dim))) }
+    return DialogContent(title: comparison.title, body: body, buttons: [(.choose, "Go to event \(comparison.event)")])
   }
 }

@@ -42,7 +42,7 @@ struct ConfirmLeaveOverlay: TextDialog {
 
   private var savePrompt: PromptOverlay {
     var prompt = PromptOverlay.saving
-    if case .startCluster(let settings)? = opening { prompt.followUp = [.startClusterOnceSaved(settings)] }
+    prompt.onceSaved = [opening ?? .ask(.quit)]
     return prompt
   }
 

@@ -32,8 +32,8 @@ struct PromptOverlay: PromptDialog {
   private let suggestion: String
   /// The syntax of the command that the prompt was opened for.
   private let usage: String?
-  /// What to do after the command has run.
-  var followUp: [ScreenAction] = []
+  /// What to do once the run has been saved.
+  var onceSaved: [ScreenAction] = []
   /// Why the last answer failed.
   var problem: String?
   private var completer: @Sendable (String, any EventSource) -> [Completion] = { _, _ in [] }
@@ -154,8 +154,8 @@ struct PromptOverlay: PromptDialog {
 
   private func run(_ line: String) -> [ScreenAction] {
     let verb = line.utf8.split(separator: UInt8(ascii: " ")).first.map { String(decoding: $0, as: UTF8.self).lowercased() }
-    guard verb == "save" || verb == "export" else { return [.remember(line), .line(line)] + followUp }
-    return [.remember(line), .clearNotice, .line(line)] + followUp + [.keepForRetry(AnyDialog(self))]
+    guard verb == "save" || verb == "export" else { return [.remember(line), .line(line)] }
+    return [.remember(line), .clearNotice, .line(line), .keepForRetry(AnyDialog(self))]
   }
 
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {

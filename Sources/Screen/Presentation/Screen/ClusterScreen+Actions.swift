@@ -55,7 +55,6 @@ extension ClusterScreen {
     case .startCluster(let settings):
       replace(with: Start(newCluster: settings).run)
       dispatch(.inform("Started a new \(settings.line)."))
-    case .startClusterOnceSaved(let settings): session.content.simulation?.autosave.nextCluster = settings
 
     case .seek(let event): perform(session.visit(event))
     case .go(let place): perform(session.go(to: place))

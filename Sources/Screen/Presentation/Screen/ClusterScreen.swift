@@ -79,8 +79,8 @@ public struct ClusterScreen: Sendable {
 
   /// Reports that an effect succeeded.
   public mutating func report(_ information: String) {
-    input.filePrompt = nil
-    if let settings = session.content.simulation?.autosave.finishSaving() { dispatch(.startCluster(settings)) }
+    let prompt = input.filePrompt.take()?.unwrapped(as: PromptOverlay.self)
+    if session.content.simulation?.autosave.finishSaving() == true { perform(prompt?.onceSaved ?? []) }
     dispatch(exportWarning.take().map { .problem("saved, but \($0)") } ?? .inform(information))
   }
 }

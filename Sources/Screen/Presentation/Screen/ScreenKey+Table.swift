@@ -1,3 +1,4 @@
+import ClusterViewBuilder
 import RaftSession
 import RaftSimulation
 import TerminalUI
@@ -148,8 +149,8 @@ extension ScreenKey {
       .once { $0.dispatch(ActionList($0).help(at: .glossary)) },
     KeyBinding([.character("J")], .names, .view, "names", "Switch between the message names of the Raft paper and of etcd/raft.")
       .onlyInSimulations.inSession { $0.changeNames() },
-    KeyBinding([.character("/")], .search, .view, "search", "Search the events.")
-      .once { $0.open(PromptOverlay(.search, suggestion: $0.session.searchText)) },
+    KeyBinding([.character("/")], .search, .view, "search", "Search the events and their headlines.")
+      .once { $0.open(PromptOverlay(.search, suggestion: $0.session.eventSearch.text)) },
     KeyBinding([.character("n")], .searchNext, .view, "next", "Go to the next match.")
       .inSession { $0.search(isForward: true) },
     KeyBinding([.character("N")], .searchPrevious, .view, "previous", "Go to the previous match.")

@@ -15,7 +15,7 @@ extension ScreenVerb {
     naming("branch NAME", help: "Name the current branch.") { screen, name in screen.inSimulation { $0.nameBranch(name) } }.inSimulations,
     naming(
       "compare EVENT EVENT | compare BRANCH",
-      help: "Compare two events on this branch, or two branches at the same event."
+      help: "Compare two events on this branch, or the ends of two branches."
     ) { screen, words in screen.inSimulation { $0.compare(words) } }
     .completing { typing in typing.one(of: (typing.run?.branches ?? []).filter { $0.id != typing.run?.branch }.map { ($0.name, "") }) }
     .inSimulations,

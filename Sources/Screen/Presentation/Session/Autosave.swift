@@ -17,39 +17,28 @@ struct Autosave: Sendable {
   var unsavedCount: Int = 0
   /// Whether a save has been requested and has not finished.
   var isSaving: Bool = false
-  /// The cluster to start if that save succeeds.
-  var nextCluster: ClusterSettings?
-  /// The branch and event up to which the autosave file is current.
-  private var written: Bookmark?
+  /// The branch and event up to which the autosave file is current, and the cursor that it records.
+  private var written: (end: Bookmark, cursor: Int)?
 
-  /// Naming messages by link and kind takes a replay, so a longer run names them by number.
-  private static let replayedEventCountMax: Int = 1000
-
-  /// - Returns: The cluster that was waiting for the save.
-  mutating func finishSaving() -> ClusterSettings? {
-    guard isSaving else { return nil }
+  /// - Returns: Whether a save was under way.
+  mutating func finishSaving() -> Bool {
+    guard isSaving else { return false }
     unsavedCount = 0
     isSaving = false
-    return nextCluster.take()
+    return true
   }
 
   /// Returns the changes since the last call. The first update for a branch contains the whole branch, and later ones only its new lines.
   mutating func takeAutosaveUpdate(of run: Run, hasUnsaved: Bool) -> AutosaveUpdate {
     // Don't autosave live sessions: they are unbounded and hold no user edits.
     if run.isLive && run.branch == 0 { return written == nil ? .nothing : .more("") }
-    let before: Bookmark? = written
-    written = hasUnsaved ? Bookmark(branch: run.branch, event: run.eventCount) : nil
+    let before = written.take()
     guard hasUnsaved else { return .nothing }
-    guard let before, before.branch == run.branch, before.event <= run.eventCount else {
-      let isShort = run.eventCount <= Self.replayedEventCountMax
-      let start = run.journalText(title: "Unsaved session", eventCount: isShort ? 0 : run.eventCount)
-      return .whole(branch: run.branch, text: isShort ? start : start + Self.lines(of: run, after: 0))
+    written = (Bookmark(branch: run.branch, event: run.eventCount), run.cursor)
+    guard let before, before.end.branch == run.branch, before.end.event <= run.eventCount else {
+      return .whole(branch: run.branch, text: run.autosaveText)
     }
-    return .more(Self.lines(of: run, after: before.event))
-  }
-
-  private static func lines(of run: Run, after event: Int) -> String {
-    run.acceptedInputs(after: event).map { "\(Command(for: $0))\n" }.joined()
+    return .more(run.autosaveLines(after: before.end.event, formerCursor: before.cursor))
   }
 
   /// Asks whether to resume a session that ended without being saved.

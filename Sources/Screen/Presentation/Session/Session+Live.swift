@@ -42,6 +42,7 @@ extension Session {
     guard let old = trace else { return [] }
     let place = old.isFollowing ? nil : old.bookmark
     let new = TraceSource(runs.isEmpty ? old.runs : runs, file: old.file, isLive: isLive, at: place)
+    searchedBranch = nil
     let actions = show(new) + [.showNewest]
     guard old.isFollowing, let text = new.openingNotice(keys) else { return actions }
     return actions + [.inform(text)]
@@ -50,6 +51,7 @@ extension Session {
   /// Forgets whatever refers to events by number, because old events have been discarded.
   mutating func forgetEvents() -> [ScreenAction] {
     marks = [:]
+    searchedBranch = nil
     playback.news = ShownNews()
     content.simulation?.history = ActionHistory()
     content.simulation?.autosave.unsavedCount = 0

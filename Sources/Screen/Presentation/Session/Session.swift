@@ -1,4 +1,5 @@
 import ClusterView
+import ClusterViewBuilder
 import Raft
 import RaftExplanation
 import RaftSession
@@ -19,7 +20,9 @@ struct Session: Sendable {
   var playback = Playback()
   var selection: Selection
   var marks: [Character: Bookmark] = [:]
-  var searchText: String = ""
+  var eventSearch = EventSearch()
+  /// The branch whose matches the search remembers.
+  var searchedBranch: Branch.ID?
   /// The feedback for the last key press.
   var notice: Notice?
   /// A warning about the whole run, shown whenever there is no other notice.
@@ -86,6 +89,7 @@ struct Session: Sendable {
 
   mutating func changeNames() -> [ScreenAction] {
     preferences.messageNames = names == .paper ? .etcd : .paper
+    searchedBranch = nil
     let origin = names == .paper ? "the Raft paper" : "etcd/raft"
     return [.inform("Message names now follow \(origin) (for example, \(names.name(of: .append))).")]
   }

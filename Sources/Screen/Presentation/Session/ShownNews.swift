@@ -14,10 +14,13 @@ struct ShownNews: Sendable {
 
   /// A longer jump is told from its last milestone, because nobody could read all that it passed.
   private static let eventCountMax: Int = 4096
+  private static let longStepCountMax: Int = 256
 
   private var current: Entry?
   /// Still on the screen while the last step is animated.
   private var previous: Entry?
+  /// The latest steps of several events, whose headlines a search must find again.
+  private(set) var longSteps: [ClosedRange<Int>] = []
 
   func at(_ place: Bookmark) -> News? { [current, previous].first { $0?.place == place }??.news }
 
@@ -27,6 +30,9 @@ struct ShownNews: Sendable {
   mutating func tell(since start: Int, in run: Run) {
     previous = current
     current = Self.entry(since: start, in: run)
+    guard let current, run.cursor - current.start > 1 else { return }
+    longSteps.append(current.start + 1...run.cursor)
+    if longSteps.count > Self.longStepCountMax { longSteps.removeFirst() }
   }
 
   /// Shows what has happened since the last action of a run that has just been opened.

@@ -1,4 +1,5 @@
 import ClusterView
+import ClusterViewBuilder
 import Raft
 import RaftExplanation
 import RaftExport
@@ -22,8 +23,8 @@ protocol EventSource: AnyObject, Sendable {
   func moved(to bookmark: Bookmark) -> any EventSource
   func milestone(after event: Int) -> Int?
   func milestone(before event: Int) -> Int?
-  /// The first or last of `events` that mentions `text`.
-  func event(matching text: String, in events: Range<Int>, isFirst: Bool) -> Int?
+  /// - Parameter steps: The steps of several events whose headlines the user has seen.
+  func matches(of pattern: SearchPattern, in events: ClosedRange<Int>, steps: [ClosedRange<Int>]) -> [EventSearch.Match]
 
   var nodeIDs: [NodeID] { get }
   var lastIndex: LogIndex { get }

@@ -38,17 +38,8 @@ final class SimulationSource: EventSource {
   func milestone(after event: Int) -> Int? { simulation.nextMilestone(after: event) }
   func milestone(before event: Int) -> Int? { simulation.previousMilestone(before: event) }
 
-  /// Reads the events in batches, because old events have to be recomputed from a checkpoint.
-  func event(matching text: String, in events: Range<Int>, isFirst: Bool) -> Int? {
-    let batchSize = 512
-    var rest = events
-    while !rest.isEmpty {
-      let batch = isFirst ? rest.prefix(batchSize) : rest.suffix(batchSize)
-      rest = isFirst ? batch.upperBound..<rest.upperBound : rest.lowerBound..<batch.lowerBound
-      let found = simulation.lines(of: ClosedRange(batch)).filter { "S\($0.node ?? 0) \($0.text)".contains(text: text) }
-      if let line = isFirst ? found.first : found.last { return line.event }
-    }
-    return nil
+  func matches(of pattern: SearchPattern, in events: ClosedRange<Int>, steps: [ClosedRange<Int>]) -> [EventSearch.Match] {
+    simulation.matches(of: pattern, in: events, steps: steps)
   }
 
   var nodeIDs: [NodeID] { simulation.nodeIDs }

@@ -1,4 +1,5 @@
 import ClusterView
+import ClusterViewBuilder
 import Pictures
 import Raft
 import RaftExport
@@ -61,10 +62,8 @@ final class TraceSource: EventSource {
   func milestone(after event: Int) -> Int? { trace.milestones.first { $0.event > event }?.event }
   func milestone(before event: Int) -> Int? { trace.milestones.last { $0.event < event }?.event }
 
-  func event(matching text: String, in events: Range<Int>, isFirst: Bool) -> Int? {
-    if events.isEmpty { return nil }
-    let found = trace.search(text, from: isFirst ? events.lowerBound - 1 : events.upperBound, direction: isFirst ? 1 : -1)
-    return found.flatMap { events.contains($0) ? $0 : nil }
+  func matches(of pattern: SearchPattern, in events: ClosedRange<Int>, steps: [ClosedRange<Int>]) -> [EventSearch.Match] {
+    pattern.matches(in: events, texts: trace.searchableTexts)
   }
 
   var nodeIDs: [NodeID] { (0..<trace.nodeCount).map { NodeID($0 + 1) } }

@@ -1,4 +1,5 @@
 import ClusterView
+import ClusterViewBuilder
 import Raft
 import RaftExport
 import RaftSession
@@ -58,12 +59,11 @@ final class TranscriptSource: EventSource {
   func milestone(after event: Int) -> Int? { differences.first { $0 > event } }
   func milestone(before event: Int) -> Int? { differences.last { $0 < event } }
 
-  func event(matching text: String, in events: Range<Int>, isFirst: Bool) -> Int? {
-    let found = events.filter { event in
+  func matches(of pattern: SearchPattern, in events: ClosedRange<Int>, steps _: [ClosedRange<Int>]) -> [EventSearch.Match] {
+    pattern.matches(in: events) { event in
       let step = steps[event - 1]
-      return [step.directive.text, step.directive.expected, step.actual].contains { $0.contains(text: text) }
+      return [step.directive.text, step.directive.expected, step.actual]
     }
-    return isFirst ? found.first : found.last
   }
 
   var nodeIDs: [NodeID] { nodes.map { $0.id } }

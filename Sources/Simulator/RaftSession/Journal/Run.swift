@@ -240,6 +240,9 @@ extension Run {
 
   public func input(of event: Int) -> Input? { journal.input(of: event, on: branch) }
 
+  /// The number of events up to the cursor, without those that the simulation rejected.
+  var acceptedEventCount: Int { cursor - journal.rejectedEvents(on: branch).count { $0 <= cursor } }
+
   /// The inputs of the branch after an event, without those that the simulation rejected. It needs no replay.
   package func acceptedInputs(after event: Int) -> [Input] {
     let rejected = Set(journal.rejectedEvents(on: branch))

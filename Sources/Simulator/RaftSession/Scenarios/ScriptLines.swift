@@ -7,6 +7,7 @@ struct ScriptLines: Hashable, Sendable {
     case caption(ScenarioScript.Caption)
     case show(Exhibit)
     case savedPosition
+    case autosavedCursor(Int)
   }
 
   private struct Line: Hashable, Sendable {
@@ -22,6 +23,7 @@ struct ScriptLines: Hashable, Sendable {
   private var captionEnd: Int?
 
   mutating func add(comment: String, line number: Int) {
+    if let cursor = AutosaveFormat.cursor(in: comment) { return lines.append(Line(number: number, content: .autosavedCursor(cursor))) }
     if comment == Self.savedPositionComment { return lines.append(Line(number: number, content: .savedPosition)) }
     // A row of dashes only separates parts of the file.
     guard comment.contains(where: { $0.isLetter || $0.isNumber }) else { return }
@@ -70,8 +72,10 @@ struct ScriptLines: Hashable, Sendable {
         script.cues.append(ScenarioScript.Cue(kind: precedesExpectation ? .observation(caption) : .caption(caption), event: event))
       case .show(let exhibit): script.cues.append(ScenarioScript.Cue(kind: .show(exhibit), event: event))
       case .savedPosition: script.savedEvent = event
+      case .autosavedCursor(let cursor): if next == steps.count { script.savedEvent = cursor }
       }
     }
+    if script.savedEvent == nil && script.title.heading == AutosaveFormat.title { script.savedEvent = script.eventCount }
     return script
   }
 }

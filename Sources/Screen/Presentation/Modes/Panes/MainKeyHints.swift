@@ -19,6 +19,7 @@ enum MainKeyHints {
     // Once there is a result, the next question is how classic Raft would have done.
     let offersComparison = canRace && context.source.run?.hasCommittedRequest == true
     actions += offersComparison ? [.nextWave, .forward, .propose, .race] : [.nextWave, .forward, .back, .propose]
+    if let run = context.source.run, run.branches.count > 1 { actions.insert(.branches, at: 2) }
     actions += [view.leader == nil ? .campaign : .killLeader, hasFaultyLinks ? .heal : .partition]
     if view.nodes.contains(where: { $0.role == .crashed }) { actions.append(.restart) }
     actions += [.playPause, .why, .back]

@@ -1,3 +1,4 @@
+import ClusterViewBuilder
 import RaftExplanation
 import RaftSession
 import RaftSimulation
@@ -29,9 +30,11 @@ extension Simulation {
     return compare(branch: branch.id)
   }
 
-  func compare(branch: Branch.ID) -> [ScreenAction] { run.compare(branch: branch).map(show) ?? [] }
+  func compare(branch: Branch.ID) -> [ScreenAction] {
+    run.compare(branch: branch).map(show) ?? [.problem("There is only one branch. Go back and act to start another.")]
+  }
 
-  private func show(_ comparison: StateComparison) -> [ScreenAction] { [.open(ComparisonOverlay(comparison)), .clearNotice] }
+  private func show(_ comparison: Comparison) -> [ScreenAction] { [.open(ComparisonOverlay(comparison: comparison)), .clearNotice] }
 
   /// Copies and shows a link to `address`, or without one a command line, that reproduces the current state.
   ///

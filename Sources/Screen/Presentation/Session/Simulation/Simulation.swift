@@ -91,7 +91,6 @@ struct Simulation: Sendable {
 
   mutating func save(to path: String, title: String) -> [ScreenAction] {
     autosave.isSaving = true
-    autosave.nextCluster = nil
     return [.ask(.save(path: path, text: run.sessionText(title: title)))]
   }
 

@@ -1,15 +1,14 @@
-import ClusterViewBuilder
 import RaftSession
 import RaftSimulation
 
 /// Divides recorded events into the steps that the wave keys take. A wave delivers messages that were in flight together. The user's
 /// actions are steps of their own, and so is a timer that leads to a change. Idle time belongs to the step after it, and so do
 /// the last messages before it if they change nothing.
-struct Waves {
+package struct Waves {
   /// The events at which a step ends, in order.
-  private(set) var ends: [Int] = []
+  package private(set) var ends: [Int] = []
   /// The messages that were sent up to this event belong to the wave that is under way after the last record.
-  private(set) var currentStart: Int
+  package private(set) var currentStart: Int
   private var hasDelivered: Bool = false
   private var isEffective: Bool = false
   /// How many of the last waves in ``ends`` had no effect.
@@ -45,7 +44,7 @@ struct Waves {
   }
 
   /// The steps from the last action or timer before the cursor, through the step after it if `looksAhead`.
-  init(around run: Run, looksAhead: Bool) {
+  package init(around run: Run, looksAhead: Bool) {
     var reach = Self.firstReach
     while true {
       let first = max(run.cursor - reach, 0)
@@ -64,9 +63,9 @@ struct Waves {
   }
 
   /// The ends of the steps in the first records of a run.
-  static func ends(in records: [EventRecord]) -> [Int] { Waves(records, after: 0).ends }
+  package static func ends(in records: [EventRecord]) -> [Int] { Waves(records, after: 0).ends }
 
-  func end(before event: Int) -> Int { ends.last { $0 < event } ?? 0 }
+  package func end(before event: Int) -> Int { ends.last { $0 < event } ?? 0 }
 
   private mutating func endWave(before record: EventRecord) {
     if hasDelivered {
@@ -94,12 +93,12 @@ struct Waves {
 }
 
 extension EventRecord {
-  var isTick: Bool { if case .ticked? = facts.first { true } else { false } }
+  package var isTick: Bool { if case .ticked? = facts.first { true } else { false } }
 
   /// Whether the event changed something, or a node dropped a request in it.
-  var hasEffect: Bool { changesState || !developments.isEmpty || facts.contains { if case .denied = $0 { true } else { false } } }
+  package var hasEffect: Bool { changesState || !developments.isEmpty || facts.contains { if case .denied = $0 { true } else { false } } }
 
-  var deliveredMessage: InFlightMessage? {
+  package var deliveredMessage: InFlightMessage? {
     for case .delivered(let item) in facts { return item }
     return nil
   }

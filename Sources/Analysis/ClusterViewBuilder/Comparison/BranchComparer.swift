@@ -1,0 +1,147 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TextFormats
+
+/// Says where two branches part, who leads at their ends, and what became of each request.
+struct BranchComparer {
+  /// Pairs the requests of two branches: the second proposal of a value in one with its second proposal in the other.
+  private struct RequestKey: Hashable {
+    let value: EntryValue
+    let isRead: Bool
+    var number: Int = 0
+  }
+
+  private static let actionCountMax: Int = 3
+
+  /// Each branch at its last event.
+  private let ends: [Run]
+  private let lastSharedEvent: Int
+
+  init(_ run: Run, branches: [Branch.ID]) {
+    let ends = branches.map { branch in
+      var end = run
+      end.checkout(branch)
+      return end
+    }
+    self.ends = ends
+    lastSharedEvent = (0..<ends[0].cursor).first { ends[0].input(of: $0 + 1) != ends[1].input(of: $0 + 1) } ?? ends[0].cursor
+  }
+
+  var comparison: Comparison {
+    let names = ends.map { $0.branches[$0.branch].name }
+    let requests = requestTopics
+    var topics: [Comparison.Topic] = []
+    if ends.contains(where: { !$0.cluster.violations.isEmpty }) { topics.append(topic("Safety", Self.safety)) }
+    topics.append(topic("They part after event \(lastSharedEvent)", parting))
+    topics.append(topic("Who leads", Self.leadership))
+    return Comparison(
+      title: "The ends of \(list(names))", names: names, conclusion: conclusion(requests), topics: topics + requests, event: lastSharedEvent
+    )
+  }
+
+  private func topic(_ heading: String, _ text: (Run) -> String) -> Comparison.Topic {
+    Comparison.Topic(heading: heading, texts: ends.map(text))
+  }
+
+  private func conclusion(_ requests: [Comparison.Topic]) -> String {
+    let leadership =
+      switch (ends[0].cluster.leader, ends[1].cluster.leader) {
+      case (nil, nil): "Neither has a leader"
+      case (let one?, let other?): one == other ? "\(nodeName(one)) leads in both" : "The leaders differ"
+      default: "Only one has a leader"
+      }
+    if requests.isEmpty { return leadership + ", and no client has made a request." }
+    let count = requests.count { $0.differs }
+    if count == 0 { return leadership + ", and every request ends alike." }
+    let share = requests.count == 1 ? "the only request" : "\(count) of \(requests.count) requests"
+    return "\(leadership), and \(share) \(count == 1 ? "ends" : "end") differently."
+  }
+
+  private static func safety(at end: Run) -> String {
+    end.cluster.violations.first.map { "Violated at event \($0.event): \($0.explanation)." } ?? "No violation."
+  }
+
+  /// The first event that is the branch's own, and the actions after it.
+  private func parting(of end: Run) -> String {
+    let first = lastSharedEvent + 1
+    guard first <= end.cursor else { return "It ends there." }
+    let actions = end.milestones(in: first...end.cursor).filter { $0.kind.isAction }.map { $0.event }
+    let events = Set(actions + [first]).sorted()
+    var sentences = events.prefix(Self.actionCountMax).map { event in
+      let run = end.moved(to: event)
+      guard let news = run.latestNews, !news.isQuiet else {
+        return QuietNews(step: StepFacts(run, since: event - 1)).activity.asSentence + "."
+      }
+      return (news.items.first { $0.kind.isAction } ?? news.lead).sentence
+    }
+    if events.count > sentences.count {
+      sentences.append(counted(events.count - sentences.count, "more action follows", "more actions follow") + ".")
+    }
+    return (sentences + ["The branch ends at event \(end.cursor)."]).joined(separator: " ")
+  }
+
+  private static func leadership(at end: Run) -> String {
+    let leaders = end.cluster.nodes.compactMap { $0.raft }.filter { $0.role == .leader }.sorted { $0.term > $1.term }
+    var sentences = leaders.map { leader in
+      let verb = leader.replica.id == end.cluster.leader ? "leads" : "still acts as leader of"
+      return "\(nodeName(leader.replica.id)) \(verb) term \(leader.term)."
+    }
+    if leaders.isEmpty { sentences = ["There is no leader."] }
+    let down = Subject(end.cluster.nodes.filter { !$0.isAlive }.map { $0.id })
+    if !down.nodes.isEmpty { sentences.append(down.says("are down.", one: "is down.")) }
+    return sentences.joined(separator: " ")
+  }
+
+  /// The values that only one branch commits come first, and the requests that end alike last.
+  private var requestTopics: [Comparison.Topic] {
+    let keys = ends.map(Self.requestKeys)
+    let positions = keys.map { own in Dictionary(keepingFirst: own.indices.map { (own[$0], $0) }) }
+    var committedInOne: [Comparison.Topic] = []
+    var others: [Comparison.Topic] = []
+    for key in keys[0] + keys[1].filter({ positions[0][$0] == nil }) {
+      var texts: [String] = []
+      var commitCount = 0
+      for (end, own) in zip(ends, positions) {
+        guard let position = own[key] else {
+          texts.append(key.isRead ? "Never asked." : "Never proposed.")
+          continue
+        }
+        texts.append(Self.fate(ofRequestAt: position, at: end))
+        if end.cluster.requestHistory.records[position].commit != nil { commitCount += 1 }
+      }
+      let name = (key.isRead ? "The read of " : "") + key.value.newsName
+      let topic = Comparison.Topic(heading: name + (key.number > 1 ? ", request \(key.number)" : ""), texts: texts)
+      if commitCount == 1 { committedInOne.append(topic) } else { others.append(topic) }
+    }
+    return committedInOne + others.filter { $0.differs } + others.filter { !$0.differs }
+  }
+
+  private static func requestKeys(at end: Run) -> [RequestKey] {
+    var counts: [RequestKey: Int] = [:]
+    return end.cluster.requestHistory.records.map { request in
+      var key = RequestKey(value: request.value, isRead: request.isRead)
+      let number = counts[key, default: 0] + 1
+      counts[key] = number
+      key.number = number
+      return key
+    }
+  }
+
+  private static func fate(ofRequestAt position: Int, at end: Run) -> String {
+    let request = end.cluster.requestHistory.records[position]
+    let result = end.results(position..<position + 1)[0]
+    let statement: String
+    switch result.outcome {
+    case .lost: statement = "Lost"
+    case .waiting: statement = "Still waiting"
+    case .read: statement = "Answered" + after(delays: result.answeredAfter)
+    default:
+      let isFast = end.cluster.commits.track(of: request.index) == .fast
+      statement = "Committed \(isFast ? "fast " : "")at index \(request.index)" + after(delays: result.committedAfter)
+    }
+    return statement + (result.reasons.first.map { ": " + $0 } ?? "") + "."
+  }
+}

@@ -1,0 +1,43 @@
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+import TextFormats
+
+/// Two states of a run, side by side in words.
+package struct Comparison: Sendable {
+  package struct Topic: Hashable, Sendable {
+    package let heading: String
+    /// One for each state.
+    package let texts: [String]
+
+    package var differs: Bool { !texts[0].utf8.elementsEqual(texts[1].utf8) }
+  }
+
+  package let title: String
+  /// The names of the two states.
+  package let names: [String]
+  package let conclusion: String
+  package let topics: [Topic]
+  /// The first of two events, or the last event that two branches share.
+  package let event: Int
+}
+
+extension Run {
+  /// Compares the states after two events of the current branch, field by field.
+  package func compare(_ event: Int, _ other: Int) -> Comparison {
+    let topics = differences(between: event, and: other).map { Comparison.Topic(heading: $0.subject, texts: [$0.one, $0.other]) }
+    let conclusion = topics.isEmpty ? "The two states are identical." : "They differ in \(counted(topics.count, "field"))."
+    return Comparison(
+      title: "Events \(event) and \(other) of \(branches[branch].name)", names: ["event \(event)", "event \(other)"],
+      conclusion: conclusion, topics: topics, event: event)
+  }
+
+  /// Compares the ends of the current branch and another. Given the current one, it takes its parent, or else the newest branch.
+  ///
+  /// - Returns: Nil if there is no other branch.
+  package func compare(branch chosen: Branch.ID) -> Comparison? {
+    let other = chosen == branch ? branches[branch].parent ?? branches.count - 1 : chosen
+    guard other != branch, branches.indices.contains(other) else { return nil }
+    return BranchComparer(self, branches: [branch, other].sorted()).comparison
+  }
+}
