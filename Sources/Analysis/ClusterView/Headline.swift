@@ -19,13 +19,15 @@ public struct Headline: Hashable, Sendable {
   public var explanations: [String] = []
   /// The step's other moments. They come last, but an explanation gives way to them.
   public var moments: [String] = []
+  /// Whether the first explanation must be shown, even if it has to be cut.
+  public let needsExplanation: Bool
 
-  /// A headline of running text.
-  public init(_ tone: Tone, _ lead: String, _ explanation: String = "") {
+  /// A headline whose first explanation completes its lead.
+  public init(_ tone: Tone, _ lead: String, _ explanations: String...) {
     self.tone = tone
     self.lead = lead
-    clauses = Self.clauses(in: lead)
-    explanations = Self.sentences(in: explanation)
+    self.explanations = explanations
+    needsExplanation = true
   }
 
   init(_ item: NewsItem) {
@@ -33,6 +35,7 @@ public struct Headline: Hashable, Sendable {
     lead = item.sentence
     clauses = item.clauses
     explanations = item.reasons
+    needsExplanation = item.tone == .violation
   }
 
   /// Makes the opening sentence's cause, if it has one, the first explanation.

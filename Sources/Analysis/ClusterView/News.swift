@@ -8,7 +8,9 @@ public struct News: Hashable, Sendable {
   /// - Parameter items: Within a kind, they keep their order.
   public init(_ items: [NewsItem]) {
     precondition(!items.isEmpty, "a quiet step says that it is quiet")
-    let order = items.indices.sorted { (items[$0].kind.rawValue, $0) < (items[$1].kind.rawValue, $1) }
+    let order = items.indices.sorted { one, other in
+      (items[one].tier, items[one].kind.rawValue, one) < (items[other].tier, items[other].kind.rawValue, other)
+    }
     self.items = order.map { items[$0] }
   }
 
@@ -19,12 +21,12 @@ public struct News: Hashable, Sendable {
     var headline = Headline(lead)
     // Nothing may crowd out what the violation is.
     if lead.kind == .violation { return headline }
-    let rest = items.dropFirst()
+    let rest = items.dropFirst().filter { $0.standing != .outdated }
     // A no-op matters only as the lead. A new election always does, or its votes would seem to belong to the last one.
     let others = rest.filter { ($0.kind.isMoment && $0.kind != .leadersCommit) || $0.kind == .campaign }
     headline.moments = others.map { $0.sentence }
     let hasRoomForProgress = headline.moments.isEmpty && (lead.reasons.isEmpty || !lead.kind.isMoment)
-    if hasRoomForProgress, let next = rest.first { headline.explanations += next.sentences }
+    if hasRoomForProgress, let next = rest.first { headline.explanations.append(next.sentence) }
     return headline
   }
 }
@@ -48,6 +50,8 @@ public struct NewsItem: Hashable, Sendable {
     // Progress.
     case choice, campaign, remark, ballots, lag, holding, counting, appending, acknowledgement, following, learning, readRound, resend
     case diskWrite, lostMessages
+    /// A role, a term or a log changed, and no other kind tells it.
+    case stateChange
     case quiet
 
     /// Whether the story would be incomplete without it.
@@ -55,14 +59,22 @@ public struct NewsItem: Hashable, Sendable {
     public var isAction: Bool { (Kind.crash.rawValue...Kind.request.rawValue).contains(rawValue) }
   }
 
+  /// How the item relates to the end of its step.
+  package enum Standing: Hashable, Sendable {
+    case current
+    /// It still holds, but the step went on to something else.
+    case earlier
+    /// It no longer holds, so the headline leaves it out.
+    case outdated
+  }
+
   public let kind: Kind
+  package var standing: Standing = .current
   /// The last event behind the item.
   public let event: Int
   public let tone: Headline.Tone
   public let sentence: String
   private(set) var clauses: Headline.Clauses?
-  /// More than one only if the item quotes running text.
-  private(set) var sentences: [String]
   /// The sentences that explain it, most important first.
   public var reasons: [String] = []
   /// The nodes that the sentence is about.
@@ -77,7 +89,6 @@ public struct NewsItem: Hashable, Sendable {
     self.event = event
     self.tone = tone
     self.sentence = sentence
-    sentences = [sentence]
   }
 
   /// An item whose sentence ends with its cause, if there is one. Neither part has a full stop.
@@ -87,9 +98,12 @@ public struct NewsItem: Hashable, Sendable {
     self.nodes = nodes
   }
 
-  package init(_ kind: Kind, event: Int, _ tone: Headline.Tone, quoting prose: String) {
-    self.init(kind, event: event, tone, prose)
-    clauses = Headline.clauses(in: prose)
-    sentences = Headline.sentences(in: prose)
+  /// The latest moments come first, then the earlier ones, then progress.
+  fileprivate var tier: Int {
+    switch standing {
+    case .current: kind.isMoment ? 0 : 2
+    case .earlier: 1
+    case .outdated: 3
+    }
   }
 }

@@ -39,7 +39,7 @@ extension Run {
     view.lastIndex = cluster.lastIndex
     view.term = cluster.nodes.filter { $0.isAlive || cluster.leader == nil }.map { $0.currentHardState.term }.max() ?? 0
     view.fastTrack = fastTrackState
-    view.network = network(linkView, members)
+    view.network = network(linkView)
     view.messages = messages.views(in: cluster.network)
     let ended: [MessageView] = history.messages.map { messages.view(of: $0) }
     view.lostMessages = ended.filter { $0.endedIn == cursor && $0.status == .lost }
@@ -85,7 +85,7 @@ extension Run {
     return cluster.hasFastQuorum(at: leader) ? .open : .withoutQuorum
   }
 
-  func network(_ links: LinkView, _ members: MembershipView) -> NetworkView {
+  func network(_ links: LinkView) -> NetworkView {
     var network: NetworkView = NetworkView()
     if !links.cutLinks.isEmpty {
       let cut: Set<Link> = Set(links.cutLinks)
@@ -96,8 +96,11 @@ extension Run {
         // A leader needs its links to the rest of the quorum to work in both directions.
         return running.contains { leader in
           let reached: [NodeID] = running.filter { !cut.contains(Link(from: leader, to: $0)) && !cut.contains(Link(from: $0, to: leader)) }
-          return members.voters.count(where: reached.contains) >= members.classicQuorum
-            && members.votersOutgoing.count(where: reached.contains) >= members.classicQuorumOutgoing
+          // Each node goes by the membership that it has applied.
+          guard let replica = cluster.running(leader)?.replica else { return false }
+          let voters = replica.tracker.config.voters
+          let canLead = voters.contains(leader) || replica.role == .leader
+          return canLead && voters.voteResult { reached.contains($0) } == .won
         }
       }
     }

@@ -5,8 +5,12 @@ import RaftSimulation
 
 extension Run {
   /// The most significant line of an event.
-  public func mainLine(of event: Int) -> EventLine? {
-    let lines: [EventLine] = lines(of: event)
+  public func mainLine(of event: Int) -> EventLine? { mainLine(among: lines(of: event), of: event) }
+
+  /// The same among the lines that tell something new.
+  func newsLine(of event: Int) -> EventLine? { mainLine(among: lines(of: event).filter { !$0.isRepetition }, of: event) }
+
+  private func mainLine(among lines: [EventLine], of event: Int) -> EventLine? {
     let weight: Int? = lines.map { $0.kind.weight }.max()
     // If the event elected a leader, prefer the line about the election to the line about the leader's no-op.
     if weight == LineKind.election.weight, record(of: event)?.changes.contains(.election) == true,
@@ -25,7 +29,7 @@ extension Run {
 
 extension EventLine {
   /// The line as a sentence of the news.
-  var fullSentence: String { sentence.asSentence + (sentence.last == "." ? "" : ".") }
+  var fullSentence: String { sentence.asSentence + "." }
 }
 
 extension LineKind {

@@ -17,7 +17,22 @@ struct StepWitness {
   private var moves: [(old: Cluster, new: Cluster)] { Array(zip(states, states.dropFirst())) }
 
   var problems: [String] {
-    news.items.filter { !isTrue($0) }.map { "false: \($0.sentence)" } + news.items.flatMap(unnamedNodes) + omissions
+    news.items.filter { !isTrue($0) }.map { "false: \($0.sentence)" } + news.items.flatMap(unnamedNodes) + omissions + staleHeadlines
+  }
+
+  /// What the headline says, although it does not hold at the end of the step.
+  private var staleHeadlines: [String] {
+    let headline = news.headline
+    if (headline.lead + headline.detail).contains("on the classic track too") { return ["a repeated commit: \(headline)"] }
+    return news.items.filter { item in
+      guard item.sentence == headline.lead || headline.moments.contains(item.sentence) else { return false }
+      switch item.kind {
+      case .crash: return item.nodes.contains { after.running($0) != nil }
+      case .restart: return item.nodes.contains { after.running($0) == nil }
+      case .election: return !leads(item.nodes[0], term: item.term, after)
+      default: return false
+      }
+    }.map { "stale: \($0.sentence)" }
   }
 
   private func unnamedNodes(in item: NewsItem) -> [String] {
@@ -69,9 +84,10 @@ struct StepWitness {
     case .diskWrite: return item.nodes.allSatisfy { id in states.contains { $0.node(id)?.waitingWrites.isEmpty == false } }
     case .lostMessages: return old.network.messages.contains { new.network.message($0.number) == nil }
     case .network: return old.network != new.network
-    case .quiet: return after.commits.lastIndex == before.commits.lastIndex && after.leader == before.leader
+    case .quiet: return after.commits.lastIndex == before.commits.lastIndex && !before.nodes.contains { differs($0.id, before, after) }
+    case .stateChange: return item.nodes.allSatisfy { id in moves.contains { differs(id, $0.old, $0.new) } }
     // These quote the event log, whose claims have their own tests.
-    case .command, .remark: return item.sentence.hasSuffix(".")
+    case .command, .remark: return item.sentence.hasSuffix(".") && !item.sentence.hasSuffix("..")
     }
   }
 
@@ -112,6 +128,12 @@ struct StepWitness {
   private func tells(_ kind: NewsItem.Kind, _ id: NodeID) -> Bool { news.items.contains { $0.kind == kind && $0.nodes.contains(id) } }
 
   // MARK: Reading states
+
+  /// Whether the node's role, term or log differs.
+  private func differs(_ id: NodeID, _ old: Cluster, _ new: Cluster) -> Bool {
+    if role(id, old) != role(id, new) || old.running(id)?.term != new.running(id)?.term { return true }
+    return log(id, old)?.lastPosition != log(id, new)?.lastPosition || old.node(id)?.slotEntries != new.node(id)?.slotEntries
+  }
 
   private func outcomeBefore(_ position: Int) -> RequestResult.Outcome {
     position < resultsBefore.count ? resultsBefore[position].outcome : .waiting

@@ -10,8 +10,9 @@ import Testing
     #expect(headline.explanations == ["It gave way to ‘c. d’."])
   }
 
-  @Test func runningTextIsDividedIntoSentences() {
+  @Test func anotherProgramsTextIsKeptWhole() {
     let headline = Headline(.fault, "The test failed:", "No leader after 1.5 s. Gave up")
-    #expect(headline.explanations == ["No leader after 1.5 s.", "Gave up"])
+    #expect(headline.explanations == ["No leader after 1.5 s. Gave up"])
+    #expect(headline.needsExplanation)
   }
 }

@@ -11,45 +11,68 @@ struct ActionNews {
 
   private var cluster: Cluster { step.cluster }
 
-  var items: [NewsItem] { violations + [crashes, restarts, network, proposals, reads].compactMap { $0 } + commands }
+  var items: [NewsItem] { violations + crashes + restarts + [network, proposals, reads].compactMap { $0 } + commands }
 
   private var violations: [NewsItem] {
     step.milestones { if case .violation(let violation) = $0 { violation } else { nil } }.prefix(1).map { found in
       var item = NewsItem(.violation, event: found.event, .violation, "Safety violation", cause: "\(found.value.checker)")
-      item.reasons = Headline.sentences(in: found.value.explanation + ".")
+      item.reasons = [found.value.explanation + "."]
+      if let fault = found.value.diskFault { item.reasons.append("The cause is that \(fault).") }
       return item
     }
   }
 
-  private var crashes: NewsItem? {
-    guard let group = Group(step.milestones { if case .crashed(let node) = $0 { node } else { nil } }) else { return nil }
-    let subject = Subject(group.values)
-    var item = NewsItem(.crash, event: group.lastEvent, .fault, subject.says("crash", one: "crashes") + ".", about: subject)
-    let leader = step.run.record(of: group.lastEvent)?.context.newestLeader?.node
-    if cluster.leader == nil, let leader, subject.nodes.contains(leader) {
-      item.reasons.append("There is no leader until a node wins an election.")
-    }
-    let hasLied = !step.facts { fact, _ in if case .diskFailed = fact { true } else { nil } }.isEmpty
-    item.reasons.append(hasLied ? "The writes that its disk never persisted are gone." : "Only what is on disk survives.")
-    return item
+  /// Keeps the nodes that are up at the end of the step apart from those that are down.
+  private func groups(of nodes: [Occurrence<NodeID>]) -> [Group<NodeID>] {
+    Group.groups(of: nodes) { cluster.node($0)?.isAlive == cluster.node($1)?.isAlive }
   }
 
-  private var restarts: NewsItem? {
-    guard let group = Group(step.milestones { if case .restarted(let node) = $0 { node } else { nil } }) else { return nil }
-    let subject = Subject(group.values)
-    return NewsItem(.restart, event: group.lastEvent, .neutral, "\(subject.says("restart")) from \(subject.own("disk")).", about: subject)
+  private var crashes: [NewsItem] {
+    groups(of: step.milestones { if case .crashed(let node) = $0 { node } else { nil } }).map { group in
+      let subject = Subject(group.values)
+      var item = NewsItem(.crash, event: group.lastEvent, .fault, subject.says("crash", one: "crashes") + ".", about: subject)
+      let lies = lies(of: subject)
+      item.reasons = lies
+      let leader = step.run.record(of: group.lastEvent)?.context.newestLeader?.node
+      if cluster.leader == nil, let leader, subject.nodes.contains(leader) {
+        item.reasons.append("There is no leader until a node wins an election.")
+      }
+      if lies.isEmpty { item.reasons.append("Only what is on disk survives.") }
+      return item
+    }
+  }
+
+  private var restarts: [NewsItem] {
+    groups(of: step.milestones { if case .restarted(let node) = $0 { node } else { nil } }).map { group in
+      let subject = Subject(group.values)
+      let sentence = "\(subject.says("restart")) from \(subject.own("disk"))."
+      var item = NewsItem(.restart, event: group.lastEvent, .neutral, sentence, about: subject)
+      item.reasons = lies(of: subject)
+      return item
+    }
+  }
+
+  /// Names the nodes whose lying disks lost writes during the step.
+  private func lies(of subject: Subject) -> [String] {
+    let faults = step.facts { fact, _ in if case .diskFailed(let fault) = fact { fault } else { nil } }.map { $0.value }
+    let lies = faults.filter { $0.kind == .lied && subject.nodes.contains($0.node) }
+    return lies.isEmpty ? [] : ["\(lies.phrase.asSentence), so acknowledged writes are gone."]
   }
 
   /// The last change of the network's shape. An earlier one no longer holds.
   private var network: NewsItem? {
     guard let change = step.milestones.last(where: { $0.development == .linksCut || $0.development == .networkHealed }) else { return nil }
     if change.development == .networkHealed { return NewsItem(.network, event: change.event, .neutral, "The network is healed.") }
-    let sides = step.run.network(step.run.linkView, step.run.membership).sides
+    let sides = step.run.network(step.run.linkView).sides
     if sides.isEmpty { return step.run.lines(of: change.event).first.map { NewsItem(.network, line: $0) } }
     let shape = sides.map { $0.nodes.map(nodeName).joined(separator: " ") }.joined(separator: " | ")
     var item = NewsItem(.network, event: change.event, .fault, "The network splits", cause: shape)
-    let majority = sides.first { $0.hasQuorum }
-    item.reasons = [majority.map { "Only the side with \(nodeNames($0.nodes)) has a quorum." } ?? "No side has a quorum."]
+    let quorate = sides.filter { $0.hasQuorum }.map { "the side with \(nodeNames($0.nodes))" }
+    switch quorate.count {
+    case 0: item.reasons = ["No side has a quorum."]
+    case 1: item.reasons = ["Only \(quorate[0]) has a quorum."]
+    default: item.reasons = ["The nodes disagree about the membership, so \(list(quorate)) each count a quorum."]
+    }
     return item
   }
 
@@ -58,7 +81,7 @@ struct ActionNews {
       let lines = step.run.lines(of: action.event)
       guard var item = lines.first.map({ NewsItem(.command, line: $0) }) else { return nil }
       let consequence = lines.dropFirst().first { $0.kind == .refused || $0.kind == .fault }
-      if let consequence { item.reasons = Headline.sentences(in: consequence.fullSentence) }
+      if let consequence { item.reasons = [consequence.fullSentence] }
       return item
     }
   }

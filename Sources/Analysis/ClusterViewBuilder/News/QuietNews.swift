@@ -12,7 +12,7 @@ struct QuietNews {
     var item = NewsItem(.quiet, event: step.run.cursor, .neutral, "Nothing new", cause: activity)
     // Someone who steps through single events wants to know why this one did nothing.
     if step.records.count == 1 && !step.records[0].isRoutine {
-      item.reasons = step.run.mainLine(of: step.run.cursor).map { Headline.sentences(in: $0.fullSentence) } ?? []
+      item.reasons = step.run.newsLine(of: step.run.cursor).map { [$0.fullSentence] } ?? []
     }
     return item
   }

@@ -8,7 +8,10 @@ extension Run {
     guard max(start, 0) < cursor else { return nil }
     let step = StepFacts(self, since: max(start, 0))
     let moments = ActionNews(step: step).items + ValueNews(step: step).items + LeaderNews(step: step).items + LogNews(step: step).items
-    let items = moments + ProgressNews(step: step, moments: moments).items + TrafficNews(step: step, moments: moments).items
+    var items =
+      StepEnding(step, moments: moments).moments + ProgressNews(step: step, moments: moments).items
+      + TrafficNews(step: step, moments: moments).items
+    if items.isEmpty { items = StateNews(step: step).items }
     return News(items.isEmpty ? [QuietNews(step: step).item] : items)
   }
 

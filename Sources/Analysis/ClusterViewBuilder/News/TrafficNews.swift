@@ -247,7 +247,7 @@ struct TrafficNews {
   private var remarks: [NewsItem] {
     let record = step.records.last { record in record.facts.contains { $0.deservesRemark } }
     if let record, let item = speedChange(in: record) { return [item] }
-    return record.flatMap { step.run.mainLine(of: $0.number) }.map { [NewsItem(.remark, line: $0)] } ?? []
+    return record.flatMap { step.run.newsLine(of: $0.number) }.map { [NewsItem(.remark, line: $0)] } ?? []
   }
 }
 

@@ -41,7 +41,8 @@ extension Run {
     EventAnalysis(run: self, record: record).lines.enumerated().map { part, claims in
       let line: EventWording.Line = wording(claims, in: record, isDetailed: false).main
       return EventLine(
-        event: record.number, part: part, node: line.node, text: line.text, kind: line.kind, rule: line.rule, topic: line.topic)
+        event: record.number, part: part, node: line.node, text: line.text, kind: line.kind, rule: line.rule, topic: line.topic,
+        isRepetition: line.isRepetition)
     }
   }
 

@@ -14,6 +14,8 @@ public struct EventLine: Hashable, Sendable {
   public var rule: Rule?
   /// What the line is about, for the cases that an export treats differently from other lines of the same kind.
   public var topic: Topic?
+  /// Whether the line only confirms a commit that has been told already.
+  public var isRepetition: Bool = false
 
   public enum Topic: Hashable, Sendable {
     /// A client proposed a value.

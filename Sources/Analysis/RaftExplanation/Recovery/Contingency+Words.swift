@@ -14,7 +14,8 @@ extension Contingency {
       parts.append("\(messageNames.count == 1 ? "a message" : "messages") in flight: \(Self.shortList(messageNames))")
     }
     if !writeNames.isEmpty {
-      parts.append("\(writeNames.count == 1 ? "a write that is" : "writes that are") not on disk yet: \(Self.shortList(writeNames))")
+      parts.append(
+        "\(writeNames.count == 1 ? "a write that is" : "writes that are") not on disk yet: \(Self.shortList(writeNames))" + lieRemark)
     }
     for resend in resends { parts.append("whether \(nodeName(resend.node)) sends \(Self.name(of: resend.entries)) again") }
     for lost in forgotten {
@@ -36,6 +37,12 @@ extension Contingency {
   }
 
   static let presentCondition: String = "as the logs are"
+
+  private var lieRemark: String {
+    if lyingDisks.isEmpty { return "" }
+    let names = nodeNames(lyingDisks)
+    return lyingDisks.count == 1 ? " (\(names)'s disk lies)" : " (the disks of \(names) lie)"
+  }
 
   private var messageNames: [String] {
     var groups: [(first: InFlightMessage, receivers: [NodeID])] = []

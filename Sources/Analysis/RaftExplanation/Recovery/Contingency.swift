@@ -17,6 +17,8 @@ package struct Contingency: Sendable {
   package private(set) var arrivals: [InFlightMessage] = []
   /// Only the nodes that were changed by the loss.
   package private(set) var lostWrites: [NodeEntries] = []
+  /// Those of them whose disks had acknowledged the writes.
+  private(set) var lyingDisks: [NodeID] = []
   package private(set) var resends: [NodeEntries] = []
   /// The proposers that restart, and so forget their open proposals.
   package private(set) var forgotten: [NodeEntries] = []
@@ -61,6 +63,7 @@ package struct Contingency: Sendable {
       guard let restarted = result.state.node(node.id), VoterState(restarted) != VoterState(node) else { continue }
       let lost = node.openEntries.filter { entry in restarted.entry(at: entry.index).map { state.isSameEntry($0, entry) } != true }
       result.lostWrites.append(NodeEntries(node: node.id, entries: lost))
+      if node.isDiskLying { result.lyingDisks.append(node.id) }
     }
     return result
   }

@@ -44,7 +44,11 @@ extension ElectionForecast {
   }
 
   private func comparison(with other: Int, at position: Int?) -> String {
-    let results = [0, other].map { number in position.map { result(of: tables[number], at: $0) } ?? whoCanWin(in: tables[number]) }
+    var results = [0, other].map { number in position.map { result(of: tables[number], at: $0) } ?? whoCanWin(in: tables[number]) }
+    if position == nil, let lost = valuesAtRisk(inTable: other, at: nil).first {
+      let loss = lost.holders.isEmpty ? "no node has" : "the winner can overwrite"
+      results = ["the winner keeps \(lost.phrase)", "\(loss) \(lost.phrase)"]
+    }
     guard results[0] != results[1] else { return "Either way, \(results[0])." }
     let conditions = [0, other].map { condition(ofTable: $0, at: position) ?? "" }
     return zip(conditions, results).map { "\($0.asSentence), \($1)." }.joined(separator: " ")
@@ -83,17 +87,23 @@ extension ElectionForecast {
   }
 
   private func safety(at position: Int?) -> String {
+    let present = position.map { tables[0].indexes[$0].values } ?? tables[0].indexes.flatMap { $0.values }
+    if let gone = present.first(where: { $0.isCommitted && $0.holders.isEmpty && !$0.diskFaults.isEmpty }) {
+      return "\(gone.phrase.asSentence) is committed at index \(gone.entry.index), but is on no node, because \(gone.diskFaults.phrase)."
+    }
     guard let position else {
       for table in tables {
         guard let lost = table.rows.lazy.compactMap({ $0.outcome.lostCommit(among: table.indexes) }).first else { continue }
         return "\(lost.phrase.asSentence) is committed at index \(lost.entry.index), so overwriting it would violate safety."
+          + lost.diskFaultRemark
       }
       return ""
     }
     let values = indexes[position].values
     guard let committed = values.firstIndex(where: { $0.isCommitted }) else { return "Nothing is committed there yet." }
-    let isKept = tables.allSatisfy { $0.keptValues(at: position).isSubset(of: [committed]) }
-    return isKept ? "It is committed." : "\(values[committed].phrase.asSentence) is committed, so losing it would violate safety."
+    guard let table = tables.first(where: { !$0.keptValues(at: position).isSubset(of: [committed]) }) else { return "It is committed." }
+    let lost = table.indexes[position].values[committed]
+    return "\(lost.phrase.asSentence) is committed, so losing it would violate safety." + lost.diskFaultRemark
   }
 
   private var caveat: String {

@@ -128,7 +128,7 @@ package struct ElectionForecast: Sendable {
 extension ElectionForecast {
   /// The positions of the tables that differ from the first at an open index or, if `position` is nil, at any or in their winners.
   ///
-  /// The tables that need no resend come first, and among them those that change what can be kept at all.
+  /// The tables that put a value at risk come first. Then come those that need no resend, and among them those that change the answer.
   package func otherTables(at position: Int?) -> [Int] {
     let winners = tables[0].winners
     let differing =
@@ -138,10 +138,25 @@ extension ElectionForecast {
     func rank(_ number: Int) -> Int {
       let table = tables[number]
       let changesAnswer = position.map { table.keptValues(at: $0) != results } ?? (table.winners != winners)
-      return (table.contingency.resends.isEmpty ? 0 : 2) + (changesAnswer ? 0 : 1)
+      let atRisk = valuesAtRisk(inTable: number, at: position)
+      let needsResend = !table.contingency.resends.isEmpty
+      if atRisk.contains(where: { $0.isCommitted }) { return 0 }
+      if !atRisk.isEmpty { return needsResend ? 2 : 1 }
+      return (needsResend ? 5 : 3) + (changesAnswer ? 0 : 1)
     }
     let ranked = differing.map { (number: $0, rank: rank($0)) }
     return ranked.sorted { ($0.rank, $0.number) < ($1.rank, $1.number) }.map { $0.number }
+  }
+
+  /// The values that every winner of the first table keeps, and some winner of this one does not. An uncommitted no-op is no loss.
+  func valuesAtRisk(inTable number: Int, at position: Int?) -> [OpenIndex.Value] {
+    let table = tables[number]
+    return (position.map { [$0] } ?? Array(table.indexes.indices)).compactMap { place in
+      guard differingTables[place].contains(number), let kept = tables[0].rows.first?.outcome.choices[place].kept else { return nil }
+      guard tables[0].keptValues(at: place).count == 1, !table.keptValues(at: place).isSubset(of: [kept]) else { return nil }
+      let value = table.indexes[place].values[kept]
+      return value.isCommitted || !value.entry.data.isEmpty ? value : nil
+    }
   }
 
   /// The table that the answer has to name, if there is one.

@@ -53,6 +53,7 @@ extension ElectionOutcome {
         groups.append((entries, [node]))
       }
     }
+    if groups.isEmpty, let lost = lostCommit(among: indexes) { return "nothing, but lacks the committed \(lost.label)" }
     return groups.isEmpty ? "nothing" : groups.map { "\($0.entries) on \(nodeNames($0.nodes))" }.joined(separator: "; ")
   }
 

@@ -13,6 +13,11 @@ package struct OpenIndex: Sendable {
     /// Whether it is committed, even if no running node knows that.
     package let isCommitted: Bool
     fileprivate let isReported: Bool
+    /// The disk faults that erased an entry at its index.
+    let diskFaults: [DiskFault]
+
+    /// A sentence to append that names those disks, or nothing.
+    var diskFaultRemark: String { diskFaults.isEmpty ? "" : " \(diskFaults.phrase.asSentence)." }
 
     /// False for a value that only a message in flight, or a lost write, would bring here.
     package var isPresent: Bool { !holders.isEmpty || isCommitted || isReported }
@@ -34,10 +39,11 @@ package struct OpenIndex: Sendable {
   /// - Parameter entries: The values, which need not all be on a node of this cluster.
   private init(_ index: LogIndex, in cluster: Cluster, entries: [Entry], reported: [Entry]) {
     self.index = index
+    let diskFaults = cluster.diskFaults.filter { $0.erased(index) }
     for entry in entries {
       let isCommitted = cluster.commits[index].map { cluster.isSameEntry($0.entry, entry) } ?? false
       let isReported = reported.contains { $0.index == index && cluster.isSameEntry($0, entry) }
-      values.append(Value(entry: entry, isCommitted: isCommitted, isReported: isReported))
+      values.append(Value(entry: entry, isCommitted: isCommitted, isReported: isReported, diskFaults: diskFaults))
     }
     for node in cluster.nodes {
       let approved = cluster.approvedEntry(of: node, at: index)

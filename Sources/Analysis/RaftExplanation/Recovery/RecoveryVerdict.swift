@@ -108,7 +108,9 @@ package struct RecoveryVerdict: Sendable {
       return (true, "\(nodeName(successor)) had already won a later term, so \(nodeName(outcome.winner)) can commit nothing.")
     }
     if let lost = outcome.lostCommit(among: indexes) {
-      return (false, "\(lost.phrase.asSentence) was committed at index \(lost.entry.index), so losing it violates safety.")
+      return (
+        false, "\(lost.phrase.asSentence) was committed at index \(lost.entry.index), so losing it violates safety." + lost.diskFaultRemark
+      )
     }
     let voterCount = before.replica(of: outcome.winner)?.tracker.voterNodes.count ?? 0
     let isUsual = before.settings.mutants.isEmpty && before.diskFaults.isEmpty && !isJoint

@@ -141,7 +141,7 @@ extension TraceRun {
     if step == failureStep, let failure {
       if step == openingStep, let main = mainFinding, main.certainty != .violation {
         let lead = "Likely cause, at \(replay.place(Int32(main.step - 1))):"
-        return Headline(.fault, lead, "\(TraceReport.oneLine(main.text)) The test failed: \(failure.text)")
+        return Headline(.fault, lead, TraceReport.oneLine(main.text), "The test failed: \(failure.text)")
       }
       if own.isEmpty { return Headline(.fault, "The test failed:", failure.text) }
     }
@@ -152,7 +152,7 @@ extension TraceRun {
     }
     let line: TraceEventLine = line(of: step)
     let subject: String = nodeLine(of: step).map { TraceReport.oneLine(replay.subject($0.node)) + " " } ?? ""
-    return Headline(line.tone, "\(subject)\(line.text)", "(\(replay.place(Int32(step - 1))))")
+    return Headline(line.tone, "\(subject)\(line.text)", "(\(replay.place(Int32(step - 1)))).")
   }
 
   static func milestones(_ replay: Replay, _ elections: Elections, _ findings: [Finding]) -> [SequenceNote] {

@@ -11,10 +11,7 @@ struct HeadlineText {
 
   private var styledLead: StyledText { StyledText(headline.lead + " ", headline.tone.role, .bold) }
 
-  private var styledExplanations: [StyledText] {
-    headline.explanations.map { StyledText($0 + ($0.hasSuffix(".") ? " " : ". ")) }
-  }
-
+  private var styledExplanations: [StyledText] { headline.explanations.map { StyledText($0 + " ") } }
   private var styledMoments: [StyledText] { headline.moments.map { StyledText($0 + " ", .text, .bold) } }
 
   /// The rows that the whole headline needs in a rectangle of this width.
@@ -34,8 +31,8 @@ struct HeadlineText {
     var hint = [StyledText(advice, .dim)]
     func wrapped() -> [StyledText] { canvas.glyphs.show((explanations + moments + hint).reduce(lead, +)).wrapped(toColumns: room.width) }
     var lines: [StyledText] = wrapped()
-    // Drop whole sentences rather than truncate one. A safety violation keeps its first explanation.
-    let explanationCountMin = headline.tone == .violation ? 1 : 0
+    // Drop whole sentences rather than truncate one.
+    let explanationCountMin = headline.needsExplanation ? 1 : 0
     while lines.count > room.height {
       if !hint.isEmpty {
         hint = []

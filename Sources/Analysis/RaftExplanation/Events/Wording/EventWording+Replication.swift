@@ -113,12 +113,14 @@ extension EventWording {
     let text: String =
       (isNew ? "commits \(values)\(explainer.onTrack(.classic))" : "commits \(values) on the classic track too")
       + ": \(holders)"
-    return line(
-      node, text, isNew ? .classicCommit : .leaderApproved, count.isReached ? .r6 : count.outgoing == nil ? .majority : .jointQuorums
-    )
-    .because("\(subject(count.agreeing, "has", "have")) acknowledged \(nodeName(node))'s log up to index \(last). \(verdict)")
-    .inGeneral("Entry \(last) is from the leader's own term, so every later leader will have it and all earlier entries.")
-    .comparing(count.comparisons)
+    let quorumRule: Rule = count.outgoing == nil ? .majority : .jointQuorums
+    var commit = line(node, text, isNew ? .classicCommit : .leaderApproved, count.isReached ? .r6 : quorumRule)
+    commit.isRepetition = !isNew
+    return
+      commit
+      .because("\(subject(count.agreeing, "has", "have")) acknowledged \(nodeName(node))'s log up to index \(last). \(verdict)")
+      .inGeneral("Entry \(last) is from the leader's own term, so every later leader will have it and all earlier entries.")
+      .comparing(count.comparisons)
   }
 
   func applied(_ node: NodeID, _ first: LogIndex) -> Line {

@@ -12,6 +12,7 @@ struct EventWording {
     var kind: LineKind
     var rule: Rule?
     var topic: EventLine.Topic?
+    var isRepetition: Bool = false
     let isDetailed: Bool
     var why: String = ""
     var principle: String = ""

@@ -8,7 +8,7 @@ import RaftSimulation
 struct SlideCutter {
   /// A wave that has only news of these kinds is passed over.
   private static let routineKinds: Set<NewsItem.Kind> = [
-    .quiet, .diskWrite, .learning, .following, .leadersCommit, .acknowledgement, .resend, .counting, .lag,
+    .quiet, .diskWrite, .learning, .following, .leadersCommit, .acknowledgement, .resend, .counting, .lag, .stateChange,
   ]
 
   private var run: Run

@@ -1,0 +1,68 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+
+/// The changes of role, term and log in a step that has no other news. Only a step without any is quiet.
+struct StateNews {
+  private enum Change: Equatable {
+    /// The term is nil if it is unchanged.
+    case role(from: Role, to: Role, term: Term?)
+    case stored(EntryValue, LogIndex)
+    case dropped(LogIndex)
+  }
+
+  let step: StepFacts
+
+  var items: [NewsItem] {
+    let records = step.run.records(step.start + 1...step.run.cursor)
+    if records.allSatisfy({ $0.isRoutine && $0.touched.isEmpty }) { return [] }
+    let changes = roleChanges(in: records) + logChanges(in: records)
+    return Group.groups(of: changes) { $0.change == $1.change }.map { group in
+      let subject = Subject(group.values.map { $0.node })
+      return NewsItem(.stateChange, event: group.lastEvent, .neutral, Self.words(for: group.first.change, subject) + ".", about: subject)
+    }
+  }
+
+  private func roleChanges(in records: [EventRecord]) -> [Occurrence<(node: NodeID, change: Change)>] {
+    step.cluster.nodes.compactMap { node in
+      guard let old = records[0].context.summary(of: node.id), let new = node.raft else { return nil }
+      guard old.role != new.role || old.term != new.term else { return nil }
+      let cause = records.last { record in
+        let before = record.context.summary(of: node.id)
+        return before?.role != new.role || before?.term != new.term
+      }
+      let change = Change.role(from: old.role, to: new.role, term: old.term == new.term ? nil : new.term)
+      return cause.map { Occurrence(event: $0.number, value: (node.id, change)) }
+    }
+  }
+
+  private func logChanges(in records: [EventRecord]) -> [Occurrence<(node: NodeID, change: Change)>] {
+    var changes: [Occurrence<(node: NodeID, change: Change)>] = []
+    for record in records {
+      for place in record.touched {
+        let entry = step.cluster.node(place.node)?.entry(at: place.index)
+        let change: Change = entry.map { .stored(EntryValue($0), place.index) } ?? .dropped(place.index)
+        changes.append(Occurrence(event: record.number, value: (place.node, change)))
+      }
+    }
+    return changes
+  }
+
+  private static func words(for change: Change, _ subject: Subject) -> String {
+    switch change {
+    case .stored(let value, let index): return "\(subject.says("store")) \(value.newsName) at index \(index)"
+    case .dropped(let index): return "\(subject.says("no longer hold")) an entry at index \(index)"
+    case .role(let old, let new, let term):
+      var deeds: [String] = []
+      if old != new && new == .follower {
+        deeds.append("\(subject.isOne ? "gives" : "give") up \(subject.own(old == .preCandidate ? "pre-vote" : "campaign"))")
+      } else if old != new {
+        deeds.append(subject.isOne ? "becomes a \(new.word)" : "become \(new.word)s")
+      }
+      if let term { deeds.append("\(subject.isOne ? "moves" : "move") to term \(term)") }
+      return "\(subject.names) \(deeds.joined(separator: " and "))"
+    }
+  }
+}
