@@ -79,7 +79,7 @@ struct ManualCommand: ParsableCommand {
     page.item("cluster SETTING ...", "sets up the cluster; it must come before the first command")
     for option in ScenarioSettings.all { page.item("cluster \(option.usage)", option.help.replacing("`", with: "")) }
     page.subsection("The screen")
-    for verb in ScreenVerb.all { page.item(verb.usage, verb.help) }
+    for verb in ScreenVerb.all { page.item(verb.usage, verb.fullHelp) }
   }
 
   private static func addMarks(to page: inout RoffPage) {

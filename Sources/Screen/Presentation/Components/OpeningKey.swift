@@ -8,7 +8,7 @@ struct OpeningKey: Sendable {
   let screenActions: @Sendable (RenderContext) -> [ScreenAction]
 
   init(
-    _ keys: [KeyEvent], _ action: Action, _ group: KeyBinding.Group, _ hint: String, _ help: String,
+    _ keys: [KeyEvent], _ action: Action, _ group: KeyBinding.Group, _ hint: String, _ help: HelpText,
     screenActions: @escaping @Sendable (RenderContext) -> [ScreenAction]
   ) {
     binding = KeyBinding(keys, action, group, hint, help)
@@ -17,7 +17,7 @@ struct OpeningKey: Sendable {
 
   /// Creates the key of a component that needs a simulation.
   init(
-    _ keys: [KeyEvent], _ action: Action, _ group: KeyBinding.Group, _ hint: String, _ help: String,
+    _ keys: [KeyEvent], _ action: Action, _ group: KeyBinding.Group, _ hint: String, _ help: HelpText,
     inSimulation screenActions: @escaping @Sendable (RenderContext, Run) -> [ScreenAction]
   ) {
     binding = KeyBinding(keys, action, group, hint, help).onlyInSimulations

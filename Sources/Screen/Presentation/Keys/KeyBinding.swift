@@ -17,26 +17,26 @@ package struct KeyBinding: Sendable {
   package var group: Group
   /// A short label for the footer.
   var hint: String
-  /// A one-sentence description for the help screen.
-  package var help: String
+  var helpText: HelpText
+  package var help: String { helpText.text }
   /// The panes in which the key works: nil for all panes, or empty if it works only in overlays.
   package var panes: [Pane]?
   /// Whether the key is refused in a read-only source. Attaching a handler that takes a simulation sets it.
   private(set) var needsSimulation: Bool = false
 
   init(
-    _ keys: [KeyEvent], _ action: Action, _ group: Group, _ hint: String, _ help: String, panes: [Pane]? = nil
+    _ keys: [KeyEvent], _ action: Action, _ group: Group, _ hint: String, _ help: HelpText, panes: [Pane]? = nil
   ) {
     self.keys = keys
     self.action = action
     self.group = group
     self.hint = hint
-    self.help = help
+    helpText = help
     self.panes = panes
   }
 
   /// Creates a binding that works only in overlays.
-  init(onTop keys: [KeyEvent], _ action: Action, _ help: String) {
+  init(onTop keys: [KeyEvent], _ action: Action, _ help: HelpText) {
     self.init(keys, action, .overlays, "", help, panes: [])
   }
 

@@ -14,12 +14,12 @@ struct KeyHintSpec: Sendable {
 
   /// The actions that the hint describes. It shows one key for each action.
   var actions: [Action]
-  /// A short description of the actions. Setting it also overwrites `help`, which would otherwise still describe the previous label.
+  /// A short description of the actions. Setting it also removes the help, which would otherwise still describe the previous label.
   var label: String {
-    didSet { help = label }
+    didSet { helpText = nil }
   }
-  /// A sentence for the help. Defaults to the label.
-  var help: String
+  var helpText: HelpText?
+  var help: String { helpText?.text ?? label }
   /// The display text for keys that can't be rebound, such as `1-9`.
   var fixedKeys: String
   var place: Place
@@ -28,10 +28,10 @@ struct KeyHintSpec: Sendable {
   /// Whether a dialog leaves these keys to the screen under it, and stays open.
   private(set) var passesThrough: Bool = false
 
-  init(_ actions: Action..., label: String, help: String? = nil, place: Place = .everywhere) {
+  init(_ actions: Action..., label: String, help: HelpText? = nil, place: Place = .everywhere) {
     self.actions = actions
     self.label = label
-    self.help = help ?? label
+    helpText = help
     self.place = place
     fixedKeys = ""
   }
@@ -41,7 +41,6 @@ struct KeyHintSpec: Sendable {
     actions = []
     fixedKeys = keys
     self.label = label
-    help = label
     self.place = place
   }
 

@@ -46,8 +46,8 @@ public struct KeyMap: Sendable {
   }
 
   /// Replaces an action's sentence in the help.
-  mutating func describe(_ action: Action, as help: String) {
-    for position in bindings.indices where bindings[position].action == action { bindings[position].help = help }
+  mutating func describe(_ action: Action, as help: HelpText) {
+    for position in bindings.indices where bindings[position].action == action { bindings[position].helpText = help }
   }
 
   /// Resolves a conflict between two actions that share a key, by removing the key from the action that the user didn't rebind. This way a

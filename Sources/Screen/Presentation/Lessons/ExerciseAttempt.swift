@@ -18,7 +18,7 @@ struct ExerciseAttempt: Sendable {
   /// The keys that work in every pane during an exercise.
   static let bindings: [KeyBinding] = [
     KeyBinding(onTop: [.character("z")], .hint, "In an exercise: show the next hint."),
-    KeyBinding(onTop: [.character("b")], .startAgain, "In an exercise: begin again. The earlier attempt is kept as a branch."),
+    KeyBinding(onTop: [.character("b")], .startAgain, HelpText("In an exercise: begin again", "The earlier attempt is kept as a branch.")),
     KeyBinding(onTop: [.character("!")], .solution, "In an exercise: watch the solution."),
   ]
   private static let solutionBranch: String = "solution"

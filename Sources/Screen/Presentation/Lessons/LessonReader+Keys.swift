@@ -23,7 +23,10 @@ extension LessonReader {
   private static let handInHint = KeyHintSpec(.handIn, label: "save a hand-in")
 
   static let readingHints: [KeyHintSpec] =
-    [KeyHintSpec(.choose, label: "continue", help: "Go on to the next page. While a page plays, skip to the end of its movement.")]
+    [
+      KeyHintSpec(
+        .choose, label: "continue", help: HelpText("Go on to the next page", "While a page plays, skip to the end of its movement."))
+    ]
     + pageHints + [
       KeyHintSpec(.replay, label: "replay"), KeyHintSpec(.playPause, label: "play or pause"), KeyHintSpec(.forward, label: "one event"),
       KeyHintSpec(.back, label: "back"), KeyHintSpec(.nextMilestone, label: "next page, without its movement"),
@@ -47,7 +50,7 @@ extension LessonReader {
     ] + drivingHints
 
   private static let slideHints: [KeyHintSpec] = [
-    KeyHintSpec(.nextPage, label: "next slide", help: "Go on to the next slide. After a detour, return to the script."),
+    KeyHintSpec(.nextPage, label: "next slide", help: HelpText("Go on to the next slide", "After a detour, return to the script.")),
     KeyHintSpec(.previousPage, label: "previous slide"), KeyHintSpec(.forward, .back, label: "step").listedInKeyTable,
     KeyHintSpec(.choose, .playPause, label: "next slide").listedInKeyTable, KeyHintSpec(.replay, label: "replay the slide"),
     KeyHintSpec(.start, .end, label: "first or last slide").listedInKeyTable,

@@ -13,7 +13,7 @@ struct BranchesOverlay: ChoiceList {
   ]
   static let openingKey = OpeningKey(
     [.character("B")], .branches, .time, "branches",
-    "List the branches, and compare their ends. If you go back and change the run, a new branch starts and the old one is kept."
+    HelpText("List the branches, and compare their ends", "If you go back and change the run, a new branch starts and the old one is kept.")
   ) { context in
     if let trace = context.source as? TraceSource { return [.open(TraceRunsOverlay(trace))] }
     let current = tree(context).firstIndex { $0.branch.id == context.source.bookmark.branch }

@@ -1,13 +1,15 @@
 import RaftLessons
 import RaftSession
-import TextFormats
 
 /// A titled page of a lesson, which the stage may show in several parts.
 struct FoundPage: Sendable {
+  /// An excerpt starts at a multiple of this many words.
+  private static let excerptStep: Int = 4
+
   let lesson: Course.Item
   let title: String
   let passages: [String]
-  /// The passage that fits the search best, and the sentence in it that does.
+  /// The passage that fits the search best, and its text from just before the words that do.
   private var passage: String = ""
   private(set) var excerpt: String = ""
 
@@ -20,9 +22,12 @@ struct FoundPage: Sendable {
   func quoting(_ query: SearchQuery) -> FoundPage {
     var page = self
     page.passage = Self.best(of: passages, for: query)
-    let sentences = page.passage.split(atText: ". ").map { String($0) }
-    let first = sentences.firstIndex(of: Self.best(of: sentences, for: query)) ?? 0
-    page.excerpt = sentences.dropFirst(first).joined(separator: ". ")
+    let words = page.passage.unicodeScalars.split(separator: " ").map { String($0) }
+    let fit = query.fit(of: SearchableText(page.passage))
+    let start = stride(from: 0, to: words.count, by: Self.excerptStep).first { start in
+      query.fit(of: SearchableText(words.dropFirst(start).prefix(2 * Self.excerptStep).joined(separator: " "))) == fit
+    }
+    page.excerpt = (start ?? 0 > 0 ? "… " : "") + words.dropFirst(start ?? 0).joined(separator: " ")
     return page
   }
 

@@ -19,16 +19,14 @@ struct HelpRow: Sendable {
     case action([ScreenAction])
     /// An action at the selected node.
     case atSelection([ScreenAction])
-    /// An action at the nodes that the user names. `sentence` describes it at the selected node.
-    case atNodes(Action, key: String, example: String, sentence: String)
+    /// An action at the nodes that the user names. `summary` describes it at any nodes.
+    case atNodes(Action, key: String, example: String, summary: @Sendable (String) -> String)
     case symbol(LegendEntry)
     case term(Glossary.Entry)
     case heading
   }
 
   private static let labelColumns: Int = 12
-  /// The words with which a key's help refers to the nodes that a number can replace.
-  private static let subjects: [String] = ["the selected node", "two nodes"]
 
   var kind: Kind
   var section: String
@@ -64,26 +62,15 @@ struct HelpRow: Sendable {
     }
   }
 
-  /// The first sentence of a description, without its full stop.
-  static func summary(of help: String) -> String {
-    let sentence = help.split(atText: ". ").first.map { String($0) } ?? help
-    return sentence.hasSuffix(".") ? String(sentence.dropLast()) : sentence
-  }
-
-  /// Puts other words in place of the nodes that a sentence is about.
-  static func sentence(_ sentence: String, about nodes: String) -> String {
-    subjects.reduce(sentence) { $0.replacing(text: $1, with: nodes) }
-  }
-
   /// The row as it applies to the nodes that a search mentions. Nil if it would act on another node.
   func applied(to nodes: [NodeID]) -> HelpRow? {
     if case .atSelection = kind { return nil }
-    guard case .atNodes(let action, let key, _, let sentence) = kind else { return self }
+    guard case .atNodes(let action, let key, _, let summary) = kind else { return self }
     var row = self
     let numbers = nodes.map { "\($0)" }
     row.kind = .action([.atNodes(action, nodes)])
     row.label = action == .contend ? numbers.joined() + key : numbers.map { $0 + key }.joined(separator: " ")
-    row.text = Self.sentence(sentence, about: nodeNames(nodes))
+    row.text = summary(nodeNames(nodes))
     row.detail = row.text + "."
     return row
   }
@@ -113,7 +100,8 @@ extension HelpRow {
       let key = keys.first ?? KeyName.key(spec.fixedKeys)
       let name = spec.actions.first?.name ?? ""
       return HelpRow(
-        kind: .action(key.map { [.key($0)] } ?? []), section: section, label: label, text: summary(of: spec.help), detail: spec.help,
+        kind: .action(key.map { [.key($0)] } ?? []), section: section, label: label, text: spec.helpText?.summary ?? spec.label,
+        detail: spec.help,
         name: name, keywords: spec.label + " " + HelpSearch.keywords(of: name))
     }
   }

@@ -7,7 +7,7 @@ struct InspectorOverlay: TextDialog {
   static let place = "the inspector"
   static let allKeyHints = KeyHintSpec.reading(openedBy: .inspect)
   static let openingKey = OpeningKey(
-    [.character("i"), .enter], .inspect, .view, "inspect", "Inspect the selected node and message."
+    [.character("i"), .enter], .inspect, .view, "inspect", .about { "Inspect \($0) and message" }
   ) { _ in [.open(InspectorOverlay())] }
 
   let shape: DialogShape = .docked(width: 70)

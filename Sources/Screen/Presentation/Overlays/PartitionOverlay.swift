@@ -15,7 +15,7 @@ struct PartitionOverlay: NodePrompt {
   ]
   static let openingKey: OpeningKey = OpeningKey(
     [.character("|")], .partition, .network, "partition",
-    "Partition the network. Press Enter to put the leader in a minority, or type node numbers to choose the sides."
+    HelpText("Partition the network", "Press Enter to put the leader in a minority, or type node numbers to choose the sides.")
   ) { context, run in opening(for: run, selectedNode: context.ui.selectedNode) }
 
   static func opening(for run: Run, selectedNode: NodeID) -> [ScreenAction] {

@@ -19,7 +19,7 @@ struct RecoveryOverlay: TextDialog {
     ] + KeyHintSpec.close(openedBy: .recovery) + KeyHintSpec.pages()
   static let openingKey = OpeningKey(
     [.character("R")], .recovery, .view, "recovery",
-    "Show what the leader kept from its election. Without a leader, show what each quorum would keep, and hold that election."
+    HelpText("Show what the leader kept from its election", "Without a leader, show what each quorum would keep, and hold that election.")
   ) { context, run in
     if let refusal = context.refusal(of: .recovery) { return refusal }
     // A lesson or a talk must not give away what comes later.

@@ -11,7 +11,7 @@ struct StagingOverlay: NodePrompt {
     KeyHintSpec(fixed: "Esc", label: "cancel"),
   ]
   static let openingKey: OpeningKey = OpeningKey(
-    [.character("&")], .campaignWith, .cluster, "elect with", "Hold an election at the selected node, with only the voters that you choose."
+    [.character("&")], .campaignWith, .cluster, "elect with", .about { "Hold an election at \($0), with only the voters that you choose" }
   ) { context, run in
     let candidate = context.ui.selectedNode
     guard run.cluster.running(candidate) != nil else { return [.problem("\(nodeName(candidate)) is not running.")] }

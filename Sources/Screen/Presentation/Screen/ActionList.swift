@@ -56,33 +56,34 @@ struct ActionList {
     let pane = screen.panes.focus.pane
     let worksHere = binding.panes?.contains(pane) ?? true
     let keysHere = binding.keys.filter { keys.action(for: $0, among: ownHints) == nil && keys.action(for: $0, in: pane) == action }
-    let help = traits.help[action] ?? binding.help
-    let sentence = HelpRow.summary(of: help)
+    let help = traits.help[action] ?? binding.helpText
     let screenActions: [ScreenAction] = [keysHere.first.map { .key($0) } ?? .main(action)]
     let preview = preview(of: action)
     var row = HelpRow(
       kind: .action(screenActions), section: binding.group.rawValue,
       label: (worksHere ? keysHere : binding.keys).map(KeyName.text).joined(separator: " "),
-      text: sentence + (worksHere ? "" : binding.placeText), note: command(of: action, preview), detail: help, name: action.name,
+      text: help.summary + (worksHere ? "" : binding.placeText), note: command(of: action, preview), detail: help.text, name: action.name,
       keywords: binding.hint + " " + HelpSearch.keywords(of: action.name))
-    guard action.takesNodes, !screen.isReadOnly, HelpRow.sentence(sentence, about: "") != sentence else { return [row] }
-    let numbered = numberedRow(like: row, action, key: keysHere.first.map(KeyName.text))
+    guard action.takesNodes, !screen.isReadOnly, let summary = help.summaryAbout else { return [row] }
+    let numbered = numberedRow(like: row, action, key: keysHere.first.map(KeyName.text), more: help.more, summary: summary)
     row.kind = .atSelection(screenActions)
-    if action != .contend { row.text = HelpRow.sentence(sentence, about: nodeName(node(in: preview))) }
+    if action != .contend { row.text = summary(nodeName(node(in: preview))) }
     return [row, numbered]
   }
 
-  private func numberedRow(like plain: HelpRow, _ action: Action, key: String?) -> HelpRow {
+  private func numberedRow(
+    like plain: HelpRow, _ action: Action, key: String?, more: [String], summary: @escaping @Sendable (String) -> String
+  ) -> HelpRow {
     let example = exampleNodes(for: action)
     let number = example.map { "\($0)" }.joined()
     let isForSeveral = action == .contend
     var row = plain
-    row.kind = .atNodes(action, key: key ?? "", example: number, sentence: plain.text)
+    row.kind = .atNodes(action, key: key ?? "", example: number, summary: summary)
     row.label = key.map { number + $0 } ?? ""
-    row.text = HelpRow.sentence(plain.text, about: isForSeveral ? "any nodes" : "any node") + ", by number"
+    row.text = summary(isForSeveral ? "any nodes" : "any node") + ", by number"
     row.note = ""
     let advice = "Type \(isForSeveral ? "any nodes' numbers" : "any node's number") before the key, or run this to be asked."
-    row.detail = "\(row.label): \(HelpRow.sentence(plain.detail, about: nodeNames(example))) \(advice)"
+    row.detail = "\(row.label): " + HelpText(summary: summary(nodeNames(example)), more: more + [advice]).text
     return row
   }
 
@@ -122,22 +123,21 @@ struct ActionList {
       let lacksRealNodes = verb.needsRealNodes && screen.session.live == nil
       return verb.isAvailable(screen.session.source) && !hasKey && !lacksRealNodes
     }
-    return verbs.map { Self.row(name: $0.name, usage: $0.usage, help: Self.sentence($0.help), in: "Commands for the cluster") }
+    return verbs.map {
+      Self.row(name: $0.name, usage: $0.usage, help: HelpText(summary: $0.help.asSentence), in: "Commands for the cluster")
+    }
       + screenVerbs.map { Self.row(name: $0.name, usage: $0.usage, help: $0.help, in: "Commands for the program") }
   }
 
   /// Enter runs a command that needs no arguments. For any other, it opens the palette with the name filled in.
-  private static func row(name: String, usage: String, help: String, in section: String) -> HelpRow {
+  private static func row(name: String, usage: String, help: HelpText, in section: String) -> HelpRow {
     let arguments = usage.dropFirst(name.count + 1)
     let needsArguments = !arguments.isEmpty && arguments.first != "["
     let action: ScreenAction = needsArguments ? .open(PromptOverlay(.command, text: name + " ", usage: usage)) : .line(name)
     return HelpRow(
-      kind: .action([action]), section: section, label: ":" + name, text: HelpRow.summary(of: help), detail: ":\(usage)\n\(help)",
+      kind: .action([action]), section: section, label: ":" + name, text: help.summary, detail: ":\(usage)\n\(help.text)",
       name: name, keywords: name == Command.leave.name ? "" : HelpSearch.keywords(of: name))
   }
-
-  /// Turns a verb's description, such as `crashes the node`, into a sentence.
-  private static func sentence(_ help: String) -> String { help.prefix(1).uppercased() + help.dropFirst() + "." }
 }
 
 extension ActionList {

@@ -14,7 +14,7 @@ struct Palette: Sendable {
       return verb.completions(typing).map { ("\(verb.name) \($0.text)", $0.help) }
     }
     let screen =
-      words.count == 1 ? ScreenVerb.all.filter { $0.name.hasPrefix(text) && $0.isAvailable(source) }.map { ($0.name, $0.help) } : []
+      words.count == 1 ? ScreenVerb.all.filter { $0.name.hasPrefix(text) && $0.isAvailable(source) }.map { ($0.name, $0.fullHelp) } : []
     let simulation = source.run?.suggestions(for: text).map { ($0.text, $0.help) } ?? []
     return (simulation + screen).map { (text: $0.0, help: $0.1) }
   }
@@ -55,7 +55,7 @@ extension Palette {
     if let name = line.split(separator: " ").first, let verb = ScreenVerb.named(name), verb.isAvailable(screen.session.source) {
       // Pass the argument as typed, because a file name can contain consecutive spaces.
       let isWellFormed = verb.perform(&screen, ScreenVerb.trimmed(line[name.endIndex...]))
-      if !isWellFormed { screen.dispatch(.problem("Usage: \(verb.usage)   \(verb.help)")) }
+      if !isWellFormed { screen.dispatch(.problem("Usage: \(verb.usage)   \(verb.fullHelp)")) }
     } else if let source = screen.session.content.readOnly {
       let names = ScreenVerb.all.filter { $0.isAvailable(source) }.map { $0.name }
       screen.dispatch(.problem("This is \(source.traits.name), which is read-only. Its commands: \(names.joined(separator: ", "))"))

@@ -17,21 +17,26 @@ extension ScreenKey {
   private static let time: [ScreenKey] = [
     KeyBinding(
       [.character("l"), .right], .forward, .time, "step",
-      "Step forward one event. At the end of the run, deliver the oldest message or tick all clocks."
+      HelpText("Step forward one event", "At the end of the run, deliver the oldest message or tick all clocks.")
     )
     .stepping(isWave: false) { $0.stepForward($1) },
-    KeyBinding([.character("h"), .left], .back, .time, "back", "Step back one event. Type a number first to go back that many events.")
-      .navigating { $0.seek(to: $0.cursor - ($1 ?? 1)) },
+    KeyBinding(
+      [.character("h"), .left], .back, .time, "back", HelpText("Step back one event", "Type a number first to go back that many events.")
+    )
+    .navigating { $0.seek(to: $0.cursor - ($1 ?? 1)) },
     KeyBinding(
       [.character("}")], .nextWave, .time, "next delay",
-      "Play one message delay: deliver the whole wave of messages in flight. If there is none, wait for the next timer that matters."
+      HelpText(
+        "Play one message delay: deliver the whole wave of messages in flight", "If there is none, wait for the next timer that matters.")
     )
     .onlyInSimulations.stepping(isWave: true) { $0.playWaves($1) },
     KeyBinding([.character("{")], .previousWave, .time, "previous delay", "Go back one message delay, or one wave of messages.")
       .onlyInSimulations.navigating { $0.goBack(waves: $1 ?? 1) },
     KeyBinding(
       [.character("L")], .nextMilestone, .time, "next milestone",
-      "Jump to the next milestone: an action, a commit or loss, a change of leader, or a log repair. At the end, simulate until one occurs."
+      HelpText(
+        "Jump to the next milestone: an action, a commit or loss, a change of leader, or a log repair",
+        "At the end, simulate until one occurs.")
     )
     .navigating { $0.goForward(milestones: $1 ?? 1) },
     KeyBinding(
@@ -39,17 +44,21 @@ extension ScreenKey {
       "Jump to the previous milestone."
     )
     .navigating { $0.goBack(milestones: $1 ?? 1) },
-    KeyBinding([.character("g"), .home], .start, .time, "start", "Go to the start of the run. Type a number N first to go to event N.")
-      .navigating { $0.visit($1 ?? 0) },
+    KeyBinding(
+      [.character("g"), .home], .start, .time, "start", HelpText("Go to the start of the run", "Type a number N first to go to event N.")
+    )
+    .navigating { $0.visit($1 ?? 0) },
     KeyBinding([.character("G"), .end], .end, .time, "end", "Go to the end of the run.")
       .navigating { $0.goToEnd(or: $1) },
-    KeyBinding([.character(" ")], .playPause, .time, "play", "Play or pause. While playing, time passes and messages are delivered.")
-      .inSession { $0.playOrPause() },
+    KeyBinding(
+      [.character(" ")], .playPause, .time, "play", HelpText("Play or pause", "While playing, time passes and messages are delivered.")
+    )
+    .inSession { $0.playOrPause() },
     KeyBinding([.character("[")], .slower, .time, "slower", "Play more slowly.")
       .inSession { [$0.playback.changeSpeed(by: -1)] },
     KeyBinding([.character("]")], .faster, .time, "faster", "Play faster.")
       .inSession { [$0.playback.changeSpeed(by: 1)] },
-    KeyBinding([.character("u")], .undo, .time, "undo", "Undo your last action. You can redo it.")
+    KeyBinding([.character("u")], .undo, .time, "undo", HelpText("Undo your last action", "You can redo it."))
       .navigatingSimulation { $0.undo() },
     KeyBinding([.control("r")], .redo, .time, "redo", "Redo the action you undid.")
       .navigatingSimulation { $0.redo() },
@@ -61,27 +70,29 @@ extension ScreenKey {
   ]
 
   private static let cluster: [ScreenKey] = [
-    KeyBinding([.character("p")], .propose, .cluster, "propose", "Propose a value at the selected node.")
+    KeyBinding([.character("p")], .propose, .cluster, "propose", .about { "Propose a value at \($0)" })
       .intervening { $0.valuePrompt },
     KeyBinding(
-      [.character("P")], .contend, .cluster, "collide", "Make proposals collide at two nodes. The values compete for the same index."
+      [.character("P")], .contend, .cluster, "collide",
+      .about("two nodes", more: ["The values compete for the same index."]) { "Make proposals collide at \($0)" }
     )
     .intervening { $0.contention },
-    KeyBinding([.character("o")], .read, .cluster, "read", "Do a linearizable read at the selected node.")
+    KeyBinding([.character("o")], .read, .cluster, "read", .about { "Do a linearizable read at \($0)" })
       .intervening { $0.readKeyPrompt },
     KeyBinding(
-      [.character("K")], .killLeader, .cluster, "crash leader", "Crash the leader. Only its on-disk state survives."
+      [.character("K")], .killLeader, .cluster, "crash leader", HelpText("Crash the leader", "Only its on-disk state survives.")
     )
     .intervening { $0.crashOfLeader },
-    KeyBinding([.character("x")], .crash, .cluster, "crash", "Crash the selected node.")
+    KeyBinding([.character("x")], .crash, .cluster, "crash", .about { "Crash \($0)" })
       .intervening { $0.crash },
-    KeyBinding([.character("X")], .restart, .cluster, "restart", "Restart the selected node from its disk.")
+    KeyBinding([.character("X")], .restart, .cluster, "restart", .about { "Restart \($0) from its disk" })
       .intervening { $0.restart },
-    KeyBinding([.character("t")], .campaign, .cluster, "elect", "Start an election at the selected node.")
+    KeyBinding([.character("t")], .campaign, .cluster, "elect", .about { "Start an election at \($0)" })
       .intervening { $0.campaign },
     .opening(StagingOverlay.openingKey),
     KeyBinding(
-      [.character(".")], .tick, .cluster, "tick", "Advance every node's clock by one tick. Ticks drive heartbeats, timeouts and retries."
+      [.character(".")], .tick, .cluster, "tick",
+      HelpText("Advance every node's clock by one tick", "Ticks drive heartbeats, timeouts and retries.")
     )
     .intervening { [.apply(.tick(nil), times: $0.cappedRepeatCount)] },
     KeyBinding(
@@ -113,7 +124,7 @@ extension ScreenKey {
       .onlyInSimulations.handledByPane,
     KeyBinding(
       [.character("+")], .delay, .network, "delay",
-      "Delay the selected message by 10 ms. Type a number N first to delay it by N times 10 ms.", panes: [.messages]
+      HelpText("Delay the selected message by 10 ms", "Type a number N first to delay it by N times 10 ms."), panes: [.messages]
     )
     .onlyInSimulations.handledByPane,
     KeyBinding([.character(",")], .cause, .network, "cause", "Go to the message that caused the selected one.", panes: [.messages])
@@ -124,7 +135,8 @@ extension ScreenKey {
     KeyBinding([.character("E")], .enlarge, .view, "enlarge", "Toggle full screen for the Messages pane.")
       .once { $0.panes.focus.toggleEnlargedMessages() },
     KeyBinding(
-      [.character("Y")], .events, .view, "events", "Toggle the event list in the lower pane. Large terminals always show the list."
+      [.character("Y")], .events, .view, "events",
+      HelpText("Toggle the event list in the lower pane", "Large terminals always show the list.")
     )
     .once { $0.panes.focus.toggleEvents() },
     KeyBinding(
@@ -171,23 +183,26 @@ extension ScreenKey {
     )
     .once { $0.open(PromptOverlay(.command, text: "export ")) },
     KeyBinding(
-      [.character(":")], .command, .program, "command", "Open the command palette. Tab completes a word, and Up recalls earlier commands."
+      [.character(":")], .command, .program, "command",
+      HelpText("Open the command palette", "Tab completes a word, and Up recalls earlier commands.")
     )
     .once { $0.open(PromptOverlay(.command)) },
     .opening(GalleryOverlay.openingKey),
     Presenter.openingKey.once { $0.present(!$0.session.presenter.isOn) },
     KeyBinding(
       [.character("A")], .autoplay, .program, "autoplay",
-      "Play the recorded run automatically, pausing at important events. You can still pause and resume it yourself."
+      HelpText("Play the recorded run automatically, pausing at important events", "You can still pause and resume it yourself.")
     )
     .once { $0.autoplay(!$0.session.playback.autoplay.isOn) },
     KeyBinding([.character("T")], .theme, .program, "theme", "Choose a theme.")
       .once { $0.open(ThemesOverlay(names: $0.session.preferences.themeNames, current: $0.session.preferences.themeName)) },
-    KeyBinding([.character("?"), .function(1)], .help, .program, "help", "List every action. Search the list, or run an action from it.")
-      .once { $0.dispatch(ActionList($0).help()) },
+    KeyBinding(
+      [.character("?"), .function(1)], .help, .program, "help", HelpText("List every action", "Search the list, or run an action from it.")
+    )
+    .once { $0.dispatch(ActionList($0).help()) },
     KeyBinding(
       [.character("q"), .escape], .leave, .program, "quit",
-      "Close the current view. On the main screen, quit (except with Esc). Asks first if there are unsaved changes."
+      HelpText("Close the current view", "On the main screen, quit (except with Esc). Asks first if there are unsaved changes.")
     )
     .performing { $0.perform($0.panes.leave(by: $1.key, isStillClosing: $0.input.keyFromDialog != nil, in: $0.session)) },
     KeyBinding([.character("Q"), .control("c")], .quit, .program, "quit", "Quit without asking.")

@@ -6,7 +6,7 @@ public enum ScreenTexts {
   /// Every description of a key, command or legend symbol, in the order of the tables that define them.
   public static let all: [ShownText] =
     KeyBinding.table.map { ShownText("key \($0.keyText)", $0.help) } + Verbs.all.map { ShownText("command \($0.name)", $0.help) }
-    + ScreenVerb.all.map { ShownText("command \($0.name)", $0.help) }
+    + ScreenVerb.all.map { ShownText("command \($0.name)", $0.fullHelp) }
     + keyHints
     + Legend.groups.flatMap { group in group.entries.map { ShownText("legend: \($0.mark)", $0.meaning) } }
 

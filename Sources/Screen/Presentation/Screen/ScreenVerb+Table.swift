@@ -19,7 +19,7 @@ extension ScreenVerb {
     ) { screen, words in screen.inSimulation { $0.compare(words) } }
     .completing { typing in typing.one(of: (typing.run?.branches ?? []).filter { $0.id != typing.run?.branch }.map { ($0.name, "") }) }
     .inSimulations,
-    switching("direct", help: "Turn direct commits on or off at every node. A proposer then counts the answers itself.") {
+    switching("direct", help: HelpText("Turn direct commits on or off at every node", "A proposer then counts the answers itself.")) {
       $0.perform(NewClusterCommand.switchDirectCommits($1, in: &$0.session))
     }.inSimulations,
     naming("explain WORD", help: "Explain a glossary term or a rule, such as joint configuration or R10.") {
@@ -57,7 +57,8 @@ extension ScreenVerb {
     }.completing { $0.one(of: MessageNames.allCases.map { ($0.rawValue, "") }) }.inSimulations,
     ScreenVerb(
       usage: "new [SETTING …]",
-      help: "Start over with a new cluster, classic or fast, of any size. Give settings, such as nodes=3 classic, or fill in a form."
+      help: HelpText(
+        "Start over with a new cluster, classic or fast, of any size", "Give settings, such as nodes=3 classic, or fill in a form.")
     ) {
       $0.dispatch(NewClusterCommand.action(for: $1, in: $0.session))
       return true
@@ -65,7 +66,7 @@ extension ScreenVerb {
     naming("open FILE", help: "Open a scenario file, or a built-in scenario by name.") { $0.dispatch(.replaceRun(.scenario($1))) }
       .completing { $0.one(of: $0.course.items(.scenario).map { ($0.name, $0.summary) }) },
     faultVerb("pause", help: "Pause a real node's process without losing its in-memory state."),
-    switching("present", help: "Turn presenter mode on or off. It shows the keys you press and a banner for each event.") {
+    switching("present", help: HelpText("Turn presenter mode on or off", "It shows the keys you press and a banner for each event.")) {
       $0.present($1 ?? !$0.session.presenter.isOn)
     },
     performing("quit", help: "Quit.") { $0.effects.append(.quit) },

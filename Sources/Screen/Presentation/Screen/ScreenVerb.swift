@@ -24,8 +24,7 @@ package struct ScreenVerb: Sendable {
 
   /// The command's syntax. The first word is its name.
   package let usage: String
-  /// A one-line description.
-  package let help: String
+  let help: HelpText
   /// Returns the completions of the arguments, best first.
   var completions: @Sendable (CompletionContext) -> [Completion] = { _ in [] }
   /// Whether the command applies to a source.
@@ -35,6 +34,7 @@ package struct ScreenVerb: Sendable {
   /// Runs the command with its argument string, and returns false if the arguments don't match the usage.
   let perform: @Sendable (inout ClusterScreen, String) -> Bool
 
+  package var fullHelp: String { help.text }
   var name: String { String(usage.prefix { $0 != " " }) }
 
   static func trimmed(_ text: Substring) -> String { String(text.drop { $0 == " " }.reversed().drop { $0 == " " }.reversed()) }
@@ -55,7 +55,7 @@ package struct ScreenVerb: Sendable {
 
 extension ScreenVerb {
   /// Creates a command without arguments.
-  static func performing(_ usage: String, help: String, _ act: @escaping @Sendable (inout ClusterScreen) -> Void) -> ScreenVerb {
+  static func performing(_ usage: String, help: HelpText, _ act: @escaping @Sendable (inout ClusterScreen) -> Void) -> ScreenVerb {
     ScreenVerb(usage: usage, help: help) { screen, _ in
       act(&screen)
       return true
@@ -63,7 +63,7 @@ extension ScreenVerb {
   }
 
   /// Creates a command whose required argument is a name, such as that of a file or a theme.
-  static func naming(_ usage: String, help: String, _ act: @escaping @Sendable (inout ClusterScreen, String) -> Void) -> ScreenVerb {
+  static func naming(_ usage: String, help: HelpText, _ act: @escaping @Sendable (inout ClusterScreen, String) -> Void) -> ScreenVerb {
     ScreenVerb(usage: usage, help: help) { screen, name in
       if !name.isEmpty { act(&screen, name) }
       return !name.isEmpty
@@ -71,7 +71,7 @@ extension ScreenVerb {
   }
 
   /// Creates a command whose argument is a number.
-  static func numbered(_ usage: String, help: String, _ act: @escaping @Sendable (inout ClusterScreen, Int) -> Void) -> ScreenVerb {
+  static func numbered(_ usage: String, help: HelpText, _ act: @escaping @Sendable (inout ClusterScreen, Int) -> Void) -> ScreenVerb {
     ScreenVerb(usage: usage, help: help) { screen, word in
       guard let number = Int64(word) else { return false }
       act(&screen, Int(clamping: number))
@@ -80,8 +80,9 @@ extension ScreenVerb {
   }
 
   /// Creates a command that takes `on` or `off`. The handler gets nil if neither is given.
-  static func switching(_ name: String, help: String, _ act: @escaping @Sendable (inout ClusterScreen, Bool?) -> Void) -> ScreenVerb {
-    ScreenVerb(usage: "\(name) [on|off]", help: help + " Omit the argument to toggle.") { screen, word in
+  static func switching(_ name: String, help: HelpText, _ act: @escaping @Sendable (inout ClusterScreen, Bool?) -> Void) -> ScreenVerb {
+    ScreenVerb(usage: "\(name) [on|off]", help: HelpText(summary: help.summary, more: help.more + ["Omit the argument to toggle."])) {
+      screen, word in
       guard ["", "on", "off"].contains(word) else { return false }
       act(&screen, word.isEmpty ? nil : word == "on")
       return true
@@ -89,7 +90,7 @@ extension ScreenVerb {
   }
 
   /// Creates a fault injection command that works only on a live cluster.
-  static func faultVerb(_ name: String, help: String) -> ScreenVerb {
+  static func faultVerb(_ name: String, help: HelpText) -> ScreenVerb {
     ScreenVerb(usage: "\(name) NODE", help: help, needsRealNodes: true) { screen, node in
       let line = "\(name) \(node)"
       let namesLeader = node == "leader" && screen.session.run?.leaderID != nil

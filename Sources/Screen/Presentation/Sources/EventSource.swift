@@ -83,7 +83,7 @@ struct SourceTraits: Sendable {
   /// Whether the user can deliver messages, rather than only go to them.
   var isSimulated: Bool = false
   /// The help for keys that do something else than in a simulation.
-  var help: [Action: String] = [:]
+  var help: [Action: HelpText] = [:]
 
   /// The reason why an action is not available in a read-only source, or nil if it is.
   func refusal(of binding: KeyBinding) -> String? {

@@ -11,7 +11,7 @@ import TerminalUI
 final class TraceSource: EventSource {
   private static let recordedEventCount: Int = 1000
   private static let diagramEventCount: Int = 200
-  private static let help: [Action: String] = [
+  private static let help: [Action: HelpText] = [
     .forward: "Step forward one event.", .nextMilestone: "Jump to the next election, commit, crash or violation.",
     .previousMilestone: "Jump to the previous election, commit, crash or violation.",
     .end: "Go to the end of the run, and follow new events as they arrive.", .playPause: "Play or pause.",
