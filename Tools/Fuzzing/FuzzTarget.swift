@@ -72,7 +72,7 @@ enum FuzzTarget: String, CaseIterable {
     guard let runs = try? reader.runs() else { return }
     _ = (TraceReport(runs).lines, TraceReport(runs).json(problems: reader.problems))
     for run in runs {
-      _ = (run.clientHistory, run.timeline(at: 0, resolution: 80), run.search("x", from: 0, direction: 1))
+      _ = (run.clientHistory, run.timeline(at: 0, resolution: 80), (0..<run.stepCount).map { run.searchableTexts(at: $0 + 1) })
       for step in 0...run.stepCount { _ = run.inspector(at: step, node: 1, message: run.currentMessage(at: step)) }
       for format in ExportFormat.allCases { _ = format.export(run, title: "input", to: run.stepCount) }
     }

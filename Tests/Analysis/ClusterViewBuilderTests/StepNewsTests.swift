@@ -47,6 +47,11 @@ import Testing
 }
 
 @Suite("Losses in a forecast") struct ForecastLossTests {
+  @Test(arguments: [("slow 4", "if S1 restarts"), ("isolate 4", "if S1 restarts, and the network heals")])
+  func onlyALinkThatStopsVotesMustHeal(fault: String, condition: String) throws {
+    #expect(ElectionForecast(completing: try Run("nodes=5", fault + "; crash 1").cluster).repairCondition == condition)
+  }
+
   @Test func aLossComesBeforeAChangeOfWinners() throws {
     var run = try Run("nodes=3 classic slow-disks", "propose 1 x; persist 1; deliver all MsgApp; crash 1")
     let answer = ElectionForecast(completing: run.cluster).answer(at: nil)

@@ -14,7 +14,7 @@ struct BranchComparer {
     var number: Int = 0
   }
 
-  private static let actionCountMax: Int = 3
+  private static let actionCountMax: Int = 4
 
   /// Each branch at its last event.
   private let ends: [Run]
@@ -68,19 +68,28 @@ struct BranchComparer {
   private func parting(of end: Run) -> String {
     let first = lastSharedEvent + 1
     guard first <= end.cursor else { return "It ends there." }
-    let actions = end.milestones(in: first...end.cursor).filter { $0.kind.isAction }.map { $0.event }
-    let events = Set(actions + [first]).sorted()
-    var sentences = events.prefix(Self.actionCountMax).map { event in
-      let run = end.moved(to: event)
-      guard let news = run.latestNews, !news.isQuiet else {
-        return QuietNews(step: StepFacts(run, since: event - 1)).activity.asSentence + "."
-      }
-      return (news.items.first { $0.kind.isAction } ?? news.lead).sentence
+    var steps = [first...first]
+    for event in (first...end.cursor).dropFirst() {
+      guard let input = end.input(of: event), input.isIntervention else { continue }
+      // One command, such as `drop all`, can make several events.
+      let continuesStep = input.verbName == end.input(of: event - 1)?.verbName
+      let start = continuesStep ? steps.removeLast().lowerBound : event
+      steps.append(start...event)
     }
-    if events.count > sentences.count {
-      sentences.append(counted(events.count - sentences.count, "more action follows", "more actions follow") + ".")
+    var sentences = steps.prefix(Self.actionCountMax).map { Self.sentence(about: $0, in: end) }
+    if steps.count > sentences.count {
+      sentences.append(counted(steps.count - sentences.count, "more action follows", "more actions follow") + ".")
     }
     return (sentences + ["The branch ends at event \(end.cursor)."]).joined(separator: " ")
+  }
+
+  private static func sentence(about step: ClosedRange<Int>, in end: Run) -> String {
+    let run = end.moved(to: step.upperBound)
+    let start = step.lowerBound - 1
+    guard let news = run.news(since: start), !news.isQuiet else {
+      return QuietNews(step: StepFacts(run, since: start)).activity.asSentence + "."
+    }
+    return (news.items.first { $0.kind.isAction } ?? news.lead).sentence
   }
 
   private static func leadership(at end: Run) -> String {

@@ -15,8 +15,12 @@ extension Cluster {
       inputs += repairs(of: voter).filter { isCandidate || $0 != .holdApplication(voter, false) }
     }
     let links = ballots.flatMap { ballot in ballot.supporters.flatMap { Link.both(ballot.candidate, $0) } }
-    let isCutOff = hasLinkFaults && links.contains { !faults(on: $0, [.preVote, .preVoteResponse, .vote, .voteResponse]).isEmpty }
-    return inputs + (isCutOff ? [.heal] : [])
+    return inputs + (stopsVotes(on: links) ? [.heal] : [])
+  }
+
+  /// A slow link only delays an election.
+  func stopsVotes(on links: [Link]) -> Bool {
+    hasLinkFaults && links.contains { !faults(on: $0, [.preVote, .preVoteResponse, .vote, .voteResponse]).isEmpty }
   }
 
   /// The inputs that remove a node's faults. A node that is going to crash first writes as much as it still can.

@@ -116,7 +116,8 @@ extension ElectionForecast {
   package var repairCondition: String {
     let down = start.nodes.filter { !$0.isAlive }.map { $0.id }
     var conditions = down.isEmpty ? [] : ["\(nodeNames(down)) \(down.count == 1 ? "restarts" : "restart")"]
-    if start.hasLinkFaults { conditions.append("the network heals") }
+    let links = nodeIDs.flatMap { from in nodeIDs.map { Link(from: from, to: $0) } }
+    if start.stopsVotes(on: links) { conditions.append("the network heals") }
     if nodeIDs.contains(where: { id in start.faults(of: id).contains { $0 != .down(id) } }) {
       conditions.append("the nodes' faults are removed")
     }

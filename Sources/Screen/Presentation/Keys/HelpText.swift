@@ -11,7 +11,7 @@ struct HelpText: Sendable, ExpressibleByStringInterpolation {
 }
 
 extension HelpText {
-  /// A literal is exactly one sentence with its full stop, which a test checks.
+  /// A literal is one sentence, which ends with its full stop.
   init(stringLiteral sentence: String) { self.init(summary: String(sentence.dropLast())) }
 
   init(_ summary: String, _ more: String) { self.init(summary: summary, more: [more]) }

@@ -4,17 +4,17 @@ import RaftSession
 import RaftSimulation
 
 /// Reads a given state from the logs and terms that the screen shows, so that it works for every source of events.
-struct ShownState {
-  private(set) var state: GivenState = GivenState()
+package struct ShownState {
+  package private(set) var state: GivenState = GivenState()
   /// Why the state is incomplete, if it is.
-  private(set) var obstacle: String?
+  package private(set) var obstacle: String?
   /// How the state differs from what is shown, as a parenthesis. Empty if it does not.
-  private(set) var note: String = ""
+  package private(set) var note: String = ""
 
   private let view: ClusterView
 
   /// - Parameter nodes: The nodes to copy, which become S1, S2 and so on.
-  init(of nodes: [NodeView], in view: ClusterView) {
+  package init(of nodes: [NodeView], in view: ClusterView) {
     self.view = view
     // A given log starts at index 1, so leave out the indexes up to the last one that is compacted, or unreported, everywhere.
     let lost: Int? = view.columns.indices.last { column in
