@@ -85,7 +85,8 @@ struct StepWitness {
     case .lostMessages: return old.network.messages.contains { new.network.message($0.number) == nil }
     case .network: return old.network != new.network
     case .quiet: return after.commits.lastIndex == before.commits.lastIndex && !before.nodes.contains { differs($0.id, before, after) }
-    case .stateChange: return item.nodes.allSatisfy { id in moves.contains { differs(id, $0.old, $0.new) } }
+    case .stateChange:
+      return item.nodes.allSatisfy { id in moves.contains { differs(id, $0.old, $0.new) || stored(id, $0.old) != stored(id, $0.new) } }
     // These quote the event log, whose claims have their own tests.
     case .command, .remark: return item.sentence.hasSuffix(".") && !item.sentence.hasSuffix("..")
     }
@@ -128,6 +129,11 @@ struct StepWitness {
   private func tells(_ kind: NewsItem.Kind, _ id: NodeID) -> Bool { news.items.contains { $0.kind == kind && $0.nodes.contains(id) } }
 
   // MARK: Reading states
+
+  private func stored(_ id: NodeID, _ state: Cluster) -> [[Entry]] {
+    guard let disk = state.node(id)?.disk else { return [] }
+    return [stride(from: disk.firstIndex(), through: disk.lastIndex(), by: 1).compactMap(disk.entry), disk.slots]
+  }
 
   /// Whether the node's role, term or log differs.
   private func differs(_ id: NodeID, _ old: Cluster, _ new: Cluster) -> Bool {

@@ -67,7 +67,7 @@ import Testing
     let run = try Self.run("nodes=3 fast", "fast off; \(setting == "fast on" ? "fast on; " : "")campaign 2; propose 2 x")
     let view = run.clusterView()
     #expect(run.lines(of: run.cursor).map(\.kind) == [.neutral, .refused])
-    #expect(run.latestNews?.headline.detail == "‘x’ is lost: S2 dropped it: it knew no leader.")
+    #expect(run.latestNews?.headline.lead == "‘x’ is lost: S2 dropped it: it knew no leader.")
     #expect(view.sequence.compactMap(\.note).last?.text == "S2 has no leader for the request")
   }
 

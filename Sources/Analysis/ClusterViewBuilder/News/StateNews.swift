@@ -10,7 +10,6 @@ struct StateNews {
     /// The term is nil if it is unchanged.
     case role(from: Role, to: Role, term: Term?)
     case stored(EntryValue, LogIndex)
-    case dropped(LogIndex)
   }
 
   let step: StepFacts
@@ -41,9 +40,14 @@ struct StateNews {
   private func logChanges(in records: [EventRecord]) -> [Occurrence<(node: NodeID, change: Change)>] {
     var changes: [Occurrence<(node: NodeID, change: Change)>] = []
     for record in records {
-      for place in record.touched {
-        let entry = step.cluster.node(place.node)?.entry(at: place.index)
-        let change: Change = entry.map { .stored(EntryValue($0), place.index) } ?? .dropped(place.index)
+      // A slow disk gets an entry in a later event than the node's memory does.
+      var places = record.touched
+      for case .decision(let node, .slotFilled(let index, _, _, _, _)) in record.facts {
+        places.append(TouchedEntry(node: node, index: index))
+      }
+      for place in places {
+        guard let entry = step.cluster.node(place.node)?.entry(at: place.index) else { continue }
+        let change = Change.stored(EntryValue(entry), place.index)
         changes.append(Occurrence(event: record.number, value: (place.node, change)))
       }
     }
@@ -53,7 +57,6 @@ struct StateNews {
   private static func words(for change: Change, _ subject: Subject) -> String {
     switch change {
     case .stored(let value, let index): return "\(subject.says("store")) \(value.newsName) at index \(index)"
-    case .dropped(let index): return "\(subject.says("no longer hold")) an entry at index \(index)"
     case .role(let old, let new, let term):
       var deeds: [String] = []
       if old != new && new == .follower {
