@@ -6,78 +6,39 @@ import RaftSimulation
 import TextFormats
 
 extension Run {
-  /// Builds the contents of the inspector pane: the details of a node, the selected message (if any) and the configuration.
-  ///
-  /// - Parameter isBrief: Whether to list only the first keys of the node's store.
-  public func inspectorView(node: NodeID, message: MessageNumber?, in view: ClusterView, isBrief: Bool) -> InspectorView {
-    let touched: [TouchedEntry] = record(of: cursor)?.touched ?? []
-    let changed: [LogIndex] = view.columns.map { $0.index }.filter { touched.contains(TouchedEntry(node: node, index: $0)) }
-    let builder = InspectorViewBuilder(view: view, settings: settings, messageNames: messageNames, keyLimit: isBrief ? 6 : .max)
-    var sections: [InspectorView.Section] = cluster.nodes.filter { $0.id == node }.map {
-      builder.section($0, leader: cluster.leaderNode, changed: changed)
-    }
+  /// What a node has on disk, and what it has in memory. A field that does not apply has an empty value.
+  package func fields(of node: NodeID, after event: Int) -> [InspectorView.Section] {
+    let state = self.state(after: event)
+    let onDisk = NodeField.onDisk + (settings.isApplicationDurable ? [.applied, .store] : [])
+    func rows(_ fields: [NodeField]) -> [InspectorView.Row] { fields.map { .field($0.rawValue, $0.text(at: node, in: state)) } }
+    let lie = state.node(node)?.isDiskLying == true ? "lies: a crash undoes writes" : ""
+    return [
+      InspectorView.Section("on disk", subtitle: lie, rows: rows(onDisk)),
+      InspectorView.Section("in memory", rows: rows(NodeField.allCases.filter { !onDisk.contains($0) })),
+    ]
+  }
+
+  /// The fields of a message, if there is one, and the configuration.
+  package func inspectorDetails(message: MessageNumber?, in view: ClusterView) -> [InspectorView.Section] {
+    let builder = InspectorViewBuilder(settings: settings, messageNames: messageNames)
+    var sections: [InspectorView.Section] = []
     if let flow = message.flatMap({ details(ofMessage: $0) }) {
       sections.append(builder.section(flow))
     } else if let message,
       let event = view.sequence.lazy.compactMap({ $0.group }).flatMap({ $0.messages }).first(where: { $0.number == message })?.endedIn,
       let ended = endedMessage(message, in: event)
     {
-      // Put this message first: it is no longer in flight, so it is shown only because the user selected it.
-      sections.insert(builder.section(ended), at: 0)
+      sections.append(builder.section(ended))
     }
-    return InspectorView(sections: sections + [builder.section(membership)])
+    return sections + [builder.section(membership)]
   }
 }
 
 private struct InspectorViewBuilder {
-  let view: ClusterView
   let settings: ClusterSettings
   let messageNames: MessageNames
-  let keyLimit: Int
 
   private var isFast: Bool { settings.fastPath }
-
-  /// - Parameter changed: The indexes at which the current event wrote to the node's log.
-  func section(_ node: SimulatedNode, leader: SimulatedNode?, changed: [LogIndex]) -> InspectorView.Section {
-    let role: NodeView.Role = view.nodes.first { $0.id == node.id }?.role ?? .unknown
-    let (state, replica, fast): (HardState, Replica?, FastStatus?) = (node.currentHardState, node.raft?.replica, node.raft?.fastStatus)
-    var rows: [InspectorView.Row] = role == .crashed ? [.remark("This node is down. Its persisted state is shown below.", .fault)] : []
-    let isDown: Bool = role == .crashed
-    let hasApplication: Bool = !isDown || settings.isApplicationDurable
-    rows.append(.field("vote", state.voteOrNoNode.ifAny.map(nodeName) ?? "none"))
-    if !isDown { rows.append(.field("leader", replica?.leader.ifAny.map(nodeName) ?? "unknown")) }
-    let isDirect = replica.map { $0.log.fast > 0 && $0.log.fast == $0.directCommit.index } == true
-    rows.append(.field("commit index", fast.map { commitText(state.commit, $0.fast, isDirect: isDirect) } ?? "\(state.commit)"))
-    if hasApplication { rows.append(.field("applied", "\(node.application.appliedIndex)")) }
-    rows += [
-      .field(
-        "log",
-        (node.firstLogIndex > node.lastLogIndex ? "no entries" : "\(node.firstLogIndex)…\(node.lastLogIndex)")
-          + fastOnly(" leader-approved"))
-    ]
-    if node.disk.snapshot().index > 1 { rows.append(.field("snapshot", "index \(node.disk.snapshot().index)")) }
-    if let progress = leader?.raft?.replica.tracker.progress[node.id], replica?.role != .leader, !isDown {
-      rows.append(.field("progress", Self.text(of: progress)))
-    }
-    rows += node.waitingWrites.indices.map { .field("writes", node.news(inWrite: $0).text) }
-    if let replica {
-      rows.append(.field("election timeout", "\(replica.randomizedElectionTimeout) ticks, \(replica.electionElapsed) elapsed"))
-    }
-    if isFast, replica?.role == .leader, let reason = fast?.closedReason { rows.append(.field("fast track", "closed: \(reason.words)")) }
-    rows += (fast?.pending ?? []).map { .field("proposing", "index \($0.index), attempt \($0.attempt)") }
-    if let reason = replica?.haltReason { rows.append(.remark("stopped: \(reason)", .violation)) }
-    let pairs: [KeyValue] = node.application.pairs
-    if !pairs.isEmpty && hasApplication {
-      let rest: [String] = pairs.count > keyLimit ? ["and \(pairs.count - keyLimit) more"] : []
-      rows.append(.field("state", (pairs.prefix(keyLimit).map { "\($0.key)=\($0.value)" } + rest).joined(separator: " ")))
-    }
-    for index in changed where index >= node.firstLogIndex {
-      guard let entry = node.entry(at: index) else { continue }
-      let approval: String = fastOnly(node.logEntry(at: index) == nil ? ", self-approved" : ", leader-approved")
-      rows.append(.field("entry \(index)", "\(EntryValue(entry).quoted), term \(entry.term)" + approval))
-    }
-    return InspectorView.Section(nodeName(node.id), subtitle: "\(role.rawValue), term \(state.term)", rows: rows)
-  }
 
   func section(_ item: MessageDetails) -> InspectorView.Section {
     let message: Message = item.item.message
@@ -124,24 +85,7 @@ private struct InspectorViewBuilder {
     return InspectorView.Section("configuration", rows: rows)
   }
 
-  /// Describes replication to a node, such as `match 3, next 5, replicate, 1 in flight, paused`.
-  private static func text(of progress: PeerProgress) -> String {
-    var state: String =
-      switch progress.state {
-      case .probe: "probe"
-      case .replicate: "replicate"
-      case .snapshot: "snapshot"
-      }
-    if progress.pendingSnapshot > 0 { state += " at \(progress.pendingSnapshot)" }
-    var parts: [String] = ["match \(progress.match)", "next \(progress.next)", state]
-    if progress.inflights.count > 0 { parts.append("\(progress.inflights.count) in flight") }
-    if progress.isPaused { parts.append("paused") }
-    return parts.joined(separator: ", ")
-  }
-
-  private func fastOnly(_ text: String) -> String { isFast ? text : "" }
-
-  private func commitText(_ commit: LogIndex, _ fast: LogIndex, isDirect: Bool = false) -> String {
-    "\(commit)" + fastOnly(" (\(isDirect ? "direct" : "fast track"): \(fast))")
+  private func commitText(_ commit: LogIndex, _ fast: LogIndex) -> String {
+    isFast ? "\(commit) (fast track: \(fast))" : "\(commit)"
   }
 }

@@ -110,11 +110,11 @@ import Testing
 
   @Test("The inspector shows only the persisted state of a node that is down") func inspector() throws {
     let run = try Self.run("nodes=3 fast", "crash 1; campaign 2; settle")
-    let rows = run.inspectorView(node: 1, message: nil, in: run.clusterView(), isBrief: false).sections[0].rows
-    #expect(
-      Array(rows.dropFirst()) == [
-        .field("vote", "S1"), .field("commit index", "1"), .field("applied", "1"), .field("log", "1…1 leader-approved"),
-      ])
+    let sections = run.fields(of: 1, after: run.cursor)
+    for case .field(let name, let value) in sections[1].rows { #expect(value == (name == "role" ? "crashed" : "")) }
+    for (name, value) in ["voted for": "S1", "saved commit": "1", "applied": "1", "last entry": "no-op t1 at 1"] {
+      #expect(sections[0].rows.contains(.field(name, value)))
+    }
   }
 
   @Test("A candidate's own vote counts once its slow disk has written it") func ownVote() throws {

@@ -28,7 +28,7 @@ extension VoteTally.Option {
   }
 
   private func fields(_ run: Run, _ node: NodeID) -> [InspectorView.Row] {
-    run.inspectorView(node: node, message: nil, in: run.clusterView(), isBrief: false).sections[0].rows
+    run.fields(of: node, after: run.cursor).flatMap(\.rows)
   }
 
   @Test("An empty run has an empty view") func start() {
@@ -46,12 +46,14 @@ extension VoteTally.Option {
     #expect(nodes[0].cells.map(\.value) == ["no-op", "a"] && nodes[0].cells.map(\.state) == [.committed, .selfApproved])
     #expect(nodes[4].cells[1].value == "b")
     #expect(nodes.map(\.cells[1].isNew) == [false, false, false, true, false])
-    #expect(fields(run, 4).contains(.field("entry 2", "‘a’, term 1, self-approved")))
+    #expect(fields(run, 4).contains(.field("self-approved", "a at 2")))
   }
 
   @Test("After a fast commit, only the leader shows a fast commit index above its classic one") func twoCommitIndexes() throws {
     let run = try run(["campaign 1", "settle", "propose 3 a", "deliver all MsgFastProp", "deliver all MsgFastVote"])
-    #expect(fields(run, 1).contains(.field("commit index", "1 (fast track: 2)")) && fields(run, 1).contains(.field("applied", "2")))
+    #expect(fields(run, 1).contains(.field("commit index", "1")))
+    #expect(fields(run, 1).contains(.field("fast commit", "2")))
+    #expect(fields(run, 1).contains(.field("applied", "2")))
     let view = run.clusterView()
     #expect(view.nodes.map { $0.cells[1].state == .committed } == [true, false, false, false, false])
     #expect(view.columns.map(\.track) == [.classic, .fast] && view.columns.last?.delays == 2)
@@ -112,7 +114,7 @@ extension VoteTally.Option {
     let run = try run(["campaign 1", "settle", "put 3 k v", "settle", "crash 5", "cut 3>4", "isolate 2", "read 1 k"])
     let (crashed, links, members) = (run.clusterView().nodes[4], run.linkView, run.membership)
     #expect(crashed.role == .crashed && crashed.timer == nil && crashed.cells[1].value == "k=v")
-    #expect(fields(run, 5).contains(.field("applied", "2")) && fields(run, 5).contains(.field("state", "k=v")))
+    #expect(fields(run, 5).contains(.field("applied", "2")) && fields(run, 5).contains(.field("store", "k=v")))
     #expect(links.isCut(from: 3, to: 4) && !links.isCut(from: 4, to: 3) && links.cutLinks.count == 9)
     #expect(members.voters == [1, 2, 3, 4, 5] && members.fastQuorum == 4 && members.classicQuorum == 3)
     #expect(run.tallies.contains { $0.title == "read" && $0.outcome == .open })

@@ -73,7 +73,7 @@ import Testing
     let driver = try ScreenDriver(isFast: false)
     driver.command("propose 1 x")
     driver.type("ki")
-    #expect(driver.picture(120, 60).contains("quorum  3") && !driver.shows("approved") && !driver.shows(" fast "))
+    #expect(driver.words(120, 60).contains("quorum 3") && !driver.shows("approved") && !driver.shows(" fast "))
   }
 
   @Test("A wrapped share token has no borders or padding between its lines") func token() throws {

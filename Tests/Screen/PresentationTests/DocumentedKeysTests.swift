@@ -51,7 +51,7 @@ import Testing
     Sequence("`4o`", "4o\n", shows: ":read 4"),
     Sequence("`24P`", "24P", shows: ":contend 2 x 4 y"),
     Sequence("`245P`", "245P", shows: ":contend 2 x 4 y 5 z"),
-    Sequence("`4i`", "4i", shows: "Inspector", "S4  follower"),
+    Sequence("`4i`", "4i", shows: "Inspector: S4"),
     Sequence("`4M`", "4M", shows: "S4"),
     Sequence("`7l`", "g7l", shows: "event 7/"),
     Sequence("`12g`", "12g", shows: "event 12/"),

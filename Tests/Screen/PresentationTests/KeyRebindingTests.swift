@@ -59,8 +59,8 @@ import Testing
     let driver = try ScreenDriver()
     let main = driver.keyBar
     for (key, hint) in [
-      ("c", "Enter cut or reconnect  Space one way only"), ("w", "j k lines  Space scroll"), ("W", "Tab next topic"),
-      ("R", "h l elections"),
+      ("c", "Enter cut or reconnect  Space one way only"), ("w", "Enter go to cause"), ("W", "Tab next topic"),
+      ("R", "Enter try other voters"),
       ("B", "= compare"), ("T", "Enter select"), ("M", "Enter run"), ("O", "Enter open"), ("I", "j k select"),
       (":", "Tab complete"), ("p", "Enter propose"), ("/", "Enter search"), ("F", "q back"), ("?", "Enter run"),
     ] {
@@ -75,10 +75,12 @@ import Testing
   func help() throws {
     for key in ["c", "w", "W", "R", "B", "M", "O", "F"] {
       let driver = try ScreenDriver()
-      driver.type(key + "?")
-      #expect(driver.shows("Help · "), "\(key)")
+      driver.type(key)
+      let name = try #require(driver.application.topOverlayName)
+      driver.type("?")
+      #expect(driver.shows("wWR".contains(key) ? "In \(name)" : "Help · \(name)"), "\(key)")
       driver.press(.escape)
-      #expect(!driver.shows("Help · ") && driver.application.topOverlayName != nil, "\(key)")
+      #expect(driver.application.topOverlayName == name, "\(key)")
     }
   }
 

@@ -101,7 +101,9 @@ import Testing
     driver.press(.escape)
     driver.command("names paper")
     driver.application.perform([.open(InspectorOverlay(message: number))])
-    for field in ["leaderId  S1", "prevLogIndex  1", "prevLogTerm  1", "entries  [x]", "leaderCommit  1"] { #expect(driver.shows(field)) }
+    for field in ["leaderId S1", "prevLogIndex 1", "prevLogTerm 1", "entries [x]", "leaderCommit 1"] {
+      #expect(driver.words().contains(field))
+    }
   }
 
   @Test func aDeadEndStopsPlayingAndOffersTheWayBack() throws {

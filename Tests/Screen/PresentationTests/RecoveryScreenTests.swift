@@ -57,9 +57,9 @@ import Testing
     let cursor = driver.application.run.cursor
     driver.type("}")
     #expect(driver.application.run.cursor > cursor)
-    for _ in 0..<8 where !driver.shows("has since been committed") { driver.type("L") }
+    for _ in 0..<8 where !driver.words(120, 36).contains("has since been committed") { driver.type("L") }
     #expect(driver.application.topOverlayName == RecoveryOverlay.place)
-    #expect(driver.shows("It has since been committed"))
+    #expect(driver.words(120, 36).contains("It has since been committed"))
   }
 
   @Test func aScenarioThatHasJustOpenedGoesToItsRecovery() throws {

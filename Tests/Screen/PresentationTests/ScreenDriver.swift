@@ -65,6 +65,11 @@ final class ScreenDriver {
   /// Whether `text` appears on a 120×36 screen.
   func shows(_ text: String) -> Bool { picture(120, 36).contains(text) }
 
+  /// The screen's words, without line breaks, alignment or side borders.
+  func words(_ width: Int = 80, _ height: Int = 24) -> String {
+    picture(width, height).split { $0.isWhitespace || $0 == "│" }.joined(separator: " ")
+  }
+
   /// The text drawn for a node's log entry at `index`, with spaces removed, such as `(x)`, `[xt1]` or `xt1✓`.
   func block(_ node: NodeID, _ index: LogIndex) -> String? {
     ScreenReader(application.frame(size: Size(width: 120, height: 36), glyphs: .unicode)).logs[node]?.blocks[index]?.text

@@ -6,9 +6,7 @@ extension TraceRun {
   public func inspector(at step: Int, node: NodeID?, message: Int?) -> InspectorView {
     var sections: [InspectorView.Section] = []
     if step > 0 { sections.append(section("Event \(step)", step: step)) }
-    if let node, (1...UInt64(max(nodeCount, 1))).contains(node.value), nodeCount > 0 {
-      sections.append(section(of: Node(node.value - 1), at: step))
-    }
+    if let node { sections += fields(of: node, after: step) }
     if let message, self.step(ofMessage: message) != step {
       sections.append(section("Message \(message)", step: self.step(ofMessage: message)))
     }
@@ -37,16 +35,62 @@ extension TraceRun {
 
   private static func brief(_ text: String) -> String { TraceReport.oneLine(Replay.shortened(text, to: 2000)) }
 
-  private func section(of node: Node, at step: Int) -> InspectorView.Section {
-    let state: NodeState = states(at: step)[Int(node)]
-    let vote: String? = state.vote.map { if case .node(let other) = $0 { replay.name(other) } else { "none" } }
-    let voters: String? = state.membership.map { replay.memberships[Int($0)].voters.map { replay[$0].name }.joined(separator: " ") }
-    let fields: [(String, String?)] = [
-      ("role", state.role?.name), ("term", state.term.map(String.init)), ("vote", vote), ("commit", state.commit.map(String.init)),
-      ("applied", state.applied.map(String.init)), ("last index", replay.logs.lastIndex(of: state.log).map(String.init)),
-      ("voters", voters),
+  /// A node's state, divided as in the Raft paper. What the trace has not reported has an empty value.
+  package func fields(of node: NodeID, after step: Int) -> [InspectorView.Section] {
+    guard let history = history(of: node) else { return [] }
+    let line = history.line(at: step - 1)
+    func rows(_ fields: [TracedField]) -> [InspectorView.Row] {
+      fields.map { .field($0.rawValue, Self.brief(text(of: $0, in: history, at: line) ?? "")) }
+    }
+    return [
+      InspectorView.Section("persistent state", rows: rows([.term, .vote, .log, .selfApproved, .snapshot])),
+      InspectorView.Section("volatile state", rows: rows([.role, .commitIndex, .applied, .voters])),
     ]
-    let rows: [InspectorView.Row] = fields.map { .field($0.0, Self.brief($0.1 ?? "unknown")) }
-    return InspectorView.Section(Self.brief(replay.subject(node)), subtitle: state.isDown ? "crashed" : "", rows: rows)
   }
+
+  /// The nearest step after or before `step` that changes one of ``fields(of:after:)``.
+  package func change(of name: String, at node: NodeID, from step: Int, isForward: Bool) -> Int? {
+    guard let history = history(of: node), let field = TracedField(rawValue: name) else { return nil }
+    func isChange(_ line: Int) -> Bool { text(of: field, in: history, at: line) != text(of: field, in: history, at: line - 1) }
+    let later = history.line(at: step - 1) + 1..<history.lines.count
+    let earlier = 1..<history.line(at: max(step - 2, -1)) + 1
+    let line = isForward ? later.first(where: isChange) : earlier.last(where: isChange)
+    return line.map { Int(history.lines[$0].position) + 1 }
+  }
+
+  private func history(of node: NodeID) -> NodeHistory? {
+    let position = Int(clamping: node.value) - 1
+    return replay.nodes.indices.contains(position) ? replay.nodes[position] : nil
+  }
+
+  private func text(of field: TracedField, in history: NodeHistory, at line: Int) -> String? {
+    let state = history[line]
+    switch field {
+    case .role: return state.isDown ? "crashed" : state.role?.name
+    case .commitIndex: return state.commit.map { "\($0)" }
+    case .applied: return state.applied.map { "\($0)" }
+    case .voters: return state.membership.map { replay.memberships[Int($0)].voters.map { replay[$0].name }.joined(separator: " ") }
+    case .term: return state.term.map { "\($0)" }
+    case .vote: return state.vote.map { if case .node(let other) = $0 { replay.name(other) } else { "nobody" } }
+    case .log:
+      guard let last = replay.logs.lastIndex(of: state.log) else { return nil }
+      guard last > 0 else { return "nothing" }
+      return replay.logs.term(at: last, in: state.log).map { "t\($0) at \(last)" } ?? "index \(last)"
+    case .selfApproved:
+      guard history.reported.contains(.slot) else { return nil }
+      let last = replay.logs.lastIndex(of: state.log) ?? 0
+      let held = history.slots.keys.filter { index in index > last && history.slots[index]?.last { $0.line <= line }?.value != nil }
+      return held.isEmpty ? "none" : held.sorted().map { "index \($0)" }.joined(separator: ", ")
+    case .snapshot: return state.log.snapshotIndex > 0 ? "to index \(state.log.snapshotIndex)" : nil
+    }
+  }
+}
+
+/// The raw value is the name in the inspector.
+private enum TracedField: String {
+  case role, applied, voters, term, snapshot
+  case commitIndex = "commit index"
+  case vote = "voted for"
+  case log = "last entry"
+  case selfApproved = "self-approved"
 }

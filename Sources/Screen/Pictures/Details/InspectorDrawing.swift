@@ -1,45 +1,111 @@
 import ClusterView
 import TerminalUI
 
-/// Formats the details of the selected node and message.
-package struct InspectorDrawing {
-  /// The indent of a wrapped paragraph's later rows.
-  package static let indent: Int = 2
-
-  let view: InspectorView
-
-  package init(view: InspectorView) { self.view = view }
-
-  package var paragraphs: [StyledText] {
-    var texts: [StyledText] = []
-    for section in view.sections {
-      if !texts.isEmpty { texts.append(StyledText()) }
-      let subtitle = StyledText(section.subtitle.isEmpty ? "" : "  " + section.subtitle)
-      texts.append(StyledText(section.title, .heading, .bold) + subtitle)
-      texts += section.rows.map(Self.text)
-    }
-    return texts
+/// Lays out a node's fields with their changes, and the details of a message or an event.
+package struct InspectorDrawing: Sendable {
+  package struct Row: Sendable {
+    package let name: String
+    package let value: StyledText
+    /// Whether the row is a part of the node's state.
+    package let isField: Bool
+    let isChanged: Bool
   }
 
-  /// Returns the inspector's text, wrapped to `width` and limited to `limit` lines.
-  package func lines(width: Int, limit: Int = .max, _ glyphs: GlyphSet) -> [StyledText] {
-    var lines: [StyledText] = []
-    for text in paragraphs where lines.count < limit {
-      lines += glyphs.show(text).wrapped(toColumns: max(width, 1), hangingIndent: Self.indent)
+  package struct Group: Sendable {
+    package let title: StyledText
+    /// Positions in ``InspectorDrawing/rows``.
+    package let rows: Range<Int>
+  }
+
+  /// One column's part of a line.
+  package struct Piece {
+    package var text = StyledText()
+    package var row: Int?
+  }
+
+  private static let twoColumnWidthMin: Int = 72
+  private static let columnWidthMax: Int = 56
+  /// Fits the name of every field, so that the values stay in place.
+  private static let nameWidth: Int = 15
+
+  package private(set) var rows: [Row] = []
+  package private(set) var groups: [Group] = []
+
+  package init() {}
+
+  /// Adds a node's state. A field without a value is left out, unless it has just lost it or is the watched one.
+  package mutating func add(fields: [InspectorView.Section], earlier: [InspectorView.Section], watched: String?) {
+    var oldValues: [String: String] = [:]
+    for case .field(let name, let value) in earlier.flatMap({ $0.rows }) { oldValues[name] = value }
+    for section in fields {
+      var added: [Row] = []
+      for case .field(let name, let value) in section.rows {
+        let old = oldValues[name] ?? value
+        if old.isEmpty && value.isEmpty && name != watched { continue }
+        added.append(Row(name: name, value: ChangeText.text(from: old, to: value), isField: true, isChanged: old != value))
+      }
+      add(added, of: section)
     }
-    return Array(lines.prefix(limit))
+  }
+
+  package mutating func add(details: [InspectorView.Section]) {
+    for section in details { add(section.rows.map(Self.detail), of: section) }
+  }
+
+  private mutating func add(_ added: [Row], of section: InspectorView.Section) {
+    let subtitle = StyledText(section.subtitle.isEmpty ? "" : "  " + section.subtitle)
+    groups.append(Group(title: StyledText(section.title, .heading, .bold) + subtitle, rows: rows.count..<rows.count + added.count))
+    rows += added
+  }
+
+  private static func detail(_ row: InspectorView.Row) -> Row {
+    switch row {
+    case .field(let name, let value): Row(name: name, value: StyledText(value), isField: false, isChanged: false)
+    case .remark(let text, let tone): Row(name: "", value: StyledText(text, tone.role), isField: false, isChanged: false)
+    }
+  }
+
+  /// If there is room, the first group has a column of its own.
+  package func lines(width: Int, selected: Int?, _ glyphs: GlyphSet) -> [[Piece]] {
+    guard width >= Self.twoColumnWidthMin, rows.contains(where: { $0.isField }) else {
+      return groups.flatMap { pieces(of: $0, width: width, selected: selected, glyphs) }.map { [$0] }
+    }
+    let leftWidth = min(width / 2 - 1, Self.columnWidthMax)
+    let left = pieces(of: groups[0], width: leftWidth, selected: selected, glyphs)
+    let right = groups.dropFirst().flatMap { pieces(of: $0, width: width - leftWidth, selected: selected, glyphs) }
+    return (0..<max(left.count, right.count)).map { line in
+      var first = line < left.count ? left[line] : Piece()
+      first.text = first.text.padded(toColumns: leftWidth)
+      return line < right.count ? [first, right[line]] : [first]
+    }
+  }
+
+  private func pieces(of group: Group, width: Int, selected: Int?, _ glyphs: GlyphSet) -> [Piece] {
+    var pieces = glyphs.show(" " + group.title).wrapped(toColumns: max(width, 1), hangingIndent: 2).map { Piece(text: $0) }
+    for position in group.rows {
+      let row = rows[position]
+      let isSelected = position == selected
+      var text = StyledText(isSelected ? "\(glyphs.pointer) " : "  ", .borderFocused, .bold)
+      text.append(row.name, row.isChanged || isSelected ? .text : .dim, isSelected ? .reverse : [])
+      let indent = text.columns - row.name.columns + (row.name.isEmpty ? 0 : Self.nameWidth)
+      if !row.name.isEmpty { text = (text + " ").padded(toColumns: indent) }
+      var parts = [text + row.value]
+      // A change that needs two lines is easiest to read with the new value under the old one.
+      if row.isChanged, parts[0].columns > width, row.value.spans.count == 2 {
+        let halves = row.value.spans.map { StyledText($0.text, $0.style) }
+        parts = [text + halves[0], StyledText().padded(toColumns: indent) + halves[1]]
+      }
+      let wrapped = parts.flatMap { glyphs.show($0).wrapped(toColumns: max(width, 1), hangingIndent: min(indent, width / 2)) }
+      pieces += wrapped.map { Piece(text: $0, row: position) }
+    }
+    return pieces
   }
 
   /// Draws the inspector as a side panel, truncated to fit.
-  package func drawPane(in rect: Rect, on canvas: inout PictureCanvas) {
-    let room: Rect = Panel("Inspector").draw(in: rect, glyphs: canvas.glyphs, on: &canvas.buffer)
-    for (row, line) in lines(width: room.width, limit: room.height, canvas.glyphs).enumerated() { canvas.write(line, row: row, in: room) }
-  }
-
-  private static func text(of row: InspectorView.Row) -> StyledText {
-    switch row {
-    case .field(let name, let value): StyledText(name + "  ", .dim) + StyledText(value)
-    case .remark(let text, let tone): StyledText(text, tone.role)
+  package func drawPane(titled title: String, in rect: Rect, on canvas: inout PictureCanvas) {
+    let room = Panel(title).draw(in: rect, glyphs: canvas.glyphs, on: &canvas.buffer)
+    for (row, pieces) in lines(width: room.width, selected: nil, canvas.glyphs).prefix(room.height).enumerated() {
+      canvas.write(pieces.reduce(StyledText()) { $0 + $1.text }, row: row, in: room)
     }
   }
 }

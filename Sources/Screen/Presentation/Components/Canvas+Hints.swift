@@ -39,6 +39,14 @@ extension Canvas {
     hitHints(keyHints, separator: "   ", at: Point(x: rect.x, y: rect.y + row))
   }
 
+  /// Draws as many hints as fit at the right end of a line.
+  mutating func writeHintsAtEnd(_ keyHints: [KeyHintSpec], of line: Rect) {
+    var widths = hints(keyHints).map { $0.text.columns + 3 }
+    while widths.reduce(0, +) > line.width { widths.removeLast() }
+    if widths.isEmpty { return }
+    writeHints(keyHints, keyStyle: Style(.text, .bold), row: 0, in: line.columns(line.width - widths.reduce(-2, +)))
+  }
+
   /// Draws the footer, which lists the keys of the focused component.
   ///
   /// - Parameter last: A hint that is always shown, even if others have to be omitted.

@@ -12,6 +12,7 @@ struct HitArea: Hashable, Sendable {
     case pane(Pane)
     /// An overlay, by its position in the stack. The bottom one is 0.
     case top(Int)
+    case view(ViewSlot)
   }
 
   enum Target: Hashable, Sendable {

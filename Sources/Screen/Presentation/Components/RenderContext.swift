@@ -72,6 +72,8 @@ struct RenderContext: Sendable {
   private let viewModel: CachedViewModel?
   /// The news of the step that led to the current event, if the screen knows that step.
   var stepNews: News?
+  /// The event after which that step began.
+  var stepStart: Int?
   var answeredResults = AnsweredResults()
 
   /// Creates a context with the default UI state.
@@ -97,11 +99,6 @@ struct RenderContext: Sendable {
 
   /// The figures that a lesson's page states under the cluster.
   var readouts: [String] { source.run.flatMap { ui.readouts?.lines(in: $0) } ?? [] }
-
-  /// Builds the inspector's contents for the selected node and message. The result is not cached.
-  func inspector(isBrief: Bool) -> InspectorView {
-    source.inspector(node: ui.selectedNode, message: ui.selectedMessage, in: cluster, isBrief: isBrief)
-  }
 
   /// While a lesson question is unanswered, returns a notice that refuses `action` because it would reveal the answer. Otherwise, returns
   /// nil.

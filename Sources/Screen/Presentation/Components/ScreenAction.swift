@@ -27,6 +27,9 @@ enum ScreenAction: Sendable {
   case startCluster(ClusterSettings)
   /// Go to an event on this branch.
   case seek(Int)
+  /// The same, but simulate up to the event if it lies beyond the end.
+  case reach(Int)
+  case findChange(Watch)
   /// Go to an event on another branch, or in another run of a trace.
   case go(to: Bookmark)
   /// Compare this branch with another.
@@ -89,7 +92,7 @@ enum ScreenAction: Sendable {
   case push(AnyDialog)
   /// Reopen this prompt if its file cannot be written.
   case keepForRetry(AnyDialog)
-  /// Close the topmost overlay.
+  /// Close the topmost dialog, or else the view that has the keys.
   case close
   /// Show a notice.
   case showNotice(Notice)

@@ -37,11 +37,13 @@ struct ScreenLayout: Hashable, Sendable {
   var status: Rect = .empty
   var banner: Rect = .empty
   var inspector: Rect = .empty
+  /// The place that the open views share.
+  var views: Rect = .empty
   var headline: Rect = .empty
   var timeline: Rect = .empty
   var notice: Rect = .empty
   var hints: Rect = .empty
-  /// The area between the board and the notice line. The welcome panel and explanation dialogs are drawn over this area.
+  /// The area between the board and the notice line. The welcome panel and the forecast are drawn over this area.
   var lower: Rect = .empty
 
   subscript(pane: Pane) -> Rect {

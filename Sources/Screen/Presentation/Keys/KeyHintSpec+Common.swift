@@ -7,6 +7,11 @@ extension KeyHintSpec {
       + [KeyHintSpec(.help, label: "help", place: .bar)]
   }
 
+  /// The keys that every view has.
+  static func view(openedBy action: Action) -> [KeyHintSpec] {
+    pages(.frame) + [KeyHintSpec(.close, label: "close", place: .frame), KeyHintSpec(action, label: "close", place: .help)]
+  }
+
   /// The keys that move up and down in a text or a list.
   static func rows(_ label: String, place: Place = .everywhere) -> KeyHintSpec { KeyHintSpec(.rowDown, .rowUp, label: label, place: place) }
 

@@ -17,7 +17,10 @@ extension Canvas {
 
   /// Draws the notice, or else a trace's line, or else the news that has no other place.
   mutating func drawNoticeLine(of session: Session, _ layout: ScreenLayout, _ context: RenderContext) {
-    if let notice = session.shownNotice {
+    let lacksNews = !layout.views.isEmpty && layout.headline.isEmpty && layout.banner.isEmpty
+    if lacksNews && session.shownNotice?.isBareCommand != false {
+      HeadlineText(context).draw(in: layout.notice, includesLead: true, on: &self)
+    } else if let notice = session.shownNotice {
       draw(notice, in: layout.notice)
     } else if let line = session.trace?.sourceLine {
       write(StyledText(" " + line, .dim), row: 0, in: layout.notice)

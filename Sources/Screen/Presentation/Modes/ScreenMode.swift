@@ -15,12 +15,15 @@ struct FrameInput {
   let hasDialog: Bool
   /// Whether a dialog needs the rows below the board.
   let hasDockedDialog: Bool
+  let views: OpenViews
   /// The number that is being typed.
   let count: Int?
   /// What the current slide or page shows instead of its usual pictures.
   let exhibit: ExhibitPicture?
 
   var glyphs: GlyphSet { context.ui.glyphs }
+  /// The rows that the views need in cells.
+  var viewRows: Int { hasDockedDialog || context.ui.paintsVectors ? 0 : views.height }
 }
 
 /// What the screen needs to know of a mode's layout, in order to draw the panes and the dialogs.

@@ -1,34 +1,166 @@
 import ClusterView
+import ClusterViewBuilder
 import Pictures
+import Raft
+import RaftSession
 import TerminalUI
 
-/// Shows the details of the selected node and message.
-struct InspectorOverlay: TextDialog {
-  static let place = "the inspector"
-  static let allKeyHints = KeyHintSpec.reading(openedBy: .inspect)
-  static let openingKey = OpeningKey(
-    [.character("i"), .enter], .inspect, .view, "inspect", .about { "Inspect \($0) and message" }
-  ) { _ in [.open(InspectorOverlay())] }
-
-  let shape: DialogShape = .docked(width: 70)
-  var cursor = ListCursor()
-  /// A message in flight to show alone, in place of the selection.
-  var message: Int?
-
-  func content(in room: Size, _ context: RenderContext) -> DialogContent {
-    let view = message.map { Self.fields(of: $0, context) } ?? context.inspector(isBrief: false)
-    let lines = InspectorDrawing(view: view).paragraphs.map { DialogLine.paragraph($0, hangingIndent: InspectorDrawing.indent) }
-    return DialogContent(title: "Inspector", body: lines)
+/// Shows a node's state and what the last step changed in it, and the fields of the selected message.
+struct InspectorOverlay: ListDialog {
+  /// A node's fields after one event.
+  private struct Reading: Sendable {
+    let node: NodeID
+    let place: Bookmark
+    let fields: [InspectorView.Section]
   }
 
-  /// The sections that selecting the message adds to the inspector.
-  private static func fields(of message: Int, _ context: RenderContext) -> InspectorView {
-    var context = context
-    context.ui.selectedMessage = nil
-    let otherTitles = context.inspector(isBrief: false).sections.map { $0.title }
-    context.ui.selectedMessage = message
-    var view = context.inspector(isBrief: false)
-    view.sections.removeAll { otherTitles.contains($0.title) }
-    return view
+  static let place = "the inspector"
+  static let allKeyHints: [KeyHintSpec] =
+    [
+      KeyHintSpec(.nextPane, label: "next node", place: .frame), KeyHintSpec.rows("select a field", place: .frame),
+      KeyHintSpec(.searchNext, label: "next change", help: "Run until the selected field changes.", place: .bar),
+      KeyHintSpec(.searchPrevious, label: "previous", help: "Go back to the selected field's previous change.", place: .bar),
+      KeyHintSpec(.previousPane, label: "previous node", place: .help), KeyHintSpec(.start, label: "go to the top", place: .help),
+    ] + KeyHintSpec.view(openedBy: .inspect) + [KeyHintSpec(.choose, label: "close", place: .help)]
+  static let openingKey = OpeningKey(
+    [.character("i"), .enter], .inspect, .view, "inspect", .about { "Inspect \($0), and watch its state change" }
+  ) { context in [.open(InspectorOverlay(node: context.ui.selectedNode))] }
+
+  private static let roomySize = Size(width: 72, height: 12)
+
+  let shape: DialogShape = .view(.inspector, height: 11)
+  var cursor = ListCursor()
+  /// A message in flight to show alone, in place of the selection.
+  private let message: Int?
+  private var node: NodeID?
+  /// The name of the selected field, which keeps the selection while other rows come and go.
+  private var watched: String?
+  private var now: Reading?
+  private var earlier: Reading?
+  private var isRoomy: Bool = true
+  private var drawing = InspectorDrawing()
+
+  init(node: NodeID? = nil, message: Int? = nil) {
+    self.node = node
+    self.message = message
+    watched = message == nil ? NodeField.role.rawValue : nil
+  }
+
+  var keyHints: [KeyHintSpec] {
+    var hints = Self.allKeyHints
+    if let watched, let position = hints.firstIndex(where: { $0.actions == [.searchNext] }) {
+      hints[position].label = "next change of ‘\(watched)’"
+    }
+    let nodeActions: [Action] = [.nextPane, .previousPane, .searchNext, .searchPrevious]
+    let hasNode = message == nil && now?.fields.isEmpty != true
+    return hasNode ? hints : hints.filter { !$0.actions.contains(where: nodeActions.contains) }
+  }
+
+  mutating func inherit(from replaced: InspectorOverlay) { watched = replaced.watched }
+
+  mutating func follow(_ context: RenderContext) {
+    let source = context.source
+    let selected = message ?? (context.ui.marksMessage ? context.ui.selectedMessage : nil)
+    var details = source.details(message: selected, in: context.cluster)
+    drawing = InspectorDrawing()
+    if source.traits.isSimulated && details.count > 1 {
+      drawing.add(details: [details.removeFirst()])
+      if now == nil { watched = nil }
+    }
+    if message != nil { return }
+    read(context)
+    drawing.add(fields: now?.fields ?? [], earlier: earlier?.fields ?? [], watched: watched)
+    // A plain configuration is not worth scrolling for.
+    if isRoomy || !source.traits.isSimulated || context.cluster.membership != nil { drawing.add(details: details) }
+    let row = drawing.rows.firstIndex { $0.isField && $0.name == watched }
+    _ = select(row ?? min(cursor.selected, max(drawing.rows.count - 1, 0)), context)
+  }
+
+  mutating func fit(to room: Size, over screen: CellBuffer, _ context: RenderContext) {
+    guard isRoomy != room.holds(Self.roomySize) else { return }
+    isRoomy.toggle()
+    follow(context)
+  }
+
+  private mutating func read(_ context: RenderContext) {
+    let source = context.source
+    let place = source.bookmark
+    // A trace's selection moves to the node of each event, and the inspector must not.
+    let node = source.traits.isSimulated ? context.ui.selectedNode : node ?? context.ui.selectedNode
+    let last = now?.place == place ? earlier?.place : now?.place
+    let lastEvent = last.flatMap { $0.branch == place.branch && $0.event < place.event ? $0.event : nil }
+    let start = Bookmark(branch: place.branch, event: max(context.stepStart ?? lastEvent ?? place.event - 1, 0))
+    let known = [now, earlier].compactMap { $0 }.filter { $0.node == node }
+    func reading(at place: Bookmark) -> Reading {
+      known.first { $0.place == place } ?? Reading(node: node, place: place, fields: source.fields(of: node, after: place.event))
+    }
+    self.node = node
+    earlier = reading(at: start)
+    now = reading(at: place)
+  }
+
+  func rowCount(_ context: RenderContext) -> Int { drawing.rows.count }
+  func isChosenByClick(_ row: Int) -> Bool { false }
+  func choose(_ context: RenderContext) -> [ScreenAction] { [.close] }
+
+  mutating func select(_ row: Int, _ context: RenderContext) -> [ScreenAction] {
+    cursor.selected = row
+    watched = drawing.rows.dropFirst(row).first.flatMap { $0.isField ? $0.name : nil }
+    return []
+  }
+
+  func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
+    [
+      .nextPane: turn(by: 1, context), .previousPane: turn(by: -1, context),
+      .searchNext: [search(isForward: true, context)], .searchPrevious: [search(isForward: false, context)],
+    ]
+  }
+
+  private func turn(by steps: Int, _ context: RenderContext) -> [ScreenAction] {
+    let nodes = context.source.nodeIDs
+    guard let position = nodes.firstIndex(where: { $0 == node }) else { return [] }
+    let next = nodes[(position + steps + nodes.count) % nodes.count]
+    var turned = self
+    turned.node = next
+    return [.select(next), .open(turned)]
+  }
+
+  private func search(isForward: Bool, _ context: RenderContext) -> ScreenAction {
+    guard let node, let watched else { return .problem("That row is not a part of the node's state. Select one that is.") }
+    return .findChange(Watch(node: node, nodeName: context.cluster.name(of: node), field: watched, isForward: isForward))
+  }
+
+  func content(in room: Size, _ context: RenderContext) -> DialogContent {
+    var content = DialogContent(title: title(context), scrolling: .table)
+    content.body = context.ui.paintsVectors ? table : lines(width: room.width, context.ui.glyphs)
+    if message != nil && drawing.rows.isEmpty { content.body = [.paragraph("The message is no longer in flight.")] }
+    content.buttons = [(.searchPrevious, "Previous change"), (.searchNext, "Next change"), (.nextPane, "Next node")]
+    return content
+  }
+
+  private func title(_ context: RenderContext) -> String {
+    guard let earlier, !earlier.fields.isEmpty else { return "Inspector" }
+    let change = earlier.fields == now?.fields ? "no change" : "changes"
+    return
+      "Inspector: \(context.cluster.name(of: earlier.node)) \(context.ui.glyphs.middleDot) \(change) since event \(earlier.place.event)"
+  }
+
+  private func lines(width: Int, _ glyphs: GlyphSet) -> [DialogLine] {
+    drawing.lines(width: width, selected: cursor.selected, glyphs).map { pieces in
+      var line = DialogLine(kind: .row, isSelected: pieces.contains { $0.row == cursor.selected })
+      for piece in pieces { line.append(link: piece.text, to: piece.row.map { .choice($0) }) }
+      return line
+    }
+  }
+
+  private var table: [DialogLine] {
+    drawing.groups.flatMap { group in
+      let lines = group.rows.map { position in
+        let row = drawing.rows[position]
+        let line = DialogLine(kind: .tableRow, cells: [StyledText(row.name + " ", .dim), row.value])
+        return line.choosing(position, selected: cursor.selected)
+      }
+      return [DialogLine(kind: .tableHeader, cells: [group.title, StyledText()])] + lines
+    }
   }
 }

@@ -9,14 +9,11 @@ struct RecoveryOverlay: TextDialog {
   static let place = "the recovery view"
   static let allKeyHints =
     [
-      KeyHintSpec(.choose, label: "try other voters"), KeyHintSpec(.nextPane, label: "forecast"),
-      KeyHintSpec(.columnLeft, .columnRight, label: "elections"), KeyHintSpec.rows("scroll"),
-      KeyHintSpec(fixed: "1-9", label: "go to a vote"), KeyHintSpec(.why, label: "why"),
+      KeyHintSpec(.choose, label: "try other voters", place: .bar), KeyHintSpec(.nextPane, label: "forecast", place: .bar),
+      KeyHintSpec(.columnLeft, .columnRight, label: "elections", place: .frame), KeyHintSpec.rows("scroll", place: .help),
+      KeyHintSpec(fixed: "1-9", label: "go to a vote", place: .frame), KeyHintSpec(.why, label: "why", place: .frame),
       KeyHintSpec(.end, label: "go to the end of the election", place: .help),
-      KeyHintSpec(.nextWave, .nextMilestone, label: "play on", help: "Play one message delay, or up to the next milestone.", place: .help)
-        .passingThrough(),
-      KeyHintSpec(.command, label: "close, and type a command", place: .help),
-    ] + KeyHintSpec.close(openedBy: .recovery) + KeyHintSpec.pages()
+    ] + KeyHintSpec.view(openedBy: .recovery)
   static let openingKey = OpeningKey(
     [.character("R")], .recovery, .view, "recovery",
     HelpText("Show what the leader kept from its election", "Without a leader, show what each quorum would keep, and hold that election.")
@@ -39,15 +36,15 @@ struct RecoveryOverlay: TextDialog {
     return [.open(ForecastOverlay(of: run.cluster, candidate: context.ui.selectedNode))]
   }
 
-  private let reports: [RecoveryReport]
-  private let leader: NodeID?
+  private var reports: [RecoveryReport]
+  private var leader: NodeID?
   private let isInExercise: Bool
   /// A position in `reports`.
   private var election: Int = 0
   private var verdict: RecoveryVerdict?
   /// The place in the run up to which the verdict has followed the values.
   private var followed: Bookmark?
-  let shape: DialogShape = .report(width: 100)
+  let shape: DialogShape = .view(.explanation, height: 15)
   var cursor = ListCursor()
 
   /// Opens on the present leader's election, or else on the latest one. The run must have an election.
@@ -70,11 +67,12 @@ struct RecoveryOverlay: TextDialog {
   private var report: RecoveryReport { reports[election] }
 
   var keyHints: [KeyHintSpec] {
-    Self.allKeyHints.compactMap { hint in
+    if reports.isEmpty { return KeyHintSpec.view(openedBy: .recovery) }
+    return Self.allKeyHints.compactMap { hint in
       let opensForecast = hint.actions == [.choose] || hint.actions == [.nextPane]
       if opensForecast && isInExercise { return nil }
       guard hint.actions == [.nextPane], let leader else { return hint }
-      return KeyHintSpec(.nextPane, label: "if \(nodeName(leader)) crashed now")
+      return KeyHintSpec(.nextPane, label: "if \(nodeName(leader)) crashed now", place: .bar)
     }
   }
 
@@ -88,14 +86,19 @@ struct RecoveryOverlay: TextDialog {
   }
 
   func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
+    if reports.isEmpty { return [:] }
     let end = ScreenAction.seek(report.wonByEvent ?? report.event)
-    return [.command: [.close, .main(.command)], .end: [.close, end], .why: [.close, end, .main(.why)]]
+    return [.end: [.close, end], .why: [.close, end, .main(.why)]]
   }
 
   mutating func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    guard var run = context.source.run else { return nil }
+    guard var run = context.source.run, !reports.isEmpty else { return nil }
     if let digit = press.digit { return Self.go(toAnswerOf: NodeID(digit), in: report, context.keys) }
     switch press.action {
+    case .columnLeft where election == 0:
+      return [.inform("There is no earlier election. Press \(context.keys.name(of: .previousWave)) to step back.")]
+    case .columnRight where election == reports.count - 1:
+      return [.inform("There is no later election. Press \(context.keys.name(of: .nextWave)) to step forward.")]
     case .columnLeft: show(election - 1, in: run)
     case .columnRight: show(election + 1, in: run)
     case .nextPane: return [.close, .open(ForecastOverlay(of: run.cluster, candidate: context.ui.selectedNode))]
@@ -118,16 +121,28 @@ struct RecoveryOverlay: TextDialog {
 
   mutating func follow(_ context: RenderContext) {
     guard let run = context.source.run, run.bookmark != followed else { return }
-    verdict?.follow(to: run.cluster)
+    let before = reports
+    let isSameBranch = run.branch == followed?.branch
+    reports = run.recoveries
+    leader = run.cluster.leader
     followed = run.bookmark
+    if reports.isEmpty {
+      verdict = nil
+    } else if !isSameBranch || reports.map({ $0.event }) != before.map({ $0.event }) {
+      let lastTerm = reports.map { $0.term }.max()
+      show(reports.lastIndex { $0.term == lastTerm && $0.wonByEvent != nil } ?? reports.count - 1, in: run)
+    } else if let decided = reports.indices.last(where: { reports[$0].wonByEvent != before[$0].wonByEvent }) {
+      show(decided, in: run)
+    } else {
+      verdict?.follow(to: run.cluster)
+    }
   }
 
   func content(in room: Size, _ context: RenderContext) -> DialogContent {
+    if reports.isEmpty { return DialogContent(title: "Recovery", body: [.paragraph("No election has begun yet.")]) }
     let title = "Recovery \(context.ui.glyphs.middleDot) election \(election + 1) of \(reports.count), term \(report.term)"
     let text = RecoveryText(report: report, verdict: verdict, width: room.width, context: context)
     var content = DialogContent(title: title, body: text.lines)
-    // The key bar has the first keys, and at 80 columns no room for these.
-    content.frameHints = keyHints.filter { hint in !hint.actions.contains { [.choose, .nextPane, .columnLeft].contains($0) } }
     if reports.count > 1 { content.buttons = [(.columnLeft, "Earlier election"), (.columnRight, "Later election")] }
     content.buttons.append((.nextPane, leader.map { "If \(nodeName($0)) crashed now" } ?? "Forecast"))
     content.buttons.append((.choose, "Try other voters"))

@@ -1,3 +1,4 @@
+import ClusterView
 import ClusterViewBuilder
 import Raft
 import RaftExplanation
@@ -10,40 +11,74 @@ import TerminalUI
 struct WhyNotOverlay: ListDialog {
   static let place = "what is missing"
   static let allKeyHints =
-    [KeyHintSpec(.nextPane, label: "next topic"), KeyHintSpec(.choose, label: "do it"), KeyHintSpec(.pageDown, label: "scroll")]
-    + KeyHintSpec.close(openedBy: .whyNot)
-    + [
+    [
+      KeyHintSpec(.nextPane, label: "next topic"), KeyHintSpec(.choose, label: "do it"),
       KeyHintSpec(.rowDown, .rowUp, .columnLeft, .columnRight, .previousPane, label: "next topic", place: .help),
-      KeyHintSpec(.pageUp, label: "scroll up", place: .help),
-    ]
+    ] + KeyHintSpec.view(openedBy: .whyNot)
   static let openingKey = OpeningKey(
     [.character("W")], .whyNot, .view, "why not",
     "Explain what is blocking a commit, an election or the fast track."
   ) { context in
     guard let run = context.source.run else { return WhyOverlay.openingKey.screenActions(context) }
-    return context.refusal(of: .whyNot) ?? [.open(WhyNotOverlay(run, about: context.ui.selectedNode))]
+    return context.refusal(of: .whyNot) ?? [.open(WhyNotOverlay(run, context))]
   }
 
   private static let waitingCountMax: Int = 100
 
-  private let subjects: [WhyNot]
-  private let waiting: (texts: [String], omittedCount: Int)
-  let shape: DialogShape = .docked(width: 92)
+  private var subjects: [WhyNot.Subject]
+  /// The answer about the selected subject. Each takes a search, so the others wait until they are selected.
+  private var subject: WhyNot
+  private var waiting: (texts: [String], omittedCount: Int)
+  /// Whether the user has picked the subject. Until then, the most pressing one is shown.
+  private var hasChosen: Bool = false
+  /// What the answers were made for.
+  private var asked: (place: Bookmark, node: NodeID, newsEvent: Int?)
+  let shape: DialogShape = .view(.explanation, height: 13)
   var cursor = ListCursor()
 
-  private init(_ run: Run, about node: NodeID) {
-    subjects = run.openQuestions(about: node).map(run.whyNot)
+  /// - Parameter kept: A subject to stay with, so that the user sees it happen.
+  private init(_ run: Run, keeping kept: WhyNot.Subject? = nil, _ context: RenderContext) {
+    let open = run.openQuestions(about: context.ui.selectedNode)
+    let selected = kept ?? open[0]
+    subjects = open.contains(selected) ? open : [selected] + open
+    subject = run.whyNot(selected)
     waiting = run.waitingRequests(countMax: Self.waitingCountMax)
+    asked = (run.bookmark, context.ui.selectedNode, context.news?.lead.event)
+    cursor.selected = subjects.firstIndex(of: selected) ?? 0
   }
 
-  private var subject: WhyNot { subjects[cursor.selected] }
-  var keyHints: [KeyHintSpec] { Self.allKeyHints.filter { $0.actions != [.choose] || subject.advice != nil } }
+  mutating func follow(_ context: RenderContext) {
+    guard let run = context.source.run else { return }
+    if asked.node != context.ui.selectedNode { self = WhyNotOverlay(run, context) }
+    // A search for every tick and heartbeat would stall a run that is playing.
+    let isQuiet = (context.ui.isPlaying || run.isAtLiveHead) && asked.newsEvent == context.news?.lead.event
+    guard run.bookmark != asked.place, !isQuiet else { return }
+    let selected = subjects[cursor.selected]
+    let isStillOpen = run.openQuestions(about: asked.node).contains(selected)
+    let isAwaited = !subject.hasHappened && run.branch == asked.place.branch && run.cursor > asked.place.event
+    let staysWithSubject = isStillOpen ? hasChosen : isAwaited
+    let hadChosen = hasChosen
+    self = WhyNotOverlay(run, keeping: staysWithSubject ? selected : nil, context)
+    hasChosen = hadChosen && staysWithSubject
+  }
+
+  var keyHints: [KeyHintSpec] {
+    Self.allKeyHints.map { $0.actions == [.choose] && subject.advice == nil ? KeyHintSpec(.choose, label: $0.label, place: .help) : $0 }
+  }
+
+  mutating func select(_ row: Int, _ context: RenderContext) -> [ScreenAction] {
+    cursor.selected = row
+    hasChosen = true
+    if let run = context.source.run { subject = run.whyNot(subjects[row]) }
+    return []
+  }
 
   func rowCount(_ context: RenderContext) -> Int { subjects.count }
   func isChosenByClick(_ row: Int) -> Bool { false }
 
   func choose(_ context: RenderContext) -> [ScreenAction] {
-    subject.advice.map { [.close, .followAdvice($0)] } ?? [.problem("There are no commands to run.")]
+    let current = context.source.bookmark == asked.place ? subject : context.source.run?.whyNot(subjects[cursor.selected])
+    return current?.advice.map { [.pause, .followAdvice($0)] } ?? [.problem("There are no commands to run.")]
   }
 
   mutating func move(by steps: Int, _ context: RenderContext) -> [ScreenAction] {
@@ -56,8 +91,7 @@ struct WhyNotOverlay: ListDialog {
     switch press.action {
     case .nextPane, .columnRight: return move(by: 1, context)
     case .previousPane, .columnLeft: return move(by: -1, context)
-    // Without advice, the key is not among the hints.
-    default: return context.keys.keys(of: .choose).contains(press.key) ? choose(context) : nil
+    default: return nil
     }
   }
 
@@ -73,7 +107,8 @@ struct WhyNotOverlay: ListDialog {
     lines += waiting.texts.map { .item(StyledText("  " + $0)) }
     if waiting.omittedCount > 0 { lines.append(.item(StyledText("  and \(waiting.omittedCount) more", .dim))) }
     if let rule = subject.rule { lines += [.blank, .reason(StyledText(rule.citation, .explanation))] }
-    return DialogContent(title: title, body: lines, buttons: [(.choose, "Do it")])
+    let age = context.source.bookmark == asked.place ? "" : ", as of event \(asked.place.event)"
+    return DialogContent(title: title + age, body: lines, buttons: subject.advice == nil ? [] : [(.choose, "Do it")])
   }
 
   private var title: String {
@@ -86,7 +121,7 @@ struct WhyNotOverlay: ListDialog {
     var line = DialogLine(kind: .tabs(selected: cursor.selected))
     for (position, other) in subjects.enumerated() {
       let style = position == cursor.selected ? Style(.tabActive, .bold) : Style(.tab)
-      line.append(link: StyledText(" \(Self.name(of: other.subject)) ", style), to: .choice(position))
+      line.append(link: StyledText(" \(Self.name(of: other)) ", style), to: .choice(position))
     }
     return line
   }

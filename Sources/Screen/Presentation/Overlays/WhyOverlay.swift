@@ -13,9 +13,9 @@ struct WhyOverlay: ListDialog {
   static let place = "the explanation"
   static let allKeyHints =
     [
-      KeyHintSpec.rows("lines"), KeyHintSpec(.pageDown, label: "scroll"), KeyHintSpec(.choose, label: "go to cause"),
-      KeyHintSpec(fixed: "1-9", label: "by number"),
-    ] + KeyHintSpec.close(openedBy: .why) + [KeyHintSpec(.pageUp, label: "scroll up", place: .help)]
+      KeyHintSpec.rows("lines", place: .frame), KeyHintSpec(.choose, label: "go to cause"),
+      KeyHintSpec(fixed: "1-9", label: "by number", place: .frame),
+    ] + KeyHintSpec.view(openedBy: .why)
   static let openingKey = OpeningKey(
     [.character("w")], .why, .view, "why", "Explain this event: its cause, the rule that applied and the values that were compared."
   ) { context in
@@ -30,45 +30,62 @@ struct WhyOverlay: ListDialog {
     return (items.first { !$0.kind.isAction } ?? items.first)?.event ?? run.previousMilestone(before: run.cursor + 1) ?? run.cursor
   }
 
-  private let whys: [Why]
-  let shape: DialogShape = .docked(width: 92)
+  private var whys: [Why] = []
+  /// The place in the run at which the explanation was made.
+  private var followed: Bookmark
+  let shape: DialogShape = .view(.explanation, height: 13)
   var cursor = ListCursor()
 
-  /// Creates the explanation of an event, with its most important line selected.
-  private init?(event: Int, of run: Run) {
-    whys = run.lines(of: event).compactMap { run.explainWhy(event: $0.event, part: $0.part) }
-    if whys.isEmpty { return nil }
-    let mainLine = run.mainLine(of: event)?.part
-    cursor.selected = whys.firstIndex { $0.part == mainLine } ?? whys.count - 1
-  }
-
   static func open(at event: Int, _ run: Run, _ keys: KeyMap) -> [ScreenAction] {
-    guard let overlay = WhyOverlay(event: event, of: run) else {
-      return [.problem("This is the start of the run. Press \(keys.name(of: .forward)) to step forward.")]
-    }
-    return [.open(overlay)]
+    var overlay = WhyOverlay(followed: run.bookmark)
+    overlay.explain(event, of: run)
+    return [overlay.whys.isEmpty ? .problem(startText(keys)) : .open(overlay)]
   }
 
-  private var why: Why { whys[cursor.selected] }
+  private static func startText(_ keys: KeyMap) -> String {
+    "This is the start of the run. Press \(keys.name(of: .forward)) to step forward."
+  }
+
+  /// Selects the event's most important line.
+  private mutating func explain(_ event: Int, of run: Run) {
+    whys = run.lines(of: event).compactMap { run.explainWhy(event: $0.event, part: $0.part) }
+    let mainLine = run.mainLine(of: event)?.part
+    cursor = ListCursor(selected: whys.firstIndex { $0.part == mainLine } ?? max(whys.count - 1, 0))
+  }
+
+  mutating func follow(_ context: RenderContext) {
+    guard let run = context.source.run, run.bookmark != followed else { return }
+    let event = Self.subject(in: run, context)
+    if event != why?.event || run.branch != followed.branch { explain(event, of: run) }
+    followed = run.bookmark
+  }
+
+  private var why: Why? { whys.dropFirst(cursor.selected).first }
 
   func rowCount(_ context: RenderContext) -> Int { whys.count }
   func isChosenByClick(_ row: Int) -> Bool { false }
-  func choose(_ context: RenderContext) -> [ScreenAction] { jump(toCause: why.causes.count, context) }
+
+  mutating func choose(_ context: RenderContext) -> [ScreenAction] {
+    jump(toCause: why?.causes.count ?? 0, context) ?? [.inform("No earlier event caused this one.")]
+  }
 
   mutating func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     if cursor.turnPage(press.action) { return [] }
     cursor.offset = 0
-    return press.digit.map { jump(toCause: $0, context) }
+    return press.digit.flatMap { jump(toCause: $0, context) }
   }
 
   /// Goes to the event that caused this one and explains that event. Pressing Enter repeatedly thus leads back to the root cause.
-  private func jump(toCause number: Int, _ context: RenderContext) -> [ScreenAction] {
-    guard number > 0, number <= why.causes.count, let run = context.source.run else { return [] }
+  private mutating func jump(toCause number: Int, _ context: RenderContext) -> [ScreenAction]? {
+    guard let why, number > 0, number <= why.causes.count, let run = context.source.run else { return nil }
     let event = why.causes[number - 1].event
-    return [.seek(event), .close] + Self.open(at: event, run, context.keys)
+    explain(event, of: run)
+    followed.event = event
+    return [.pause, .seek(event)]
   }
 
   func content(in room: Size, _ context: RenderContext) -> DialogContent {
+    guard let why else { return DialogContent(title: "Why", body: [.paragraph(StyledText(Self.startText(context.keys)))]) }
     var lines = whys.indices.map { DialogLine.item(heading($0, context.ui.glyphs)).choosing($0, selected: cursor.selected) }
     lines += [.blank, .reason(StyledText(why.paragraph))]
     lines += why.arithmetic.map { .item(StyledText("    ") + StyledText($0, .match)) }

@@ -14,8 +14,10 @@ struct LogsPane: PaneContent {
     guard press.action == .olderIndexes || press.action == .newerIndexes else { return nil }
     let last: LogIndex = context.source.lastIndex
     let target: Int = max(Int(lastShown ?? last) + (press.count ?? 1) * (press.action == .olderIndexes ? -1 : 1), 1)
+    let before = lastShown
     lastShown = target >= Int(last) ? nil : LogIndex(target)
-    return []
+    guard lastShown == before else { return [] }
+    return [.inform("The logs have no \(press.action == .olderIndexes ? "lower" : "higher") index.")]
   }
 
   /// Scrolls so that `index` is visible. If `index` is nil, scrolls to the end of the logs.

@@ -26,7 +26,8 @@ struct ActionList {
     keys = screen.keyMap
     traits = screen.session.source.traits
     let reader = screen.mode == .lesson ? screen.reader : screen.talk?.reader
-    ownHints = (reader?.keyHints(at: screen.session.bookmark) ?? screen.panes.keyHints).filter { !$0.isInKeyTable }
+    let modeHints = (reader?.keyHints(at: screen.session.bookmark) ?? screen.panes.keyHints).filter { !$0.isInKeyTable }
+    ownHints = screen.panes.focusedView == nil ? modeHints : screen.panes.viewKeyHints(in: screen.session)
   }
 
   var rows: [HelpRow] {
@@ -38,6 +39,7 @@ struct ActionList {
       row.section = "Start here"
       first.append(row)
     }
+    if let view = screen.panes.focusedView { return HelpRow.rows(for: ownHints, in: "In \(view.kind.place)", keys) + first + rest }
     let own = HelpRow.rows(for: ownHints, in: screen.mode == .lesson ? "In this lesson" : "In this pane", keys)
     if screen.talk != nil { return HelpRow.rows(for: ownHints, in: "In this talk", keys) + first + rest }
     return screen.mode == .lesson ? own + first + rest : first + own + rest

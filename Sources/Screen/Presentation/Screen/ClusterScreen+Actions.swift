@@ -57,6 +57,8 @@ extension ClusterScreen {
       dispatch(.inform("Started a new \(settings.line)."))
 
     case .seek(let event): perform(session.visit(event))
+    case .reach(let event): perform(session.reach(event))
+    case .findChange(let watch): perform([.pause, .pauseAutoplay] + ChangeSearchOverlay.start(watch, in: session.source))
     case .go(let place): perform(session.go(to: place))
     case .pause: session.playback.pause()
     case .rest: session.playback.rest()
@@ -89,12 +91,12 @@ extension ClusterScreen {
     case .lines(let lines): Palette.run(lines, on: &self)
     case .remember(let line): if input.commandHistory.last != line { input.commandHistory.append(line) }
 
-    case .push(let dialog): stack.append(Palette.preparing(dialog, on: self))
+    case .push(let dialog): if !panes.open(view: dialog) { stack.append(Palette.preparing(dialog, on: self)) }
     case .openNodeMenu:
       guard let run = session.run else { return }
       dispatch(ActionMenus(run: run, context: context(), task: reader?.attempt?.task).node(session.selection.node))
     case .keepForRetry(let prompt): perform(input.keep(filePrompt: prompt, after: session.notice))
-    case .close: _ = stack.popLast()
+    case .close: if stack.popLast() == nil { panes.views.closeFront() }
     case .interrupt: interrupt()
     case .export(let effect, let warning):
       session.content.simulation?.autosave.isSaving = false

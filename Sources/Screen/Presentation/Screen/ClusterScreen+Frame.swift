@@ -31,6 +31,7 @@ extension ClusterScreen {
     var context = session.context(viewModel, keys: keyMap)
     context.answeredResults = cache.answeredResults
     context.ui.selectedMessage = panes.contents.messages.selectedMessage
+    context.ui.marksMessage = panes.focus.pane == .messages || context.source.subject != nil
     context.ui.lessonProgress = progress
     context.ui.showsKeyHints = !isExported
     lesson?.describe(in: &context, isShown: mode == .lesson, session.selection)
@@ -63,12 +64,12 @@ extension ClusterScreen {
     context.ui.time = shown.playback.shownTime(at: shown.bookmark)
     context.ui.paintsVectors = isHosted && (mode != .panes || isPresenting)
     context.ui.subject = mode == .lesson ? nil : context.news?.lead
-    context.ui.marksMessage = panes.focus.pane == .messages || source.subject != nil
     let showsPage = mode == .lesson || (mode == .talk && panes.focus.pane == .cluster)
     let exhibit = showsPage ? reader?.exhibit(at: shown.bookmark) : nil
     return FrameInput(
-      size: size, session: shown, focus: panes.focus, context: context, hasDialog: !stack.isEmpty, hasDockedDialog: hasDockedDialog,
-      count: input.number.value, exhibit: exhibit.flatMap { cache.picture(of: $0, context) })
+      size: size, session: shown, focus: panes.focus, context: context, hasDialog: !stack.isEmpty || !panes.views.isEmpty,
+      hasDockedDialog: hasDockedDialog,
+      views: panes.views, count: input.number.value, exhibit: exhibit.flatMap { cache.picture(of: $0, context) })
   }
 
   private mutating func show(_ frame: some ModeFrame, _ frameInput: FrameInput) -> CellBuffer {
@@ -81,8 +82,9 @@ extension ClusterScreen {
     canvas.showsSheets = context.ui.paintsVectors
     canvas.tokenPlaces = input.tokenPlaces
     cache.draw(frame, panes, hidesFuture: session.isLesson, on: &canvas, context)
+    if race == nil { panes.drawViews(of: session.selection, hasKeys: stack.isEmpty, on: &canvas, context) }
     for position in stack.indices {
-      let dialog = stack[position].layOut(over: canvas, context)
+      let dialog = stack[position].layOut(in: canvas.bounds, over: canvas, context)
       canvas.draw(dialog, over: stack[position].backdrop, at: position, context)
     }
     canvas.mark(input.number.nodes(in: numberScope))

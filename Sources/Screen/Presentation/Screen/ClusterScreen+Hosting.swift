@@ -89,10 +89,11 @@ extension ClusterScreen {
     supervising { $0.dispatch(.lines([line])) }
   }
 
-  /// Closes all dialogs, and abandons any half-typed key sequence. A race stays open.
+  /// Closes all dialogs, and abandons any half-typed key sequence. A race and the views stay open.
   package mutating func interrupt() {
     cancelNumber()
     stack = []
+    input.refusal = nil
     input.pendingLetter = nil
     panes.focus.showsWelcome = false
   }

@@ -15,6 +15,7 @@ extension ClusterScreen {
 
   private mutating func receive(_ key: KeyEvent) {
     session.playback.motion = nil
+    input.refusal = nil
     if !isCovered, let actions = panes.leaveWelcome(by: key, in: session) { return perform(actions) }
     switch key {
     case .mouse(let event): handle(event)
@@ -26,7 +27,7 @@ extension ClusterScreen {
       // Outside a text field, its letters would be run as key commands.
       dispatch(.inform("Pasted text was ignored. Press \(keyMap.name(of: .command)) first to paste a command."))
     default:
-      let hasWaves = stack.isEmpty && mode != .lesson && !isReadOnly
+      let hasWaves = stack.isEmpty && panes.focusedView == nil && mode != .lesson && !isReadOnly
       let waveKey = hasWaves ? session.presenter.waveKey(for: key, keyMap) : nil
       press(waveKey ?? keyMap.meant(key))
     }
@@ -44,12 +45,12 @@ extension ClusterScreen {
   private mutating func intercept(_ key: KeyEvent) -> [ScreenAction]? {
     if key == .control("c") { return [.ask(.quit)] }
     let isFree = !isCovered && input.pendingLetter == nil
-    let isAwaited = !isFree || input.number.value != nil
+    let isAwaited = !isFree || !panes.views.isEmpty || input.number.value != nil
     let isOnSlide = isOnSlide
     if let actions = talk?.handle(key, isOnSlide: isOnSlide, isKeyAwaited: isAwaited, in: session, &panes) { return actions }
     clearNumberNotice()
     if let actions = input.number.correct(with: key, in: numberScope, keyMap) { return actions }
-    input.note(key, isInDialog: isCovered || panes.focus.enlargesMessages)
+    input.note(key, isInDialog: hasDialogOrView || panes.focus.enlargesMessages)
     let shown = KeyPress(key: key, count: isCovered ? nil : input.number.value)
     session.presenter.handle(shown, in: isFree ? panes.focus.pane : nil, isTyping: isTyping, keyMap)
     if input.pendingLetter == nil && !isTyping && keyMap.action(for: key, in: panes.focus.pane) == .quit { return [.ask(.quit)] }
@@ -65,7 +66,8 @@ extension ClusterScreen {
     guard let press = takePress(of: key, as: action) else { return }
     // Don't store the context in a variable: its reference to the run would force a copy when an action mutates the run.
     if let actions = answerOfCover(to: press, context()) { return perform(actions) }
-    if action == .help { dispatch(ActionList(self).help()) }
+    if action == .help { return dispatch(ActionList(self).help()) }
+    if let place = topOverlayName { input.refuse(key, in: place, keyMap) }
   }
 
   private mutating func answerOfCover(to press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
@@ -74,6 +76,7 @@ extension ClusterScreen {
 
   private mutating func handleInMode(_ key: KeyEvent) -> [ScreenAction]? {
     let context = context()
+    if panes.focusedView != nil, let actions = panes.views.handle(key, count: input.number.repeats, context) { return actions }
     if mode == .lesson { return lesson?.handle(key, count: input.number.repeats, context) }
     return panes.handle(key, count: input.number.repeats, in: session, context)
   }

@@ -7,7 +7,7 @@ extension ClusterScreen {
   var reader: LessonReader? { talk?.isSuspended == false ? talk?.reader : lesson?.reader }
 
   /// Whether a talk's slide is showing, with nothing in front of it.
-  var isOnSlide: Bool { !isCovered && talk?.isOnDetour(at: session.bookmark) == false }
+  var isOnSlide: Bool { !hasDialogOrView && talk?.isOnDetour(at: session.bookmark) == false }
 
   /// Whether the user can choose between the web page's stage and all the panes.
   package var hasPlayStage: Bool { isHosted && !isReadOnly && !session.presenter.isOn && (lesson == nil || race != nil) }
@@ -81,6 +81,9 @@ extension ClusterScreen {
     guard var reader else { return }
     let actions = session.read(step, with: &reader)
     if lesson == nil { talk?.reader = reader } else { lesson?.reader = reader }
+    // A view would hide a new page's text, or give away the answer to its question.
+    let isStep = step == .oneEvent || step == .resume || step == .replay
+    if !isStep || reader.hasOpenQuestion(at: session.bookmark) { panes.views = OpenViews() }
     perform(actions)
     if session.playback.autoplay.isRunning, let time = self.reader?.readingTime { session.playback.wait(time) }
   }

@@ -35,14 +35,16 @@ extension ClusterScreen {
     session.playback.motion = nil
     session.notice = nil
     if mode == .race { return perform(RaceMode.buttonActions[button].map { [.interrupt, .inRace($0)] } ?? []) }
-    let dialog = stack.last
-    supervising { $0.perform(StageMode.press(button, over: dialog, in: $0.session)) }
-    supervising { $0.perform(StageMode.finish(button, over: dialog, in: $0.session, hasDialog: !$0.stack.isEmpty)) }
+    supervising { $0.perform(StageMode.press(button, in: $0.session)) }
+    supervising { $0.perform(StageMode.finish(button, in: $0.session, hasDialog: !$0.stack.isEmpty)) }
   }
 
   private mutating func turnWheel(_ key: KeyEvent, as action: Action, at position: Point) {
     if let keyHints = coverKeyHints {
       if keyHints.contains(where: { $0.actions.contains(action) }) { handleInCover(key, as: action) }
+    } else if case .view(let slot)? = input.hit(at: position)?.owner {
+      panes.focus(on: slot)
+      if let key = keyMap.keys(of: action).first { press(key) }
     } else if mode == .lesson {
       _ = lesson?.reader.scroll.handle(action, movesByRows: true)
     } else {
@@ -53,6 +55,8 @@ extension ClusterScreen {
   }
 
   private mutating func press(_ hit: HitArea, at position: Point) {
+    input.refusal = nil
+    if case .view(let slot) = hit.owner { panes.focus(on: slot) }
     if case .key(let key) = hit.target { return handle(key) }
     panes.focus.showsWelcome = false
     cancelNumber()
@@ -75,6 +79,7 @@ extension ClusterScreen {
     let context = context()
     return switch (hit.owner, mode) {
     case (.top(let position), _): position < stack.count ? stack[position].click(hit.target, context) : nil
+    case (.view, _): panes.views.click(hit.target, context)
     case (_, .race): race?.click(hit.target)
     case (.main, _): nil
     case (.pane, .lesson): context.source.run.flatMap { lesson?.reader.click(hit.target, in: $0, context) }

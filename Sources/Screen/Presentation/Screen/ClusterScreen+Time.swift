@@ -29,16 +29,17 @@ extension ClusterScreen {
   public var wakeAfterMilliseconds: Int? {
     if let timedDialog { return stack[timedDialog].wakeAfterMilliseconds }
     if let race { return race.wakeAfterMilliseconds }
-    return session.playback.wakeAfterMilliseconds(of: session.run, surroundings)
+    return panes.views.wakeAfterMilliseconds ?? session.playback.wakeAfterMilliseconds(of: session.run, surroundings)
   }
 
   /// Advances playback and animations, and returns whether the screen needs to be redrawn.
   public mutating func elapse(milliseconds: Int) -> Bool {
     if let timedDialog {
-      defer { finishLoad(at: timedDialog) }
+      defer { finishWork(at: timedDialog) }
       return stack[timedDialog].elapse(milliseconds: milliseconds)
     }
     if let needsRedraw = race?.elapse(milliseconds: milliseconds) { return needsRedraw }
+    if panes.views.wakeAfterMilliseconds != nil { return panes.views.elapse(milliseconds: milliseconds) }
     return supervising { screen in
       let update = screen.session.elapse(milliseconds: milliseconds, screen.surroundings)
       screen.perform(update.actions)
@@ -50,10 +51,17 @@ extension ClusterScreen {
   private var timedDialog: Int? { stack.lastIndex { $0.wakeAfterMilliseconds != nil } }
 
   private var surroundings: Playback.Surroundings {
-    Playback.Surroundings(keys: keyMap, hasOverlay: isCovered, hasLesson: reader != nil, showsCountdown: session.presenter.isOn)
+    let turnsPages = reader != nil && session.playback.autoplay.isRunning
+    return Playback.Surroundings(
+      keys: keyMap, hasOverlay: turnsPages ? hasDialogOrView : isCovered, hasLesson: reader != nil, showsCountdown: session.presenter.isOn)
   }
 
-  private mutating func finishLoad(at position: Int) {
+  private mutating func finishWork(at position: Int) {
+    if let result = stack[position].result {
+      stack.removeSubrange(position...)
+      input.refusal = nil
+      return supervising { $0.perform(result) }
+    }
     // Unwrapping a running load is harmless only because the copy is gone before the next step.
     guard let load = stack[position].unwrapped(as: LoadOverlay.self), load.outcome != nil else { return }
     stack.removeSubrange(position...)

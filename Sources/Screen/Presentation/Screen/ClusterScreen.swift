@@ -36,10 +36,11 @@ public struct ClusterScreen: Sendable {
 
   /// Whether a dialog or a race is in front of the user's run.
   var isCovered: Bool { !stack.isEmpty || race != nil }
+  var hasDialogOrView: Bool { isCovered || !panes.views.isEmpty }
   /// The keys of that dialog or race.
   var coverKeyHints: [KeyHintSpec]? { stack.last?.keyHints ?? race?.keyHints }
-  /// Its name.
-  package var topOverlayName: String? { stack.last?.kind.place ?? race.map { _ in RaceMode.kind.place } }
+  /// Its name, or else that of the front view.
+  package var topOverlayName: String? { stack.last?.kind.place ?? race.map { _ in RaceMode.kind.place } ?? panes.views.front?.kind.place }
   var keyMap: KeyMap { talk?.keys ?? session.keys }
 
   /// Whether the screen shows a trace or a transcript, whose cluster the user cannot act on.

@@ -77,7 +77,7 @@ struct FrameCache: Sendable {
   private mutating func draw(_ pane: Pane, of panes: PanesMode, _ layout: ScreenLayout, on canvas: inout Canvas, _ context: RenderContext) {
     let dependencies = panes.contents.dependencies(of: pane)
     var context = context
-    context.ui.isFocused = pane == panes.focus.pane
+    context.ui.isFocused = pane == panes.focus.pane && panes.focusedView == nil
     context.ui.hideAll(but: dependencies.aspects)
     // If the cluster pane is visible, move the messages only there, so that the other panes can be drawn from the cache.
     if pane != .cluster && !layout[.cluster].isEmpty { context.ui.time = nil }

@@ -26,6 +26,8 @@ struct InputState: Sendable {
   var number = TypedNumber()
   /// The key that the user last pressed in a dialog, for as long as they keep pressing that key.
   var keyFromDialog: KeyEvent?
+  /// Why a dialog or a race did nothing for the last key.
+  var refusal: Notice?
   var pendingLetter: PendingLetter?
   var commandHistory: [String] = []
   /// The prompt of the file that is being written.
@@ -40,6 +42,10 @@ struct InputState: Sendable {
     hits = frame.hits
     hosted = frame.hosted
     tokenPlaces = frame.tokenPlaces
+  }
+
+  mutating func refuse(_ key: KeyEvent, in place: String, _ keys: KeyMap) {
+    refusal = Notice(text: "\(KeyName.text(key)) does nothing in \(place). Press \(keys.name(of: .close)) to leave it.", kind: .problem)
   }
 
   mutating func note(_ key: KeyEvent, isInDialog: Bool) {

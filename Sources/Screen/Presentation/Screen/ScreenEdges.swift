@@ -10,12 +10,17 @@ struct ScreenEdges {
   func draw(on canvas: inout Canvas, _ context: RenderContext) {
     if canvas.hosted.play != nil {
       if HostedScreen(screen).hasCoverControls(beside: canvas.hosted) { canvas.hosted.play?.buttons = [] }
-      canvas.hosted.play?.show(shown.shownNotice)
+      canvas.hosted.play?.show(screen.input.refusal ?? shown.shownNotice)
+    } else if let refusal = screen.input.refusal {
+      // A prompt has the notice line.
+      let line = canvas.bounds.row(canvas.bounds.height - (screen.isTyping ? 3 : 2))
+      canvas.cover(line)
+      canvas.draw(refusal, in: line)
     } else if screen.mode == .race, screen.stack.isEmpty, let notice = shown.notice {
       canvas.write(StyledText(" " + notice.text, notice.role).padded(toColumns: layout.notice.width), row: 0, in: layout.notice)
     }
     if let talk = screen.talk {
-      let isOffScript = screen.isCovered || talk.isOnDetour(at: shown.bookmark)
+      let isOffScript = screen.hasDialogOrView || talk.isOnDetour(at: shown.bookmark)
       if isOffScript { talk.drawWayBack(in: canvas.bounds.row(0), isBrief: screen.mode == .race, on: &canvas) }
       if !screen.isCovered { TalkMode.drawViolation(below: layout.banner, on: &canvas, context) }
     }
@@ -25,8 +30,11 @@ struct ScreenEdges {
   /// Lists the keys of whatever gets the next one.
   private func drawFooter(on canvas: inout Canvas, _ context: RenderContext) {
     if let keyHints = screen.coverKeyHints { return canvas.drawLastLine(keyHints) }
-    if screen.talk?.showsKeys(in: shown) == false { return }
     let help = KeyHintSpec(.help, label: "help")
+    if screen.panes.focusedView != nil && screen.input.pendingLetter == nil {
+      return canvas.drawKeyBar(MainKeyHints.footer(around: screen.panes.viewKeyHints(in: shown), context), last: help, in: layout.hints)
+    }
+    if screen.talk?.showsKeys(in: shown) == false { return }
     if shown.presenter.isOn {
       shown.presenter.draw(in: layout.hints, on: &canvas, shown.playback.autoplay)
     } else if let letter = screen.input.pendingLetter {
@@ -36,7 +44,8 @@ struct ScreenEdges {
     } else if screen.mode == .lesson, let reader = screen.reader {
       canvas.drawKeyBar(reader.footerHints, last: help, in: layout.hints)
     } else {
-      let own = MainKeyHints.wayBack(in: shown) + screen.panes.keyHints
+      let wayBack = screen.panes.views.front.map { [KeyHintSpec(fixed: "Esc", label: $0.kind.place)] }
+      let own = (wayBack ?? MainKeyHints.wayBack(in: shown)) + screen.panes.keyHints
       canvas.drawKeyBar(MainKeyHints.footer(after: own, in: screen.panes.focus.pane, context), last: help, in: layout.hints)
     }
   }

@@ -223,7 +223,7 @@ extension ScreenKey {
 package enum Components {
   static let all: [ComponentKind] = [
     BranchesOverlay.kind, ComparisonOverlay.kind, ExploreOverlay.kind, GalleryOverlay.kind, HelpOverlay.kind,
-    InspectorOverlay.kind, ClientHistoryOverlay.kind,
+    InspectorOverlay.kind, ChangeSearchOverlay.kind, ClientHistoryOverlay.kind,
     ConfirmLeaveOverlay.kind, LinksOverlay.kind, MembersOverlay.kind, MenuOverlay.kind, NewClusterOverlay.kind, PartitionOverlay.kind,
     PromptOverlay.kind,
     ConfirmationOverlay.kind,

@@ -48,12 +48,12 @@ extension KeyBinding {
 
   /// Attaches a handler that moves along the timeline. It receives the repeat count.
   func navigating(_ go: @escaping @Sendable (inout Session, Int?) -> [ScreenAction]) -> ScreenKey {
-    pausing { screen, count in screen.perform(go(&screen.session, count)) }
+    pausing { screen, count in screen.perform(screen.session.explainingStandstill { go(&$0, count) }) }
   }
 
   /// The same for a step forward, which is animated.
   func stepping(isWave: Bool, _ go: @escaping @Sendable (inout Session, Int) -> [ScreenAction]) -> ScreenKey {
-    pausing { screen, count in screen.step(isWave: isWave) { go(&$0, count ?? 1) } }
+    pausing { screen, count in screen.step(isWave: isWave) { session in session.explainingStandstill { go(&$0, count ?? 1) } } }
   }
 
   /// Attaches a handler that moves along a simulation's timeline.
@@ -82,7 +82,10 @@ extension KeyBinding {
     performing { screen, press in
       let hasCutLinks = screen.session.run?.cluster.network.cutLinks.isEmpty == false
       let nodes = hasCutLinks ? screen.context().cluster.nodesBySide.map { $0.id } : screen.session.source.nodeIDs
+      let before = screen.session.selection
       screen.session.selection.move(by: direction * (press.count ?? 1), among: nodes)
+      guard before.isChosen, before.node == screen.session.selection.node else { return }
+      screen.dispatch(.inform("There is no node \(direction > 0 ? "below" : "above") \(screen.context().cluster.name(of: before.node))."))
     }
   }
 

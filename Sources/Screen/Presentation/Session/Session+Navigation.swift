@@ -32,6 +32,32 @@ extension Session {
     return seek(to: event)
   }
 
+  /// Calls `move`, and says where the cursor is if that has neither moved it nor said why.
+  mutating func explainingStandstill(_ move: (inout Session) -> [ScreenAction]) -> [ScreenAction] {
+    let start = bookmark
+    // What was said about the place that the user leaves would be wrong at the next.
+    if notice?.kind == .information { notice = nil }
+    let actions = move(&self)
+    let hasEffect = actions.contains { action in
+      switch action {
+      case .followCursor, .clearNotice: false
+      case .go(let place): place != start
+      default: true
+      }
+    }
+    let text = cursor == source.eventCount ? "This is the end of the run." : "This is event \(cursor)."
+    let standstill = Notice(text: cursor == 0 ? "There is no earlier event." : text, kind: .information)
+    guard bookmark == start, !hasEffect else { return actions }
+    return actions + [.showNotice(standstill)]
+  }
+
+  /// Visits an event, and takes single steps to it if it lies beyond the end of the run.
+  mutating func reach(_ event: Int) -> [ScreenAction] {
+    defer { tellEvent() }
+    let actions = seek(to: event)
+    return actions + stepForward(event - cursor) + [.showNewest]
+  }
+
   /// Goes to `event`, or without one to the end.
   mutating func goToEnd(or event: Int?) -> [ScreenAction] {
     if event != nil || isReadOnly { return visit(event ?? source.eventCount) }

@@ -111,6 +111,7 @@ struct Session: Sendable {
     var context = RenderContext(source, viewModel: viewModel, selectedNode: selection.node, keys: keys)
     context.course = preferences.course
     context.stepNews = playback.news.at(source.bookmark)
+    context.stepStart = playback.news.start(at: source.bookmark)
     context.ui.names = names
     context.ui.prefersNames = preferences.messageNames != nil
     context.ui.title = title

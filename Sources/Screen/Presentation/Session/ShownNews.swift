@@ -24,6 +24,8 @@ struct ShownNews: Sendable {
 
   func at(_ place: Bookmark) -> News? { [current, previous].first { $0?.place == place }??.news }
 
+  func start(at place: Bookmark) -> Int? { [current, previous].first { $0?.place == place }??.start }
+
   func isCurrent(at place: Bookmark) -> Bool { current?.place == place }
 
   /// Shows the step from event `start` to the cursor, or the last event alone if the cursor is not after `start`.

@@ -42,7 +42,10 @@ protocol EventSource: AnyObject, Sendable {
   /// - Parameter offersForecast: False in an exercise, which the forecast would solve.
   func nextMove(at node: NodeID, in view: ClusterView, after news: News?, offersForecast: Bool) -> NextMove?
   func timeline(resolution: Int, hidesFuture: Bool) -> TimelineView
-  func inspector(node: NodeID, message: Int?, in view: ClusterView, isBrief: Bool) -> InspectorView
+  /// A node's state, for the inspector.
+  func fields(of node: NodeID, after event: Int) -> [InspectorView.Section]
+  /// What else the inspector shows.
+  func details(message: Int?, in view: ClusterView) -> [InspectorView.Section]
   /// Up to `count` lines of the event list, ending with those of `event`.
   func rows(endingAt event: Int, count: Int) -> [EventRow]
   /// What the current event is about, if the selection should follow it.

@@ -63,8 +63,10 @@ final class SimulationSource: EventSource {
     simulation.timeline(resolution: resolution, hidesFuture: hidesFuture)
   }
 
-  func inspector(node: NodeID, message: Int?, in view: ClusterView, isBrief: Bool) -> InspectorView {
-    simulation.inspectorView(node: node, message: message, in: view, isBrief: isBrief)
+  func fields(of node: NodeID, after event: Int) -> [InspectorView.Section] { simulation.fields(of: node, after: event) }
+
+  func details(message: Int?, in view: ClusterView) -> [InspectorView.Section] {
+    simulation.inspectorDetails(message: message, in: view)
   }
 
   func rows(endingAt event: Int, count: Int) -> [EventRow] { simulation.lines(endingAt: event, countMax: count).map(EventRow.init) }

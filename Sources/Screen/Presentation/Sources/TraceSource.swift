@@ -76,8 +76,10 @@ final class TraceSource: EventSource {
   var headline: Headline? { trace.headline(at: step) }
   func timeline(resolution: Int, hidesFuture: Bool) -> TimelineView { trace.timeline(at: step, resolution: resolution) }
 
-  func inspector(node: NodeID, message: Int?, in view: ClusterView, isBrief: Bool) -> InspectorView {
-    trace.inspector(at: step, node: node, message: message)
+  func fields(of node: NodeID, after event: Int) -> [InspectorView.Section] { trace.fields(of: node, after: event) }
+
+  func details(message: Int?, in view: ClusterView) -> [InspectorView.Section] {
+    trace.inspector(at: step, node: nil, message: message).sections
   }
 
   func rows(endingAt event: Int, count: Int) -> [EventRow] {

@@ -82,8 +82,10 @@ final class TranscriptSource: EventSource {
     return TimelineView(eventCount: eventCount, cursor: bookmark.event, milestones: marks, resolution: resolution) { _ in "differs" }
   }
 
-  func inspector(node: NodeID, message: Int?, in view: ClusterView, isBrief: Bool) -> InspectorView {
-    InspectorView(sections: nodes.map { InspectorView.Section("Node \($0.id)", rows: [.remark("\($0.raft.status)", .neutral)]) })
+  func fields(of node: NodeID, after event: Int) -> [InspectorView.Section] { [] }
+
+  func details(message: Int?, in view: ClusterView) -> [InspectorView.Section] {
+    nodes.map { InspectorView.Section("Node \($0.id)", rows: [.remark("\($0.raft.status)", .neutral)]) }
   }
 
   var subject: EventSubject? { nil }

@@ -1,4 +1,5 @@
 import TerminalUI
+import TextFormats
 
 /// The line of feedback for the last key press.
 public struct Notice: Hashable, Sendable {
@@ -12,6 +13,9 @@ public struct Notice: Hashable, Sendable {
 
   public var text: String
   public var kind: Kind
+
+  /// Whether it only echoes a command. A remark would follow that after a gap.
+  var isBareCommand: Bool { kind == .command && !text.contains(text: "   ") }
 
   var role: StyleRole {
     switch kind {

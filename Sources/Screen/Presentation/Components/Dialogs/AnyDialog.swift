@@ -14,12 +14,17 @@ struct AnyDialog: Sendable {
   var isTyping: Bool { box.isTyping }
   var takesCounts: Bool { box.takesCounts }
   var backdrop: Backdrop { box.backdrop }
+  var shape: DialogShape { box.shape }
+  var result: [ScreenAction]? { box.result }
   var wakeAfterMilliseconds: Int? { box.wakeAfterMilliseconds }
 
+  mutating func inherit(from replaced: AnyDialog) { uniqueBox().inherit(from: replaced) }
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { uniqueBox().handle(press, context) }
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] { uniqueBox().click(target, context) }
   mutating func elapse(milliseconds: Int) -> Bool { uniqueBox().elapse(milliseconds: milliseconds) }
-  mutating func layOut(over canvas: Canvas, _ context: RenderContext) -> DialogPicture { uniqueBox().layOut(over: canvas, context) }
+  mutating func layOut(in area: Rect, over canvas: Canvas, _ context: RenderContext) -> DialogPicture {
+    uniqueBox().layOut(in: area, over: canvas, context)
+  }
 
   private mutating func uniqueBox() -> DialogBox {
     if !isKnownUniquelyReferenced(&box) { box = box.copy() }
@@ -34,12 +39,15 @@ private class DialogBox: @unchecked Sendable {
   var isTyping: Bool { fatalError("abstract") }
   var takesCounts: Bool { fatalError("abstract") }
   var backdrop: Backdrop { fatalError("abstract") }
+  var shape: DialogShape { fatalError("abstract") }
+  var result: [ScreenAction]? { fatalError("abstract") }
   var wakeAfterMilliseconds: Int? { fatalError("abstract") }
+  func inherit(from replaced: AnyDialog) { fatalError("abstract") }
   func copy() -> DialogBox { fatalError("abstract") }
   func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { fatalError("abstract") }
   func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] { fatalError("abstract") }
   func elapse(milliseconds: Int) -> Bool { fatalError("abstract") }
-  func layOut(over canvas: Canvas, _ context: RenderContext) -> DialogPicture { fatalError("abstract") }
+  func layOut(in area: Rect, over canvas: Canvas, _ context: RenderContext) -> DialogPicture { fatalError("abstract") }
 }
 
 private final class TypedDialogBox<Wrapped: Dialog>: DialogBox, @unchecked Sendable {
@@ -52,10 +60,18 @@ private final class TypedDialogBox<Wrapped: Dialog>: DialogBox, @unchecked Senda
   override var isTyping: Bool { dialog.isTyping }
   override var takesCounts: Bool { dialog.takesCounts }
   override var backdrop: Backdrop { dialog.backdrop }
+  override var shape: DialogShape { dialog.shape }
+  override var result: [ScreenAction]? { dialog.result }
   override var wakeAfterMilliseconds: Int? { dialog.wakeAfterMilliseconds }
+  override func inherit(from replaced: AnyDialog) {
+    if let same = replaced.unwrapped(as: Wrapped.self) { dialog.inherit(from: same) }
+  }
+
   override func copy() -> DialogBox { TypedDialogBox(dialog) }
   override func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { dialog.handle(press, context) }
   override func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] { dialog.click(target, context) }
   override func elapse(milliseconds: Int) -> Bool { dialog.elapse(milliseconds: milliseconds) }
-  override func layOut(over canvas: Canvas, _ context: RenderContext) -> DialogPicture { dialog.layOut(over: canvas, context) }
+  override func layOut(in area: Rect, over canvas: Canvas, _ context: RenderContext) -> DialogPicture {
+    dialog.layOut(in: area, over: canvas, context)
+  }
 }

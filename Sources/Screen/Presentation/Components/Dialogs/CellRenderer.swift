@@ -4,8 +4,12 @@ import TerminalUI
 
 /// Draws any dialog in cells.
 struct CellRenderer {
+  /// What the corners and the padding take from the bottom of the frame.
+  private static let noteMargin: Int = 6
 
   let layout: DialogLayout
+  /// False for a view whose keys go elsewhere.
+  let isFocused: Bool
 
   private var content: DialogContent { layout.content }
 
@@ -31,12 +35,15 @@ struct CellRenderer {
     let box = layout.box
     canvas.cover(box)
     canvas.hit(box, .nothing)
-    let note = content.frameNote ?? canvas.hintText(layout.frameHints)
-    let panel = Panel(StyledText(content.title, .title, .bold), note: StyledText(note, .dim), isFocused: true)
+    var hints = isFocused ? layout.frameHints : []
+    // The way out comes last, and is the last to be left out.
+    while hints.count > 1 && canvas.hintText(hints).columns > box.width - Self.noteMargin { hints.removeFirst() }
+    let note = content.frameNote ?? canvas.hintText(hints)
+    let panel = Panel(StyledText(content.title, .title, .bold), note: StyledText(note, .dim), isFocused: isFocused)
     let inside = panel.draw(in: box, glyphs: canvas.glyphs, on: &canvas.buffer)
     if layout.shape == .copyable { canvas.buffer.fill(layout.body) }
     let start = Point(x: inside.maxX - 1 - canvas.glyphs.show(note).columns, y: box.maxY - 1)
-    if content.frameNote == nil && start.x > inside.x { canvas.hitHints(layout.frameHints, separator: ", ", at: start) }
+    if content.frameNote == nil && start.x > inside.x { canvas.hitHints(hints, separator: ", ", at: start) }
   }
 
   private func drawList(on canvas: inout Canvas) {

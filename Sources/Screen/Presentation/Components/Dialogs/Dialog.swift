@@ -19,6 +19,8 @@ protocol Dialog: Sendable {
   var takesCounts: Bool { get }
   /// Nil if it has no work to do between frames.
   var wakeAfterMilliseconds: Int? { get }
+  /// What to do once that work is over. The dialog then closes.
+  var result: [ScreenAction]? { get }
   var backdrop: Backdrop { get }
   var shape: DialogShape { get }
   /// The selected row, and the first visible line of the body.
@@ -28,6 +30,8 @@ protocol Dialog: Sendable {
   func content(in room: Size, _ context: RenderContext) -> DialogContent
   /// What the dialog's keys ask of the screen. Only the actions in `keyHints` are looked up.
   func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]]
+  /// Takes over what should outlast the view that this one replaces.
+  mutating func inherit(from replaced: Self)
   /// Catches up with the run. Called before each key and each layout.
   mutating func follow(_ context: RenderContext)
   /// Updates any state that depends on the room, or on the screen under the dialog.
@@ -55,9 +59,11 @@ extension Dialog {
   var isTyping: Bool { false }
   var takesCounts: Bool { false }
   var wakeAfterMilliseconds: Int? { nil }
+  var result: [ScreenAction]? { nil }
   var backdrop: Backdrop { shape.backdrop }
 
   func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] { [:] }
+  func inherit(from replaced: Self) {}
   func follow(_ context: RenderContext) {}
   func fit(to room: Size, over screen: CellBuffer, _ context: RenderContext) {}
   func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { nil }
@@ -78,12 +84,12 @@ extension Dialog {
   }
 
   /// Lays the dialog out over what has been drawn so far, and keeps its scroll position in range.
-  mutating func layOut(over canvas: Canvas, _ context: RenderContext) -> DialogPicture {
+  mutating func layOut(in area: Rect, over canvas: Canvas, _ context: RenderContext) -> DialogPicture {
     follow(context)
     if let page = PageRenderer(shape, backdrop, on: canvas) {
       return .page(page.render(content(in: PageRenderer.room, context), keyHints, over: canvas))
     }
-    let placement = DialogPlacement(shape, in: canvas.bounds, context)
+    let placement = DialogPlacement(shape, in: area, context)
     fit(to: placement.room, over: canvas.buffer, context)
     let layout = DialogLayout(content(in: placement.room, context), keyHints, cursor, placement, over: canvas)
     cursor = layout.cursor

@@ -36,11 +36,9 @@ struct DialogContent {
 enum DialogShape: Equatable {
   /// Text in the middle of the screen.
   case text(width: Int)
-  /// Text that refers to the logs. It goes below them if there is room.
-  case docked(width: Int)
-  /// Text that cannot be read without the logs. It brings its own if there is no room below them.
-  case report(width: Int)
-  /// A report that fills its place, and needs this many rows.
+  /// A view, which stays open below the board while the run goes on. It needs this many rows.
+  case view(ViewSlot, height: Int)
+  /// A table that needs this many rows. It brings its own logs if there is no room below the board.
   case table(height: Int)
   /// Lines that are aligned in columns of characters.
   case grid(width: Int)
@@ -58,11 +56,16 @@ enum DialogShape: Equatable {
 
   var backdrop: Backdrop {
     switch self {
-    case .docked, .report, .table: .logs
+    case .view, .table: .logs
     case .menu, .prompt, .name: .visible
     case .text, .grid, .copyable, .list, .contents: .dimmed
     }
   }
+}
+
+/// The places for views, from left to right. A view replaces the one in its slot.
+enum ViewSlot: CaseIterable, Hashable, Sendable {
+  case life, explanation, inspector
 }
 
 /// The part of the main screen that stays readable under a dialog.

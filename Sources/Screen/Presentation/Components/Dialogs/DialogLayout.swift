@@ -4,7 +4,7 @@ import TerminalUI
 /// A dialog's content, wrapped, placed and scrolled for a grid of cells.
 struct DialogLayout {
   let shape: DialogShape
-  let frameHints: [KeyHintSpec]
+  var frameHints: [KeyHintSpec]
   /// Each of its lines takes one row.
   private(set) var content: DialogContent
   private(set) var cursor: ListCursor
@@ -35,6 +35,7 @@ struct DialogLayout {
   }
 
   var isPrompt: Bool { if case .prompt = shape { true } else { shape == .name } }
+  var hasMoreBelow: Bool { cursor.offset + body.height < content.body.count }
   private var lineCount: Int { content.header.count + content.body.count + content.footer.count }
 
   private mutating func replaceLines(with lines: (DialogLine) -> [DialogLine]) {

@@ -18,10 +18,14 @@ extension Canvas {
       buffer.restyle(bounds) { $0 = Style(.dim, on: $0.surface) }
       hosted.isDimmed = true
     }
+    draw(dialog, isFocused: true, context)
+  }
+
+  mutating func draw(_ dialog: DialogPicture, isFocused: Bool, _ context: RenderContext) {
     switch dialog {
     case .cells(let layout):
       hosted.dialog = nil
-      CellRenderer(layout: layout).render(on: &self, context)
+      CellRenderer(layout: layout, isFocused: isFocused).render(on: &self, context)
     case .page(let page):
       hosted.dialog = page
       for button in page.buttons { hit(.empty, .key(button.key)) }

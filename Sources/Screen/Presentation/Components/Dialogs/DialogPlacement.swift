@@ -7,11 +7,14 @@ struct DialogPlacement {
   static let frame = Size(width: 4, height: 2)
   /// A report needs this many rows. It gives up the rest of its height to show the logs.
   private static let reportHeightMin: Int = 16
+  /// Longer lines are hard to read.
+  private static let viewWidthMax: Int = 120
 
   let shape: DialogShape
   private let screen: Rect
   private let context: RenderContext
 
+  /// - Parameter screen: The whole screen or, for a view, its place.
   init(_ shape: DialogShape, in screen: Rect, _ context: RenderContext) {
     self.shape = shape
     self.screen = screen
@@ -27,8 +30,8 @@ struct DialogPlacement {
   var room: Size {
     var width = screen.width
     switch shape {
-    case .text(let wanted), .docked(let wanted), .grid(let wanted), .contents(let wanted): width = min(wanted, width)
-    case .report(let wanted): width = min(wanted, dock?.width ?? width)
+    case .text(let wanted), .grid(let wanted), .contents(let wanted): width = min(wanted, width)
+    case .view: return Size(width: max(min(width, Self.viewWidthMax) - Self.frame.width, 1), height: screen.height - Self.frame.height)
     case .table(let height): width = placeWithLogs(height: height).box.width
     case .copyable: width += Self.frame.width
     case .prompt, .name: return Size(width: noticeLine.width, height: noticeLine.y)
@@ -44,9 +47,8 @@ struct DialogPlacement {
     let size = Size(width: lines.width + Self.frame.width, height: lines.height + Self.frame.height)
     switch shape {
     case .text(let width): return (textBox(width: width, height: size.height), nil)
-    case .docked(let width): return (dock ?? textBox(width: width, height: size.height), nil)
+    case .view: return (screen, nil)
     case .copyable: return (textBox(width: .max, height: size.height), nil)
-    case .report: return placeWithLogs(height: size.height)
     case .table(let height): return placeWithLogs(height: height)
     case .grid(let width), .contents(let width): return (screen.centered(Size(width: width, height: size.height)), nil)
     case .list: return (screen.centered(size), nil)

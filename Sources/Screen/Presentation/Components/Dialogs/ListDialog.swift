@@ -25,7 +25,14 @@ extension ListDialog {
   }
 
   mutating func control(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    controlRows(press.action, context)
+    switch press.action {
+    case .rowDown: move(by: press.count ?? 1, context)
+    case .rowUp: move(by: -(press.count ?? 1), context)
+    case .pageDown: move(by: ListCursor.pageLines, context)
+    case .pageUp: move(by: -ListCursor.pageLines, context)
+    case .start: select(0, context)
+    default: controlRows(press.action, context)
+    }
   }
 
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {

@@ -13,7 +13,7 @@ struct PageRenderer {
   init?(_ shape: DialogShape, _ backdrop: Backdrop, on canvas: Canvas) {
     guard canvas.isHosted else { return nil }
     switch shape {
-    case .text, .docked, .report, .table:
+    case .text, .view, .table:
       guard canvas.showsSheets else { return nil }
       kind = backdrop == .logs ? .beside : .front
     case .menu(let subject):

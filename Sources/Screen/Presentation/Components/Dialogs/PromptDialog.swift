@@ -5,6 +5,7 @@ import TerminalUI
 protocol PromptDialog: Dialog {
   /// Passes a key to the prompt's editor.
   mutating func edit(_ press: KeyPress)
+  func accepts(_ press: KeyPress) -> Bool
   /// What the answer does, once the prompt has closed.
   func submit(_ context: RenderContext) -> [ScreenAction]
 }
@@ -18,9 +19,12 @@ extension PromptDialog {
     set {}
   }
 
+  func accepts(_ press: KeyPress) -> Bool { true }
+
   mutating func control(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     if press.key == .escape { return [.close] }
     if press.key == .enter { return [.close] + submit(context) }
+    guard accepts(press) else { return nil }
     edit(press)
     return []
   }
@@ -36,6 +40,11 @@ extension NodePrompt {
   var shape: DialogShape { .prompt(width: .max) }
 
   mutating func edit(_ press: KeyPress) { editor.handle(press) }
+
+  func accepts(_ press: KeyPress) -> Bool {
+    if let digit = press.digit { return editor.nodes.contains(NodeID(digit)) }
+    return press.key == editor.separator || press.key == .backspace || press.key == .character(" ")
+  }
 
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
     if case .node(let node) = target { editor.toggle(node) }

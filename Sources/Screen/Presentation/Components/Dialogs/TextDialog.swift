@@ -16,7 +16,7 @@ extension TextDialog {
 }
 
 extension ListCursor {
-  private static let pageLines: Int = 10
+  static let pageLines: Int = 10
 
   /// The next layout limits the offset to the length of the text.
   fileprivate mutating func scroll(by lines: Int) { offset = max(offset + lines, 0) }

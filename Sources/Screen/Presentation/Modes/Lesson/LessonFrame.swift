@@ -24,18 +24,18 @@ struct LessonFrame: ModeFrame {
     let place = context.source.bookmark
     let page = ScreenLayout.Page(
       size: input.size, pictures: input.exhibit == nil ? reader.pictures(at: place) : [.results],
-      nodeCount: context.cluster.nodes.count, cardRows: card?.height)
+      nodeCount: context.cluster.nodes.count, cardRows: card?.height, viewRows: input.viewRows)
     guard let layout = ScreenLayout(lesson: page) else { return nil }
     exhibitRect = layout[.results]
     plan = FramePlan(layout: layout, look: context.ui.stage)
-    card?.fit(&reader.scroll, in: layout[.lesson])
+    if layout.views.isEmpty { card?.fit(&reader.scroll, in: layout[.lesson]) }
     input.exhibit?.place(in: exhibitRect, of: &plan, scroll: &reader.exhibitScroll, context)
   }
 
   func draw(on canvas: inout Canvas, _ context: RenderContext) {
     let layout = plan.layout
     card?.drawHeader(in: layout.status, on: &canvas)
-    card?.draw(in: layout[.lesson], scroll: reader.scroll, on: &canvas)
+    if layout.views.isEmpty { card?.draw(in: layout[.lesson], scroll: reader.scroll, on: &canvas) }
     input.exhibit?.draw(in: exhibitRect, scroll: reader.exhibitScroll, on: &canvas, context)
     canvas.drawNoticeLine(of: input.session, layout, context)
   }

@@ -10,6 +10,8 @@ extension ScreenLayout {
     var nodeCount: Int
     /// The height of the card, or nil if the host shows the card, the header and the footer itself.
     var cardRows: Int?
+    /// The height of an open view, which takes the place of the card.
+    var viewRows: Int = 0
 
   }
 
@@ -44,7 +46,11 @@ extension ScreenLayout {
     }
     notice = free.takeBottom(1)
     if page.cardRows == nil { hints = notice }
-    if let rows = page.cardRows { self[.lesson] = Self.takeCard(wanting: rows, from: &free, page) }
+    if page.viewRows > 0 {
+      views = Self.takeCard(wanting: max(page.viewRows, free.height / 2), from: &free, page)
+    } else if let rows = page.cardRows {
+      self[.lesson] = Self.takeCard(wanting: rows, from: &free, page)
+    }
     placePictures(of: page, in: free)
   }
 

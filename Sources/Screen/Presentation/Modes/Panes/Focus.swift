@@ -1,8 +1,13 @@
 /// The focused pane, which also decides what is below the board when not all panes fit.
 struct Focus: Sendable {
   var pane: Pane = .cluster {
-    didSet { if pane != .messages { enlargesMessages = false } }
+    didSet {
+      if pane != .messages { enlargesMessages = false }
+      isOnViews = list == nil && pane != .results
+    }
   }
+  /// Whether an open view gets the keys before the pane does.
+  var isOnViews: Bool = true
   /// Whether the source has results.
   var hasResults: Bool = false
   private(set) var enlargesMessages: Bool = false

@@ -36,6 +36,20 @@ enum MainKeyHints {
     return keyHints
   }
 
+  /// The keys that open the debugger's views.
+  static func views(_ context: RenderContext) -> [KeyHintSpec] {
+    [KeyHintSpec(.inspect, label: "inspect a node")]
+  }
+
+  /// The footer under a view: its own keys, among those that move through time.
+  static func footer(around own: [KeyHintSpec], _ context: RenderContext) -> [KeyHintSpec] {
+    let play = KeyHintSpec(.playPause, label: context.ui.isPlaying ? "pause" : "play")
+    let steps = [KeyHintSpec(.forward, label: "step"), KeyHintSpec(.back, label: "back"), play]
+    guard context.source.traits.isSimulated else { return own + steps }
+    let first = context.ui.isPlaying ? play : KeyHintSpec(.nextWave, label: "next delay")
+    return footer(after: [first] + own + steps.filter { $0.actions != first.actions }, in: .cluster, context)
+  }
+
   /// The buttons that move through time.
   static func time(isPlaying: Bool) -> [KeyHintSpec] {
     [

@@ -1,5 +1,6 @@
 import ClusterView
 import Pictures
+import Raft
 import RaftSession
 import RaftSimulation
 import TerminalUI
@@ -23,9 +24,7 @@ struct PanesFrame: ModeFrame {
     let layout = plan.layout
     statusLine.draw(in: layout.status, on: &canvas)
     if layout.kind == .tiny { return canvas.drawSizeNotice(in: layout.notice) }
-    if !layout.inspector.isEmpty {
-      canvas.paint { InspectorDrawing(view: context.inspector(isBrief: true)).drawPane(in: layout.inspector, on: &$0) }
-    }
+    if !layout.inspector.isEmpty { drawInspector(on: &canvas, context) }
     if input.focus.showsWelcome {
       WelcomePanel.draw(in: layout.lower, context, on: &canvas)
     } else {
@@ -33,6 +32,23 @@ struct PanesFrame: ModeFrame {
       canvas.drawNews(layout, context)
     }
     canvas.drawNoticeLine(of: input.session, layout, context)
+    drawViewKeys(on: &canvas, context)
+  }
+
+  private func drawInspector(on canvas: inout Canvas, _ context: RenderContext) {
+    let node = context.ui.selectedNode
+    var drawing = InspectorDrawing()
+    drawing.add(fields: context.source.fields(of: node, after: context.cursor), earlier: [], watched: nil)
+    drawing.add(details: context.source.details(message: context.ui.selectedMessage, in: context.cluster))
+    canvas.paint { drawing.drawPane(titled: "Inspector: \(context.cluster.name(of: node))", in: plan.layout.inspector, on: &$0) }
+  }
+
+  /// Offers the views in the room that the notice leaves, because the footer is full.
+  private func drawViewKeys(on canvas: inout Canvas, _ context: RenderContext) {
+    let isFreePlay = !input.session.isReadOnly && !context.ui.isPresented && !input.focus.showsWelcome
+    guard isFreePlay, !input.hasDialog else { return }
+    let noticeWidth = input.session.shownNotice.map { canvas.glyphs.show($0.text).columns } ?? 0
+    canvas.writeHintsAtEnd(MainKeyHints.views(context), of: plan.layout.notice.columns(noticeWidth + 2))
   }
 
   private func drawTabs(on canvas: inout Canvas) {

@@ -9,6 +9,7 @@ import TerminalUI
 struct PanesMode: Sendable {
   var focus = Focus()
   var contents = Panes()
+  var views = OpenViews()
 
   init(_ source: any EventSource) {
     // The recordings of real nodes do not say which entry belongs to which request.
@@ -17,6 +18,34 @@ struct PanesMode: Sendable {
   }
 
   var keyHints: [KeyHintSpec] { contents.keyHints(of: focus.pane) }
+
+  /// The view that has the keys.
+  var focusedView: AnyDialog? { focus.isOnViews ? views.front : nil }
+
+  func viewKeyHints(in session: Session) -> [KeyHintSpec] {
+    focus.isOnViews ? views.keyHints(isPlaying: session.playback.isRunning || session.playback.autoplay.isOn) : []
+  }
+
+  /// Returns false if the dialog is not a view.
+  mutating func open(view: AnyDialog) -> Bool {
+    guard views.open(view) else { return false }
+    focus.isOnViews = true
+    focus.showsWelcome = false
+    return true
+  }
+
+  mutating func focus(on slot: ViewSlot) {
+    views.bringForward(slot)
+    focus.isOnViews = true
+  }
+
+  mutating func drawViews(of selection: Selection, hasKeys: Bool, on canvas: inout Canvas, _ context: RenderContext) {
+    guard !views.isEmpty, let layout = context.ui.layout else { return }
+    // A number that is being typed may turn out to be a count, so the views keep their node.
+    var context = context
+    context.ui.selectedNode = selection.node
+    views.draw(in: layout.views, hasKeys: hasKeys && focus.isOnViews, on: &canvas, context)
+  }
 
   /// Adapts the state that depends on the layout, before anything is drawn.
   mutating func fit(to plan: FramePlan, _ playback: inout Playback, _ context: RenderContext) {
@@ -66,6 +95,10 @@ struct PanesMode: Sendable {
   /// Returns nil if the focused pane leaves the key to the global table.
   mutating func handle(_ key: KeyEvent, count: Int?, in session: Session, _ context: RenderContext) -> [ScreenAction]? {
     let action = context.keys.action(for: key, among: keyHints)
+    // The view may hide the list, so the user must first see what the key would affect.
+    if action != nil && focusedView != nil && (focus.list != nil || focus.pane == .results) {
+      return [.focus(focus.pane), .inform("Switched to \(focus.pane.title). Press \(KeyName.text(key)) again.")]
+    }
     if let refusal = action.flatMap(session.refusal) { return refusal }
     let press = KeyPress(key: key, action: action, count: count)
     guard let actions = contents.handle(press, in: focus.pane, context) else { return nil }
@@ -86,6 +119,7 @@ struct PanesMode: Sendable {
       focus.toggleEnlargedMessages()
       return []
     }
+    if !views.isEmpty { return [.clearNotice, .focus(session.source.traits.panes[0])] }
     if key == .escape { return session.isLesson ? [.clearNotice, .focus(.lesson)] : [.clearNotice] }
     guard session.unsavedCount > 0 || session.isLesson else { return [.ask(.quit)] }
     let lesson = session.isLesson ? session.title : nil

@@ -12,6 +12,9 @@ extension ScreenLayout {
     let requestCount: Int
     let isPresenting: Bool
     let hasDockedDialog: Bool
+    let viewCount: Int
+    /// 0 if no view is shown.
+    let viewRows: Int
     let paintsVectors: Bool
     let canStackPanes: Bool
     /// The pane that fills the screen, if the source has only one.
@@ -26,6 +29,9 @@ extension ScreenLayout {
       requestCount = focus.hasResults ? view.requestCount : 0
       isPresenting = input.session.presenter.isOn
       hasDockedDialog = input.hasDockedDialog
+      viewCount = input.views.count
+      let hasRoomForViews = focus.isOnViews || size.width >= 2 * OpenViews.widthMin
+      viewRows = hasRoomForViews ? input.viewRows : 0
       paintsVectors = input.context.ui.paintsVectors
       canStackPanes = ScreenLayout.canStackPanes(in: input.session)
       onlyPane = input.context.source.traits.panes.count == 1 ? focus.pane : nil
@@ -42,6 +48,9 @@ extension ScreenLayout {
   private static let resultShare: Int = 5
   /// What the board keeps for its header and its tallies when the results need room.
   private static let boardMarginMin: Int = 4
+  private static let boardMarginAboveViews: Int = 3
+  /// What a view gets beyond its needs before the board's rows are spread further.
+  private static let spareViewRows: Int = 4
   private static let uprightSizeMin = Size(width: 44, height: 24)
   private static let singlePaneSizeForBars = Size(width: 31, height: 9)
   private static let widthForInspector: Int = 200
@@ -63,6 +72,7 @@ extension ScreenLayout {
     if let pane = needs.onlyPane {
       if size.holds(Self.singlePaneSizeForBars) { takeLastLines(from: &free) }
       kind = .single
+      takeViews(from: &free, needs)
       self[pane] = free
       return
     }
@@ -72,6 +82,7 @@ extension ScreenLayout {
     status = free.takeTop(1)
     if kind == .tiny {
       notice = free.takeBottom(1)
+      takeViews(from: &free, needs)
       self[.cluster] = free
       return
     }
@@ -85,8 +96,10 @@ extension ScreenLayout {
       return
     }
     if banner.isEmpty {
-      timeline = free.takeBottom(1)
-      headline = free.takeBottom(min(needs.headlineRows + (isUpright ? 1 : 0), free.height / 2))
+      let headlineRows = min(needs.headlineRows + (isUpright ? 1 : 0), (free.height - 1) / 2)
+      let spareRows = needs.viewRows == 0 ? free.height : free.height - needs.viewRows - needs.nodeCount - Self.boardMarginAboveViews
+      if spareRows > headlineRows { timeline = free.takeBottom(1) }
+      if spareRows >= headlineRows { headline = free.takeBottom(headlineRows) }
     }
     arrange(in: free, needs)
   }
@@ -102,11 +115,14 @@ extension ScreenLayout {
     var body = area
     body.height = notice.y - area.y
     if needs.focus.enlargesMessages {
-      self[.messages] = area
+      takeViews(from: &free, needs)
+      self[.messages] = free
       lower = area
       return
     }
-    if kind == .wide {
+    if needs.viewRows > 0 {
+      arrangeViews(in: &free, needs)
+    } else if kind == .wide {
       arrangeAllPanes(in: &free, needs)
     } else if needs.hasDockedDialog && !needs.paintsVectors {
       free.height = Self.boardHeight(in: body, leaving: Self.dockedDialogRows, needs)
@@ -121,6 +137,23 @@ extension ScreenLayout {
     }
     placeBoard(in: free, needs)
     lower = body.rows(free.height)
+  }
+
+  private mutating func takeViews(from free: inout Rect, _ needs: Requirements) {
+    if needs.viewRows > 0 { views = free.takeBottom(free.height / 2) }
+  }
+
+  /// Puts the views below the board, and a list beside them if there is room.
+  private mutating func arrangeViews(in free: inout Rect, _ needs: Requirements) {
+    let rows = (least: needs.viewRows, wanted: max(needs.viewRows + Self.spareViewRows, free.height / 2))
+    views = free.takeBottom(free.height - Self.boardHeight(in: free, leaving: rows, needs))
+    let focus = needs.focus
+    let hasSpareColumn = views.width >= (needs.viewCount + 1) * OpenViews.widthMin
+    let wantsList = focus.list != nil || (kind == .wide && needs.viewCount == 1)
+    guard !focus.isOnViews || (hasSpareColumn && wantsList) else { return }
+    let halves = views.splitColumns([.share(1), .share(1)])
+    self[focus.pane == .results ? .results : focus.list ?? .messages] = halves[0]
+    views = halves[1]
   }
 
   /// The focused list. A source without results has its messages there, if they leave the board enough room.

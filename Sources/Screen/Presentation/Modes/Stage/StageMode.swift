@@ -23,20 +23,15 @@ enum StageMode {
     }
   }
 
-  /// A button closes the open dialog, unless that can follow a step.
-  static func press(_ button: PlayAction, over dialog: AnyDialog?, in session: Session) -> [ScreenAction] {
+  /// A button closes the open dialog. A view stays.
+  static func press(_ button: PlayAction, in session: Session) -> [ScreenAction] {
     guard let run = session.run else { return [] }
-    let isInspecting = button.isStep && dialog?.unwrapped(as: InspectorOverlay.self) != nil
-    let followsValues = button == .next && dialog?.unwrapped(as: RecoveryOverlay.self) != nil
-    let actions = actions(for: button, in: run, selected: session.selection.node)
-    return isInspecting || followsValues ? actions : [.interrupt] + actions
+    return [.interrupt] + actions(for: button, in: run, selected: session.selection.node)
   }
 
-  /// The rest of a button's work, which depends on the outcome of ``press(_:over:in:)``.
-  static func finish(_ button: PlayAction, over dialog: AnyDialog?, in session: Session, hasDialog: Bool) -> [ScreenAction] {
+  /// The rest of a button's work, which depends on the outcome of ``press(_:in:)``.
+  static func finish(_ button: PlayAction, in session: Session, hasDialog: Bool) -> [ScreenAction] {
     guard let run = session.run else { return [] }
-    let wasExplaining = dialog?.unwrapped(as: WhyOverlay.self) != nil
-    if button.isStep && wasExplaining && !hasDialog { return [.main(.why)] }
     return switch button {
     case .stageRecovery, .forecast: [.pause, .open(ForecastOverlay(of: run.cluster, candidate: session.selection.node))]
     // The dialog's default puts the leader into a minority.
@@ -82,8 +77,4 @@ enum StageMode {
     if latest?.outcome == .waiting { return [.pause, .main(.killLeader)] }
     return [.pause, proposal(in: run, selected: selected), .main(.nextWave), .main(.killLeader)]
   }
-}
-
-extension PlayAction {
-  fileprivate var isStep: Bool { self == .next || self == .back }
 }

@@ -17,6 +17,10 @@ extension HostedScreen {
     if screen.isOnPlayStage { return [] }
     if let letter = screen.input.pendingLetter { return maker.controls(for: letter.keyHints) }
     let isPlaying = session.playback.isRunning
+    if screen.panes.focusedView != nil && screen.hostedParts.dialog == nil {
+      let step = session.isReadOnly ? KeyHintSpec(.forward, label: "step") : KeyHintSpec(.nextWave, label: "next delay")
+      return maker.dialogControls(for: screen.panes.viewKeyHints(in: session) + [step])
+    }
     if screen.mode == .lesson, let reader = screen.reader {
       return maker.controls(for: reader.buttonHints(at: session.bookmark, isPlaying: isPlaying))
     }

@@ -27,12 +27,13 @@ extension HostedScreen {
 
   /// The text of the topmost dialog. Of a list, only the title and the selected row are read.
   private func dialogText(in frame: CellBuffer) -> String? {
-    guard screen.showsWelcome || screen.isCovered else { return nil }
+    guard screen.showsWelcome || screen.hasDialogOrView else { return nil }
     let parts = screen.hostedParts
     if let dialog = parts.dialog { return dialog.spokenText }
     if let card = parts.play, screen.stack.isEmpty { return screen.mode == .race ? "\(card.lead) \(card.detail)" : "" }
     let promptRow = frame.size.height - (hidesFooter ? 1 : 2)
-    let owner: HitArea.Owner = screen.stack.isEmpty ? .main : .top(screen.stack.count - 1)
+    let view = screen.panes.views.frontSlot.map { HitArea.Owner.view($0) }
+    let owner: HitArea.Owner = screen.stack.isEmpty ? view ?? .main : .top(screen.stack.count - 1)
     // A prompt has no box: it is on the notice line.
     let box: Rect =
       screen.input.hits.last { $0.owner == owner && $0.target == .nothing }?.rect

@@ -22,7 +22,7 @@ package struct HostedScreen {
   package var pointerAreas: [PointerArea] { screen.input.hits.map(PointerArea.init) }
 
   package var inputMode: InputMode {
-    guard screen.isCovered else { return .main }
+    guard screen.hasDialogOrView else { return .main }
     return screen.isTyping ? .typing : .dialog
   }
 

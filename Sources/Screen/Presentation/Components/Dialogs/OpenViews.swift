@@ -1,0 +1,92 @@
+import Pictures
+import TerminalUI
+
+/// The dialogs that stay open below the board. The front one takes the keys that it declares, and
+/// leaves all others to the screen.
+struct OpenViews: Sendable {
+  private struct Item: Sendable {
+    let slot: ViewSlot
+    let height: Int
+    var dialog: AnyDialog
+    var hasMoreBelow: Bool = true
+  }
+
+  /// Views stand side by side as long as each gets this many columns.
+  static let widthMin: Int = 58
+
+  /// The last one is in front.
+  private var items: [Item] = []
+
+  var isEmpty: Bool { items.isEmpty }
+  var count: Int { items.count }
+  var front: AnyDialog? { items.last?.dialog }
+  var frontSlot: ViewSlot? { items.last?.slot }
+  /// The rows that the front view needs.
+  var height: Int { items.last?.height ?? 0 }
+  var wakeAfterMilliseconds: Int? { items.compactMap { $0.dialog.wakeAfterMilliseconds }.min() }
+
+  /// Returns false if the dialog is not a view.
+  mutating func open(_ dialog: AnyDialog) -> Bool {
+    guard case .view(let slot, let height) = dialog.shape else { return false }
+    var item = Item(slot: slot, height: height, dialog: dialog)
+    if let replaced = take(slot) { item.dialog.inherit(from: replaced.dialog) }
+    items.append(item)
+    return true
+  }
+
+  mutating func closeFront() { _ = items.popLast() }
+
+  mutating func bringForward(_ slot: ViewSlot) {
+    if let item = take(slot) { items.append(item) }
+  }
+
+  private mutating func take(_ slot: ViewSlot) -> Item? {
+    items.firstIndex { $0.slot == slot }.map { items.remove(at: $0) }
+  }
+
+  /// The front view's keys. Space scrolls while there is more to read, and otherwise plays and pauses.
+  func keyHints(isPlaying: Bool) -> [KeyHintSpec] {
+    guard let item = items.last else { return [] }
+    if item.hasMoreBelow && !isPlaying { return item.dialog.keyHints }
+    return item.dialog.keyHints.filter { $0.actions != [.pageDown] }
+  }
+
+  /// Returns nil if the key is left to the screen.
+  mutating func handle(_ key: KeyEvent, count: Int?, _ context: RenderContext) -> [ScreenAction]? {
+    let isPlayKey = context.keys.keys(of: .playPause).contains(key)
+    let hints = isPlayKey ? keyHints(isPlaying: context.ui.isPlaying) : front?.keyHints ?? []
+    let press = KeyPress(key: key, action: context.keys.action(for: key, among: hints), count: count)
+    // After a number, a key means what it does on the board, as in `3i` and `40g`.
+    if count != nil && press.action != .rowDown && press.action != .rowUp { return nil }
+    guard !isEmpty, press.action != nil || press.digit != nil else { return nil }
+    return items[items.count - 1].dialog.handle(press, context)
+  }
+
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
+    isEmpty ? [] : items[items.count - 1].dialog.click(target, context)
+  }
+
+  mutating func elapse(milliseconds: Int) -> Bool {
+    guard let position = items.lastIndex(where: { $0.dialog.wakeAfterMilliseconds != nil }) else { return false }
+    return items[position].dialog.elapse(milliseconds: milliseconds)
+  }
+
+  /// Draws as many of the foremost views as fit. The web page's stage has a sheet for one.
+  mutating func draw(in area: Rect, hasKeys: Bool, on canvas: inout Canvas, _ context: RenderContext) {
+    guard !isEmpty, canvas.showsSheets || !area.isEmpty else { return }
+    let foremost = items.indices.suffix(canvas.showsSheets ? 1 : max(area.width / Self.widthMin, 1))
+    let shown = ViewSlot.allCases.compactMap { slot in foremost.first { items[$0].slot == slot } }
+    for (position, place) in zip(shown, area.splitColumns(shown.map { _ in .share(1) })) {
+      var picture = items[position].dialog.layOut(in: place, over: canvas, context)
+      items[position].hasMoreBelow = false
+      if case .cells(var layout) = picture {
+        items[position].hasMoreBelow = layout.hasMoreBelow
+        layout.frameHints = keyHints(isPlaying: context.ui.isPlaying)
+        picture = .cells(layout)
+      }
+      canvas.owner = .view(items[position].slot)
+      canvas.draw(picture, isFocused: hasKeys && position == items.count - 1, context)
+    }
+    canvas.owner = .main
+  }
+}
