@@ -12,7 +12,8 @@ const [modulePath, version] = process.argv.slice(2);
 const PIECE_LENGTH = 128 * 1024;
 
 function bundle(entry) {
-  const code = execFileSync("esbuild", ["--bundle", "--format=iife", "--log-level=warning", entry], { encoding: "utf8" });
+  const options = ["--bundle", "--minify-whitespace", "--format=iife", "--log-level=warning"];
+  const code = execFileSync("esbuild", [...options, entry], { encoding: "utf8" });
   if (/<\/script|<!--/i.test(code)) throw new Error(`${entry}: contains text that would end its script element`);
   return code;
 }
@@ -30,7 +31,7 @@ function inPieces(text) {
 
 const moduleBytes = readFileSync(modulePath);
 const script = bundle("Web/src/start.js");
-const style = ["page", "stage", "lists", "play", "sheet"].map((name) => readFileSync(`Web/${name}.css`, "utf8")).join("\n");
+const style = ["page", "stage", "lists", "play", "sheet", "timeline"].map((name) => readFileSync(`Web/${name}.css`, "utf8")).join("\n");
 const parts = {
   script,
   style,

@@ -4,7 +4,7 @@ import { describePlace } from "./session.js";
 export const linkTo = (kind, name) => ({ lesson: `#lesson/${name}`, scenario: `#${name}` }[kind] || "");
 
 /**
- * Keeps the address bar and the tab's title in step with what is open. The contents, a scenario and each page of a lesson get an entry in
+ * Keeps the address bar and the tab's title in step with what is open. The contents, a scenario and each page or slide get an entry in
  * the browser's history.
  */
 export class Address {
@@ -15,8 +15,8 @@ export class Address {
     this.shown = {};
     /** Whether the screen is catching up with the address. What it opens then belongs to the current entry, not to a new one. */
     this.isFollowed = true;
-    /** The link to the open lesson, if it has one. */
-    this.lessonLink = "";
+    /** The link to the open lesson or talk, if it has one. */
+    this.pagesLink = "";
     addEventListener("popstate", ({ state }) => this.open(state ?? {}));
   }
 
@@ -40,7 +40,7 @@ export class Address {
   /** `isLatest` is whether the frame answers the last request. */
   follow({ place, showsContents: isContents, mode, layout }, isLatest) {
     const { kind, name, title, pageNumber } = describePlace(place);
-    this.lessonLink = kind === "lesson" ? linkTo(kind, name) : "";
+    this.pagesLink = linkTo(kind, name);
     // A dialog may be asking whether to leave unsaved changes for the new address.
     const isAsking = mode !== "main" && !isContents;
     if (this.isFollowed && (!isLatest || isAsking)) return;

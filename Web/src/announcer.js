@@ -6,10 +6,12 @@ const PAUSED_MILLISECONDS = 100;
 
 const words = (text) => text.replace(/[\u2500-\u25ff]/g, " ").replace(/\s+/g, " ").trim();
 
-/** Tells screen readers what just happened, or what a dialog shows. */
+/** Tells screen readers what just happened, what is selected, or what a dialog shows. */
 export class Announcer {
   constructor() {
     this.text = "";
+    this.spoken = "";
+    this.selection = "";
     this.timer = null;
     this.mode = "main";
   }
@@ -18,8 +20,12 @@ export class Announcer {
     // A prompt is read once. After that, the screen reader echoes the typing itself.
     const text = frame.mode === "typing" && this.mode === "typing" ? "" : words(frame.spoken);
     this.mode = frame.mode;
-    if (text === "" || text === this.text) return;
-    this.text = text;
+    const isNews = text !== "" && text !== this.spoken;
+    const isNewSelection = frame.selection !== "" && frame.selection !== this.selection && frame.mode === "main";
+    this.selection = frame.selection;
+    if (!isNews && !isNewSelection) return;
+    this.spoken = text;
+    this.text = [isNews && text, isNewSelection && frame.selection].filter(Boolean).join(" ");
     if (this.timer !== null && frame.wake !== null) return;
     clearTimeout(this.timer);
     this.timer = setTimeout(() => {

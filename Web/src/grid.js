@@ -12,6 +12,9 @@ const STACKED = { columns: 44, rows: 18 };
 const SIDE_BY_SIDE = { columns: 70, rows: 12 };
 /** Sizes at which the pictures have room for their labels. */
 const ROOMY_STAGES = [{ columns: 80, rows: 16 }, { columns: 44, rows: 22 }];
+/** A slide may have a race or a forecast, which are drawn in cells. */
+const WIDE_SLIDE = { columns: 80, rows: 22 };
+const UPRIGHT_SLIDE = { columns: 53, rows: 26 };
 /** An upright tablet gets this many columns, so that its pictures are stacked and large. */
 const UPRIGHT_COLUMNS = 64;
 /** A laptop gets this many, so that its nodes have room for their boxes. */
@@ -62,11 +65,12 @@ function stageGrid(area, widest) {
  * `layout` is a case of Sources/Apps/WebScreen/PageLayout.swift, and `canStack` is whether the panes can do with fewer than 80 columns.
  * `textSize` is the size of a lesson's text in CSS pixels.
  */
-export function chooseGrid(area, { layout, canStack }, textSize) {
+export function chooseGrid(area, { layout, canStack, isTalk }, textSize) {
   const large = textSize * STAGE_WIDTH * area.scale;
   const isUpright = area.height > area.width * UPRIGHT_RATIO;
   const isNarrow = area.width < ALL_PANES.columns * READABLE_WIDTH * area.scale;
   const isStage = STAGE_LAYOUTS.includes(layout);
+  if (isStage && isTalk) return fit(area, isUpright ? UPRIGHT_SLIDE : WIDE_SLIDE, large);
   if (isStage && isUpright) return stageGrid(area, Math.max(large, area.width / UPRIGHT_COLUMNS));
   if (isStage) return stageGrid(area, Math.min(large, Math.max(area.width / WIDE_COLUMNS, USUAL_WIDTH * area.scale)));
   if (canStack && isUpright && isNarrow) return fit(area, STACKED_PANES, COMPACT_WIDTH * area.scale);

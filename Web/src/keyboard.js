@@ -4,6 +4,9 @@ const NAMED_KEYS = new Set([
   "Enter", "Escape", "Tab", "Backspace", "Delete", "Insert", "ArrowUp", "ArrowDown", "ArrowLeft", "ArrowRight", "Home", "End", "PageUp",
   "PageDown",
 ]);
+/** The keys that the search field leaves to its list, and those that move the timeline while it has the focus. */
+const LIST_KEYS = new Set(["Enter", "Escape", "ArrowUp", "ArrowDown"]);
+const SLIDER_KEYS = /^(Arrow|Page|Home|End)/;
 const IS_APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
 /** Safari ends a composition before it reports the key that did so. Only this code shows that the input method has used the key. */
 const INPUT_METHOD_KEY_CODE = 229;
@@ -35,7 +38,7 @@ export class Keyboard {
     this.leavesTabToBrowser = true;
     document.addEventListener("keydown", (event) => this.press(event));
     document.addEventListener("paste", (event) => {
-      if (hasOpenDialog()) return;
+      if (hasOpenDialog() || event.target === element("search")) return;
       event.preventDefault();
       send("paste", event.clipboardData.getData("text/plain"));
     });
@@ -49,6 +52,8 @@ export class Keyboard {
   press(event) {
     const name = keyName(event);
     if (name === null || hasOpenDialog()) return;
+    if (event.target === element("search") && !LIST_KEYS.has(name)) return;
+    if (event.target === element("time") && SLIDER_KEYS.test(name)) return;
     const isTab = event.key === "Tab";
     // The panes use Tab themselves. There, Esc and then Tab moves the focus, so that the keyboard is never trapped.
     const wasLeaving = this.isLeaving;
@@ -87,6 +92,10 @@ export class Keyboard {
 
   /** Shows the field. On a touch screen this opens the keyboard, but only when it is called during a tap. */
   showField() {
+    if (!element("search").hidden) {
+      element("search").focus();
+      return;
+    }
     this.field.classList.add("shown");
     this.field.focus();
   }
@@ -99,6 +108,7 @@ export class Keyboard {
     this.mode = mode;
     if (hasEnded && document.activeElement === this.field) focusScreen();
     // On a touch screen, the keyboard would cover the prompt and its suggested answer, so it opens only on request.
-    if (hasBegun && !hasOpenDialog() && !matchMedia("(pointer: coarse)").matches) this.field.focus({ preventScroll: true });
+    const hasField = hasOpenDialog() || document.activeElement === element("search");
+    if (hasBegun && !hasField && !matchMedia("(pointer: coarse)").matches) this.field.focus({ preventScroll: true });
   }
 }

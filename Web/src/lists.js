@@ -18,6 +18,7 @@ export class Lists {
     for (const id of ["list", "list-backdrop"]) element(id).onpointerdown = () => (this.isPressed = true);
     element("list-backdrop").onclick = (event) => this.pick("beside", event);
     element("list-close").onclick = (event) => this.pick("beside", event);
+    element("search").oninput = ({ target }) => send("search", target.value);
     element("name-cancel").onclick = () => element("name-dialog").close("cancel");
     element("name-dialog").addEventListener("close", () => this.answerName());
   }
@@ -36,16 +37,26 @@ export class Lists {
     const isName = dialog !== null && dialog.kind === "name";
     if (isName && !element("name-dialog").open) this.askName(dialog);
     if (!isName && element("name-dialog").open) element("name-dialog").close();
+    const isContents = dialog?.kind === "contents";
+    if (!isContents && document.activeElement === element("search")) focusScreen();
+    element("search").hidden = !isContents;
     element("list").hidden = element("list-backdrop").hidden = dialog === null || isName;
     if (element("list").hidden) return;
     // Enter must go to the list, and not to the button that opened it.
     if (before === null && document.activeElement.matches("button, a")) focusScreen();
     element("list").dataset.kind = element("list-backdrop").dataset.kind = dialog.kind;
-    setText(element("list-title"), dialog.title);
+    // In a terminal, the title has the search after a slash.
+    setText(element("list-title"), isContents ? dialog.title.split(" /")[0] : dialog.title);
     // Rows that are replaced under a finger would not get its click.
     if (!before || JSON.stringify(entriesOf(before)) !== JSON.stringify(entriesOf(dialog))) this.showRows(entriesOf(dialog));
     this.place(dialog);
     this.select(dialog.lines.findIndex((line) => line.isSelected));
+  }
+
+  /** Keys can change the search too. `isLatest` is whether the screen has had all that was typed. */
+  showSearch(text, isLatest) {
+    const field = element("search");
+    if (isLatest && field.value.trim() !== text.trim()) field.value = text;
   }
 
   showRows(rows) {

@@ -10,6 +10,7 @@ import { Editor } from "./editor.js";
 import { Engine } from "./engine.js";
 import { chooseFiles, copy, download, receiveFiles } from "./files.js";
 import { Film } from "./film.js";
+import { Focus } from "./focus.js";
 import { Grades } from "./grades.js";
 import { Keyboard } from "./keyboard.js";
 import { Lists } from "./lists.js";
@@ -20,6 +21,7 @@ import { describePlace, Session } from "./session.js";
 import { isSheet, Sheet } from "./sheet.js";
 import { Stage } from "./stage.js";
 import { lastingStorage } from "./storage.js";
+import { Timeline } from "./timeline.js";
 import { Tools } from "./tools.js";
 
 const engine = new Engine({ onResponse, onBusy, onSlow, onFailure });
@@ -31,6 +33,8 @@ const lists = new Lists(stage, send);
 const keyboard = new Keyboard(engine, send);
 const pointer = new Pointer(display, engine, send);
 const controlBar = new ControlBar(send, keyboard);
+const timeline = new Timeline(engine, send);
+const focus = new Focus();
 const tools = new Tools(send);
 const card = new Card(send);
 const announcer = new Announcer();
@@ -110,18 +114,21 @@ function showFrame(frame) {
   controlBar.follow(frame);
   tools.follow(frame);
   const hasNewCard = "card" in frame;
-  if (hasNewCard) card.show(frame.card, address.lessonLink);
+  if (hasNewCard) card.show(frame.card, address.pagesLink);
   if ("dialog" in frame) sheet.show(isSheet(frame.dialog) ? frame.dialog : null);
   display.arrange(frame);
   play.follow(frame);
   if (hasNewCard) display.measure();
   display.show(frame);
   stage.follow(frame);
+  timeline.follow(frame, stage.painter.inks);
   film.follow(stage.painter.inks);
   film.show(frame.layout === "opening");
   if ("dialog" in frame) lists.show(isSheet(frame.dialog) ? null : frame.dialog);
+  lists.showSearch(frame.search, engine.queue.length === 0);
   if (frame.areas) pointer.areas = frame.areas;
   keyboard.follow(frame, sheet.isShown);
+  focus.follow(frame);
   announcer.follow(frame);
 }
 
@@ -162,7 +169,7 @@ function onFailure(reason, hasLoaded) {
 /** Shows the note that the module is starting, or could not start. */
 function leaveOpening() {
   film.show(false);
-  display.arrange({ layout: "panes", canStack: true });
+  display.arrange({ layout: "panes", canStack: true, isTalk: false });
 }
 
 function connectButtons() {
@@ -171,7 +178,6 @@ function connectButtons() {
     if (stage.isShown) download("fastraft.svg", stage.file());
     else download("fastraft.png", await display.png());
   };
-  for (const dialog of document.querySelectorAll("dialog")) dialog.addEventListener("close", focusScreen);
   element("trap-dialog").addEventListener("close", ({ target }) => (target.returnValue === "new" ? start([]) : goBack()));
 }
 

@@ -47,6 +47,13 @@ export class Stage {
     return { x: x * cell.width, y: y * cell.height, width: width * cell.width, height: height * cell.height };
   }
 
+  /** All pictures of a screen have one size of text, and so have all slides of a talk. It is about the size of the text in cells. */
+  textSize(places) {
+    const { cell, needs } = this.display;
+    if (needs.isTalk) return Math.max(12, cell.height * 0.84);
+    return places.length === 1 ? ScenePainter.textSize(places[0].box) : Math.max(12, cell.height * 0.7);
+  }
+
   paint() {
     const { pictures, covers, marked, isDimmed } = this.scene;
     this.painted = JSON.stringify([this.size, this.display.cell]);
@@ -55,9 +62,8 @@ export class Stage {
       if (!places.has(String(rect))) places.set(String(rect), { box: this.boxOf(rect), pictures: [] });
       places.get(String(rect)).pictures.push(picture);
     }
-    // All pictures of a screen have one size of text. Beside text in cells, it is about the size of that text.
     const all = [...places.values()];
-    const size = all.length === 1 ? ScenePainter.textSize(all[0].box) : Math.max(12, this.display.cell.height * 0.7);
+    const size = this.textSize(all);
     this.painter.paint(all.map((place) => ({ ...place, size })), marked);
     const whole = this.boxOf([0, 0, ...this.size]);
     this.root.setAttribute("width", whole.width);

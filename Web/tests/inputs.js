@@ -94,11 +94,14 @@ export class RandomInputs {
     return [["mouse", action, ...point], ...drag];
   }
 
-  extra({ wake, controls, card, mode, layout }) {
+  extra({ wake, controls, card, mode, layout, timeline }) {
     if (wake !== null && this.below(3) === 0) return [["wait", wake + this.below(200)]];
     if (mode === "typing" && this.below(8) === 0) return [[this.pick(["type", "paste"]), this.pick(TEXTS)]];
     const draw = this.below(100);
     if (draw === 0) return [["resize", ...this.pick(this.sizes)]];
+    if (draw === 1 && timeline) {
+      return [this.pick([["seek", this.below(timeline.last + 2)], ["control", "undo"], ["control", "startOver"]])];
+    }
     if (draw === 1 && card) return [["page", this.below(card.pageCount + 2)]];
     if (draw <= 2) return [["command", this.pick(COMMANDS)]];
     const buttons = card ? [...controls, ...card.answers, ...card.buttons] : controls;

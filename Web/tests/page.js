@@ -20,6 +20,7 @@ import * as mouse from "./cases/mouse.js";
 import * as opening from "./cases/opening.js";
 import * as play from "./cases/play.js";
 import * as stage from "./cases/stage.js";
+import * as talk from "./cases/talk.js";
 import * as touch from "./cases/touch.js";
 import * as vectors from "./cases/vectors.js";
 import { Chromium } from "./chromium.js";
@@ -31,7 +32,7 @@ if (screenshots) mkdirSync(screenshots, { recursive: true });
 const SAMPLE_STRIDE = 4;
 const isInSample = ([name], index) => index % SAMPLE_STRIDE === 0 || name.startsWith("the storage of release");
 const matchesPattern = ([name]) => new RegExp(process.argv[2]).test(name);
-const cases = [opening, play, display, stage, vectors, input, mouse, touch, chapter, links, files, homework, failures]
+const cases = [opening, play, display, stage, talk, vectors, input, mouse, touch, chapter, links, files, homework, failures]
   .flatMap((group) => Object.entries(group.cases).filter(process.argv[2] === "--sample" ? isInSample : matchesPattern));
 assert.ok(cases.length > 0, "no test has such a name");
 

@@ -158,7 +158,9 @@ export class Tab {
 
   async command(line) {
     await this.press(":");
-    await this.call("Input.insertText", { text: line });
+    // A touch screen has no focused field until the user asks for one.
+    if (await this.run(() => document.activeElement.id !== "typing")) await this.press(...line);
+    else await this.call("Input.insertText", { text: line });
     await this.press("Enter");
   }
 

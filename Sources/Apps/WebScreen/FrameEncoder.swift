@@ -17,6 +17,7 @@ struct FrameEncoder {
   }
 
   var card = CardEncoder()
+  var timeline = TimelineEncoder()
   var hosted = HostedPartsEncoder()
   private var previous: CellBuffer?
   private var previousAreas: [PointerArea]?

@@ -28,7 +28,7 @@ struct Place {
     }
     title = screen.title ?? ""
     (branch, event) = screen.position
-    lessonStop = screen.lessonStop ?? 0
+    lessonStop = screen.lessonStop ?? HostedScreen(screen).slide ?? 0
     unsavedCount = screen.unsavedCount
     lessonEventCount = screen.lessonEventCount
   }

@@ -14,8 +14,12 @@ struct Request {
     case mouse
     /// A click on something that the page has painted or listed, by its name in the scene.
     case pick
-    /// The number of a page of the open lesson.
+    /// The number of a page of the open lesson or talk.
     case page
+    /// An event on the stage's timeline.
+    case seek
+    /// The whole text of the contents' search field.
+    case search
     /// The number of columns and rows. Nothing is drawn before the first such request.
     case resize
     /// Only lets time pass.

@@ -11,6 +11,7 @@ import Themes
 enum Opening {
   case welcome
   case run(Start, origin: RunSource?)
+  case talk(Start, name: String, slide: Int)
   case lesson(name: String)
   /// Another page of the open lesson, which keeps the reader's answers.
   case page(stop: Int)
@@ -33,12 +34,23 @@ extension WebScreen {
       screen.replace(with: ClusterScreen(run: start.run, scenarioTitle: start.title), origin: origin)
       screen.adopt(start.script)
       if let problem = start.problem { effects.append(.problem(problem)) }
+    case .talk(let start, let name, let slide):
+      show(.run(start, origin: .scenario(name)))
+      show(slide: slide)
     case .lesson(let name): screen.openLesson(name)
     case .page(let stop): screen.show(stop: stop)
     case .trace(let runs, let title, let files):
       screen.replace(with: ClusterScreen(trace: runs, title: title), origin: nil)
       effects.append(.openedTrace(files: files))
     }
+  }
+
+  mutating func show(slide: Int) {
+    if HostedScreen(screen).slide == nil { screen.present(true) }
+    screen.interrupt()
+    screen.show(stop: slide)
+    let count = HostedScreen(screen).slideCount
+    if slide >= count { effects.append(.problem("the link names slide \(slide + 1), but the talk has \(count) slides")) }
   }
 
   /// Opens something, after asking the user if that would lose unsaved changes.
@@ -66,16 +78,21 @@ extension WebScreen {
         return offer(.page(stop: number - 1), named: name)
       }
       offer(.lesson(name: try item(.lesson, named: name).name + (page.map { "/" + $0 } ?? "")), named: name)
-    case .scenario(let name)?:
+    case .scenario(let path)?:
+      let (name, slide) = PageLink.scenarioAndSlide(in: path)
+      let isOpen = screen.origin == .scenario(name) && HostedScreen(screen).showsTalk
+      if isOpen { return show(slide: (slide ?? 1) - 1) }
       let lessons: [String] = screen.course.items(.lesson).map { $0.name }
-      if (try? item(.scenario, named: name)) == nil && Keyword.match(name, in: lessons) != nil { return try follow(.lesson(name)) }
+      if (try? item(.scenario, named: name)) == nil && Keyword.match(name, in: lessons) != nil { return try follow(.lesson(path)) }
       let item: Course.Item = try item(.scenario, named: name)
-      do { offer(try Scenario.parse(item.text, file: item.file), item) } catch { throw PageProblem(error.description) }
+      do { offer(try Scenario.parse(item.text, file: item.file), item, slide: slide) } catch { throw PageProblem(error.description) }
     }
   }
 
-  private mutating func offer(_ scenario: Scenario, _ item: Course.Item) {
-    offer(.run(Start(scenario: scenario, file: item.file), origin: .scenario(item.name)), named: item.file)
+  private mutating func offer(_ scenario: Scenario, _ item: Course.Item, slide: Int? = nil) {
+    let start = Start(scenario: scenario, file: item.file)
+    guard let slide else { return offer(.run(start, origin: .scenario(item.name)), named: item.file) }
+    offer(.talk(start, name: item.name, slide: slide - 1), named: item.file)
   }
 
   private func item(_ kind: Course.Item.Kind, named name: String) throws(PageProblem) -> Course.Item {

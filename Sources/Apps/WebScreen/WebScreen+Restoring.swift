@@ -37,6 +37,7 @@ extension WebScreen {
       guard place.kind == .scenario else { return }
       let restored: (branch: Int, event: Int) = screen.position
       screen.adopt(script(named: place.name, of: run))
+      if place.lessonStop > 0 { show(slide: place.lessonStop) }
       // A talk begins on a slide, but the speaker may have been on a detour.
       if screen.position != restored { screen.position = restored }
     }

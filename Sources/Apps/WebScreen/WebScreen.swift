@@ -53,6 +53,11 @@ public struct WebScreen {
     case .mouse: if isMouseOn, let event = request.mouse { screen.handle(.mouse(event)) }
     case .pick: screen.click(on: request.text(0))
     case .page: turn(toPage: request.number(0, in: 1...Int(Int32.max)))
+    case .seek:
+      guard let events = HostedScreen(screen).timelineEvents else { return }
+      screen.interrupt()
+      screen.navigate(to: request.number(0, in: events))
+    case .search: searchContents(for: request.text(0))
     case .resize: size = request.size
     case .wait: break
     case .action: screen.interrupt(withActionNamed: request.text(0))
@@ -80,6 +85,13 @@ public struct WebScreen {
     screen.show(stop: number - 1)
   }
 
+  private mutating func searchContents(for text: String) {
+    guard HostedScreen(screen).showsContents else { return }
+    if HostedScreen(screen).inputMode != .typing { screen.handle(.character("/")) }
+    screen.handle(.control("u"))
+    screen.handle(.paste(text))
+  }
+
   private mutating func frame() -> [(String, String)] {
     guard let size else { return [] }
     if appearance.theme.name.isEmpty { appearance.follow(isSystemLight: false) }
@@ -102,6 +114,10 @@ public struct WebScreen {
       ("showsContents", hosted.showsContents ? "true" : "false"),
       ("isPresenting", hosted.isPresenting ? "true" : "false"),
       ("spoken", JSONText.string(HostedScreen(screen).spokenText(of: buffer))),
+      ("selection", JSONText.string(hosted.spokenSelection)),
+      ("search", JSONText.string(hosted.searchText)),
+      ("isTalk", hosted.showsTalk ? "true" : "false"),
+      ("timeline", encoder.timeline.json(of: screen)),
       ("place", Place(of: screen).json),
     ]
     if let card: String = encoder.card.changed(layout == .stage ? HostedScreen(screen).lessonCard : nil, appearance) {

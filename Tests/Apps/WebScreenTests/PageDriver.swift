@@ -19,9 +19,24 @@ final class PageDriver {
     try send("resize", "\(columns)", "\(rows)")
   }
 
+  /// Follows a link on the stage. Without one, starts free play.
+  convenience init(link: String, columns: Int = 112, rows: Int = 22) throws {
+    try self.init(columns: columns, rows: rows, view: "stage")
+    try send("link", link.components(separatedBy: "#").last ?? "")
+    try send("control", "begin")
+  }
+
   var text: String { rows.joined(separator: "\n") }
   var spoken: String { response["spoken"] as? String ?? "" }
   var place: [String] { (response["place"] as? [Any] ?? []).map { "\($0)" } }
+  var layout: String { response["layout"] as? String ?? "" }
+  var lead: String { play["lead"] as? String ?? "" }
+
+  var sheetText: String {
+    let cells = (dialog["lines"] as? [[String: Any]] ?? []).flatMap { $0["cells"] as? [[[Any]]] ?? [] }
+    return cells.map { spans in spans.compactMap { $0[0] as? String }.joined() }.joined(separator: " ")
+  }
+
   var problems: [String] { effects("problem").map { $0[0] } }
   var labels: [String] { controls.map { $0[1] } }
   private var controls: [[String]] { answers + Self.controls(in: card["buttons"]) + Self.controls(in: response["controls"]) }
@@ -37,8 +52,8 @@ final class PageDriver {
 
   func send(_ verb: String, _ values: String...) throws { try send(verb, values) }
 
-  func send(_ verb: String, _ values: [String]) throws {
-    let fields = ([verb, "0"] + values).map { Array($0.utf8) }
+  func send(_ verb: String, _ values: [String], after milliseconds: Int = 0) throws {
+    let fields = ([verb, "\(milliseconds)"] + values).map { Array($0.utf8) }
     let request = fields.flatMap { field in (0..<4).map { UInt8(truncatingIfNeeded: field.count >> ($0 * 8)) } + field }
     response = try #require(try JSONSerialization.jsonObject(with: Data(screen.respond(to: request))) as? [String: Any])
     if let size = response["size"] as? [Int], size[1] != rows.count { rows = Array(repeating: "", count: size[1]) }
@@ -54,6 +69,14 @@ final class PageDriver {
     if let changed = response["scene"] as? [String: Any] { scene = changed }
     if let new = effects("newWork").last { work = new[0] }
     work += effects("moreWork").map { $0[0] }.joined()
+  }
+
+  /// Lets time pass until the screen stops asking for it.
+  func waitForRest() throws {
+    for _ in 0..<1000 where response["wake"] is Int { try send("wait", [], after: 5000) }
+    try #require(response["wake"] is NSNull, "the screen never rests")
+    // A wait has a frame only if something has moved.
+    try send("type", "")
   }
 
   func press(_ keys: String...) throws { for key in keys { try send("key", key) } }

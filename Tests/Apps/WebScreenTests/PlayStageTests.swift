@@ -88,13 +88,3 @@ import Testing
     #expect(page.spoken.hasPrefix("S3"))
   }
 }
-
-extension PageDriver {
-  fileprivate var layout: String { response["layout"] as? String ?? "" }
-  fileprivate var lead: String { play["lead"] as? String ?? "" }
-
-  fileprivate var sheetText: String {
-    let cells = (dialog["lines"] as? [[String: Any]] ?? []).flatMap { $0["cells"] as? [[[Any]]] ?? [] }
-    return cells.map { spans in spans.compactMap { $0[0] as? String }.joined() }.joined(separator: " ")
-  }
-}

@@ -147,9 +147,9 @@ class ClusterPicture {
       const place = ring.placeBeside([node.id], measure(sample, pen.small) * 0.92, pen.small * 1.2);
       return pen.text(text, middle(place), { size: pen.small, ink });
     };
-    const ticks = node.timer && `${node.timer[0]} ${node.timer[0] === 1 ? "tick" : "ticks"}`;
+    const timer = node.timer && `timer ${node.timer[0]}`;
     const site = node.site && beside(node.site, node.site, "text");
-    return [site, node.client && this.client(node), ticks && beside(ticks, "00 ticks", "dim")];
+    return [site, node.client && this.client(node), timer && beside(timer, "timer 00", "dim")];
   }
 
   client({ id, client }) {
@@ -173,8 +173,9 @@ class ClusterPicture {
   lane([sender, receiver], offset) {
     const from = this.ring.places.get(sender);
     const to = this.ring.places.get(receiver);
-    if (!from || !to || from === to) return null;
+    if (!from || !to) return null;
     const distance = Math.hypot(to.x - from.x, to.y - from.y);
+    if (distance === 0) return null;
     const way = { x: (to.x - from.x) / distance, y: (to.y - from.y) / distance };
     const gap = Math.min(this.ring.reach, distance * 0.45);
     const at = (along) => ({ x: from.x + way.x * along - way.y * offset, y: from.y + way.y * along + way.x * offset });

@@ -15,6 +15,9 @@ const DELAY_WIDTH = 2.4;
 const WORDS_WIDTH_MIN = 6;
 const HISTOGRAM_SCALE_MIN = 8;
 const BAR_SHARE_MIN = 0.2;
+/** Plain text is narrower than the bold text that is measured. */
+const PLAIN_GAIN = 1.08;
+const SUMMARY_TEXT_SHARE = 0.55;
 
 const voters = (tally) => tally.options.flatMap((option) => option.cells);
 
@@ -110,13 +113,51 @@ function paintHistogram({ histogram, ink }, { x, y, width, height }, pen) {
   return [pen.line({ x, y: base }, { x: x + width, y: base }, "dim", 0.5), bars];
 }
 
+/** The title, with the remark and the key beside it. A remark that does not fit there gets a line of its own, if `spareHeight` allows. */
+function resultsHeader({ title, remark, key, rows }, box, spareHeight, pen) {
+  const size = pen.small;
+  const lineHeight = LINE_HEIGHT * size;
+  const y = box.y + size * 0.6;
+  const shapes = [pen.text(title, { x: box.x, y }, { size, ink: "title", anchor: "start", isBold: true })];
+  if (!rows.some((row) => row.steps || row.histogram)) return { shapes, height: lineHeight };
+  const both = [remark, key].filter(Boolean).join(" · ");
+  const beside = [both, key, remark].find((text) => text && measure(title + text, size) < box.width);
+  shapes.push(pen.text(beside, { x: box.x + box.width, y }, { size, ink: "dim", anchor: "end" }));
+  const hasSecondLine = remark && !beside?.includes(remark) && spareHeight >= 2 * lineHeight;
+  if (hasSecondLine) shapes.push(pen.text(remark, { x: box.x, y: y + lineHeight }, { size, ink: "dim", anchor: "start" }));
+  return { shapes, height: lineHeight * (hasSecondLine ? 2 : 1) };
+}
+
+/** Many requests: a line for each outcome, and its histogram where there is room. */
+function paintSummary(results, box, pen) {
+  const { rows } = results;
+  const textWidth = Math.max(...rows.map((row) => measure(row.note, 1))) / PLAIN_GAIN;
+  const hasBars = textWidth * pen.size <= box.width * SUMMARY_TEXT_SHARE;
+  const spareHeight = box.height - rows.length * LINE_HEIGHT * pen.small;
+  const header = resultsHeader({ ...results, key: hasBars ? results.key : "" }, box, spareHeight, pen);
+  const height = Math.min((box.height - header.height) / rows.length, OPTION_HEIGHT * pen.size);
+  const size = clamp(Math.min(height / LINE_HEIGHT, box.width / textWidth), TEXT_SIZE_MIN, pen.size * 1.15);
+  const indent = (textWidth + 1) * size;
+  return [header.shapes, rows.map((row, position) => {
+    const y = box.y + header.height + position * height;
+    const text = fitting([row.note], size, box.width * PLAIN_GAIN);
+    return [
+      pen.text(text, { x: box.x, y: y + height / 2 }, { size, ink: row.ink, anchor: "start" }),
+      hasBars && row.histogram && paintHistogram(row, { x: box.x + indent, y, width: box.width - indent, height }, pen),
+    ];
+  })];
+}
+
 export function paintResults(results, box, pen) {
+  if (results.rows.some((row) => row.histogram)) return paintSummary(results, box, pen);
   const { size, small } = pen;
   const start = { anchor: "start" };
   const requests = results.rows.filter((row) => row.steps);
   const widest = (name) => Math.max(0, ...requests.map((row) => measure(row[name] || "", size)));
   const noteHeight = LINE_HEIGHT * small;
-  const free = box.height - (1 + results.rows.length - requests.length) * noteHeight;
+  const room = box.height - (results.rows.length - requests.length) * noteHeight;
+  const header = resultsHeader(results, box, room - requests.length * size * 1.15, pen);
+  const free = room - header.height;
   const rowHeight = clamp(free / (requests.length || 1), size * 1.15, size * 2.8);
   const isDouble = rowHeight >= size * DOUBLE_HEIGHT;
   const placeX = box.x + widest("label") + size * 0.6;
@@ -130,18 +171,15 @@ export function paintResults(results, box, pen) {
   const timeX = barX + barWidth + endingWidth;
   const outcomeX = timeX + timeWidth;
   const wordsX = outcomeX + outcomeWidth + size * 0.5;
-  const outcomes = results.rows.filter((row) => row.histogram);
-  const histogramX = box.x + Math.max(0, ...outcomes.map((row) => measure(row.note, small))) + small;
   const widthsOf = stepWidths(requests, barWidth, size);
-  let y = box.y + noteHeight;
+  let y = box.y + header.height;
   const rows = results.rows.map((row) => {
     const height = row.steps ? rowHeight : noteHeight;
     const line = y + height / 2;
     y += height;
     if (!row.steps) {
       const note = fitting([(row.note || "").trim()], small, box.width);
-      const bars = row.histogram && paintHistogram(row, { x: histogramX, y: line - height / 2, width: right - histogramX, height }, pen);
-      return [pen.text(note, { x: box.x, y: line }, { ...start, size: small, ink: row.ink }), bars];
+      return pen.text(note, { x: box.x, y: line }, { ...start, size: small, ink: row.ink });
     }
     const isBeside = right - wordsX >= size * 16;
     const hasWordsBelow = isDouble && !isBeside;
@@ -155,20 +193,13 @@ export function paintResults(results, box, pen) {
       hasWordsBelow && resultWords(row, box.x, right, line + size * 0.65, false, pen),
       !hasWordsBelow && right - wordsX >= size * WORDS_WIDTH_MIN && resultWords(row, wordsX, right, line, isDouble, pen));
   });
-  const keys = [`${results.remark} · ${results.key}`, results.key].slice(results.remark ? 0 : 1);
-  const key = [...keys, results.remark].find((text) => text && measure(results.title + text, small) < box.width);
-  const header = box.y + small * 0.6;
-  return [
-    pen.text(results.title, { x: box.x, y: header }, { ...start, size: small, ink: "title", isBold: true }),
-    requests.length + outcomes.length > 0 && pen.text(key, { x: right, y: header }, { size: small, ink: "dim", anchor: "end" }), rows,
-  ];
+  return [header.shapes, rows];
 }
 
 /** The counts and the reason. If they share a line, the reason matters more, because the bar has the counts too. */
 function resultWords({ counts, reasons }, x, right, y, isDouble, pen) {
   const size = isDouble ? Math.max(pen.small, pen.size * 0.9) : pen.small;
-  // Plain text is narrower than the bold text that is measured.
-  const room = (right - x) * 1.08;
+  const room = (right - x) * PLAIN_GAIN;
   const write = (texts, offset, ink) => pen.text(fitting(texts, size, room), { x, y: y + offset * size }, { size, ink, anchor: "start" });
   if (isDouble) return [write(counts, -0.6, "text"), write(reasons, 0.6, "dim")];
   const both = reasons.flatMap((reason) => counts.map((count) => `${count}; ${reason}`));

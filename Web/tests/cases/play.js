@@ -11,7 +11,7 @@ async function play(open, device = DESKTOP) {
 }
 
 /** The labels of the buttons that are cut off or partly outside the window. */
-const cutButtons = (tab) => tab.run(() => [...document.querySelectorAll("#top > button, #controls button, #sheet-buttons button")]
+const cutButtons = (tab) => tab.run(() => [...document.querySelectorAll("#top > button, #bar button, #sheet-buttons button")]
   .filter((button) => {
     const { width, right, bottom } = button.getBoundingClientRect();
     const overflows = button.scrollWidth > button.clientWidth + 1 || button.scrollHeight > button.clientHeight + 1;
@@ -19,10 +19,10 @@ const cutButtons = (tab) => tab.run(() => [...document.querySelectorAll("#top > 
   }).map((button) => button.textContent));
 
 async function collideCompareAndRecover(tab) {
-  await tab.click("Collide", "Next delay");
-  await tab.shows("chooses ‘x’ for index 2");
+  await tab.click("Collide");
+  await tab.shows("commits ‘x’");
   assert.deepEqual(await cutButtons(tab), []);
-  await tab.click("Back", "Back", "Recover a value", "Hold this election");
+  await tab.click("Undo", "Recover a value", "Hold this election");
   await tab.shows("kept ‘x’ at index 2");
   assert.deepEqual((await tab.texts("#sheet th")).slice(0, 3).map((text) => text.trim()), ["index 2", "S1", "S2"]);
   assert.deepEqual(await cutButtons(tab), []);
@@ -51,7 +51,8 @@ export const cases = {
 
   async "an explanation stands beside the picture, and the panes are one click away"(open) {
     const tab = await play(open);
-    await tab.click("Propose", "Why?");
+    await tab.command("propose 2 x");
+    await tab.click("Why?");
     const edges = () => [document.querySelector("#scene .logs"), document.getElementById("sheet")].map((node) => {
       const { left, right } = node.getBoundingClientRect();
       return { left, right };
@@ -73,13 +74,73 @@ export const cases = {
     await tab.press("Enter");
     await tabTo(tab, "Propose");
     await tab.press("Enter");
-    assert.match(await accessibleNames(tab), /propose x from S2 to S3, in flight/);
+    await tab.shows("commits ‘x’");
+    await tab.command("settle");
+    await tab.command("propose 2 y");
+    assert.match(await accessibleNames(tab), /propose y from S2 to S3, in flight/);
+    await tab.command("settle");
     await tabTo(tab, "S4, follower");
     await tab.press("Enter", "ArrowDown", "ArrowDown", "ArrowDown", "Enter");
     await until(async () => (await tab.texts("#spoken"))[0].includes("S4 crashes"));
     await tab.click("All panes");
     await tab.shows("│");
     assert.doesNotMatch(await accessibleNames(tab), /[\u2500-\u257f]/);
+  },
+
+  async "the timeline can be dragged, and Start over empties it"(open) {
+    const tab = await play(open);
+    await tab.click("Crash leader");
+    await until(async () => /leader, term 2/.test(await tab.texts("#description")));
+    const middle = await tab.centreOf("#time");
+    await tab.drag(middle, { ...middle, x: 0 });
+    await tab.shows("the start of the run");
+    await tab.drag(middle, { ...middle, x: DESKTOP.width - 1 });
+    assert.match((await tab.texts("#description"))[0], /leader, term 2/);
+    await tab.click("Start over");
+    await tab.drag(middle, { ...middle, x: DESKTOP.width - 1 });
+    assert.match((await tab.texts("#description"))[0], /S1, leader, term 1/);
+  },
+
+  async "the focus returns from a dialog, and a selection is announced"(open) {
+    const tab = await play(open);
+    const hasFocus = (label) => until(() => tab.run((text) => document.activeElement.textContent.startsWith(text), label), () => label);
+    for (const label of ["S4, follower", "Why?", "Lessons"]) {
+      await tabTo(tab, label);
+      await tab.press("Enter", "ArrowDown", "Escape");
+      await hasFocus(label);
+    }
+    for (const label of ["Menu", "About"]) {
+      await tabTo(tab, label);
+      await tab.press("Enter");
+    }
+    await tab.press("Escape");
+    await hasFocus("Menu");
+    await tab.press("ArrowDown");
+    await until(async () => (await tab.texts("#spoken"))[0].endsWith("S5 is selected."));
+  },
+
+  async "a phone has a field that searches the lessons"(open) {
+    const tab = await open("", { device: UPRIGHT_PHONE, view: "stage" });
+    await tab.click("Lessons");
+    await tab.touch(await tab.centreOf("#search"));
+    await tab.press(..."split brainn", "Backspace");
+    assert.equal(await tab.run(() => document.activeElement.value), "split brain");
+    await tab.press("Enter");
+    assert.equal(await tab.hash(), "#lesson/partitions-and-stale-leaders");
+  },
+
+  async "the first screen follows the browser's zoom"(open) {
+    const tab = await open("", { view: "stage" });
+    const measure = () => [...document.querySelectorAll("#opening :is(h1, p, b)")]
+      .map((node) => parseFloat(getComputedStyle(node).fontSize));
+    const usual = await tab.run(measure);
+    for (const zoom of [2, 4]) {
+      await tab.call("Emulation.setDeviceMetricsOverride", { ...DESKTOP, width: 1280 / zoom, height: 720 / zoom, deviceScaleFactor: zoom });
+      const sizes = await tab.run(measure);
+      usual.forEach((size, position) => assert.ok(sizes[position] >= size * 0.9, `${sizes} at a zoom of ${zoom}`));
+    }
+    await tab.touch(await tab.centreOf("#choices a"));
+    await tab.shows("One server");
   },
 
   async "text follows the browser's zoom"(open) {

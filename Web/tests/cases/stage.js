@@ -27,7 +27,7 @@ function measureStage() {
 }
 
 /** The texts of the vector pictures that are tiny, or partly outside the screen's area. */
-function findHiddenLabels() {
+export function findHiddenLabels() {
   const area = document.getElementById("screen").getBoundingClientRect();
   return [...document.querySelectorAll("#scene text")].filter((text) => {
     const { left, top, right, bottom } = text.getBoundingClientRect();

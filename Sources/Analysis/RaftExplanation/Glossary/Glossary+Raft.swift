@@ -13,6 +13,11 @@ extension Glossary {
         + "other nodes.",
       related: ["term", "follower", "candidate"]),
     Entry(
+      "stale leader", aliases: ["split brain"],
+      "A leader that has not yet heard of a newer term, usually because of a partition. Two nodes then act as leaders, but there "
+        + "is no split brain: the stale one lacks a majority, so it cannot commit new entries.",
+      related: ["partition", "term"], rules: [.terms]),
+    Entry(
       "follower",
       "A node that replicates the leader's log and votes in elections.", related: ["leader"]),
     Entry(
@@ -51,9 +56,9 @@ extension Glossary {
         + "a heartbeat only while it is in flight.",
       related: ["election timeout"], rules: [.electionTimeout, .commitIndex]),
     Entry(
-      "election timeout", aliases: ["timeout", "tick"],
-      "How many ticks a node waits to hear from a leader before it starts an election. It is randomized in each term, so that "
-        + "two nodes rarely start at the same time.", related: ["election"]),
+      "election timeout", aliases: ["timeout", "timer", "tick"],
+      "How many ticks, or steps of its clock, a node waits to hear from a leader before it starts an election. It is "
+        + "randomized in each term, so that two nodes rarely start at the same time.", related: ["election"]),
     Entry(
       "leadership transfer", aliases: ["transfer"],
       "To hand over its role, the leader stops accepting proposals, brings a successor's log up to date and tells "

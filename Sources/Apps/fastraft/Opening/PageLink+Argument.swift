@@ -16,7 +16,7 @@ extension PageLink {
     case .token(let token): return token
     case .lesson(let name), .scenario(let name):
       let names: [String] = BuiltInScenario.all.map(\.name) + BuiltInLesson.course.map(\.name)
-      if let match: String = Keyword.match(name, in: names) { return match }
+      if let match: String = Keyword.match(Self.scenarioAndSlide(in: name).name, in: names) { return match }
       if let match: String = Keyword.match(Course().lessonAndPage(in: name).name, in: names) { return match }
       let hint: String = Keyword.hint(for: name, in: names, otherwise: "if it is part of a course, open its file instead")
       throw Failure.unusable("the link opens \(SourceText.excerpt(name)), which is not a built-in lesson or scenario; \(hint)")

@@ -38,7 +38,7 @@ package struct ClusterScene {
   private func addWords(about messages: [MessageView], to picture: inout ClusterPicture) {
     if !look.isOnStage {
       let wave = WaveCaption(view, drawn: messages)
-      let count = wave.delay.map { "Message delay \($0)" } ?? ""
+      let count = wave.delay.map { "Delay \($0) in flight" } ?? ""
       picture.caption = count
       picture.footnote = wave.text(width: Self.captionLengthMax) ?? ""
     }
@@ -116,10 +116,12 @@ extension ClusterScene {
     let content = token.message.content
     if token.message.isRoutine { return look.isOnStage ? [TokenForm.heartbeatWord(content)] : [] }
     let suffix = token.message.status == .held ? ", held" : ""
+    let usesPaperNames = look.isOnStage && view.fastTrack == .unsupported
+    let keepsName = look.isOnStage && content.kind == .vote
     var texts: [String] = []
-    for form in [TokenForm.sentence, .word, .tight] {
+    for form in [TokenForm.sentence, .word, .tight] where form == .sentence || !keepsName {
       let count = form == .sentence ? token.countText : ""
-      let text = form.words(for: content, isOnStage: look.isOnStage) + count + suffix
+      let text = form.words(for: content, usesPaperNames: usesPaperNames) + count + suffix
       if text != texts.last { texts.append(text) }
     }
     return texts

@@ -14,9 +14,13 @@ enum TokenForm {
   private static let valueWidthMax: Int = 12
   private static let tightWidthMax: Int = 7
 
-  func words(for content: MessageView.Content, isOnStage: Bool) -> String {
-    let paperName = isOnStage ? content.paperName : nil
+  func words(for content: MessageView.Content, usesPaperNames: Bool) -> String {
+    let paperName = usesPaperNames ? content.paperName : nil
     let hasValue = content.hasEntries && Self.isWhole(content.value, within: Self.valueWidthMax)
+    // A shorter word would be a second name for the message.
+    if let paperName, self != .sentence { return hasValue ? content.value : paperName }
+    // What a voter reports is the point of a recovery.
+    if content.kind == .voteResponse && hasValue && self != .sentence { return content.answer }
     switch self {
     case .sentence where !content.isForeign:
       if hasValue { return (paperName ?? content.verb) + " " + content.value }

@@ -49,7 +49,7 @@ struct Timeline {
 }
 
 extension TimelineView.Kind {
-  fileprivate var role: StyleRole {
+  var role: StyleRole {
     switch self {
     case .fastCommit, .directCommit: .committedFast
     case .classicCommit: .committedClassic

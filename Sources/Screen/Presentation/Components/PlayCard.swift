@@ -33,7 +33,9 @@ package enum PlayAction: String, Hashable, Sendable {
   case begin
   case propose, collide, crashLeader, restart, elect, partition, heal, load, compare, stageRecovery, forecast, why
   case useFastTrack, useClassicTrack
-  case back, next, play
+  case back, next, play, undo, startOver
+  /// Goes from the end of a talk to free play.
+  case leaveTalk
   case network, sweep, nextChart, otherSettings, leaveRace
 }
 
@@ -48,6 +50,7 @@ extension PlayCard {
   static func buttons(for run: Run, isPlaying: Bool) -> [Button] {
     let hasCutLinks = !run.cluster.network.cutLinks.isEmpty
     var buttons = [Button(.propose, "Propose"), Button(.collide, "Collide"), leaderButton(in: run)]
+    if let down = run.firstCrashedNode { buttons.append(Button(.restart, "Restart \(nodeName(down))")) }
     buttons.append(hasCutLinks ? Button(.heal, "Heal") : Button(.partition, "Partition"))
     buttons.append(Button(.load, "Many requests"))
     if run.settings.fastPath { buttons.append(Button(.compare, "Compare with classic")) }
@@ -71,9 +74,7 @@ extension PlayCard {
   }
 
   private static func leaderButton(in run: Run) -> Button {
-    if run.leaderID != nil { return Button(.crashLeader, "Crash leader") }
-    guard let down = run.firstCrashedNode else { return Button(.elect, "Elect") }
-    return Button(.restart, "Restart \(nodeName(down))")
+    run.leaderID == nil ? Button(.elect, "Elect") : Button(.crashLeader, "Crash leader")
   }
 
   private static func timeButtons(isPlaying: Bool) -> [Button] {

@@ -97,6 +97,12 @@ struct RenderContext: Sendable {
 
   var headline: Headline? { stepNews?.headline ?? source.headline }
 
+  /// In a lesson, calls each message what its arrow calls it, unless the user has chosen the names.
+  func namingAsPictures(_ text: String) -> String {
+    guard ui.stage?.isLesson == true, !ui.prefersNames, let run = source.run else { return text }
+    return PictureNames(for: run.settings).applied(to: text)
+  }
+
   /// The figures that a lesson's page states under the cluster.
   var readouts: [String] { source.run.flatMap { ui.readouts?.lines(in: $0) } ?? [] }
 

@@ -7,9 +7,11 @@ package struct Control: Hashable, Sendable {
   var action: Action?
   /// Whether it is the button that moves the user on.
   package var isPrimary: Bool = false
+  /// What the button does instead of pressing its key.
+  var playAction: PlayAction?
 
-  /// The name of the button's key.
-  package var name: String { KeyName.text(key) }
+  /// The name of that action, or else of the key.
+  package var name: String { playAction?.rawValue ?? KeyName.text(key) }
 }
 
 /// Makes buttons from key hints, so that a new dialog or key gets its button without further work.

@@ -36,7 +36,7 @@ struct LessonCardBuilder {
       card.answers = answers
       card.buttons = readingButtons
     }
-    if stop.details.contains(.actions) && stop.exercise == nil && stop.question == nil { card.answers = clusterActions }
+    if reader.offersActions { card.answers = clusterActions }
     return card
   }
 

@@ -60,6 +60,9 @@ struct LessonReader: Sendable {
   var stop: LessonStop { stops[position] }
   var isLastPage: Bool { position == stops.count - 1 }
 
+  /// Whether the page has buttons that act on the cluster.
+  var offersActions: Bool { stop.details.contains(.actions) && stop.exercise == nil && stop.question == nil }
+
   /// The reader's work on the current page's exercise, if it has one.
   var attempt: ExerciseAttempt? {
     get { attempts[position] }

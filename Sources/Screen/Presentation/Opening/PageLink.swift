@@ -32,6 +32,13 @@ public enum PageLink: Hashable, Sendable {
     self.init(fragment: String(decoding: bytes[(mark + 1)...], as: UTF8.self))
   }
 
+  /// Splits a path such as `fast-commit/3`. Slides count from 1.
+  package static func scenarioAndSlide(in path: String) -> (name: String, slide: Int?) {
+    let parts = path.utf8.split(separator: UInt8(ascii: "/")).map { String(decoding: $0, as: UTF8.self) }
+    guard parts.count == 2, let slide = Int32(parts[1]), slide > 0 else { return (path, nil) }
+    return (parts[0], Int(slide))
+  }
+
   /// Whether the text starts as a share token of any format does: with `fastraft`, a number and a full stop.
   private static func isToken(_ text: String) -> Bool {
     let bytes: [UInt8] = Array(Keyword.folded(text).utf8)

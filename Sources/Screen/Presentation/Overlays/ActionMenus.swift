@@ -104,14 +104,18 @@ struct ActionMenus {
     let obstacle = messages.first.flatMap { run.details(ofMessage: $0.number)?.obstacleText }
     if let obstacle, choices.isEmpty { return .inform("The message cannot arrive: \(obstacle).") }
     let inspections = messages.map { message in
-      Choice("Show the fields of \(context.ui.names.name(of: message.message.kind))", .open(InspectorOverlay(message: message.number)))
+      Choice("Show the fields of \(name(of: message))", .open(InspectorOverlay(message: message.number)))
     }
     return .open(MenuOverlay(title: link.routeText, choices: choices + inspections, subject: subject))
   }
 
+  private func name(of message: InFlightMessage) -> String {
+    context.namingAsPictures(context.ui.names.name(of: message.message.kind))
+  }
+
   private func choices(for message: InFlightMessage) -> [Choice] {
     let number = message.number
-    let name = context.ui.names.name(of: message.message.kind)
+    let name = name(of: message)
     let canArrive = run.details(ofMessage: number)?.obstacleText == nil
     var choices: [Choice] = []
     if canArrive && allows("deliver") { choices.append(Choice("Deliver \(name)", .apply(.deliver(number)))) }

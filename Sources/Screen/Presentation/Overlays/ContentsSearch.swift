@@ -24,6 +24,27 @@ struct ContentsSearch: Sendable {
     let isInName: Bool
   }
 
+  /// The course's words, and what learners call the same things.
+  private static let learnersWords: KeyValuePairs<String, [String]> = [
+    "stale leader": ["split brain", "two masters", "zombie", "fencing"],
+    "partition": ["netsplit", "network failure", "disconnect", "CAP theorem"],
+    "election": ["failover", "leader failure"],
+    "split vote": ["tie", "deadlock", "livelock"],
+    "leader": ["master", "primary", "coordinator"],
+    "follower": ["slave", "secondary", "standby"],
+    "term": ["epoch", "generation"],
+    "heartbeat": ["ping", "keepalive"],
+    "crash": ["outage", "reboot", "kill"],
+    "lose": ["data loss", "durability"],
+    "repair": ["rollback", "diverge", "out of sync"],
+    "reads": ["consistency", "dirty read"],
+    "membership": ["add a server", "add a node", "remove a server", "scaling", "reconfiguration"],
+    "snapshot": ["checkpoint", "garbage collection"],
+    "duplicate": ["idempotent", "exactly once"],
+    "contention": ["concurrent", "race condition"],
+    "delays": ["performance", "speed"],
+  ]
+
   /// In the order of the results. The scenarios come last, because most of them show a rule that is switched off.
   private let sections: [(title: String, candidates: [Candidate])]
 
@@ -58,8 +79,11 @@ struct ContentsSearch: Sendable {
     let term = Glossary.entry(for: text)
     // Where the user has typed another name, a lesson uses the paper's for a message, and otherwise the glossary's.
     let paperName = MessageNames.kind(text).map { MessageNames.paper.name(of: $0) }
-    let query = SearchQuery(text, synonyms: [paperName, term?.word].compactMap { $0 })
-    let matches = sections.map { $0.candidates.compactMap { Self.match($0, query) } }
+    let typed = SearchableText(text)
+    let courseWord = Self.learnersWords.first { $0.value.contains { typed.contains(SearchableText($0)) } }?.key
+    let query = SearchQuery(text, synonyms: [paperName, term?.word, courseWord].compactMap { $0 })
+    let topic = SearchableText(courseWord ?? "")
+    let matches = sections.map { $0.candidates.compactMap { Self.match($0, query, topic: topic) } }
     var rows: [ContentsRow] = []
     for (section, all) in zip(sections, matches) {
       let hasOwnWords = all.contains { $0.fit != .synonym }
@@ -72,10 +96,10 @@ struct ContentsSearch: Sendable {
     return rows
   }
 
-  private static func match(_ candidate: Candidate, _ query: SearchQuery) -> Match? {
+  private static func match(_ candidate: Candidate, _ query: SearchQuery, topic: SearchableText) -> Match? {
     guard let fit = query.fit(of: candidate.text) else { return nil }
-    // A synonym is a guess, which only the text of a page is worth.
-    if fit == .synonym && candidate.row.page == nil { return nil }
+    // A synonym is a guess, which only the text of a page is worth, or a title that names the topic.
+    if fit == .synonym && candidate.row.page == nil && !candidate.name.contains(topic) { return nil }
     return Match(row: candidate.row, fit: fit, isInName: query.fit(of: candidate.name) == fit)
   }
 

@@ -20,14 +20,7 @@ struct WhyOverlay: ListDialog {
     [.character("w")], .why, .view, "why", "Explain this event: its cause, the rule that applied and the values that were compared."
   ) { context in
     if let trace = context.source as? TraceSource { return [.open(TextOverlay(title: "Report", text: trace.report))] }
-    return context.source.run.map { open(at: subject(in: $0, context), $0, context.keys) } ?? []
-  }
-
-  /// The event behind the headline. A lesson's page at rest is about what its movement led to.
-  private static func subject(in run: Run, _ context: RenderContext) -> Int {
-    guard let stage = context.ui.stage, stage.isAtRest, let start = stage.firstEvent else { return context.news?.lead.event ?? run.cursor }
-    let items = run.news(since: start)?.items.filter { $0.kind != .quiet } ?? []
-    return (items.first { !$0.kind.isAction } ?? items.first)?.event ?? run.previousMilestone(before: run.cursor + 1) ?? run.cursor
+    return context.source.run.map { open(at: context.news?.lead.event ?? $0.cursor, $0, context.keys) } ?? []
   }
 
   private var whys: [Why] = []
@@ -55,7 +48,7 @@ struct WhyOverlay: ListDialog {
 
   mutating func follow(_ context: RenderContext) {
     guard let run = context.source.run, run.bookmark != followed else { return }
-    let event = Self.subject(in: run, context)
+    let event = context.news?.lead.event ?? run.cursor
     if event != why?.event || run.branch != followed.branch { explain(event, of: run) }
     followed = run.bookmark
   }
@@ -86,26 +79,28 @@ struct WhyOverlay: ListDialog {
 
   func content(in room: Size, _ context: RenderContext) -> DialogContent {
     guard let why else { return DialogContent(title: "Why", body: [.paragraph(StyledText(Self.startText(context.keys)))]) }
-    var lines = whys.indices.map { DialogLine.item(heading($0, context.ui.glyphs)).choosing($0, selected: cursor.selected) }
-    lines += [.blank, .reason(StyledText(why.paragraph))]
+    var lines = whys.indices.map { DialogLine.item(heading($0, context)).choosing($0, selected: cursor.selected) }
+    lines += [.blank, .reason(StyledText(context.namingAsPictures(why.paragraph)))]
     lines += why.arithmetic.map { .item(StyledText("    ") + StyledText($0, .match)) }
     if !why.causes.isEmpty { lines += [.blank, .paragraph(StyledText("caused by", .dim))] }
     for (position, cause) in why.causes.enumerated() {
       let number = "\(position + 1)"
-      let text = StyledText("  \(number) ", .text, .bold) + StyledText("event \(cause.event)  ", .dim) + StyledText(cause.text)
+      let text =
+        StyledText("  \(number) ", .text, .bold) + StyledText("event \(cause.event)  ", .dim)
+        + StyledText(context.namingAsPictures(cause.text))
       lines.append(.item(text, target: KeyName.key(number).map { .key($0) }))
     }
     if let citation = why.citation { lines += [.blank, .reason(StyledText(citation, .explanation))] }
     return DialogContent(title: "Why, event \(why.event)", body: lines)
   }
 
-  private func heading(_ position: Int, _ glyphs: GlyphSet) -> StyledText {
+  private func heading(_ position: Int, _ context: RenderContext) -> StyledText {
     let why = whys[position]
     let isSelected = position == cursor.selected
-    var line = StyledText(isSelected ? "\(glyphs.pointer) " : "  ", .borderFocused, .bold)
+    var line = StyledText(isSelected ? "\(context.ui.glyphs.pointer) " : "  ", .borderFocused, .bold)
     line.append("\(why.label) ".padded(toColumns: 7), .dim)
     line.append(why.node.map { nodeName($0) + " " } ?? "", .text, .bold)
-    line.append(why.headline, isSelected ? .title : .dim, isSelected ? .bold : [])
+    line.append(context.namingAsPictures(why.headline), isSelected ? .title : .dim, isSelected ? .bold : [])
     return line
   }
 }

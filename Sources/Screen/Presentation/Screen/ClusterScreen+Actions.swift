@@ -36,10 +36,15 @@ extension ClusterScreen {
     case .apply(let input, let times):
       let offersDrop = panes.focus.pane != .messages && lesson?.reader.attempt == nil
       step { $0.apply(input, times: times, offersDrop: offersDrop) }
-    case .perform(let command, let fault): perform(session.perform(command, atRealNodes: fault))
+      playOn()
+    case .perform(let command, let fault):
+      perform(session.perform(command, atRealNodes: fault))
+      playOn()
     case .compare(let branch): inSimulation { $0.compare(branch: branch) }
     case .followAdvice(let advice): inSimulation { $0.follow(advice) }
-    case .holdElection(let commands): inSimulation { $0.holdElection(commands) }
+    case .holdElection(let commands):
+      inSimulation { $0.holdElection(commands) }
+      if mode == .stage, let run = session.run { session.playback.playSequel(in: run) }
     case .follow(let found): inSimulation { $0.follow(found) }
     case .forgetUndone: session.content.simulation?.undone = []
     case .forgetEvents:

@@ -14,6 +14,10 @@ extension ClusterScreen {
       lesson?.reader = frame.reader
       return show(frame, input)
     }
+    if isOnStage, let frame = talk.flatMap({ HostedSlideFrame($0, input) }) {
+      talk?.reader = frame.reader
+      return show(frame, input)
+    }
     if let frame = talk.flatMap({ SlideFrame($0, input) }) {
       talk?.reader = frame.reader
       return show(frame, input)
@@ -41,7 +45,7 @@ extension ClusterScreen {
 
   /// The log indexes that may be shown in a pane of this width.
   func shownIndexes(width: Int, lastIndex: LogIndex) -> ClosedRange<LogIndex> {
-    guard mode == .lesson || isOnPlayStage else { return panes.contents.logs.window(width: width, lastIndex: lastIndex) }
+    guard isOnStage || isOnPlayStage else { return panes.contents.logs.window(width: width, lastIndex: lastIndex) }
     return LogsPane.stageWindow(lastIndex: lastIndex, highlights: lesson?.reader.stop.highlights ?? [])
   }
 

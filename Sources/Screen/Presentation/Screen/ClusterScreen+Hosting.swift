@@ -40,7 +40,8 @@ extension ClusterScreen {
 
   /// Whether the file that is being written is the run itself.
   package var isSavingRun: Bool { session.content.simulation?.autosave.isSaving == true }
-  package var isOnStage: Bool { mode == .lesson }
+  /// Whether the pictures have a card: in a lesson, and in the web page also in a talk.
+  package var isOnStage: Bool { mode == .lesson || (mode == .talk && isHosted && StageMode.panes.contains(panes.focus.pane)) }
   package var isOnPlayStage: Bool { mode == .stage || (mode == .race && usesPlayStage) }
   package var title: String? { session.title }
   /// The lesson or scenario of the course that is open, if any.

@@ -10,7 +10,10 @@ extension ClusterScreen {
   var isOnSlide: Bool { !hasDialogOrView && talk?.isOnDetour(at: session.bookmark) == false }
 
   /// Whether the user can choose between the web page's stage and all the panes.
-  package var hasPlayStage: Bool { isHosted && !isReadOnly && !session.presenter.isOn && (lesson == nil || race != nil) }
+  package var hasPlayStage: Bool {
+    guard isHosted && !isReadOnly else { return false }
+    return race == nil ? lesson == nil && !session.presenter.isOn : talk != nil || !session.presenter.isOn
+  }
   var usesPlayStage: Bool { session.preferences.prefersStage && hasPlayStage }
 
   package mutating func showPlayStage(_ isShown: Bool) {
@@ -59,6 +62,12 @@ extension ClusterScreen {
   mutating func dropTalk() {
     talk = nil
     if session.presenter.endsWithTalk { session.presenter = Presenter() }
+  }
+
+  mutating func leaveTalk() {
+    guard let settings = talk?.reader.recordedRun.settings else { return }
+    present(false)
+    perform([.interrupt, session.confirmingLoss(.startCluster(settings)), .clearNotice])
   }
 
   mutating func returnToScript() {

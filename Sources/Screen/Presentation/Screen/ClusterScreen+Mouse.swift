@@ -31,10 +31,14 @@ extension ClusterScreen {
 
   private mutating func press(_ button: PlayAction) {
     if button == .begin { panes.focus.showsWelcome = false }
-    guard isOnPlayStage else { return }
+    if button == .leaveTalk { return leaveTalk() }
+    guard isOnPlayStage || HostedScreen(self).timelineEvents != nil else { return }
     session.playback.motion = nil
     session.notice = nil
     if mode == .race { return perform(RaceMode.buttonActions[button].map { [.interrupt, .inRace($0)] } ?? []) }
+    let reader = reader
+    if button == .undo { return perform(StageHistory.undo(in: &session, lesson: reader)) }
+    if button == .startOver { return perform(StageHistory.startOver(in: &session, lesson: reader)) }
     supervising { $0.perform(StageMode.press(button, in: $0.session)) }
     supervising { $0.perform(StageMode.finish(button, in: $0.session, hasDialog: !$0.stack.isEmpty)) }
   }
@@ -47,7 +51,7 @@ extension ClusterScreen {
       if let key = keyMap.keys(of: action).first { press(key) }
     } else if mode == .lesson {
       _ = lesson?.reader.scroll.handle(action, movesByRows: true)
-    } else {
+    } else if !isOnStage {
       if let pane = input.pane(at: position) { panes.focus.pane = pane }
       // The stage shows no selection to move.
       if mode != .stage || panes.focus.pane == .results { perform(action) }
@@ -65,7 +69,7 @@ extension ClusterScreen {
     case .timeline:
       input.dragged = hit
       navigate(to: input.draggedEvent(at: position))
-    case .pane(let pane): if mode != .lesson && !isOnPlayStage { panes.focus.pane = pane }
+    case .pane(let pane): if !isOnStage && !isOnPlayStage { panes.focus.pane = pane }
     case .action(let action): perform(action)
     case .beside:
       guard let actions = stack.last?.keyHints.flatMap({ $0.actions }) else { return }
@@ -83,14 +87,15 @@ extension ClusterScreen {
     case (_, .race): race?.click(hit.target)
     case (.main, _): nil
     case (.pane, .lesson): context.source.run.flatMap { lesson?.reader.click(hit.target, in: $0, context) }
-    case (.pane, .stage): StageMode.click(hit.target, context)
+    case (.pane, .talk) where isOnStage, (.pane, .stage): StageMode.click(hit.target, context)
     case (.pane(let pane), .panes), (.pane(let pane), .talk): panes.click(hit.target, in: pane, context)
     }
   }
 
-  private mutating func navigate(to event: Int?) {
+  package mutating func navigate(to event: Int?) {
     guard let event else { return }
     if event != cursor { session.playback.autoplay.pause() }
+    session.playback.motion = nil
     perform([.pause, .seek(event), .showNewest])
   }
 }

@@ -19,7 +19,7 @@ struct ScreenEdges {
     } else if screen.mode == .race, screen.stack.isEmpty, let notice = shown.notice {
       canvas.write(StyledText(" " + notice.text, notice.role).padded(toColumns: layout.notice.width), row: 0, in: layout.notice)
     }
-    if let talk = screen.talk {
+    if let talk = screen.talk, !screen.isOnStage, !screen.isOnPlayStage {
       let isOffScript = screen.hasDialogOrView || talk.isOnDetour(at: shown.bookmark)
       if isOffScript { talk.drawWayBack(in: canvas.bounds.row(0), isBrief: screen.mode == .race, on: &canvas) }
       if !screen.isCovered { TalkMode.drawViolation(below: layout.banner, on: &canvas, context) }

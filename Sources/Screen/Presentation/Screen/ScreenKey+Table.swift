@@ -210,7 +210,7 @@ extension ScreenKey {
   ]
 
   private static func share(_ screen: inout ClusterScreen) {
-    if let link = screen.lesson?.link(in: screen.session) {
+    if let link = HostedScreen(screen).pageLink {
       return screen.perform([.ask(.copy(link)), .inform("Copied the link to this page.")])
     }
     let token = screen.reader?.attempt?.token(at: screen.cursor)

@@ -103,8 +103,9 @@ extension Playback {
     return isOpening ? play.speed * Self.openingSpeed : play.speed
   }
 
-  /// The input that playback applies next. Only the Play key makes new events.
+  /// The input that playback applies next. Only the Play key and an action's sequel make new events.
   private func nextInput(in run: Run) -> Input? {
+    if movement?.action != nil { return run.nextStepInput() }
     if let recorded = run.input(of: run.cursor + 1) { return recorded }
     return play.isPlaying && !run.isAtLiveHead ? run.nextPlayInput() : nil
   }
@@ -125,6 +126,7 @@ extension Playback {
     var current = scene(at: run.bookmark) ?? Scene(position: run.bookmark, pace: Pace(at: run.cluster.time))
     let timeBefore = current.pace.time
     let isLessonMoving = movement != nil
+    let action = movement?.action
     var budget = Double(milliseconds) * speed(in: run)
     var update = Update()
     for _ in 0..<Pace.eventCountMax {
@@ -135,6 +137,7 @@ extension Playback {
       if run.bookmark != place { news.follow(from: place, in: run) }
       current.move(toCursorOf: run)
       let endsPage = isLessonMoving && movement == nil
+      if endsPage, let action { news.tell(resultOf: action, in: run) }
       let standsStill = endsPage || (isPacing(around) && current.pace.hold >= Self.glideMilliseconds)
       if standsStill && isMovingPicture { current.restProgress = 0 }
     }
@@ -145,7 +148,7 @@ extension Playback {
 
   private mutating func playEvent(in run: inout Run, _ keys: KeyMap) -> [ScreenAction] {
     if let end = movement?.end {
-      if run.cursor < end { run.stepForward() }
+      if run.cursor < end, let input = nextInput(in: run) { run.apply(input) }
       if run.cursor >= end { movement = nil }
       return [.showNewest]
     }

@@ -13,13 +13,15 @@ struct Playback: Sendable {
     var restProgress: Double = 1
   }
 
-  /// Recorded events that play once, up to the event on which a lesson's page comes to rest.
+  /// Events that play once: those of a lesson's page, or those that follow an action on a stage.
   struct Movement: Sendable {
     /// The number of events that play at the usual speed: about one commit. A longer movement plays faster.
     private static let usualEventCount: Double = 20
 
     let end: Int
     let speed: Double
+    /// The event of that action. The events after it are simulated as they play.
+    var action: Int?
 
     init(from start: Int, to end: Int) {
       self.end = end
@@ -70,6 +72,16 @@ struct Playback: Sendable {
     movement = Movement(from: run.cursor, to: end)
     guard scene(at: run.bookmark) == nil else { return }
     scene = Scene(position: run.bookmark, pace: Pace(at: run.cluster.time, holding: Self.openingHoldMilliseconds))
+  }
+
+  /// Plays on from the action at the run's cursor to its result.
+  mutating func playSequel(in run: Run) {
+    movement = nil
+    guard !play.isPlaying, run.violation(after: run.cursor - 1) == nil else { return }
+    let eventCount = ActionSequel(of: run.cluster).inputs.count
+    guard eventCount > 0 else { return }
+    startMovement(to: run.cursor + eventCount, in: run)
+    movement?.action = run.cursor
   }
 
   /// Starts autoplay's pause before its next step.

@@ -32,6 +32,8 @@ struct Presenter: Hashable, Sendable {
   private static let hintSeparator: String = "  "
 
   static func greeting(in session: Session, hasTalk: Bool) -> ScreenAction {
+    // The web page has buttons for a talk, and its reader may have no keyboard.
+    if hasTalk && session.preferences.isHosted { return .clearNotice }
     if session.isReadOnly { return .inform("Presenter mode.") }
     if session.isLesson { return .inform("Presenter mode. Page Down and Page Up turn the pages.") }
     return .inform("Presenter mode. Page Down and Page Up \(hasTalk ? "turn the slides" : "step by message delay").")

@@ -157,7 +157,8 @@ extension Session {
   /// Closes the step for undo, and ends a page's movement if the reader has left it.
   mutating func endStep(reader: LessonReader?) {
     content.simulation?.history.finishAction()
-    if reader?.phase(at: bookmark) != .moving { playback.movement = nil }
+    let isInSequel = playback.movement?.action != nil && playback.scene(at: bookmark) != nil
+    if !isInSequel && reader?.phase(at: bookmark) != .moving { playback.movement = nil }
   }
 
   /// Makes the headline tell the step, unless that has brought its own news.

@@ -37,6 +37,12 @@ struct ShownNews: Sendable {
     if longSteps.count > Self.longStepCountMax { longSteps.removeFirst() }
   }
 
+  /// Shows what an action has led to. If that is nothing of note, the action stays the news.
+  mutating func tell(resultOf action: Int, in run: Run) {
+    tell(since: action, in: run)
+    if current?.news.lead.kind.isMoment != true { tell(since: action - 1, in: run) }
+  }
+
   /// Shows what has happened since the last action of a run that has just been opened.
   mutating func open(_ run: Run) {
     let action = run.milestones.last { $0.event <= run.cursor && $0.kind.isAction }

@@ -1,3 +1,7 @@
+import ClusterView
+import ClusterViewBuilder
+import Raft
+import RaftExplanation
 import RaftLessons
 import RaftSession
 import RaftSimulation
@@ -25,12 +29,44 @@ struct LessonMode: Sendable {
   /// Returns nil if the key is left to the global table.
   mutating func handle(_ key: KeyEvent, count: Int?, _ context: RenderContext) -> [ScreenAction]? {
     guard let run = context.source.run else { return nil }
+    if reader.offersActions, count == nil, let actions = pressButton(key, in: run, context) { return actions }
     let action = reader.action(for: key, at: run.bookmark, context.keys)
     return reader.handle(KeyPress(key: key, action: action, count: count), in: run, context)
   }
 
-  /// Returns nil if the action is not one of ``exerciseActions``.
+  /// The page's buttons name no node, so they find their own.
+  private func pressButton(_ key: KeyEvent, in run: Run, _ context: RenderContext) -> [ScreenAction]? {
+    let isSelectedRunning = run.cluster.running(context.ui.selectedNode) != nil
+    return switch context.keys.action(for: key, in: .lesson) {
+    case .propose: StageClient(of: run).write
+    case .restart where isSelectedRunning: run.firstCrashedNode.map { [.apply(.restart($0))] }
+    default: nil
+    }
+  }
+
+  /// Whether an action plays on to its result. In an exercise, the reader decides every step.
+  func playsOn(in session: Session) -> Bool {
+    reader.offersActions || (session.preferences.isHosted && reader.attempt == nil)
+  }
+
+  /// Answers "why" for a page at rest. Returns nil anywhere else.
+  private func explainPage(in session: Session) -> [ScreenAction]? {
+    guard let run = session.run, reader.attempt == nil, reader.phase(at: run.bookmark) == .resting else { return nil }
+    switch PageSubject(of: reader.stop, news: run.news(since: reader.stop.firstEvent), in: run) {
+    case .event(let event): return WhyOverlay.open(at: event, run, session.keys)
+    case .stalledEntry: return [.main(.whyNot)]
+    case .terms(let terms):
+      let names = PictureNames(for: run.settings)
+      let definitions = terms.map { "\($0.word): \(names.applied(to: $0.text))" }
+      let rules = terms[0].rules(fastPath: run.settings.fastPath).prefix(1).map { $0.citation }
+      let paragraphs = [definitions[0]] + rules + definitions.dropFirst()
+      return [.open(TextOverlay(title: "Why: \(reader.stop.title)", text: paragraphs.joined(separator: "\n\n")))]
+    }
+  }
+
+  /// Returns nil if the action is left to the global table.
   mutating func perform(_ action: Action, in session: inout Session) -> [ScreenAction]? {
+    if action == .why { return explainPage(in: session) }
     guard exerciseActions.contains(action) else { return nil }
     reader.scroll = CardScroll()
     let keys = session.keys

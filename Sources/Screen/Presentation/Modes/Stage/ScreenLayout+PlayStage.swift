@@ -5,11 +5,14 @@ extension ScreenLayout {
   /// What the results of free play show.
   enum PlayResults {
     case rows, summary, race
+    /// A slide has only the latest results, and on a phone the tally instead.
+    case latest
 
     fileprivate func rowCount(isNarrow: Bool) -> Int {
       switch self {
       case .rows: isNarrow ? 5 : 4
-      case .summary: 6
+      case .latest: isNarrow ? 0 : 3
+      case .summary: isNarrow ? 10 : 7
       case .race: isNarrow ? 7 : 6
       }
     }
@@ -19,6 +22,7 @@ extension ScreenLayout {
   private static let widePlayStageMin: Int = 60
   /// The results take at most this share of the height.
   private static let playResultShare: Int = 3
+  private static let playSummaryShare: Int = 2
 
   /// Whether the stage is that of an upright phone.
   var isNarrowPlayStage: Bool { notice.width < Self.widePlayStageMin }
@@ -30,10 +34,14 @@ extension ScreenLayout {
     kind = .stage
     var free = Rect(size)
     notice = free.takeBottom(1)
-    self[.results] = free.takeBottom(min(results.rowCount(isNarrow: isNarrowPlayStage), free.height / Self.playResultShare))
+    let isSummary = results == .summary
+    let share = isSummary ? Self.playSummaryShare : Self.playResultShare
+    self[.results] = free.takeBottom(min(results.rowCount(isNarrow: isNarrowPlayStage), free.height / share))
     self[.cluster] = free
+    if isSummary && isNarrowPlayStage { return }
     self[.logs] = free
-    if !isNarrowPlayStage { self[.votes] = free }
+    let hasTally = isNarrowPlayStage ? results == .latest : !isSummary
+    if hasTally { self[.votes] = free }
   }
 }
 

@@ -47,34 +47,30 @@ enum StageMode {
     case .next: [.main(.nextWave)]
     case .back: [.main(.previousWave)]
     case .play: [.main(.playPause)]
-    case .propose: [proposal(in: run, selected: selected)]
-    case .collide: [.main(.contend)]
+    case .propose: StageClient(of: run).proposal(preferring: selected)
+    case .collide: StageClient(of: run).collision(preferring: selected)
     case .crashLeader: [.main(.killLeader)]
     case .restart: run.firstCrashedNode.map { [.apply(.restart($0))] } ?? []
-    case .elect: [.main(.campaign)]
+    case .elect: [.atNodes(.campaign, [candidate(in: run, selected: selected)])]
     case .partition: [.main(.partition)]
     case .heal: [.main(.heal)]
     case .load: [.lines([loadCommand])]
     case .compare: [.main(.race)]
-    case .why: [.main(.why)]
+    case .why: [.pause, .main(.why)]
     case .stageRecovery: crashWithValueUnderWay(in: run, selected: selected)
     case .useFastTrack: run.cluster.fastProposalsOn ? [] : [.main(.fastSwitch)]
     case .useClassicTrack: run.cluster.fastProposalsOn ? [.main(.fastSwitch)] : []
-    case .begin, .forecast, .network, .sweep, .nextChart, .otherSettings, .leaveRace: []
+    case .begin, .forecast, .network, .sweep, .nextChart, .otherSettings, .leaveRace, .undo, .startOver, .leaveTalk: []
     }
   }
 
-  /// Only a follower's proposal shows what the fast track changes.
-  private static func proposal(in run: Run, selected: NodeID) -> ScreenAction {
-    let followers = run.runningFollowers
-    let node = followers.contains(selected) ? selected : followers.first ?? run.leaderID
-    guard let node else { return .problem("Every node is down. Click one to restart it.") }
-    return .apply(.propose(node: node, value: run.suggestedValue))
+  private static func candidate(in run: Run, selected: NodeID) -> NodeID {
+    run.runningFollowers.contains(selected) ? selected : run.runningFollowers.first ?? selected
   }
 
   private static func crashWithValueUnderWay(in run: Run, selected: NodeID) -> [ScreenAction] {
     let latest = run.results(run.requestCount - 1..<run.requestCount).first
     if latest?.outcome == .waiting { return [.pause, .main(.killLeader)] }
-    return [.pause, proposal(in: run, selected: selected), .main(.nextWave), .main(.killLeader)]
+    return [.pause] + StageClient(of: run).proposal(preferring: selected) + [.main(.nextWave), .main(.killLeader)]
   }
 }

@@ -27,6 +27,7 @@ extension HostedScreen {
     maker.primary = screen.talk == nil ? .forward : .nextPage
     if let footer = session.source.traits.footer { return maker.controls(for: footer.filter { !$0.actions.contains(.leave) }) }
     let interventions = MainKeyHints.interventions(hasLeader: session.run?.leaderID != nil, selected: nodeName(session.selection.node))
+    if screen.isOnStage { return maker.controls(for: interventions) }
     if screen.talk != nil { return maker.controls(for: TalkMode.buttonHints(isOnSlide: screen.isOnSlide) + interventions) }
     return maker.controls(for: MainKeyHints.wayBack(in: session) + MainKeyHints.time(isPlaying: isPlaying) + interventions)
   }

@@ -1,5 +1,9 @@
 import ClusterView
+import Raft
+import RaftExplanation
 import RaftLessons
+import RaftSession
+import RaftSimulation
 import TerminalUI
 
 // Describes the last frame to screen readers.
@@ -12,8 +16,20 @@ extension HostedScreen {
     return (spokenCaption + [spokenPage(after: headline) ?? headline] + feedback).joined(separator: " ")
   }
 
+  /// The selected message or node. The page announces it when nothing else has changed.
+  package var spokenSelection: String {
+    guard let run = screen.session.run else { return "" }
+    let listed = screen.panes.focus.pane == .messages ? screen.panes.contents.messages.selectedMessage : nil
+    let number = listed ?? screen.reader?.attempt?.selectedMessage
+    if let item = number.flatMap({ run.cluster.network.message($0) }) {
+      return "\(screen.session.names.name(of: item.message.kind)) from \(item.link.routeText) is selected."
+    }
+    let selection = screen.session.selection
+    return selection.isChosen ? "\(nodeName(selection.node)) is selected." : ""
+  }
+
   private var spokenCaption: [String] {
-    guard let slide = screen.talk?.reader.stop else { return [] }
+    guard !screen.isOnStage, let slide = screen.talk?.reader.stop else { return [] }
     return screen.isOnSlide ? ["\(slide.title)."] + slide.paragraphs.map { $0.text } : ["Off the script."]
   }
 
