@@ -41,6 +41,13 @@ import Testing
     #expect(try headline(of: step).lead.hasPrefix(lead))
   }
 
+  @Test func aLineOfTheEventLogCanBeShortened() throws {
+    var headline = try headline(of: "lie 2")
+    headline.shortenLead()
+    #expect(headline.lead == "S2 now has a disk that only pretends to write.")
+    #expect(headline.explanations == ["The next crash will lose those writes."])
+  }
+
   @Test func aCrashNamesTheDiskThatLied() throws {
     #expect(try headline(after: "lie 2; propose 1 x; settle", of: "crash all").detail.hasPrefix("S2's disk lied"))
   }

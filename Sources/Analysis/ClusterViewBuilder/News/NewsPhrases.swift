@@ -64,7 +64,7 @@ extension NewsItem {
 
   /// An item in the words of the event log, for what is too rare to need its own.
   init(_ kind: Kind, line: EventLine) {
-    self.init(kind, event: line.event, line.kind.tone, line.fullSentence)
+    self.init(kind, event: line.event, line.kind.tone, (line.clauses?.statement ?? line.sentence).asSentence, cause: line.clauses?.cause)
     if let node = line.node { nodes = [node] }
   }
 }

@@ -42,7 +42,7 @@ extension Run {
       let line: EventWording.Line = wording(claims, in: record, isDetailed: false).main
       return EventLine(
         event: record.number, part: part, node: line.node, text: line.text, kind: line.kind, rule: line.rule, topic: line.topic,
-        isRepetition: line.isRepetition)
+        isRepetition: line.isRepetition, clauses: line.clauses)
     }
   }
 

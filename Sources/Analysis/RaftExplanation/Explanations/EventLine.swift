@@ -16,6 +16,14 @@ public struct EventLine: Hashable, Sendable {
   public var topic: Topic?
   /// Whether the line only confirms a commit that has been told already.
   public var isRepetition: Bool = false
+  /// The two parts of the text, for a headline that has room only for the first.
+  public var clauses: Clauses?
+
+  public struct Clauses: Hashable, Sendable {
+    /// Includes the node's name.
+    public let statement: String
+    public let cause: String
+  }
 
   public enum Topic: Hashable, Sendable {
     /// A client proposed a value.

@@ -37,7 +37,7 @@ extension EventWording {
       return line(node, "discards the votes for index \(index), which it could not decide for an election timeout", .refused, .e7)
         .because("Old votes could commit a write long after its proposer gave up. A proposal that is still open gets new votes.")
     case .handoverHeld(let proposer, let reason):
-      return line(node, "holds \(whose(proposer, at: node)) handover: \(reason.phrase)", .refused, .e7)
+      return line(node, "holds \(whose(proposer, at: node)) handover", .refused, .e7).ending(with: reason.phrase)
         .because(
           "The value lost its index on the fast track, and is not sent again. \(name) keeps it in memory until it can append or "
             + "forward it, or the proposal expires.")

@@ -26,13 +26,13 @@ extension EventWording {
     case .configured(let node, let setting, let isUp):
       return admin(node, "will run with \(setting.text) \(isUp ? "after a restart" : "when it starts")", .neutral)
     case .fastProposalsSwitched where !settings.fastPath:
-      return line(nil, "nothing changes: this cluster has no fast track", .refused)
+      return line(nil, "nothing changes", .refused).ending(with: "this cluster has no fast track")
     case .fastProposalsSwitched(let isOn):
       let text: String = isOn ? "may use the fast track" : "use the classic track; votes in flight still count"
       return external("an operator's action", nil, "new proposals \(text)", .neutral, .r17)
-    case .refused(let node, let reason): return line(node, "rejects the request: \(reason)", .refused)
+    case .refused(let node, let reason): return line(node, "rejects the request", .refused).ending(with: "\(reason)")
     case .impossible(let reason, let isCompactionLimit):
-      return line(nil, "nothing happens: \(reason)", .refused, isCompactionLimit ? .r12 : nil)
+      return line(nil, "nothing happens", .refused, isCompactionLimit ? .r12 : nil).ending(with: "\(reason)")
     case .denied(let node, let reason): return rejected(node, reason)
     case .unneeded(let node, let reason): return ignored(node, reason)
     case .forwarded(let node, let leader, let request): return forwarded(node, leader, request)
@@ -55,8 +55,8 @@ extension EventWording {
       return messageFault("\(name(item)) is moved to the \(place == .first ? "front" : "back") of the queue")
     case .delayed(let item, let time):
       return messageFault("\(name(item)) is delayed by \(milliseconds(time)) and now arrives at \(milliseconds(item.dueAt))")
-    case .linksCut(let links): return network("\(noun(links)) cut: \(names(links))")
-    case .linksHealed(let links): return network("\(noun(links)) restored: \(names(links))", .heal)
+    case .linksCut(let links): return network("\(noun(links)) cut").ending(with: names(links))
+    case .linksHealed(let links): return network("\(noun(links)) restored", .heal).ending(with: names(links))
     case .kindBlocked(let links, let kind, true): return messageFault("\(name(of: kind)) is blocked on \(names(links))")
     case .kindBlocked(let links, let kind, false): return messageFault("\(name(of: kind)) is unblocked on \(names(links))", .heal)
     case .allKindsUnblocked: return network("all kinds of message are unblocked", .heal)
@@ -85,10 +85,10 @@ extension EventWording {
     case .joined(let node): return line(node, "starts with an empty log", .membership)
     case .writeWaits(let node, let write, let count): return writeWaits(node, write, count)
     case .persisted(let node, let write, let waiting): return persisted(node, write, waiting)
-    case .diskStalled(let node, true): return host(node, "has a stalled disk: writes queue up while time passes", .fault)
+    case .diskStalled(let node, true): return host(node, "has a stalled disk", .fault).ending(with: "writes queue up while time passes")
     case .diskStalled(let node, false): return host(node, "has a working disk again", .heal)
     case .diskCopySaved(let node, true):
-      return host(node, "now has a disk that only pretends to write: the next crash will lose those writes", .fault)
+      return host(node, "now has a disk that only pretends to write", .fault).ending(with: "the next crash will lose those writes")
     case .diskCopySaved(let node, false): return admin(node, "backs up its disk", .neutral)
     case .diskReplaced(let node): return host(node, "gets a replacement disk with the same contents, so nothing is lost", .neutral)
     case .diskFailed(let fault): return diskFailed(fault)

@@ -9,7 +9,7 @@ extension EventWording {
     case .beginsAgain(let applied):
       line(node, "resumes its recording, with entries applied up to index \(applied). What it did in between is unknown", .heal)
     case .continues: line(node, "continues its recording in another file")
-    case .ends(let reason): line(node, "is in an unknown state from here on: \(reason)", .fault)
+    case .ends(let reason): line(node, "is in an unknown state from here on", .fault).ending(with: "\(reason)")
     case .founded(let members): line(node, "starts a new cluster with \(nodeNames(members))", .membership)
     case .proposed(let values): line(node, "is asked to propose \(list(values.map { $0.phrase }))").about(.proposal)
     case .proposedChange(let value): line(node, "is asked to propose \(value.phrase)", .membership)
@@ -24,7 +24,7 @@ extension EventWording {
     case .fastProposalsSwitched(let isOn): line(node, isOn ? "may use the fast track again" : "proposes on the classic track from now on")
     case .directCommitsSwitched(let isOn): line(node, isOn ? "asks for direct commits again" : "stops asking for direct commits")
     case .snapshotRead(let index): line(node, "reads its snapshot at index \(index) in order to send it")
-    case .faultApplied(let command): line(nil, "the real nodes execute the command: \(command)")
+    case .faultApplied(let command): line(nil, "the real nodes execute the command").ending(with: "\(command)")
     case .worked: line(node, "completes its pending writes, sends messages and applies entries")
     case .lost(let count, _): line(node, "is assumed to have missed \(counted(count, "message")) that did not arrive within 2 s", .fault)
     }

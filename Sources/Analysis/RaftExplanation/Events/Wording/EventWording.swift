@@ -13,6 +13,7 @@ struct EventWording {
     var rule: Rule?
     var topic: EventLine.Topic?
     var isRepetition: Bool = false
+    var clauses: EventLine.Clauses?
     let isDetailed: Bool
     var why: String = ""
     var principle: String = ""
@@ -25,6 +26,14 @@ struct EventWording {
     /// Adds a general statement about Raft to the explanation. It is printed only if its ``Assumptions`` hold.
     func inGeneral(_ text: @autoclosure () -> String) -> Line { adding { $0.principle = text() } }
     func comparing(_ numbers: @autoclosure () -> [String]) -> Line { adding { $0.arithmetic = numbers() } }
+
+    /// Adds a colon and a second clause to the text.
+    func ending(with cause: String) -> Line {
+      var line = self
+      line.clauses = EventLine.Clauses(statement: sentence, cause: cause)
+      line.text += ": " + cause
+      return line
+    }
 
     func about(_ topic: EventLine.Topic?) -> Line {
       var line: Line = self
