@@ -12,10 +12,11 @@ extension EventWording {
       case .notJoint: "the configuration is not joint, so there is nothing to leave"
       case .noopUncommitted: "it has not committed its own no-op yet"
       }
-    let text: String = "replaces the membership change with a no-op: \(cause)"
-    if case .notJoint = reason { return line(node, text, .refused) }
+    let text: String = "replaces the membership change with a no-op"
+    if case .notJoint = reason { return line(node, text, .refused).ending(with: cause) }
     let rule: Rule? = if case .changePending = reason { .r14 } else { nil }
-    return line(node, text, .refused, rule).because("Two concurrent changes could produce quorums that do not overlap.")
+    return line(node, text, .refused, rule).ending(with: cause)
+      .because("Two concurrent changes could produce quorums that do not overlap.")
   }
 
   func configured(_ node: NodeID, _ state: ConfState) -> Line {
