@@ -5,12 +5,19 @@ public struct ResultSummary: Hashable, Sendable {
     public let count: Int
     /// How long each answered request waited, in microseconds and in ascending order.
     public let waits: [UInt64]
+    /// Whether the requests were made at the leader. They save the trip to it on either track, so they are a group of their own.
+    public let isAtLeader: Bool
+    /// What the same requests wait in classic Raft, in ascending order. Empty if that is not known.
+    public var classicWaits: [UInt64] = []
 
-    public init(outcome: RequestResult.Outcome, count: Int, waits: [UInt64]) {
+    public init(outcome: RequestResult.Outcome, count: Int, waits: [UInt64], isAtLeader: Bool = false) {
       self.outcome = outcome
       self.count = count
       self.waits = waits
+      self.isAtLeader = isAtLeader
     }
+
+    public var name: String { isAtLeader ? "at leader" : outcome.rawValue }
   }
 
   /// The answered request that waited longest.
@@ -34,6 +41,9 @@ public struct ResultSummary: Hashable, Sendable {
   public let requestCount: Int
   /// The median wait of the answered requests, in microseconds.
   public let medianWait: UInt64?
+  /// The waits of the requests that have also been answered in classic Raft, here and there, each in ascending order.
+  public var comparedWaits: [UInt64] = []
+  public var classicWaits: [UInt64] = []
 
   public init(groups: [OutcomeGroup], slowest: Slowest?, medianWait: UInt64?) {
     self.groups = groups.filter { $0.count > 0 }
@@ -44,7 +54,7 @@ public struct ResultSummary: Hashable, Sendable {
 
   public static func median(ofSorted waits: [UInt64]) -> UInt64? { waits.isEmpty ? nil : waits[(waits.count - 1) / 2] }
 
-  public func count(of outcome: RequestResult.Outcome) -> Int { groups.first { $0.outcome == outcome }?.count ?? 0 }
+  public func count(of outcome: RequestResult.Outcome) -> Int { groups.reduce(0) { $0 + ($1.outcome == outcome ? $1.count : 0) } }
 
   /// Formats a share of the requests. Rounding never turns some into none, or most into all.
   public func shareText(_ count: Int) -> String {

@@ -9,8 +9,8 @@ package struct AnsweredResults: Sendable {
   private struct Row: Sendable {
     /// The request's place among all requests.
     let position: Int
-    /// The outcome's position in `outcomes`.
-    let outcomeNumber: Int
+    /// The position of its group in `groups`.
+    let groupNumber: Int
     /// In microseconds.
     let wait: UInt64
     /// From the request to its answer.
@@ -18,9 +18,9 @@ package struct AnsweredResults: Sendable {
 
     /// Nil if the request has no answer yet.
     init?(_ request: RequestRecord, at position: Int, commits: CommitHistory) {
-      guard let answer = request.answer, let number = outcomes.firstIndex(of: request.outcome(in: commits)) else { return nil }
+      guard let answer = request.answer else { return nil }
       self.position = position
-      outcomeNumber = number
+      groupNumber = AnsweredResults.groupNumber(of: request, commits: commits)
       wait = answer.time - request.time
       events = request.event...answer.event
     }
@@ -29,7 +29,17 @@ package struct AnsweredResults: Sendable {
     func precedes(_ other: Row) -> Bool { (wait, other.position) < (other.wait, position) }
   }
 
-  private static let outcomes: [RequestResult.Outcome] = RequestResult.Outcome.allCases
+  private typealias GroupKey = (outcome: RequestResult.Outcome, isAtLeader: Bool)
+
+  private static let groups: [GroupKey] = RequestResult.Outcome.allCases.flatMap { outcome -> [GroupKey] in
+    outcome == .classic ? [(outcome, true), (outcome, false)] : [(outcome, false)]
+  }
+
+  private static func groupNumber(of request: RequestRecord, commits: CommitHistory) -> Int {
+    let outcome = request.outcome(in: commits)
+    let isAtLeader = outcome == .classic && commits[request.index]?.committedBy == request.node
+    return groups.firstIndex { $0.outcome == outcome && $0.isAtLeader == isAtLeader } ?? 0
+  }
 
   private var branch: Branch.ID = 0
   /// Ordered by wait. Some may have been answered after the run's cursor.
@@ -37,7 +47,18 @@ package struct AnsweredResults: Sendable {
   /// The positions of the requests that have been seen, but not with an answer.
   private var unanswered: [Int] = []
 
+  /// The requests before this position are left out.
+  private var firstPosition: Int = 0
+
   package init() {}
+
+  /// The results of the requests that were made after an event.
+  init(of run: Run, after event: Int) {
+    let records = run.cluster.requestHistory.records
+    firstPosition = records.indices.first { records[$0].event > event } ?? records.count
+    branch = run.branch
+    update(for: run)
+  }
 
   package mutating func update(for run: Run) {
     if branch != run.branch { self = AnsweredResults() }
@@ -45,7 +66,7 @@ package struct AnsweredResults: Sendable {
     let records = run.cluster.requestHistory.records
     let commits = run.cluster.commits
     let count = run.requestCount
-    let seenCount = rows.count + unanswered.count
+    let seenCount = firstPosition + rows.count + unanswered.count
     let candidates = unanswered + (seenCount..<max(count, seenCount))
     var added: [Row] = []
     unanswered = []
@@ -62,12 +83,16 @@ package struct AnsweredResults: Sendable {
   }
 
   /// The summary at the cursor of the run that the last update saw.
-  func summary(of run: Run) -> ResultSummary {
+  ///
+  /// - Parameter classicWaits: What the first requests wait in classic Raft.
+  func summary(of run: Run, classicWaits: [UInt64?] = []) -> ResultSummary {
     let cursor = run.cursor
     let count = run.requestCount
     var open = unanswered.filter { $0 < count }
     var allWaits: [UInt64] = []
-    var waitsByOutcome = [[UInt64]](repeating: [], count: Self.outcomes.count)
+    var waitsByGroup = [[UInt64]](repeating: [], count: Self.groups.count)
+    var classicByGroup = waitsByGroup
+    var comparedWaits: [UInt64] = []
     var last: Row?
     allWaits.reserveCapacity(rows.count)
     for row in rows where row.position < count {
@@ -76,16 +101,27 @@ package struct AnsweredResults: Sendable {
         continue
       }
       allWaits.append(row.wait)
-      waitsByOutcome[row.outcomeNumber].append(row.wait)
+      waitsByGroup[row.groupNumber].append(row.wait)
       last = row
+      guard row.position < classicWaits.count, let classicWait = classicWaits[row.position] else { continue }
+      comparedWaits.append(row.wait)
+      classicByGroup[row.groupNumber].append(classicWait)
     }
     let records = run.cluster.requestHistory.records
     let commits = run.cluster.commits
-    let openOutcomes = open.map { records[$0].outcome(in: commits) }
-    let groups = zip(Self.outcomes, waitsByOutcome).map { outcome, waits in
-      ResultSummary.OutcomeGroup(outcome: outcome, count: waits.count + openOutcomes.count { $0 == outcome }, waits: waits)
+    let openGroups = open.map { Self.groupNumber(of: records[$0], commits: commits) }
+    let groups = Self.groups.enumerated().map { number, key in
+      let waits = waitsByGroup[number]
+      let count = waits.count + openGroups.count { $0 == number }
+      var group = ResultSummary.OutcomeGroup(outcome: key.outcome, count: count, waits: waits, isAtLeader: key.isAtLeader)
+      // Medians of different requests would not compare like with like.
+      if classicByGroup[number].count == waits.count { group.classicWaits = classicByGroup[number].sorted() }
+      return group
     }
     let slowest = last.map { ResultSummary.Slowest(position: $0.position, microseconds: $0.wait, events: $0.events) }
-    return ResultSummary(groups: groups, slowest: slowest, medianWait: ResultSummary.median(ofSorted: allWaits))
+    var summary = ResultSummary(groups: groups, slowest: slowest, medianWait: ResultSummary.median(ofSorted: allWaits))
+    summary.comparedWaits = comparedWaits
+    summary.classicWaits = classicByGroup.joined().sorted()
+    return summary
   }
 }

@@ -21,10 +21,10 @@ extension Run {
   /// Reads the record of every request.
   public var resultSummary: ResultSummary { resultSummary(reusing: AnsweredResults()) }
 
-  package func resultSummary(reusing answered: AnsweredResults) -> ResultSummary {
+  package func resultSummary(reusing answered: AnsweredResults, classicWaits: [UInt64?] = []) -> ResultSummary {
     var answered = answered
     answered.update(for: self)
-    return answered.summary(of: self)
+    return answered.summary(of: self, classicWaits: classicWaits)
   }
 
   public func add(_ part: ClusterView.Part, to view: inout ClusterView) {

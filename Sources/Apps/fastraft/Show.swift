@@ -34,9 +34,10 @@ struct Show: ParsableCommand {
     if options.network != nil && options.nodes != nil {
       throw ValidationError("--nodes cannot be combined with --network; expected --sites to choose the nodes")
     }
-    if options.plain && program.audience.isGiven {
+    if options.plain && (program.audience.autoplay || (program.audience.present && file == nil)) {
       throw ValidationError("--present and --autoplay cannot be used with --plain")
     }
+    if options.plain && options.page != nil { throw ValidationError("--page cannot be used with --plain, which prints every slide") }
     if file == nil && program.audience.autoplay && options.describesCluster {
       throw ValidationError("--autoplay needs a scenario: a new cluster has no recorded events to play")
     }
@@ -48,7 +49,8 @@ struct Show: ParsableCommand {
       file: file ?? (program.audience.autoplay ? "first-steps" : nil), settings: options.settings(setting.configuration))
     if options.plain {
       var session = PlainSession(start: start, names: try program.audience.naming.with(setting.configuration) ?? .etcd)
-      try session.play()
+      let talk = start.isTalk || program.audience.present ? TalkSource(start) : nil
+      try session.play(slides: talk?.handout.text)
       return
     }
     var model = ClusterScreen(run: start.run, title: start.title, setting: setting)
@@ -57,6 +59,11 @@ struct Show: ParsableCommand {
     if let problem = start.problem { model.report(problem: problem) }
     if file == nil && !program.audience.isGiven { model.welcome() }
     try model.begin(with: program.audience, setting.configuration)
+    if let page = options.page {
+      model.presentFromStart()
+      model.show(stop: try TalkSource.slide(page, of: start).position)
+      if program.audience.autoplay { model.autoplay(true) }
+    }
     var loop = try ScreenLoop(model: model, setting: setting)
     // Offer to resume an unsaved session, unless that would interrupt a presentation.
     if !program.audience.isGiven && !HostedScreen(model).isPresenting { loop.offerUnsavedSession() }

@@ -51,8 +51,11 @@ import Testing
         let records = run.cluster.requestHistory.records
         let waits = records.map { request in request.answer.map { $0.time - request.time } }
         #expect(summary.requestCount == outcomes.count)
+        func isAtLeader(_ position: Int) -> Bool {
+          outcomes[position] == .classic && run.cluster.commits[records[position].index]?.committedBy == records[position].node
+        }
         for group in summary.groups {
-          let positions = outcomes.indices.filter { outcomes[$0] == group.outcome }
+          let positions = outcomes.indices.filter { outcomes[$0] == group.outcome && isAtLeader($0) == group.isAtLeader }
           #expect(group.count == positions.count)
           #expect(group.waits == positions.compactMap { waits[$0] }.sorted())
         }

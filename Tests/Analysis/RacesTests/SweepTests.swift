@@ -26,6 +26,17 @@ import Testing
     #expect(sweep.points[0].winner == .classic)
   }
 
+  @Test("Other seeds do not reverse a verdict") func otherSeeds() throws {
+    let sweeps = try [1, 100, 200].map { try sweep(.load, cluster: "seed=\($0)") }
+    for position in sweeps[0].points.indices {
+      let points = sweeps.map { $0.points[position] }
+      #expect(Set(points.compactMap(\.winner)).count <= 1)
+      #expect(points.allSatisfy { Set($0.fast.seedMeans).count >= 8 })
+    }
+    #expect(sweeps.allSatisfy { $0.points.first?.winner == .fast })
+    #expect(sweeps.allSatisfy { $0.points.last?.winner == .classic })
+  }
+
   @Test("Load slows only the fast track, and the verdict names the first load that classic Raft wins") func byLoad() throws {
     let sweep = try sweep(.load, cluster: "nodes=4 jitter=0")
     #expect(sweep.points.allSatisfy { (38_000...40_000).contains($0.classic.meanMicroseconds ?? 0) })

@@ -67,6 +67,23 @@ import Testing
     #expect(animation.contains("<animate ") && animation.contains("<title>") && animation.contains(": cluster</title>"))
   }
 
+  @Test("A talk is handed out with its captions and exhibits", arguments: ["plain", "html", "text"]) func handout(format: String) throws {
+    let talk = "fast-raft-in-ten-minutes"
+    let result = format == "plain" ? try fastraft(talk, "--plain") : try fastraft("export", talk, "--format", format)
+    #expect(result.status == 0)
+    for text in ["Store it and vote", "The fast track wins by", "2 of 3 report it", "it went through the leader", "What it costs"] {
+      #expect(result.output.contains(text))
+    }
+  }
+
+  @Test("--page chooses a slide") func slide() throws {
+    let talk = "fast-raft-in-ten-minutes"
+    #expect(try fastraft("export", talk, "--page", "store it and vote", "--format", "text").output.contains(/vote +3 of \d+\n/))
+    let missing = try fastraft(talk, "--page", "99")
+    #expect(missing.status == 64)
+    #expect(missing.errors.contains("the talk has no page"))
+  }
+
   @Test("An export that reaches its limit warns on standard error") func truncatedExport() throws {
     let scenario = "campaign 1\nsettle\n" + (0..<60).map { "propose 2 v\($0)\nsettle\n" }.joined()
     let result = try Fastraft.run(["export", "/dev/stdin", "--format", "mermaid"], input: scenario)

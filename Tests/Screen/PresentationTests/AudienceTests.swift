@@ -13,7 +13,7 @@ import Testing
     driver.type(keys)
     let picture = driver.picture(100, 30)
     #expect(
-      picture.contains("CLASSIC by \(margin)") && picture.contains("it lost index 2") && picture.contains("overall, classic leads by"),
+      picture.contains("CLASSIC by \(margin)") && picture.contains("it lost index 2") && picture.contains("At worst, classic Raft wins"),
       "\(picture)")
   }
 

@@ -45,9 +45,10 @@ import UserFiles
     let run = driver.application.run
     let rows = run.results(0..<50)
     #expect(picture.contains("Results: 50 requests, \(2 * rows.count { $0.outcome == .fast })% fast"))
-    for outcome in Set(rows.map(\.outcome)) {
-      let count = rows.count { $0.outcome == outcome }
-      #expect(picture.contains(try Regex("\n \(outcome.rawValue) +\(count) +\(2 * count)%")), "\(picture)")
+    let names = rows.map { $0.outcome == .classic && $0.reasons[0].contains("at the leader") ? "at leader" : $0.outcome.rawValue }
+    for name in Set(names) {
+      let count = names.count { $0 == name }
+      #expect(driver.picture(120, 36).contains(try Regex("\n \(name) +\(count) +\(2 * count)%")), "\(picture)")
     }
     let answered = run.cluster.requestHistory.records.filter { $0.answer != nil }
     let slowest = try #require(answered.max { $0.answer!.time - $0.time < $1.answer!.time - $1.time })
@@ -56,6 +57,34 @@ import UserFiles
     #expect(picture.contains("\n \(slowest.value.tag) "))
     driver.type("Gu")
     #expect(driver.application.run.requestCount == 0)
+  }
+
+  @Test("A load is compared with the same requests in classic Raft, and the race agrees") func likeWithLike() throws {
+    driver.command("load 50")
+    #expect(picture.contains(/FAST +\d+ +\d+% +3\d ms +4\d ms/))
+    #expect(picture.contains(/at leader +\d+ +\d+% +2\d ms +2\d ms/))
+    let waits = try #require(picture.firstMatch(of: /median (\d+ ms), slowest (\d+ ms); in classic Raft (\d+ ms) and (\d+ ms)/))
+    #expect(picture.contains("All 50 requests are answered, typically in \(waits.1) and at worst in \(waits.2)."))
+    driver.type("F")
+    #expect(picture.contains("the fast track typically wins: \(waits.1) against \(waits.3)."))
+    #expect(picture.contains("classic Raft wins: \(waits.4) against \(waits.2)"))
+  }
+
+  @Test("The news of a long load is two sentences about that load") func loadNews() throws {
+    driver.command("load 20")
+    let start = driver.application.cursor
+    driver.command("load 150 with crashes")
+    let headline = try #require(driver.application.run.news(since: start)).headline
+    #expect(picture.contains("150 requests are answered"))
+    #expect(headline.moments.isEmpty)
+    #expect(headline.explanations.count == 1)
+    #expect(headline.detail.matches(of: /\d+/).dropFirst().compactMap { Int($0.0) }.reduce(0, +) == 150)
+  }
+
+  @Test("A race shares the selection, and stops playing when it is left") func sharedState() {
+    driver.type("Fj q")
+    #expect(driver.application.wakeAfterMilliseconds == nil)
+    #expect(picture.contains("▸S3"))
   }
 
   @Test("A large load shows its progress, can be cancelled, and is one action") func largeLoad() throws {

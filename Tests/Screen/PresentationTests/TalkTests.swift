@@ -183,13 +183,77 @@ import Testing
 
   @Test func theBuiltInTalkIsShortAndClean() {
     let all = slides(of: builtInTalk())
-    #expect((20...36).contains(all.count))
+    #expect((15...24).contains(all.count))
     for (number, slide) in all.enumerated() {
       #expect(slide.text.contains(" \(number + 1) of \(all.count)\n"))
       for clutter in ["seed", "▸", "keys", "Press ", "Nothing new", "our run differed"] {
         #expect(!slide.text.contains(clutter), "\(slide.text)")
       }
     }
+  }
+
+  @Test func eachSlideOfTheBuiltInTalkHasItsOwnCaption() throws {
+    let titles = try #require(TalkHandout(builtInTalk().application)).stops.map(\.title)
+    #expect(Set(titles).count == titles.count)
+  }
+
+  @Test func theSummaryBearsOutTheCaptions() throws {
+    let driver = builtInTalk()
+    driver.type("G")
+    var waits: [String: Double] = [:]
+    for row in driver.slide.matches(of: /\n (\w (?:Fast )?Raft) .* ([\d.]+) (ms|s)\s/) {
+      waits[String(row.1)] = try #require(Double(row.2)) * (row.3 == "s" ? 1000 : 1)
+    }
+    func ratio(_ value: String) throws -> Double { try #require(waits["\(value) Fast Raft"]) / #require(waits["\(value) Raft"]) }
+    #expect(try ratio("x") < 0.9)
+    #expect((0.9...1.1).contains(try ratio("y")))
+    #expect(try ratio("z") > 3)
+    #expect(try #require(waits["v Fast Raft"]) >= 1000)
+    #expect((0.8...1.25).contains(try ratio("v")))
+    #expect(try ratio("w") > 1.1)
+  }
+
+  @Test(arguments: [("12\n", 12), ("3G", 3), ("K7\n", 7), (":new nodes=3\n7\n", 7), ("99\n", 1)])
+  func aNumberGoesToItsSlide(keys: String, number: Int) {
+    let driver = builtInTalk()
+    driver.type(keys)
+    #expect(driver.slideNumber == number)
+  }
+
+  private func reopened(_ driver: ScreenDriver) throws -> ScreenDriver {
+    driver.command("save talk.fastraft")
+    guard case .save(_, let text)? = driver.effects().last else { throw CancellationError() }
+    return try talk(text)
+  }
+
+  @Test(arguments: ["", "5\n", "9\n", "10\n", "G"]) func savingKeepsTheSlides(keys: String) throws {
+    let driver = builtInTalk()
+    driver.type(keys)
+    let saved = try reopened(driver).application
+    #expect(saved.cursor == driver.application.cursor)
+    #expect(try #require(TalkHandout(saved)).text == TalkHandout(driver.application)?.text)
+  }
+
+  @Test func aSavedDetourKeepsOnlyTheCaptionsBeforeIt() throws {
+    let driver = builtInTalk()
+    driver.type("3\nK")
+    let saved = try reopened(driver).application
+    #expect(saved.run.stateDigest() == driver.application.run.stateDigest())
+    #expect(TalkHandout(saved)?.stops.last?.title == "Store it and vote")
+  }
+
+  @Test func aListAndAnAccentAreDrawn() throws {
+    let driver = try talk("# T\ncampaign 1\nsettle\n# Élection\n# - one\n# - two\npropose 2 x")
+    driver.press(.pageDown)
+    #expect(driver.slide.contains("\n - one\n - two\n"))
+    #expect(driver.picture(160, 48).split(separator: "\n")[2].contains("█"))
+    #expect(driver.picture(80, 24, glyphs: .ascii).contains("Election"))
+  }
+
+  @Test func theManualsTalkPlays() throws {
+    let page = try SourceTree.text("Documentation/Guides/Teaching.md")
+    let file = try #require(page.firstMatch(of: /```\n(# One request[^`]+)```/)).1
+    #expect(slides(of: try talk(String(file))).count == 4)
   }
 
   @Test("The slides in Teaching.md show what the page says") func manual() throws {

@@ -220,8 +220,8 @@ import Testing
     driver.type("FEpLPL")
     let text = driver.picture(80, 24)
     #expect(text.contains("Fast track") && text.contains("Classic Raft"))
-    #expect(text.contains("commits: fast 3/3, classic 3/3   overall, classic leads by"))
-    for words in ["the last 2 of 3", "CLASSIC by 47 ms"] { #expect(text.contains(words), "\(text)") }
+    #expect(text.contains("commits: fast 3/3, classic 3/3"))
+    for words in ["worst, classic Raft wins", "CLASSIC by 47 ms"] { #expect(text.contains(words), "\(text)") }
     #expect(driver.shows("FAST by 10 ms"))
     // Switch the comparison of the two tracks from milliseconds to message delays, then rerun it from the start.
     driver.type("a")

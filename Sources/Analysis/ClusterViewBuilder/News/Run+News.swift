@@ -6,6 +6,7 @@ extension Run {
   /// The news of the step from event `start` to the cursor. Nil if the cursor is not after `start`.
   public func news(since start: Int) -> News? {
     guard max(start, 0) < cursor else { return nil }
+    if let summary = loadNews(since: max(start, 0)) { return summary }
     let step = StepFacts(self, since: max(start, 0))
     let moments = ActionNews(step: step).items + ValueNews(step: step).items + LeaderNews(step: step).items + LogNews(step: step).items
     var items =

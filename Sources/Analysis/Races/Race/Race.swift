@@ -9,6 +9,9 @@ import TextFormats
 /// Random choices depend only on the link and on how many messages it has carried, so both lanes see the same network even though they send
 /// different messages.
 public struct Race: Sendable {
+  /// How many election timeouts a cluster gets to become idle.
+  public static let settlingTimeoutsMax: Int = 40
+
   private var fastLane: RaceLane
   private var classicLane: RaceLane
   /// The number of user actions so far. The action number identifies a proposal in both clusters. Request IDs can't, because they differ
@@ -26,9 +29,8 @@ public struct Race: Sendable {
     var settings = settings
     settings.fastPath = true
     settings.recordsDecisions = true
-    // Fall back to the classic track when proposals collide, as the library does by default. Scenarios default to the behaviour in the Fast
-    // Raft paper, in which a proposer backs off for much longer.
-    (settings.yieldsUnderContention, settings.startsUncontended) = (true, true)
+    // Otherwise a node that yields under contention would not try the fast track with its first proposal.
+    settings.startsUncontended = true
     fastLane = RaceLane(settings: settings, lossPermille: lossPermille)
     classicLane = RaceLane(settings: settings.withoutFastTrack, lossPermille: lossPermille)
   }
@@ -38,7 +40,7 @@ public struct Race: Sendable {
   /// The run without the fast track.
   public var classic: Run { classicLane.run }
   /// The race's current simulated time, in microseconds.
-  public var time: UInt64 { max(fast.cluster.time, classic.cluster.time) }
+  public var time: UInt64 { max(fastLane.time, classicLane.time) }
   /// The simulated time of the next event in either cluster, in microseconds.
   public var nextDue: UInt64 { min(fastLane.nextDue, classicLane.nextDue) }
 }
@@ -58,11 +60,28 @@ extension Race {
 
   /// Runs both clusters up to a simulated time in microseconds.
   public mutating func play(until time: UInt64) {
-    while nextDue <= time { playForward() }
+    // The clusters do not affect each other, so their events need not alternate.
+    playCount += fastLane.play(until: time) + classicLane.play(until: time)
+  }
+
+  /// Runs both clusters up to the time of an input of the original run. Events at that very time keep their order with the input.
+  mutating func play(upTo original: RaceInput, at time: UInt64) {
+    playCount += classicLane.play(until: time)
+    while fastLane.nextDue <= time && (fastLane.time < time || fast.cursor + 1 < original.event) {
+      fastLane.playForward()
+      playCount += 1
+    }
+  }
+
+  /// An idle cluster's clock stands at its last event. If the two clocks differ, this runs on past the next heartbeats.
+  mutating func alignClocks() {
+    guard time - min(fastLane.time, classicLane.time) > fast.settings.jitterMicroseconds else { return }
+    play(until: fast.cluster.nextTickAt)
+    settle()
   }
 
   /// Runs until both clusters are idle, for at most `timeoutsMax` election timeouts.
-  public mutating func settle(timeoutsMax: Int = 40) {
+  public mutating func settle(timeoutsMax: Int = Race.settlingTimeoutsMax) {
     let end = time + UInt64(timeoutsMax * fast.settings.electionTicks) * fast.settings.tickMicroseconds
     while !isAtRest && nextDue <= end { playForward() }
   }
@@ -129,31 +148,11 @@ extension Race {
 
   /// Repeats an input of the original run in both clusters.
   mutating func transfer(_ original: RaceInput) {
-    let input: Input = original.input
-    switch input {
-    case _ where original.isAutomatic: break
-    case .drop: if let link = original.link { loseMessages(on: link) }
-    case _ where original.isOmitted: omissions.append("event \(original.event) acts on a single message")
-    case .transfer, .member, .joint, .leaveJoint:
-      // These inputs need a leader, and either cluster may be without one right now.
-      apply(input) { $0.leader != nil }
-    default: apply(input) { _ in true }
-    }
-  }
-
-  private mutating func apply(_ input: Input, where isPossible: (Cluster) -> Bool) {
-    if isPossible(fast.cluster) { fastLane.apply(input, action: actionCount) }
-    if isPossible(classic.cluster) { classicLane.apply(input, action: actionCount) }
+    if original.isAutomatic { return }
+    if original.isOmitted { return omissions.append("event \(original.event) acts on a single message") }
+    fastLane.transfer(original, action: actionCount)
+    classicLane.transfer(original, action: actionCount)
     actionCount += 1
-  }
-
-  private mutating func loseMessages(on link: Link) {
-    for item in fast.cluster.network.messages where item.link == link && !item.isHeartbeat {
-      fastLane.apply(.drop(item.number), action: actionCount)
-    }
-    for item in classic.cluster.network.messages where item.link == link && !item.isHeartbeat {
-      classicLane.apply(.drop(item.number), action: actionCount)
-    }
   }
 }
 
@@ -161,21 +160,24 @@ extension Race {
   /// The proposals, oldest first, with their results in both clusters.
   public var rows: [RaceRow] {
     let others = Dictionary(keepingFirst: classicLane.submissions.map { ($0.action, $0) })
+    let jitter = fast.settings.jitterMicroseconds
     let precision = RacePrecision(fast.settings)
     return fastLane.submissions.compactMap { submission -> RaceRow? in
       guard let other = others[submission.action] else { return nil }
       let first: ProposalMeter.Proposal = fastLane.firstAttempt(of: submission)
+      let fastResult = fastLane.result(of: submission)
+      let classicResult = classicLane.result(of: other)
       return RaceRow(
-        request: first.request, tag: first.tag, proposedAt: first.proposedAt, fast: fastLane.result(of: submission),
-        classic: classicLane.result(of: other), fastProgress: fastLane.progress(of: submission),
-        classicProgress: classicLane.progress(of: other), jitterMicroseconds: fast.settings.jitterMicroseconds,
-        precision: precision)
+        request: first.request, tag: first.tag, proposedAt: first.proposedAt, fast: fastResult,
+        classic: classicResult, fastProgress: fastLane.progress(of: submission, fastResult),
+        classicProgress: classicLane.progress(of: other, classicResult), jitterMicroseconds: jitter,
+        precision: precision, originalEvent: submission.originalEvent)
     }
   }
 
   var hasProposals: Bool { !fastLane.submissions.isEmpty }
 
-  /// The network traffic of each cluster so far.
+  /// The network traffic of each cluster since the first proposal.
   public var traffic: (fast: RaceTraffic, classic: RaceTraffic) { (fastLane.traffic, classicLane.traffic) }
 
   /// The overall score of the race so far.

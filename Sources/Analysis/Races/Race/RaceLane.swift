@@ -21,6 +21,8 @@ struct RaceLane: Sendable {
     /// The term of the leader that the proposing node was following when the client last submitted the proposal.
     var attemptTerm: Term?
     var ticksSinceAttempt: Int = 0
+    /// The event of the original run that made the proposal. Nil if it was made in the race.
+    var originalEvent: Int?
     var sawElection: Bool = false
     var sawProposerDown: Bool = false
   }
@@ -34,14 +36,26 @@ struct RaceLane: Sendable {
   private var recordPositions: [Int] = []
   /// The requests that their node dropped at once. They took neither track.
   private var dropped: Set<RequestID> = []
+  /// What was sent before the first proposal, such as the election. Nil until that proposal.
+  private var openingTraffic: RaceTraffic?
+  /// The position in `submissions` of the first proposal that the client should retry now.
+  private var dueRetry: Int?
 
   init(settings: ClusterSettings, lossPermille: Int) { lane = Lane(Run(settings: settings), lossPermille: lossPermille) }
 
   var run: Run { lane.backend }
-  private var cluster: Cluster { lane.cluster }
+  var time: UInt64 { cluster.time }
+  private var cluster: Cluster { _read { yield lane.backend.cluster } }
   private var leaderTerm: Term? { cluster.leader.flatMap { cluster.running($0)?.term } }
 
   var traffic: RaceTraffic {
+    let opening = openingTraffic ?? allTraffic
+    return RaceTraffic(
+      messageCount: allTraffic.messageCount - opening.messageCount, byteCount: allTraffic.byteCount - opening.byteCount,
+      lostCount: allTraffic.lostCount - opening.lostCount)
+  }
+
+  private var allTraffic: RaceTraffic {
     RaceTraffic(messageCount: lane.meter.messageCount, byteCount: lane.meter.byteCount, lostCount: lane.lostCount)
   }
 
@@ -60,14 +74,40 @@ struct RaceLane: Sendable {
       retry(position)
       return
     }
-    let isTick: Bool = cluster.nextDueInput == .tick(nil)
-    lane.playForward()
-    updateSubmissions(afterTick: isTick)
+    let input = cluster.nextDueInput
+    lane.play(input, isLossy: true)
+    updateSubmissions(afterTick: input == .tick(nil))
+  }
+
+  /// Applies the events that are due by a time, and returns their number.
+  @discardableResult
+  mutating func play(until time: UInt64) -> Int {
+    var count = 0
+    while nextDue <= time {
+      playForward()
+      count += 1
+    }
+    return count
+  }
+
+  /// Repeats an input of the original run. Where that dropped a message, the messages on the same link are lost.
+  mutating func transfer(_ original: RaceInput, action: Int) {
+    switch original.input {
+    case .drop:
+      let lost = cluster.network.messages.filter { $0.link == original.link && !$0.isHeartbeat }
+      for item in lost { apply(.drop(item.number), action: action) }
+    case .transfer, .member, .joint, .leaveJoint: if cluster.leader != nil { apply(original.input, action: action) }
+    default:
+      apply(original.input, action: action)
+      if submissions.last?.action == action { submissions[submissions.count - 1].originalEvent = original.event }
+    }
   }
 
   /// Applies a user's input. If it is a proposal, the client retries it until it commits.
   mutating func apply(_ input: Input, action: Int) {
+    let trafficBefore = allTraffic
     if let attempt = submit(input) {
+      openingTraffic = openingTraffic ?? trafficBefore
       let node: NodeID = lane.proposals[attempt].request.client
       let submission: Submission = Submission(
         action: action, input: input, node: node, firstTerm: leaderTerm, attempts: [attempt], attemptTerm: leader(of: node)?.term)
@@ -88,29 +128,26 @@ struct RaceLane: Sendable {
   }
 
   private mutating func updateSubmissions(afterTick: Bool) {
+    dueRetry = nil
+    if unanswered.isEmpty { return }
+    let term = leaderTerm
     for position in unanswered {
-      var submission: Submission = submissions[position]
-      let term: Term? = leaderTerm
-      if afterTick { submission.ticksSinceAttempt += 1 }
-      if term == nil || term != submission.firstTerm { submission.sawElection = true }
-      if cluster.running(submission.node) == nil { submission.sawProposerDown = true }
-      submissions[position] = submission
+      if afterTick { submissions[position].ticksSinceAttempt += 1 }
+      if term == nil || term != submissions[position].firstTerm { submissions[position].sawElection = true }
+      if cluster.running(submissions[position].node) == nil { submissions[position].sawProposerDown = true }
     }
     unanswered = unanswered.filter { record(ofAttempt: decisiveAttempt(of: submissions[$0]))?.answer == nil }
+    dueRetry = unanswered.first { isRetryDue(submissions[$0]) }
   }
 }
 
 // MARK: Retries
 
 extension RaceLane {
-  /// The position in `submissions` of the first proposal that the client should retry now.
-  private var dueRetry: Int? {
-    unanswered.first { position in
-      let submission = submissions[position]
-      guard needsRetry(submission) else { return false }
-      let hasTimedOut: Bool = submission.ticksSinceAttempt >= max(cluster.settings.limits.fastRetransmitTicks, 1)
-      return hasTimedOut || leader(of: submission.node)?.term != submission.attemptTerm
-    }
+  private func isRetryDue(_ submission: Submission) -> Bool {
+    let hasTimedOut = submission.ticksSinceAttempt >= max(cluster.settings.limits.fastRetransmitTicks, 1)
+    guard hasTimedOut || leader(of: submission.node)?.term != submission.attemptTerm else { return false }
+    return needsRetry(submission)
   }
 
   private mutating func retry(_ position: Int) {
@@ -168,7 +205,8 @@ extension RaceLane {
 
   /// The attempt that committed, or the latest one if none did.
   private func decisiveAttempt(of submission: Submission) -> Int {
-    committedAttempt(of: submission) ?? submission.attempts[submission.attempts.count - 1]
+    if submission.attempts.count == 1 { return submission.attempts[0] }
+    return committedAttempt(of: submission) ?? submission.attempts[submission.attempts.count - 1]
   }
 
   private func record(ofAttempt attempt: Int) -> RequestRecord? {
@@ -200,9 +238,8 @@ extension RaceLane {
     return result
   }
 
-  func progress(of submission: Submission) -> RaceProgress {
+  func progress(of submission: Submission, _ outcome: ProposalResult) -> RaceProgress {
     let first: ProposalMeter.Proposal = firstAttempt(of: submission)
-    let outcome: ProposalResult = result(of: submission)
     let request = record(ofAttempt: decisiveAttempt(of: submission))
     let hasTimer = request?.answer?.path.hasTimer == true
     let counted = hasTimer || submission.attempts.count > 1 || !outcome.isAnswered ? nil : request

@@ -17,6 +17,8 @@ public struct RaceRow: Hashable, Sendable {
   /// The most that jitter can add to one message's latency.
   public var jitterMicroseconds: UInt64
   public var precision: RacePrecision
+  /// The event of the original run that made the proposal. Nil if it was made in the race.
+  package var originalEvent: Int?
 
   /// Whether the proposal waited for an election or a retry in either cluster. Such a proposal has no winner.
   public var hasWaited: Bool { fastProgress.wait != nil || classicProgress.wait != nil }

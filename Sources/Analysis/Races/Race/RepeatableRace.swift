@@ -15,10 +15,14 @@ public struct RepeatableRace: Sendable {
     /// Whether the clusters were idle before the step. If so, a replay waits for both to become idle, which may take longer with different
     /// network settings.
     var followedIdle: Bool
+    /// Whether a fault follows while the step is under way. It has to catch both clusters at the same stage.
+    var isInterrupted: Bool = false
   }
 
   /// How long to wait for the next message in a race that makes no progress.
   private static let idleEventCountMax: Int = 2000
+  /// This many steps take a few tens of milliseconds.
+  private static let stepsPerSlice: Int = 100
 
   public private(set) var race: Race
   public private(set) var options: RaceOptions
@@ -26,6 +30,13 @@ public struct RepeatableRace: Sendable {
   public private(set) var omissionCount: Int = 0
   /// The run that the race was made from.
   public let origin: Run
+  /// The same at the end of its branch.
+  package let finishedOrigin: Run
+  /// The steps that a long jump has yet to take. ``work()`` takes some of them.
+  package private(set) var backlog: Int = 0
+  private var settlesAfterBacklog: Bool = false
+  /// The race after every ``stepsPerSlice`` steps, so that stepping back need not replay it all.
+  private var checkpoints: [(race: Race, stepTime: UInt64)] = []
   /// The number of the original run's events before its first proposal.
   private let openingCount: Int
   private var start: Race
@@ -38,22 +49,24 @@ public struct RepeatableRace: Sendable {
   public init(replaying run: Run) {
     origin = run
     options = RaceOptions(for: run.settings)
-    var (replay, previous): (Run, UInt64?) = (run, nil)
-    var openingCount: Int = run.eventCount
-    replay.seek(to: 0)
-    while let input = replay.input(of: replay.cursor + 1) {
-      let (original, time): (RaceInput, UInt64) = (RaceInput(input, after: replay.cluster), replay.cluster.time)
-      let wasIdle: Bool = !original.isAutomatic && replay.cluster.isNetworkQuiet && replay.cluster.isSettled
-      if case .impossible? = replay.stepForward().facts.first { continue }
-      if original.isOmitted { omissionCount += 1 }
-      guard !original.isAutomatic && !original.isOmitted && (previous != nil || original.isProposal) else { continue }
-      if previous == nil { openingCount = original.event - 1 }
-      pending.append(Step(command: Command(for: input), original: original, gap: time - (previous ?? time), followedIdle: wasIdle))
-      previous = time
-    }
-    self.openingCount = openingCount
+    var end = run
+    end.seek(to: end.eventCount)
+    finishedOrigin = end
+    let inputs = RaceInput.all(in: end, through: end.eventCount)
+    omissionCount = inputs.count { $0.isOmitted }
+    let repeated = inputs.drop { !$0.isProposal }.filter { !$0.isOmitted }
+    openingCount = repeated.first.map { $0.event - 1 } ?? run.eventCount
     start = Race(replaying: run, options: options, eventCount: openingCount)
-    (race, lastStepTime, lastStepPlayCount) = (start, start.time, start.playCount)
+    race = start
+    lastStepTime = start.time
+    lastStepPlayCount = start.playCount
+    var previous = end.hasManyRequests() ? start.time : repeated.first?.time ?? 0
+    for original in repeated {
+      if !original.isProposal && !original.followedIdle { pending[pending.count - 1].isInterrupted = true }
+      let gap = original.time - min(previous, original.time)
+      pending.append(Step(command: Command(for: original.input), original: original, gap: gap, followedIdle: original.followedIdle))
+      previous = original.time
+    }
   }
 
   /// Whether the race has no proposals and no steps are waiting.
@@ -67,11 +80,16 @@ public struct RepeatableRace: Sendable {
   /// The simulated time of whatever ``playForward()`` does next, in microseconds.
   public var nextDue: UInt64 { isStepDue ? race.time : race.nextDue }
 
-  private var isStepDue: Bool { pending.first.map { race.time >= lastStepTime + $0.gap && (race.isAtRest || !$0.followedIdle) } ?? false }
+  private var isStepDue: Bool { pending.first.map { race.time >= lastStepTime + $0.gap && (!waitsForIdle($0) || race.isAtRest) } ?? false }
+
+  /// On the run's own network, many requests are repeated at their exact times, so that the same ones collide.
+  private func keepsTime(_ step: Step) -> Bool { step.original != nil && options.network == nil && finishedOrigin.hasManyRequests() }
+
+  private func waitsForIdle(_ step: Step) -> Bool { step.followedIdle && !keepsTime(step) }
 
   /// Runs a command in both clusters now. The steps that are waiting follow it.
   public mutating func perform(_ command: Command) throws(CommandFailure) {
-    let step = Step(command: command, gap: race.time - lastStepTime, followedIdle: race.isAtRest)
+    let step = Step(command: command, gap: race.time - min(lastStepTime, race.time), followedIdle: race.isAtRest)
     let playCount: Int = race.playCount
     var next: Race = race
     try next.perform(command)
@@ -107,7 +125,7 @@ public struct RepeatableRace: Sendable {
     while isMoving(sentUpTo: wave) { _ = playForward() }
   }
 
-  /// Undoes the last event or step by replaying the race from its start.
+  /// Undoes the last event or step by replaying the race from a checkpoint.
   public mutating func stepBack() {
     var (steps, target): ([(step: Step, playCount: Int)], Int) = (taken, race.playCount - 1)
     if race.playCount == lastStepPlayCount {
@@ -115,8 +133,8 @@ public struct RepeatableRace: Sendable {
       pending.insert(last.step, at: 0)
       target = last.playCount
     }
-    restart()
-    for (step, playCount) in steps {
+    restart(keepingSteps: steps.count)
+    for (step, playCount) in steps.dropFirst(taken.count) {
       while race.playCount < playCount { race.playForward() }
       take(step)
     }
@@ -125,8 +143,7 @@ public struct RepeatableRace: Sendable {
 
   /// Takes the next step, if any, and those that interrupted it, and then runs both clusters until they are idle.
   public mutating func settle() {
-    repeat { skipToNextStep() } while pending.first?.followedIdle == false
-    race.settle()
+    jump(over: 1 + interruptionCount(after: 1), thenSettling: true)
   }
 
   /// Takes the steps up to the original run's cursor, at most `stepCountMax`, and runs both clusters until they are idle.
@@ -134,17 +151,44 @@ public struct RepeatableRace: Sendable {
   /// - Returns: Whether it reached the cursor.
   public mutating func catchUp(stepCountMax: Int) -> Bool {
     let count = pending.prefix { $0.original?.event ?? .max <= origin.cursor }.count
-    for _ in 0..<min(count, stepCountMax) { skipToNextStep() }
     // A crash that interrupted the last proposal belongs to its result.
-    while pending.first?.followedIdle == false && taken.count < stepCountMax { skipToNextStep() }
-    race.settle()
+    jump(over: min(count + interruptionCount(after: count), stepCountMax), thenSettling: true)
     return count <= stepCountMax
   }
 
-  /// Takes all remaining steps.
+  private func interruptionCount(after count: Int) -> Int { pending.dropFirst(count).prefix { !$0.followedIdle }.count }
+
+  /// Takes all remaining steps, unless they are too many to take at once.
   public mutating func skipToLastStep() {
-    while !pending.isEmpty { skipToNextStep() }
+    if pending.count <= Self.stepsPerSlice { jump(over: pending.count, thenSettling: false) }
   }
+
+  /// Starts a jump to the end of the race.
+  package mutating func jumpToEnd() { jump(over: pending.count, thenSettling: true) }
+
+  private mutating func jump(over stepCount: Int, thenSettling settles: Bool) {
+    backlog = stepCount
+    settlesAfterBacklog = settles
+    work()
+  }
+
+  /// Goes on with a long jump, briefly enough for a caller to show progress and read keys.
+  package mutating func work() {
+    let count = min(backlog, Self.stepsPerSlice)
+    for _ in 0..<count { skipToNextStep() }
+    backlog -= count
+    if backlog == 0 && settlesAfterBacklog { race.settle() }
+  }
+
+  package mutating func abandonJump() { backlog = 0 }
+
+  /// A proposal's place among the requests of the original run.
+  package func originalPosition(of row: RaceRow) -> Int? {
+    row.originalEvent.flatMap { event in finishedOrigin.cluster.requestHistory.records.firstIndex { $0.event == event } }
+  }
+
+  /// The proposals that are still to be repeated.
+  package var pendingProposalCount: Int { pending.count { $0.original?.isProposal == true } }
 
   /// Goes back to before the first proposal. Playing forward repeats the steps.
   public mutating func rewind() {
@@ -154,27 +198,38 @@ public struct RepeatableRace: Sendable {
 
   /// Changes the options and repeats the steps that had been taken. If both clusters were idle, the replay runs until they are again.
   public mutating func change(_ change: (inout RaceOptions) -> Void) {
-    let (wasIdle, stepCount): (Bool, Int) = (race.isAtRest, taken.count)
+    let wasIdle = backlog > 0 ? settlesAfterBacklog : race.isAtRest
+    let stepCount = taken.count + backlog
     change(&options)
     start = Race(replaying: origin, options: options, eventCount: openingCount)
     rewind()
-    for _ in 0..<stepCount { skipToNextStep() }
-    if wasIdle { race.settle() }
+    jump(over: stepCount, thenSettling: wasIdle)
   }
 
-  private mutating func restart() { (race, taken, lastStepTime, lastStepPlayCount) = (start, [], start.time, start.playCount) }
+  /// Goes back to the last checkpoint within so many steps, or to the start.
+  private mutating func restart(keepingSteps count: Int = 0) {
+    checkpoints = Array(checkpoints.prefix(count / Self.stepsPerSlice))
+    taken = Array(taken.prefix(checkpoints.count * Self.stepsPerSlice))
+    race = checkpoints.last?.race ?? start
+    lastStepTime = checkpoints.last?.stepTime ?? start.time
+    lastStepPlayCount = race.playCount
+    backlog = 0
+  }
 
   private mutating func skipToNextStep() {
     guard let step = pending.first else { return }
-    race.play(until: lastStepTime + step.gap)
-    if step.followedIdle { race.settle() }
+    if !keepsTime(step) { race.play(until: lastStepTime + step.gap) }
+    if waitsForIdle(step) { race.settle() }
     take(pending.removeFirst())
   }
 
   private mutating func take(_ step: Step) {
+    let time = lastStepTime + step.gap
+    if keepsTime(step) && time > 0 { race.play(until: time - 1) }
     let playCount: Int = race.playCount
     if let original = step.original {
-      race.play(until: race.time)
+      if keepsTime(step) { race.play(upTo: original, at: time) } else { race.play(until: race.time) }
+      if step.isInterrupted && waitsForIdle(step) { race.alignClocks() }
       race.transfer(original)
     } else {
       // A command may no longer apply, such as restarting a node that is running.
@@ -185,6 +240,8 @@ public struct RepeatableRace: Sendable {
 
   private mutating func note(_ step: Step, playCount: Int) {
     taken.append((step, playCount))
-    (lastStepTime, lastStepPlayCount) = (race.time, race.playCount)
+    lastStepTime = max(race.time, keepsTime(step) ? lastStepTime + step.gap : 0)
+    lastStepPlayCount = race.playCount
+    if taken.count % Self.stepsPerSlice == 0 { checkpoints.append((race, lastStepTime)) }
   }
 }

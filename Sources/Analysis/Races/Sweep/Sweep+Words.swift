@@ -11,6 +11,16 @@ extension Sweep {
     }
   }
 
+  /// What the bars stand for.
+  package var measureText: String { "Mean wait of " + (axis == .proposer ? "a client" : "a follower's client") }
+
+  /// Says what the figures in brackets are.
+  package var spreadText: String {
+    let counts = points.map { $0.seedCount }
+    guard let fewest = counts.min(), let most = counts.max() else { return "" }
+    return "(best and worst of \(fewest)\(most > fewest ? " to \(most)" : "") seeds)"
+  }
+
   /// A condition's name in a chart, and a remark on it.
   public func label(of condition: Condition) -> (name: String, remark: String) {
     switch condition {
@@ -61,12 +71,12 @@ extension Sweep {
       let range = rest.isEmpty ? "in every row, up to" : "up to"
       sentences.append("The fast track wins \(range) \(phrase(for: last.condition)).")
     } else if let first = points.first {
-      sentences.append("The fast track does not win even at \(phrase(for: first.condition)).")
+      sentences.append("The fast track does not clearly win even at \(phrase(for: first.condition)).")
     }
     if let loss = rest.first(where: { $0.winner == .classic }) {
       sentences.append(loss == points.first ? "Classic Raft does." : "Classic Raft wins at \(phrase(for: loss.condition)).")
     } else if !rest.isEmpty {
-      sentences.append("Classic Raft never wins: at best it ties.")
+      sentences.append("Classic Raft never clearly wins.")
     }
     if let win = rest.first(where: { $0.winner == .fast }) { sentences.append("The fast track is ahead at \(phrase(for: win.condition)).") }
     return sentences

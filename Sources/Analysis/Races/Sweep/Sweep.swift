@@ -17,56 +17,22 @@ public struct Sweep: Sendable {
     case proposer(NodeID)
   }
 
-  /// Both tracks' figures under one condition.
-  public struct Point: Hashable, Sendable {
-    /// A smaller difference counts as a tie.
-    private static let tiePercent: Int = 3
-
-    public let condition: Condition
-    public let classic: Measurement
-    public let fast: Measurement
-
-    /// How much longer a client waits on the fast track, in percent. Nil unless both tracks answered every write.
-    public var extraPercent: Int? {
-      guard fast.unansweredCount == 0, classic.unansweredCount == 0 else { return nil }
-      guard let own = fast.meanMicroseconds, let usual = classic.meanMicroseconds else { return nil }
-      return usual == 0 ? 0 : Int(clamping: (200 * own + usual) / (2 * usual)) - 100
-    }
-
-    /// Nil for a tie. A track that leaves more writes unanswered loses.
-    public var winner: CommitTrack? {
-      if fast.unansweredCount != classic.unansweredCount { return fast.unansweredCount < classic.unansweredCount ? .fast : .classic }
-      guard let extraPercent, abs(extraPercent) >= Self.tiePercent else { return nil }
-      return extraPercent < 0 ? .fast : .classic
-    }
-  }
-
-  public struct Measurement: Hashable, Sendable {
-    /// The mean wait of the answered writes.
-    public let meanMicroseconds: UInt64?
-    public let unansweredCount: Int
-    public let messagesPerWrite: Double
-
-    init(_ meter: ProposalMeter) {
-      let figures = TrackFigures([meter])
-      meanMicroseconds = figures.millisecondsAtProposer.map { UInt64(($0.mean * 1000).rounded()) }
-      unansweredCount = meter.proposals.count { !$0.result.isAnswered }
-      messagesPerWrite = figures.messagesPerEntry
-    }
-  }
-
   private static let loads: [UInt64] = [2, 10, 20, 50, 100]
   private static let losses: [Int] = [0, 10, 20, 50, 100]
-  /// The number of writes on each track under a condition where chance matters, and under one where only jitter does.
-  private static let writeCounts: (random: Int, steady: Int) = (160, 16)
+  /// The writes of one seed on each track: if they overlap, if messages are lost, and if only jitter matters.
+  private static let writeCounts: (overlapping: Int, lossy: Int, steady: Int) = (24, 16, 2)
+  /// A condition gets one batch of seeds, and more while they disagree.
+  private static let seedsPerBatch: Int = 8
+  private static let seedCountMax: Int = 24
   /// A cluster that cannot keep a leader or a quorum would otherwise wait out every write.
-  private static let eventCountMax: Int = 60_000
+  private static let eventCountMax: Int = 8000
 
   public let cluster: SweepCluster
   public let axis: Axis
   public let conditions: [Condition]
   /// The conditions that have been measured so far, in order.
   public private(set) var points: [Point] = []
+  private var unfinished: Point?
 
   public init(_ cluster: SweepCluster, by axis: Axis) {
     self.cluster = cluster
@@ -81,11 +47,16 @@ public struct Sweep: Sendable {
 
   public var isComplete: Bool { points.count == conditions.count }
 
-  /// Measures the next condition, so that a caller can show progress.
+  /// Measures one batch of seeds, so that a caller can show progress.
   public mutating func measureNext() {
     guard !isComplete else { return }
-    let condition = conditions[points.count]
-    points.append(Point(condition: condition, classic: measure(.classic, under: condition), fast: measure(.fast, under: condition)))
+    var point = unfinished.take() ?? Point(condition: conditions[points.count])
+    for _ in 0..<Self.seedsPerBatch {
+      let trial = cluster.advancingSeed(by: point.seedCount)
+      point.classic.add(seed: measure(.classic, of: trial, under: point.condition))
+      point.fast.add(seed: measure(.fast, of: trial, under: point.condition))
+    }
+    if point.dependsOnSeed && point.seedCount < Self.seedCountMax { unfinished = point } else { points.append(point) }
   }
 
   public mutating func complete() {
@@ -95,27 +66,27 @@ public struct Sweep: Sendable {
   /// The mean time between two writes at a load, in microseconds.
   func spacing(atLoad writesPerHundredTrips: UInt64) -> UInt64 { 100 * cluster.settings.meanRoundTripMicroseconds / writesPerHundredTrips }
 
-  private func measure(_ track: CommitTrack, under condition: Condition) -> Measurement {
+  private func measure(_ track: CommitTrack, of cluster: SweepCluster, under condition: Condition) -> ProposalMeter {
     switch condition {
-    case .load(let load): measureOverlapping(track, spacing: spacing(atLoad: load))
-    case .loss(let permille): measureInTurn(track, at: cluster.followers, lossPermille: permille)
-    case .proposer(let node): measureInTurn(track, at: [node], lossPermille: cluster.lossPermille)
+    case .load(let load): measureOverlapping(track, of: cluster, spacing: spacing(atLoad: load))
+    case .loss(let permille): measureInTurn(track, of: cluster, at: cluster.followers, lossPermille: permille)
+    case .proposer(let node): measureInTurn(track, of: cluster, at: [node], lossPermille: cluster.lossPermille)
     }
   }
 
-  private func measureInTurn(_ track: CommitTrack, at nodes: [NodeID], lossPermille: Int) -> Measurement {
+  private func measureInTurn(_ track: CommitTrack, of cluster: SweepCluster, at nodes: [NodeID], lossPermille: Int) -> ProposalMeter {
     var lane = cluster.lane(track, lossPermille: lossPermille)
-    let count = lossPermille > 0 || nodes.count > 1 ? Self.writeCounts.random : Self.writeCounts.steady
+    let count = lossPermille > 0 || cluster.hasImpairedLinks ? Self.writeCounts.lossy : Self.writeCounts.steady * nodes.count
     for number in 0..<count where lane.cluster.eventCount < Self.eventCountMax { lane.propose(at: [nodes[number % nodes.count]]) }
-    return Measurement(lane.meter)
+    return lane.meter
   }
 
   /// The writes fall at independent times, as those of many unrelated clients do. Both tracks get the same ones.
-  private func measureOverlapping(_ track: CommitTrack, spacing: UInt64) -> Measurement {
+  private func measureOverlapping(_ track: CommitTrack, of cluster: SweepCluster, spacing: UInt64) -> ProposalMeter {
     var lane = cluster.lane(track, lossPermille: cluster.lossPermille)
     let randomness = lane.cluster.randomness
     let followers = cluster.followers
-    let count = UInt64(Self.writeCounts.random)
+    let count = UInt64(Self.writeCounts.overlapping)
     let start = lane.cluster.time
     let times = (0..<count).map { start + randomness.draw(.action, ordinal: $0, below: count * spacing) }.sorted()
     for (number, time) in times.enumerated() where lane.cluster.eventCount < Self.eventCountMax {
@@ -123,6 +94,6 @@ public struct Sweep: Sendable {
       lane.propose(at: followers[Int(choice)], time: time)
     }
     lane.awaitAnswers()
-    return Measurement(lane.meter)
+    return lane.meter
   }
 }

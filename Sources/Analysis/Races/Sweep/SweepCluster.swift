@@ -37,6 +37,12 @@ public struct SweepCluster: Sendable {
   /// The nodes whose clients can gain from the fast track, or the leader if it is alone.
   var followers: [NodeID] { settings.nodeCount == 1 ? [leader] : voters.filter { $0 != leader } }
 
+  func advancingSeed(by count: Int) -> SweepCluster {
+    var other = self
+    other.settings.seed &+= UInt64(count)
+    return other
+  }
+
   func lane(_ track: CommitTrack, lossPermille: Int) -> Lane<Cluster> {
     var lane = Lane<Cluster>(track == .fast ? settings : settings.withoutFastTrack, leader: leader, lossPermille: lossPermille)
     for input in impairments { lane.apply(input) }

@@ -24,9 +24,6 @@ struct Lane<Backend: LaneBackend>: Sendable {
   /// The time of the next delivery or tick, in microseconds.
   var nextDue: UInt64 { backend.cluster.nextDue }
 
-  /// Applies the next delivery, message loss or tick.
-  mutating func playForward(isLossy: Bool = true) { play(backend.cluster.nextDueInput, isLossy: isLossy) }
-
   /// Applies an input that is due, unless the network loses its message.
   mutating func play(_ input: Input, isLossy: Bool) {
     if isLossy, case .deliver(let number) = input, losses.contains(number) {

@@ -34,8 +34,8 @@ public struct TrackComparison: Hashable, Sendable {
       let groups: [[NodeID]] = workload.groups(nodeCount: plan.microseconds.count)
       func pooled(_ mode: TrackMode) -> [ProposalMeter] { groups.flatMap { meters(of: $0, mode: mode, isBusy: workload == .busy) } }
       let classic: [ProposalMeter] = pooled(.classic)
-      var figures: [TrackMode: TrackFigures] = [.classic: TrackFigures(classic)]
-      for mode in modes where mode != .classic { figures[mode] = TrackFigures(pooled(mode), classic: classic) }
+      var figures: [TrackMode: TrackFigures] = [.classic: TrackFigures(classic, seedCount: seeds.count)]
+      for mode in modes where mode != .classic { figures[mode] = TrackFigures(pooled(mode), classic: classic, seedCount: seeds.count) }
       return TrackComparison(plan: plan, workload: workload, lossPermille: lossPermille, figures: figures)
     }
   }
@@ -76,7 +76,7 @@ public struct DegradedComparison: Hashable, Sendable {
         lane.propose(at: [2], count: window)
         return lane.meter
       }
-      figures[mode] = TrackFigures(meters)
+      figures[mode] = TrackFigures(meters, seedCount: seeds.count)
     }
     self.figures = figures
   }

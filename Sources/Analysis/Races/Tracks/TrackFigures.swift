@@ -48,13 +48,17 @@ public struct TrackFigures: Hashable, Sendable {
   public var messagesPerEntry: Double
   /// Bytes per proposal, excluding heartbeats.
   public var bytesPerEntry: Double
+  /// ``millisecondsAtProposer`` for each seed alone, which shows how much of it is chance.
+  public var millisecondsAtProposerBySeed: [Spread] = []
   /// Nil for classic Raft itself.
   public var worstProposer: WorstProposer?
 
   /// Pools the measurements of several clusters.
   ///
-  /// - Parameter classic: The measurements of classic Raft in the same experiment.
-  init(_ meters: [ProposalMeter], classic: [ProposalMeter] = []) {
+  /// - Parameters:
+  ///   - classic: The measurements of classic Raft in the same experiment.
+  ///   - seedCount: The number of seeds, through which the meters cycle.
+  init(_ meters: [ProposalMeter], classic: [ProposalMeter] = [], seedCount: Int = 1) {
     let results = meters.flatMap { $0.proposals }.map { $0.result }
     let messageCount = meters.reduce(0) { $0 + $1.messageCount }
     let byteCount = meters.reduce(0) { $0 + $1.byteCount }
@@ -72,6 +76,11 @@ public struct TrackFigures: Hashable, Sendable {
     let entryCount: Int = max(meters.reduce(results.count) { $0 + $1.loadCount }, 1)
     messagesPerEntry = Double(messageCount) / Double(entryCount)
     bytesPerEntry = Double(byteCount) / Double(entryCount)
+    for seed in 0..<seedCount {
+      let proposals = stride(from: seed, to: meters.count, by: seedCount).flatMap { meters[$0].proposals }
+      let waits = proposals.compactMap { $0.result.microsecondsAtProposer }.map { Double($0) / 1000 }
+      if let spread = Spread(waits) { millisecondsAtProposerBySeed.append(spread) }
+    }
     for node in Set(classic.flatMap { $0.proposals }.map { $0.request.client }).sorted() {
       guard let own: Double = Self.meanWait(of: node, in: meters), let usual: Double = Self.meanWait(of: node, in: classic), usual > 0,
         own / usual > worstProposer?.ratio ?? 0

@@ -46,12 +46,17 @@ public struct LessonPlayback: Sendable {
   }
 
   /// Returns the position in ``stops`` of a page, given by the number that the screen shows or by its title.
-  public func stop(named page: String) throws(CommandSyntaxError) -> Int {
-    if let number: Int = Int(clampingText: page), (1...stops.count).contains(number) { return number - 1 }
-    if let position: Int = stops.firstIndex(where: { Keyword.key($0.title) == Keyword.key(page) }) { return position }
+  public func stop(named page: String) throws(CommandSyntaxError) -> Int { try stops.position(named: page, of: "lesson") }
+}
+
+extension [LessonStop] {
+  /// - Parameter whole: What the pages belong to, for the error.
+  package func position(named page: String, of whole: String) throws(CommandSyntaxError) -> Int {
+    if let number = Int(clampingText: page), (1...count).contains(number) { return number - 1 }
+    if let position = firstIndex(where: { Keyword.key($0.title) == Keyword.key(page) }) { return position }
     throw CommandSyntaxError(
-      "the lesson has no page \(SourceText.excerpt(page))", expected: "a number from 1 to \(stops.count), or a page's title",
-      suggestion: Int(clampingText: page) == nil ? Keyword.suggestion(for: page, in: stops.map { $0.title }) : nil)
+      "the \(whole) has no page \(SourceText.excerpt(page))", expected: "a number from 1 to \(count), or a page's title",
+      suggestion: Int(clampingText: page) == nil ? Keyword.suggestion(for: page, in: map { $0.title }) : nil)
   }
 }
 

@@ -49,10 +49,14 @@ public struct LessonStop: Hashable, Sendable {
 extension LessonStop {
   /// Creates a slide of a talk.
   package init(caption: ScenarioScript.Caption, number: Int, movement: ClosedRange<Int>) {
-    let text = Lesson.Paragraph(spans: [Lesson.Span(line: 0, text: caption.text, claim: nil)])
+    let paragraphs = caption.paragraphs.map { Lesson.Paragraph(spans: [Lesson.Span(line: 0, text: $0, claim: nil)]) }
     self.init(
       firstEvent: movement.lowerBound, event: movement.upperBound, title: caption.heading, pageNumber: number, pageCount: number,
-      commands: [], paragraphs: caption.text.isEmpty ? [] : [text], isReveal: false, question: nil, pane: .messages)
+      commands: [], paragraphs: paragraphs, isReveal: false, question: nil, pane: .messages)
+    pictures = [.cluster, .logs, .votes]
+    details = [.terms]
+    showsClients = true
+    showsAnsweredClients = true
   }
 
   var hasText: Bool { !paragraphs.isEmpty || question != nil || exercise != nil }

@@ -77,7 +77,7 @@ struct ExportCommand: ParsableCommand {
 
   @Option(
     name: .long,
-    help: ArgumentHelp("The page of a lesson: its number, as the lesson pane shows it, or its title. (default: 1)", valueName: "page"))
+    help: ArgumentHelp("The page of a lesson or the slide of a talk: its number, as the screen shows it, or its title.", valueName: "page"))
   var page: String?
 
   @Option(
@@ -126,15 +126,20 @@ struct ExportCommand: ParsableCommand {
 
   func run() throws {
     if let lesson: LessonPlayback = try LessonSource.playback(ifLesson: file) { return try exportLesson(lesson) }
-    if page != nil { throw Failure(message: "export: --page applies only to a lesson; use --at for an event", status: 64) }
     let start: Start
     do { start = try Start(file: file, settings: ClusterSettings()) } catch {
       guard let runs = try TraceInput.runs(ifTrace: file) else { throw error }
+      if page != nil { throw Failure(message: "export: --page applies only to a lesson or a talk; use --at for an event", status: 64) }
       return try exportTrace(runs)
     }
     if let problem = start.problem { throw Failure.failed(problem) }
+    let slide = try page.map { try TalkSource.slide($0, of: start) }
+    let isWholeTalk = start.isTalk && at == nil
+    if let talk = slide?.talk ?? (isWholeTalk ? TalkSource(start) : nil), let handout = try handout(of: talk, at: slide?.position) {
+      return try write(handout)
+    }
     var run: Run = start.run
-    let event: Int = try lastEvent(default: run.eventCount, count: run.eventCount)
+    let event: Int = try lastEvent(default: slide.map { $0.talk.handout.stops[$0.position].event } ?? run.eventCount, count: run.eventCount)
     // When exporting a web page without `--at`, leave the cursor at event 0. The page then opens at the first election.
     run.seek(to: format.isPage && part == nil && at == nil ? 0 : event)
     try write(try export(run, title: start.title ?? file))
@@ -174,6 +179,20 @@ struct ExportCommand: ParsableCommand {
     if let names = naming.names { screen.use(names) }
     if let stop { screen.show(stop: stop) } else { screen.show(event: event) }
     try write(try self.picture(of: screen, as: picture))
+  }
+
+  /// A talk as a web page, as text, or one slide as a picture. Nil if the export is about the run instead.
+  private func handout(of talk: TalkSource, at position: Int?) throws -> ExportedText? {
+    guard part == nil, from == nil else { return nil }
+    if format.isPage { return ExportedText(WebPageExport.text(of: talk.handout, names: naming.names ?? .paper)) }
+    guard case .screen(let still) = format, format.isStill else { return nil }
+    let positions = position == nil && still == .text ? Array(talk.handout.stops.indices) : [position ?? 0]
+    let pictures = try positions.map { position in
+      var screen = talk.screen(at: position)
+      if let names = naming.names { screen.use(names) }
+      return try picture(of: screen, as: still).text
+    }
+    return ExportedText(pictures.joined(separator: "\n"))
   }
 
   /// Exports a trace, by default at the run and the event that `fastraft open` would show first.

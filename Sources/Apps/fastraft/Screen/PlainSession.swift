@@ -19,11 +19,15 @@ struct PlainSession {
     run.seek(to: run.eventCount)
   }
 
-  /// Prints the events so far, then runs commands from standard input.
-  mutating func play() throws {
+  /// Prints the events so far, or else a talk's slides, then runs commands from standard input.
+  mutating func play(slides: String? = nil) throws {
     if let title = start.title { try Output.line(title) }
-    if run.eventCount > 0 { try printLines(of: 1...run.eventCount) }
-    try printNews(since: 0)
+    if let slides {
+      for line in [""] + SourceText.lines(of: slides) { try Output.line(line) }
+    } else if run.eventCount > 0 {
+      try printLines(of: 1...run.eventCount)
+      try printNews(since: 0)
+    }
     if let problem = start.problem { throw Failure.failed(problem) }
     var number = 0
     var hasFailed = false

@@ -48,6 +48,9 @@ struct ScreenOptions: ParsableArguments {
       """)
   var plain = false
 
+  @Option(name: .long, help: ArgumentHelp("The slide at which to present a talk: its number or its heading.", valueName: "page"))
+  var page: String?
+
   /// Whether any option for a new cluster was given.
   var describesCluster: Bool { nodes != nil || seed != nil || classic || recommended || tuned || direct || network != nil }
 

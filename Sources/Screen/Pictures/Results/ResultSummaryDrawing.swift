@@ -8,7 +8,11 @@ package struct ResultSummaryDrawing {
     let style: Style
     let count: Int
     let waits: [UInt64]
+    let classicWaits: [UInt64]
 
+    var classicText: String {
+      classicWaits.count == waits.count ? ResultSummary.median(ofSorted: classicWaits).map(durationText) ?? "" : ""
+    }
     var medianText: String { ResultSummary.median(ofSorted: waits).map(durationText) ?? "" }
   }
 
@@ -16,6 +20,7 @@ package struct ResultSummaryDrawing {
   private let hasFastTrack: Bool
 
   private static let widths: (name: Int, count: Int, share: Int, median: Int) = (9, 6, 6, 8)
+  private static let widthForLongTitle: Int = 48
 
   package init(_ summary: ResultSummary, hasFastTrack: Bool) {
     self.summary = summary
@@ -34,18 +39,28 @@ package struct ResultSummaryDrawing {
   /// Nil until a request has been answered.
   package var waitsText: String? {
     guard let median = summary.medianWait, let slowest = summary.slowest else { return nil }
-    return "median \(durationText(median)), slowest \(durationText(slowest.microseconds))"
+    let own = "median \(durationText(median)), slowest \(durationText(slowest.microseconds))"
+    guard let compared = ResultSummary.median(ofSorted: summary.comparedWaits),
+      let classic = ResultSummary.median(ofSorted: summary.classicWaits), let classicSlowest = summary.classicWaits.last
+    else { return own }
+    let count = summary.comparedWaits.count
+    let isWhole = count == summary.groups.reduce(0) { $0 + $1.waits.count }
+    if isWhole { return own + "; in classic Raft \(durationText(classic)) and \(durationText(classicSlowest))" }
+    return own + "; first \(count) writes \(durationText(compared)), in classic Raft \(durationText(classic))"
   }
 
   /// - Parameter size: The pane's interior.
   package func lines(in size: Size, glyphs: GlyphSet) -> [StyledText] {
-    let heading = Self.cells("", "count", "share", "median")
-    let axis = summary.medianWait.flatMap { WaitAxis(median: $0, width: size.width - heading.columns) }
     let hasHeading = size.height > 2
+    let hasClassic = hasHeading && summary.groups.contains { !$0.classicWaits.isEmpty }
+    let classicTitle = size.width < Self.widthForLongTitle ? "in Raft" : "in classic Raft"
+    let heading = Self.cells("", "count", "share", "median") + (hasClassic ? classicTitle + "  " : "")
+    let axis = summary.medianWait.flatMap { WaitAxis(median: $0, width: size.width - heading.columns) }
     let lines = rows(countMax: size.height - (hasHeading ? 1 : 0)).map { row in
       let figures = Self.cells("", "\(row.count)", summary.shareText(row.count), row.medianText).dropFirst(Self.widths.name)
       var line = StyledText(row.name.padded(toColumns: Self.widths.name), row.style)
       line.append(String(figures))
+      if hasClassic { line.append(row.classicText.padded(toColumns: classicTitle.columns, .right) + "  ", .leaderApproved) }
       line.append(axis?.histogram(of: row.waits, glyphs: glyphs) ?? "", Style(row.style.role))
       return line
     }
@@ -54,12 +69,16 @@ package struct ResultSummaryDrawing {
 
   /// The rarest outcomes share a row if there is no room for all.
   func rows(countMax: Int) -> [Row] {
-    let all = summary.groups.map { Row(name: $0.outcome.rawValue, style: $0.outcome.style, count: $0.count, waits: $0.waits) }
+    let all = summary.groups.map {
+      Row(name: $0.name, style: $0.outcome.style, count: $0.count, waits: $0.waits, classicWaits: $0.classicWaits)
+    }
     guard all.count > countMax else { return all }
     let commonest = all.indices.sorted { (all[$1].count, $0) < (all[$0].count, $1) }
     let keptCount = max(countMax - 1, 0)
     let rest = commonest.dropFirst(keptCount).map { all[$0] }
-    let other = Row(name: "other", style: .text, count: rest.reduce(0) { $0 + $1.count }, waits: rest.flatMap { $0.waits }.sorted())
+    let other = Row(
+      name: "other", style: .text, count: rest.reduce(0) { $0 + $1.count }, waits: rest.flatMap { $0.waits }.sorted(),
+      classicWaits: rest.flatMap { $0.classicWaits }.sorted())
     return commonest.prefix(keptCount).sorted().map { all[$0] } + [other]
   }
 

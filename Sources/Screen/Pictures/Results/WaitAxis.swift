@@ -6,6 +6,8 @@ struct WaitAxis {
   private let microsecondsPerColumn: UInt64
   private let intervalCount: Int
 
+  /// The width of the axis in the web page, in columns of the histogram.
+  static let sceneWidth: Int = 40
   private static let columnsPerInterval: Int = 10
   private static let mediansShown: UInt64 = 3
   private static let overflowTitle: String = "longer"
@@ -34,8 +36,8 @@ struct WaitAxis {
     return marks.joined() + String(repeating: " ", count: Self.overflowGap) + Self.overflowTitle
   }
 
-  /// The time at the end of the axis.
-  var endText: String { durationText(UInt64(columnCount) * microsecondsPerColumn) }
+  /// Stands for the labels in the web page.
+  var sceneKey: String { "waits of 0 to \(durationText(UInt64(columnCount) * microsecondsPerColumn)), and longer" }
 
   /// The number of waits in each column. They must be in ascending order.
   func counts(of waits: [UInt64]) -> [Int] {

@@ -112,17 +112,15 @@ package struct ResultsScene {
 }
 
 extension ResultSummaryDrawing {
-  private static let sceneAxisWidth: Int = 40
-
   /// The same for the web page's painter.
   package func scene(rowCountMax: Int) -> ScenePicture {
-    let axis = summary.medianWait.flatMap { WaitAxis(median: $0, width: Self.sceneAxisWidth) }
+    let axis = summary.medianWait.flatMap { WaitAxis(median: $0, width: WaitAxis.sceneWidth) }
     let outcomes = rows(countMax: rowCountMax).map { row -> ResultsPicture.Row in
-      let median = row.waits.isEmpty ? "" : ", median \(row.medianText)"
+      var median = row.waits.isEmpty ? "" : ", median \(row.medianText)"
+      if !row.classicText.isEmpty { median = ", \(row.medianText); classic Raft \(row.classicText)" }
       let text = SceneText(text: "\(row.name): \(row.count) (\(summary.shareText(row.count)))\(median)", ink: row.style.role)
       return .outcome(text, counts: axis?.counts(of: row.waits) ?? [])
     }
-    let key = axis.map { "waits of 0 to \($0.endText), and longer" } ?? ""
-    return .results(ResultsPicture(title: title, remark: waitsText ?? "", key: key, rows: outcomes))
+    return .results(ResultsPicture(title: title, remark: waitsText ?? "", key: axis?.sceneKey ?? "", rows: outcomes))
   }
 }

@@ -1,5 +1,6 @@
 import ClusterView
 import ClusterViewBuilder
+import Races
 import RaftSession
 
 extension RenderContext {
@@ -7,7 +8,9 @@ extension RenderContext {
   func cluster(with part: ClusterView.Part) -> ClusterView {
     var view = cluster
     if case .resultSummary = part, let run = source.run {
-      view.resultSummary = run.resultSummary(reusing: answeredResults)
+      var classic = classicReplay
+      classic.update(for: run)
+      view.resultSummary = run.resultSummary(reusing: answeredResults, classicWaits: classic.waits)
     } else {
       source.add(part, to: &view)
     }

@@ -1,6 +1,7 @@
 import ClusterView
 import ClusterViewBuilder
 import Pictures
+import Races
 import Raft
 import RaftExplanation
 import RaftLessons
@@ -75,6 +76,7 @@ struct RenderContext: Sendable {
   /// The event after which that step began.
   var stepStart: Int?
   var answeredResults = AnsweredResults()
+  var classicReplay = ClassicReplay()
 
   /// Creates a context with the default UI state.
   ///

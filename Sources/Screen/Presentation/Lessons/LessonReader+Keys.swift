@@ -53,7 +53,7 @@ extension LessonReader {
     KeyHintSpec(.nextPage, label: "next slide", help: HelpText("Go on to the next slide", "After a detour, return to the script.")),
     KeyHintSpec(.previousPage, label: "previous slide"), KeyHintSpec(.forward, .back, label: "step").listedInKeyTable,
     KeyHintSpec(.choose, .playPause, label: "next slide").listedInKeyTable, KeyHintSpec(.replay, label: "replay the slide"),
-    KeyHintSpec(.start, .end, label: "first or last slide").listedInKeyTable,
+    KeyHintSpec(.start, .end, label: "first or last slide; after a number, that slide").listedInKeyTable,
   ]
 
   /// The keys that the stage handles now. If two share a key, the first wins.

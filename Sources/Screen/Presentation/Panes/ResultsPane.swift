@@ -1,5 +1,6 @@
 import ClusterView
 import Pictures
+import RaftSession
 import TerminalUI
 
 /// Shows what has become of each client request, newest last, or a summary if there are many.
@@ -11,7 +12,7 @@ struct ResultsPane: PaneContent {
   private static let scrollHint: KeyHintSpec = KeyHintSpec.rows("scroll").listedInKeyTable
 
   /// So few requests are followed one by one, even if their rows have to scroll.
-  static let followedCountMax: Int = 8
+  static let followedCountMax: Int = Run.fewRequestsMax
   /// The height of a summary with every usual outcome.
   private static let summaryHeight: Int = 10
   /// The least height at which the web page can paint the results.

@@ -31,7 +31,7 @@ extension ClusterScreen {
 
   /// Hands an action to the part of the screen that it concerns.
   mutating func dispatch(_ action: ScreenAction) {
-    if stack.isEmpty && race?.intercept(action) == true { return }
+    if stack.isEmpty && race?.intercept(action, in: &session) == true { return }
     switch action {
     case .apply(let input, let times):
       let offersDrop = panes.focus.pane != .messages && lesson?.reader.attempt == nil
@@ -85,9 +85,9 @@ extension ClusterScreen {
     case .saveProgress: if lesson?.reader.record(in: &progress, origin: origin) == true { hasNewProgress = true }
     case .handIn(let student): perform(progress.handIn(as: student))
     case .returnToScript: returnToScript()
-    case .startRace: race = session.run.map { RaceMode(caughtUpWith: $0, context()) }
+    case .startRace: race = RaceMode(in: &session)
     case .inRace(let action): if race != nil { handleInCover(.enter, as: action) }
-    case .leaveRace: race = nil
+    case .leaveRace: if race.take() != nil { perform([.pause, .followCursor]) }
 
     case .key(let key): press(key)
     case .main(let action): perform(action)

@@ -34,6 +34,7 @@ extension ClusterScreen {
   func context(of session: Session, _ viewModel: CachedViewModel?) -> RenderContext {
     var context = session.context(viewModel, keys: keyMap)
     context.answeredResults = cache.answeredResults
+    context.classicReplay = cache.classicReplay
     context.ui.selectedMessage = panes.contents.messages.selectedMessage
     context.ui.marksMessage = panes.focus.pane == .messages || context.source.subject != nil
     context.ui.lessonProgress = progress

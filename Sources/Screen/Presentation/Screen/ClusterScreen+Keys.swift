@@ -45,6 +45,7 @@ extension ClusterScreen {
   private mutating func intercept(_ key: KeyEvent) -> [ScreenAction]? {
     if key == .control("c") { return [.ask(.quit)] }
     let isFree = !isCovered && input.pendingLetter == nil
+    if isFree, let number = input.number.value, let actions = talk?.go(toSlide: number, by: key, at: session.bookmark) { return actions }
     let isAwaited = !isFree || !panes.views.isEmpty || input.number.value != nil
     let isOnSlide = isOnSlide
     if let actions = talk?.handle(key, isOnSlide: isOnSlide, isKeyAwaited: isAwaited, in: session, &panes) { return actions }
@@ -71,7 +72,7 @@ extension ClusterScreen {
   }
 
   private mutating func answerOfCover(to press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    stack.isEmpty ? race?.handle(press, context) : stack[stack.count - 1].handle(press, context)
+    stack.isEmpty ? race?.handle(press, in: &session) : stack[stack.count - 1].handle(press, context)
   }
 
   private mutating func handleInMode(_ key: KeyEvent) -> [ScreenAction]? {
@@ -110,7 +111,7 @@ extension ClusterScreen {
 
   var numberScope: TypedNumber.Scope {
     guard stack.isEmpty else { return TypedNumber.Scope(nodes: []) }
-    return TypedNumber.Scope(nodes: race?.race.fast.nodeIDs ?? session.content.simulation?.run.nodeIDs ?? [], isRace: race != nil)
+    return TypedNumber.Scope(nodes: race?.race.fast.nodeIDs ?? session.content.simulation?.run.nodeIDs ?? [], mode: mode)
   }
 
   /// Joins a key to the number before it. Returns nil if the key is a further digit, or the number does not suit it.

@@ -30,7 +30,6 @@ extension ClusterScreen {
   /// Turns presenter mode on or off.
   public mutating func present(_ isOn: Bool) {
     session.presenter = Presenter(isOn: isOn)
-    race?.isPresented = isOn
     panes.focus.showsWelcome = false
     if talk == nil || !isOn { restartTalk() }
     dispatch(isOn ? Presenter.greeting(in: session, hasTalk: talk != nil) : .clearNotice)

@@ -28,7 +28,7 @@ extension ClusterScreen {
   /// The time until the next automatic update, in milliseconds, or nil if the screen is idle.
   public var wakeAfterMilliseconds: Int? {
     if let timedDialog { return stack[timedDialog].wakeAfterMilliseconds }
-    if let race { return race.wakeAfterMilliseconds }
+    if let race { return race.wakeAfterMilliseconds(session.playback) }
     return panes.views.wakeAfterMilliseconds ?? session.playback.wakeAfterMilliseconds(of: session.run, surroundings)
   }
 
@@ -38,7 +38,7 @@ extension ClusterScreen {
       defer { finishWork(at: timedDialog) }
       return stack[timedDialog].elapse(milliseconds: milliseconds)
     }
-    if let needsRedraw = race?.elapse(milliseconds: milliseconds) { return needsRedraw }
+    if let needsRedraw = race?.elapse(milliseconds: milliseconds, in: &session) { return needsRedraw }
     if panes.views.wakeAfterMilliseconds != nil { return panes.views.elapse(milliseconds: milliseconds) }
     return supervising { screen in
       let update = screen.session.elapse(milliseconds: milliseconds, screen.surroundings)

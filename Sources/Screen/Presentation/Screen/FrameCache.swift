@@ -1,5 +1,6 @@
 import ClusterView
 import ClusterViewBuilder
+import Races
 import Raft
 import RaftExplanation
 import RaftSession
@@ -25,6 +26,7 @@ struct FrameCache: Sendable {
 
   var viewModel: CachedViewModel?
   private(set) var answeredResults = AnsweredResults()
+  private(set) var classicReplay = ClassicReplay()
   /// The number of panes that were not in the cache.
   private(set) var drawingCount: Int = 0
   private var names: MessageNames?
@@ -49,6 +51,7 @@ struct FrameCache: Sendable {
     let key = CachedViewModel.Key(position: CachedViewModel.Position(source), indexes: indexes, isOverview: isOverview)
     if let run = source.run, !run.isAtLiveHead {
       answeredResults.update(for: run)
+      classicReplay.update(for: run)
       let recent = history.history(of: run)
       let view = run.clusterView(indexes: indexes, history: recent, pictures: isOverview ? .board : .all)
       viewModel = CachedViewModel(view, key)

@@ -16,7 +16,7 @@ struct ScreenEdges {
       let line = canvas.bounds.row(canvas.bounds.height - (screen.isTyping ? 3 : 2))
       canvas.cover(line)
       canvas.draw(refusal, in: line)
-    } else if screen.mode == .race, screen.stack.isEmpty, let notice = shown.notice {
+    } else if screen.mode == .race, screen.stack.isEmpty, let notice = shown.shownNotice {
       canvas.write(StyledText(" " + notice.text, notice.role).padded(toColumns: layout.notice.width), row: 0, in: layout.notice)
     }
     if let talk = screen.talk, !screen.isOnStage, !screen.isOnPlayStage {

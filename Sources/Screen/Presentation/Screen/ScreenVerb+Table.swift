@@ -95,7 +95,8 @@ extension ScreenVerb {
     if file.isEmpty { return screen.open(PromptOverlay.saving) }
     screen.exportWarning = nil
     let title = screen.title ?? ""
-    screen.inSimulation { $0.save(to: path(file), title: title) }
+    let script = screen.session.script
+    screen.inSimulation { $0.save(to: path(file), title: title, script: script) }
   }
 
   private static let explore = ScreenVerb(

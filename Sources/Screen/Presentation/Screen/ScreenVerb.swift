@@ -73,7 +73,7 @@ extension ScreenVerb {
   /// Creates a command whose argument is a number.
   static func numbered(_ usage: String, help: HelpText, _ act: @escaping @Sendable (inout ClusterScreen, Int) -> Void) -> ScreenVerb {
     ScreenVerb(usage: usage, help: help) { screen, word in
-      guard let number = Int64(word) else { return false }
+      guard let number = Int64.parse(grouped: word) else { return false }
       act(&screen, Int(clamping: number))
       return true
     }

@@ -10,8 +10,10 @@ struct TypedNumber: Sendable {
   struct Scope {
     /// The nodes that it can name.
     let nodes: [NodeID]
+    var mode: ScreenMode = .panes
+
     /// A race has no reads, and takes its faults one at a time.
-    var isRace: Bool = false
+    var isRace: Bool { mode == .race }
   }
 
   var value: Int?
@@ -46,6 +48,10 @@ struct TypedNumber: Sendable {
   private func explanation(in scope: Scope, _ keys: KeyMap) -> [ScreenAction] {
     guard let value, !scope.nodes.isEmpty else { return [] }
     let nodes = nodes(in: scope)
+    if scope.mode == .talk {
+      let other = nodes.isEmpty ? "a count" : nodeNames(nodes)
+      return [.inform("\(keys.name(of: .choose)) goes to slide \(value). For another key, \(value) means \(other).")]
+    }
     if nodes.isEmpty { return [.inform("\(value) is a count for the next key. Esc cancels it.")] }
     let atOneNode: [Action] = [.crash, .restart, .campaign, .propose] + (scope.isRace ? [] : [.read])
     let atSeveral: [Action] = scope.isRace ? [.contend] : [.contend, .crash, .restart]

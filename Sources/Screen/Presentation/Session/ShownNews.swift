@@ -70,7 +70,9 @@ struct ShownNews: Sendable {
 
   private static func entry(since event: Int, in run: Run) -> Entry? {
     var start = min(event, run.cursor - 1)
-    if run.cursor - start > eventCountMax { start = max(start, (run.previousMilestone(before: run.cursor + 1) ?? 0) - 1) }
+    if run.cursor - start > eventCountMax && !run.hasManyRequests(after: start) {
+      start = max(start, (run.previousMilestone(before: run.cursor + 1) ?? 0) - 1)
+    }
     return run.news(since: start).map { Entry(place: run.bookmark, start: start, news: $0) }
   }
 }

@@ -1,4 +1,5 @@
 import RaftSearch
+import RaftSession
 import TextFormats
 
 /// The arguments of `:explore`.
@@ -22,7 +23,9 @@ struct ExploreOptions: Hashable, Sendable {
   init(words: String) throws(ArgumentError) {
     for word in words.split(separator: " ") {
       let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
-      guard parts.count == 2, let number = Int(clampingText: parts[1]) else { throw Self.validationError(to: word) }
+      guard parts.count == 2, let number = Int64.parse(grouped: String(parts[1])).map({ Int(clamping: $0) }) else {
+        throw Self.validationError(to: word)
+      }
       let setting: OnwardBounds.Setting? = OnwardBounds.Setting(rawValue: parts[0])
       guard setting != nil || parts[0] == "states" else { throw Self.validationError(to: word) }
       let range: ClosedRange<Int> = setting?.range ?? Self.statesRange

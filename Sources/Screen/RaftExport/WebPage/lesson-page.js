@@ -83,6 +83,7 @@ function drawVerdict(question, chosen) {
 
 function drawCard() {
   const page = data.pages[reading];
+  document.body.classList.toggle("without-pictures", picturesOf(page.frames.at(-1)).length === 0);
   // The text of an answer waits for the movement that shows it.
   const text = page.reveals && animation !== null ? html("p", {}, "Watch what happens.") : [
     page.reveals && drawVerdict(data.pages[reading - 1].question, answers[reading - 1]),

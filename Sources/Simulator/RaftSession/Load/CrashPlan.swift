@@ -49,5 +49,5 @@ struct CrashPlan: Sendable {
 }
 
 extension ClusterSettings {
-  var electionTimeoutMicroseconds: UInt64 { UInt64(electionTicks) * tickMicroseconds }
+  package var electionTimeoutMicroseconds: UInt64 { UInt64(electionTicks) * tickMicroseconds }
 }

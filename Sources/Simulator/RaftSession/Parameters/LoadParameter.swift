@@ -22,6 +22,7 @@ package struct LoadParameter: Parameter {
     let countMax = LoadPlan.requestCountMax
     let count = try reader.number("1 to \(countMax) requests", in: 1...countMax, units: ["requests", "writes"])
     var plan = LoadPlan(requestCount: count)
+    reader.joinThousands()
     reader.split()
     while !reader.isAtEnd {
       if reader.take("at") || reader.take("from") {

@@ -37,11 +37,10 @@ package struct DelayParameter: InputParameter {
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> UInt64 {
     guard reader.take("by") else { throw reader.unexpected("by and a number of milliseconds") }
-    let countMax = CountParameter.countMax
-    return try reader.duration("milliseconds (1 to \(countMax))", unit: 1000, in: 1...UInt64(countMax)) * 1000
+    return try reader.microseconds(from: 1, upToMilliseconds: UInt64(CountParameter.countMax))
   }
 
-  package func text(_ written: UInt64) -> String { "by \(written / 1000)" }
+  package func text(_ written: UInt64) -> String { "by " + MillisecondsParameter.text(of: written) }
   package func encode(_ held: UInt64, to record: inout InputRecord) { record.writer.write(number: held) }
 
   package func decode(_ record: inout InputReader) -> UInt64? {
@@ -74,15 +73,6 @@ package struct MillisecondsParameter: InputParameter {
   }
 }
 
-extension TokenReader {
-  /// Reads a duration. A bare number counts whole milliseconds; with a unit, as in `0.25ms`, it can be finer.
-  mutating func microseconds(upToMilliseconds limit: UInt64) throws(CommandSyntaxError) -> UInt64 {
-    let expected = "milliseconds (0 to \(limit))"
-    if keyword?.hasSuffix("s") == true { return try duration(expected, unit: 1, in: 0...limit * 1000) }
-    return try duration(expected, unit: 1000, in: 0...limit) * 1000
-  }
-}
-
 extension Parameter where Self == MillisecondsParameter {
   static var milliseconds: MillisecondsParameter { MillisecondsParameter() }
 }
@@ -95,7 +85,8 @@ package struct PercentParameter: InputParameter {
   package var words: [WordKind] { [.examples([WordKind.Example("10", "percent"), WordKind.Example("50", "percent")])] }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Int {
-    try reader.number("a percentage (0 to \(percentMax))", in: 0...percentMax, units: ["%", "percent"])
+    try reader.rejectNodeList(unit: "%")
+    return try reader.number("a percentage (0 to \(percentMax))", in: 0...percentMax, units: ["%", "percent"])
   }
 
   package func text(_ written: Int) -> String { "\(written)" }

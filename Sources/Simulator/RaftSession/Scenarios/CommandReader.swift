@@ -32,7 +32,13 @@ package struct CommandReader {
   private var pending: [Scenario.Step] = []
   private var size: Size = Size()
 
+  /// The block that the last line ended: the line of its `repeat`, and the commands in each of its rounds.
+  private(set) var closedBlock: (line: Int, roundCount: Int, commandCount: Int)?
+
   package init() {}
+
+  /// The commands so far, counting the repetitions of the blocks that have ended.
+  var commandCount: Int { Int(clamping: size.commands) }
 
   /// The line number of the innermost `repeat` that has no `end` yet.
   package var openBlockLine: Int? { blocks.last?.line }
@@ -53,6 +59,7 @@ package struct CommandReader {
 
   /// Parses one line and returns the steps that it completes. Steps inside a `repeat` block are not returned until the block's `end`.
   package mutating func read(_ line: String, number: Int) throws(CommandSyntaxError) -> [Scenario.Step] {
+    closedBlock = nil
     let words: [Token] = try Command.words(of: line)
     var reader: TokenReader = TokenReader(words, usage: "repeat COUNT … end")
     if reader.take("cluster") {
@@ -118,6 +125,7 @@ package struct CommandReader {
 
   private mutating func closeBlock() throws(CommandSyntaxError) {
     guard let block: Block = blocks.popLast() else { throw CommandSyntaxError("end without repeat", expected: "repeat COUNT before it") }
+    closedBlock = (block.line, block.count, pending.count - block.firstStep)
     let (before, copies): (Size, Int64) = (block.sizeBefore, Int64(block.count - 1))
     try grow(
       by: Size(

@@ -21,7 +21,7 @@ extension Run {
   }
 
   /// An input that the simulation rejected is an event, but has no command.
-  private func commands(after first: Int) -> [(event: Int, command: Command)] {
+  func commands(after first: Int) -> [(event: Int, command: Command)] {
     var replay = self
     replay.seek(to: first)
     var commands: [(event: Int, command: Command)] = []
@@ -38,7 +38,7 @@ extension Run {
     commands.enumerated().map { Scenario.Step(line: $0 + 1, text: "\($1)", command: $1) }
   }
 
-  private var reached: [Expectation] {
+  var reached: [Expectation] {
     if cursor == 0 { return [] }
     let commits = cluster.commits.records.filter { $0.request != nil }.sorted { $0.index < $1.index }
     return [.leader(cluster.leader.map(NodeSelector.id))]

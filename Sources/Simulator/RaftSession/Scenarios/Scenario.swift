@@ -56,15 +56,22 @@ extension Scenario {
   ) throws(CommandSyntaxError) -> [Step] {
     let steps: [Step]
     do throws(CommandSyntaxError) { steps = try reader.read(line, number: number) } catch {
-      guard error.isUnknownCommand, try scriptLines.add(show: line, number: number) else { throw error }
+      guard error.isUnknownCommand, try scriptLines.add(show: line, number: number, step: reader.commandCount) else { throw error }
       return []
     }
-    if steps.isEmpty, let comment = comment(in: line) { scriptLines.add(comment: comment, line: number) }
+    if let block = reader.closedBlock {
+      scriptLines.repeatLines(after: block.line, roundCount: block.roundCount, stepsPerRound: block.commandCount)
+    } else if steps.isEmpty, let comment = CommentLine(line) {
+      scriptLines.add(comment, line: number, step: reader.commandCount)
+    }
     return steps
   }
 
   static func title(of lines: [String]) -> String {
-    lines.lazy.compactMap(comment).first { $0 != ScriptLines.savedPositionComment } ?? ""
+    lines.lazy.compactMap(comment).first { text in
+      let isRule = text.unicodeScalars.allSatisfy { "-=*~_─ ".unicodeScalars.contains($0) }
+      return !isRule && text != ScriptLines.savedPositionComment
+    } ?? ""
   }
 
   /// Returns the text of a `#` comment line, or nil if the line is not a comment or the comment is empty.
@@ -77,12 +84,16 @@ extension Scenario {
 
   /// The scenario as the text of a file. Parsing that text gives the same settings and commands.
   public var text: String {
-    // A line break in the title would start a command, and a NUL would make the file unreadable.
+    let comment: [String] = title.isEmpty ? [] : ["# " + Self.oneLine(title)]
+    return (comment + [settings.header] + steps.map { "\($0.command)" }).joined(separator: "\n") + "\n"
+  }
+
+  /// A line break in a title would start a command, and a NUL would make the file unreadable.
+  static func oneLine(_ title: String) -> String {
     let scalars: [Unicode.Scalar] = title.unicodeScalars.map {
       "\0\n\r".unicodeScalars.contains($0) || SourceText.isRareLineBreak($0) ? " " : $0
     }
-    let comment: [String] = title.isEmpty ? [] : ["# " + String(String.UnicodeScalarView(scalars))]
-    return (comment + [settings.header] + steps.map { "\($0.command)" }).joined(separator: "\n") + "\n"
+    return String(String.UnicodeScalarView(scalars))
   }
 }
 

@@ -54,7 +54,9 @@ public struct ScenarioRunner: Sendable {
     let requestCount = run.cluster.requests.count
     let failure = perform(step)
     eventCounts.append(run.cursor)
-    if run.cluster.requests.count - requestCount > run.cluster.nodes.count { bulkEvents.append(before + 1...run.cursor) }
+    var isOneSlide = run.cluster.requests.count - requestCount > run.cluster.nodes.count
+    if case .play(_, until: .some)? = step.command.request { isOneSlide = run.cursor > before }
+    if isOneSlide { bulkEvents.append(before + 1...run.cursor) }
     write(from: before + 1)
     return (failure ?? run.reasonToStop(expectedViolations: expectedViolations)).map { fail(step, $0) }
   }
@@ -64,6 +66,7 @@ public struct ScenarioRunner: Sendable {
     guard case .passed? = outcome else { return nil }
     var script = scenario.scriptLines.script(of: scenario.steps, eventCounts: eventCounts, file: file)
     script.bulkEvents = bulkEvents
+    script.inputs = run.branches[0].inputs
     return script
   }
 

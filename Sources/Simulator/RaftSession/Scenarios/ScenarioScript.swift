@@ -1,9 +1,12 @@
+import RaftSimulation
+
 /// What a scenario that has been run says to its viewer: its captions and `show` lines, each at its event.
 package struct ScenarioScript: Hashable, Sendable {
   /// Adjacent comment lines. The first is the heading.
   package struct Caption: Hashable, Sendable {
     package var heading: String
-    package var text: String = ""
+    /// Each item of a list is a paragraph.
+    package var paragraphs: [String] = []
   }
 
   package struct Cue: Hashable, Sendable {
@@ -17,15 +20,24 @@ package struct ScenarioScript: Hashable, Sendable {
     package let kind: Kind
     /// The last event before the cue.
     package let event: Int
+    /// The number of steps before the cue.
+    let step: Int
 
     package var isExhibit: Bool { if case .show = kind { true } else { false } }
+  }
+
+  struct Step: Hashable, Sendable {
+    let command: Command
+    let lastEvent: Int
   }
 
   /// The comment that opens the file, or else the file's name.
   package var title: Caption
   package var cues: [Cue] = []
   package var eventCount: Int = 0
-  /// The events of each command that makes more requests than there are nodes. Nobody can follow those one by one.
+  var steps: [Step] = []
+  var inputs: [Input] = []
+  /// The events of each command that is a single slide: `play until`, and one that makes more requests than there are nodes.
   package var bulkEvents: [ClosedRange<Int>] = []
   /// The event at which a saved run was saved.
   package var savedEvent: Int?

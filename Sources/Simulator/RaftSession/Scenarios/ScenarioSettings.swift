@@ -97,6 +97,9 @@ package enum ScenarioSettings {
     // Quotes matter only around the names of sites.
     let hasSites = words.contains { $0.keyword?.contains(text: ClusterOption.sites.name) == true }
     var reader = TokenReader(words.dropFirst().map { hasSites ? $0 : Token($0.text) })
+    // In a list, 600,900 is two numbers.
+    let hasList = words.contains { word in ["round", "recorded", "sites"].contains { word.keyword?.contains(text: $0) == true } }
+    if !hasList { reader.joinThousands() }
     reader.split(at: "=,;:")
     var settings: ClusterSettings = ClusterSettings()
     var seen: Set<String> = []
@@ -231,7 +234,9 @@ extension ClusterOption {
   fileprivate static let seed: ClusterOption = ClusterOption(
     name: "seed", usage: "seed=NUMBER", help: "The seed for all random choices. Default: \(ClusterSettings().seed).",
     read: { reader, settings throws(CommandSyntaxError) in
-      guard let seed: UInt64 = reader.keyword.flatMap({ UInt64($0) }) else { throw reader.unexpected("seed=0 to seed=\(UInt64.max)") }
+      guard let seed = reader.keyword.flatMap({ UInt64.parse(grouped: $0) }) else {
+        throw reader.unexpected("seed=0 to seed=\(UInt64.max)")
+      }
       _ = reader.next()
       settings.seed = seed
     },

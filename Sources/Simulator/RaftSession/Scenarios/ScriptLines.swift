@@ -12,6 +12,8 @@ struct ScriptLines: Hashable, Sendable {
 
   private struct Line: Hashable, Sendable {
     let number: Int
+    /// The number of commands that run before it.
+    let step: Int
     var content: Content
   }
 
@@ -21,29 +23,53 @@ struct ScriptLines: Hashable, Sendable {
   private var lines: [Line] = []
   /// The number of the last line of the last caption.
   private var captionEnd: Int?
+  /// Whether an empty line or an underline has ended the caption's last paragraph.
+  private var isParagraphOver: Bool = false
 
-  mutating func add(comment: String, line number: Int) {
-    if let cursor = AutosaveFormat.cursor(in: comment) { return lines.append(Line(number: number, content: .autosavedCursor(cursor))) }
-    if comment == Self.savedPositionComment { return lines.append(Line(number: number, content: .savedPosition)) }
-    // A row of dashes only separates parts of the file.
-    guard comment.contains(where: { $0.isLetter || $0.isNumber }) else { return }
-    let text = SourceText.trimmed(comment.unicodeScalars.map { $0 == "\t" ? " " : $0 })
-    defer { captionEnd = number }
-    guard captionEnd == number - 1, case .caption(var caption)? = lines.last?.content else {
-      return lines.append(Line(number: number, content: .caption(ScenarioScript.Caption(heading: text))))
+  /// - Parameter step: The number of commands before the line.
+  mutating func add(_ comment: CommentLine, line number: Int, step: Int) {
+    if let cursor = AutosaveFormat.cursor(in: comment.text) {
+      return lines.append(Line(number: number, step: step, content: .autosavedCursor(cursor)))
+    }
+    if comment.text == Self.savedPositionComment { return lines.append(Line(number: number, step: step, content: .savedPosition)) }
+    let continuesCaption = captionEnd == number - 1
+    let isTitle = lines.isEmpty && step == 0
+    guard comment.hasWords && (isTitle || !comment.isCommand) else {
+      if continuesCaption { captionEnd = number }
+      isParagraphOver = isParagraphOver || !comment.hasWords
+      return
+    }
+    let startsParagraph = isParagraphOver || comment.isListItem
+    captionEnd = number
+    isParagraphOver = false
+    guard continuesCaption, case .caption(var caption)? = lines.last?.content else {
+      return lines.append(Line(number: number, step: step, content: .caption(ScenarioScript.Caption(heading: comment.text))))
     }
     // Take the caption out of the list first, so that appending to it does not copy it.
     lines[lines.count - 1].content = .savedPosition
-    caption.text += caption.text.isEmpty ? text : " " + text
+    if startsParagraph || caption.paragraphs.isEmpty {
+      caption.paragraphs.append(comment.text)
+    } else {
+      caption.paragraphs[caption.paragraphs.count - 1] += " " + comment.text
+    }
     lines[lines.count - 1].content = .caption(caption)
   }
 
+  /// Gives the later rounds of a `repeat` block the lines of its first, as far as the limit on a file's commands allows.
+  mutating func repeatLines(after start: Int, roundCount: Int, stepsPerRound: Int) {
+    let body = Array(lines.suffix(lines.reversed().prefix { $0.number > start }.count))
+    guard stepsPerRound > 0, !body.isEmpty else { return }
+    for round in 1..<roundCount where lines.count < InputLimits.commands {
+      lines += body.map { Line(number: $0.number, step: $0.step + round * stepsPerRound, content: $0.content) }
+    }
+  }
+
   /// Returns false if the line is not a `show` line.
-  mutating func add(show line: String, number: Int) throws(CommandSyntaxError) -> Bool {
+  mutating func add(show line: String, number: Int, step: Int) throws(CommandSyntaxError) -> Bool {
     var reader = TokenReader(try Token.commandWords(of: line))
     guard reader.take("show") else { return false }
     guard let exhibit = try Exhibit.read(from: &reader) else { throw reader.unexpected("results, race or forecast") }
-    lines.append(Line(number: number, content: .show(exhibit)))
+    lines.append(Line(number: number, step: step, content: .show(exhibit)))
     return true
   }
 
@@ -56,21 +82,20 @@ struct ScriptLines: Hashable, Sendable {
     }
   }
 
-  /// Places each line before the first step that is below it in the file.
-  ///
   /// - Parameter eventCounts: The number of events after each step.
   func script(of steps: [Scenario.Step], eventCounts: [Int], file: String) -> ScenarioScript {
     var script = ScenarioScript(title: ScenarioScript.Caption(heading: file), eventCount: eventCounts.last ?? 0)
-    var next = 0
+    script.steps = zip(steps, eventCounts).map { ScenarioScript.Step(command: $0.command, lastEvent: $1) }
     for (position, line) in lines.enumerated() {
-      while next < steps.count && steps[next].line < line.number { next += 1 }
+      let next = min(line.step, steps.count)
       let event = next == 0 ? 0 : eventCounts[next - 1]
       switch line.content {
       case .caption(let caption) where position == 0 && next == 0: script.title = caption
       case .caption(let caption):
         let precedesExpectation = next < steps.count && steps[next].command.expectation != nil
-        script.cues.append(ScenarioScript.Cue(kind: precedesExpectation ? .observation(caption) : .caption(caption), event: event))
-      case .show(let exhibit): script.cues.append(ScenarioScript.Cue(kind: .show(exhibit), event: event))
+        script.cues.append(
+          ScenarioScript.Cue(kind: precedesExpectation ? .observation(caption) : .caption(caption), event: event, step: next))
+      case .show(let exhibit): script.cues.append(ScenarioScript.Cue(kind: .show(exhibit), event: event, step: next))
       case .savedPosition: script.savedEvent = event
       case .autosavedCursor(let cursor): if next == steps.count { script.savedEvent = cursor }
       }

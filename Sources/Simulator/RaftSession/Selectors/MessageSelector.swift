@@ -32,7 +32,7 @@ extension MessageSelector {
       if pattern.isNegated && pattern == MessagePattern(isNegated: true) { throw reader.unexpected("the messages to leave out") }
       return .all(pattern)
     }
-    if reader.nextLink == nil, let keyword = reader.keyword, let number = Int64(keyword), number > 0 {
+    if reader.nextLink == nil, let keyword = reader.keyword, let number = Int64.parse(grouped: keyword), number > 0 {
       _ = reader.next()
       return .number(number)
     }

@@ -15,6 +15,8 @@ package struct TokenReader {
   /// The keywords that were tried against the current token and did not match. They are the candidates for a "did you mean" hint.
   private var attempted: [String] = []
   private let usage: String
+  /// Whether the line ends with a comma and a number that could be a node's.
+  private let endsLikeNodeList: Bool
   /// Warnings about values that were accepted as written but may be mistakes.
   package private(set) var warnings: [String] = []
   /// The total size of the keys and values read so far.
@@ -26,6 +28,8 @@ package struct TokenReader {
   package init(_ tokens: [Token], usage: String = "") {
     self.tokens = tokens
     self.usage = usage
+    let hasComma = tokens.dropLast().last?.text.utf8.last == UInt8(ascii: ",")
+    endsLikeNodeList = hasComma && (1...ClusterSettings.nodeCountMax).contains(Int(tokens.last?.keyword ?? "") ?? 0)
   }
 
   package var isAtEnd: Bool { position == tokens.count }
@@ -90,6 +94,16 @@ package struct TokenReader {
       return spaced.unicodeScalars.split(separator: " ").map { Token(String($0)) }.filter { !["", "and", "&"].contains($0.keyword) }
     }
     tokens = tokens[..<position] + rest
+  }
+
+  /// Keeps ``split(at:groupEnds:)`` from cutting a number such as `1,000`.
+  mutating func joinThousands() { tokens = tokens[..<position] + tokens[position...].map { $0.joiningThousands } }
+
+  /// Throws if the line ends like a list of nodes, as `slow 4, 5` does, where its last word would be read as an amount.
+  func rejectNodeList(unit: String) throws(CommandSyntaxError) {
+    guard endsLikeNodeList, let word = keyword, position == tokens.count - 1 else { return }
+    throw CommandSyntaxError(
+      "after a comma, \(word) could mean S\(word) or \(word)\(unit)", expected: "one command for each node, or no comma")
   }
 
   /// The text of the remaining tokens, as written.
@@ -168,10 +182,7 @@ extension TokenReader {
   ) throws(CommandSyntaxError) -> Number {
     guard let word: String = keyword else { throw unexpected(expected) }
     let unit: String = units.first(where: word.hasSuffix) ?? ""
-    let groups: [Substring] = word.dropLast(unit.count).split(omittingEmptySubsequences: false) { $0 == "," || $0 == "_" }
-    guard !groups[0].isEmpty, groups.dropFirst().allSatisfy({ $0.count == 3 }), let number: Number = Number(groups.joined()),
-      range.contains(number)
-    else { throw unexpected(expected) }
+    guard let number = Number.parse(grouped: String(word.dropLast(unit.count))), range.contains(number) else { throw unexpected(expected) }
     position += unit.isEmpty && units.contains(keyword(at: 1) ?? "") ? 2 : 1
     return number
   }
@@ -186,20 +197,29 @@ extension TokenReader {
     return LogIndex(try number(expected, from: 1))
   }
 
+  /// Reads a duration. A bare number counts whole milliseconds; with a unit, as in `0.25ms` or `0.25 ms`, it can be finer.
+  mutating func microseconds(from lowest: UInt64 = 0, upToMilliseconds limit: UInt64) throws(CommandSyntaxError) -> UInt64 {
+    try rejectNodeList(unit: " ms")
+    let expected = "milliseconds (\(lowest) to \(limit))"
+    let hasUnit = keyword?.last?.isLetter == true || Self.microsecondsPerUnit[keyword(at: 1) ?? ""] != nil
+    if hasUnit { return try duration(expected, unit: 1, in: lowest * 1000...limit * 1000) }
+    return try duration(expected, unit: 1000, in: lowest...limit) * 1000
+  }
+
   /// Reads a duration such as `80`, `80ms` or `0.5 s`, and returns it as an integer in the given unit.
   ///
   /// - Parameter unit: The length of the result's unit in microseconds, such as 1000 for milliseconds. A bare number is read in this unit.
   mutating func duration(_ expected: String, unit: UInt64, in range: ClosedRange<UInt64>) throws(CommandSyntaxError) -> UInt64 {
     let word: String = keyword ?? ""
-    let digits: Substring = word.prefix { $0.isASCII && $0.isNumber || $0 == "." || $0 == "+" }
+    let digits: Substring = word.prefix { $0.isASCII && $0.isNumber || ".+,_".contains($0) }
     let separateUnit: UInt64? = digits.count == word.count ? Self.microsecondsPerUnit[keyword(at: 1) ?? ""] : nil
     let scale: UInt64? = digits.count == word.count ? separateUnit ?? unit : Self.microsecondsPerUnit[String(word.dropFirst(digits.count))]
     let parts: [Substring] = digits.split(separator: ".", omittingEmptySubsequences: false)
     // Accept a decimal point only if a unit is given, because a bare 1.000 could mean either one or one thousand.
     let partCountMax: Int = separateUnit == nil && digits.count == word.count ? 1 : 2
-    guard let scale, parts.count <= partCountMax, digits.count <= 12, let mantissa: UInt64 = UInt64(parts.joined()) else {
-      throw unexpected(expected)
-    }
+    guard let scale, parts.count <= partCountMax, digits.count <= 12 else { throw unexpected(expected) }
+    let whole = UInt64.parse(grouped: String(parts[0])).map { "\($0)" } ?? String(parts[0])
+    guard let mantissa = UInt64(whole + parts.dropFirst().joined()) else { throw unexpected(expected) }
     let divisor: UInt64 = parts.dropFirst().joined().reduce(unit) { (product: UInt64, _: Character) in product * 10 }
     guard mantissa * scale % divisor == 0, range.contains(mantissa * scale / divisor) else { throw unexpected(expected) }
     position += separateUnit == nil ? 1 : 2

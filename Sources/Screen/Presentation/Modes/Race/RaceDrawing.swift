@@ -12,43 +12,39 @@ import TerminalUI
 struct RaceDrawing {
   var canvas: Canvas
   let mode: RaceMode
-  /// Kept for the frame, because a race after a load has many.
-  private let rows: [RaceRow]
-  var paintsVectors: Bool = false
+  private let ui: RenderContext.UIState
   private var glyphs: GlyphSet { canvas.glyphs }
-  private var wording: RaceWording { RaceWording(mode: mode, rows: rows) }
+  private var report: RaceReport { mode.report }
 
   private static let sizeMin = Size(width: 40, height: 12)
   /// The least height that leaves room for a banner in presenter mode.
   private static let heightForBanner: Int = 21
   /// The columns of the status line that the program's name and the gaps take.
-  private static let statusMargin: Int = 25
+  private static let statusMargin: Int = 22
 
-  init(_ mode: RaceMode, on canvas: Canvas) {
+  init(_ mode: RaceMode, on canvas: Canvas, _ context: RenderContext) {
     self.mode = mode
-    rows = mode.sweeps == nil ? mode.race.rows : []
     self.canvas = canvas
+    ui = context.ui
   }
 
-  mutating func draw(in whole: Rect) {
-    drawStatus(in: whole.row(0))
+  mutating func draw(in whole: Rect, _ play: PlayState) {
+    drawStatus(in: whole.row(0), play)
     guard whole.size.holds(Self.sizeMin) else { return }
     var free: Rect = whole.rows(1, count: whole.height - 3)
-    RaceOptionsLine(mode).draw(in: free.takeTop(1), on: &canvas)
+    RaceOptionsLine(mode, proposer: ui.selectedNode).draw(in: free.takeTop(1), on: &canvas)
     if mode.sweeps != nil { return drawRace(in: free) }
-    let headline = wording.headline
-    if mode.isPresented && free.height >= Self.heightForBanner {
-      headline.draw(in: free.takeTop(3), on: &canvas)
+    let headline = report.banner
+    if ui.isPresented && free.height >= Self.heightForBanner {
+      let text = report.verdict == nil || report.detail.isEmpty ? headline.text : "\(headline.text). \(report.detail)"
+      Banner(text: text, role: headline.role).draw(in: free.takeTop(3), on: &canvas)
     } else {
       let lead = StyledText(headline.text + (headline.text.last == "?" ? " " : ". "), headline.role, .bold)
-      let lines: [StyledText] = glyphs.show(lead + StyledText(wording.explanation)).wrapped(toColumns: free.width - 2)
+      let lines: [StyledText] = glyphs.show(lead + StyledText(report.detail)).wrapped(toColumns: free.width - 2)
       let room: Rect = free.takeBottom(2)
       for (row, line) in lines.enumerated() { canvas.write(line, row: row, column: 1, in: room) }
     }
     drawRace(in: free)
-    guard canvas.showsKeyHints else { return }
-    let isEcho = mode.notice.kind == .command
-    if !(mode.isPresented && isEcho) { canvas.write(StyledText(" " + mode.notice.text, .prompt), row: whole.height - 2, in: whole) }
   }
 
   /// Leaves the words and the buttons to the web page.
@@ -57,12 +53,12 @@ struct RaceDrawing {
       return RaceSweepDrawing(sweeps, glyphs: glyphs).draw(onStage: canvas.bounds.rows(0, count: layout.notice.y), on: &canvas)
     }
     canvas.showsKeyHints = false
-    drawBars(in: layout[.results])
+    drawResults(in: layout[.results])
     drawBoards(in: layout[.cluster])
     canvas.showsKeyHints = true
-    var card = PlayCard(lead: wording.headline.text, detail: wording.explanation)
-    let network = mode.script.options.network == nil ? nil : wording.networkText
-    card.buttons = PlayCard.raceButtons(network: network, isPlaying: mode.play.isPlaying)
+    var card = PlayCard(lead: report.headline, detail: report.detail)
+    let network = mode.script.options.network == nil ? nil : mode.script.networkText
+    card.buttons = PlayCard.raceButtons(network: network, isPlaying: ui.isPlaying)
     canvas.hosted.play = card
   }
 
@@ -70,17 +66,18 @@ struct RaceDrawing {
   /// While the charts are open, draws the one that is shown instead.
   mutating func drawRace(in area: Rect) {
     if let sweeps = mode.sweeps { return RaceSweepDrawing(sweeps, glyphs: canvas.glyphs).draw(in: area, on: &canvas) }
-    let layout = RaceLayout(in: area, nodeCount: mode.race.fast.nodeIDs.count, proposalCount: rows.count, prefersLogs: mode.prefersLogs)
+    let layout = RaceLayout(
+      in: area, nodeCount: mode.race.fast.nodeIDs.count, proposalCount: report.rows.count, prefersLogs: mode.prefersLogs)
     drawBoards(in: layout.boards)
     drawLogs(in: layout.logs)
-    drawBars(in: layout.bars)
+    drawResults(in: layout.bars)
   }
 
-  private var lanes: [LanePictures] { LanePictures.lanes(of: mode, latest: rows.last) }
+  private var lanes: [LanePictures] { LanePictures.lanes(of: mode, latest: report.rows.last) }
 
   private mutating func drawBoards(in rect: Rect) {
     guard !rect.isEmpty else { return }
-    let boards = RaceBoards(lanes.map { $0.board }, selectedNode: markedNode, time: mode.play.isPlaying ? mode.shownTime : nil)
+    let boards = RaceBoards(lanes.map { $0.board }, selectedNode: markedNode, time: ui.isPlaying ? shownTime : nil)
     canvas.paint { boards.draw(in: rect, on: &$0) }
   }
 
@@ -96,54 +93,70 @@ struct RaceDrawing {
   }
 
   /// A slide or an exported picture has no selection.
-  private var markedNode: NodeID? { canvas.showsKeyHints ? mode.selectedNode : nil }
+  private var markedNode: NodeID? { canvas.showsKeyHints ? ui.selectedNode : nil }
 
-  private mutating func drawStatus(in rect: Rect) {
+  private var shownTime: UInt64? { ui.isAnimated ? mode.pace?.time : nil }
+
+  private mutating func drawStatus(in rect: Rect, _ play: PlayState) {
     var left = StyledText(" fastraft", .statusBarStrong, .bold)
-    var right = StyledText()
+    var right = ""
     if let sweeps = mode.sweeps {
       left.append("   race   " + RaceSweepDrawing(sweeps, glyphs: glyphs).clusterText, .statusBar)
     } else {
-      left.append("   race" + (overallResultFitsInStatus ? "   \(wording.overallResultText)" : ""), .statusBar)
-      right.append(wording.stateText, .statusBar)
-      if !overallResultFitsInStatus && rows.count > 1 { left = StyledText(wording.overallResultText, .statusBar) }
+      right = "\(play.isPlaying ? "playing \(play.text)" : "paused")   \((shownTime ?? mode.race.time) / 1000) ms "
+      if mode.script.backlog > 0 { right = "replaying, \(mode.script.backlog) to go " }
+      let fits = report.commitsText.columns + right.columns + Self.statusMargin <= rect.width
+      left.append("   race" + (fits ? "   \(report.commitsText)" : ""), .statusBar)
     }
-    Bar(.statusBar, left: glyphs.show(left), right: right).draw(in: rect, glyphs: glyphs, on: &canvas.buffer)
+    Bar(.statusBar, left: glyphs.show(left), right: StyledText(right, .statusBar)).draw(in: rect, glyphs: glyphs, on: &canvas.buffer)
   }
 
-  /// Whether the overall result fits in the status line. If not, it replaces the program's name there, and goes above the bars.
-  private var overallResultFitsInStatus: Bool {
-    wording.overallResultText.columns + wording.stateText.columns + Self.statusMargin <= canvas.buffer.size.width
+  private var messagesText: String {
+    "messages: fast \(mode.race.traffic.fast.messageCount), classic \(mode.race.traffic.classic.messageCount)"
   }
 
-  private mutating func drawBars(in frame: Rect) {
+  /// Many proposals are summed up first, and get bars of their own only if there is room left.
+  private mutating func drawResults(in frame: Rect) {
+    guard report.hasManyRows, let verdict = report.verdict else { return drawBars(in: frame, notes: [messagesText]) }
+    let waits = TrackWaitsDrawing(fast: verdict.fastWaits, classic: verdict.classicWaits)
+    let title = "Waits of the same \(verdict.fastWaits.count) requests"
+    if ui.paintsVectors { return canvas.place(waits.scene(title: title, remark: messagesText), in: frame) }
+    canvas.divider([StyledText(title, .title, .bold), StyledText(messagesText, .dim)], in: frame)
     let room = frame.rows(1).inset(columns: 1, rows: 0)
-    let width = room.width
-    var opening: [StyledText] = []
-    if rows.isEmpty && canvas.showsKeyHints {
-      opening = glyphs.show(StyledText(wording.invitation(keys: canvas.keys))).wrapped(toColumns: width)
-    } else if !overallResultFitsInStatus && rows.count > 1 {
-      opening = glyphs.show(StyledText(wording.overallResultText, .title, .bold)).wrapped(toColumns: width)
+    let lines = waits.lines(in: room.size, glyphs: glyphs)
+    for (row, line) in lines.enumerated() { canvas.write(line, row: row, in: room) }
+    if room.height - lines.count > RaceLayout.barsHeightMin { drawBars(in: frame.rows(lines.count + 1), notes: []) }
+  }
+
+  private mutating func drawBars(in frame: Rect, notes: [String]) {
+    let room = frame.rows(1).inset(columns: 1, rows: 0)
+    let invites = report.rows.isEmpty && canvas.showsKeyHints
+    let opening = invites ? glyphs.show(StyledText(invitation)).wrapped(toColumns: room.width) : []
+    let results = RaceResults(mode, size: room.size, glyphs: glyphs)
+    if ui.paintsVectors {
+      return canvas.place(results.pairs.scene(title: results.title, remark: messagesText, opening: opening), in: frame)
     }
-    let results = RaceResults(mode: mode, rows: rows, size: Size(width: width, height: room.height - opening.count), glyphs: glyphs)
-    var title = mode.unit == .time ? "Results in message delays, to scale in time" : "Results in message delays"
-    if results.hidesDifference || results.pairs.count < rows.count { title = "Results" }
-    if results.pairs.count < rows.count { title += ": the last \(results.pairs.count) of \(rows.count)" }
-    if results.hidesDifference { title += "; your run differed" + (results.hidesLatestDifference ? "" : " in an earlier one") }
-    if paintsVectors { return canvas.place(results.scene(title: title, opening: opening), in: frame) }
-    let lines = opening + results.lines
-    let traffic = mode.race.traffic
-    var notes = ["messages: fast \(traffic.fast.messageCount), classic \(traffic.classic.messageCount)"]
+    let lines = opening + results.pairs.lines
+    var notes = notes
     if canvas.showsKeyHints { notes.append("\(canvas.keys.name(of: .changeLook)) \(mode.unit == .time ? "for delays" : "for time")") }
-    let marks = rows.isEmpty ? [] : results.drawing.legend
-    if lines.count < room.height {
+    if lines.count < room.height && !report.rows.isEmpty {
+      let traffic = mode.race.traffic
       let sent = StyledText("total sent: fast \(traffic.fast.text); classic \(traffic.classic.text)", .dim)
-      canvas.write(StyledText.joining(marks + [sent], within: width, glyphs), row: room.height - 1, in: room)
+      canvas.write(StyledText.joining(results.pairs.legend + [sent], within: room.width, glyphs), row: room.height - 1, in: room)
     }
-    let dropsOpening = lines.count > room.height && !rows.isEmpty && !opening.isEmpty
-    if dropsOpening && !results.hidesDifference { title = wording.overallResultText }
-    canvas.divider([StyledText(title, .title, .bold)] + notes.map { StyledText($0, .dim) }, in: frame)
-    let shown = dropsOpening ? results.lines : lines
-    for (row, line) in shown.enumerated() { canvas.write(line, row: row, in: room) }
+    canvas.divider([StyledText(results.title, .title, .bold)] + notes.map { StyledText($0, .dim) }, in: frame)
+    for (row, line) in lines.enumerated() { canvas.write(line, row: row, in: room) }
+  }
+
+  /// Says how to start a race that has no proposals yet.
+  private var invitation: String {
+    let keys = canvas.keys
+    let node = ui.selectedNode
+    let start = "Press \(keys.name(of: .playPause)) or \(keys.name(of: .forward)) to start."
+    if mode.script.hasPendingSteps { return start + " Both clusters will replay your run with their own timing." }
+    let proposer = nodeName(node) + (mode.race.fast.settings.siteName(of: node).map { " (\($0))" } ?? "")
+    let clusters = [mode.race.fast.cluster, mode.race.classic.cluster]
+    if clusters.allSatisfy({ $0.running(node) == nil }) { return "\(proposer) is down. Press \(keys.name(of: .restart)) to restart it." }
+    return clusters.allSatisfy { $0.acceptsProposal(at: node) } ? start + " \(proposer) will propose in both clusters." : start
   }
 }

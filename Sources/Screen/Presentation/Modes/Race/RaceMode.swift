@@ -6,10 +6,10 @@ import RaftExplanation
 import RaftSession
 import RaftSimulation
 import TerminalUI
+import TextFormats
 
 /// Race mode: runs a fast-track cluster and a classic cluster side by side, with the same seed, network and proposals.
 struct RaceMode: Sendable {
-
   static let kind = ComponentKind(place: "a race", bindings: bindings, allKeyHints: raceKeyHints + chartKeyHints)
   /// What the buttons of the web page's stage do in a race.
   static let buttonActions: [PlayAction: Action] = [
@@ -73,36 +73,24 @@ struct RaceMode: Sendable {
   ) { _, run in
     guard run.settings.fastPath else { return [.problem("a race needs the fast track; :new starts a cluster that has it")] }
     if run.settings.isRecorded { return [.problem("a race needs a simulated cluster, not a recording")] }
-    return [.pause, .clearNotice, .startRace]
+    return [.pause, .endAutoplay, .clearNotice, .startRace]
   }
 
   private(set) var script: RepeatableRace
-  let originalResults: [OriginalResult]
+  /// Kept between frames, because a race after a load has many rows.
+  private(set) var report: RaceReport
   /// Set while the charts are shown instead of the race.
   private(set) var sweeps: RaceSweeps?
   /// The race before each wave that has been played since any other key changed it.
   private var beforeWaves: [RepeatableRace] = []
-  /// The node that makes the next proposal.
-  private(set) var selectedNode: NodeID
-  /// The last command, or the reason it failed. Unlike the session's notice, it outlasts the next key.
-  private(set) var notice = Notice(text: "", kind: .information)
   /// Whether the result bars measure time or message delays.
   private(set) var unit = RaceUnit.time
-  /// Whether presenter mode is on.
-  var isPresented: Bool
   /// Whether the logs take the boards' place when both do not fit.
   private(set) var prefersLogs: Bool = false
-  private(set) var play = PlayState()
-  /// Nil unless the last event was played rather than stepped.
-  private var pace: Pace?
-  private let isAnimated: Bool
-
-  private let proposeKey: String
-  private let againKey: String
+  /// The time between the two clusters' events. Nil unless the last event was played rather than stepped.
+  private(set) var pace: Pace?
 
   var race: Race { script.race }
-  /// The simulated time to draw. Nil for a still picture of the last event.
-  var shownTime: UInt64? { isAnimated ? pace?.time : nil }
 
   /// The message loss rates that the user can cycle through, in messages per thousand.
   private static let losses = [0, 50, 100, 200, 300]
@@ -110,80 +98,91 @@ struct RaceMode: Sendable {
   /// Replaying more of a run's actions would keep the race from opening at once.
   private static let caughtUpStepCountMax: Int = 300
 
-  init(_ run: Run, _ context: RenderContext) {
+  /// Creates a race that already has the results that the session's run has. Without any, it waits at its start.
+  init?(in session: inout Session) {
+    guard let run = session.run else { return nil }
     script = RepeatableRace(replaying: run)
-    originalResults = OriginalResult.all(in: run)
-    selectedNode = context.ui.selectedNode
-    isAnimated = context.ui.isAnimated
-    isPresented = context.ui.isPresented
-    let keys = context.keys
-    let (propose, step, playPause) = (keys.name(of: .propose), keys.name(of: .forward), keys.name(of: .playPause))
-    (proposeKey, againKey) = (propose, keys.name(of: .start))
-    let count = script.omissionCount
-    notice.text =
-      count == 0
-      ? (run.hasFaults ? "your run's faults apply here too   " : "")
-        + "\(playPause) plays   \(step) steps   \(propose) proposes at the selected node in both clusters"
-      : "skipped \(count) action\(count == 1 ? "" : "s") that a race cannot repeat; "
-        + "\(propose) proposes, \(step) steps, \(playPause) plays"
-  }
-
-  /// Creates a race that already has the results that the run has. Without any, it waits at its start.
-  init(caughtUpWith run: Run, _ context: RenderContext) {
-    self.init(run, context)
-    guard run.hasCommittedRequest else { return }
-    let isComplete = script.catchUp(stepCountMax: Self.caughtUpStepCountMax)
-    guard script.omissionCount == 0 else { return }
-    let replay = isComplete ? "\(againKey) goes back to the start" : "\(context.keys.name(of: .end)) replays the rest of your run"
-    inform((run.hasFaults ? "your run's faults apply here too   " : "") + "\(replay)   \(proposeKey) proposes")
+    let keys = session.keys
+    let propose = "\(keys.name(of: .propose)) proposes"
+    var hints = "\(keys.name(of: .playPause)) plays   \(keys.name(of: .forward)) steps   \(propose) at the selected node in both clusters"
+    if run.hasCommittedRequest {
+      let isComplete = script.catchUp(stepCountMax: Self.caughtUpStepCountMax)
+      let replay = isComplete ? "\(keys.name(of: .start)) goes back to the start" : "\(keys.name(of: .end)) replays the rest of your run"
+      hints = "\(replay)   \(propose)"
+    }
+    if run.hasFaults { hints = "your run's faults apply here too   " + hints }
+    if script.omissionCount > 0 { hints = "skipped \(counted(script.omissionCount, "action")) that a race cannot repeat; \(propose)" }
+    report = RaceReport(script)
+    session.hint(hints)
   }
 
   /// Creates a race and runs it to the end.
-  init(settled run: Run, _ context: RenderContext) {
-    self.init(run, context)
-    proposeFirst()
-    script.skipToLastStep()
-    script.settle()
-
+  ///
+  /// - Parameter proposer: The node that proposes if the run has no proposal.
+  init(settled run: Run, proposer: NodeID) {
+    script = RepeatableRace(replaying: run)
+    if script.isEmpty { try? script.perform(.propose(.id(proposer), run.suggestedValue)) }
+    script.jumpToEnd()
+    while script.backlog > 0 { script.work() }
+    report = RaceReport(script)
   }
 
   var keyHints: [KeyHintSpec] { sweeps == nil ? Self.raceKeyHints : Self.sweepKeyHints }
   /// The keys that get a button in the web page. Nil in the charts, which have few enough keys.
-  var buttonHints: [KeyHintSpec]? {
+  func buttonHints(isPlaying: Bool) -> [KeyHintSpec]? {
     guard sweeps == nil else { return nil }
     return [
       KeyHintSpec(.previousWave, label: "back"), KeyHintSpec(.nextWave, label: "next delay"),
-      KeyHintSpec(.playPause, label: play.isPlaying ? "pause" : "play"), KeyHintSpec(.start, label: "again"),
+      KeyHintSpec(.playPause, label: isPlaying ? "pause" : "play"), KeyHintSpec(.start, label: "again"),
       KeyHintSpec(.propose, label: "propose"), KeyHintSpec(.contend, label: "collide"), KeyHintSpec(.killLeader, label: "crash leader"),
       KeyHintSpec(.enlarge, label: "view"), KeyHintSpec(.sweep, label: "when it wins"), KeyHintSpec(.leave, label: "leave"),
     ]
   }
 
-  var wakeAfterMilliseconds: Int? {
+  func wakeAfterMilliseconds(_ playback: Playback) -> Int? {
     if let sweeps { return sweeps.shown.isComplete ? nil : 1 }
-    guard play.isPlaying else { return nil }
-    let pace: Pace = pace ?? Pace(at: race.time)
-    return pace.wakeAfterMilliseconds(on: stretch(from: pace.time), speed: play.speed, isAnimated: isAnimated)
+    if script.backlog > 0 { return 1 }
+    guard playback.play.isPlaying else { return nil }
+    let pace = pace ?? Pace(at: race.time)
+    return pace.wakeAfterMilliseconds(on: stretch(from: pace.time), speed: playback.play.speed, isAnimated: playback.isAnimated)
   }
 
-  mutating func elapse(milliseconds: Int) -> Bool {
+  /// Goes on with a chart, a long jump or the playback, and returns whether the screen needs to be redrawn.
+  mutating func elapse(milliseconds: Int, in session: inout Session) -> Bool {
     if sweeps?.shown.isComplete == false {
       sweeps?.measureNext()
       return true
     }
-    guard play.isPlaying else { return false }
-    var (current, budget, count): (Pace, Double, Int) = (pace ?? Pace(at: race.time), Double(milliseconds) * play.speed, 0)
-    while play.isPlaying, count < Pace.eventCountMax, current.spend(&budget, on: stretch(from: current.time)) {
-      let cursors: [Int] = [race.fast.cursor, race.classic.cursor]
-      playForward()
+    if script.backlog > 0 {
+      script.work()
+    } else {
+      guard session.playback.play.isPlaying else { return false }
+      guard play(milliseconds: milliseconds, in: &session) else { return session.playback.isAnimated }
+    }
+    report = RaceReport(script, unit: unit)
+    return true
+  }
+
+  /// Returns whether an event was due.
+  private mutating func play(milliseconds: Int, in session: inout Session) -> Bool {
+    var current = pace ?? Pace(at: race.time)
+    var budget = Double(milliseconds) * session.playback.play.speed
+    var count = 0
+    while session.playback.play.isPlaying, count < Pace.eventCountMax, current.spend(&budget, on: stretch(from: current.time)) {
+      let cursors = [race.fast.cursor, race.classic.cursor]
+      playForward(in: &session)
       let holds: [Double] = zip([race.fast, race.classic], cursors).compactMap { run, cursor in
         run.cursor == cursor ? nil : run.record(of: run.cursor).map(Pace.hold)
       }
-      (current, count) = (Pace(at: max(current.time, race.time), holding: holds.max() ?? 0), count + 1)
-      if script.isFinished { stop() }
+      current = Pace(at: max(current.time, race.time), holding: holds.max() ?? 0)
+      count += 1
+      guard script.isFinished else { continue }
+      let keys = session.keys
+      session.playback.pause()
+      session.hint("both clusters are idle; \(keys.name(of: .propose)) proposes the next value, \(keys.name(of: .start)) reruns the race")
     }
     pace = current
-    return count > 0 || isAnimated
+    return count > 0
   }
 
   private func stretch(from time: UInt64) -> Pace.Stretch {
@@ -192,17 +191,11 @@ struct RaceMode: Sendable {
       tickMicroseconds: race.fast.settings.tickMicroseconds)
   }
 
-  /// Stops playback. Called once both clusters are idle.
-  private mutating func stop() {
-    play.isPlaying = false
-    inform("both clusters are idle; \(proposeKey) proposes the next value, \(againKey) reruns the race")
+  mutating func handle(_ press: KeyPress, in session: inout Session) -> [ScreenAction]? {
+    sweeps == nil ? handleInRace(press, in: &session) : handleInSweep(press, in: &session)
   }
 
-  mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    sweeps == nil ? handleInRace(press, context) : handleInSweep(press, context)
-  }
-
-  private mutating func handleInSweep(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+  private mutating func handleInSweep(_ press: KeyPress, in session: inout Session) -> [ScreenAction]? {
     guard let current = sweeps else { return nil }
     switch press.action {
     case .leave, .sweep: sweeps = nil
@@ -213,145 +206,146 @@ struct RaceMode: Sendable {
       sweeps?.complete()
       return [.open(PromptOverlay(.command, text: "export svg race sweep.svg"))]
     case .nextNetwork, .loseMore, .eagerAppend, .directCommits:
-      _ = handleInRace(press, context)
+      _ = handleInRace(press, in: &session)
       sweeps = RaceSweeps(script, axis: current.shown.axis, isRecommended: current.isRecommended)
     case .help: return nil
-    default: return [.inform("\(KeyName.text(press.key)) does nothing here; \(context.keys.name(of: .leave)) returns to the race")]
+    default: return [.inform("\(KeyName.text(press.key)) does nothing here; \(session.keys.name(of: .leave)) returns to the race")]
     }
     return []
   }
 
-  private mutating func handleInRace(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    let node = NodeSelector.id(press.nodes.first ?? selectedNode)
+  private mutating func handleInRace(_ press: KeyPress, in session: inout Session) -> [ScreenAction]? {
+    let node = NodeSelector.id(press.nodes.first ?? session.selection.node)
     let playCount: Int = race.playCount
-    defer { if race.playCount != playCount || press.action == .start { pace = nil } }
+    defer {
+      if race.playCount != playCount || press.action == .start { pace = nil }
+      report = RaceReport(script, unit: unit)
+    }
+    if [.forward, .nextWave, .playPause].contains(press.action) { script.abandonJump() }
     if press.action != .nextWave && press.action != .previousWave { beforeWaves = [] }
     switch press.action {
     case .leave, .race: return [.leaveRace]
     case .sweep:
-      play.isPlaying = false
+      session.playback.pause()
       sweeps = RaceSweeps(script)
     case .nextWave:
       beforeWaves.append(script)
-      if script.isEmpty { proposeFirst() } else { script.playWave() }
+      if script.isEmpty { proposeFirst(in: &session) } else { script.playWave() }
     case .previousWave: if let earlier = beforeWaves.popLast() { script = earlier } else { script.stepBack() }
     case .forward:
-      proposeFirst()
-      for _ in 0..<min(press.count ?? 1, 10_000) { playForward() }
+      proposeFirst(in: &session)
+      for _ in 0..<min(press.count ?? 1, 10_000) { playForward(in: &session) }
     case .back: for _ in 0..<min(press.count ?? 1, 100) { script.stepBack() }
-    case .end:
-      script.skipToLastStep()
-      script.settle()
-    case .partition: return PartitionOverlay.opening(for: race.fast, selectedNode: selectedNode)
+    case .end: script.jumpToEnd()
+    case .partition: return PartitionOverlay.opening(for: race.fast, selectedNode: session.selection.node)
     case .nextMilestone:
-      proposeFirst()
+      proposeFirst(in: &session)
       script.settle()
     case .changeLook: unit = unit == .time ? .delays : .time
     case .enlarge: prefersLogs.toggle()
     case .start:
       script.rewind()
-      inform("race restarted; \(context.keys.name(of: .forward)) steps, \(context.keys.name(of: .playPause)) plays")
+      session.hint("race restarted; \(session.keys.name(of: .forward)) steps, \(session.keys.name(of: .playPause)) plays")
     case .playPause:
-      if !play.isPlaying && !script.isEmpty && script.isFinished {
+      if !session.playback.play.isPlaying && !script.isEmpty && script.isFinished {
         script.rewind()
         pace = nil
       }
-      proposeFirst()
-      play.isPlaying.toggle()
-    case .slower: play.changeSpeed(by: -1)
-    case .faster: play.changeSpeed(by: 1)
-    case .rowDown: selectedNode = min(selectedNode.advanced(by: 1), NodeID(race.fast.settings.nodeCount))
-    case .rowUp: selectedNode = max(selectedNode.advanced(by: -1), 1)
+      proposeFirst(in: &session)
+      session.playback.play.isPlaying.toggle()
+    case .slower: session.playback.play.changeSpeed(by: -1)
+    case .faster: session.playback.play.changeSpeed(by: 1)
+    case .rowDown: session.selection.move(by: 1, among: race.fast.nodeIDs)
+    case .rowUp: session.selection.move(by: -1, among: race.fast.nodeIDs)
     case .propose:
       script.skipToLastStep()
-      perform(.propose(node, race.fast.suggestedValue))
-    case .contend: contend(at: press.nodes)
-    case .killLeader: perform(.crash(.leader, .now))
-    case .restart: perform(.restart(node))
-    case .crash: perform(.crash(node, .now))
-    case .campaign: perform(.campaign(node))
-    case .heal: perform(.heal())
+      perform(.propose(node, race.fast.suggestedValue), in: &session)
+    case .contend: contend(at: press.nodes, in: &session)
+    case .killLeader: perform(.crash(.leader, .now), in: &session)
+    case .restart: perform(.restart(node), in: &session)
+    case .crash: perform(.crash(node, .now), in: &session)
+    case .campaign: perform(.campaign(node), in: &session)
+    case .heal: perform(.heal(), in: &session)
     case .loseMore:
       script.change { $0.lossPermille = Self.next(after: $0.lossPermille, in: Self.losses) }
       let loss: Int = script.options.lossPermille
-      inform("race restarted: " + (loss == 0 ? "the network drops no messages" : "the network drops \(loss / 10)% of messages"))
-    case .nextNetwork: changeNetwork()
+      session.tell("race restarted: " + (loss == 0 ? "the network drops no messages" : "the network drops \(loss / 10)% of messages"))
+    case .nextNetwork: changeNetwork(in: &session)
     case .directCommits:
       script.change { $0.commitsDirectly.toggle() }
-      inform("race restarted: the proposer " + (script.options.commitsDirectly ? "counts for itself" : "waits for the leader's commit"))
+      session.tell(
+        "race restarted: the proposer " + (script.options.commitsDirectly ? "counts for itself" : "waits for the leader's commit"))
     case .eagerAppend where script.options.commitsDirectly:
-      inform("direct commits always append eagerly; \(context.keys.name(of: .directCommits)) turns them off")
+      session.tell("direct commits always append eagerly; \(session.keys.name(of: .directCommits)) turns them off")
     case .eagerAppend:
       script.change { $0.appendsEagerly.toggle() }
-      inform("race restarted: the leader " + (script.options.appendsEagerly ? "appends a proposal at once" : "waits for votes first"))
+      session.tell("race restarted: the leader " + (script.options.appendsEagerly ? "appends a proposal at once" : "waits for votes first"))
     case .export: return [.open(PromptOverlay(.command, text: "export html race.html"))]
     case .help: return nil
     // Ignore Enter, which users press out of habit after proposing.
     case nil where press.key == .enter: break
-    default: inform("\(KeyName.text(press.key)) does nothing in a race; \(context.keys.name(of: .help)) lists the keys")
+    default: session.tell("\(KeyName.text(press.key)) does nothing in a race; \(session.keys.name(of: .help)) lists the keys")
     }
     return []
   }
 
-  mutating func click(_ target: HitArea.Target) -> [ScreenAction] {
-    if case .node(let node) = target { selectedNode = node }
-    return []
+  func click(_ target: HitArea.Target) -> [ScreenAction] {
+    if case .node(let node) = target { [.select(node)] } else { [] }
   }
 
-  private mutating func changeNetwork() {
+  private mutating func changeNetwork(in session: inout Session) {
     let network = Self.next(after: script.options.network, in: Self.networks)
     // The far node has to be the one whose results are shown.
-    let proposer = race.rows.last?.request.client ?? script.nextProposer ?? selectedNode
+    let proposer = report.rows.last?.request.client ?? script.nextProposer ?? session.selection.node
     let farNode = network == .farProposer ? proposer : nil
     script.change { options in
       options.network = network
       options.farNode = farNode
     }
-    inform("race restarted: " + (network?.title ?? "same network as your run"))
+    session.tell("race restarted: " + (network?.title ?? "same network as your run"))
     guard let farNode, let latency = network?.microseconds.last?.first else { return }
-    selectedNode = farNode
-    notice.text += ", \(nodeName(farNode)), is \(milliseconds(latency)) from the other nodes"
+    session.selection.node = farNode
+    session.notice?.text += ", \(nodeName(farNode)), is \(milliseconds(latency)) from the other nodes"
   }
 
   /// Makes the first proposal if there is none yet.
-  private mutating func proposeFirst() {
-    if script.isEmpty { perform(.propose(.id(selectedNode), race.fast.suggestedValue)) }
+  private mutating func proposeFirst(in session: inout Session) {
+    if script.isEmpty { perform(.propose(.id(session.selection.node), race.fast.suggestedValue), in: &session) }
   }
 
-  private mutating func playForward() {
-    if let command = script.playForward() { notice = Notice(text: ":\(command)", kind: .command) }
+  private mutating func playForward(in session: inout Session) {
+    if let command = script.playForward() { session.notice = Notice(text: ":\(command)", kind: .command) }
   }
-
-  private mutating func inform(_ text: String) { notice = Notice(text: text, kind: .information) }
 
   /// Takes over an action that would change the user's cluster, such as a dialog's. Returns false for any other.
-  mutating func intercept(_ action: ScreenAction) -> Bool {
+  mutating func intercept(_ action: ScreenAction, in session: inout Session) -> Bool {
     switch action {
-    case .apply(let input, _): perform(Command(for: input))
-    case .perform(let command, _): perform(command)
+    case .apply(let input, _): perform(Command(for: input), in: &session)
+    case .perform(let command, _): perform(command, in: &session)
     default: return false
     }
+    report = RaceReport(script, unit: unit)
     return true
   }
 
   /// Runs a command in both clusters.
-  private mutating func perform(_ command: Command) {
+  private mutating func perform(_ command: Command, in session: inout Session) {
     pace = nil
     do {
       try script.perform(command)
-      notice = Notice(text: ":\(command)", kind: .command)
-    } catch { inform("\(error)") }
+      session.notice = Notice(text: ":\(command)", kind: .command)
+    } catch { session.tell("\(error)") }
   }
 
-  private mutating func contend(at named: [NodeID]) {
+  private mutating func contend(at named: [NodeID], in session: inout Session) {
     script.skipToLastStep()
     let followers = named + race.fast.runningFollowers.filter { !named.contains($0) }
     guard followers.count > 1 else {
-      inform("competing proposals need two running followers")
+      session.tell("competing proposals need two running followers")
       return
     }
     let contenders = zip(followers, race.fast.suggestedValues(count: max(named.count, 2))).map { Contender(node: .id($0), value: $1) }
-    perform(.contend(contenders))
+    perform(.contend(contenders), in: &session)
   }
 
   private static func next<Choice: Equatable>(after current: Choice, in choices: [Choice]) -> Choice {
@@ -362,4 +356,13 @@ struct RaceMode: Sendable {
 extension Run {
   /// Whether a node was crashed or a link was cut at or before the cursor.
   fileprivate var hasFaults: Bool { milestones.contains { $0.kind == .fault && $0.event <= cursor } }
+}
+
+extension Session {
+  fileprivate mutating func tell(_ text: String) { notice = Notice(text: text, kind: .information) }
+
+  /// Names keys, unless the web page's stage has buttons instead.
+  fileprivate mutating func hint(_ text: String) {
+    if !preferences.prefersStage || presenter.isOn { tell(text) }
+  }
 }

@@ -19,13 +19,13 @@ struct RaceOptionsLine {
 
   private let items: [Item]
 
-  init(_ mode: RaceMode) {
+  init(_ mode: RaceMode, proposer node: NodeID) {
     let options = mode.script.options
     let isEager = options.appendsEagerly || options.commitsDirectly
-    let network = RaceWording(mode: mode, rows: []).networkText
+    let network = mode.script.networkText
     var items = [Item(actions: [.nextNetwork], labels: ["network: ", "network: ", ""], value: network)]
     // The results say where their own proposals were made.
-    let proposer = Item(actions: [.rowDown, .rowUp], labels: ["next proposer: ", "next: ", "next: "], value: nodeName(mode.selectedNode))
+    let proposer = Item(actions: [.rowDown, .rowUp], labels: ["next proposer: ", "next: ", "next: "], value: nodeName(node))
     if mode.sweeps == nil { items.append(proposer) }
     let loss = Item(actions: [.loseMore], labels: ["loss: ", "loss: ", "loss: "], value: "\(options.lossPermille / 10)%")
     if mode.sweeps?.shown.axis != .loss { items.append(loss) }

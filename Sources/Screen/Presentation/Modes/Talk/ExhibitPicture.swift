@@ -1,4 +1,5 @@
 import ClusterView
+import ClusterViewBuilder
 import Pictures
 import Races
 import Raft
@@ -12,6 +13,8 @@ struct ExhibitPicture: Sendable {
   private enum Content: Sendable {
     /// The Results pane draws these.
     case results
+    /// Each result of a talk, with that of the same request in classic Raft.
+    case comparison([[RequestResult]])
     case race(RaceMode)
     case forecast(ElectionForecast)
   }
@@ -28,22 +31,39 @@ struct ExhibitPicture: Sendable {
     self.exhibit = exhibit
     bookmark = run.bookmark
     switch exhibit {
-    case .results: content = .results
+    case .results:
+      let isLesson = context.ui.stage?.isLesson == true
+      content = (isLesson ? nil : Self.comparison(of: run)).map { .comparison($0) } ?? .results
     case .forecast: content = .forecast(ElectionForecast(completing: run.cluster))
-    case .race:
-      // A race replays its whole branch, and the audience has not seen the rest of this one.
-      var past = run
-      past.fork()
-      var context = context
-      context.ui.selectedNode = run.nodeIDs.first { $0 != run.leaderID } ?? 1
-      content = .race(RaceMode(settled: past, context))
+    case .race: content = .race(Self.race(of: run))
     }
+  }
+
+  private static func race(of run: Run) -> RaceMode {
+    // A race replays its whole branch, and the audience has not seen the rest of this one.
+    var past = run
+    past.fork()
+    return RaceMode(settled: past, proposer: run.nodeIDs.first { $0 != run.leaderID } ?? 1)
+  }
+
+  /// Nil unless the run has the fast track and a few requests, all of them writes.
+  private static func comparison(of run: Run) -> [[RequestResult]]? {
+    guard run.settings.fastPath, run.requestCount > 0, !run.hasManyRequests() else { return nil }
+    let mode = race(of: run)
+    let pairs = mode.report.rows.compactMap { row -> [RequestResult]? in
+      guard var own = mode.script.originalResult(of: row), var classic = mode.race.result(of: row, on: .classic) else { return nil }
+      own.place = "Fast Raft"
+      classic.place = "Raft"
+      classic.timeText = durationText(row.classicProgress.microseconds)
+      return [own, classic]
+    }
+    return pairs.count == run.requestCount ? pairs : nil
   }
 
   var banner: Banner? {
     switch content {
-    case .results: nil
-    case .race(let race): RaceWording(mode: race, rows: race.race.rows).headline
+    case .results, .comparison: nil
+    case .race(let race): race.report.banner
     case .forecast(let forecast): Banner(text: forecast.answer(at: Self.positions(in: forecast)[0]).lead, role: .candidate)
     }
   }
@@ -51,8 +71,8 @@ struct ExhibitPicture: Sendable {
   /// The sentences that follow the banner's.
   var detail: String {
     switch content {
-    case .results: ""
-    case .race(let race): RaceWording(mode: race, rows: race.race.rows).explanation
+    case .results, .comparison: ""
+    case .race(let race): race.report.detail
     case .forecast(let forecast): forecast.answer(at: Self.positions(in: forecast)[0]).detail
     }
   }
@@ -67,7 +87,7 @@ struct ExhibitPicture: Sendable {
     case .forecast(let forecast):
       let lineCount = Self.lines(of: forecast, in: rect, context).count
       scroll.fit(lineCount: lineCount, rowCount: max(min(lineCount, rect.height - 2), 0))
-    case .race: break
+    case .race, .comparison: break
     }
   }
 
@@ -78,10 +98,10 @@ struct ExhibitPicture: Sendable {
   func draw(in rect: Rect, scroll: CardScroll, on canvas: inout Canvas, _ context: RenderContext) {
     switch content {
     case .results: break
+    case .comparison(let results): Self.draw(results, in: rect, on: &canvas, context)
     case .race(let race):
-      var drawing = RaceDrawing(race, on: canvas)
+      var drawing = RaceDrawing(race, on: canvas, context)
       drawing.canvas.showsKeyHints = false
-      drawing.paintsVectors = context.ui.paintsVectors
       drawing.drawRace(in: rect)
       drawing.canvas.showsKeyHints = canvas.showsKeyHints
       canvas = drawing.canvas
@@ -93,6 +113,27 @@ struct ExhibitPicture: Sendable {
       for (row, line) in lines.dropFirst(scroll.firstLine).prefix(room.height).enumerated() { canvas.write(line, row: row, in: room) }
       canvas.drawMore(first: scroll.firstLine, count: lines.count, beside: room)
     }
+  }
+
+  /// Draws the exhibit where there are no panes, as in a handout.
+  func drawAlone(on canvas: inout Canvas, _ context: RenderContext) {
+    guard case .results = content else { return draw(in: canvas.bounds, scroll: CardScroll(), on: &canvas, context) }
+    var pane = ResultsPane()
+    pane.fit(in: canvas.bounds, context)
+    pane.draw(in: canvas.bounds, on: &canvas, context)
+  }
+
+  private static func draw(_ results: [[RequestResult]], in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    let size = rect.rows(1).inset(columns: 1, rows: 0).size
+    var pairs = ResultPairs(size: size, isTimeScale: false, glyphs: canvas.glyphs)
+    let hasGaps = 3 * results.count <= ResultsDrawing.capacity(of: size)
+    for pair in results.reversed() { pairs.prepend(pair, notes: hasGaps ? [StyledText()] : []) }
+    let title = "Message delays" + (pairs.count < results.count ? ": the last \(pairs.count) requests" : "")
+    if context.ui.paintsVectors { return canvas.place(pairs.scene(title: title), in: rect) }
+    let lines = pairs.lines
+    let frame = rect.centered(Size(width: rect.width, height: min(lines.count + 1, rect.height)))
+    canvas.divider([StyledText(title, .title, .bold)] + pairs.legend, in: frame)
+    for (row, line) in lines.enumerated() { canvas.write(line, row: row + 1, column: 1, in: frame) }
   }
 
   /// The open indexes, each of which has a table. Without any, a single table lists the winners.

@@ -1,20 +1,23 @@
+import Pictures
 import RaftLessons
 import TerminalUI
 
 /// The words above a slide.
 struct SlideCaption: Hashable, Sendable {
   let heading: String
-  let text: String
+  let paragraphs: [String]
 
   init(_ stop: LessonStop) {
     heading = stop.title
-    text = stop.paragraphs.map { $0.text }.joined(separator: " ")
+    paragraphs = stop.paragraphs.map { $0.text }
   }
 
   /// The first line shares its row with the slide's number.
   func lines(headingWidth: Int, textWidth: Int, glyphs: GlyphSet) -> [StyledText] {
-    let headingLines = glyphs.show(StyledText(heading, .leader, .bold)).wrapped(toColumns: max(headingWidth, 1))
-    let textLines = text.isEmpty ? [] : glyphs.show(StyledText(text, .text)).wrapped(toColumns: max(textWidth, 1))
-    return headingLines + textLines
+    func wrap(_ text: String, _ style: Style, width: Int) -> [StyledText] {
+      let legible = glyphs == .ascii ? String(text.map { $0.withoutAccent }) : text
+      return glyphs.show(StyledText(legible, style)).wrapped(toColumns: max(width, 1))
+    }
+    return wrap(heading, Style(.leader, .bold), width: headingWidth) + paragraphs.flatMap { wrap($0, Style(.text), width: textWidth) }
   }
 }

@@ -77,7 +77,7 @@ struct SlideCutter {
     run.seek(to: min(cuts.first ?? 0, script.cues.first?.event ?? .max))
     addSlide(news: run.news(since: 0))
     // Until the first caption, the title stays without its introduction.
-    caption.text = ""
+    caption.paragraphs = []
     for (position, cue) in script.cues.enumerated() {
       switch cue.kind {
       case .caption(let next): begin(next, at: cue.event)

@@ -90,6 +90,15 @@ struct TalkMode: Sendable {
     return reader.turnSlides(action, isMoving: session.playback.movement != nil).map { [.interrupt] + $0 }
   }
 
+  /// Goes to the slide whose number was typed before a key. Returns nil if the key means something else.
+  func go(toSlide number: Int, by key: KeyEvent, at place: Bookmark) -> [ScreenAction]? {
+    let action = reader.action(for: key, at: place, keys)
+    guard action == .choose || action == .start || action == .end else { return nil }
+    let count = reader.stops.count
+    guard (1...count).contains(number) else { return [.interrupt, .problem("There is no slide \(number); the talk has \(count).")] }
+    return [.interrupt, .returnToScript, .read(.page(number - 1))]
+  }
+
   /// Turns to the slide of the event that the speaker has stepped to, and notices when undo has taken back a whole detour.
   ///
   /// - Parameter wasOnSlide: Whether the step began on a slide. If not, the talk keeps its place for the way back.

@@ -44,6 +44,9 @@ struct ExportRequest {
     if let part, !screen.canExport(part) { return .problem("The \(part.rawValue) cannot be exported from \(source.traits.name).") }
     let meansRace = part == .race || (part == nil && screen.race != nil)
     if format == ExportFormat.html.rawValue, meansRace, let page = screen.racePage() { return .export(.save(path: path, text: page)) }
+    if format == ExportFormat.html.rawValue, part == nil, screen.isOnSlide, let talk = TalkHandout(screen) {
+      return .export(.save(path: path, text: WebPageExport.text(of: talk, names: screen.session.names)))
+    }
     if let part, picture?.hasParts != true { return .problem("\(format) cannot export the \(part.rawValue) alone; use svg or text") }
     if let picture {
       let truncation = picture == .asciicast ? ScreenFilm.truncation(ofRecording: source.recordedEvents) : nil

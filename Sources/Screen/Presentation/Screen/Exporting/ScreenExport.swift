@@ -31,7 +31,7 @@ struct ScreenExport {
   private var title: String { screen.title ?? "fastraft" }
 
   /// The open race, or else a finished race of the simulation's proposals.
-  private var race: RaceMode? { screen.race ?? source.run.map { RaceMode(settled: $0, screen.context()) } }
+  private var race: RaceMode? { screen.race ?? source.run.map { RaceMode(settled: $0, proposer: screen.session.selection.node) } }
 
   func has(_ part: ScreenPart) -> Bool { part == .race ? !screen.isReadOnly : source.traits.panes.contains(.logs) }
 
@@ -54,7 +54,7 @@ struct ScreenExport {
 
   func buffer(of part: ScreenPart, from first: Int?, size: Size, glyphs: GlyphSet) -> CellBuffer {
     if part == .race, let race {
-      var drawing = RaceDrawing(race, on: Canvas(size: size, glyphs: glyphs, keys: screen.keyMap))
+      var drawing = RaceDrawing(race, on: Canvas(size: size, glyphs: glyphs, keys: screen.keyMap), screen.context())
       drawing.canvas.showsKeyHints = false
       drawing.drawRace(in: Rect(size))
       return drawing.canvas.buffer.trimmed()

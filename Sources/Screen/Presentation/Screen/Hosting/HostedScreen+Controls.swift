@@ -10,7 +10,9 @@ extension HostedScreen {
     let session = screen.session
     var maker = ControlMaker(keys: screen.keyMap, nodeCount: session.source.nodeIDs.count)
     if let keyHints = screen.coverKeyHints, hasCoverControls(beside: screen.hostedParts) {
-      guard screen.stack.isEmpty, let hints = screen.race?.buttonHints else { return maker.dialogControls(for: keyHints) }
+      guard screen.stack.isEmpty, let hints = screen.race?.buttonHints(isPlaying: session.playback.isRunning) else {
+        return maker.dialogControls(for: keyHints)
+      }
       maker.primary = .nextWave
       return maker.controls(for: hints)
     }

@@ -89,9 +89,9 @@ struct Simulation: Sendable {
     return []
   }
 
-  mutating func save(to path: String, title: String) -> [ScreenAction] {
+  mutating func save(to path: String, title: String, script: ScenarioScript?) -> [ScreenAction] {
     autosave.isSaving = true
-    return [.ask(.save(path: path, text: run.sessionText(title: title)))]
+    return [.ask(.save(path: path, text: script?.sessionText(of: run, title: title) ?? run.sessionText(title: title)))]
   }
 
   /// The node that crashed in the current event.

@@ -12,15 +12,34 @@ import TextFormats
 extension WebPageExport {
   /// Exports a lesson with the pages, the pictures and the movements that it has on the stage.
   public static func text(of lesson: LessonPlayback, names: MessageNames = .paper) -> String {
-    var encoder = LessonPageEncoder(lesson, names: names)
-    let pages = lesson.stops.indices.jsonArray { encoder.page(at: $0) }
-    let data = JSONText.object([("pages", pages), ("parts", JSONText.array(encoder.parts.entries))])
+    var encoder = LessonPageEncoder(LessonReader(lesson, chapter: nil, next: nil), names: names)
+    let pages = lesson.stops.indices.jsonArray { encoder.page(at: $0, paragraphs: lesson.stops[$0].paragraphTexts(using: names)) }
+    let data = encoder.data(pages: pages)
     return WebPage.lesson.text(title: lesson.lesson.title, data: data, withoutScript: plainPages(of: lesson, names: names))
   }
 
+  /// Exports a talk like a lesson, with a page for each slide.
+  package static func text(of talk: TalkHandout, names: MessageNames = .paper) -> String {
+    var encoder = LessonPageEncoder(talk.reader, names: names)
+    let slides = talk.slides
+    let pages = slides.indices.jsonArray { position in
+      let scenes = talk.scenes(at: position)
+      let table = scenes.isEmpty ? slides[position].table : nil
+      let paragraphs = slides[position].paragraphs + [table].compactMap { $0 }
+      return encoder.page(at: position, paragraphs: paragraphs, exhibit: slides[position].table == nil ? nil : scenes)
+    }
+    var plain = ""
+    for slide in slides {
+      plain += element("h2", slide.stop.title) + slide.paragraphs.map { element("p", $0) }.joined()
+      if let table = slide.table { plain += element("pre", table) }
+    }
+    return WebPage.lesson.text(title: talk.reader.title, data: encoder.data(pages: pages), withoutScript: plain)
+  }
+
+  private static func element(_ name: String, _ text: String) -> String { "<\(name) dir=\"auto\">\(MarkupText.escaped(text))</\(name)>\n" }
+
   /// The lesson's text as HTML, for a viewer that runs no script.
   private static func plainPages(of lesson: LessonPlayback, names: MessageNames) -> String {
-    func element(_ name: String, _ text: String) -> String { "<\(name) dir=\"auto\">\(MarkupText.escaped(text))</\(name)>\n" }
     var html = ""
     var answer: String?
     for stop in lesson.stops {
@@ -46,8 +65,7 @@ private struct LessonPageEncoder {
   private typealias Frame = (time: UInt64, pictures: [ScenePicture])
 
   /// The JSON of the pictures. A frame refers to them by their positions.
-  private(set) var parts = TextSeries()
-  private let names: MessageNames
+  private var parts = TextSeries()
   private var reader: LessonReader
   private var run: Run
   private var history = RecentHistory()
@@ -55,20 +73,22 @@ private struct LessonPageEncoder {
   /// A longer movement leaves out some of its events.
   private static let frameCountMax: Int = 48
 
-  init(_ lesson: LessonPlayback, names: MessageNames) {
-    self.names = names
-    reader = LessonReader(lesson, chapter: nil, next: nil)
-    run = lesson.run
+  init(_ reader: LessonReader, names: MessageNames) {
+    self.reader = reader
+    run = reader.recordedRun
     run.messageNames = names
   }
 
-  mutating func page(at position: Int) -> String {
+  func data(pages: String) -> String { JSONText.object([("pages", pages), ("parts", JSONText.array(parts.entries))]) }
+
+  /// - Parameter exhibit: What takes the place of the page's pictures.
+  mutating func page(at position: Int, paragraphs: [String], exhibit: [ScenePicture]? = nil) -> String {
     _ = reader.navigate(.page(position), in: &run, isAnimated: false)
     let stop = reader.stop
-    let paragraphs = stop.paragraphTexts(using: names)
+    let frames = exhibit.map { [json(of: (run.cluster.time, $0))] } ?? frames()
     var members = [
       ("title", stop.title.json), ("paragraphs", paragraphs.jsonArray { $0.json }), ("reveals", stop.isReveal ? "true" : "false"),
-      ("frames", JSONText.array(frames())),
+      ("frames", JSONText.array(frames)),
     ]
     if let question = stop.question {
       let options = question.options.jsonArray { JSONText.array([$0.text.json, $0.isRight ? "true" : "false", $0.explanation.json]) }

@@ -1,22 +1,20 @@
-import Races
-
 /// The state of a race's charts of when the fast track wins. Only the chart that is shown is measured.
-struct RaceSweeps: Sendable {
+package struct RaceSweeps: Sendable {
   /// Whether the clusters have the settings of real nodes instead of the run's.
-  let isRecommended: Bool
+  package let isRecommended: Bool
   private var sweeps: [Sweep]
   private var position: Int
 
-  init(_ script: RepeatableRace, axis: Sweep.Axis = .load, isRecommended: Bool = false) {
+  package init(_ script: RepeatableRace, axis: Sweep.Axis = .load, isRecommended: Bool = false) {
     let cluster = SweepCluster(script.origin, options: script.options, isRecommended: isRecommended)
     self.isRecommended = isRecommended
     sweeps = Sweep.Axis.allCases.map { Sweep(cluster, by: $0) }
     position = Sweep.Axis.allCases.firstIndex(of: axis) ?? 0
   }
 
-  var shown: Sweep { sweeps[position] }
+  package var shown: Sweep { sweeps[position] }
 
-  mutating func turn(by steps: Int) { position = (position + steps + sweeps.count) % sweeps.count }
-  mutating func measureNext() { sweeps[position].measureNext() }
-  mutating func complete() { sweeps[position].complete() }
+  package mutating func turn(by steps: Int) { position = (position + steps + sweeps.count) % sweeps.count }
+  package mutating func measureNext() { sweeps[position].measureNext() }
+  package mutating func complete() { sweeps[position].complete() }
 }

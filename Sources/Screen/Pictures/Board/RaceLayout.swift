@@ -1,22 +1,21 @@
-import Pictures
 import TerminalUI
 
 /// Divides the height of a race between the boards, the logs and the result bars.
-struct RaceLayout {
-  private(set) var boards: Rect = .empty
+package struct RaceLayout {
+  package private(set) var boards: Rect = .empty
   /// The logs of the two clusters, side by side.
-  private(set) var logs: Rect = .empty
-  let bars: Rect
+  package private(set) var logs: Rect = .empty
+  package let bars: Rect
 
   /// A title and one result for each track.
-  private static let barsHeightMin: Int = 3
+  package static let barsHeightMin: Int = 3
   /// What the bars keep before the pictures grow, for one proposal and for more.
   private static let barsHeights: (one: Int, more: Int) = (5, 11)
   /// The logs' title, header and legend.
   private static let logsMargin: Int = 3
 
   /// - Parameter prefersLogs: Whether the logs take the boards' place if both do not fit.
-  init(in area: Rect, nodeCount: Int, proposalCount: Int, prefersLogs: Bool) {
+  package init(in area: Rect, nodeCount: Int, proposalCount: Int, prefersLogs: Bool) {
     var free = area
     let barsHeight = proposalCount > 1 ? Self.barsHeights.more : Self.barsHeights.one
     let tight = RaceBoards.height(nodeCount: nodeCount, step: 1)

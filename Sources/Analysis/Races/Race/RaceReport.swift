@@ -1,0 +1,97 @@
+import Raft
+import RaftSession
+import RaftSimulation
+import TextFormats
+
+/// The rows of a race at one moment, and the two sentences that sum them up.
+package struct RaceReport: Sendable {
+  package enum Tone: Hashable, Sendable {
+    case neutral, waiting, elected
+    case won(CommitTrack)
+  }
+
+  package let rows: [RaceRow]
+  package let verdict: RaceVerdict?
+  /// Has no full stop.
+  package private(set) var headline: String = "Fast track or classic Raft?"
+  package private(set) var detail: String = ""
+  package private(set) var tone: Tone = .neutral
+  /// How many proposals each cluster has committed.
+  package private(set) var commitsText: String = "no proposals yet"
+
+  package var hasManyRows: Bool { rows.count > Run.fewRequestsMax }
+
+  package init(_ script: RepeatableRace, unit: RaceUnit = .time) {
+    rows = script.race.rows
+    verdict = RaceVerdict(rows)
+    guard let latest = rows.last else { return }
+    let score = RaceScore(rows)
+    commitsText = "commits: fast \(score.fastCommitCount)/\(rows.count), classic \(score.classicCommitCount)/\(rows.count)"
+    if hasManyRows, let verdict {
+      tell(verdict, of: script)
+    } else if script.race.hasLeaderChanged(since: latest) {
+      tellLeaders(of: script.race)
+    } else if let waitText = latest.waitText {
+      headline = "No winner: \(waitText)"
+      tone = .waiting
+    } else if let lead = RaceLead(latest, unit: unit) {
+      if let verdict { tell(verdict, of: script) } else { tell(lead, of: latest) }
+    } else {
+      headline = "\(nodeName(latest.request.client)) proposes \(latest.tag)"
+    }
+  }
+
+  private mutating func tell(_ verdict: RaceVerdict, of script: RepeatableRace) {
+    let judgedCount = verdict.fastWaits.count
+    let total = rows.count + script.pendingProposalCount
+    let scope = judgedCount == total ? "\(total)" : "\(judgedCount) of \(total)"
+    headline = "Over \(scope) requests, " + verdict.typical.text(adverb: "typically ")
+    tone = verdict.typical.winner.map { .won($0) } ?? .neutral
+    detail = verdict.worstText
+    guard judgedCount < rows.count, script.race.isAtRest else { return }
+    // No answer is worse than any wait.
+    let fastCount = rows.count { !$0.fast.isAnswered }
+    let classicCount = rows.count { !$0.classic.isAnswered }
+    detail = "The fast track leaves \(fastCount) unanswered, and classic Raft \(classicCount)."
+  }
+
+  private mutating func tell(_ lead: RaceLead, of row: RaceRow) {
+    headline = "It is a tie"
+    if let track = lead.track {
+      headline = "\(track == .fast ? row.fastLaneName : "Classic Raft") wins by \(lead.amount)"
+      tone = .won(track)
+    }
+    if rows.count > 1 { headline += " for ‘\(row.tag)’" }
+    guard let fast = row.fastProgress.answeredAfter, let classic = row.classicProgress.answeredAfter else { return }
+    detail = "Answered after \(counted(fast, "delay")) " + (fast == classic ? "in both" : "against \(classic)")
+    if let fastCommit = row.fastProgress.committedAfter, let classicCommit = row.classicProgress.committedAfter {
+      detail += ", and committed after \(fastCommit) against \(classicCommit)"
+    }
+    detail += "."
+  }
+
+  private mutating func tellLeaders(of race: Race) {
+    guard let fast = race.fast.cluster.leader, let classic = race.classic.cluster.leader else {
+      headline = "Waiting for an election"
+      tone = .waiting
+      return
+    }
+    headline = fast == classic ? "\(nodeName(fast)) is the new leader" : "The two clusters have different leaders"
+    tone = .elected
+  }
+}
+
+extension Race {
+  /// Whether the leader has crashed or changed since a proposal was answered.
+  fileprivate func hasLeaderChanged(since row: RaceRow) -> Bool {
+    guard row.classic.isAnswered, let answer = row.fast.answeredByEvent else { return false }
+    return fast.cluster.leader == nil || fast.milestones.contains { $0.kind == .election && $0.event > answer }
+  }
+}
+
+extension RepeatableRace {
+  package var networkText: String {
+    let ownNetwork = race.fast.settings.siteNames.isEmpty ? "unchanged" : "your sites"
+    return options.farNode.map { "\(nodeName($0)) is far" } ?? options.network?.title ?? ownNetwork
+  }
+}

@@ -1,0 +1,78 @@
+import RaftSimulation
+
+extension Sweep {
+  /// Both tracks' figures under one condition, from the same seeds.
+  public struct Point: Hashable, Sendable {
+    /// A smaller difference counts as a tie.
+    private static let tiePercent: Int = 3
+    /// Student's t for 95% confidence from eight seeds. It errs towards a tie with more.
+    private static let standardErrorsMin: Double = 2.4
+
+    public let condition: Condition
+    public internal(set) var classic = Measurement()
+    public internal(set) var fast = Measurement()
+
+    package var seedCount: Int { fast.seedMeans.count }
+
+    /// How much longer a client waits on the fast track, in percent. Nil unless both tracks answered every write.
+    public var extraPercent: Int? {
+      guard fast.unansweredCount == 0, classic.unansweredCount == 0 else { return nil }
+      guard let own = fast.meanMicroseconds, let usual = classic.meanMicroseconds else { return nil }
+      return usual == 0 ? 0 : Int(clamping: (200 * own + usual) / (2 * usual)) - 100
+    }
+
+    /// Nil for a tie, and if the seeds disagree. A track that leaves more writes unanswered loses.
+    public var winner: CommitTrack? {
+      if fast.unansweredCount != classic.unansweredCount { return fast.unansweredCount < classic.unansweredCount ? .fast : .classic }
+      guard let extraPercent, abs(extraPercent) >= Self.tiePercent, !dependsOnSeed else { return nil }
+      return extraPercent < 0 ? .fast : .classic
+    }
+
+    /// Whether the means differ, but by no more than chance explains.
+    var dependsOnSeed: Bool {
+      guard let extraPercent, abs(extraPercent) >= Self.tiePercent else { return false }
+      // Relative differences, so that one seed with a very long wait does not drown the others.
+      let differences = zip(fast.seedMeans, classic.seedMeans).map { (own: UInt64?, usual: UInt64?) -> Double in
+        guard let own, let usual, own + usual > 0 else { return 0 }
+        return (Double(own) - Double(usual)) / Double(own + usual)
+      }
+      let count = Double(differences.count)
+      let mean = differences.reduce(0, +) / count
+      let squares = differences.map { ($0 - mean) * ($0 - mean) }
+      let standardError = (squares.reduce(0, +) / (count - 1) / count).squareRoot()
+      return mean * Double(extraPercent.signum()) < Self.standardErrorsMin * standardError
+    }
+
+    /// The fast track's wait compared with classic Raft's, such as `22% less`.
+    package var differenceText: String {
+      guard let percent = extraPercent else { return "unanswered: \(fast.unansweredCount) against \(classic.unansweredCount)" }
+      if winner == nil { return dependsOnSeed ? "too close to call" : "tie" }
+      let percentMax = 200
+      if percent >= percentMax { return "\((percent + 150) / 100) times as long" }
+      return "\(abs(percent))% \(percent < 0 ? "less" : "more")"
+    }
+  }
+
+  public struct Measurement: Hashable, Sendable {
+    /// Each seed's mean wait, if it answered a write.
+    package private(set) var seedMeans: [UInt64?] = []
+    public private(set) var unansweredCount: Int = 0
+    private var answeredCount: Int = 0
+    private var totalMicroseconds: UInt64 = 0
+    private var messageCount: Int = 0
+
+    /// The mean wait of the answered writes.
+    public var meanMicroseconds: UInt64? { answeredCount == 0 ? nil : totalMicroseconds / UInt64(answeredCount) }
+    public var messagesPerWrite: Double { Double(messageCount) / Double(max(answeredCount + unansweredCount, 1)) }
+
+    mutating func add(seed meter: ProposalMeter) {
+      let waits = meter.proposals.compactMap { $0.result.microsecondsAtProposer }
+      let total = waits.reduce(0, +)
+      seedMeans.append(waits.isEmpty ? nil : total / UInt64(waits.count))
+      unansweredCount += meter.proposals.count - waits.count
+      answeredCount += waits.count
+      totalMicroseconds += total
+      messageCount += meter.messageCount
+    }
+  }
+}

@@ -1,0 +1,45 @@
+import ClusterView
+import TerminalUI
+
+/// Draws the waits of the same requests on both tracks: the typical one, the worst, and a histogram.
+package struct TrackWaitsDrawing {
+  private struct Track {
+    let name: String
+    let role: StyleRole
+    let waits: [UInt64]
+
+    var median: UInt64 { ResultSummary.median(ofSorted: waits) ?? 0 }
+    var figures: String { "typical \(durationText(median)), worst \(durationText(waits.last ?? 0))" }
+  }
+
+  private static let nameWidth: Int = "classic  ".count
+
+  private let tracks: [Track]
+
+  /// The waits must be in ascending order.
+  package init(fast: [UInt64], classic: [UInt64]) {
+    tracks = [Track(name: "fast", role: .selfApproved, waits: fast), Track(name: "classic", role: .leaderApproved, waits: classic)]
+  }
+
+  /// The histograms need a line for their axis.
+  package func lines(in size: Size, glyphs: GlyphSet) -> [StyledText] {
+    let indent = Self.nameWidth + (tracks.map { $0.figures.columns }.max() ?? 0) + 2
+    let axis = size.height > tracks.count ? axis(width: size.width - indent) : nil
+    let rows = tracks.map { track -> StyledText in
+      let start = StyledText(track.name.padded(toColumns: Self.nameWidth), track.role, .bold) + StyledText(track.figures)
+      return start.padded(toColumns: indent) + StyledText(axis?.histogram(of: track.waits, glyphs: glyphs) ?? "", track.role)
+    }
+    guard let axis else { return rows }
+    return [StyledText().padded(toColumns: indent) + StyledText(axis.labels, .dim)] + rows
+  }
+
+  package func scene(title: String, remark: String) -> ScenePicture {
+    let axis = axis(width: WaitAxis.sceneWidth)
+    let rows = tracks.map { track -> ResultsPicture.Row in
+      .outcome(SceneText(text: "\(track.name): \(track.figures)", ink: track.role), counts: axis?.counts(of: track.waits) ?? [])
+    }
+    return .results(ResultsPicture(title: title, remark: remark, key: axis?.sceneKey ?? "", rows: rows))
+  }
+
+  private func axis(width: Int) -> WaitAxis? { WaitAxis(median: tracks.map { $0.median }.max() ?? 0, width: width) }
+}
