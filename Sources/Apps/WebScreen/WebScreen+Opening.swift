@@ -11,6 +11,7 @@ import Themes
 enum Opening {
   case welcome
   case run(Start, origin: RunSource?)
+  case race(Start, description: String)
   case talk(Start, name: String, slide: Int)
   case lesson(name: String)
   /// Another page of the open lesson, which keeps the reader's answers.
@@ -34,6 +35,9 @@ extension WebScreen {
       screen.replace(with: ClusterScreen(run: start.run, scenarioTitle: start.title), origin: origin)
       screen.adopt(start.script)
       if let problem = start.problem { effects.append(.problem(problem)) }
+    case .race(let start, let description):
+      show(.run(start, origin: nil))
+      do { try screen.openRace(description) } catch { effects.append(.problem(error.description)) }
     case .talk(let start, let name, let slide):
       show(.run(start, origin: .scenario(name)))
       show(slide: slide)
@@ -68,10 +72,11 @@ extension WebScreen {
   mutating func follow(_ link: PageLink?) throws(PageProblem) {
     switch link {
     case nil: offer(.welcome, named: "#")
-    case .token(let token)?:
-      do { offer(.run(Start(shared: try ShareToken.open(token)), origin: nil), named: token) } catch {
-        throw PageProblem(error.description)
-      }
+    case .token(let text)?:
+      let (token, race) = PageLink.tokenAndRace(in: text)
+      let start: Start
+      do { start = Start(shared: try ShareToken.open(token)) } catch { throw PageProblem(error.description) }
+      offer(race.map { .race(start, description: $0) } ?? .run(start, origin: nil), named: token)
     case .lesson(let path)?:
       let (name, page): (String, String?) = screen.course.lessonAndPage(in: path)
       if screen.origin == .lesson(name), let number = Int(page ?? "1"), number >= 1, number <= HostedScreen(screen).lessonStopCount {
@@ -104,11 +109,11 @@ extension WebScreen {
 
   /// Opens a pasted link or token, unless the user is typing into a prompt.
   mutating func paste(_ text: String) throws(PageProblem) {
-    guard HostedScreen(screen).inputMode != .typing,
-      let link = ShareToken.find(in: text).map({ PageLink.token($0) }) ?? PageLink(address: text)
-    else {
-      return screen.handle(.paste(text))
-    }
+    var link = PageLink(address: text)
+    var hasRace = false
+    if case .token(let fragment)? = link { hasRace = PageLink.tokenAndRace(in: fragment).race != nil }
+    if !hasRace, let token = ShareToken.find(in: text) { link = .token(token) }
+    guard link != nil, HostedScreen(screen).inputMode != .typing else { return screen.handle(.paste(text)) }
     try follow(link)
   }
 

@@ -70,11 +70,12 @@ struct Subcommands: ParsableCommand {
     let word: String = arguments[position]
     let subcommands: [String] = names + aliases + ["show", "help"]
     let (scenarios, lessons): ([String], [String]) = (BuiltInScenario.all.map(\.name), BuiltInLesson.course.map(\.name))
-    if subcommands.contains(word) || scenarios.contains(word) { return arguments }
+    if subcommands.contains(word) { return arguments }
+    let isPrinted: Bool = ["--plain", "--text", "--html", "--check"].contains(where: arguments.contains)
+    let page: [String] = isPrinted ? [] : typed.flatMap { PageLink(address: $0)?.pageOption ?? [] }
+    if scenarios.contains(word) { return page + arguments }
     let isFile: Bool = TextFile.exists(word)
     if isFile ? LessonSource.isLesson(file: word) : word.lowercased().hasSuffix(".lesson") || Keyword.match(word, in: lessons) != nil {
-      let isPrinted: Bool = ["--plain", "--text", "--html", "--check"].contains(where: arguments.contains)
-      let page: [String] = isPrinted ? [] : typed.flatMap { PageLink(address: $0)?.pageOption ?? [] }
       return ["lesson"] + page + arguments.map { $0 == "--plain" ? "--text" : $0 }
     }
     if isFile { return TraceInput.isTrace(word) ? ["open"] + arguments : arguments }

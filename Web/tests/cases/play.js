@@ -159,6 +159,8 @@ export const cases = {
     await tab.click("Compare with classic", "When does it win?");
     await tab.shows("% less");
     assert.deepEqual(await cutButtons(tab), []);
+    const other = await open(new URL(await tab.link()).hash, { view: "stage" });
+    await other.click("Back to the race");
     await tab.click("Back to the race", "Leave the race");
   },
 

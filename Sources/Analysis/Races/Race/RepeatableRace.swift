@@ -245,3 +245,33 @@ public struct RepeatableRace: Sendable {
     if taken.count % Self.stepsPerSlice == 0 { checkpoints.append((race, lastStepTime)) }
   }
 }
+
+extension RepeatableRace {
+  package init(replaying run: Run, to position: RacePosition) {
+    self.init(replaying: run)
+    if options != position.options {
+      options = position.options
+      start = Race(replaying: run, options: options, eventCount: openingCount)
+      restart()
+    }
+    for added in position.addedSteps {
+      let place = min(added.position, pending.count)
+      if place < pending.count { pending[place].gap -= min(pending[place].gap, added.gap) }
+      pending.insert(Step(command: added.command, gap: added.gap, followedIdle: added.followedIdle), at: place)
+    }
+    jump(over: min(position.takenCount, pending.count), thenSettling: position.eventCount == nil)
+    guard let eventCount = position.eventCount else { return }
+    while backlog > 0 { work() }
+    for _ in 0..<eventCount { race.playForward() }
+  }
+
+  package var position: RacePosition {
+    var position = RacePosition(options: options, takenCount: taken.count + backlog)
+    for (place, step) in (taken.map { $0.step } + pending).enumerated() where step.original == nil {
+      let added = RacePosition.AddedStep(position: place, gap: step.gap, followedIdle: step.followedIdle, command: step.command)
+      position.addedSteps.append(added)
+    }
+    if backlog == 0 && !race.isAtRest { position.eventCount = race.playCount - lastStepPlayCount }
+    return position
+  }
+}

@@ -4,8 +4,9 @@ import RaftSession
 import TextFormats
 
 extension PageLink {
-  /// The option of `fastraft lesson` that opens the link's page, if it names one.
+  /// The option that opens the link's page or slide, if it names one.
   var pageOption: [String] {
+    if case .scenario(let path) = self, let slide: Int = Self.scenarioAndSlide(in: path).slide { return ["--page=\(slide)"] }
     guard case .lesson(let path) = self, let page: String = Course().lessonAndPage(in: path).page else { return [] }
     return ["--page=\(page)"]
   }
@@ -13,7 +14,7 @@ extension PageLink {
   /// Returns the argument that opens the same thing as this link: a share token, or the name of a built-in lesson or scenario.
   func argument() throws -> String {
     switch self {
-    case .token(let token): return token
+    case .token(let text): return Self.tokenAndRace(in: text).token
     case .lesson(let name), .scenario(let name):
       let names: [String] = BuiltInScenario.all.map(\.name) + BuiltInLesson.course.map(\.name)
       if let match: String = Keyword.match(Self.scenarioAndSlide(in: name).name, in: names) { return match }

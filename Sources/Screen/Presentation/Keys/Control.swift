@@ -7,11 +7,11 @@ package struct Control: Hashable, Sendable {
   var action: Action?
   /// Whether it is the button that moves the user on.
   package var isPrimary: Bool = false
-  /// What the button does instead of pressing its key.
-  var playAction: PlayAction?
+  /// The stage's action that the button performs instead of pressing its key.
+  var stageActionName: String?
 
   /// The name of that action, or else of the key.
-  package var name: String { playAction?.rawValue ?? KeyName.text(key) }
+  package var name: String { stageActionName ?? KeyName.text(key) }
 }
 
 /// Makes buttons from key hints, so that a new dialog or key gets its button without further work.

@@ -1,3 +1,4 @@
+import Races
 import TextFormats
 
 /// What a link to the web page opens. It is the part of the link after `#`.
@@ -30,6 +31,14 @@ public enum PageLink: Hashable, Sendable {
     let hasScheme: Bool = ["http://", "https://", "file://"].contains { page.starts(with: $0.utf8) }
     guard hasScheme || page.suffix(5).elementsEqual(".html".utf8) else { return nil }
     self.init(fragment: String(decoding: bytes[(mark + 1)...], as: UTF8.self))
+  }
+
+  /// Splits a share token from the description of a race that may follow it.
+  package static func tokenAndRace(in text: String) -> (token: String, race: String?) {
+    let token = text.utf8.prefix { $0 != UInt8(ascii: "/") }
+    let rest = text.utf8.dropFirst(token.count)
+    guard rest.starts(with: RaceLink.marker.utf8) else { return (text, nil) }
+    return (String(decoding: token, as: UTF8.self), String(decoding: rest.dropFirst(RaceLink.marker.utf8.count), as: UTF8.self))
   }
 
   /// Splits a path such as `fast-commit/3`. Slides count from 1.

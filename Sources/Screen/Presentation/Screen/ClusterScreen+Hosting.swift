@@ -1,3 +1,4 @@
+import Races
 import RaftSession
 import TerminalUI
 
@@ -70,6 +71,11 @@ extension ClusterScreen {
     perform(lesson?.reader.attempt?.noteOutcome(in: earlier, from: 0, session.keys) ?? [])
     clearCaches()
     dispatch(.showNewest)
+  }
+
+  /// Opens the race that ``PageLink/tokenAndRace(in:)`` has found.
+  package mutating func openRace(_ text: String) throws(CommandFailure) {
+    if let run = session.run { race = RaceMode(try RaceLink(parsing: text, for: run.settings), of: run) }
   }
 
   /// Emits an effect that will replace the run, after asking the user if there are unsaved changes.

@@ -215,7 +215,8 @@ extension ScreenKey {
     }
     let token = screen.reader?.attempt?.token(at: screen.cursor)
     let address = screen.pageAddress
-    screen.inSimulation { $0.share(solvedToken: token, address: address) }
+    let ending = screen.race?.linkEnding ?? ""
+    screen.inSimulation { $0.share(solvedToken: token, address: address, linkEnding: ending) }
   }
 }
 

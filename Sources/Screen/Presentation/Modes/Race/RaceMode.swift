@@ -127,6 +127,14 @@ struct RaceMode: Sendable {
     report = RaceReport(script)
   }
 
+  init(_ link: RaceLink, of run: Run) {
+    script = RepeatableRace(replaying: run, to: link.position)
+    report = RaceReport(script)
+    if let chart = link.chart { sweeps = RaceSweeps(script, axis: chart, isRecommended: link.isRecommended) }
+  }
+
+  var linkEnding: String { RaceLink(script, sweeps: sweeps).text }
+
   var keyHints: [KeyHintSpec] { sweeps == nil ? Self.raceKeyHints : Self.sweepKeyHints }
   /// The keys that get a button in the web page. Nil in the charts, which have few enough keys.
   func buttonHints(isPlaying: Bool) -> [KeyHintSpec]? {
@@ -192,7 +200,10 @@ struct RaceMode: Sendable {
   }
 
   mutating func handle(_ press: KeyPress, in session: inout Session) -> [ScreenAction]? {
-    sweeps == nil ? handleInRace(press, in: &session) : handleInSweep(press, in: &session)
+    // Only the web page has links to a race.
+    let isSharing = press.action == nil && session.keys.action(for: press.key, in: .cluster) == .share
+    if isSharing && session.preferences.isHosted { return [.pause, .main(.share)] }
+    return sweeps == nil ? handleInRace(press, in: &session) : handleInSweep(press, in: &session)
   }
 
   private mutating func handleInSweep(_ press: KeyPress, in session: inout Session) -> [ScreenAction]? {
@@ -222,6 +233,9 @@ struct RaceMode: Sendable {
       report = RaceReport(script, unit: unit)
     }
     if [.forward, .nextWave, .playPause].contains(press.action) { script.abandonJump() }
+    let isIntervention = [.propose, .contend, .killLeader, .crash, .restart, .campaign, .heal].contains(press.action)
+    if isIntervention && session.preferences.prefersStage { session.playback.play.isPlaying = true }
+    if press.action == .nextWave || press.action == .previousWave { session.playback.pause() }
     if press.action != .nextWave && press.action != .previousWave { beforeWaves = [] }
     switch press.action {
     case .leave, .race: return [.leaveRace]
@@ -363,6 +377,6 @@ extension Session {
 
   /// Names keys, unless the web page's stage has buttons instead.
   fileprivate mutating func hint(_ text: String) {
-    if !preferences.prefersStage || presenter.isOn { tell(text) }
+    if !preferences.prefersStage { tell(text) }
   }
 }

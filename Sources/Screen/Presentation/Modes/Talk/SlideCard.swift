@@ -40,7 +40,8 @@ struct SlideCard {
 
   /// The way on has no key, because a speaker's last slide stays up for the questions.
   private var ending: [Control] {
-    button(.gallery, "Lessons") + [Control(label: "Try it yourself", key: .enter, isPrimary: true, playAction: .leaveTalk)]
+    let play = Control(label: "Try it yourself", key: .enter, isPrimary: true, stageActionName: PlayAction.leaveTalk.rawValue)
+    return button(.gallery, "Lessons") + [play]
   }
 
   private func button(_ action: Action, _ label: String) -> [Control] {

@@ -39,10 +39,10 @@ extension Simulation {
   /// Copies and shows a link to `address`, or without one a command line, that reproduces the current state.
   ///
   /// - Parameter solvedToken: The token to share instead, if the user has just solved an exercise.
-  func share(solvedToken: String?, address: String?) -> [ScreenAction] {
+  func share(solvedToken: String?, address: String?, linkEnding: String) -> [ScreenAction] {
     do {
       let token: String = if let solvedToken { solvedToken } else { try ShareToken(run).text }
-      let line = (address.map { $0 + "#" } ?? "fastraft ") + token
+      let line = address.map { "\($0)#\(token)\(linkEnding)" } ?? "fastraft \(token)"
       return [.ask(.copy(line)), .open(ShareOverlay(line: line, isLink: address != nil, isSolution: solvedToken != nil))]
     } catch {
       return [.problem("\(error)")]
