@@ -28,6 +28,7 @@ extension Cluster {
     case .rejected(.tailFull?): "\(name) dropped it: its log was full"
     case .rejected: "\(name) dropped it"
     case .messageLost: "it never reached \(name)"
+    case .receiverDown: "it went to \(name), which was down"
     case .crash: "\(name) crashed with it"
     case .expired: "\(name) stopped waiting for it"
     case .compacted(let index): "\(name) had compacted index \(index)"

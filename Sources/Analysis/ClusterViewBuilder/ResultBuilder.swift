@@ -23,7 +23,7 @@ struct ResultBuilder {
     result.outcome = outcome
     result.committedAfter = request.commit?.path.count
     result.isAnswered = request.answer != nil
-    result.reasons = reasons(for: result.outcome)
+    result.reasons = withSecondCommit(reasons(for: result.outcome))
     if result.outcome != .lost { result.timeText = durationText((request.answer?.time ?? cluster.time) - request.time) }
     let path = cluster.requestHistory.wait(ofRequestAt: position, in: cluster)
     var start = request.time
@@ -31,9 +31,6 @@ struct ResultBuilder {
       result.steps.append(RequestResult.Step(step.message?.purpose, microseconds: max(step.time, start) - start))
       start = max(step.time, start)
     }
-    // The longest chain so far may be another request's, but a fast proposal's first delay is its own.
-    let isOnFirstAttempt = request.isFastProposal && request.fallBacks.isEmpty && request.commit == nil
-    if isOnFirstAttempt && result.steps.first?.isTimer == false { result.steps[0].purpose = .fastTrack }
     return result
   }
 
@@ -46,12 +43,22 @@ struct ResultBuilder {
       let name = nodeName(leader)
       let wasReported = request.fallBacks.contains { $0.cause == .recovered(by: leader) }
       let how = wasReported ? "voters reported it to the new leader \(name)" : "the new leader \(name) had it in its log"
-      return [how, "the new leader \(name) kept it"]
+      let kept = "the new leader \(name) kept it"
+      // The election is not why a value that was never on the fast track was not fast.
+      guard !request.isFastProposal, let forwarding = request.fallBacks.first, forwarding.event == request.event else {
+        return [how, kept]
+      }
+      return forwarding.wordings.map { "\($0); \(kept)" } + forwarding.wordings
     }
     if let outage { return outage }
     // The last cause is the one that says what became of the votes.
     let isFast = commit?.track == .fast || request.directTrack == .fast
-    return isFast ? [] : request.fallBacks.last?.wordings ?? []
+    return isFast ? earlierIndex : request.fallBacks.last?.wordings ?? []
+  }
+
+  private var earlierIndex: [String] {
+    let isAwaited = request.awaitedIndex != 0 && request.awaitedIndex + 1 == request.index
+    return isAwaited ? ["it waited for index \(request.awaitedIndex)"] : []
   }
 
   private var lostIndex: FallBack? { request.lostIndex }
@@ -73,13 +80,24 @@ struct ResultBuilder {
     case .read:
       return joined([request.readValue.map { "it returned \(FallBack.label(.text($0)))" } ?? "the key has no value"], outage?.last)
     case .lost: return request.loss.map { [cluster.words(for: $0, of: request)] } ?? []
-    case .waiting: return [waitReason]
-    case .fast: return joined(["\(voteCount) voted for it"], answerDelay)
+    case .waiting: return waitCause
+    case .fast, .direct, .classic, .fellBack, .retried, .recovered, .delayed: return withAnswerDelay(commitReasons)
+    }
+  }
+
+  /// How a committed value got there, longest first.
+  var commitReasons: [String] {
+    switch outcome {
+    case .fast:
+      let votes = "\(voteCount) voted for it"
+      return earlierIndex.isEmpty ? [votes] : earlierIndex.map { "\(votes), but \($0)" } + earlierIndex
     case .direct:
       let counted = "\(name) counted the \(request.directTrack == .fast ? "votes" : "acks") itself"
       // Where only one fits, it is the reason that the commit was not fast.
       return detour.isEmpty ? [counted] : detour.map { "\(counted); \($0)" } + detour
-    case .classic, .fellBack, .retried, .recovered, .delayed: return joined(detour.isEmpty ? [classicRoute] : detour, answerDelay)
+    default:
+      let route = detour.isEmpty ? [classicRoute] : detour
+      return route == earlierIndex ? route : joined(route, earlierIndex.first)
     }
   }
 
@@ -96,35 +114,31 @@ struct ResultBuilder {
 
   private var classicRoute: String { commit?.committedBy == request.node ? "it was proposed at the leader" : "it went through the leader" }
 
-  /// Why the answer to a committed value is late or missing.
-  private var answerDelay: String? {
-    guard request.answer == nil else {
-      if request.isAnswerAfterElection { return "the leader changed" }
-      if case .crash? = request.mishap?.cause, request.mishap?.node == request.node { return "\(name) had crashed" }
-      return nil
+  private var waitCause: [String] { WaitFinder(TrackedRequest(request), in: cluster).cause.wordings }
+
+  /// Adds why the answer to a committed value is late or missing.
+  private func withAnswerDelay(_ reasons: [String]) -> [String] {
+    if request.answer != nil {
+      guard let lateAnswer else { return reasons }
+      return reasons.map { "\($0); \(lateAnswer)" } + [lateAnswer]
     }
-    guard cluster.running(request.node) != nil else { return "\(name) is down" }
-    guard let leader = cluster.leader else { return "no leader now" }
-    return cluster.isConnected(request.node, leader) ? "\(name) doesn't know yet" : "\(name) is cut off"
+    let cause = WaitFinder(TrackedRequest(request), in: cluster).cause
+    let wordings = cause.wordings
+    let both = reasons.suffix(1).flatMap { reason in wordings.map { "\(reason); \($0)" } }
+    // Where only one fits, an answer that is simply on its way matters less.
+    if case .messages = cause { return both + reasons.suffix(1) }
+    return both + wordings.suffix(1)
   }
 
-  /// The value that was committed at the index where this one was.
-  private var rival: String? { request.index == 0 ? nil : cluster.commits[request.index].map { FallBack.label($0.value) } }
+  private var lateAnswer: String? {
+    if case .crash? = request.mishap?.cause, request.mishap?.node == request.node { return "\(name) crashed before it answered" }
+    return request.isAnswerAfterElection ? "an election delayed the answer" : nil
+  }
 
-  private var waitReason: String {
-    let isStaleLeader = cluster.running(request.node).map { $0.role == .leader && $0.term < cluster.latestLeader?.term ?? 0 } == true
-    if isStaleLeader { return "\(name) is a stale leader, without a majority" }
-    guard let leader = cluster.leader, let leaderNode = cluster.node(leader) else { return "there is no leader" }
-    let hasMajority = cluster.reachesQuorum(leaderNode) && cluster.actingLeader != nil
-    if !hasMajority { return "the leader \(nodeName(leader)) has no majority" }
-    if cluster.running(request.node) == nil { return "\(name) is down" }
-    let isMember = leaderNode.raft?.replica.tracker.progress[request.node] != nil
-    if request.isRead && !isMember { return "\(name) is not a member" }
-    if !cluster.isConnected(request.node, leader) { return "\(name) is cut off from the leader" }
-    if let rival { return "it lost index \(request.index) to \(rival)" }
-    let isMoving = cluster.network.messages.contains { !$0.isHeartbeat && cluster.network.status(of: $0) == .inFlight }
-    if isMoving { return lostIndex?.text ?? "messages are in flight" }
-    return cluster.nodes.contains { !$0.waitingWrites.isEmpty } ? "it waits for a disk" : "nothing is in flight"
+  private func withSecondCommit(_ reasons: [String]) -> [String] {
+    guard request.secondIndex != 0 else { return reasons }
+    let twice = "it was committed twice, at indexes \(request.index) and \(request.secondIndex)"
+    return reasons.map { "\($0); \(twice)" } + [twice, "it was committed twice"]
   }
 }
 

@@ -52,6 +52,11 @@ extension Cluster {
 
   func request(of commit: CommitRecord) -> RequestRecord? { commit.requestPosition.map { requestHistory.records[$0] } }
 
+  /// A stale leader keeps its client waiting for a value that can no longer commit.
+  private func isStillAtItsNode(_ request: RequestRecord) -> Bool {
+    running(request.node)?.replica.log.entry(at: request.index).map(TrackedRequest(request).isCopy) == true
+  }
+
   /// The client to draw at each node: one that is waiting, or else one whose request ended since the latest request was made.
   func clients(_ values: ValueNames) -> [NodeID: ClientView] {
     var clients: [NodeID: ClientView] = [:]
@@ -65,7 +70,7 @@ extension Cluster {
       var state = ClientView.State.waiting
       if request.answer != nil {
         state = .answered
-      } else if request.commit == nil && request.loss != nil {
+      } else if request.commit == nil && request.loss != nil && !isStillAtItsNode(request) {
         state = .lost
       }
       let isRecent = request.answer?.event ?? request.event >= latestEvent

@@ -70,50 +70,32 @@ struct JournalCount {
     if let position = contents[content], fates[position].commit == nil { fates[position].hasLostAnIndex = true }
   }
 
-  /// The number of messages that followed one another after event `start` and led to a moment, and whether a timer was among the causes.
-  /// `sinceNewStart` counts those from the first such timer or election on.
-  func count(to moment: Moment, since start: Int) -> (delays: Int, hasTimer: Bool, sinceNewStart: Int?) {
+  /// The chain of messages that led to a moment, back to event `start` or to a later timer or action.
+  func chain(to moment: Moment, since start: Int) -> (delays: Int, hasTimer: Bool, isWhole: Bool) {
     var here = moment
     var delays = 0
-    var hasTimer = false
-    var sinceNewStart: Int?
     while here.event > start {
       let record = records[here.event - 1]
       if case .delivered(let item)? = record.facts.first, item.message.to == here.node {
         delays += 1
-        if [.vote, .preVote].contains(item.message.kind) { sinceNewStart = delays }
         here = Moment(event: item.sentByEvent, node: item.sender)
       } else if case .persist = record.input {
         here = Moment(event: queuedIn[here.event] ?? 0, node: here.node)
+      } else if case .tick = record.input {
+        return (delays, true, false)
       } else {
-        if case .tick = record.input {
-          hasTimer = true
-          sinceNewStart = delays
-        }
-        here = Moment(event: lastChange(at: here.node, before: here.event), node: here.node)
+        return (delays, false, false)
       }
     }
-    return (delays, hasTimer, sinceNewStart)
+    return (delays, false, true)
   }
 
-  private func lastChange(at node: NodeID, before event: Int) -> Int {
-    let found = records[..<(event - 1)].last { record in
-      guard case .delivered(let item)? = record.facts.first else { return false }
-      return item.message.to == node && record.changesState
-    }
-    return found?.number ?? 0
-  }
-
-  /// Both counts, as the manual defines them.
-  func counts(of fate: Fate) -> (committed: Int?, answered: Int?) {
-    let committed = fate.commit.map { count(to: $0, since: fate.request.event).delays }
-    guard let answer = fate.answer else { return (committed, nil) }
-    let answered = count(to: answer, since: fate.request.event).delays
-    guard let committed, let commit = fate.commit else { return (committed, answered) }
-    if fate.isDirect && answered < committed { return (answered, answered) }
-    // The client waits for the commit, even if the chain that tells its node bypasses the commit.
-    let later = count(to: answer, since: commit.event)
-    if let rest = later.sinceNewStart { return (committed, max(answered, committed + rest)) }
-    return (committed, answered < committed ? committed + later.delays : answered)
+  /// The counts that the manual allows at a commit or an answer. An unbroken chain allows only one.
+  ///
+  /// - Parameter shown: The count that the row had before.
+  func counts(at moment: Moment, of fate: Fate, shown: Int) -> ClosedRange<Int> {
+    let chain = chain(to: moment, since: fate.request.event)
+    let least = max(chain.delays, shown)
+    return least...(chain.isWhole ? least : shown + chain.delays)
   }
 }

@@ -16,7 +16,9 @@ import Testing
       var journal = JournalCount()
       var lost: Set<Int> = []
       for input in schedule.inputs {
+        let before = run.cluster
         journal.add(run.apply(input), after: run.cluster)
+        checkNewCounts(in: run, before: before, journal, seed: seed)
         guard run.cursor % 16 == 0 || run.cursor == schedule.inputs.count else { continue }
         let results = run.results(0..<run.requestCount)
         #expect(results.count == journal.fates.count)
@@ -32,14 +34,30 @@ import Testing
     if seeds.count >= 30 { #expect(outcomes.subtracting([.delayed]).count == 9, "\(outcomes)") }
   }
 
+  private func checkNewCounts(in run: Run, before: Cluster, _ journal: JournalCount, seed: UInt64) {
+    for (row, fate) in journal.fates.enumerated() where fate.request.event < run.cursor {
+      guard let moment = fate.answer ?? fate.commit, moment.event == run.cursor else { continue }
+      let result = run.results(row..<row + 1)[0]
+      let shown = before.requestHistory.wait(ofRequestAt: row, in: before).count
+      let allowed = journal.counts(at: moment, of: fate, shown: shown)
+      // An answer inherits the delays by which the commit's count exceeds its chain.
+      var excess = 0
+      if let commit = fate.commit, let count = result.committedAfter, commit.event < run.cursor {
+        excess = count - journal.chain(to: commit, since: fate.request.event).delays
+      }
+      #expect((allowed.lowerBound...allowed.upperBound + excess).contains(result.delayCount), "seed \(seed): \(result.text)")
+    }
+  }
+
   private func problem(with result: RequestResult, _ fate: JournalCount.Fate, _ journal: JournalCount, _ run: Run, wasLost: Bool) -> String?
   {
-    let counts = journal.counts(of: fate)
-    if result.committedAfter != counts.committed || result.answeredAfter != counts.answered { return "the journal counts \(counts)" }
+    if (result.committedAfter == nil) != (fate.commit == nil) { return "the journal disagrees about the commit" }
+    if result.isAnswered != (fate.answer != nil) { return "the journal disagrees about the answer" }
     if wasLost && result.outcome != .lost { return "it was lost earlier" }
     if result.reasons.isEmpty { return "it has no reason" }
-    if let answer = fate.answer, journal.count(to: answer, since: fate.request.event).hasTimer, fate.commit == nil {
-      if !result.steps.contains(where: \.isTimer) { return "it waited for a timer" }
+    if let answer = fate.answer, fate.commit == nil, !result.steps.contains(where: \.isTimer) {
+      let chain = journal.chain(to: answer, since: fate.request.event)
+      if chain.hasTimer && chain.delays == result.delayCount { return "it waited for a timer" }
     }
     guard let commit = fate.index.flatMap({ run.cluster.commits[$0] }) else { return nil }
     if (result.outcome == .retried) != fate.hasLostAnIndex { return "it \(fate.hasLostAnIndex ? "lost an" : "kept its") index" }

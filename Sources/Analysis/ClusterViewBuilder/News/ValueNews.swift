@@ -107,8 +107,8 @@ struct ValueNews {
       "\(subject.says("answer")) \(subject.own("client")) for \(writes.map { $0.value }.newsNames)\(cost(ofAnswering: writes))."
     var item = NewsItem(.answer, event: group.lastEvent, .commit, sentence, about: subject)
     item.requests = group.values
-    let result = ResultBuilder(cluster: cluster, position: group.first).result(label: "")
-    if writes.count == 1, let committed = result.committedAfter, let reason = result.reasons.last {
+    let result = ResultBuilder(cluster: cluster, position: group.first)
+    if writes.count == 1, let committed = result.request.commit?.path.count, let reason = result.commitReasons.last {
       item.reasons = ["The commit took \(counted(committed, "delay")): \(reason)."]
     }
     return item

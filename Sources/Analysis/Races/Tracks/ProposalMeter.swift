@@ -3,7 +3,7 @@ import RaftCoding
 import RaftSimulation
 
 /// Measures what `compare` and the race's charts report: traffic, and the time until the leader, the proposer and every node know of a
-/// commit. Their clusters keep no records of requests, for speed. A race takes its outcomes from those records instead.
+/// commit. Their clusters need no records of requests, which are slow. A race takes its outcomes from those records instead.
 struct ProposalMeter: Sendable {
   /// A proposal and its result so far.
   struct Proposal: Hashable, Sendable {
@@ -17,6 +17,8 @@ struct ProposalMeter: Sendable {
 
   /// The proposals, oldest first.
   var proposals: [Proposal] = []
+  /// The records of the requests at the end, if the cluster kept any.
+  var requests: [RequestRecord] = []
   /// The number of messages sent, excluding heartbeats.
   private(set) var messageCount = 0
   /// The total size of the messages sent, excluding heartbeats.

@@ -8,13 +8,17 @@ public struct TrackComparison: Hashable, Sendable {
   /// The number of messages lost per thousand.
   public let lossPermille: Int
   public let figures: [TrackMode: TrackFigures]
+  /// The delays as the Results pane counts them. Empty unless they were asked for.
+  package let delays: [TrackMode: MedianDelays]
 
   /// Measures one cluster for each combination of seed, mode and group of proposers. In each round, every proposer in the group proposes
   /// one value. The next round starts when every node knows that those values are committed. If two workloads have a group of proposers
   /// in common, that group is simulated only once.
+  ///
+  /// - Parameter countsDelays: Whether to keep a record of each request, which is slower.
   public static func measure(
     _ workloads: [TrackWorkload], plan: NetworkPlan, lossPermille: Int, seeds: ClosedRange<UInt64>, rounds: Int,
-    modes: [TrackMode] = TrackMode.indirect
+    modes: [TrackMode] = TrackMode.indirect, countsDelays: Bool = false
   ) -> [TrackComparison] {
     var measured: [TrackMode: [[NodeID]: [ProposalMeter]]] = [:]
     func meters(of group: [NodeID], mode: TrackMode, isBusy: Bool) -> [ProposalMeter] {
@@ -22,9 +26,11 @@ public struct TrackComparison: Hashable, Sendable {
       let meters: [ProposalMeter] = seeds.map { seed in
         var settings: ClusterSettings = plan.settings(seed: seed, mode: mode)
         settings.startsUncontended = isBusy
+        settings.recordsDecisions = countsDelays
         var lane: Lane<Cluster> = Lane(ledByFirst: settings, mode: mode, lossPermille: lossPermille)
         if isBusy { lane.keepLeaderBusy() }
         for _ in 0..<(isBusy ? 1 : rounds) { lane.propose(at: group) }
+        lane.meter.requests = Array(lane.cluster.requestHistory.records)
         return lane.meter
       }
       if !isBusy { measured[mode, default: [:]][group] = meters }
@@ -35,8 +41,13 @@ public struct TrackComparison: Hashable, Sendable {
       func pooled(_ mode: TrackMode) -> [ProposalMeter] { groups.flatMap { meters(of: $0, mode: mode, isBusy: workload == .busy) } }
       let classic: [ProposalMeter] = pooled(.classic)
       var figures: [TrackMode: TrackFigures] = [.classic: TrackFigures(classic, seedCount: seeds.count)]
-      for mode in modes where mode != .classic { figures[mode] = TrackFigures(pooled(mode), classic: classic, seedCount: seeds.count) }
-      return TrackComparison(plan: plan, workload: workload, lossPermille: lossPermille, figures: figures)
+      var delays: [TrackMode: MedianDelays] = [:]
+      for mode in modes {
+        let meters = mode == .classic ? classic : pooled(mode)
+        if mode != .classic { figures[mode] = TrackFigures(meters, classic: classic, seedCount: seeds.count) }
+        delays[mode] = MedianDelays(meters.flatMap { $0.requests })
+      }
+      return TrackComparison(plan: plan, workload: workload, lossPermille: lossPermille, figures: figures, delays: delays)
     }
   }
 

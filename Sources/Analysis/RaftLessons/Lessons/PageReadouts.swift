@@ -92,18 +92,19 @@ public struct PageReadouts: Hashable, Sendable {
   }
 
   private func delays(in run: Run) -> String? {
-    guard let commit = run.newestProposalCommit else {
-      let request = run.cluster.requests.last?.id
-      let current = run.cluster.network.messages.filter { $0.request == request }.map { $0.delay }.max()
-      return current.map { "Message delays so far: \($0 - 1)" }
+    let history = run.cluster.requestHistory
+    guard let position = history.records.lastIndex(where: { !$0.isRead }) else { return nil }
+    guard run.newestProposalCommit != nil else {
+      if history.records[position].loss != nil { return nil }
+      return "Message delays so far: \(history.wait(ofRequestAt: position, in: run.cluster).count)"
     }
     for case .cluster(.delaysAt(let selector)) in queries {
       guard let node = try? run.node(selector).id else { continue }
-      return commit.delays(at: node).map { "Known to \(nodeName(node)) after \(Self.count($0, "message delay"))" }
+      return run.shownDelays(at: node).map { "Known to \(nodeName(node)) after \(Self.count($0, "message delay"))" }
     }
     let isEverywhere = queries.contains(.cluster(.delays(isEverywhere: true)))
     let outcome = isEverywhere ? "Known to all" : "Committed"
-    return run.delays(of: commit, isEverywhere: isEverywhere).map { "\(outcome) after \(Self.count($0, "message delay"))" }
+    return run.shownDelays(isEverywhere: isEverywhere).map { "\(outcome) after \(Self.count($0, "message delay"))" }
   }
 
   /// How many of the winner's voters report the value that the page cites.

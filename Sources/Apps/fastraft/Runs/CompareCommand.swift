@@ -26,7 +26,8 @@ struct Compare: ParsableCommand {
       and bounded proposals. The last two columns name the proposer that fares worst, and give its mean wait relative to classic Raft.
 
       Latency is measured until the leader commits, until the proposer learns of the commit, and until every node has learned of it. It is \
-      reported in simulated milliseconds and in message delays. Clients retry after an election timeout. Messages and bytes are per \
+      reported in simulated milliseconds. The message delays until the commit and until the answer are counted as in the Results pane. \
+      Clients retry after an election timeout. Messages and bytes are per \
       proposal and exclude heartbeats. Bytes are those of the encoded messages, without the transport's framing.
 
       The same seeds give the same output. Exit status: 0 success; 1 a proposal was not committed; 2 the file is unusable; \
@@ -112,7 +113,8 @@ struct Compare: ParsableCommand {
       let rows: [TrackComparison] = plans.flatMap { plan -> [TrackComparison] in
         let workloads: [TrackWorkload] = [.follower, .leader, .contended] + plan.followers.map(TrackWorkload.node) + [.busy]
         let byLoss: [[TrackComparison]] = (losses ?? []).map {
-          TrackComparison.measure(workloads, plan: plan, lossPermille: $0 * 10, seeds: range, rounds: rounds, modes: modes)
+          TrackComparison.measure(
+            workloads, plan: plan, lossPermille: $0 * 10, seeds: range, rounds: rounds, modes: modes, countsDelays: !json)
         }
         return workloads.indices.flatMap { position in byLoss.map { $0[position] } }
       }

@@ -35,12 +35,12 @@ struct CompareReport {
     for plan in NetworkPlan.all where rows.contains(where: { $0.plan == plan }) {
       let own: [TrackComparison] = rows.filter { $0.plan == plan }
       let (single, summary): ([TrackComparison], [TrackComparison]) = (own.filter(isOneNode), own.filter { !isOneNode($0) })
-      try Output.line("\(plan.title): milliseconds and message delays, median/99th percentile")
+      try Output.line("\(plan.title): milliseconds, median/99th percentile; median delays to the commit and the answer")
       var table = [["proposer", "loss", "track", "leader", "proposer", "everywhere", "delays", "fast", "msgs", "bytes", "worst", "ratio"]]
       for row in summary {
         for mode in modes {
           let condition: [String] = mode == .classic ? [row.workload.name, loss(row)] : ["", ""]
-          table.append(condition + [mode.rawValue] + cells(row[mode]))
+          table.append(condition + [mode.rawValue] + cells(row[mode], row.delays[mode]))
         }
       }
       try ReportFormat.writeTable(table)
@@ -94,11 +94,10 @@ struct CompareReport {
     try ReportFormat.writeTable(table)
   }
 
-  private func cells(_ figures: TrackFigures) -> [String] {
+  private func cells(_ figures: TrackFigures, _ delays: MedianDelays?) -> [String] {
     [
       pair(figures.millisecondsAtLeader), pair(figures.millisecondsAtProposer), pair(figures.millisecondsEverywhere),
-      [figures.delaysAtLeader, figures.delaysAtProposer, figures.delaysEverywhere].map { $0.map { ReportFormat.number($0.median) } ?? "-" }
-        .joined(separator: " "),
+      delays.map { "\($0.committed) \($0.answered)" } ?? "-",
       "\(Int((figures.fastShare * 100).rounded()))%", ReportFormat.number(figures.messagesPerEntry),
       "\(Int(figures.bytesPerEntry.rounded()))",
       figures.worstProposer?.node ?? "-", figures.worstProposer.map { ReportFormat.hundredths($0.ratio) } ?? "-",

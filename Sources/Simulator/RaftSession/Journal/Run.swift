@@ -257,6 +257,13 @@ extension Run {
     return window.record(of: event) ?? records(event...event).first
   }
 
+  /// The state after an event of the current branch, without moving the cursor.
+  package func cluster(after event: Int) -> Cluster {
+    var state = checkpoints.nearest(to: event, on: branch, in: journal)
+    while state.eventCount < event, let input = journal.input(of: state.eventCount + 1, on: branch) { state.apply(input) }
+    return state
+  }
+
   /// The records of a range of events. Unless all are cached, they are recomputed from the nearest checkpoint.
   package func records(_ events: ClosedRange<Int>) -> [EventRecord] {
     let recent = events.compactMap(window.record)

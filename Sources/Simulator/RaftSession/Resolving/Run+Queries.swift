@@ -31,10 +31,10 @@ extension Run {
     case .index(let tag): return cluster.commits.records.first { $0.tag == tag }.map { "\($0.index)" }
     case .votes(let index, let tag): return "\(votes(index, tag))"
     case .messages(let pattern): return "\(try messages(matching: pattern).count)"
-    case .delays(let isEverywhere): return newestProposalCommit.flatMap { delays(of: $0, isEverywhere: isEverywhere) }.map { "\($0)" }
+    case .delays(let isEverywhere): return shownDelays(isEverywhere: isEverywhere).map { "\($0)" }
     case .delaysAt(let selector):
       let id = try known(selector)
-      return newestProposalCommit?.delays(at: id).map { "\($0)" }
+      return shownDelays(at: id).map { "\($0)" }
     case .fastTrack: return isFastTrackOpen ? "open" : "closed"
     case .broken:
       let names = cluster.violations.map { $0.checker }
@@ -58,7 +58,23 @@ extension Run {
     cluster.requests.last.flatMap { request in cluster.commits.records.last { $0.request == request.id } }
   }
 
-  /// The message delays until the leader, or every live node, knew of a commit. Nil if no unbroken chain of messages led there.
+  /// The delays until the newest proposal was committed, as its row counts them, or until every live node knew.
+  package func shownDelays(isEverywhere: Bool) -> Int? {
+    guard isEverywhere else { return newestProposal?.commit?.path.count }
+    let counts = cluster.nodes.filter { $0.isAlive }.map { shownDelays(at: $0.id) }
+    return counts.contains(nil) ? nil : counts.compactMap { $0 }.max()
+  }
+
+  /// The delays until a node knew of that commit. A row counts them only for the committer and the client's node.
+  package func shownDelays(at node: NodeID) -> Int? {
+    guard let request = newestProposal, request.commit != nil, let commit = cluster.commits[request.index] else { return nil }
+    if node == request.node { return request.answer?.path.count }
+    return node == commit.committedBy ? request.commit?.path.count : commit.delays(at: node)
+  }
+
+  private var newestProposal: RequestRecord? { cluster.requestHistory.records.last { !$0.isRead } }
+
+  /// The delays until the leader, or every live node, knew of a commit, as `expect` counts them. Nil if no unbroken chain of messages led there.
   package func delays(of commit: CommitRecord, isEverywhere: Bool) -> Int? {
     isEverywhere ? cluster.commits.delays(of: commit.index, at: cluster.nodes.filter { $0.isAlive }.map { $0.id }) : commit.delaysAtLeader
   }

@@ -45,7 +45,7 @@ extension Cluster {
     }
   }
 
-  private func firstCommits(in record: EventRecord) -> [Development] {
+  private mutating func firstCommits(in record: EventRecord) -> [Development] {
     let isFast = record.changes.contains(.commitFast)
     guard isFast || record.changes.contains(.commitClassic) else { return [] }
     let made = Array(commits.records.reversed().prefix { $0.event == record.number })
@@ -53,7 +53,8 @@ extension Cluster {
     let main = made.first { $0.entry.isClientsValue } ?? last
     var found: [Development] = [.committed(first.index...last.index, main.value, isFast: isFast)]
     for commit in made.reversed() where commit.requestPosition == nil {
-      guard let request = commit.request.flatMap(requestHistory.record), request.commit != nil else { continue }
+      guard let id = commit.request, let request = requestHistory.record(of: id), request.commit != nil else { continue }
+      requestHistory.noteSecondCommit(of: id, at: commit.index)
       found.append(.duplicated(commit.index, commit.value, first: request.index))
     }
     return found

@@ -6,9 +6,14 @@ struct OpenRequest: Sendable {
   let position: Int
   let subject: RequestRecord.Subject
   let node: NodeID
+  var delays: CountedDelays
   var content: ContentID = .none
   /// The same as the record's index, which is slower to read.
   var index: LogIndex = 0
+  /// The last event in which the value got or lost an index.
+  var movedIn: Int = 0
+  /// The last of its indexes that the client's node has seen committed.
+  var settledIndex: LogIndex = 0
   var isCommitted: Bool = false
   var isLost: Bool = false
   var copy: SurvivingCopy?
@@ -22,8 +27,10 @@ struct OpenRequest: Sendable {
     switch message.kind {
     case .vote, .voteResponse, .preVote, .preVoteResponse, .timeoutNow: return !isCommitted || cluster.isRunning(node)
     case .propose: return message.from == node && message.entries.contains { isSubject($0) }
-    case .readIndex: return isRead && message.from == node
-    case .readIndexResponse: return isRead && message.to == node
+    case .readIndex, .readIndexResponse:
+      guard case .read(let number) = subject else { return false }
+      var context = ByteReader(message.entries.first?.data ?? [])
+      return context.readNumber() == UInt64(number)
     case .heartbeat, .heartbeatResponse: return isRead && !message.context.isEmpty
     case .fastProposal, .fastVote, .append, .appendResponse, .snapshot:
       if index == 0 { return false }

@@ -10,6 +10,21 @@ extension RequestHistory {
       open[place].copy = cluster.survivingCopy(of: write, near: open[place].index, within: horizon)
       if open[place].copy == nil { noteLoss(of: write, at: place, in: &record, cluster) }
     }
+    if !record.touched.isEmpty { noteSuperseded(in: &record, cluster) }
+  }
+
+  /// A copy on a node that is down or cut off can outlast its last chance.
+  private mutating func noteSuperseded(in record: inout EventRecord, _ cluster: Cluster) {
+    let entries = cluster.entriesBoundToCommit
+    guard let last = entries.last else { return }
+    let horizon = CommitHorizon(after: last, hasFastTrack: cluster.settings.fastPath)
+    let kept = entries.compactMap { ApplicationCommand.request(in: $0.data) }
+    for place in open.indices where !open[place].isCommitted && !open[place].isLost {
+      guard case .write(let write) = open[place].subject, !kept.contains(write) else { continue }
+      guard cluster.survivingCopy(of: write, near: open[place].index, within: horizon) == nil else { continue }
+      open[place].isLost = true
+      lose(open[place].position, .superseded, in: &record)
+    }
   }
 
   private mutating func noteLoss(of write: RequestID, at place: Int, in record: inout EventRecord, _ cluster: Cluster) {
@@ -31,9 +46,9 @@ extension RequestHistory {
     func mishap(_ cause: RequestRecord.Mishap.Cause, at node: NodeID) -> RequestRecord.Mishap {
       RequestRecord.Mishap(cause: cause, node: node, event: record.number)
     }
-    // A lossy link drops a message when it is sent, although it stays in the picture until it is due.
-    let swallowed = cluster.network.messages.last { $0.isDroppedByLink && $0.message.kind == .propose && isCarrier($0) }
-    if let swallowed { return mishap(.messageLost, at: swallowed.message.to) }
+    // A message can be lost when it is sent, although it stays in the picture until it is due.
+    let doomed = cluster.network.messages.last { $0.isDoomed && $0.message.kind == .propose && isCarrier($0) }
+    if let doomed { return mishap(doomed.isLostAtRestart ? .receiverDown : .messageLost, at: doomed.message.to) }
     for fact in record.facts {
       switch fact {
       case .direct(let node, DirectFact(.handoverExpired(proposer: write.client))): return mishap(.heldTooLong, at: node)

@@ -6,19 +6,7 @@ extension RequestHistory {
   package func wait(ofRequestAt position: Int, in cluster: Cluster) -> DelayPath {
     if let answer = records[position].answer { return answer.path }
     guard let request = open.last(where: { $0.position == position }), !request.isLost else { return DelayPath() }
-    let start = records[position].event
-    var longest: (number: MessageNumber, count: Int)?
-    let network = cluster.network
-    for place in network.messages.indices where request.waits(for: network.messages[place].message, in: cluster) {
-      let item = network.messages[place]
-      guard network.status(of: item) == .inFlight else { continue }
-      let count = chains.count(beforeSending: item.originalNumber, since: start)
-      if count > longest?.count ?? -1 { longest = (item.originalNumber, count) }
-    }
-    if let longest { return wait(ofRequestAt: position, along: chains.path(toSending: longest.number, since: start)) }
-    // Once its index is decided, a request depends on its own node alone.
-    let isDecided = request.index > 0 && request.index <= cluster.commits.lastIndex
-    return wait(ofRequestAt: position, along: chains.longestPath(since: start, to: isDecided ? request.node : nil))
+    return request.delays.path
   }
 
   /// The number of the delay that is under way, for the request that waits for the next message to arrive. Nil if none waits for one.
@@ -26,29 +14,82 @@ extension RequestHistory {
     if open.isEmpty { return nil }
     let network = cluster.network
     for item in network.messages where !item.isHeartbeat && network.status(of: item) == .inFlight {
-      guard let request = newestRequest(waitingFor: item.message, in: cluster) else { continue }
-      return wait(ofRequestAt: request.position, in: cluster).count + 1
+      guard let place = newestPlace(waitingFor: item.message, in: cluster) else { continue }
+      let next = open[place].delays.path.count + 1
+      let isAheadOfCount = chains.delay(of: item.originalNumber, for: open[place].delays) > next
+      return isAheadOfCount ? nil : next
     }
     return nil
   }
 
   /// The number of a message that has just been sent, among the delays of the newest request that waits for it.
   func delay(of item: InFlightMessage, in cluster: Cluster) -> Int? {
-    guard !item.isHeartbeat, let request = newestRequest(waitingFor: item.message, in: cluster) else { return nil }
-    let chain = chains.path(toSending: item.number, since: records[request.position].event)
-    return wait(ofRequestAt: request.position, along: chain).count + 1
+    guard !item.isHeartbeat, let place = newestPlace(waitingFor: item.message, in: cluster) else { return nil }
+    return chains.delay(of: item.number, for: open[place].delays)
   }
 
-  func wait(ofRequestAt position: Int, along chain: DelayPath) -> DelayPath {
-    guard let commit = records[position].commit else { return chain }
-    return chain.continuing(commit.path, madeIn: commit.event)
+  /// Counts a delivery for each request that it takes further than any before it.
+  mutating func countDelay(of item: InFlightMessage, in record: EventRecord, _ cluster: Cluster) {
+    guard !open.isEmpty, isProgress(item, in: record) else { return }
+    let receiver = item.message.to
+    let beginsNextDelay = !record.context.sent.isEmpty
+    for place in open.indices where !open[place].isLost {
+      let index = open[place].index
+      if receiver == open[place].node && index != open[place].settledIndex && cluster.knowsCommit(of: index, at: receiver) {
+        open[place].settledIndex = index
+        open[place].movedIn = record.number
+      }
+      let hasMoved = open[place].movedIn == record.number
+      guard hasMoved || open[place].waits(for: item.message, in: cluster) else { continue }
+      let number = chains.delay(of: item.originalNumber, for: open[place].delays)
+      guard number > open[place].delays.path.count else { continue }
+      if canFinish(place, within: beginsNextDelay ? number - 1 : number, in: cluster) { continue }
+      open[place].delays.path = chains.path(to: receiver, in: record, of: open[place].delays)
+    }
   }
 
-  private func newestRequest(waitingFor message: Message, in cluster: Cluster) -> OpenRequest? {
-    open.last { $0.waits(for: message, in: cluster) }
+  /// Counts the delays up to a commit or an answer at a node.
+  mutating func countDelays(of place: Int, to node: NodeID, in record: EventRecord) -> DelayPath {
+    let counted = open[place].delays
+    let path = chains.path(to: node, in: record, of: counted).notShorter(than: counted.path)
+    open[place].delays.path = path
+    return path
+  }
+
+  /// A message that a timer repeats in vain would otherwise add a delay at every tick.
+  private func isProgress(_ item: InFlightMessage, in record: EventRecord) -> Bool {
+    if item.message.kind == .heartbeat && !item.isHeartbeat { return !chains.isSentByTimer(item.originalNumber) }
+    if item.message.kind == .propose { return true }
+    for case .writeWaits(_, let write, _) in record.facts where write.isEmpty { return false }
+    return record.changesState
+  }
+
+  /// Whether a message in flight may still commit or answer the request within so many delays.
+  private func canFinish(_ place: Int, within count: Int, in cluster: Cluster) -> Bool {
+    let messages = cluster.network.messages
+    for position in messages.indices {
+      let rest = messages[position].message.kind.delaysToFollow(isCommitted: open[place].isCommitted)
+      guard rest < count, open[place].waits(for: messages[position].message, in: cluster) else { continue }
+      let number = chains.delay(of: messages[position].originalNumber, for: open[place].delays)
+      if number + rest <= count && cluster.network.status(of: messages[position]) == .inFlight { return true }
+    }
+    return false
+  }
+
+  private func newestPlace(waitingFor message: Message, in cluster: Cluster) -> Int? {
+    open.indices.last { open[$0].waits(for: message, in: cluster) }
   }
 }
 
-extension InFlightMessage {
-  fileprivate var originalNumber: MessageNumber { copyOf ?? number }
+extension MessageKind {
+  /// The fewest delays between such a message's arrival and the commit or, after that, the answer.
+  fileprivate func delaysToFollow(isCommitted: Bool) -> Int {
+    switch self {
+    case .timeoutNow, .preVote, .preVoteResponse, .vote: 3
+    case .voteResponse, .propose: 2
+    case .fastProposal, .readIndex, .heartbeat: 1
+    case .append, .snapshot: isCommitted ? 0 : 1
+    default: 0
+    }
+  }
 }

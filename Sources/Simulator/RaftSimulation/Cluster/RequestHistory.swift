@@ -5,7 +5,7 @@ package struct RequestHistory: Sendable {
   /// The requests, oldest first.
   package internal(set) var records = PagedArray<RequestRecord>()
   var open: [OpenRequest] = []
-  private(set) var chains = CausalChains()
+  var chains = CausalChains()
   private var votes = CountedVotes()
 
   /// Stands in for the history while that is being changed. Making an empty one for each event is slow.
@@ -14,6 +14,11 @@ package struct RequestHistory: Sendable {
   var isIdle: Bool { open.isEmpty }
 
   package func record(of request: RequestID) -> RequestRecord? { records.last { $0.subject == .write(request) } }
+
+  mutating func noteSecondCommit(of request: RequestID, at index: LogIndex) {
+    guard let position = records.lastIndex(where: { $0.subject == .write(request) }) else { return }
+    if records[position].secondIndex == 0 { records[position].secondIndex = index }
+  }
 
   /// - Parameter record: Gets the requests that the event committed, answered and lost.
   mutating func note(_ record: inout EventRecord, in cluster: Cluster, horizon: CommitHorizon) {
@@ -24,6 +29,7 @@ package struct RequestHistory: Sendable {
     if !record.isRoutine {
       noteAnswers(of: &record, in: cluster)
       noteLosses(in: &record, cluster, horizon: horizon)
+      if case .delivered(let item)? = record.facts.first { countDelay(of: item, in: record, cluster) }
     }
     guard isIdle else { return }
     chains = CausalChains()
@@ -58,6 +64,7 @@ extension RequestHistory {
     case .handedOver(_, let handover):
       guard let position = position(of: handover.content) else { return }
       records[position].isFastProposal = false
+      setIndex(handover.lostIndex, at: position, record)
       add(.lostIndex(handover.lostIndex, winner: cluster.commits[handover.lostIndex]?.value), to: position, record)
     case .decision(let node, let decision): note(decision, at: node, record, in: cluster)
     default: break
@@ -71,14 +78,14 @@ extension RequestHistory {
         open[open.count - 1].content = content
       }
       guard let position = position(of: content) else { return }
-      setIndex(index, at: position)
+      setIndex(index, at: position, record)
       records[position].isFastProposal = true
     case .classicProposed(_, let reason):
       guard cluster.settings.fastPath, let position = newWrite(in: record) else { return }
       add(cause(ofForwarding: position, reason, in: cluster), to: position, record)
     case .appended(let index, _, _, .proposal):
       guard let position = position(ofEntryAt: index, of: node, in: cluster) else { return }
-      setIndex(index, at: position)
+      setIndex(index, at: position, record)
       if cluster.settings.fastPath && position == newWrite(in: record) { add(.leaderProposed, to: position, record) }
     case .roleChanged(.leader, _, _): noteNewLeader(node, in: cluster)
     case .fastVoteCounted(let index, let voter, let content, _, _, _): votes.add(voter, for: content, at: index)
@@ -88,7 +95,8 @@ extension RequestHistory {
       guard let position = position(of: content) else { return }
       records[position].mishap = Self.mishap(ofGivingUp: index, at: node, in: record)
     // A value that the leader chooses at once can still commit on the fast track.
-    case .decided(_, _, _, _, _, _, .quorum), .decided(_, _, _, _, _, _, .overdue(ticks: 0)): break
+    case .decided(let index, let content, _, _, _, _, .quorum), .decided(let index, let content, _, _, _, _, .overdue(ticks: 0)):
+      if let position = position(of: content) { noteEarlierIndex(before: index, of: position, record) }
     case .decided(_, let content, _, _, _, _, .fastTrackClosed):
       guard let position = position(of: content) else { return }
       add(.decidedWhileClosed(cluster.running(node)?.replica.fastTrackClosedReason), to: position, record)
@@ -96,10 +104,27 @@ extension RequestHistory {
       if let position = position(of: content) { add(.decidedAlone(cause), to: position, record) }
     case .recovered(let index, _, _, _, _):
       guard let position = position(ofEntryAt: index, of: node, in: cluster) else { return }
-      setIndex(index, at: position)
+      setIndex(index, at: position, record)
       add(.recovered(by: node), to: position, record)
     default: break
     }
+  }
+
+  /// A value had been waiting for the index before its own if one event settles both, without bringing anything for its own.
+  private mutating func noteEarlierIndex(before index: LogIndex, of position: Int, _ record: EventRecord) {
+    var isEarlierSettled = false
+    for fact in record.facts {
+      switch fact {
+      case .delivered(let item) where item.message.entries.contains(where: { $0.index == index }): return
+      case .persisted(_, let write, _) where write.entries.contains(where: { $0.index == index }): return
+      case .decision(_, .fastVoteCounted(index, _, _, _, _, _)): return
+      case .decision(_, .decided(index - 1, _, _, _, _, _, _)), .decision(_, .committedFast(index - 1, _, _, _, _, _)),
+        .decision(_, .committedClassic(_, index - 1, _)):
+        isEarlierSettled = true
+      default: break
+      }
+    }
+    if isEarlierSettled && records[position].commit == nil { records[position].awaitedIndex = index - 1 }
   }
 
   /// A new leader commits whatever is in its log: the entries that it had, and those that it has just recovered.
@@ -150,16 +175,19 @@ extension RequestHistory {
   private mutating func begin(
     _ subject: RequestRecord.Subject, _ value: EntryValue, at node: NodeID, _ record: EventRecord, _ cluster: Cluster
   ) {
-    open.append(OpenRequest(position: records.count, subject: subject, node: node, lacksQuorum: cluster.lacksQuorum(at: node)))
+    let delays = CountedDelays(start: record.number)
+    let lacksQuorum = cluster.lacksQuorum(at: node)
+    open.append(OpenRequest(position: records.count, subject: subject, node: node, delays: delays, lacksQuorum: lacksQuorum))
     let startCount = cluster.node(node)?.startCount ?? 0
     records.append(
       RequestRecord(subject: subject, value: value, node: node, startCount: startCount, event: record.number, time: record.time))
   }
 
   /// A second copy of a committed write must not move it.
-  private mutating func setIndex(_ index: LogIndex, at position: Int) {
+  private mutating func setIndex(_ index: LogIndex, at position: Int, _ record: EventRecord) {
     guard let place = open.lastIndex(where: { $0.position == position }), !open[place].isCommitted else { return }
     open[place].index = index
+    open[place].movedIn = record.number
     records[position].index = index
   }
 
@@ -184,9 +212,10 @@ extension RequestHistory {
       if commit.track == .classic && records[position].isFastProposal && records[position].keptBy == nil {
         add(votes.shortfall(of: commit, in: cluster), to: position, record)
       }
-      let path = chains.path(to: commit.committedBy, in: record, since: records[position].event)
+      if commit.track == .fast { noteEarlierIndex(before: commit.index, of: position, record) }
+      let path = countDelays(of: place, to: commit.committedBy, in: record)
       records[position].commit = RequestRecord.Stage(path: path, event: event, time: record.time)
-      setIndex(commit.index, at: position)
+      setIndex(commit.index, at: position, record)
       open[place].isCommitted = true
       record.committedRequests.append(position)
     }
@@ -211,15 +240,9 @@ extension RequestHistory {
   }
 
   private mutating func answer(_ place: Int, in record: inout EventRecord) {
+    let path = countDelays(of: place, to: open[place].node, in: record)
     let position = open.remove(at: place).position
     var request = records[position]
-    var path = chains.path(to: request.node, in: record, since: request.event)
-    if request.directTrack != nil, let commit = request.commit, path.count < commit.path.count {
-      // The node's own count was the shorter way to the commit.
-      request.commit?.path = path
-    } else {
-      path = wait(ofRequestAt: position, along: path)
-    }
     if request.directTrack == .fast { request.fallBacks.removeAll { $0.isAboutVotes } }
     request.answer = RequestRecord.Stage(path: path, event: record.number, time: record.time)
     records[position] = request

@@ -62,10 +62,35 @@ struct CommitHorizon {
     termMin = hasFastTrack || records.isEmpty ? 0 : records[records.count - 1].entry.term
   }
 
+  /// The horizon once this entry is committed.
+  init(after entry: Entry, hasFastTrack: Bool) {
+    lastCommitted = entry.index
+    termMin = hasFastTrack ? 0 : entry.term
+  }
+
   func admits(_ position: EntryPosition) -> Bool { position.index > lastCommitted && position.term >= termMin }
 }
 
 extension Cluster {
+  /// The uncommitted entries up to the newest leader's no-op, if a majority has stored them in that leader's term. Every later leader will
+  /// have them, although no node knows that yet.
+  var entriesBoundToCommit: [Entry] {
+    let term = leaderTermLast
+    let committedTerm = commits.records.isEmpty ? 0 : commits.records[commits.records.count - 1].entry.term
+    guard term > committedTerm, settings.mutants.isEmpty, !settings.isRecorded else { return [] }
+    guard let leader = newestLeader.flatMap({ node($0.node) }), leader.firstLogIndex <= commits.lastIndex + 1 else { return [] }
+    let open = leader.logEntries(from: commits.lastIndex + 1)
+    guard let end = open.lastIndex(where: { $0.term == term && $0.data.isEmpty }) else { return [] }
+    let members = leader.confState
+    let holderCount = nodes.count { node in
+      guard members.voters.contains(node.id), node.savedDisk == nil else { return false }
+      return node.disk.hardState.term == term && node.disk.entry(at: open[end].index)?.term == term
+    }
+    guard holderCount >= QuorumSize.classic(voters: members.voters.count), members.votersOutgoing.isEmpty else { return [] }
+    let unapplied = leader.logEntries(from: leader.application.appliedIndex + 1)
+    return unapplied.contains { $0.kind.isConfChange } ? [] : Array(open[...end])
+  }
+
   /// - Parameter index: Where the write is most likely to be.
   func survivingCopy(of write: RequestID, near index: LogIndex, within horizon: CommitHorizon) -> SurvivingCopy? {
     func isCopy(_ entry: Entry) -> Bool { ApplicationCommand.request(in: entry.data) == write }
@@ -82,7 +107,7 @@ extension Cluster {
     if let client = position(of: write.client), nodes[client].proposedEntries.reversed().contains(where: isCopy) {
       return .node(write.client, lastCommitted: horizon.lastCommitted)
     }
-    for item in network.messages.reversed() where !item.isDroppedByLink {
+    for item in network.messages.reversed() where !item.isDoomed {
       if item.message.kind == .propose && item.message.entries.contains(where: isCopy) { return .message(item.number, nil) }
       if let entry = item.message.entries.first(where: canCommit) { return .message(item.number, entry.position) }
     }

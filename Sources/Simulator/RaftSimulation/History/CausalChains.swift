@@ -3,7 +3,7 @@ import Raft
 /// Remembers what led to each event, so that a ``DelayPath`` can be read backwards from it.
 ///
 /// A delivery follows from the event that sent the message, and a completed write from the event that queued it. A timer or a user's
-/// action follows from the last message that changed anything at its node.
+/// action starts a new chain, which for each request continues the delays that it had counted by then.
 struct CausalChains: Sendable {
   /// A position in `links`.
   typealias Position = Int
@@ -11,13 +11,12 @@ struct CausalChains: Sendable {
   private struct ChainLink: Sendable {
     let step: DelayPath.Step
     let previous: Position?
+    /// A user's action is not a step of any path.
+    var isAction: Bool = false
   }
 
   private struct NodeChains: Sendable {
     let id: NodeID
-    var lastChange: Position?
-    /// Like `lastChange`, but also a heartbeat that confirms a read, which changes nothing.
-    var lastProgress: Position?
     /// What led to each write that is waiting for the disk, oldest first.
     var writes: [Position?] = []
     /// What led to the node's part in event `currentEvent`.
@@ -51,31 +50,51 @@ struct CausalChains: Sendable {
     }
   }
 
-  /// The path from event `start` to what a node did in the event that was noted last.
-  mutating func path(to node: NodeID, in record: EventRecord, since start: Int) -> DelayPath {
-    // This may add a link. As an argument it would be evaluated after `self` has been copied.
+  /// A request's path to what a node did in the event that was noted last.
+  mutating func path(to node: NodeID, in record: EventRecord, of request: CountedDelays) -> DelayPath {
     let end = cause(at: node, in: record)
-    return path(endingAt: end, since: start)
+    var added: [DelayPath.Step] = []
+    let keptCount = walk(from: end, for: request) { added.append($0) }
+    return DelayPath(steps: Array(request.path.steps[..<keptCount]) + added.reversed())
   }
 
-  /// The path from event `start` to the sending of a message.
-  func path(toSending message: MessageNumber, since start: Int) -> DelayPath { path(endingAt: cause(ofSending: message), since: start) }
-
-  /// The number of delays on that path.
-  func count(beforeSending message: MessageNumber, since start: Int) -> Int {
-    var count = 0
-    var next = cause(ofSending: message)
-    while let position = next, links[position].step.event > start {
-      if links[position].step.message != nil { count += 1 }
-      next = links[position].previous
+  /// The number that a message has among a request's delays.
+  func delay(of message: MessageNumber, for request: CountedDelays) -> Int {
+    var count = 1
+    let keptCount = walk(from: cause(ofSending: message), for: request) { step in
+      if step.message != nil { count += 1 }
     }
-    return count
+    return count + request.path.steps[..<keptCount].count { $0.message != nil }
   }
 
-  /// The longest path from event `start` to the last progress of a node, or of any node.
-  func longestPath(since start: Int, to node: NodeID?) -> DelayPath {
-    let paths = nodes.filter { node == nil || $0.id == node }.map { path(endingAt: $0.lastProgress, since: start) }
-    return paths.max { $0.count < $1.count } ?? DelayPath()
+  func isSentByTimer(_ message: MessageNumber) -> Bool {
+    guard let position = cause(ofSending: message) else { return false }
+    return links[position].step.message == nil && !links[position].isAction
+  }
+
+  /// Visits a chain's steps backwards, until it begins or joins the steps that the request has counted.
+  ///
+  /// - Returns: How many of the counted steps come before the visited ones.
+  private func walk(
+    from end: Position?, for request: CountedDelays, visit: (DelayPath.Step) -> Void
+  ) -> Int {
+    let counted = request.path.steps
+    var keptCount = counted.count
+    var next = end
+    while let position = next {
+      let link = links[position]
+      if link.step.event <= request.start { break }
+      while keptCount > 0 && counted[keptCount - 1].event > link.step.event { keptCount -= 1 }
+      if keptCount > 0 && counted[keptCount - 1].event == link.step.event { return keptCount }
+      if !link.isAction { visit(link.step) }
+      if link.step.message == nil {
+        // Another node's timer had led to nothing yet.
+        while keptCount > 0 && counted[keptCount - 1].message == nil { keptCount -= 1 }
+        return keptCount
+      }
+      next = link.previous
+    }
+    return 0
   }
 
   private func cause(ofSending message: MessageNumber) -> Position? {
@@ -83,24 +102,10 @@ struct CausalChains: Sendable {
     return messageCauses.indices.contains(offset) ? messageCauses[offset] : nil
   }
 
-  private func path(endingAt end: Position?, since start: Int) -> DelayPath {
-    var path = DelayPath()
-    var next = end
-    while let position = next, links[position].step.event > start {
-      path.steps.append(links[position].step)
-      next = links[position].previous
-    }
-    path.steps.reverse()
-    return path
-  }
-
   private mutating func noteDelivery(of item: InFlightMessage, in record: EventRecord) {
-    let delivery = addLink(item.message.kind, in: record, after: cause(ofSending: item.copyOf ?? item.number))
-    let place = place(of: item.message.to)
-    setCause(delivery, at: place, in: record)
-    if record.changesState { nodes[place].lastChange = delivery }
-    let confirmsRead = item.message.kind == .heartbeat && !item.isHeartbeat
-    if record.changesState || confirmsRead { nodes[place].lastProgress = delivery }
+    let step = DelayPath.Step(message: item.message.kind, event: record.number, time: record.time)
+    links.append(ChainLink(step: step, previous: cause(ofSending: item.originalNumber)))
+    setCause(links.count - 1, at: place(of: item.message.to), in: record)
   }
 
   private mutating func notePersisted(at node: NodeID, waitingCount: Int, in record: EventRecord) {
@@ -114,10 +119,11 @@ struct CausalChains: Sendable {
   private mutating func cause(at node: NodeID, in record: EventRecord) -> Position? {
     let place = place(of: node)
     if nodes[place].currentEvent == record.number { return nodes[place].current }
-    var cause = nodes[place].lastChange
-    if case .tick = record.input { cause = addLink(nil, in: record, after: cause) }
-    setCause(cause, at: place, in: record)
-    return cause
+    let step = DelayPath.Step(message: nil, event: record.number, time: record.time)
+    let isTimer = if case .tick = record.input { true } else { false }
+    links.append(ChainLink(step: step, previous: nil, isAction: !isTimer))
+    setCause(links.count - 1, at: place, in: record)
+    return links.count - 1
   }
 
   private mutating func setCause(_ cause: Position?, at place: Int, in record: EventRecord) {
@@ -125,14 +131,13 @@ struct CausalChains: Sendable {
     nodes[place].currentEvent = record.number
   }
 
-  private mutating func addLink(_ message: MessageKind?, in record: EventRecord, after previous: Position?) -> Position {
-    links.append(ChainLink(step: DelayPath.Step(message: message, event: record.number, time: record.time), previous: previous))
-    return links.count - 1
-  }
-
   private mutating func place(of node: NodeID) -> Int {
     if let place = nodes.firstIndex(where: { $0.id == node }) { return place }
     nodes.append(NodeChains(id: node))
     return nodes.count - 1
   }
+}
+
+extension InFlightMessage {
+  var originalNumber: MessageNumber { copyOf ?? number }
 }

@@ -8,9 +8,6 @@ package struct DelayPath: Hashable, Sendable {
     package let event: Int
     /// When the message arrived or the timer fired, in microseconds.
     package let time: UInt64
-
-    /// Whether it is a timer or begins an election, which a user can start without one. Neither runs beside the path to an earlier commit.
-    fileprivate var beginsAnew: Bool { message == nil || message == .vote || message == .preVote }
   }
 
   package var steps: [Step] = []
@@ -20,20 +17,19 @@ package struct DelayPath: Hashable, Sendable {
 
   package var hasTimer: Bool { steps.contains { $0.message == nil } }
 
-  /// The path to a commit, followed by what this path adds to it.
-  ///
-  /// The chain that tells the client's node can bypass the commit, for example through the election of a node that knew nothing of it. The
-  /// client has waited for the commit all the same.
-  func continuing(_ commit: DelayPath, madeIn event: Int) -> DelayPath {
-    let sharedCount = zip(steps, commit.steps).prefix { $0 == $1 }.count
-    if sharedCount == commit.steps.count { return self }
-    let deliveries = steps.indices.filter { steps[$0].message != nil }
-    let laterBeginning = steps.firstIndex { $0.beginsAnew && $0.event > event }
-    var start = laterBeginning ?? steps.firstIndex { $0.event > event } ?? steps.count
-    if deliveries.count >= commit.count {
-      let afterSameCount = commit.count == 0 ? sharedCount : deliveries[commit.count - 1] + 1
-      start = min(laterBeginning ?? steps.count, afterSameCount)
-    }
-    return DelayPath(steps: commit.steps + steps[start...])
+  /// This path, unless it has fewer delays than the client has already waited for. That happens when
+  /// an old message arrives late, and it then stands for the last of those delays.
+  func notShorter(than counted: DelayPath) -> DelayPath {
+    guard count < counted.count else { return self }
+    guard let last = steps.last, let replaced = counted.steps.last else { return counted }
+    guard last.message != nil, replaced.message != nil, last.event > replaced.event else { return counted }
+    return DelayPath(steps: counted.steps.dropLast() + [last])
   }
+}
+
+/// The delays that a request has waited for so far. Their number never decreases.
+struct CountedDelays: Sendable {
+  /// The event that made the request.
+  let start: Int
+  var path = DelayPath()
 }

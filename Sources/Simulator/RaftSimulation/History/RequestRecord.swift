@@ -20,6 +20,8 @@ package struct RequestRecord: Sendable {
       case rejected(RejectionReason?)
       /// A message with the value did not reach the node.
       case messageLost
+      /// It was sent while the node was down, and the cluster drops such messages.
+      case receiverDown
       case crash
       /// The proposer gave up waiting (rule E4).
       case expired
@@ -39,7 +41,7 @@ package struct RequestRecord: Sendable {
     case mishap(Mishap)
     /// Another value was committed at this index.
     case indexTaken(LogIndex)
-    /// An entry of a later term was committed, so no log with the value can win an election.
+    /// A majority has stored a later leader's log, so no log with the value can win an election.
     case superseded
     case diskFault(NodeID)
   }
@@ -61,6 +63,10 @@ package struct RequestRecord: Sendable {
   package let time: UInt64
   /// The index at which the value was last proposed or appended, and in the end committed. 0 if it has had none.
   package internal(set) var index: LogIndex = 0
+  /// The index at which the value was committed again, or 0.
+  package internal(set) var secondIndex: LogIndex = 0
+  /// The earlier index that the value had to wait for although it had its votes, or 0.
+  package internal(set) var awaitedIndex: LogIndex = 0
   /// Whether the value was last proposed on the fast track.
   package internal(set) var isFastProposal: Bool = false
   package internal(set) var fallBacks: [FallBack] = []

@@ -43,6 +43,9 @@ public struct InFlightMessage: Hashable, Sendable {
   /// The node that actually sent the message.
   public var sender: NodeID { forwardedBy ?? message.from }
 
+  /// Whether the message can never arrive, although it is still in the picture.
+  package var isDoomed: Bool { isDroppedByLink || isLostAtRestart }
+
   public var link: Link { Link(from: sender, to: message.to) }
 
   /// The number of the delay, as the screen shows it.

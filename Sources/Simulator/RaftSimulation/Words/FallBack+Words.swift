@@ -61,9 +61,23 @@ extension FallBack {
 
   private static func names(_ nodes: [NodeID]) -> String { nodes.count > namedNodeCountMax ? "\(nodes.count) nodes" : nodeNames(nodes) }
 
+  /// Spells out a short form such as `lS5`.
+  private static func label(ofChanges changes: String) -> String {
+    if changes == "leave" { return "the change that ends the joint membership" }
+    if changes.utf8.contains(UInt8(ascii: ",")) { return "the change of several members" }
+    let node = changes.dropFirst()
+    switch changes.first {
+    case "+": return "the change that makes \(node) a voter"
+    case "-": return "the change that removes \(node)"
+    case "l": return "the change that makes \(node) a learner"
+    default: return "a membership change"
+    }
+  }
+
   /// A value as a reason names it.
   package static func label(_ value: EntryValue) -> String {
     if value == .noop { return "a no-op" }
+    if case .membership(let changes) = value { return label(ofChanges: changes) }
     let tag = value.tag
     return tag.count > valueLengthMax ? "‘\(tag.prefix(valueLengthMax - 1))…’" : "‘\(tag)’"
   }

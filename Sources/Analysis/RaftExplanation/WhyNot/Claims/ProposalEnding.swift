@@ -47,7 +47,7 @@ extension ProposalEnding {
     case .expired: .expiry
     case .compacted(let index): .compaction(index: index, by: mishap.node)
     case .heldTooLong: .heldTooLong
-    case .messageLost, .crash: nil
+    case .messageLost, .receiverDown, .crash: nil
     }
   }
 

@@ -14,7 +14,7 @@ struct CauseSearch {
   init(_ goal: Goal, in cluster: Cluster) {
     self.goal = goal
     self.cluster = cluster
-    usualTicks = Trial.ticks(until: goal, in: cluster, without: [])
+    usualTicks = Trial.ticks(until: goal, in: cluster, without: [], isPatient: true)
   }
 
   func helpsToRemove(_ faults: [Fault]) -> Bool {
@@ -27,11 +27,7 @@ struct CauseSearch {
   /// Returns sets of faults that the answer has not named yet. Removing any one set lets the goal happen.
   func causes(among suspects: [Fault], besides named: [Fault]) -> [[Fault]] {
     // One command often makes several faults of a kind, none of which matters alone.
-    var kinds: [[Fault]] = []
-    for fault in suspects {
-      if let position = kinds.firstIndex(where: { $0[0].isAlike(fault) }) { kinds[position].append(fault) } else { kinds.append([fault]) }
-    }
-    let unnamedKinds = kinds.filter { !$0.contains(where: named.contains) }
+    let unnamedKinds = suspects.byKind.filter { !$0.contains(where: named.contains) }
     let sufficient = unnamedKinds.filter(helpsToRemove)
     if !sufficient.isEmpty { return sufficient.map(shrunk) }
     guard !helpsToRemove(named), helpsToRemove(suspects) else { return [] }
@@ -46,6 +42,16 @@ struct CauseSearch {
       if helpsToRemove(rest) { needed = rest }
     }
     return needed
+  }
+}
+
+extension [Fault] {
+  var byKind: [[Fault]] {
+    var kinds: [[Fault]] = []
+    for fault in self {
+      if let position = kinds.firstIndex(where: { $0[0].isAlike(fault) }) { kinds[position].append(fault) } else { kinds.append([fault]) }
+    }
+    return kinds
   }
 }
 

@@ -18,9 +18,11 @@ struct Trial {
   private var dueTicks: [MessageNumber: Int] = [:]
 
   /// Returns the number of ticks until the goal happens, or nil if it does not happen soon. For the fast track, the goal is a fast commit.
-  static func ticks(until goal: Goal, in cluster: Cluster, without faults: [Fault]) -> Int? {
+  ///
+  /// - Parameter isPatient: Whether to wait twice as long, so that a goal that is only late does not look unreachable.
+  static func ticks(until goal: Goal, in cluster: Cluster, without faults: [Fault], isPatient: Bool = false) -> Int? {
     var trial = Trial(goal, in: cluster, without: faults)
-    return trial.run()
+    return trial.run(electionTimeouts: (isPatient ? 2 : 1) * electionTimeoutsMax)
   }
 
   private init(_ goal: Goal, in cluster: Cluster, without faults: [Fault]) {
@@ -35,9 +37,9 @@ struct Trial {
 
   private func ticks(in microseconds: UInt64) -> Int { Int(clamping: microseconds / state.settings.tickMicroseconds) }
 
-  private mutating func run() -> Int? {
+  private mutating func run(electionTimeouts: Int) -> Int? {
     var lastPrompt: Int?
-    while tick < Self.electionTimeoutsMax * state.settings.electionTicks && state.eventCount - startEvent < Self.eventCountMax {
+    while tick < electionTimeouts * state.settings.electionTicks && state.eventCount - startEvent < Self.eventCountMax {
       if hasHappened { return tick }
       if let input = nextDueInput() {
         state.apply(input)

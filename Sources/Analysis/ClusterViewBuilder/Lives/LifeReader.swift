@@ -1,0 +1,135 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+
+/// Reads a request's life by replaying its part of the journal, so that a run stores nothing for it.
+package struct LifeReader: Sendable {
+  package private(set) var life: RequestLife
+  private let branch: Branch.ID
+  private let input: Input
+  private let startTime: UInt64
+  /// The state after the last event that has been read.
+  private var cluster: Cluster
+  private var request: TrackedRequest
+  private var steps = LifeSteps()
+  private var waits: LifeWaits
+  /// Nil once the request is answered or lost.
+  private var cause: WaitCause?
+  /// The last event that has been searched for a second commit.
+  private var searchedEvent: Int
+
+  package init?(_ id: RequestLife.ID, in run: Run) {
+    guard let input = run.input(of: id) else { return nil }
+    var cluster = run.cluster(after: id - 1)
+    let record = cluster.apply(input)
+    let records = cluster.requestHistory.records
+    if let made = records.last, made.event == id {
+      request = TrackedRequest(made)
+      let name = (made.isRead ? "the read of " : "") + made.value.newsName
+      life = RequestLife(id: id, name: name, node: made.node, row: records.count - 1)
+    } else if let entry = input.membershipEntry, let node = record.facts.first?.nodeAskedForChange {
+      request = TrackedRequest(change: entry, at: node)
+      life = RequestLife(id: id, name: FallBack.label(EntryValue(entry)), node: node, row: nil)
+    } else {
+      return nil
+    }
+    self.input = input
+    self.cluster = cluster
+    branch = run.branch
+    startTime = record.time
+    searchedEvent = id
+    waits = LifeWaits(startingAt: record, in: run)
+    read(record)
+    readRest(of: run)
+  }
+
+  /// Reads the events that the run has gained. Returns false if its branch does not have the request.
+  package mutating func update(for run: Run) -> Bool {
+    guard run.input(of: life.id) == input else { return false }
+    if run.branch != branch || run.eventCount < searchedEvent {
+      guard let fresh = LifeReader(life.id, in: run) else { return false }
+      self = fresh
+    } else if run.eventCount > searchedEvent {
+      readRest(of: run)
+    }
+    return true
+  }
+
+  private mutating func readRest(of run: Run) {
+    while cause != nil, let input = run.input(of: cluster.eventCount + 1) { read(cluster.apply(input)) }
+    if request.isCommitted && run.eventCount > searchedEvent { readSecondCommits(in: run) }
+    searchedEvent = run.eventCount
+    life.steps = steps.all
+    life.waits = waits.listed(under: life.steps)
+    life.rivals = steps.rivals
+    life.pending = cause?.wordings.first
+  }
+
+  private mutating func read(_ record: EventRecord) {
+    waits.pass(to: record, waitingFor: cause, lastStepEvent: steps.lastEvent)
+    let sendsOnlyHeartbeats = record.context.sent.allSatisfy { $0.kind == .heartbeat || $0.kind == .heartbeatResponse }
+    let awaitsHeartbeat = request.isCommitted || request.pendingRead(in: cluster) != nil
+    if record.isRoutine && sendsOnlyHeartbeats && !awaitsHeartbeat { return }
+    var event = LifeEvent(record, of: request, row: life.row, in: cluster)
+    request = event.request
+    let former = cause
+    cause = event.isLast ? nil : WaitFinder(request, in: cluster).cause
+    event.changesCause = cause != former
+    if request.index != 0 && life.indexes.last != request.index { life.indexes.append(request.index) }
+    life.messages.formUnion(event.messages(following: life.messages))
+    steps.read(event, at: record.time - startTime, messages: life.messages)
+  }
+
+  /// A second commit can come long after the answer, so the milestones are searched instead of replayed.
+  private mutating func readSecondCommits(in run: Run) {
+    for milestone in run.milestones(in: searchedEvent + 1...run.eventCount) {
+      guard case .duplicated(let index, _, request.index) = milestone.development, let record = run.record(of: milestone.event) else {
+        continue
+      }
+      let text = "it is committed again at index \(index), and applied only once"
+      steps.insert(RequestLife.Step(event: record.number, microseconds: record.time - startTime, kind: .commit, text: text))
+    }
+  }
+}
+
+// MARK: At the cursor
+
+extension LifeReader {
+  package func isCopy(_ entry: Entry) -> Bool { request.isCopy(entry) }
+
+  /// Where the copies are. Empty if there are none.
+  package func whereabouts(in run: Run) -> String {
+    request(in: run).map { Whereabouts(of: $0, in: run.cluster).text } ?? ""
+  }
+
+  /// The "why not" question that is about this request.
+  package func question(in run: Run) -> WhyNot.Subject? {
+    guard let request = request(in: run) else { return nil }
+    if case .read(let number) = request.subject { return .read(number) }
+    let isUntold = request.isCommitted && run.cluster.running(request.node)?.knownCommit ?? 0 < request.index
+    if isUntold { return .lag(request.node) }
+    guard request.index != 0 else {
+      let last = run.cluster.actingLeader.flatMap(run.cluster.node)?.lastLogIndex ?? run.cluster.commits.lastIndex
+      return .commit(index: last + 1, content: nil)
+    }
+    return .commit(index: request.index, content: steps.content)
+  }
+
+  private func request(in run: Run) -> TrackedRequest? {
+    guard run.cursor >= life.id else { return nil }
+    if let row = life.row { return row < run.requestCount ? TrackedRequest(run.cluster.requestHistory.records[row]) : nil }
+    var change = request
+    change.isCommitted = request.isCommitted && request.index <= run.cluster.commits.lastIndex
+    return change
+  }
+}
+
+extension Fact {
+  fileprivate var nodeAskedForChange: NodeID? {
+    switch self {
+    case .memberAsked(_, let node), .jointAsked(_, let node), .leaveAsked(let node): node
+    default: nil
+    }
+  }
+}

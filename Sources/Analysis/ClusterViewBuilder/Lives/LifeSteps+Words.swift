@@ -1,0 +1,206 @@
+import ClusterView
+import Raft
+import RaftExplanation
+import RaftSimulation
+import TextFormats
+
+extension LifeSteps {
+  mutating func describe(_ event: LifeEvent, messages: Set<MessageNumber>) {
+    if isEmpty { describeStart(event) }
+    for fact in event.record.facts {
+      describeFault(fact, event, messages: messages)
+      describeElection(fact, event)
+      if case .read = event.request.subject {
+        describeRead(fact, event)
+      } else if !event.former.isCommitted {
+        describeValue(fact, event)
+      }
+    }
+    describeEnd(event)
+  }
+
+  private mutating func describeStart(_ event: LifeEvent) {
+    let node = event.request.node
+    let name = nodeName(node)
+    for case .decision(node, .fastProposed(let index, let proposed, 1)) in event.record.facts {
+      content = proposed
+      return add(.progress, "\(name) proposes it for index \(index)")
+    }
+    let reason = event.result?.request.fallBacks.first?.wordings.last.map { ": \($0)" } ?? ""
+    if let forward = event.record.context.sent.first(where: { $0.kind == .propose || $0.kind == .readIndex }) {
+      return add(.progress, "\(name) forwards it to \(nodeName(forward.link.to))" + reason)
+    }
+    let knowsLeader = event.cluster.running(node)?.replica.leader != noNode
+    add(.progress, "\(name) gets the request" + (knowsLeader ? "" : ", but knows no leader"))
+  }
+
+  private mutating func describeEnd(_ event: LifeEvent) {
+    if let commit = event.commit {
+      let track = commit.track == .fast ? " on the fast track" : ""
+      let cost = after(delays: event.result?.request.commit?.path.count)
+      let detour = event.result?.outcome == .fellBack ? event.result?.detour.last : nil
+      add(.commit, "\(nodeName(commit.committedBy)) commits it" + track + cost + (detour.map { ", not fast: \($0)" } ?? ""))
+    }
+    let name = nodeName(event.request.node)
+    if let loss = event.loss {
+      add(.loss, "it is lost: " + loss)
+    } else if let answer = event.result?.request.answer {
+      add(.answer, "\(name) answers its client" + after(delays: answer.path.count))
+    } else if event.isAnswered {
+      add(.answer, "\(name) knows that the change is committed")
+    }
+  }
+
+  // MARK: Values and reads
+
+  private mutating func describeValue(_ fact: Fact, _ event: LifeEvent) {
+    switch fact {
+    case .decision(let node, let decision):
+      describeVoting(decision, at: node, event)
+      describeLog(decision, at: node, event)
+    case .handedOver(let node, let handover) where handover.content == content:
+      let winner = rival(event.cluster.commits[handover.lostIndex]?.value)
+      add(.rival, "index \(handover.lostIndex) went to \(winner), so \(nodeName(node)) hands it to the leader")
+    case .delivered(let item) where item.message.kind == .voteResponse && item.message.entries.contains(where: event.request.isCopy):
+      guard event.record.context.summary(of: item.message.to)?.role == .candidate else { return }
+      let candidate = nodeName(item.message.to)
+      add(.election, item.sender, "reports it to \(candidate)", "report it to \(candidate)")
+    default: break
+    }
+  }
+
+  private mutating func describeVoting(_ decision: Decision, at node: NodeID, _ event: LifeEvent) {
+    guard let content else { return }
+    let name = nodeName(node)
+    switch decision {
+    case .slotFilled(_, content, _, _, _) where node != event.request.node:
+      let isVoter = event.record.context.summary(of: node)?.isVoter == true
+      if isVoter { add(.progress, node, "receives it and votes for it", "receive it and vote for it") }
+    case .slotTaken(_, let held, content) where held != content:
+      let other = rival(event.cluster.values.value(of: held))
+      add(.rival, node, "has already voted for \(other)", "have already voted for \(other)")
+    case .slotRefused(let index, content, .covered(_, let held)) where held != content:
+      let other = rival(event.cluster.values.value(of: held))
+      add(.rival, node, "already has \(other) at index \(index)", "already have \(other) at index \(index)")
+    case .slotRefused(_, content, .gateClosed):
+      add(.progress, node, "cannot vote without a leader's no-op", "cannot vote without a leader's no-op")
+    case .fastProposalRepeated(let index, content): addOnce(.progress, "\(name) starts resending it for index \(index)")
+    case .decided(let index, content, let votes, _, _, _, _):
+      add(.progress, "\(name) chooses it for index \(index)" + (votes > 1 ? ", with \(votes) votes" : ""))
+    case .decided(event.former.index, let chosen, _, _, _, _, _):
+      let other = rival(event.cluster.values.value(of: chosen))
+      add(.rival, "\(name) chooses \(other) for index \(event.former.index)")
+    case .proposalSettled(.reproposed(content, let from, let to)):
+      let winner = rival(event.cluster.commits[from]?.value)
+      add(.rival, "index \(from) went to \(winner), so \(name) retries at index \(to)")
+    case .proposalSettled(.unknown(content, _)): add(.fault, "\(name) stops resending it")
+    case .slotReplaced(_, content, _): add(.rival, node, "replaces it with the leader's entry", "replace it with the leader's entry")
+    default: break
+    }
+  }
+
+  private mutating func describeLog(_ decision: Decision, at node: NodeID, _ event: LifeEvent) {
+    let own = event.request.index
+    switch decision {
+    case .appended(let index, _, _, _) where event.isInLog(of: node, at: index):
+      add(.progress, "the leader \(nodeName(node)) appends it at index \(index)")
+    case .appendAccepted(_, let previous, let last, _) where previous.index < own && own <= last:
+      if event.isInLog(of: node, at: own) { add(.progress, node, "adds it to its log", "add it to their logs") }
+    case .entriesCut(_, let positions, let contents):
+      guard let place = positions.firstIndex(where: { $0.index == own }), !event.isInLog(of: node, at: own) else { return }
+      let values = event.cluster.values
+      let dropped = values.value(of: contents[place]) ?? values.value(at: positions[place])
+      if dropped == event.result?.request.value { add(.rival, node, "removes it from its log", "remove it from their logs") }
+    default: break
+    }
+  }
+
+  private mutating func describeRead(_ fact: Fact, _ event: LifeEvent) {
+    guard let read = event.request.pendingRead(in: event.cluster) else { return }
+    var isOwn = event.record.number == read.event
+    for case .delivered(let item) in event.record.facts { isOwn = event.request.isCarried(by: item.message, in: event.cluster) }
+    switch fact {
+    case .readRepeated(let repeated) where repeated.number == read.number: add(.progress, read.node, "asks again", "ask again")
+    case .confirming(let node, _) where isOwn: addOnce(.progress, "\(nodeName(node)) asks a majority to confirm that it still leads")
+    case .decision(let node, .readPostponed) where isOwn: addOnce(.progress, "\(nodeName(node)) must commit its no-op first")
+    case .decision(let node, .readIndexed(let index, read.node)) where event.changesCause:
+      addOnce(.progress, "\(nodeName(node)) allows a read at index \(index)")
+    default: break
+    }
+  }
+
+  // MARK: Elections and faults
+
+  private mutating func describeElection(_ fact: Fact, _ event: LifeEvent) {
+    switch fact {
+    case .decision(let node, .campaignStarted) where event.cluster.actingLeader == nil:
+      add(.election, node, "starts an election", "start elections")
+    case .voteSplit where event.cluster.actingLeader == nil: add(.election, "the vote is split, so the nodes must time out again")
+    case .decision(let node, .quorumLost) where event.changesCause: add(.election, "\(nodeName(node)) steps down without a majority")
+    case .decision(let node, .roleChanged(.leader, let term, _)):
+      let victory = "\(nodeName(node)) wins term \(term)"
+      if case .read = event.request.subject { return add(.election, victory) }
+      if event.former.isCommitted { return add(.election, victory) }
+      let index = event.cluster.node(node).flatMap { event.request.logIndex(at: $0, in: event.cluster) }
+      add(.election, victory + (index.map { ", and keeps it at index \($0)" } ?? ", without it in its log"))
+    default: break
+    }
+  }
+
+  private mutating func describeFault(_ fact: Fact, _ event: LifeEvent, messages: Set<MessageNumber>) {
+    switch fact {
+    case .crashed(let node, _):
+      let wasLeader = event.record.context.summary(of: node)?.role == .leader
+      guard wasLeader || node == event.request.node || event.changesCause else { return }
+      let remark = node == event.request.node ? ", with the client still waiting" : ""
+      add(.fault, (wasLeader ? "the leader " : "") + "\(nodeName(node)) crashes" + remark)
+    case .restarted(let node, _) where event.changesCause || node == event.request.node: add(.repair, "\(nodeName(node)) restarts")
+    case .dropped(let item) where messages.contains(item.number): describeMishap("is dropped", of: item, event)
+    case .held(let item) where messages.contains(item.number): describeMishap("is held", of: item, event)
+    case .delayed(let item, _) where messages.contains(item.number): describeMishap("is delayed", of: item, event)
+    case .lost(let item, let status) where messages.contains(item.number):
+      // A node that is down loses everything, which the waits say once.
+      let isForward = item.message.kind == .propose || item.message.kind == .readIndex
+      if status != .receiverDown || isForward { describeMishap("is lost", of: item, event) }
+    default: if event.changesCause, let change = fact.faultOrRepair { add(change.kind, change.text) }
+    }
+  }
+
+  private mutating func describeMishap(_ mishap: String, of item: InFlightMessage, _ event: LifeEvent) {
+    let message = item.message
+    let isCarrier = event.request.isCarried(by: message, in: event.cluster)
+    let start: String
+    switch message.kind {
+    case .propose, .readIndex: start = "the forwarded request to "
+    case .readIndexResponse: start = "the read index for "
+    case .fastProposal where isCarrier: start = "the proposal to "
+    case .fastVote where isCarrier: start = "the vote from "
+    case .appendResponse: start = "the ack from "
+    case .append where event.request.isCommitted && message.to == event.request.node: start = "the commit notice to "
+    case .append where isCarrier: start = "the append to "
+    default: return
+    }
+    let isReply = message.kind == .fastVote || message.kind == .appendResponse
+    add(.fault, isReply ? item.sender : message.to, Pattern(start: start, singular: " " + mishap, plural: " " + mishap))
+  }
+}
+
+extension Fact {
+  fileprivate var faultOrRepair: (kind: RequestLife.Step.Kind, text: String)? {
+    switch self {
+    case .linksCut: (.fault, "links that it needs are cut")
+    case .kindBlocked(_, _, true): (.fault, "messages that it needs are blocked")
+    case .lossSet(_, let percent) where percent > 0: (.fault, "links start losing \(percent)% of their messages")
+    case .linksHealed: (.repair, "the cut links heal")
+    case .lossSet, .linksRestored: (.repair, "the links stop losing messages")
+    case .kindBlocked, .allKindsUnblocked: (.repair, "the messages are unblocked")
+    case .released: (.repair, "the held message is released")
+    case .diskStalled(let node, true): (.fault, "\(nodeName(node))'s disk stalls")
+    case .diskStalled(let node, false): (.repair, "\(nodeName(node))'s disk resumes")
+    case .diskFailed(let fault): (.fault, "\(nodeName(fault.node))'s disk loses data")
+    case .applicationHeld(let node, true): (.fault, "\(nodeName(node))'s application pauses")
+    case .applicationHeld(let node, false): (.repair, "\(nodeName(node))'s application resumes")
+    default: nil
+    }
+  }
+}

@@ -1,0 +1,78 @@
+import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
+
+/// Divides a request's time among the causes that it waited for.
+struct LifeWaits: Sendable {
+  private var waits: [RequestLife.Wait] = []
+  private var time: UInt64
+  /// The node that was elected last, and how its leadership ended.
+  private var leader: NodeID?
+  private var leadersEnd: String?
+
+  init(startingAt record: EventRecord, in run: Run) {
+    time = record.time
+    leader = record.context.newestLeader?.node
+    guard let leader, record.context.summary(of: leader)?.role != .leader else { return }
+    for milestone in run.milestones(in: 1...record.number) { note(milestone.development) }
+  }
+
+  /// Charges the time until an event to what the request was waiting for before it.
+  mutating func pass(to record: EventRecord, waitingFor cause: WaitCause?, lastStepEvent: Int) {
+    if let cause, record.time > time {
+      let isTravel = if case .messages = cause { true } else { false }
+      let events = record.number - 1...record.number
+      let wait = RequestLife.Wait(step: 0, events: events, microseconds: record.time - time, cause: words(for: cause), isTravel: isTravel)
+      add(wait, lastStepEvent: lastStepEvent)
+    }
+    time = record.time
+    for development in record.developments { note(development) }
+  }
+
+  func listed(under steps: [RequestLife.Step]) -> [RequestLife.Wait] {
+    waits.map { wait in
+      var listed = wait
+      listed.step = steps.lastIndex { $0.event <= wait.events.lowerBound } ?? 0
+      return listed
+    }
+  }
+
+  private mutating func add(_ wait: RequestLife.Wait, lastStepEvent: Int) {
+    // Messages that were resent in vain do not interrupt a wait.
+    let last = waits.lastIndex { $0.cause == wait.cause || !$0.isTravel || (wait.isTravel && $0.events.lowerBound < lastStepEvent) }
+    guard let last, waits[last].cause == wait.cause else { return waits.append(wait) }
+    waits[last].microseconds += waits[(last + 1)...].reduce(wait.microseconds) { $0 + $1.microseconds }
+    waits[last].events = waits[last].events.lowerBound...wait.events.upperBound
+    waits.removeSubrange((last + 1)...)
+  }
+
+  /// Leaves out what changes during one wait, such as the candidates and the number of messages.
+  private func words(for cause: WaitCause) -> String {
+    switch cause {
+    case .noLeader: "there is no leader" + (leadersEnd.map { ", because \($0)" } ?? "")
+    case .messages(let errand, _, _): errand.travelWords
+    default: cause.wordings[0]
+    }
+  }
+
+  private mutating func note(_ development: Development) {
+    switch development {
+    case .elected(let node, _):
+      leader = node
+      leadersEnd = nil
+    case .crashed(let node) where node == leader: leadersEnd = leadersEnd ?? "\(nodeName(node)) crashed"
+    case .steppedDown(let node, _, _) where node == leader: leadersEnd = leadersEnd ?? "\(nodeName(node)) stepped down"
+    default: break
+    }
+  }
+}
+
+extension WaitCause.Errand {
+  fileprivate var travelWords: String {
+    switch self {
+    case .vote, .ack, .heartbeat, .confirmation: "the \(plural(rawValue)) are in flight"
+    case .forward, .proposal, .append, .readIndex, .commit: "the \(rawValue) is in flight"
+    }
+  }
+}

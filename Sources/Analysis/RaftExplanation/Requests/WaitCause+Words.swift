@@ -1,0 +1,83 @@
+import Raft
+import RaftSimulation
+
+extension WaitCause {
+  /// The ways to give the cause, longest first.
+  package var wordings: [String] {
+    switch self {
+    case .messages(let errand, let receivers, let count):
+      let start = count == 1 ? "its \(errand.rawValue) is" : "its \(errand.plural) are"
+      return ["\(start) in flight to \(nodeNames(receivers))", "\(start) in flight"]
+    case .disks(let nodes): return ["it waits for a disk write at \(nodeNames(nodes))", "it waits for a disk"]
+    case .obstructed(let obstruction): return obstruction.wordings
+    case .noLeader(let candidates):
+      if candidates.isEmpty { return ["there is no leader until a node times out", "there is no leader"] }
+      return ["there is no leader; \(subject(candidates, "is", "are")) campaigning", "there is no leader"]
+    case .catchUp(let nodes): return ["\(nodeNames(nodes)) must catch up first"]
+    case .heartbeat(let leader): return ["it waits for \(nodeName(leader))'s next heartbeat", "it waits for a heartbeat"]
+    case .resend(let node): return ["it waits for \(nodeName(node))'s timer to send it again", "it waits to be sent again"]
+    case .moreVotes(let leader):
+      return ["\(nodeName(leader)) waits for more votes, or for its timer", "\(nodeName(leader)) waits for more votes"]
+    case .earlierIndex(let index): return ["it waits for index \(index) to be decided", "it waits for index \(index)"]
+    case .rival(let index, let value, let proposer, let isKnown):
+      let loss = "index \(index) went to \(FallBack.label(value))"
+      let next = isKnown ? "pauses before it retries" : "retries once it sees that commit"
+      return ["\(loss), and \(nodeName(proposer)) \(next)", loss]
+    case .handover(let node): return ["\(nodeName(node)) holds it until a leader can take it", "\(nodeName(node)) holds it"]
+    case .stranded(let holders, let leader):
+      let lack = "the leader \(nodeName(leader)) lacks it"
+      return holders.isEmpty ? [lack] : ["only \(subject(holders, "has", "have")) it; \(lack)", lack]
+    case .strayMessage(let node):
+      return ["it is only in a message to \(nodeName(node)), which cannot take it now", "\(nodeName(node)) cannot take it now"]
+    case .notMember(let node):
+      return ["\(nodeName(node)) is not a member, so it will never be told", "\(nodeName(node)) is not a member"]
+    case .laterTerm(let node, let leader):
+      return ["\(nodeName(node)) is in a later term than the leader \(nodeName(leader))", "\(nodeName(node)) is in a later term"]
+    }
+  }
+}
+
+extension WaitCause.Errand {
+  fileprivate var plural: String {
+    switch self {
+    case .confirmation: "heartbeat replies"
+    case .readIndex: "read indexes"
+    default: rawValue + "s"
+    }
+  }
+}
+
+extension Obstruction {
+  fileprivate var wordings: [String] {
+    let causes = clauses.joined(separator: ", and ")
+    let consequence =
+      switch need {
+      case .majority(let leader): "\(nodeName(leader)) has no majority"
+      case .election: "no leader can be elected"
+      case .delivery: "it cannot reach the leader"
+      case .answer: "its client cannot be answered"
+      }
+    return ["\(consequence): \(causes)", causes]
+  }
+
+  /// One clause for each kind of fault.
+  private var clauses: [String] {
+    faults.byKind.map { group in clause(group[0], at: Set(group.map { $0.node(leader: hub) }).sorted()) }
+  }
+
+  private func clause(_ fault: Fault, at nodes: [NodeID]) -> String {
+    let names = nodeNames(nodes)
+    let hub = nodeName(hub)
+    return switch fault {
+    case .down: "\(subject(nodes, "is", "are")) down"
+    case .stalledDisk: nodes.count == 1 ? "the disk of \(names) is stalled" : "the disks of \(names) are stalled"
+    case .pausedApplication: "the application of \(names) is paused"
+    case .cut: "\(subject(nodes, "is", "are")) cut off from \(hub)"
+    case .blocked: "\(hub)'s messages with \(names) are blocked"
+    case .lossy: "\(hub)'s messages with \(names) are all lost"
+    case .held: "\(hub)'s messages with \(names) are held"
+    case .clock: "the clock of \(names) is stopped"
+    case .armedCrash, .slow, .delayed: "\(subject(nodes, "is", "are")) impaired"
+    }
+  }
+}

@@ -1,0 +1,52 @@
+import Raft
+import RaftSimulation
+
+/// What a request is waiting for at one moment.
+package enum WaitCause: Hashable, Sendable {
+  /// What a message does for the request.
+  package enum Errand: String, Hashable, Sendable {
+    case forward = "forwarded request"
+    case proposal, vote, append, ack, heartbeat
+    case confirmation = "heartbeat reply"
+    case readIndex = "read index"
+    case commit = "commit notice"
+  }
+
+  case messages(Errand, to: [NodeID], count: Int)
+  case disks([NodeID])
+  case obstructed(Obstruction)
+  case noLeader(candidates: [NodeID])
+  /// The leader must bring these logs up to the request's index first.
+  case catchUp([NodeID])
+  /// The leader repeats what is missing with its next heartbeat.
+  case heartbeat(leader: NodeID)
+  /// The client's node sends the request again when its timer fires.
+  case resend(NodeID)
+  case moreVotes(leader: NodeID)
+  case earlierIndex(LogIndex)
+  /// The proposer retries once it knows that the rival is committed, and may then back off.
+  case rival(LogIndex, EntryValue, proposer: NodeID, isKnown: Bool)
+  case handover(NodeID)
+  /// The leader lacks the value, and no proposer will send it again.
+  case stranded(holders: [NodeID], leader: NodeID)
+  /// Every copy is in a message that will be lost or ignored unless the user intervenes.
+  case strayMessage(to: NodeID)
+  case notMember(NodeID)
+  /// The client's node is in a later term, and ignores the leader.
+  case laterTerm(NodeID, leader: NodeID)
+}
+
+/// The faults that keep a request from its next step.
+package struct Obstruction: Hashable, Sendable {
+  enum Need: Hashable, Sendable {
+    case majority(leader: NodeID)
+    case election
+    case delivery
+    case answer
+  }
+
+  let need: Need
+  let faults: [Fault]
+  /// The node that is at one end of every faulty link.
+  let hub: NodeID
+}

@@ -1,0 +1,155 @@
+import Raft
+import RaftSimulation
+
+/// Finds what an unanswered request is waiting for, by following it from its copies to its next step.
+package struct WaitFinder {
+  let request: TrackedRequest
+  let cluster: Cluster
+  let leader: NodeID?
+
+  package init(_ request: TrackedRequest, in cluster: Cluster) {
+    self.request = request
+    self.cluster = cluster
+    leader = cluster.actingLeader
+  }
+
+  package var cause: WaitCause {
+    if let read = request.pendingRead(in: cluster) { return cause(of: read) }
+    if request.isCommitted { return causeOfLearning(request.index) }
+    if let leading = leader.flatMap(cluster.node), let index = request.logIndex(at: leading, in: cluster) {
+      return travel(.vote, decisiveVotes(at: index, to: leading.id)) ?? causeOfCommitting(index, at: leading.id)
+    }
+    let copies = Whereabouts(of: request, in: cluster)
+    let forwards = copies.messages.filter { $0.message.kind == .propose }
+    if let cause = travel(.forward, forwards) { return cause }
+    let isOnlyInMessages = copies.holders.isEmpty && copies.handovers.isEmpty && copies.proposal == nil
+    if isOnlyInMessages, let item = forwards.first ?? copies.messages.first { return cause(ofLastCopyIn: item) }
+    guard let leader else { return causeOfElecting }
+    return causeOfReaching(leader, copies)
+  }
+
+  // MARK: Before the leader has appended the value
+
+  private func cause(ofLastCopyIn item: InFlightMessage) -> WaitCause {
+    let receiver = item.message.to
+    if item.message.kind == .fastProposal, let cause = travel(.proposal, [item]) { return cause }
+    guard item.message.kind == .propose, receiver == leader else { return .strayMessage(to: receiver) }
+    let faults = blockers(on: item.link, [.propose]) + holds(on: [item])
+    return obstruction(.delivery, faults, around: receiver) ?? .strayMessage(to: receiver)
+  }
+
+  private func causeOfReaching(_ leader: NodeID, _ copies: Whereabouts) -> WaitCause {
+    if let holder = copies.handovers.first { return .handover(holder) }
+    let lastIndex = cluster.node(leader)?.lastLogIndex ?? 0
+    if let index = copies.proposal?.index, index <= lastIndex { return cause(ofRetryingFrom: index, leader: leader) }
+    let current = copies.messages.filter { item in !item.message.reject && item.message.entries.contains { $0.index > lastIndex } }
+    let proposals = current.filter { $0.message.kind == .fastProposal }
+    let votes = current.filter { $0.message.kind == .fastVote && $0.message.to == leader }
+    if let cause = travel(.proposal, proposals) ?? travel(.vote, votes) { return cause }
+    let writers = copies.diskQueues.filter(cluster.canWrite)
+    if !writers.isEmpty { return .disks(writers) }
+    if let index = undecidedIndex(at: leader) {
+      if let cause = missingMajority(at: leader) { return cause }
+      return index > lastIndex + 1 ? .earlierIndex(lastIndex + 1) : .moreVotes(leader: leader)
+    }
+    guard copies.proposal != nil else { return .stranded(holders: copies.holders, leader: leader) }
+    return causeOfResending(.fastProposal, to: leader)
+  }
+
+  /// The index for which the leader has a vote for the value.
+  private func undecidedIndex(at leader: NodeID) -> LogIndex? {
+    let tallies = cluster.replica(of: leader)?.fastTallies ?? []
+    return tallies.first { tally in tally.decided == nil && tally.candidates.contains { request.isCopy($0.entry) } }?.index
+  }
+
+  private func cause(ofRetryingFrom index: LogIndex, leader: NodeID) -> WaitCause {
+    let isKnown = cluster.running(request.node)?.knownCommit ?? 0 >= index
+    if !isKnown, case .obstructed(let obstruction) = causeOfLearning(index) { return .obstructed(obstruction) }
+    guard let winner = cluster.commits[index]?.entry ?? cluster.node(leader)?.logEntry(at: index) else { return .resend(request.node) }
+    return .rival(index, EntryValue(winner), proposer: request.node, isKnown: isKnown)
+  }
+
+  private func causeOfResending(_ kind: MessageKind, to leader: NodeID) -> WaitCause {
+    let link = Link(from: request.node, to: leader)
+    var faults = blockers(on: link, [kind])
+    if cluster.replica(of: request.node)?.leader != leader { faults += blockers(on: link.reversed, [.heartbeat]) }
+    return obstruction(.delivery, faults, around: leader) ?? .resend(request.node)
+  }
+
+  /// The votes in flight, if they complete a fast quorum.
+  private func decisiveVotes(at index: LogIndex, to leader: NodeID) -> [InFlightMessage] {
+    guard cluster.settings.fastPath, let tally = cluster.tally(at: index, of: leader) else { return [] }
+    let counted = (tally.candidates.first { $0.content == tally.decided }?.voters ?? []) + [leader]
+    let votes = cluster.network.messages.filter { item in
+      guard item.message.kind == .fastVote, item.message.to == leader, !counted.contains(item.sender) else { return false }
+      return isMoving(item) && request.isCarried(by: item.message, in: cluster)
+    }
+    return Set(counted + votes.map { $0.sender }).count >= tally.fastQuorum ? votes : []
+  }
+
+  // MARK: Until the client's node knows of a commit
+
+  private func causeOfLearning(_ index: LogIndex) -> WaitCause {
+    let node = request.node
+    let isRemoved = leader.map { $0 != node && cluster.progress(of: node, at: $0) == nil } == true
+    guard let own = cluster.running(node) else {
+      return isRemoved ? .notMember(node) : .obstructed(Obstruction(need: .answer, faults: [.down(node)], hub: node))
+    }
+    let notices = cluster.network.messages.filter { item in
+      item.message.to == node && item.message.term >= own.term && item.message.announcesCommit(of: index)
+    }
+    let lastIndex = own.replica.log.lastIndex
+    let acceptable = notices.filter { $0.message.kind != .append || $0.message.index <= lastIndex }
+    if let cause = travel(.commit, acceptable) { return cause }
+    guard let leader, let leading = cluster.running(leader) else { return causeOfElecting }
+    if isRemoved { return .notMember(node) }
+    let link = Link(from: leader, to: node)
+    let isMatched = cluster.progress(of: node, at: leader)?.match ?? 0 >= index
+    if let cause = obstruction(.answer, blockers(on: link, [isMatched ? .heartbeat : .append]), around: leader) { return cause }
+    if leading.knownCommit < index { return causeOfCommitting(index, at: leader) }
+    if own.term > leading.term { return .laterTerm(node, leader: leader) }
+    if isMatched { return .heartbeat(leader: leader) }
+    let faults = blockers(of: node) + blockers(on: link.reversed, [.appendResponse, .heartbeatResponse])
+    if let cause = obstruction(.answer, faults, around: leader) { return cause }
+    return isCatchingUp(node, with: leader) ? .catchUp([node]) : .heartbeat(leader: leader)
+  }
+
+  // MARK: Reads
+
+  private func cause(of read: ReadRequest) -> WaitCause {
+    if let index = read.index { return causeOfApplying(index) }
+    let carriers = cluster.network.messages.filter { $0.message.carries(read) }
+    if let cause = travel(.readIndex, carriers.filter { $0.message.kind == .readIndexResponse }) { return cause }
+    guard let leader else { return travel(.forward, carriers) ?? causeOfElecting }
+    let returnPath = blockers(on: Link(from: leader, to: read.node), [.readIndexResponse])
+    if let round = cluster.round(confirming: read, at: leader) { return cause(ofCollecting: .confirmations(round: round), at: leader) }
+    if let index = cluster.index(holding: read, at: leader) { return causeOfCommitting(index, at: leader) }
+    if cluster.isPostponed(read, at: leader), let committed = cluster.replica(of: leader)?.log.committed {
+      return causeOfCommitting(committed + 1, at: leader)
+    }
+    if let cause = travel(.forward, carriers) { return cause }
+    let knowsLeader = cluster.replica(of: read.node)?.leader == leader
+    if !knowsLeader && cluster.progress(of: read.node, at: leader) == nil { return .notMember(read.node) }
+    let resending = causeOfResending(.readIndex, to: leader)
+    guard resending == .resend(read.node) else { return resending }
+    return obstruction(.answer, returnPath, around: leader) ?? resending
+  }
+
+  private func causeOfApplying(_ index: LogIndex) -> WaitCause {
+    let node = request.node
+    if cluster.running(node)?.knownCommit ?? 0 < index { return causeOfLearning(index) }
+    let pauses = cluster.faults(of: node).filter { $0 == .pausedApplication(node) }
+    return obstruction(.answer, pauses.isEmpty ? blockers(of: node) : pauses, around: node) ?? .disks([node])
+  }
+}
+
+extension Message {
+  package func announcesCommit(of index: LogIndex) -> Bool {
+    switch kind {
+    case .append: max(commit, fastCommit) >= index && self.index + LogIndex(entries.count) >= index
+    case .heartbeat: max(commit, fastCommit) >= index
+    case .snapshot: snapshot?.index ?? 0 >= index
+    default: false
+    }
+  }
+}

@@ -1,0 +1,105 @@
+import ClusterView
+import ClusterViewBuilder
+import Raft
+import RaftSession
+import RaftSimulation
+import TestSupport
+import Testing
+
+@Suite("The reasons and lives of random runs") struct RandomReasonTests {
+  private static let eventsBetweenChecks: Int = 97
+
+  private var checkCounts: [String: Int] = [:]
+  private var seed: UInt64 = 0
+
+  @Test("Each reason holds in an experiment, no count decreases, and the waits add up") mutating func reasons() {
+    for seed in Seeds.range(usual: 2000, sample: 12) {
+      self.seed = seed
+      let schedule = RandomSchedule.withAnySettings(seed: seed)
+      var settings = schedule.cluster.settings
+      settings.dropsWhenDown = seed % 3 == 0
+      var run = Run(settings: settings)
+      var journal = JournalCount()
+      var delays: [Int] = []
+      for input in schedule.inputs {
+        journal.add(run.apply(input), after: run.cluster)
+        checkDelays(in: run, against: &delays)
+        if run.cursor % Self.eventsBetweenChecks == 0 { checkRows(of: run, journal) }
+      }
+      checkLives(of: run, journal)
+    }
+    print("COUNTS", checkCounts)
+    #expect(Set(checkCounts.keys).isSuperset(of: ["in flight", "fault", "lost", "waiting", "waits"]))
+  }
+
+  private mutating func check(_ claim: String, _ holds: Bool?, _ text: String, in run: Run) {
+    guard let holds else { return }
+    checkCounts[claim, default: 0] += 1
+    if !holds { Issue.record("seed \(seed), event \(run.cursor), \(claim): \(text)") }
+  }
+
+  private mutating func checkDelays(in run: Run, against earlier: inout [Int]) {
+    let history = run.cluster.requestHistory
+    earlier += Array(repeating: 0, count: run.requestCount - earlier.count)
+    for row in earlier.indices where history.records[row].loss == nil {
+      let count = history.wait(ofRequestAt: row, in: run.cluster).count
+      if count != earlier[row] { check("delays", count > earlier[row], "row \(row)", in: run) }
+      earlier[row] = count
+    }
+  }
+
+  private mutating func checkRows(of run: Run, _ journal: JournalCount) {
+    let rows = Array(zip(run.results(0..<run.requestCount), journal.fates)).filter { !$0.0.isAnswered }
+    for (result, fate) in rows where result.outcome != .lost {
+      let experiment = ReasonExperiment(reason: result.reasons[0], fate: fate, cluster: run.cluster)
+      check("in flight", experiment.areMessagesReal, result.text, in: run)
+      check("fault", experiment.doesRepairHelp, result.text, in: run)
+    }
+    let waiting = rows.filter { $0.0.outcome == .waiting }.compactMap(\.1.write)
+    let committable = committableWrites(in: run.cluster, lookingFor: waiting)
+    for (result, fate) in rows {
+      guard let write = fate.write else { continue }
+      if result.outcome == .lost { check("lost", !committable.contains(write), result.text, in: run) }
+      if result.outcome == .waiting { check("waiting", committable.contains(write), result.text, in: run) }
+    }
+  }
+
+  /// Tries waiting, and electing each node. While a write is missing, it also tries each set of voters.
+  private func committableWrites(in cluster: Cluster, lookingFor wanted: [RequestID]) -> Set<RequestID> {
+    var found: Set<RequestID> = []
+    func finish(_ start: Future) {
+      var future = start
+      future.run(ticks: 6 * cluster.settings.electionTicks) { $0.cluster.isSettled }
+      found.formUnion(future.cluster.commits.records.compactMap { ApplicationCommand(decoding: $0.entry.data)?.request })
+    }
+    let repaired = Future(cluster, after: Future(cluster).repairs)
+    finish(Future(cluster))
+    finish(repaired)
+    let ids = cluster.nodes.map(\.id)
+    for absent in 0..<1 << ids.count where absent.nonzeroBitCount * 2 <= ids.count {
+      let voters = ids.indices.filter { absent >> $0 & 1 == 0 }.map { ids[$0] }
+      for candidate in voters where absent == 0 || !found.isSuperset(of: wanted) {
+        var future = repaired
+        future.elect(candidate, by: voters.filter { $0 != candidate })
+        finish(future)
+      }
+    }
+    return found
+  }
+
+  private mutating func checkLives(of run: Run, _ journal: JournalCount) {
+    for row in stride(from: Int(seed % 4), to: run.requestCount, by: 4) {
+      let fate = journal.fates[row]
+      let result = run.results(row..<row + 1)[0]
+      guard let life = run.life(of: fate.request.event) else { return check("life", false, result.text, in: run) }
+      let events = life.steps.map(\.event)
+      check("order", events == events.sorted(), result.text, in: run)
+      check("commit", life.steps.first { $0.kind == .commit }?.event == fate.commit?.event, result.text, in: run)
+      guard result.outcome != .lost else { continue }
+      let times = [fate.request.event, fate.answer?.event ?? run.cursor].compactMap { run.record(of: $0)?.time }
+      let total = life.waits.reduce(UInt64(0)) { $0 + $1.microseconds }
+      check("waits", total == times[1] - times[0], result.text, in: run)
+      check("time", durationText(total) == result.timeText, result.text, in: run)
+    }
+  }
+}

@@ -1,0 +1,90 @@
+import Raft
+import RaftSimulation
+
+/// Reads the English of a row's reason, and tests what it says on copies of the cluster.
+struct ReasonExperiment {
+  let reason: String
+  let fate: JournalCount.Fate
+  let cluster: Cluster
+
+  private var patience: Int { 12 * cluster.settings.electionTicks }
+
+  private func nodes(in text: Substring) -> [NodeID] { text.matches(of: /S(\d)/).compactMap { UInt64($0.1).map { NodeID($0) } } }
+
+  // MARK: Messages
+
+  /// Nil if the reason names no message.
+  var areMessagesReal: Bool? {
+    guard reason.contains("in flight to"), let match = reason.firstMatch(of: /its ([a-z ]+) (?:is|are) in flight to ([^;]+)/) else {
+      return nil
+    }
+    let moving = cluster.network.messages.filter { cluster.network.status(of: $0) == .inFlight }
+    return nodes(in: match.2).allSatisfy { receiver in
+      moving.contains { $0.message.to == receiver && isOwn($0, called: match.1) }
+    }
+  }
+
+  private func isOwn(_ item: InFlightMessage, called name: Substring) -> Bool {
+    let message = item.message
+    let read = cluster.node(fate.request.node)?.reads.first { $0.number == fate.read }
+    let isCarrier = message.entries.contains { entry in
+      guard let write = fate.write else { return entry.data == read?.context }
+      return entry.isWrite(write) || cluster.node(item.sender)?.entry(at: entry.index)?.isWrite(write) == true
+    }
+    if name.hasPrefix("forwarded") { return isCarrier && [.propose, .readIndex].contains(message.kind) }
+    if name.hasPrefix("proposal") { return isCarrier && message.kind == .fastProposal }
+    if name.hasPrefix("vote") { return isCarrier && message.kind == .fastVote }
+    if name.hasPrefix("read index") { return isCarrier && message.kind == .readIndexResponse }
+    if name.hasPrefix("heartbeat") { return read != nil && !message.context.isEmpty && item.sentByEvent >= fate.request.event }
+    if name.hasPrefix("commit") {
+      return max(message.commit, message.fastCommit, message.snapshot?.index ?? 0) >= fate.index ?? read?.index ?? .max
+    }
+    let isAck = name.hasPrefix("ack")
+    guard message.kind == (isAck ? .appendResponse : .append), let leader = cluster.node(isAck ? message.to : message.from) else {
+      return false
+    }
+    let reach = message.index + LogIndex(message.entries.count)
+    guard let write = fate.write else { return reach > leader.currentHardState.commit }
+    return leader.logEntries(from: 1).contains { $0.index <= reach && $0.isWrite(write) }
+  }
+
+  // MARK: Faults
+
+  /// Whether the wait ends sooner without the named faults, with the others either all in place or all removed. Nil if it names none.
+  var doesRepairHelp: Bool? {
+    let clauses = reason.split(separator: /(?::|;|, and)\s/)
+    let signs = ["is down", "are down", "stalled", "paused", "cut off from", "messages with"]
+    guard signs.contains(where: reason.contains) else { return nil }
+    let repairs = Future(cluster).repairs
+    let named = repairs.filter { repair in clauses.contains { isNamed(repair, in: $0) } }
+    let others = repairs.filter { !named.contains($0) }
+    return [[], others].contains { context in
+      let repaired = ticksToWait(after: named + context, atMost: patience)
+      return repaired != .max && ticksToWait(after: context, atMost: repaired) == .max
+    }
+  }
+
+  private func isNamed(_ repair: Input, in clause: Substring) -> Bool {
+    let named = nodes(in: clause)
+    func joinsNamed(_ link: Link) -> Bool { named.contains(link.from) && named.contains(link.to) }
+    return switch repair {
+    case .restart(let node): named.contains(node) && (clause.hasSuffix("is down") || clause.hasSuffix("are down"))
+    case .stallDisk(let node, _): named.contains(node) && clause.hasSuffix("stalled")
+    case .holdApplication(let node, _): named.contains(node) && clause.hasSuffix("paused")
+    case .reconnect(let links): joinsNamed(links[0]) && clause.contains("cut off from")
+    case .unblock(let links, _): joinsNamed(links[0]) && clause.hasSuffix("blocked")
+    case .loseMessages(let links, _): joinsNamed(links[0]) && clause.hasSuffix("all lost")
+    case .release(let number): clause.hasSuffix("held") && cluster.network.message(number).map { joinsNamed($0.link) } == true
+    default: false
+    }
+  }
+
+  /// An uncommitted value waits until it is committed or gone, and any other request until its answer.
+  private func ticksToWait(after repairs: [Input], atMost ticks: Int) -> Int {
+    var future = Future(cluster, after: repairs)
+    return future.run(ticks: ticks) { state in
+      guard let write = fate.write, fate.commit == nil else { return state.isAnswered(fate) }
+      return state.index(of: write) != nil || !state.hasCopy(of: write)
+    }
+  }
+}
