@@ -83,7 +83,9 @@ let apps: [Target] = [
   Layer.apps.module("UserFiles", ["Platform", "TerminalUI", "TextFormats", "Themes"]),
   Layer.apps.module(
     "WebScreen",
-    session + ["Pictures", "Presentation", "RaftLessons", "RaftRecording", "RaftTraces", "TerminalUI", "TextFormats", "Themes"]),
+    session + [
+      "Pictures", "Presentation", "RaftExport", "RaftLessons", "RaftRecording", "RaftTraces", "TerminalUI", "TextFormats", "Themes",
+    ]),
   .executableTarget(
     name: "fastraft",
     dependencies: session + [
@@ -106,7 +108,9 @@ let screen: [Target] = [
     ]),
   Layer.screen.module(
     "RaftExport",
-    session + ["BuiltInFiles", "ClusterView", "ClusterViewBuilder", "Pictures", "RaftExplanation", "RaftTraces", "TextFormats"],
+    session + [
+      "BuiltInFiles", "ClusterView", "ClusterViewBuilder", "Pictures", "RaftExplanation", "RaftTraces", "TerminalUI", "TextFormats",
+    ],
     exclude: [
       "lesson-page.html", "lesson-page.js", "page.css", "page.html", "pictures.js", "race-page.html", "race-page.js", "run-page.html",
       "run-page.js",

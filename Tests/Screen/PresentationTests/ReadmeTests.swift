@@ -1,5 +1,6 @@
 import Foundation
 import Presentation
+import RaftExport
 import RaftSession
 import RaftSimulation
 import TerminalUI

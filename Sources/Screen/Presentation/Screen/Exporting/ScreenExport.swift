@@ -47,7 +47,7 @@ struct ScreenExport {
     guard format.hasParts, has(part) else { return nil }
     let title = "\(title): \(part.rawValue)"
     if format == .svg && part == .messages, let diagram = source.timeDiagram(from: first, names: screen.session.names) {
-      return TimeDiagramSVG(diagram: diagram, theme: theme, ground: .matching(theme)).text(title: title)
+      return TimeDiagramSVG(diagram: diagram, theme: theme).text(title: title)
     }
     return format.text(of: buffer(of: part, from: first, size: size, glyphs: glyphs), theme: theme, title: title)
   }

@@ -1,10 +1,9 @@
 import ClusterView
-import RaftExport
 import TerminalUI
 import TextFormats
 
 /// Renders a message diagram with a proportional time axis as SVG, in the colours of a theme.
-struct TimeDiagramSVG {
+package struct TimeDiagramSVG {
   let diagram: TimeDiagram
   let theme: Theme
   let ground: SVGExport.DefaultColors
@@ -12,7 +11,13 @@ struct TimeDiagramSVG {
   private static let headerHeight: Int = 30
   private static let keyHeight: Int = 24
 
-  func text(title: String) -> String {
+  package init(diagram: TimeDiagram, theme: Theme) {
+    self.diagram = diagram
+    self.theme = theme
+    ground = .matching(theme)
+  }
+
+  package func text(title: String) -> String {
     let height: Int = Self.headerHeight + diagram.axis.height + Self.keyHeight
     var elements: [String] = diagram.lanes.map { lane in
       lane.isLeader ? badge(lane.name, .leader, x: lane.x, y: 16) : text(lane.name, .text, x: lane.x, y: 16, " text-anchor=\"middle\"")

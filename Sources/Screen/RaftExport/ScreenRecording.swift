@@ -1,4 +1,3 @@
-import RaftExport
 import TerminalUI
 
 /// Turns frames into a recording for asciinema. Only rows that changed are written.
