@@ -102,6 +102,8 @@ public struct VoteTally: Hashable, Sendable {
   package var fastQuorum: Int?
   /// An index that has to be filled or committed before this one can commit.
   package var awaitedIndex: LogIndex?
+  /// Whether the marks stand for what the nodes store, which the leader may not have heard of.
+  package var countsCopies: Bool = false
 
   public init(title: String, purpose: MessageView.Purpose) {
     self.title = title

@@ -6,7 +6,7 @@ import Raft
 package struct Wave: Hashable, Sendable {
   /// The idle time before the wave, in microseconds. 0 if it was too short to mention.
   package var pause: UInt64 = 0
-  package internal(set) var notesBefore: [BoardNote] = []
+  package var notesBefore: [BoardNote] = []
   /// In the order in which they were sent.
   package var fans: [Fan] = []
   /// The crashes of the wave's senders.

@@ -61,6 +61,7 @@ struct BoardHistory: Hashable, Sendable {
     case .joined(let node): add(.restart, "starts", at: node, record)
     case .linksCut(let links): add(.cut, run.splitsCluster(links) ? "split" : "cut", at: nil, record)
     case .linksHealed: add(.heal, "healed", at: nil, record)
+    case .committedConflictingValue(let node, _, _): add(.violation, "commits", at: node, record)
     case .diskFailed(let fault): add(.refusal, "loses writes", at: fault.node, record)
     case .denied(let node, .noLeader), .denied(let node, .handingOver), .denied(let node, .removed),
       .denied(let node, .tailFull):

@@ -161,6 +161,10 @@ extension TraceRun {
       }
       return Dictionary(keepingFirst: pairs)
     }
+    func thresholds(_ owner: Node, _ marks: [NodeID: VoteTally.Mark], _ unit: String, to effect: String) -> [VoteTally.Threshold] {
+      let members = replay.membership(of: states[Int(owner)])?.value
+      return members?.thresholds(unit, to: effect) { marks[Self.id($0)] != .missing } ?? []
+    }
     var tallies: [VoteTally] = []
     let leader = view.leader.map { Node($0.value - 1) }
     let firstOpen = leader.flatMap { states[Int($0)].commit }.map { $0 + 1 }
@@ -170,6 +174,8 @@ extension TraceRun {
       var tally = VoteTally(index: LogIndex(index), purpose: .replication)
       let holders: [NodeID: VoteTally.Mark] = marks(leader) { replay.logs.entry(at: index, in: $0.log)?.term == entry.term }
       tally.options = [VoteTally.Option(label: Replay.shortened(entry.value.map(value) ?? "?", to: 12), marks: holders)]
+      tally.thresholds = thresholds(leader, holders, "node", to: "make a majority")
+      tally.countsCopies = true
       if tallies.isEmpty { tally.note = "Nodes that report having the entry. The leader may not know of them yet." }
       tallies.append(tally)
     }
@@ -181,10 +187,27 @@ extension TraceRun {
         label: view.name(of: Self.id(candidate)), marks: marks(candidate) { $0.term == term && $0.vote == .node(candidate) })
       option.node = Self.id(candidate)
       option.hasLost = winner != nil && winner != candidate
+      if tally.options.allSatisfy({ $0.count < option.count }) {
+        tally.thresholds = thresholds(candidate, option.marks, "vote", to: "win")
+      }
       tally.options.append(option)
     }
     if winner != nil { tally.outcome = .reached("elected") }
     return tally.options.isEmpty ? tallies : tallies + [tally]
+  }
+}
+
+extension Membership {
+  /// One threshold for each half of the configuration.
+  fileprivate func thresholds(_ unit: String, to effect: String, isCounted: (Member) -> Bool) -> [VoteTally.Threshold] {
+    let halves = outgoing.isEmpty ? [(voters, unit)] : [(voters, "new voter"), (outgoing, "old voter")]
+    return halves.map { members, unit in
+      let count = members.count(where: isCounted)
+      let majority = members.count / 2 + 1
+      var threshold = VoteTally.Threshold(count, of: majority, unit, to: effect, isReached: count >= majority)
+      threshold.needsUnit = !outgoing.isEmpty
+      return threshold
+    }
   }
 }
 

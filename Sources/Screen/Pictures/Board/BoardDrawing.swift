@@ -164,7 +164,9 @@ package struct BoardDrawing {
     } else if blockedCount > 0 {
       long += blockedCount == leftOut.count ? " blocked" : " (\(blockedCount) ø)"
     }
-    let fitsLong = place.height > 1 && long.count <= place.width + 1
+    // The stores have their title on this line.
+    let room = contents.hasStores ? place.width : place.width + 1
+    let fitsLong = place.height > 1 && long.count <= room
     canvas.write(StyledText(fitsLong ? long : count, .dim), at: Point(x: place.x, y: max(place.maxY - 2, place.y)))
   }
 
@@ -187,5 +189,4 @@ package struct BoardDrawing {
     }
     layout.stores?.draw(rows, in: layout.storesArea, on: &canvas)
   }
-
 }

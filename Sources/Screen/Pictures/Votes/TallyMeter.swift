@@ -20,7 +20,8 @@ struct TallyMeter {
 
   /// What the marks stand for.
   var unit: String {
-    if tally.thresholds.isEmpty && tally.fastQuorum == nil && tally.purpose != .election { return "copies" }
+    let hasNoQuorum = tally.thresholds.isEmpty && tally.fastQuorum == nil && tally.purpose != .election
+    if tally.countsCopies || hasNoQuorum { return "copies" }
     return switch tally.purpose {
     case .fastTrack: "votes"
     case .election: "reports"

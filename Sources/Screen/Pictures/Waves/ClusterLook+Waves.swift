@@ -6,7 +6,12 @@ extension ClusterLook {
   /// The waves that a board may show, with only the messages between nodes that have a row.
   func waves(of view: ClusterView, among nodes: [NodeID]) -> [Wave] {
     let hidden = hiddenMessages
-    func isHidden(_ message: MessageView) -> Bool { message.status.isPending && hidden.contains(message.number) }
+    let lateVotes = stage?.lateVotes ?? []
+    let showsAll = hidden.isEmpty && stage?.firstEvent == nil && nodes.count == view.nodes.count
+    if showsAll && view.isComplete && stage?.showsOnlyFirstNode != true { return view.waves }
+    func isHidden(_ message: MessageView) -> Bool {
+      (message.status.isPending ? hidden : lateVotes).contains(message.number)
+    }
     func hasRows(_ message: MessageView) -> Bool { nodes.contains(message.from) && nodes.contains(message.to) }
     func isShown(_ message: MessageView) -> Bool { hasRows(message) && !isHidden(message) }
     var waves = view.waves
@@ -28,18 +33,30 @@ extension ClusterLook {
     guard let firstEvent = stage?.firstEvent else { return waves }
     // The page says when time passes.
     for place in waves.indices { waves[place].pause = 0 }
+    // A lone node has no messages to divide its past into waves.
+    if nodes.count == 1 {
+      for place in waves.indices { waves[place].notesBefore.removeAll { $0.event <= firstEvent } }
+    }
     return Array(waves[start(ofPageAfter: firstEvent, in: waves)...])
   }
 
   /// The numbers of the messages that a lesson's page is about, besides those that it points at:
-  /// those that change the leader or, on a page with nothing else, its bookkeeping.
+  /// those that change the leader or commit an entry or, on a page with nothing else, its bookkeeping.
   func topics(among waves: [Wave]) -> [Int] {
     guard let stage, let firstEvent = stage.firstEvent else { return [] }
     let own = waves.flatMap { $0.fans }.filter { fan in fan.contains { ($0.endedIn ?? $0.sentIn) > firstEvent } }
     if own.allSatisfy({ $0.isBookkeeping }) { return own.prefix(2).map { $0.first.number } }
     guard stage.isAtRest else { return [] }
     let changes = own.filter { fan in fan.notes.contains { $0.kind == .election || $0.kind == .stepDown } }
-    return changes.suffix(1).map { $0.first.number }
+    return (changes.suffix(1) + lastReplication(among: own)).map { $0.first.number }
+  }
+
+  /// The last append that led to a commit, and its acknowledgements. What follows them says less.
+  private func lastReplication(among fans: [Fan]) -> [Fan] {
+    if fans.contains(where: { !$0.isBookkeeping && $0.has(.inFlight) }) { return [] }
+    guard let replies = fans.last(where: { fan in fan.notes.contains { $0.kind == .commit } }) else { return [] }
+    let append = fans.last { $0.first.content.kind == .append && $0.first.content.hasEntries && $0.causes(replies) }
+    return append.map { [$0, replies] } ?? []
   }
 
   /// A lesson's page shows its own waves, and the earlier ones that led to them.

@@ -118,8 +118,8 @@ struct FanShape {
     }
     let notes = wires.flatMap { $0.notes }
     let commits = notes.contains { $0.kind == .commit }
-    // A win, a commit or a refusal is the news, whatever else the node did.
-    for note in notes.filter({ [.election, .commit, .refusal].contains($0.kind) }) + notes {
+    // A change of leader, a commit or a refusal is the news, whatever else the node did.
+    for note in notes.filter({ [.election, .stepDown, .commit, .refusal].contains($0.kind) }) + notes {
       let isToldByRank = note.kind == .earlierRival && rank ?? 1 > 1
       let isToldByCommit = note.kind == .answer && commits
       let text = style.text(of: note)

@@ -51,11 +51,11 @@ struct WavesDrawing {
   func draw(at time: UInt64?, firstBrightWave: Int = 0, on canvas: inout PictureCanvas) {
     guard !rows.ids.isEmpty else { return }
     for (node, y) in zip(view.nodes[rows.positions], rows.lines) { drawLifeline(of: node, y: y, on: &canvas) }
+    for item in placed where item.column.followsOmission {
+      for y in rows.lines { canvas.write(StyledText("…", .dim), at: Point(x: item.x - 1, y: y)) }
+    }
     drawWalls(on: &canvas)
     for item in placed {
-      if item.column.followsOmission {
-        for y in rows.lines { canvas.write(StyledText("…", .dim), at: Point(x: item.x - 1, y: y)) }
-      }
       guard let shape = item.column.shape else {
         drawNotes(item, on: &canvas)
         continue
