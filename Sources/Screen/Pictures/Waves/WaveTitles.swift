@@ -45,7 +45,13 @@ struct WaveTitles {
   }
 
   private static func isAboutOtherValues(_ fan: Fan, than request: RequestDelays) -> Bool {
-    fan.first.content.purpose == .fastTrack && !fan.contains { $0.content.value.contains(text: request.label) }
+    guard fan.first.content.purpose == .fastTrack else { return false }
+    // A batch is written as `x,y` or `x…z`.
+    let label = request.label
+    return !fan.contains { message in
+      let value = message.content.value
+      return value == label || [",", "…"].contains { value.hasPrefix(label + $0) || value.hasSuffix($0 + label) }
+    }
   }
 
   private static func request(among requests: [RequestDelays], about subject: NewsItem?) -> RequestDelays? {
