@@ -49,38 +49,40 @@ struct Painter {
   }
 
   private mutating func paint(_ row: ArraySlice<Cell>, over before: ArraySlice<Cell>?, y: Int, width: Int) {
-    if let before, Self.hasSameBytes(row, before) { return }
-    let cells: ArraySlice<Cell> = row.prefix(width)
-    func isChanged(_ index: Int) -> Bool { before?[index] != cells[index] }
-    guard let first = cells.indices.first(where: isChanged), let last = cells.indices.last(where: isChanged) else { return }
-    // Spaces take the colour of the preceding text (see `gapLength`), so also repaint the cells around the changed ones.
-    let range: Range<Int> = (first - Self.gapLength - 1..<last + Self.gapLength + 2).clamped(to: cells.indices)
-    // Adjacent cells usually share a style, so cache the last lookup.
-    var cached: (style: Style, rendition: Rendition)?
-    var ink: (rendition: Rendition, end: Int)?
-    for index in range where !cells[index].isContinuation {
-      let cell: Cell = cells[index]
-      var rendition: Rendition = cached.flatMap { $0.style == cell.style ? $0.rendition : nil } ?? rendition(of: cell.style)
-      cached = (cell.style, rendition)
-      if cell.scalar == " " && rendition.affectsOnlyGlyph {
-        if let ink, index < ink.end { rendition = ink.rendition } else if !isChanged(index) && index < first { continue }
-      } else {
-        let gap: Range<Int> = index + 1..<min(index + Self.gapLength + 2, cells.endIndex)
-        let next: Int? = rendition.affectsOnlyGlyph ? gap.first { cells[$0].scalar != " " } : nil
-        ink = next.map { (rendition, $0) }
-        if !isChanged(index) { continue }
+    row.withUnsafeBufferPointer { cells in
+      (before ?? []).withUnsafeBufferPointer { former in
+        guard let start = cells.baseAddress else { return }
+        paint(RowChange(cells: start, former: before == nil ? nil : former.baseAddress, width: width), y: y)
       }
-      put(cell, rendition, x: index - cells.startIndex, y: y, width: width)
     }
   }
 
-  /// Compares two rows bytewise, which is faster than comparing their cells. Differing struct padding can make equal rows look different,
-  /// which is harmless because the caller then compares them cell by cell.
-  private static func hasSameBytes(_ one: ArraySlice<Cell>, _ other: ArraySlice<Cell>) -> Bool {
-    one.withUnsafeBytes { one in
-      other.withUnsafeBytes { other in
-        guard let first = one.baseAddress, let second = other.baseAddress else { return true }
-        return memcmp(first, second, one.count) == 0
+  private mutating func paint(_ row: RowChange, y: Int) {
+    guard let changed = row.changedColumns else { return }
+    // Spaces take the colour of the preceding text (see `gapLength`), so also repaint the cells around the changed ones.
+    let start = max(changed.lowerBound - Self.gapLength - 1, 0)
+    let end = min(changed.upperBound + Self.gapLength + 1, row.width)
+    // Adjacent cells usually share a style, so keep the last lookup.
+    var style = row.cells[start].style
+    var own = rendition(of: style)
+    var ink = own
+    var inkEnd = 0
+    for x in start..<end where !row.cells[x].isContinuation {
+      let cell = row.cells[x]
+      if cell.style != style {
+        style = cell.style
+        own = rendition(of: style)
+      }
+      guard cell.isSpace && own.affectsOnlyGlyph else {
+        ink = own
+        inkEnd = own.affectsOnlyGlyph ? row.nextGlyph(after: x, gapMax: Self.gapLength) ?? 0 : 0
+        if row.isChanged(x) { put(cell, own, x: x, y: y, width: row.width) }
+        continue
+      }
+      if x < inkEnd {
+        put(cell, ink, x: x, y: y, width: row.width)
+      } else if x >= changed.lowerBound {
+        put(cell, own, x: x, y: y, width: row.width)
       }
     }
   }

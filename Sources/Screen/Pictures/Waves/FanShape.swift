@@ -4,7 +4,9 @@ import TerminalUI
 
 /// The texts of a fan and their widths. Senders join a vertical trunk from the left, and arrows
 /// leave it to the right.
-struct FanShape {
+///
+/// It is a class so that the columns, most of which are never measured, stay cheap to copy.
+final class FanShape {
   /// Where a wire meets a node's row.
   struct End {
     let node: NodeID
@@ -50,7 +52,7 @@ struct FanShape {
     width = max(trunk + 1 + rightWidth + 1, labelWidth + Self.labelGap)
   }
 
-  private mutating func addSenders(_ style: WaveStyle) {
+  private func addSenders(_ style: WaveStyle) {
     for wire in fan.isReply ? fan.wires : [fan.wires[0]] {
       let content = wire.message.content
       let text = content.answer.isEmpty ? "●" : content.answer
@@ -60,7 +62,7 @@ struct FanShape {
     }
   }
 
-  private mutating func addReceivers(armLength: Int, _ style: WaveStyle) {
+  private func addReceivers(armLength: Int, _ style: WaveStyle) {
     let arrivals = fan.isReply ? [fan.wires] : fan.wires.map { [$0] }
     let remarks = arrivals.map { self.remarks(on: $0, style) }
     let hasLongRemark = remarks.joined().contains { $0.columns > "2nd".count }

@@ -89,7 +89,6 @@ struct WaveSelection {
 
   /// Adds a wave's news, beginning with the causes of what is shown. Returns whether all of it fits.
   private mutating func addEarlier(_ wave: [WaveColumn]) -> Bool {
-
     let fans = wave.filter { $0.fan?.isBookkeeping == false }
     let hasAllFans = add(causes(among: wave, of: columns) + fans.reversed(), skipsRetries: wave.allSatisfy { $0.notes.isEmpty })
     // A timeout or a pause would seem to lead to whatever is drawn next.

@@ -44,6 +44,8 @@ public struct Cell: Hashable, Sendable {
   /// The character's only scalar, or nil if it has combining marks.
   public var scalar: Unicode.Scalar? { low <= Self.scalarMask ? Unicode.Scalar(UInt32(low)) : nil }
 
+  package var isSpace: Bool { low == 0x20 }
+
   /// Whether this cell is the second half of a wide character.
   public var isContinuation: Bool { width == 0 }
 }

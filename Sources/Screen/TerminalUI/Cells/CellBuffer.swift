@@ -16,6 +16,11 @@ public struct CellBuffer: Hashable, Sendable {
     cells = Array(repeating: .blank, count: size.width * size.height)
   }
 
+  private init(size: Size, cells: [Cell]) {
+    self.size = size
+    self.cells = cells
+  }
+
   public var bounds: Rect { Rect(size) }
 
   /// The cell at the given position, which must be in bounds.
@@ -45,11 +50,13 @@ public struct CellBuffer: Hashable, Sendable {
   /// Returns a copy of the cells in `rect`, clipped to the buffer. The copy keeps ``selection`` if that point is in the copied area.
   public func part(_ rect: Rect) -> CellBuffer {
     let area = rect.intersection(bounds)
-    var part = CellBuffer(size: area.size)
+    var copied: [Cell] = []
+    copied.reserveCapacity(area.width * area.height)
     for y in 0..<area.height {
       let start = (area.y + y) * size.width + area.x
-      part.cells.replaceSubrange(y * area.width..<(y + 1) * area.width, with: cells[start..<start + area.width])
+      copied += cells[start..<start + area.width]
     }
+    var part = CellBuffer(size: area.size, cells: copied)
     if let selection, area.contains(selection) { part.selection = Point(x: selection.x - area.x, y: selection.y - area.y) }
     return part
   }
@@ -110,7 +117,8 @@ public struct CellBuffer: Hashable, Sendable {
     for y in area.y..<area.maxY {
       blankPartner(ofColumn: area.x, row: y)
       blankPartner(ofColumn: area.maxX - 1, row: y)
-      cells.replaceSubrange(y * size.width + area.x..<y * size.width + area.maxX, with: repeatElement(cell, count: area.width))
+      let start = y * size.width + area.x
+      cells.withUnsafeMutableBufferPointer { $0[start..<start + area.width].update(repeating: cell) }
     }
   }
 

@@ -46,7 +46,7 @@ public struct EventRecord: Hashable, Sendable {
 extension EventRecord {
   /// Whether nothing happened except ticks and heartbeats.
   package var isRoutine: Bool {
-    guard milestones.isEmpty, violations.isEmpty, !facts.isEmpty else { return false }
+    guard changes.allSatisfy({ $0.exported == nil }), violations.isEmpty, !facts.isEmpty else { return false }
     return facts.allSatisfy { fact in
       switch fact {
       case .ticked, .clockRan: true

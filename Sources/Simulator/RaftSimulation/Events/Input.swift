@@ -79,5 +79,5 @@ public enum Input: Hashable, Sendable {
   /// Pauses (true) or resumes (false) the node's state machine. While it is paused, committed entries are not applied.
   case holdApplication(NodeID, Bool)
   /// Replays a step from a recording of a real node.
-  case recorded(RecordedStep)
+  indirect case recorded(RecordedStep)
 }

@@ -1,0 +1,38 @@
+import CNcurses
+import TerminalUI
+
+/// One row of a frame, beside the same row of the previous frame.
+///
+/// It uses pointers and plain loops because it visits every cell, also in unoptimized builds.
+struct RowChange {
+  let cells: UnsafePointer<Cell>
+  /// Nil if the whole row has to be painted.
+  let former: UnsafePointer<Cell>?
+  let width: Int
+
+  /// From the first changed cell to the last. Nil if there is none.
+  var changedColumns: Range<Int>? {
+    if let former, memcmp(cells, former, width * MemoryLayout<Cell>.stride) == 0 { return nil }
+    var start = 0
+    while start < width && !isChanged(start) { start += 1 }
+    var end = width
+    while end > start && !isChanged(end - 1) { end -= 1 }
+    return start < end ? start..<end : nil
+  }
+
+  /// A cell has padding only at its end, which its size leaves out.
+  func isChanged(_ x: Int) -> Bool {
+    guard let former else { return true }
+    return memcmp(cells + x, former + x, MemoryLayout<Cell>.size) != 0
+  }
+
+  /// The next column that is not a space, if at most `gapMax` spaces come before it.
+  func nextGlyph(after x: Int, gapMax: Int) -> Int? {
+    var next = x + 1
+    while next < width && next <= x + gapMax + 1 {
+      if !cells[next].isSpace { return next }
+      next += 1
+    }
+    return nil
+  }
+}
