@@ -1,4 +1,5 @@
 import Presentation
+import RaftExport
 import TerminalUI
 
 extension Appearance {

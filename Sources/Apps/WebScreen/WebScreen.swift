@@ -1,4 +1,5 @@
 import Presentation
+import RaftExport
 import RaftSession
 import RaftSimulation
 import TerminalUI
