@@ -8,6 +8,7 @@ extension Cluster {
     switch loss {
     case .indexTaken(let index): "index \(index) went to \(commits[index].map(winner) ?? "another value")"
     case .superseded: "a new leader did not have it"
+    case .stale: "too few nodes have it for a recovery"
     case .diskFault(let node): "\(nodeName(node))'s disk lost its last copy"
     case .mishap(let mishap): Self.words(for: mishap)
     }

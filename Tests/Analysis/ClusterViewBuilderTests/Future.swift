@@ -51,14 +51,14 @@ struct Future {
   }
 
   /// Has a node campaign among some voters, with every message in flight held back until afterwards.
-  mutating func elect(_ candidate: NodeID, by voters: [NodeID]) {
+  mutating func elect(_ candidate: NodeID, by voters: [NodeID], afterTicks ticks: Int) {
     apply(cluster.network.messages.map { .hold($0.number) })
     let links = ids.flatMap { from in ids.filter { $0 != from }.map { Link(from: from, to: $0) } }
     // Leases run out, and leaders are gone, before the voters hear from anyone.
     apply([.cut(links)])
     run(ticks: 0)
-    apply(cluster.nodes.filter { $0.raft?.role == .leader }.flatMap { [.crash($0.id, .now), .restart($0.id)] })
-    run(ticks: cluster.settings.electionTicks + 2)
+    apply(cluster.nodes.filter { $0.raft?.role == .leader && ticks > 0 }.flatMap { [.crash($0.id, .now), .restart($0.id)] })
+    run(ticks: ticks)
     apply(cluster.network.messages.filter { !$0.isHeld }.map { .drop($0.number) })
     let spokes = voters.map { Link(from: candidate, to: $0) }
     apply([.reconnect(spokes + spokes.map(\.reversed))])
@@ -67,6 +67,16 @@ struct Future {
       run(ticks: 0)
     }
     apply(repairs)
+  }
+
+  /// Commits other values up to the index before a self-approved entry, because recovery stops at a gap.
+  mutating func fillGap(before write: RequestID) {
+    guard let index = cluster.nodes.flatMap(\.slotEntries).first(where: { $0.isWrite(write) })?.index else { return }
+    for _ in 0..<index {
+      run(ticks: 6 * cluster.settings.electionTicks) { $0.cluster.isSettled }
+      guard let leader = cluster.leader, cluster.commits.lastIndex + 1 < index else { return }
+      step(.propose(node: leader, value: "filler"))
+    }
   }
 
   func index(of write: RequestID) -> LogIndex? { cluster.commits.records.first { $0.entry.isWrite(write) }?.index }

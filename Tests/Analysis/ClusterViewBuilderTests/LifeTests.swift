@@ -24,6 +24,8 @@ import Testing
     ("nodes=3 classic slow-disks", "stall 2 on; stall 3 on; propose 1 x; play 200", "1 delay so far"),
     ("nodes=3 classic", "propose 2 x; deliver all MsgProp; crash 2", "its append is in flight to S3"),
     ("nodes=3 classic", "propose 1 x to none; crash 1; campaign 2 with 3; deliver all MsgApp", "lost, never answered"),
+    ("nodes=5 fast", "propose 2 x; deliver all; deliver all", "its commit notice is in flight to S2"),
+    ("nodes=5 fast tuned", "propose 2 x; drop all; crash 2", "lost, never answered"),
     ("nodes=3 classic", "propose 2 x; duplicate 2>1; settle", "it was committed twice, at indexes 2 and 3"),
   ])
   func reason(cluster: String, commands: String, phrase: String) throws {

@@ -10,6 +10,8 @@ import Testing
   private static let eventsBetweenChecks: Int = 97
 
   private var checkCounts: [String: Int] = [:]
+  /// The waiting values that no experiment could commit.
+  private var hopelessCount: Int = 0
   private var seed: UInt64 = 0
 
   @Test("Each reason holds in an experiment, no count decreases, and the waits add up") mutating func reasons() {
@@ -28,7 +30,8 @@ import Testing
       }
       checkLives(of: run, journal)
     }
-    print("COUNTS", checkCounts)
+    // A value keeps waiting while a rival that must beat it is still uncommitted.
+    #expect(hopelessCount * 10 <= checkCounts["waiting", default: 0])
     #expect(Set(checkCounts.keys).isSuperset(of: ["in flight", "fault", "lost", "waiting", "waits"]))
   }
 
@@ -60,7 +63,9 @@ import Testing
     for (result, fate) in rows {
       guard let write = fate.write else { continue }
       if result.outcome == .lost { check("lost", !committable.contains(write), result.text, in: run) }
-      if result.outcome == .waiting { check("waiting", committable.contains(write), result.text, in: run) }
+      guard result.outcome == .waiting else { continue }
+      check("waiting", Future(run.cluster).hasCopy(of: write), result.text, in: run)
+      if !committable.contains(write) { hopelessCount += 1 }
     }
   }
 
@@ -72,17 +77,28 @@ import Testing
       future.run(ticks: 6 * cluster.settings.electionTicks) { $0.cluster.isSettled }
       found.formUnion(future.cluster.commits.records.compactMap { ApplicationCommand(decoding: $0.entry.data)?.request })
     }
+    let ids = cluster.nodes.map(\.id)
+    func tryElections(from start: Future, afterTicks ticks: Int, while isNeeded: (_ isEveryoneVoting: Bool, Set<RequestID>) -> Bool) {
+      for absent in 0..<1 << ids.count {
+        let voters = ids.indices.filter { absent >> $0 & 1 == 0 }.map { ids[$0] }
+        for candidate in voters where 2 * voters.count + 1 >= ids.count && isNeeded(absent == 0, found) {
+          var future = start
+          future.elect(candidate, by: voters.filter { $0 != candidate }, afterTicks: ticks)
+          finish(future)
+        }
+      }
+    }
     let repaired = Future(cluster, after: Future(cluster).repairs)
+    let lease = cluster.settings.electionTicks + 2
     finish(Future(cluster))
     finish(repaired)
-    let ids = cluster.nodes.map(\.id)
-    for absent in 0..<1 << ids.count where absent.nonzeroBitCount * 2 <= ids.count {
-      let voters = ids.indices.filter { absent >> $0 & 1 == 0 }.map { ids[$0] }
-      for candidate in voters where absent == 0 || !found.isSuperset(of: wanted) {
-        var future = repaired
-        future.elect(candidate, by: voters.filter { $0 != candidate })
-        finish(future)
-      }
+    tryElections(from: repaired, afterTicks: lease) { $0 || !$1.isSuperset(of: wanted) }
+    tryElections(from: repaired, afterTicks: 0) { !$1.isSuperset(of: wanted) }
+    for write in wanted where !found.contains(write) {
+      var filled = repaired
+      filled.fillGap(before: write)
+      finish(filled)
+      if filled.hasCopy(of: write) { tryElections(from: filled, afterTicks: lease) { !$1.contains(write) } }
     }
     return found
   }

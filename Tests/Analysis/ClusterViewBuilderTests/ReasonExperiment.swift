@@ -55,6 +55,8 @@ struct ReasonExperiment {
     let clauses = reason.split(separator: /(?::|;|, and)\s/)
     let signs = ["is down", "are down", "stalled", "paused", "cut off from", "messages with"]
     guard signs.contains(where: reason.contains) else { return nil }
+    // A crash that is armed at its node ends a read in any case.
+    if fate.read != nil && cluster.node(fate.request.node)?.crashPoint != nil { return nil }
     let repairs = Future(cluster).repairs
     let named = repairs.filter { repair in clauses.contains { isNamed(repair, in: $0) } }
     let others = repairs.filter { !named.contains($0) }
@@ -79,10 +81,11 @@ struct ReasonExperiment {
     }
   }
 
-  /// An uncommitted value waits until it is committed or gone, and any other request until its answer.
+  /// A wait for an election ends with any commit. An uncommitted value waits until it is committed or gone, and any other request until its answer.
   private func ticksToWait(after repairs: [Input], atMost ticks: Int) -> Int {
     var future = Future(cluster, after: repairs)
     return future.run(ticks: ticks) { state in
+      if reason.contains("no leader can be elected") { return state.cluster.commits.lastIndex > cluster.commits.lastIndex }
       guard let write = fate.write, fate.commit == nil else { return state.isAnswered(fate) }
       return state.index(of: write) != nil || !state.hasCopy(of: write)
     }

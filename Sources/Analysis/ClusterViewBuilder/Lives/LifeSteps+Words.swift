@@ -30,6 +30,8 @@ extension LifeSteps {
     if let forward = event.record.context.sent.first(where: { $0.kind == .propose || $0.kind == .readIndex }) {
       return add(.progress, "\(name) forwards it to \(nodeName(forward.link.to))" + reason)
     }
+    // The leader's append is the first step.
+    if event.isInLog(of: node, at: event.request.index) { return }
     let knowsLeader = event.cluster.running(node)?.replica.leader != noNode
     add(.progress, "\(name) gets the request" + (knowsLeader ? "" : ", but knows no leader"))
   }
@@ -79,10 +81,10 @@ extension LifeSteps {
     case .slotTaken(_, let held, content) where held != content:
       let other = rival(event.cluster.values.value(of: held))
       add(.rival, node, "has already voted for \(other)", "have already voted for \(other)")
-    case .slotRefused(let index, content, .covered(_, let held)) where held != content:
+    case .slotRefused(let index, content, .covered(_, let held)) where held != content && event.cluster.leader != nil:
       let other = rival(event.cluster.values.value(of: held))
       add(.rival, node, "already has \(other) at index \(index)", "already have \(other) at index \(index)")
-    case .slotRefused(_, content, .gateClosed):
+    case .slotRefused(_, content, .gateClosed) where node != event.request.node:
       add(.progress, node, "cannot vote without a leader's no-op", "cannot vote without a leader's no-op")
     case .fastProposalRepeated(let index, content): addOnce(.progress, "\(name) starts resending it for index \(index)")
     case .decided(let index, content, let votes, _, _, _, _):
@@ -133,11 +135,16 @@ extension LifeSteps {
 
   private mutating func describeElection(_ fact: Fact, _ event: LifeEvent) {
     switch fact {
-    case .decision(let node, .campaignStarted) where event.cluster.actingLeader == nil:
-      add(.election, node, "starts an election", "start elections")
-    case .voteSplit where event.cluster.actingLeader == nil: add(.election, "the vote is split, so the nodes must time out again")
-    case .decision(let node, .quorumLost) where event.changesCause: add(.election, "\(nodeName(node)) steps down without a majority")
+    case .decision(let node, .campaignStarted(let term, let isPreVote, _)) where event.cluster.actingLeader == nil:
+      if let failed = contestedTerm, failed < term { addOnce(.election, "nobody has won term \(failed), so another election is needed") }
+      if isPreVote { return add(.election, node, "asks for pre-votes", "ask for pre-votes") }
+      contestedTerm = term
+      add(.election, node, "campaigns for term \(term)", "compete for term \(term)")
+    case .decision(let node, .roleChanged(.follower, let term, _)):
+      guard let former = event.record.context.summary(of: node), former.role == .leader else { return }
+      addOnce(.election, "\(nodeName(node)) steps down " + (term > former.term ? "on hearing of term \(term)" : "in term \(term)"))
     case .decision(let node, .roleChanged(.leader, let term, _)):
+      contestedTerm = nil
       let victory = "\(nodeName(node)) wins term \(term)"
       if case .read = event.request.subject { return add(.election, victory) }
       if event.former.isCommitted { return add(.election, victory) }

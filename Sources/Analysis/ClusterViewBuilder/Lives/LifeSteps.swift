@@ -15,10 +15,14 @@ struct LifeSteps: Sendable {
     var step: RequestLife.Step
     var pattern: Pattern?
     var nodes: [NodeID] = []
+    /// Whether what the nodes did before this step is worth telling again.
+    var beginsPhase: Bool = false
   }
 
   /// The ID under which the value is proposed on the fast track.
   var content: ContentID?
+  /// The term of the election that the request is waiting for.
+  var contestedTerm: Term?
   private(set) var rivals: [EntryValue] = []
   private var items: [Item] = []
   private var eventNumber: Int = 0
@@ -34,14 +38,14 @@ struct LifeSteps: Sendable {
     describe(event, messages: messages)
   }
 
-  mutating func add(_ kind: RequestLife.Step.Kind, _ text: String) { items.append(Item(step: step(kind, text))) }
+  mutating func add(_ kind: RequestLife.Step.Kind, _ text: String) { items.append(Item(step: step(kind, text), beginsPhase: true)) }
 
   mutating func add(_ kind: RequestLife.Step.Kind, _ node: NodeID, _ singular: String, _ plural: String) {
     add(kind, node, Pattern(singular: " " + singular, plural: " " + plural))
   }
 
   mutating func add(_ kind: RequestLife.Step.Kind, _ node: NodeID, _ pattern: Pattern) {
-    let phaseStart = items.lastIndex { $0.pattern == nil } ?? 0
+    let phaseStart = items.lastIndex { $0.beginsPhase } ?? 0
     var nodes = [node]
     if let position = items[phaseStart...].lastIndex(where: { $0.pattern == pattern }) {
       if items[position].nodes.contains(node) { return }
@@ -53,7 +57,7 @@ struct LifeSteps: Sendable {
 
   /// Adds a step unless the life has it already.
   mutating func addOnce(_ kind: RequestLife.Step.Kind, _ text: String) {
-    if !items.contains(where: { $0.step.text == text }) { add(kind, text) }
+    if !items.contains(where: { $0.step.text == text }) { items.append(Item(step: step(kind, text))) }
   }
 
   mutating func insert(_ step: RequestLife.Step) {

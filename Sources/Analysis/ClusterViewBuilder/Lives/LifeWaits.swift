@@ -7,9 +7,10 @@ import RaftSimulation
 struct LifeWaits: Sendable {
   private var waits: [RequestLife.Wait] = []
   private var time: UInt64
-  /// The node that was elected last, and how its leadership ended.
+  /// The node that was elected last.
   private var leader: NodeID?
-  private var leadersEnd: String?
+  /// Whether its leadership ended with a crash. Nil until it ends.
+  private var hasLeaderCrashed: Bool?
 
   init(startingAt record: EventRecord, in run: Run) {
     time = record.time
@@ -49,9 +50,10 @@ struct LifeWaits: Sendable {
 
   /// Leaves out what changes during one wait, such as the candidates and the number of messages.
   private func words(for cause: WaitCause) -> String {
-    switch cause {
-    case .noLeader: "there is no leader" + (leadersEnd.map { ", because \($0)" } ?? "")
-    case .messages(let errand, _, _): errand.travelWords
+    let end = hasLeaderCrashed == true ? "crashed" : "was deposed"
+    return switch cause {
+    case .noLeader: "there is no leader" + (leader.map { ", because \(nodeName($0)) \(end)" } ?? "")
+    case .messages(let errand, _, _, let isOnSlowLinks): errand.travelWords + (isOnSlowLinks ? " on a slow link" : "")
     default: cause.wordings[0]
     }
   }
@@ -60,9 +62,9 @@ struct LifeWaits: Sendable {
     switch development {
     case .elected(let node, _):
       leader = node
-      leadersEnd = nil
-    case .crashed(let node) where node == leader: leadersEnd = leadersEnd ?? "\(nodeName(node)) crashed"
-    case .steppedDown(let node, _, _) where node == leader: leadersEnd = leadersEnd ?? "\(nodeName(node)) stepped down"
+      hasLeaderCrashed = nil
+    case .crashed(let node) where node == leader: hasLeaderCrashed = hasLeaderCrashed ?? true
+    case .steppedDown(let node, _, _) where node == leader: hasLeaderCrashed = false
     default: break
     }
   }

@@ -5,7 +5,7 @@ extension WaitCause {
   /// The ways to give the cause, longest first.
   package var wordings: [String] {
     switch self {
-    case .messages(let errand, let receivers, let count):
+    case .messages(let errand, let receivers, let count, _):
       let start = count == 1 ? "its \(errand.rawValue) is" : "its \(errand.plural) are"
       return ["\(start) in flight to \(nodeNames(receivers))", "\(start) in flight"]
     case .disks(let nodes): return ["it waits for a disk write at \(nodeNames(nodes))", "it waits for a disk"]
@@ -25,7 +25,7 @@ extension WaitCause {
       return ["\(loss), and \(nodeName(proposer)) \(next)", loss]
     case .handover(let node): return ["\(nodeName(node)) holds it until a leader can take it", "\(nodeName(node)) holds it"]
     case .stranded(let holders, let leader):
-      let lack = "the leader \(nodeName(leader)) lacks it"
+      let lack = "the leader \(nodeName(leader))'s log lacks it"
       return holders.isEmpty ? [lack] : ["only \(subject(holders, "has", "have")) it; \(lack)", lack]
     case .strayMessage(let node):
       return ["it is only in a message to \(nodeName(node)), which cannot take it now", "\(nodeName(node)) cannot take it now"]

@@ -12,7 +12,7 @@ package enum WaitCause: Hashable, Sendable {
     case commit = "commit notice"
   }
 
-  case messages(Errand, to: [NodeID], count: Int)
+  case messages(Errand, to: [NodeID], count: Int, isOnSlowLinks: Bool)
   case disks([NodeID])
   case obstructed(Obstruction)
   case noLeader(candidates: [NodeID])

@@ -74,11 +74,14 @@ extension WaitFinder {
   }
 
   var causeOfElecting: WaitCause {
-    let hopefuls = cluster.nodes.map { $0.id }.filter { cluster.isVoter($0, at: $0) }
-    let obstacles = hopefuls.map { (node: $0, faults: quorumBlockers(of: $0, (.vote, .voteResponse))) }
-    let down = cluster.nodes.filter { !$0.isAlive }.map { Fault.down($0.id) }
-    let nearest = obstacles.min { $0.faults.count < $1.faults.count } ?? (node: request.node, faults: down)
-    if let cause = obstruction(.election, nearest.faults, around: nearest.node) { return cause }
+    let hopefuls = cluster.nodes.filter { cluster.isVoter($0.id, at: $0.id) }
+    if !hopefuls.contains(where: { quorumBlockers(of: $0.id, (.vote, .voteResponse)).isEmpty }) {
+      // Repairs around a node with an outdated log would elect nobody.
+      let best = hopefuls.max { !$0.lastLogPosition.isUpToDate(with: $1.lastLogPosition) }?.id
+      let down = cluster.nodes.filter { !$0.isAlive }.map { Fault.down($0.id) }
+      let faults = best.map { quorumBlockers(of: $0, (.vote, .voteResponse)) } ?? down
+      if let cause = obstruction(.election, faults, around: best ?? request.node) { return cause }
+    }
     let candidates = cluster.nodes.filter { $0.raft?.role == .candidate || $0.raft?.role == .preCandidate }
     return .noLeader(candidates: candidates.map { $0.id })
   }
@@ -117,7 +120,9 @@ extension WaitFinder {
   /// Nil if none of the messages can arrive.
   func travel(_ errand: WaitCause.Errand, _ messages: [InFlightMessage]) -> WaitCause? {
     let links = Set(messages.filter(isMoving).map { $0.link })
-    return links.isEmpty ? nil : .messages(errand, to: Set(links.map { $0.to }).sorted(), count: links.count)
+    if links.isEmpty { return nil }
+    let isSlow = links.allSatisfy { cluster.latency(on: $0) > cluster.settings.latencyMicroseconds }
+    return .messages(errand, to: Set(links.map { $0.to }).sorted(), count: links.count, isOnSlowLinks: isSlow)
   }
 }
 
@@ -128,7 +133,7 @@ extension Quorum {
 extension Message {
   fileprivate func serves(_ quorum: Quorum) -> Bool {
     guard case .acknowledgements(let needed) = quorum else { return quorum.concerns(self) }
-    guard kind == .append || kind == .appendResponse, !reject else { return false }
+    guard kind == .append || kind == .appendResponse, !reject, !isCopy else { return false }
     return index + LogIndex(entries.count) >= needed
   }
 }

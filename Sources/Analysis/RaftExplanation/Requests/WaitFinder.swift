@@ -41,7 +41,7 @@ package struct WaitFinder {
   private func causeOfReaching(_ leader: NodeID, _ copies: Whereabouts) -> WaitCause {
     if let holder = copies.handovers.first { return .handover(holder) }
     let lastIndex = cluster.node(leader)?.lastLogIndex ?? 0
-    if let index = copies.proposal?.index, index <= lastIndex { return cause(ofRetryingFrom: index, leader: leader) }
+    if copies.proposal != nil && request.index <= lastIndex { return cause(ofRetryingFrom: request.index, leader: leader) }
     let current = copies.messages.filter { item in !item.message.reject && item.message.entries.contains { $0.index > lastIndex } }
     let proposals = current.filter { $0.message.kind == .fastProposal }
     let votes = current.filter { $0.message.kind == .fastVote && $0.message.to == leader }
@@ -98,7 +98,10 @@ package struct WaitFinder {
     let notices = cluster.network.messages.filter { item in
       item.message.to == node && item.message.term >= own.term && item.message.announcesCommit(of: index)
     }
-    let lastIndex = own.replica.log.lastIndex
+    var lastIndex = own.replica.log.lastIndex
+    for item in cluster.network.messages where item.message.to == node && item.message.kind == .append && isMoving(item) {
+      if item.message.index <= lastIndex { lastIndex = max(lastIndex, item.message.index + LogIndex(item.message.entries.count)) }
+    }
     let acceptable = notices.filter { $0.message.kind != .append || $0.message.index <= lastIndex }
     if let cause = travel(.commit, acceptable) { return cause }
     guard let leader, let leading = cluster.running(leader) else { return causeOfElecting }

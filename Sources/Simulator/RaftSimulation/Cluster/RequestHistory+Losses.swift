@@ -65,6 +65,8 @@ extension RequestHistory {
     for case .diskFailed(let fault) in record.facts { return .diskFault(fault.node) }
     if let mishap = request.mishap, mishap.event == record.number { return .mishap(mishap) }
     if request.index > 0 && request.index <= cluster.commits.lastIndex { return .indexTaken(request.index) }
+    let selfApproved = cluster.nodes.flatMap { $0.slotEntries }.compactMap { ApplicationCommand.request(in: $0.data) }
+    if selfApproved.contains(where: { .write($0) == request.subject }) { return .stale }
     guard request.index == 0, let mishap = request.mishap else { return .superseded }
     return .mishap(mishap)
   }

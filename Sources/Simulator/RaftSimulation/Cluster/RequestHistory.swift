@@ -30,6 +30,9 @@ package struct RequestHistory: Sendable {
       noteAnswers(of: &record, in: cluster)
       noteLosses(in: &record, cluster, horizon: horizon)
       if case .delivered(let item)? = record.facts.first { countDelay(of: item, in: record, cluster) }
+    } else if case .tick = record.input, cluster.settings.options[.boundProposals] {
+      // A self-approved entry goes stale without any decision.
+      noteLosses(in: &record, cluster, horizon: horizon)
     }
     guard isIdle else { return }
     chains = CausalChains()

@@ -97,7 +97,7 @@ extension Cluster {
     func canCommit(_ entry: Entry) -> Bool { horizon.admits(entry.position) && isCopy(entry) }
     func hasCopy(_ disk: MemoryStorage) -> Bool {
       let indexes = stride(from: horizon.lastCommitted + 1, through: disk.lastIndex(), by: 1)
-      return disk.slots.contains(where: canCommit) || indexes.contains { disk.entry(at: $0).map(canCommit) == true }
+      return indexes.contains { disk.entry(at: $0).map(canCommit) == true }
     }
 
     // Going by position avoids copying the nodes.
@@ -114,11 +114,37 @@ extension Cluster {
     for node in nodes {
       if let entry = node.logEntries(from: horizon.lastCommitted + 1).first(where: canCommit) { return .log(node.id, entry.position) }
       let atNode = SurvivingCopy.node(node.id, lastCommitted: horizon.lastCommitted)
-      if node.heldEntries.contains(where: isCopy) || node.slotEntries.contains(where: canCommit) { return atNode }
+      if node.heldEntries.contains(where: isCopy) { return atNode }
       // A crash or a disk fault can bring back what the node has already dropped from its memory.
       let isQueued = node.waitingWrites.contains { $0.entries.contains(where: canCommit) }
-      if isQueued || hasCopy(node.disk) || node.savedDisk.map({ hasCopy($0.storage) }) == true { return atNode }
+      if isQueued || hasCopy(node.disk) { return atNode }
+      if let saved = node.savedDisk?.storage, hasCopy(saved) || saved.slots.contains(where: canCommit) { return atNode }
     }
-    return nil
+    return keeperOfSelfApproved(where: canCommit).map { .node($0, lastCommitted: horizon.lastCommitted) }
+  }
+
+  /// A node through which a value that is only self-approved can still commit. Under rule E5, nobody votes for a stale entry, and only
+  /// a majority of the reports recovers one.
+  private func keeperOfSelfApproved(where isCopy: (Entry) -> Bool) -> NodeID? {
+    let held = nodes.compactMap { node in (node.slotEntries + node.disk.slots).first(where: isCopy).map { (node: node.id, entry: $0) } }
+    guard let first = held.first else { return nil }
+    let isBounded = settings.options[.boundProposals] && settings.mutants.isEmpty && !settings.isRecorded
+    let isUniform = nodes.allSatisfy { node in
+      node.raft?.replica.config.boundsProposals != false && !node.ownSettings.contains { $0.name == .boundProposals }
+    }
+    guard isBounded, isUniform else { return first.node }
+    if let fresh = held.first(where: { running($0.node)?.replica.isFresh(at: $0.entry.index) == true }) { return fresh.node }
+    // A vote by ID has no payload.
+    func isVote(_ message: Message) -> Bool { message.entries.contains { $0.content == first.entry.content } }
+    if let vote = network.messages.first(where: { !$0.isDoomed && isVote($0.message) }) { return vote.message.to }
+    for node in nodes {
+      let tally = node.raft?.replica.fastTallies.first { $0.index == first.entry.index }
+      let isCounted = tally?.candidates.contains { $0.content == first.entry.content } == true
+      if isCounted || node.waitingWrites.contains(where: { $0.responses.contains(where: isVote) }) { return node.id }
+    }
+    // A voter may be on its way out.
+    let voterCount = nodes.map { $0.confState.voters.count }.filter { $0 > 0 }.min() ?? 1
+    let grantCount = QuorumSize.classic(voters: max(voterCount - 1, 1))
+    return held.count >= QuorumSize.reports(grants: grantCount) ? first.node : nil
   }
 }

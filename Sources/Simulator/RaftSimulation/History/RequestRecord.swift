@@ -43,6 +43,8 @@ package struct RequestRecord: Sendable {
     case indexTaken(LogIndex)
     /// A majority has stored a later leader's log, so no log with the value can win an election.
     case superseded
+    /// Its self-approved entries are stale, and too few for a recovery (rule E5).
+    case stale
     case diskFault(NodeID)
   }
 
