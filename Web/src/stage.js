@@ -51,7 +51,8 @@ export class Stage {
   textSize(places) {
     const { cell, needs } = this.display;
     if (needs.isTalk) return Math.max(12, cell.height * 0.84);
-    return places.length === 1 ? ScenePainter.textSize(places[0].box) : Math.max(12, cell.height * 0.7);
+    const isBesideCells = places.length !== 1 || places[0].box.y > 0;
+    return isBesideCells ? Math.max(12, cell.height * 0.7) : ScenePainter.textSize(places[0].box);
   }
 
   paint() {

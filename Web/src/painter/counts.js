@@ -94,7 +94,7 @@ function paintBar(row, widths, { x, y, height }, pen) {
     end += widths[position];
     const size = Math.min(pen.size, height * 0.8);
     const { text: number = "" } = step;
-    const text = fitting([step.isCommit ? `${number}▲` : number, number], size, place.width).replace(/.*…/, "");
+    const text = fitting(step.isCommit ? [`${number}▲`, "▲"] : [number], size, place.width).replace(/.*…/, "");
     return [pen.box(place, step), pen.text(text, { x: place.x + place.width / 2, y }, { size, ink: pen.inkOn(step), isBold: true })];
   });
   return [steps, pen.text(row.ending, { x: end + 2, y }, { ink: row.ink, anchor: "start", isBold: true })];
@@ -121,7 +121,7 @@ function resultsHeader({ title, remark, key, rows }, box, spareHeight, pen) {
   const shapes = [pen.text(title, { x: box.x, y }, { size, ink: "title", anchor: "start", isBold: true })];
   if (!rows.some((row) => row.steps || row.histogram)) return { shapes, height: lineHeight };
   const both = [remark, key].filter(Boolean).join(" · ");
-  const beside = [both, key, remark].find((text) => text && measure(title + text, size) < box.width);
+  const beside = [both, remark, key].find((text) => text && measure(title + text, size) < box.width);
   shapes.push(pen.text(beside, { x: box.x + box.width, y }, { size, ink: "dim", anchor: "end" }));
   const hasSecondLine = remark && !beside?.includes(remark) && spareHeight >= 2 * lineHeight;
   if (hasSecondLine) shapes.push(pen.text(remark, { x: box.x, y: y + lineHeight }, { size, ink: "dim", anchor: "start" }));
@@ -158,7 +158,7 @@ export function paintResults(results, box, pen) {
   const room = box.height - (results.rows.length - requests.length) * noteHeight;
   const header = resultsHeader(results, box, room - requests.length * size * 1.15, pen);
   const free = room - header.height;
-  const rowHeight = clamp(free / (requests.length || 1), size * 1.15, size * 2.8);
+  const rowHeight = clamp(free / (requests.length || 1), size * 1.15, size * 3.2);
   const isDouble = rowHeight >= size * DOUBLE_HEIGHT;
   const placeX = box.x + widest("label") + size * 0.6;
   const barX = placeX + widest("place") + size * 0.6;
@@ -173,7 +173,7 @@ export function paintResults(results, box, pen) {
   const wordsX = outcomeX + outcomeWidth + size * 0.5;
   const widthsOf = stepWidths(requests, barWidth, size);
   let y = box.y + header.height;
-  const rows = results.rows.map((row) => {
+  const rows = results.rows.map((row, position) => {
     const height = row.steps ? rowHeight : noteHeight;
     const line = y + height / 2;
     y += height;
@@ -185,8 +185,11 @@ export function paintResults(results, box, pen) {
     const hasWordsBelow = isDouble && !isBeside;
     const upper = hasWordsBelow ? line - size * 0.55 : line;
     const barHeight = Math.min(hasWordsBelow ? size * 1.2 : height - 3, size * 1.7);
+    // The two tracks of one request belong together.
+    const startsPair = position > 0 && row.label && results.rows[position + 1]?.label === row.label;
     return layer(
-      {}, pen.text(row.label, { x: box.x, y: upper }, { ...start, isBold: true }),
+      {}, startsPair && pen.line({ x: box.x, y: y - height }, { x: right, y: y - height }, "dim", 0.75),
+      pen.text(row.label, { x: box.x, y: upper }, { ...start, isBold: true }),
       pen.text(row.place, { x: placeX, y: upper }, { ...start, ink: "dim" }),
       paintBar(row, widthsOf(row), { x: barX, y: upper, height: barHeight }, pen), pen.text(row.time, { x: timeX, y: upper }, start),
       pen.text(row.outcome, { x: outcomeX, y: upper }, { ...start, ink: row.ink, isBold: true }),
