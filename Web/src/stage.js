@@ -15,6 +15,10 @@ export class Stage {
     this.painted = "";
   }
 
+  get conditions() {
+    return JSON.stringify([this.size, this.display.cell, this.display.needs]);
+  }
+
   get isShown() {
     return this.scene.pictures.length > 0;
   }
@@ -36,9 +40,9 @@ export class Stage {
     showButtons(element("targets"), targetsOf(pictures), (_, name) => this.send("pick", name));
   }
 
-  /** Paints again if the cells have changed their size. */
+  /** Paints again if the cells or the layout have changed. */
   fit() {
-    if (this.size && this.painted !== JSON.stringify([this.size, this.display.cell])) this.paint();
+    if (this.size && this.painted !== this.conditions) this.paint();
   }
 
   /** A place in cells, in CSS pixels. */
@@ -57,7 +61,9 @@ export class Stage {
 
   paint() {
     const { pictures, covers, marked, isDimmed } = this.scene;
-    this.painted = JSON.stringify([this.size, this.display.cell]);
+    this.painted = this.conditions;
+    // The first screen covers the pictures.
+    if (this.display.needs.layout === "opening") return;
     const places = new Map();
     for (const [rect, picture] of pictures) {
       if (!places.has(String(rect))) places.set(String(rect), { box: this.boxOf(rect), pictures: [] });

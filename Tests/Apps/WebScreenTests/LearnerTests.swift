@@ -11,6 +11,15 @@ import Testing
     #expect(!page.sheetText.contains("commits the no-op"))
   }
 
+  @Test func whyClosesByItsButtonOrByReadingOn() throws {
+    let page = try PageDriver(link: "lesson/raft-in-ten-minutes/10")
+    try page.tap("Why")
+    try page.send("pick", "beside")
+    #expect(page.sheetText.isEmpty)
+    try page.tap("Why", "Continue")
+    #expect(page.card["pageNumber"] as? Int == 11)
+  }
+
   @Test func whyCallsAMessageWhatItsArrowDoes() throws {
     let page = try PageDriver(link: "lesson/raft-in-ten-minutes/4")
     #expect(page.objects("arrows", of: "cluster").first?["texts"] as? [String] == ["RequestVote"])

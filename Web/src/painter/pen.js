@@ -136,7 +136,8 @@ export class Pen {
       const swatch = { x: place.x + 1, y: place.y - size / 2, width: size * 1.4, height: size };
       const words = this.text(cell.meaning, { x: place.x + size * 1.8, y: place.y }, { size, ink: "dim", anchor: "start" });
       place.x += length;
-      return [this.box(swatch, cell), this.text(cell.mark, middle(swatch), { size: size * 0.8, ink: this.inkOn(cell) }), words];
+      const mark = this.text(cell.mark, middle(swatch), { size: Math.max(size * 0.8, TEXT_SIZE_MIN), ink: this.inkOn(cell) });
+      return [this.box(swatch, cell), mark, words];
     });
     return { shapes, height: kinds.size > 0 ? place.y + lineHeight / 2 - y : 0 };
   }

@@ -18,7 +18,8 @@ export const cases = {
   async "the first screen has three choices, and Back returns to it"(open) {
     const tab = await open("", STAGE);
     assert.deepEqual(await tab.texts("#choices b"), ["Learn Raft", "What Fast Raft changes", "Play"]);
-    for (const [choice, text] of [["Learn Raft", "One server"], ["Play", "Each request gets a row"], ["What Fast Raft changes", "1 of"]]) {
+    const texts = { "Learn Raft": "One server", Play: "Each request gets a row", "What Fast Raft changes": "Fast Raft in ten minutes" };
+    for (const [choice, text] of Object.entries(texts)) {
       await tab.click(choice);
       await tab.shows(text);
       assert.deepEqual(await tab.texts("#opening"), []);

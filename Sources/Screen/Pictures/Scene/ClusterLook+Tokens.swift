@@ -8,7 +8,10 @@ extension ClusterLook {
     // While time passes, the last wave would come and go with every heartbeat.
     if moment.isPlaying { return [] }
     if view.messages.contains(where: { $0.status == .inFlight && !hiddenMessages.contains($0.number) }) { return [] }
-    guard let stage, stage.isLesson else { return view.lastWave }
+    guard let stage, stage.isLesson else {
+      guard let start = stage?.firstEvent else { return view.lastWave }
+      return view.lastWave.filter { ($0.endedIn ?? 0) > start }
+    }
     // The links' latencies need the same room.
     let showsLatencies = stage.linkMarks.contains { $0.kind != .loss }
     guard let start = stage.firstEvent, stage.isAtRest, !showsLatencies else { return [] }

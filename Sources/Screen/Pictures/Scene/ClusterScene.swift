@@ -39,7 +39,8 @@ package struct ClusterScene {
     if !look.isOnStage {
       let wave = WaveCaption(view, drawn: messages)
       let count = wave.delay.map { "Delay \($0) in flight" } ?? ""
-      picture.caption = count
+      // A slide's caption counts the delays that have passed, not the one that is under way.
+      picture.caption = look.isSlide ? "" : count
       picture.footnote = wave.text(width: Self.captionLengthMax) ?? ""
     }
     if let property = view.violatedProperty { picture.warning = "VIOLATED: \(property)" }
@@ -120,7 +121,7 @@ extension ClusterScene {
     let keepsName = look.isOnStage && content.kind == .vote
     var texts: [String] = []
     for form in [TokenForm.sentence, .word, .tight] where form == .sentence || !keepsName {
-      let count = form == .sentence ? token.countText : ""
+      let count = form == .sentence && !look.isSlide ? token.countText : ""
       let text = form.words(for: content, usesPaperNames: usesPaperNames) + count + suffix
       if text != texts.last { texts.append(text) }
     }

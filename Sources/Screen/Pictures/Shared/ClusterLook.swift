@@ -19,6 +19,8 @@ package struct ClusterLook {
 
   /// Whether the picture is part of a lesson's page.
   var isOnStage: Bool { stage?.isLesson == true }
+  /// Whether it is a talk's slide in the web page.
+  var isSlide: Bool { !isOnStage && stage?.firstEvent != nil }
   var showsTerms: Bool { stage?.showsTerms ?? true }
   var showsTimers: Bool { stage?.showsTimers ?? true }
   var hiddenMessages: Set<Int> { stage?.hiddenMessages ?? [] }

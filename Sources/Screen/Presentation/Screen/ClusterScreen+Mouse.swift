@@ -16,6 +16,8 @@ extension ClusterScreen {
 
   /// Handles a click on something that the web page has painted or listed. As with cells, an open dialog is in the way.
   package mutating func click(on name: String) {
+    // A view is in nobody's way, so this can only be its sheet's close button.
+    if name == "beside" && !isCovered { return dispatch(.close) }
     guard let hit = input.hits.last(where: { $0.target == .beside || $0.target.hostedName == name }) else { return }
     session.playback.motion = nil
     supervising { $0.press(hit, at: hit.rect.origin) }
@@ -26,6 +28,8 @@ extension ClusterScreen {
     if let button = PlayAction(rawValue: name) { return press(button) }
     guard let control = HostedScreen(self).control(named: name) else { return }
     if control.isBehindDialog { interrupt() }
+    // An open view would take the key of a card's main button for itself.
+    if isOnStage && control.isBehindDialog && (control.key == .enter || control.key.isClick) { panes.views = OpenViews() }
     handle(control.key)
   }
 

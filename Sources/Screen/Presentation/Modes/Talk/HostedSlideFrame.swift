@@ -1,5 +1,6 @@
 import ClusterView
 import Pictures
+import RaftLessons
 import TerminalUI
 
 /// A frame of a talk in the web page. It has only the pictures, because ``SlideCard`` has the words.
@@ -23,6 +24,7 @@ struct HostedSlideFrame: ModeFrame {
     }
     var look = StageLook.playing(hasLeader: view.leader != nil)
     look.showsSelection = input.session.selection.isChosen
+    if !isOnDetour { look.firstEvent = talk.reader.stop.firstEvent }
     plan = FramePlan(layout: layout, look: look, allowsKeyHints: false)
     reader = talk.reader
     self.input = input
