@@ -8,7 +8,7 @@ const COLUMN_WIDTH_MAX = 7;
 const HEADER_HEIGHT = 1.5;
 const FIGURE_WIDTH = 2.9;
 const DETAIL_SCALE = 0.78;
-const ROW_HEIGHT_MIN_PIXELS = TEXT_SIZE_MIN * 1.3;
+const ROW_HEIGHT_MIN_PIXELS = TEXT_SIZE_MIN * 1.4;
 
 const allCells = (table) => table.rows.flatMap((row) => row.cells);
 const mainText = (cell) => [cell.text, cell.mark].filter(Boolean).join(" ");
@@ -27,7 +27,7 @@ function cellText(cell, place, pen) {
   const ink = pen.inkOn(cell);
   const room = place.width - clamp(place.width - 50, 5, pen.size * 0.6);
   const { x, y } = middle(place);
-  const largest = Math.min(pen.size, place.height * 0.7);
+  const largest = clamp(place.height * 0.7, TEXT_SIZE_MIN, pen.size);
   const main = mainText(cell);
   const whole = [cell.text, cell.detail, cell.mark].filter(Boolean).join(" ");
   const size = fittingSize(whole, largest, room);
@@ -164,7 +164,7 @@ class TablePicture {
         last.place.width += width;
         last.cell.isPointedAt = last.cell.isPointedAt || cell.isPointedAt;
       } else {
-        cells.push({ cell: { ...cell }, place: { x, y, width: width - gap, height } });
+        cells.push({ cell: { ...cell }, place: { x, y, width: Math.max(width - gap, 0), height } });
       }
     }
     const nameWidth = measure(row.name, pen.size) + pen.size * 0.7;
