@@ -12,6 +12,7 @@ import Testing
   private var checkCounts: [String: Int] = [:]
   /// The waiting values that no experiment could commit.
   private var hopelessCount: Int = 0
+  private var needlessRepairs: [String] = []
   private var seed: UInt64 = 0
 
   @Test("Each reason holds in an experiment, no count decreases, and the waits add up") mutating func reasons() {
@@ -30,6 +31,8 @@ import Testing
       }
       checkLives(of: run, journal)
     }
+    // A row does not look ahead, so a pending election or membership change can make a repair pointless.
+    #expect(needlessRepairs.count * 100 <= 3 * checkCounts["fault", default: 0], "\(needlessRepairs)")
     // A value keeps waiting while a rival that must beat it is still uncommitted.
     #expect(hopelessCount * 10 <= checkCounts["waiting", default: 0])
     #expect(Set(checkCounts.keys).isSuperset(of: ["in flight", "fault", "lost", "waiting", "waits"]))
@@ -56,7 +59,9 @@ import Testing
     for (result, fate) in rows where result.outcome != .lost {
       let experiment = ReasonExperiment(reason: result.reasons[0], fate: fate, cluster: run.cluster)
       check("in flight", experiment.areMessagesReal, result.text, in: run)
-      check("fault", experiment.doesRepairHelp, result.text, in: run)
+      guard let helps = experiment.doesRepairHelp else { continue }
+      checkCounts["fault", default: 0] += 1
+      if !helps { needlessRepairs.append("seed \(seed), event \(run.cursor): \(result.text)") }
     }
     let waiting = rows.filter { $0.0.outcome == .waiting }.compactMap(\.1.write)
     let committable = committableWrites(in: run.cluster, lookingFor: waiting)

@@ -19,6 +19,9 @@ struct LifeSteps: Sendable {
     var beginsPhase: Bool = false
   }
 
+  /// What nodes do further apart than this gets separate steps.
+  private static let sharedMicrosecondsMax: UInt64 = 50_000
+
   /// The ID under which the value is proposed on the fast track.
   var content: ContentID?
   /// The term of the election that the request is waiting for.
@@ -47,8 +50,9 @@ struct LifeSteps: Sendable {
   mutating func add(_ kind: RequestLife.Step.Kind, _ node: NodeID, _ pattern: Pattern) {
     let phaseStart = items.lastIndex { $0.beginsPhase } ?? 0
     var nodes = [node]
-    if let position = items[phaseStart...].lastIndex(where: { $0.pattern == pattern }) {
-      if items[position].nodes.contains(node) { return }
+    let alike = items.indices[phaseStart...].filter { items[$0].pattern == pattern }
+    if alike.contains(where: { items[$0].nodes.contains(node) }) { return }
+    if let position = alike.last, microseconds - items[position].step.microseconds <= Self.sharedMicrosecondsMax {
       nodes = (items.remove(at: position).nodes + nodes).sorted()
     }
     let text = pattern.start + nodeNames(nodes) + (nodes.count == 1 ? pattern.singular : pattern.plural)

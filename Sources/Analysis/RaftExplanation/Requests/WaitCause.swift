@@ -16,6 +16,8 @@ package enum WaitCause: Hashable, Sendable {
   case disks([NodeID])
   case obstructed(Obstruction)
   case noLeader(candidates: [NodeID])
+  /// The leader has no majority, and the client's side can elect another.
+  case successor(of: NodeID)
   /// The leader must bring these logs up to the request's index first.
   case catchUp([NodeID])
   /// The leader repeats what is missing with its next heartbeat.

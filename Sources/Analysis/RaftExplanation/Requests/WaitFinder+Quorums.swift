@@ -58,7 +58,8 @@ extension WaitFinder {
     let requests = exchanged.filter { $0.link == link && isMoving($0) }
     if !requests.isEmpty { return Voter(id: id, distance: .receiving, messages: requests) }
     let held = holds(on: exchanged.filter { $0.link.joins(leader, id) })
-    if !held.isEmpty { return Voter(id: id, distance: .held, faults: held) }
+    // Another message can make the leader send a replacement.
+    if !held.isEmpty && !cluster.network.messages.contains(where: isMoving) { return Voter(id: id, distance: .held, faults: held) }
     return Voter(id: id, distance: !quorum.isForRead && isCatchingUp(id, with: leader) ? .catchingUp : .idle)
   }
 
@@ -71,6 +72,11 @@ extension WaitFinder {
 
   func missingMajority(at leader: NodeID) -> WaitCause? {
     obstruction(.majority(leader: leader), quorumBlockers(of: leader, (.append, .appendResponse)), around: leader)
+  }
+
+  func awaitsSuccessor(of leader: NodeID) -> Bool {
+    guard request.node != leader, missingMajority(at: leader) != nil else { return false }
+    return quorumBlockers(of: request.node, (.vote, .voteResponse)).isEmpty
   }
 
   var causeOfElecting: WaitCause {

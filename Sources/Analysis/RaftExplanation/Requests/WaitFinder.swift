@@ -70,6 +70,7 @@ package struct WaitFinder {
   }
 
   private func causeOfResending(_ kind: MessageKind, to leader: NodeID) -> WaitCause {
+    if awaitsSuccessor(of: leader) { return .successor(of: leader) }
     let link = Link(from: request.node, to: leader)
     var faults = blockers(on: link, [kind])
     if cluster.replica(of: request.node)?.leader != leader { faults += blockers(on: link.reversed, [.heartbeat]) }
@@ -91,7 +92,7 @@ package struct WaitFinder {
 
   private func causeOfLearning(_ index: LogIndex) -> WaitCause {
     let node = request.node
-    let isRemoved = leader.map { $0 != node && cluster.progress(of: node, at: $0) == nil } == true
+    let isRemoved = cluster.referenceNode.map { $0 != node && cluster.progress(of: node, at: $0) == nil } == true
     guard let own = cluster.running(node) else {
       return isRemoved ? .notMember(node) : .obstructed(Obstruction(need: .answer, faults: [.down(node)], hub: node))
     }
@@ -106,6 +107,7 @@ package struct WaitFinder {
     if let cause = travel(.commit, acceptable) { return cause }
     guard let leader, let leading = cluster.running(leader) else { return causeOfElecting }
     if isRemoved { return .notMember(node) }
+    if awaitsSuccessor(of: leader) { return .successor(of: leader) }
     let link = Link(from: leader, to: node)
     let isMatched = cluster.progress(of: node, at: leader)?.match ?? 0 >= index
     if let cause = obstruction(.answer, blockers(on: link, [isMatched ? .heartbeat : .append]), around: leader) { return cause }
@@ -132,8 +134,9 @@ package struct WaitFinder {
     }
     if let cause = travel(.forward, carriers) { return cause }
     let knowsLeader = cluster.replica(of: read.node)?.leader == leader
-    if !knowsLeader && cluster.progress(of: read.node, at: leader) == nil { return .notMember(read.node) }
     let resending = causeOfResending(.readIndex, to: leader)
+    let canAsk = knowsLeader && resending == .resend(read.node)
+    if !canAsk && cluster.progress(of: read.node, at: leader) == nil { return .notMember(read.node) }
     guard resending == .resend(read.node) else { return resending }
     return obstruction(.answer, returnPath, around: leader) ?? resending
   }
