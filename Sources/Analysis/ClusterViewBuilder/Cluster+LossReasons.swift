@@ -7,6 +7,7 @@ extension Cluster {
   func words(for loss: RequestRecord.Loss, of request: RequestRecord) -> String {
     switch loss {
     case .indexTaken(let index): "index \(index) went to \(commits[index].map(winner) ?? "another value")"
+    case .superseded where commits[request.index]?.value == .noop: words(for: .indexTaken(request.index), of: request)
     case .superseded: "a new leader did not have it"
     case .stale: "too few nodes have it for a recovery"
     case .diskFault(let node): "\(nodeName(node))'s disk lost its last copy"

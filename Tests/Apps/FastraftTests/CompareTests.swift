@@ -7,7 +7,9 @@ import Testing
   @Test("Prints the same table and chart each time") func table() throws {
     let result = try Fastraft.run(small)
     #expect(result.status == 0)
-    #expect(result.output.hasPrefix("one datacenter: milliseconds and message delays, median/99th percentile\nproposer"))
+    let title = "one datacenter: milliseconds, median/99th percentile; median delays to the commit and the answer"
+    #expect(result.output.hasPrefix(title + "\nproposer"))
+    #expect(result.output.contains("  3 4  "))
     #expect(result.output.contains("median time until the proposer learns of the commit:\nfollower 0%"))
     let followers = result.output.split(separator: "\n").filter { $0.hasPrefix("0% ") }.map { $0.split(separator: " ")[1] }
     #expect(followers == ["S2", "S3", "S4", "S5", "mean"])
