@@ -6,18 +6,23 @@ extension Cluster {
   /// Says why a request was lost. Its row and the news use the same words.
   func words(for loss: RequestRecord.Loss, of request: RequestRecord) -> String {
     switch loss {
-    case .indexTaken(let index): "index \(index) went to \(commits[index].map(winner) ?? "another value")"
-    case .superseded where commits[request.index]?.value == .noop: words(for: .indexTaken(request.index), of: request)
-    case .superseded: "a new leader did not have it"
+    case .indexTaken(let index): "index \(index) went to \(commits[index].map { winner($0.entry) } ?? "another value")"
+    case .superseded: noOp(at: request.index).map { "index \($0.index) went to \(winner($0))" } ?? "a new leader did not have it"
     case .stale: "too few nodes have it for a recovery"
     case .diskFault(let node): "\(nodeName(node))'s disk lost its last copy"
     case .mishap(let mishap): Self.words(for: mishap)
     }
   }
 
-  private func winner(_ commit: CommitRecord) -> String {
-    guard commit.value == .noop else { return FallBack.label(commit.value) }
-    let author = elections.elections.last { $0.term == commit.entry.term && $0.isWon }?.candidate
+  /// The no-op that is committed at an index, or that the latest leader is about to commit there.
+  private func noOp(at index: LogIndex) -> Entry? {
+    let entry = commits[index]?.entry ?? latestLeader.flatMap { node($0.node) }?.logEntry(at: index)
+    return entry.flatMap { EntryValue($0) == .noop ? $0 : nil }
+  }
+
+  private func winner(_ entry: Entry) -> String {
+    guard EntryValue(entry) == .noop else { return FallBack.label(EntryValue(entry)) }
+    let author = elections.elections.last { $0.term == entry.term && $0.isWon }?.candidate
     return author.map { "\(nodeName($0))'s no-op" } ?? "a no-op"
   }
 

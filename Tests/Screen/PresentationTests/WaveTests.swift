@@ -36,7 +36,7 @@ import Testing
       let rows = picture.matches(of: #/\n (\w+) S\d .* (\d+) delays? so far/#)
       if let title, let soFar = rows.first(where: { $0.1 == title.2 ?? $0.1 }).flatMap({ Int($0.2) }) {
         #expect(Int(title.1) == soFar + 1, "\(picture)")
-        if picture.contains("~") { retryCount += 1 }
+        if picture.contains("~") || picture.contains("retries it") { retryCount += 1 }
       }
       driver.type("}")
     }

@@ -15,6 +15,9 @@ extension WaitCause {
       return ["there is no leader; \(subject(candidates, "is", "are")) campaigning", "there is no leader"]
     case .successor(let leader):
       return ["it waits for a new leader, because \(nodeName(leader)) has no majority", "it waits for a new leader"]
+    case .staleLeader(let node, let hasSuccessor):
+      let name = nodeName(node)
+      return [hasSuccessor ? "\(name) is a stale leader, without a majority" : "the leader \(name) has no majority"]
     case .catchUp(let nodes): return ["\(nodeNames(nodes)) must catch up first"]
     case .heartbeat(let leader): return ["it waits for \(nodeName(leader))'s next heartbeat", "it waits for a heartbeat"]
     case .resend(let node): return ["it waits for \(nodeName(node))'s timer to send it again", "it waits to be sent again"]

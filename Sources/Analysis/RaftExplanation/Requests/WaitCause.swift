@@ -18,6 +18,8 @@ package enum WaitCause: Hashable, Sendable {
   case noLeader(candidates: [NodeID])
   /// The leader has no majority, and the client's side can elect another.
   case successor(of: NodeID)
+  /// The client's node still acts as the leader, although a majority has moved to a later term.
+  case staleLeader(NodeID, hasSuccessor: Bool)
   /// The leader must bring these logs up to the request's index first.
   case catchUp([NodeID])
   /// The leader repeats what is missing with its next heartbeat.

@@ -19,6 +19,7 @@ package struct WaitFinder {
     if let leading = leader.flatMap(cluster.node), let index = request.logIndex(at: leading, in: cluster) {
       return travel(.vote, decisiveVotes(at: index, to: leading.id)) ?? causeOfCommitting(index, at: leading.id)
     }
+    if let staleLeadership { return staleLeadership }
     let copies = Whereabouts(of: request, in: cluster)
     let forwards = copies.messages.filter { $0.message.kind == .propose }
     if let cause = travel(.forward, forwards) { return cause }
@@ -26,6 +27,11 @@ package struct WaitFinder {
     if isOnlyInMessages, let item = forwards.first ?? copies.messages.first { return cause(ofLastCopyIn: item) }
     guard let leader else { return causeOfElecting }
     return causeOfReaching(leader, copies)
+  }
+
+  private var staleLeadership: WaitCause? {
+    guard request.node != leader, cluster.running(request.node)?.role == .leader else { return nil }
+    return .staleLeader(request.node, hasSuccessor: leader != nil)
   }
 
   // MARK: Before the leader has appended the value
@@ -125,6 +131,7 @@ package struct WaitFinder {
     if let index = read.index { return causeOfApplying(index) }
     let carriers = cluster.network.messages.filter { $0.message.carries(read) }
     if let cause = travel(.readIndex, carriers.filter { $0.message.kind == .readIndexResponse }) { return cause }
+    if let staleLeadership { return staleLeadership }
     guard let leader else { return travel(.forward, carriers) ?? causeOfElecting }
     let returnPath = blockers(on: Link(from: leader, to: read.node), [.readIndexResponse])
     if let round = cluster.round(confirming: read, at: leader) { return cause(ofCollecting: .confirmations(round: round), at: leader) }
