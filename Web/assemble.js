@@ -1,15 +1,16 @@
 // Writes the self-contained page to standard output.
 //
-// usage: node Web/assemble.js MODULE.wasm VERSION
+// usage: node Web/assemble.js MODULE.wasm VERSION [--debug]
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { recordFilm } from "./film.js";
+import { encodeBase85 } from "./src/base85.js";
 
-const [modulePath, version] = process.argv.slice(2);
-/** A multiple of four, so that each piece can be decoded alone. */
-const PIECE_LENGTH = 128 * 1024;
+const [modulePath, version, option] = process.argv.slice(2);
+/** A multiple of five, so that each piece can be decoded alone. */
+const PIECE_LENGTH = 125 * 1024;
 
 function bundle(entry) {
   const options = ["--bundle", "--minify-whitespace", "--format=iife", "--log-level=warning"];
@@ -21,7 +22,10 @@ function bundle(entry) {
 const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 const escaped = (text) => text.replace(/&/g, "&amp;").replace(/</g, "&lt;");
 
-const packed = (bytes) => gzipSync(bytes, { level: 9 }).toString("base64");
+const packed = (bytes) => encodeBase85(gzipSync(bytes, { level: 9 }));
+
+/** Zopfli writes the same format about 4% shorter, but is too slow for the large debug module. */
+const tightlyPacked = (path) => encodeBase85(execFileSync("zopfli", ["--i5", "-c", path], { maxBuffer: Infinity }));
 
 /** A browser can paint and run scripts only between elements. Chromium reads plain text twice as fast as a script's. */
 function inPieces(text) {
@@ -37,7 +41,7 @@ const parts = {
   style,
   version: escaped(version),
   worker: bundle("Web/src/worker.js"),
-  module: inPieces(packed(moduleBytes)),
+  module: inPieces(option === "--debug" ? packed(moduleBytes) : tightlyPacked(modulePath)),
   example: escaped(readFileSync("Web/example.lesson", "utf8")),
   licences: escaped(["Web/notices.txt", "LICENSE"].map((path) => readFileSync(path, "utf8")).join("\n")),
   policy: [

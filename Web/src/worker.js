@@ -1,5 +1,5 @@
 // Runs the module off the main thread, so that a long command can be stopped and never freezes the page.
-import { decodeBase64 } from "./compressed.js";
+import { decodeBase85 } from "./base85.js";
 import { instantiate } from "./module.js";
 
 /** Takes the pieces of the compressed module. They are unpacked and compiled while the browser is still reading the page. */
@@ -20,7 +20,7 @@ self.onmessage = async ({ data }) => {
   let respond = null;
   try {
     if (data === "") return pieces.close();
-    if (typeof data === "string") return pieces.enqueue(decodeBase64(data));
+    if (typeof data === "string") return pieces.enqueue(decodeBase85(data));
     respond = await loading;
     self.postMessage({ response: respond(data) });
   } catch (error) {
