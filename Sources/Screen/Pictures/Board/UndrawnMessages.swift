@@ -78,7 +78,7 @@ struct UndrawnMessages {
     let senders = view.list(Set(group.messages.map { $0.from }).sorted())
     let receivers = view.list(Set(group.messages.map { $0.to }).sorted())
     let hasSharedLinks = Set(group.messages.map { $0.link }).count < group.messages.count
-    return "\(senders)→\(receivers)" + (hasSharedLinks ? " (\(group.messages.count) in all)" : "")
+    return "\(senders)→\(receivers)" + (hasSharedLinks ? " (\(group.messages.count) of these)" : "")
   }
 
   private func name(of message: MessageView) -> String {
