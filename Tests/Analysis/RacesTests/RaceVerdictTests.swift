@@ -28,7 +28,7 @@ import Testing
       cluster.apply(input)
       if case .propose(let node, let value) = input, open[value] == nil { open[value] = (node, cluster.time) }
       for (value, request) in open {
-        guard let index = cluster.commits.records.suffix(8).first(where: { $0.tag == value })?.index else { continue }
+        guard let index = cluster.commits.records.last(where: { $0.tag == value })?.index else { continue }
         guard let known = cluster.running(request.node)?.replica.log.knownCommit, known >= index else { continue }
         waits[value] = cluster.time - request.time
         open[value] = nil
@@ -47,7 +47,7 @@ import Testing
   @Test func onFiftySeedsTheVerdictAgreesWithTheRows() throws {
     var tones: Set<RaceReport.Tone> = []
     for seed: UInt64 in 1...50 {
-      let load = ["load 50", "load 50 at 2-5 every 20", "load 50", "load 50 at 1", "load 50"][Int(seed % 5)]
+      let load = ["load 50", "load 50 at 2-5 every 5", "load 50", "load 50 at 1", "load 50"][Int(seed % 5)]
       let script = finishedRace(of: try run(seed: seed, load))
       let report = RaceReport(script)
       let fast = observedWaits(in: script.race.fast)
@@ -87,7 +87,8 @@ import Testing
   @Test func theOpeningElectionsMessagesAreNotCounted() throws {
     var script = RepeatableRace(replaying: try run(seed: 1))
     try script.perform(.propose(.id(2), "x"))
-    #expect(script.race.traffic.fast.messageCount == 4)
+    // Four proposals, and the proposer's vote.
+    #expect(script.race.traffic.fast.messageCount == 5)
     #expect(script.race.traffic.classic.messageCount == 1)
   }
 

@@ -7,14 +7,14 @@ import Testing
 @Suite("Presentations are accurate") struct AudienceTests {
   @Test(
     "A contended race shows the same winner overall and in its row, in either time unit",
-    arguments: [("vFPL", "36 ms"), ("vFPLa", "3 delays")])
+    arguments: [("vFPL", "10 ms"), ("vFPLa", "1 delay")])
   func lostRace(keys: String, margin: String) throws {
     let driver = try ScreenDriver()
     driver.type(keys)
     let picture = driver.picture(100, 30)
-    #expect(
-      picture.contains("CLASSIC by \(margin)") && picture.contains("it lost index 2") && picture.contains("At worst, classic Raft wins"),
-      "\(picture)")
+    for text in ["CLASSIC by 216 ms", "FAST by \(margin)", "it lost index 2", "classic Raft typically wins"] {
+      #expect(picture.contains(text), "\(picture)")
+    }
   }
 
   @Test("A lost race is not blamed on the leader's proposing, which both lanes share") func leaderProposes() throws {

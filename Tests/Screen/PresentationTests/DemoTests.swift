@@ -127,19 +127,20 @@ import Testing
 
   @Test("a race opens with the run's result, and can be rewound, stepped back and partitioned") func race() {
     let driver = ScreenDriver.opening()
+    func aboveNotice() -> [Substring] { Array(driver.picture(120, 36).split(separator: "\n", omittingEmptySubsequences: false).prefix(34)) }
     driver.type("p\nLLF")
     #expect(driver.shows("The fast track wins"))
     driver.type("g")
-    let start = lines(driver).dropLast(2)
+    let start = aboveNotice()
     #expect(driver.shows("Press Space or l to start."))
     driver.type("lll")
-    let third = lines(driver).dropLast(2)
+    let third = aboveNotice()
     driver.type("llhh")
-    #expect(lines(driver).dropLast(2) == third && third != start)
+    #expect(aboveNotice() == third && third != start)
     driver.type("L")
     #expect(driver.shows("The fast track wins"))
     driver.type("g")
-    #expect(lines(driver).dropLast(2) == start)
+    #expect(aboveNotice() == start)
     driver.type("|\n")
     #expect(driver.picture(120, 36).ranges(of: "no quorum").count == 2 && driver.application.run.cluster.network.cutLinks.isEmpty)
   }

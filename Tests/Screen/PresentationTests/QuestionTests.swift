@@ -67,6 +67,8 @@ import UserFiles
     #expect(picture.contains("All 50 requests are answered, typically in \(waits.1) and at worst in \(waits.2)."))
     driver.type("F")
     #expect(picture.contains("the fast track typically wins: \(waits.1) against \(waits.3)."))
+    #expect(picture.contains(/delay 1 .* delay 4/))
+    #expect(driver.picture(120, 36).ranges(of: "answers").count == 2)
     #expect(picture.contains("classic Raft wins: \(waits.4) against \(waits.2)"))
   }
 

@@ -201,14 +201,14 @@ import Testing
     let driver = builtInTalk()
     driver.type("G")
     var waits: [String: Double] = [:]
-    for row in driver.slide.matches(of: /\n (\w (?:Fast )?Raft) .* ([\d.]+) (ms|s)\s/) {
+    for row in driver.slide.matches(of: /\n (\w (?:fast|classic)) .* ([\d.]+) (ms|s)\s/) {
       waits[String(row.1)] = try #require(Double(row.2)) * (row.3 == "s" ? 1000 : 1)
     }
-    func ratio(_ value: String) throws -> Double { try #require(waits["\(value) Fast Raft"]) / #require(waits["\(value) Raft"]) }
+    func ratio(_ value: String) throws -> Double { try #require(waits["\(value) fast"]) / #require(waits["\(value) classic"]) }
     #expect(try ratio("x") < 0.9)
     #expect((0.9...1.1).contains(try ratio("y")))
     #expect(try ratio("z") > 3)
-    #expect(try #require(waits["v Fast Raft"]) >= 1000)
+    #expect(try #require(waits["v fast"]) >= 1000)
     #expect((0.8...1.25).contains(try ratio("v")))
     #expect(try ratio("w") > 1.1)
   }

@@ -1,3 +1,4 @@
+import RaftSession
 import RaftSimulation
 
 /// Judges all the proposals that both clusters of a race have answered, by the median and the longest wait.
@@ -43,9 +44,14 @@ package struct RaceVerdict: Sendable {
     else { return nil }
     fastWaits = judged.map { $0.fastProgress.microseconds }.sorted()
     classicWaits = judged.map { $0.classicProgress.microseconds }.sorted()
-    let middle = (judged.count - 1) / 2
-    typical = Comparison(fast: fastWaits[middle], classic: classicWaits[middle], like: slowestFast)
+    typical = Comparison(fast: Self.median(of: fastWaits), classic: Self.median(of: classicWaits), like: slowestFast)
     worstText = Self.worstText(fast: slowestFast, classic: slowestClassic)
+  }
+
+  /// Of many waits it is the lower middle one, as in the results' summary. Of a few, that would hide the loser of a collision.
+  private static func median(of waits: [UInt64]) -> UInt64 {
+    let lower = waits[(waits.count - 1) / 2]
+    return waits.count > Run.fewRequestsMax ? lower : (lower + waits[waits.count / 2]) / 2
   }
 
   private static func worstText(fast: RaceRow, classic: RaceRow) -> String {

@@ -22,6 +22,8 @@ package struct RaceBoards {
   private let lanes: [Lane]
   private let look: ClusterLook
   private let time: UInt64?
+  /// The node of the latest request, if there are so many requests that only that one is drawn.
+  package var soleProposer: NodeID?
 
   private static let labelWidth: Int = " S1 LEADER ".count
   private static let nameWidth: Int = " S1 ".count
@@ -43,10 +45,16 @@ package struct RaceBoards {
     let areas = lanes.map { _ in free.takeTop((rect.height - 1) / lanes.count) }
     let views = zip(lanes, areas).map { $0.view.keepingMainNodes(count: max($1.height - 2, 1)) }
     let rows = zip(views, areas).map { NodeRows($0, in: $1.rows(1), headerMax: 2, footerMin: 0, selected: nil) }
-    let nodesWidth = rect.width < BoardLayout.fullWidthMin ? Self.nameWidth : Self.labelWidth
-    let area = rect.columns(nodesWidth + 1)
+    var nodesWidth = rect.width < BoardLayout.fullWidthMin ? Self.nameWidth : Self.labelWidth
+    var area = rect.columns(nodesWidth + 1)
     let style = WaveStyle(glyphs: canvas.glyphs, width: area.width, hasTwoLabelLines: rows.allSatisfy { $0.header.height > 1 })
-    let waves = zip(views, rows).map { RaceWaves($0, among: $1.ids, style) }
+    let waves = zip(views, rows).map { RaceWaves($0, among: $1.ids, isBusy: soleProposer != nil, style) }
+    // The nodes' roles give way if that lets every wave fit.
+    let excess = Self.slots(of: waves, width: .max).reduce(0) { $0 + $1.width } - (area.width + 1)
+    if soleProposer != nil && excess > 0 && nodesWidth - excess >= Self.nameWidth {
+      nodesWidth -= excess
+      area = rect.columns(nodesWidth + 1)
+    }
 
     var drawings = zip(views, rows).map { WavesDrawing($0, look, $1, style, span: area.x - 1..<area.maxX) }
     var x = area.x
@@ -110,7 +118,8 @@ package struct RaceBoards {
     }
     for (node, y) in zip(drawing.view.nodes, drawing.rows.lines) {
       let row = area.row(y - area.y)
-      let followerWords = node.client == nil ? [] : ["client"]
+      let hasClient = soleProposer.map { $0 == node.id } ?? (node.client != nil)
+      let followerWords = hasClient ? ["client"] : []
       let words = node.role == .follower ? followerWords : node.role.words
       let word = words.first { Self.nameWidth + $0.count < row.width } ?? ""
       let pointer = node.id == look.selectedNode ? canvas.glyphs.pointer : " "

@@ -3,11 +3,11 @@ import TerminalUI
 
 /// Draws requests as pairs of rows, one for each track, with notes under them.
 package struct ResultPairs {
-  private var pairs: [(results: [RequestResult], notes: [StyledText])] = []
+  private(set) var pairs: [(results: [RequestResult], notes: [StyledText])] = []
   /// The room for the results, without their notes.
   private var room: Size
   private let linesPerPair: Int
-  private let isTimeScale: Bool
+  let isTimeScale: Bool
   private let glyphs: GlyphSet
 
   package init(size: Size, isTimeScale: Bool, glyphs: GlyphSet) {
@@ -43,17 +43,5 @@ package struct ResultPairs {
       remaining = remaining.dropFirst(pair.results.count)
     }
     return lines
-  }
-
-  /// - Parameter opening: The lines above the first pair.
-  package func scene(title: String, remark: String = "", opening: [StyledText] = []) -> ScenePicture {
-    var scene = ResultsScene(title: title, isTimeScale: isTimeScale)
-    scene.remark = remark
-    for line in opening { scene.add(note: line) }
-    for pair in pairs {
-      scene.add(pair.results)
-      for note in pair.notes where !note.isEmpty { scene.add(note: note) }
-    }
-    return scene.picture
   }
 }

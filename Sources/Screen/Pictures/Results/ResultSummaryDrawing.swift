@@ -10,10 +10,13 @@ package struct ResultSummaryDrawing {
     let waits: [UInt64]
     let classicWaits: [UInt64]
 
-    var classicText: String {
-      classicWaits.count == waits.count ? ResultSummary.median(ofSorted: classicWaits).map(durationText) ?? "" : ""
+    var medianText: String { Self.medianText(of: waits) }
+    var classicText: String { classicWaits.count == waits.count ? Self.medianText(of: classicWaits) : "" }
+
+    /// A row may have only two waits, and the shorter must not stand for both.
+    private static func medianText(of waits: [UInt64]) -> String {
+      waits.isEmpty ? "" : durationText((waits[(waits.count - 1) / 2] + waits[waits.count / 2]) / 2)
     }
-    var medianText: String { ResultSummary.median(ofSorted: waits).map(durationText) ?? "" }
   }
 
   let summary: ResultSummary
@@ -56,12 +59,14 @@ package struct ResultSummaryDrawing {
     let classicTitle = size.width < Self.widthForLongTitle ? "in Raft" : "in classic Raft"
     let heading = Self.cells("", "count", "share", "median") + (hasClassic ? classicTitle + "  " : "")
     let axis = summary.medianWait.flatMap { WaitAxis(median: $0, width: size.width - heading.columns) }
-    let lines = rows(countMax: size.height - (hasHeading ? 1 : 0)).map { row in
+    let rows = rows(countMax: size.height - (hasHeading ? 1 : 0))
+    let peak = axis?.peak(of: rows.map { $0.waits }) ?? 0
+    let lines = rows.map { row in
       let figures = Self.cells("", "\(row.count)", summary.shareText(row.count), row.medianText).dropFirst(Self.widths.name)
       var line = StyledText(row.name.padded(toColumns: Self.widths.name), row.style)
       line.append(String(figures))
       if hasClassic { line.append(row.classicText.padded(toColumns: classicTitle.columns, .right) + "  ", .leaderApproved) }
-      line.append(axis?.histogram(of: row.waits, glyphs: glyphs) ?? "", Style(row.style.role))
+      line.append(axis?.histogram(of: row.waits, peak: peak, glyphs: glyphs) ?? "", Style(row.style.role))
       return line
     }
     return hasHeading ? [StyledText(heading + (axis?.labels ?? ""), .dim)] + lines : lines

@@ -44,10 +44,10 @@ package struct SweepChart {
   /// A bar is cut at this many times the longest classic one, so that an overloaded row does not flatten the others.
   private static let classicBarsMax: UInt64 = 3
 
-  private let rows: [Row]
+  let rows: [Row]
   private let glyphs: GlyphSet
   /// The time that a bar of full width stands for.
-  private let scale: UInt64
+  let scale: UInt64
 
   package init(_ rows: [Row], glyphs: GlyphSet) {
     self.rows = rows
@@ -55,19 +55,6 @@ package struct SweepChart {
     let bars = rows.flatMap { $0.bars }
     let classic = bars.filter { !$0.isFast }.compactMap { $0.mean }.max() ?? 0
     scale = max(min(bars.compactMap { $0.mean }.max() ?? 0, Self.classicBarsMax * classic), 1)
-  }
-
-  package func scene(title: String, key: String) -> ScenePicture {
-    var scene = ResultsScene(title: title, isTimeScale: true)
-    scene.key = key
-    for row in rows {
-      for bar in row.bars {
-        scene.add(
-          mean: min(bar.mean ?? 0, scale), label: bar.isFast ? "" : row.name, track: bar.name, role: bar.role, time: bar.text,
-          note: bar.isFast ? row.difference : StyledText())
-      }
-    }
-    return scene.picture
   }
 
   package func lines(in size: Size) -> [StyledText] {

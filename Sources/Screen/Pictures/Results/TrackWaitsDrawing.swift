@@ -3,7 +3,7 @@ import TerminalUI
 
 /// Draws the waits of the same requests on both tracks: the typical one, the worst, and a histogram.
 package struct TrackWaitsDrawing {
-  private struct Track {
+  struct Track {
     let name: String
     let role: StyleRole
     let waits: [UInt64]
@@ -14,7 +14,7 @@ package struct TrackWaitsDrawing {
 
   private static let nameWidth: Int = "classic  ".count
 
-  private let tracks: [Track]
+  let tracks: [Track]
 
   /// The waits must be in ascending order.
   package init(fast: [UInt64], classic: [UInt64]) {
@@ -25,21 +25,14 @@ package struct TrackWaitsDrawing {
   package func lines(in size: Size, glyphs: GlyphSet) -> [StyledText] {
     let indent = Self.nameWidth + (tracks.map { $0.figures.columns }.max() ?? 0) + 2
     let axis = size.height > tracks.count ? axis(width: size.width - indent) : nil
+    let peak = axis?.peak(of: tracks.map { $0.waits }) ?? 0
     let rows = tracks.map { track -> StyledText in
       let start = StyledText(track.name.padded(toColumns: Self.nameWidth), track.role, .bold) + StyledText(track.figures)
-      return start.padded(toColumns: indent) + StyledText(axis?.histogram(of: track.waits, glyphs: glyphs) ?? "", track.role)
+      return start.padded(toColumns: indent) + StyledText(axis?.histogram(of: track.waits, peak: peak, glyphs: glyphs) ?? "", track.role)
     }
     guard let axis else { return rows }
     return [StyledText().padded(toColumns: indent) + StyledText(axis.labels, .dim)] + rows
   }
 
-  package func scene(title: String, remark: String) -> ScenePicture {
-    let axis = axis(width: WaitAxis.sceneWidth)
-    let rows = tracks.map { track -> ResultsPicture.Row in
-      .outcome(SceneText(text: "\(track.name): \(track.figures)", ink: track.role), counts: axis?.counts(of: track.waits) ?? [])
-    }
-    return .results(ResultsPicture(title: title, remark: remark, key: axis?.sceneKey ?? "", rows: rows))
-  }
-
-  private func axis(width: Int) -> WaitAxis? { WaitAxis(median: tracks.map { $0.median }.max() ?? 0, width: width) }
+  func axis(width: Int) -> WaitAxis? { WaitAxis(median: tracks.map { $0.median }.max() ?? 0, width: width) }
 }

@@ -54,12 +54,15 @@ struct WaitAxis {
     return counts
   }
 
-  /// A histogram in one row, scaled to its own highest column.
-  func histogram(of waits: [UInt64], glyphs: GlyphSet) -> String {
+  /// The highest column of several histograms, which gives them one scale.
+  func peak(of rows: [[UInt64]]) -> Int { rows.flatMap { counts(of: $0) }.max() ?? 0 }
+
+  /// A histogram in one row.
+  func histogram(of waits: [UInt64], peak: Int, glyphs: GlyphSet) -> String {
     let counts = counts(of: waits)
     let blocks = glyphs.hasHalfBlocks ? Self.blocks : Self.plainBlocks
     // A few requests must not look like many.
-    let highest = max(counts.max() ?? 0, blocks.count)
+    let highest = max(peak, blocks.count)
     return String(counts.map { count -> Character in count == 0 ? " " : blocks[(count * blocks.count - 1) / highest] })
   }
 }

@@ -6,8 +6,10 @@ import TerminalUI
 struct RaceWaves {
   private var waves: [(columns: [WaveColumn], number: Int?)] = []
 
-  init(_ view: ClusterView, among nodes: [NodeID], _ style: WaveStyle) {
+  /// - Parameter isBusy: Whether to show only what an answered request waited for, because other requests overlap it.
+  init(_ view: ClusterView, among nodes: [NodeID], isBusy: Bool, _ style: WaveStyle) {
     let request = view.requestDelays.last
+    let hidesOthers = isBusy && request?.isWaiting == false && request?.arrivals.isEmpty == false
     let all = ClusterLook(selectedNode: nil).waves(of: view, among: nodes)
     let start = Self.start(of: request, in: all)
     for position in all.indices.dropFirst(start) {
@@ -16,7 +18,8 @@ struct RaceWaves {
       var freeWidth = style.width
       for candidate in WaveColumn.columns(of: all[position], at: position) {
         let isAwaited = candidate.fan?.contains { request?.arrivals.contains($0.endedIn ?? 0) == true } == true
-        guard isAwaited || candidate.fan?.isBookkeeping != true else { continue }
+        let isAside = candidate.fan.map { $0.isBookkeeping || hidesOthers } ?? false
+        guard isAwaited || !isAside else { continue }
         let column = candidate.measured(style)
         guard column.width <= freeWidth else { break }
         columns.append(column)

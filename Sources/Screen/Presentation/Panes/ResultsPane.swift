@@ -84,7 +84,8 @@ struct ResultsPane: PaneContent {
 
   private func drawRows(_ shown: Range<Int>, in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     let view = context.cluster(with: .results(shown))
-    let range = shown.count < view.requestCount ? ": \(shown.lowerBound + 1) to \(shown.upperBound) of \(view.requestCount)" : ""
+    let part = shown.upperBound == view.requestCount ? "last \(shown.count)" : "rows \(shown.lowerBound + 1) to \(shown.upperBound)"
+    let range = shown.count < view.requestCount ? ": \(part) of \(view.requestCount)" : ""
     let title = "Results in message delays" + range
     let invitation = Self.invitation(context)
     if context.ui.paintsVectors {

@@ -77,7 +77,8 @@ struct RaceDrawing {
 
   private mutating func drawBoards(in rect: Rect) {
     guard !rect.isEmpty else { return }
-    let boards = RaceBoards(lanes.map { $0.board }, selectedNode: markedNode, time: ui.isPlaying ? shownTime : nil)
+    var boards = RaceBoards(lanes.map { $0.board }, selectedNode: markedNode, time: ui.isPlaying ? shownTime : nil)
+    if report.hasManyRows { boards.soleProposer = report.rows.last?.request.client }
     canvas.paint { boards.draw(in: rect, on: &$0) }
   }
 

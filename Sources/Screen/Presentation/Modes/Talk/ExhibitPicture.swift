@@ -52,8 +52,9 @@ struct ExhibitPicture: Sendable {
     let mode = race(of: run)
     let pairs = mode.report.rows.compactMap { row -> [RequestResult]? in
       guard var own = mode.script.originalResult(of: row), var classic = mode.race.result(of: row, on: .classic) else { return nil }
-      own.place = "Fast Raft"
-      classic.place = "Raft"
+      own.place = "fast"
+      // The audience has not seen the classic cluster, so the details of its election would only puzzle.
+      if row.classicProgress.wait == .election && classic.isAnswered { classic.reasons = ["it waited for an election"] }
       classic.timeText = durationText(row.classicProgress.microseconds)
       return [own, classic]
     }
@@ -128,7 +129,7 @@ struct ExhibitPicture: Sendable {
     var pairs = ResultPairs(size: size, isTimeScale: false, glyphs: canvas.glyphs)
     let hasGaps = 3 * results.count <= ResultsDrawing.capacity(of: size)
     for pair in results.reversed() { pairs.prepend(pair, notes: hasGaps ? [StyledText()] : []) }
-    let title = "Message delays" + (pairs.count < results.count ? ": the last \(pairs.count) requests" : "")
+    let title = "Fast and classic Raft" + (pairs.count < results.count ? ": the last \(pairs.count) requests" : "")
     if context.ui.paintsVectors { return canvas.place(pairs.scene(title: title), in: rect) }
     let lines = pairs.lines
     let frame = rect.centered(Size(width: rect.width, height: min(lines.count + 1, rect.height)))

@@ -23,8 +23,21 @@ struct SlideCutter {
   static func slides(of script: ScenarioScript, in run: Run) -> [LessonStop] {
     var cutter = SlideCutter(script, run)
     cutter.cut(script)
-    for position in cutter.stops.indices { cutter.stops[position].pageCount = cutter.stops.count }
+    for position in cutter.stops.indices {
+      cutter.stops[position].pageCount = cutter.stops.count
+      cutter.shortenNews(at: position)
+    }
     return cutter.stops
+  }
+
+  /// A caption that was written for one slide explains it, so the headline's details would compete with it.
+  private mutating func shortenNews(at position: Int) {
+    let stop = stops[position]
+    let neighbours = [position - 1, position + 1].filter { stops.indices.contains($0) }
+    let isShared = neighbours.contains { stops[$0].paragraphs == stop.paragraphs }
+    guard !stop.paragraphs.isEmpty, !isShared, var lead = stop.news?.lead, lead.kind != .violation else { return }
+    lead.reasons = []
+    stops[position].news = News([lead])
   }
 
   private init(_ script: ScenarioScript, _ run: Run) {
