@@ -27,7 +27,7 @@ import Testing
     let lastCells = page.objects("rows", of: "logs").compactMap { ($0["cells"] as? [[String: Any]])?.last }
     #expect(texts("meaning", in: lastCells) == Array(repeating: "self-approved", count: 5))
     try page.press("}")
-    #expect(texts("text", in: page.objects("thresholds", of: "tally")).last == "4 needed to commit fast ✓")
+    #expect(texts("text", in: page.objects("thresholds", of: "tally")).last == "4 equal votes to commit fast ✓")
     #expect(texts("outcome", in: page.objects("rows", of: "results")) == ["FAST"])
   }
 

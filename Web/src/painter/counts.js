@@ -123,7 +123,7 @@ function resultsHeader({ title, remark, key, rows }, box, spareHeight, pen) {
   const both = [remark, key].filter(Boolean).join(" · ");
   const beside = [both, remark, key].find((text) => text && measure(title + text, size) < box.width);
   shapes.push(pen.text(beside, { x: box.x + box.width, y }, { size, ink: "dim", anchor: "end" }));
-  const hasSecondLine = remark && !beside?.includes(remark) && spareHeight >= 2 * lineHeight;
+  const hasSecondLine = remark && !beside?.includes(remark) && spareHeight >= 1.5 * lineHeight;
   if (hasSecondLine) shapes.push(pen.text(remark, { x: box.x, y: y + lineHeight }, { size, ink: "dim", anchor: "start" }));
   return { shapes, height: lineHeight * (hasSecondLine ? 2 : 1) };
 }

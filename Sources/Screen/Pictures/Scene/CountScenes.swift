@@ -8,7 +8,8 @@ extension VotesDrawing {
   /// The first contest: a row of voters for each value or candidate, and the thresholds.
   package var scene: ScenePicture {
     guard let leading = leadingTally else { return .tally(TallyPicture()) }
-    var picture = TallyPicture(title: "Votes: " + leading.title)
+    let subject = leading.purpose == .replication ? "Replication" : "Votes"
+    var picture = TallyPicture(title: "\(subject): \(leading.title)")
     picture.options = contest.flatMap { tally in tally.options.map { row(of: $0, in: tally) } }
     picture.thresholds = leading.thresholds.map { line(of: $0, in: leading) }
     picture.note = [leading.reasons.first, leading.obstacle ?? leading.note].compactMap { $0 }.joined(separator: "; ")
@@ -39,7 +40,10 @@ extension VotesDrawing {
   }
 
   private func line(of threshold: VoteTally.Threshold, in tally: VoteTally) -> TallyPicture.Threshold {
-    let label = SceneText(text: threshold.label + (threshold.isReached ? " ✓" : ""), ink: threshold.isReached ? .reached : .text)
+    // On the fast track, one threshold counts all votes, and the other only equal ones.
+    let namesUnits = tally.purpose == .fastTrack && threshold.needed > 1
+    let text = namesUnits ? "\(threshold.needed) \(threshold.units) to \(threshold.effect)" : threshold.label
+    let label = SceneText(text: text + (threshold.isReached ? " ✓" : ""), ink: threshold.isReached ? .reached : .text)
     // A line across the row is true only for a threshold that counts exactly what the longest row shows.
     let countsTheRow = threshold.count == tally.options.map { $0.count }.max() && view.outgoingVoters.isEmpty
     return TallyPicture.Threshold(label: label, position: countsTheRow ? threshold.needed : nil)
