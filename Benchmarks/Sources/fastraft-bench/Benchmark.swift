@@ -7,7 +7,8 @@ struct Benchmark: ParsableCommand {
     commandName: "fastraft-bench",
     abstract: "Benchmarks of the Raft core and the screen.",
     subcommands: [
-      CodingBenchmark.self, CoreBenchmark.self, ExportBenchmark.self, ForecastBenchmark.self, FrameBenchmark.self, JournalBenchmark.self,
+      CodingBenchmark.self, CoreBenchmark.self, DebuggerBenchmark.self, ExportBenchmark.self, ForecastBenchmark.self, FrameBenchmark.self,
+      JournalBenchmark.self,
       LifeBenchmark.self, LoadingBenchmark.self,
       RecordingBenchmark.self, TraceBenchmark.self,
     ])

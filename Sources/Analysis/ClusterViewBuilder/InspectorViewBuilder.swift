@@ -8,7 +8,7 @@ import TextFormats
 extension Run {
   /// What a node has on disk, and what it has in memory. A field that does not apply has an empty value.
   package func fields(of node: NodeID, after event: Int) -> [InspectorView.Section] {
-    let state = self.state(after: event)
+    let state = event == cursor ? cluster : cluster(after: event)
     let onDisk = NodeField.onDisk + (settings.isApplicationDurable ? [.applied, .store] : [])
     func rows(_ fields: [NodeField]) -> [InspectorView.Row] { fields.map { .field($0.rawValue, $0.text(at: node, in: state)) } }
     let lie = state.node(node)?.isDiskLying == true ? "lies: a crash undoes writes" : ""

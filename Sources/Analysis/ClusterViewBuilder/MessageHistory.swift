@@ -101,6 +101,8 @@ public struct MessageHistory: Hashable, Sendable {
     return part
   }
 
+  mutating func keepMessages(_ numbers: Set<MessageNumber>) { messages.removeAll { !numbers.contains($0.item.number) } }
+
   /// Forgets all but the most recent messages, and the notes that precede them. An older message stays if it shares a row with one of
   /// those or with one in flight, because the row would otherwise name too few nodes.
   public mutating func trim(toMessageCount count: Int, inFlight: [InFlightMessage] = []) {

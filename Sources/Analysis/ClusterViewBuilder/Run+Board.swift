@@ -6,7 +6,7 @@ import RaftSimulation
 
 extension Run {
   /// More messages than the widest board can draw.
-  private static let boardMessageCountMax: Int = 300
+  static let boardMessageCountMax: Int = 300
   /// How many of the newest requests, and of the last to be decided, can number the waves.
   private static let numberedRequestCount: Int = 4
 
@@ -52,7 +52,7 @@ extension Run {
     return isWhole ? found : []
   }
 
-  private func delays(ofRequestAt position: Int, _ values: ValueNames) -> RequestDelays {
+  func delays(ofRequestAt position: Int, _ values: ValueNames) -> RequestDelays {
     let request = cluster.requestHistory.records[position]
     let label = request.label(values.label(request.value.displayText))
     var delays = RequestDelays(position: position, label: label, event: request.event)

@@ -18,6 +18,14 @@ extension Run {
     return builders.map { $0.result(label: $0.request.label(labels[$0.request.value.displayText])) }
   }
 
+  /// The positions of the latest unanswered requests, and then of those that waited longest for their answers.
+  package func slowestRequests(countMax: Int) -> [Int] {
+    let waits = cluster.requestHistory.records.map { record in record.answer.map { $0.time - record.time } }
+    let unanswered = waits.indices.filter { waits[$0] == nil }.suffix(countMax / 2)
+    let answered = waits.indices.filter { waits[$0] != nil }.sorted { (waits[$0] ?? 0, $1) > (waits[$1] ?? 0, $0) }
+    return Array(unanswered) + answered.prefix(countMax - unanswered.count)
+  }
+
   /// Reads the record of every request.
   public var resultSummary: ResultSummary { resultSummary(reusing: AnsweredResults()) }
 

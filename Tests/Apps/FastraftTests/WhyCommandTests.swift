@@ -75,4 +75,12 @@ import Testing
         && result.output.contains("1  S1 is asked to start"))
     #expect(result.status == 1 && result.errors.hasPrefix("fastraft: standard input:5: \"why not\" is not a valid question; expected why "))
   }
+
+  @Test func aPlainSessionFollowsAValue() throws {
+    let result = try Fastraft.run(["--plain"], input: "propose 2 x to 3\nfollow x\ncrash 1\nwhy not\nstep 200\nfollow y\n")
+    let life = result.output.split(separator: "\n").filter { $0.hasPrefix("life  ") }
+    #expect(life.count { $0.contains("S1 crashes") } == 1)
+    #expect(life.contains { $0.hasSuffix("(the longest wait)") })
+    #expect(result.errors == "fastraft: standard input:6: there is no request named \"y\"\n")
+  }
 }

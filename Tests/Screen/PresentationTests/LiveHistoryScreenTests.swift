@@ -34,7 +34,17 @@ import Testing
     #expect(driver.shows("older events were discarded"))
   }
 
-  @Test("No events are discarded while the view is rewound or paused, or a dialog is open", arguments: ["hh", " ", "w"]) func away(
+  @Test(arguments: ["i", "w", "W", "R"]) func aViewKeepsUpWithTheCluster(key: String) {
+    write(5)
+    driver.type(key)
+    _ = driver.picture(120, 36)
+    write(200)
+    #expect(driver.shows("Esc close"))
+    #expect(run.isAtLiveHead)
+    #expect(run.cluster.commits.records.last?.tag == "v200")
+  }
+
+  @Test("No events are discarded while the view is rewound or paused, or a dialog is open", arguments: ["hh", " ", "B"]) func away(
     keys: String
   ) {
     write(5)
@@ -42,7 +52,7 @@ import Testing
     write(200)
     #expect(run.eventCount <= 40 && run.record(of: 2)?.milestones.contains(.election) == true)
     #expect(driver.picture(120, 36).split(separator: "\n").first?.contains("past") == true)
-    driver.type(keys == "w" ? "qG" : "G")
+    driver.type(keys == "B" ? "qG" : "G")
     follow([])
     #expect(run.isAtLiveHead && run.cluster.commits.records.last?.tag == "v200")
   }

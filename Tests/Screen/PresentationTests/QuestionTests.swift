@@ -54,7 +54,7 @@ import UserFiles
     let slowest = try #require(answered.max { $0.answer!.time - $0.time < $1.answer!.time - $1.time })
     driver.press(.enter)
     #expect(driver.application.cursor == slowest.answer?.event)
-    #expect(picture.contains("\n \(slowest.value.tag) "))
+    #expect(picture.contains("The life of ‘\(slowest.value.tag)’"))
     driver.type("Gu")
     #expect(driver.application.run.requestCount == 0)
   }

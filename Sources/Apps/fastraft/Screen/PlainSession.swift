@@ -12,6 +12,7 @@ import TextFormats
 struct PlainSession {
   private var run: Run
   private let start: Start
+  private var followed: LifeReader?
 
   init(start: Start, names: MessageNames) {
     self.start = start
@@ -54,6 +55,7 @@ struct PlainSession {
     var holds = true
     let words = line.split(whereSeparator: \.isWhitespace).map(String.init)
     if words.first?.lowercased() == "why" { return try explain(Array(words.dropFirst()), number: number) }
+    if words.first?.lowercased() == "follow" { return try follow(words.dropFirst().joined(separator: " "), number: number) }
     if SourceText.trimmed(line).isEmpty {
       run.stepForward()
     } else {
@@ -68,13 +70,43 @@ struct PlainSession {
     try printLines(of: (before + 1)...run.cursor)
     try printNews(since: before)
     for result in run.results(answeredAfter: before) { try Output.line("result  " + result.text) }
+    try printLife(after: followed?.life.lines ?? [])
     return holds && run.violation(after: before) == nil
+  }
+
+  /// Prints a request's life, and from now on what is added to it. Without a name, stops doing so.
+  private mutating func follow(_ name: String, number: Int) throws -> Bool {
+    if name.isEmpty, let life = followed.take()?.life {
+      try Output.line("Stopped following \(life.name).")
+      return true
+    }
+    guard let reader = run.requestID(named: name).flatMap({ LifeReader($0, in: run) }) else {
+      let problem = name.isEmpty ? "expected follow VALUE" : "there is no request named \"\(name)\""
+      Output.error("fastraft: standard input:\(number): \(problem)")
+      return false
+    }
+    followed = reader
+    try Output.line("The life of \(reader.life.name):")
+    try printLife(after: [])
+    return true
+  }
+
+  private mutating func printLife(after printed: [RequestLife.Line]) throws {
+    guard followed?.update(for: run) == true, let life = followed?.life else { return }
+    for line in life.lines where !printed.contains(line) { try Output.line("life  " + line.plainText) }
+  }
+
+  /// A bare `why` or `why not` is about the followed request.
+  private func question(_ words: [String]) throws(CommandFailure) -> WhyQuestion {
+    if words.isEmpty, let followed { return .event(followed.life.lastStep(upTo: run.cursor), part: nil) }
+    if words.map(Keyword.folded) == ["not"], let subject = followed?.question(in: run) { return .notYet(subject) }
+    return try WhyQuestion(words: words, in: run)
   }
 
   /// Prints the answer to a `why` or `why not` command. Returns false if the command is invalid.
   private func explain(_ words: [String], number: Int) throws -> Bool {
     let answer: WhyAnswer
-    do throws(CommandFailure) { answer = run.answer(try WhyQuestion(words: words, in: run)) } catch {
+    do throws(CommandFailure) { answer = run.answer(try question(words)) } catch {
       Output.error("fastraft: standard input:\(number): \(error)")
       return false
     }

@@ -3,7 +3,7 @@ import TextFormats
 
 /// Writes a field's change as `old → new`, without repeating the parts that have stayed.
 enum ChangeText {
-  static let newStyle = Style(.warning, .bold)
+  static let newStyle = Style(.match, .bold)
   private static let absent: String = "-"
   private static let separator: String = ", "
 

@@ -20,6 +20,8 @@ struct StatusLine {
   let seed: UInt64?
   /// The origin of an imported trace. Traces don't report whether the fast track is in use, so the status line shows the origin instead.
   var source: String?
+  /// The name of the request that the user follows.
+  var followed: String?
 
   private struct Item {
     var text: StyledText
@@ -54,6 +56,7 @@ struct StatusLine {
       Item(text: StyledText(view.nodes.contains { $0.isTermKnown } ? "term \(view.term)" : "term unknown", .statusBar), rank: 5),
       Item(text: StyledText(leaderText, .statusBarStrong, .bold), rank: 3),
     ]
+    if let followed { items.append(Item(text: StyledText(" following \(followed) ", .selfApproved, [.bold, .reverse]), rank: 4)) }
     if let partition = view.partitionText {
       items.append(Item(text: StyledText(" Partitioned: \(partition) ", .linkCut, [.bold, .reverse]), rank: 0, action: .links))
     }

@@ -1,3 +1,4 @@
+import ClusterViewBuilder
 import Raft
 import RaftExplanation
 import RaftSession
@@ -31,7 +32,7 @@ package struct PlayCard: Hashable, Sendable {
 package enum PlayAction: String, Hashable, Sendable {
   /// Leaves the first screen.
   case begin
-  case propose, collide, crashLeader, restart, elect, partition, heal, load, compare, stageRecovery, forecast, why
+  case propose, collide, crashLeader, restart, elect, partition, heal, load, compare, stageRecovery, forecast, follow, why
   case useFastTrack, useClassicTrack
   case back, next, play, undo, startOver
   /// Goes from the end of a talk to free play.
@@ -53,6 +54,7 @@ extension PlayCard {
     if let down = run.firstCrashedNode { buttons.append(Button(.restart, "Restart \(nodeName(down))")) }
     buttons.append(hasCutLinks ? Button(.heal, "Heal") : Button(.partition, "Partition"))
     buttons.append(Button(.load, "Many requests"))
+    if run.requestCount > 0 { buttons.append(Button(.follow, "Follow")) }
     if run.settings.fastPath { buttons.append(Button(.compare, "Compare with classic")) }
     buttons.append(run.leaderID == nil ? Button(.forecast, "Who can win?") : Button(.stageRecovery, "Recover a value"))
     return buttons + [Button(.why, "Why?")] + timeButtons(isPlaying: isPlaying)

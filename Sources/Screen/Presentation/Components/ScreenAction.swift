@@ -30,6 +30,8 @@ enum ScreenAction: Sendable {
   /// The same, but simulate up to the event if it lies beyond the end.
   case reach(Int)
   case findChange(Watch)
+  /// Follow the request that this event made.
+  case followRequest(Int)
   /// Go to an event on another branch, or in another run of a trace.
   case go(to: Bookmark)
   /// Compare this branch with another.

@@ -9,7 +9,7 @@ enum Action: String, Hashable, Sendable {
   case deliver, drop, duplicate, hold, reorder, delay
   case enlarge, events, changeLook, zoomIn, zoomOut, cause
   case search, searchNext, searchPrevious, mark, jump, branches
-  case inspect, why, whyNot, recovery, legend, glossary, names, clientHistory
+  case inspect, follow, why, whyNot, recovery, legend, glossary, names, clientHistory
   case gallery, present, autoplay, theme, share, export, command, help, leave, quit
   // Actions in overlays.
   case choose, close, pageDown, pageUp, columnLeft, columnRight, compareBranch

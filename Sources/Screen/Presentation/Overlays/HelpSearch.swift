@@ -119,6 +119,8 @@ extension HelpSearch {
     "back": "rewind",
     "undo": "revert mistake",
     "why": "reason",
+    "inspect": "watch until field variable commit index disk memory",
+    "follow": "slowest life latency",
     "why-not": "stuck waiting",
     "present": "demo audience projector talk",
     "gallery": "tutorial course learn example",

@@ -38,13 +38,20 @@ struct WhyNotOverlay: ListDialog {
 
   /// - Parameter kept: A subject to stay with, so that the user sees it happen.
   private init(_ run: Run, keeping kept: WhyNot.Subject? = nil, _ context: RenderContext) {
-    let open = run.openQuestions(about: context.ui.selectedNode)
+    let open = Self.questions(in: run, context)
     let selected = kept ?? open[0]
     subjects = open.contains(selected) ? open : [selected] + open
     subject = run.whyNot(selected)
     waiting = run.waitingRequests(countMax: Self.waitingCountMax)
     asked = (run.bookmark, context.ui.selectedNode, context.news?.lead.event)
     cursor.selected = subjects.firstIndex(of: selected) ?? 0
+  }
+
+  /// The followed request's question comes first, in place of any other by the same name.
+  private static func questions(in run: Run, _ context: RenderContext) -> [WhyNot.Subject] {
+    let open = run.openQuestions(about: context.ui.selectedNode)
+    guard let own = context.followed?.reader.question(in: run) else { return open }
+    return [own] + open.filter { name(of: $0) != name(of: own) }
   }
 
   mutating func follow(_ context: RenderContext) {
@@ -54,7 +61,7 @@ struct WhyNotOverlay: ListDialog {
     let isQuiet = (context.ui.isPlaying || run.isAtLiveHead) && asked.newsEvent == context.news?.lead.event
     guard run.bookmark != asked.place, !isQuiet else { return }
     let selected = subjects[cursor.selected]
-    let isStillOpen = run.openQuestions(about: asked.node).contains(selected)
+    let isStillOpen = Self.questions(in: run, context).contains(selected)
     let isAwaited = !subject.hasHappened && run.branch == asked.place.branch && run.cursor > asked.place.event
     let staysWithSubject = isStillOpen ? hasChosen : isAwaited
     let hadChosen = hasChosen

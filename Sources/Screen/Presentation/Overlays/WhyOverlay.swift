@@ -20,7 +20,12 @@ struct WhyOverlay: ListDialog {
     [.character("w")], .why, .view, "why", "Explain this event: its cause, the rule that applied and the values that were compared."
   ) { context in
     if let trace = context.source as? TraceSource { return [.open(TextOverlay(title: "Report", text: trace.report))] }
-    return context.source.run.map { open(at: context.news?.lead.event ?? $0.cursor, $0, context.keys) } ?? []
+    return context.source.run.map { open(at: subject(context), $0, context.keys) } ?? []
+  }
+
+  /// The followed request's latest step, or else the event behind the headline.
+  private static func subject(_ context: RenderContext) -> Int {
+    context.followed?.life.lastStep(upTo: context.cursor) ?? context.news?.lead.event ?? context.cursor
   }
 
   private var whys: [Why] = []
@@ -48,7 +53,7 @@ struct WhyOverlay: ListDialog {
 
   mutating func follow(_ context: RenderContext) {
     guard let run = context.source.run, run.bookmark != followed else { return }
-    let event = context.news?.lead.event ?? run.cursor
+    let event = Self.subject(context)
     if event != why?.event || run.branch != followed.branch { explain(event, of: run) }
     followed = run.bookmark
   }

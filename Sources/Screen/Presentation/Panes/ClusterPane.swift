@@ -10,6 +10,8 @@ struct ClusterPane: PaneContent {
     // A click that answers a lesson's question must do nothing else.
     case .node(let node) where context.ui.isQuestionOpen, .cell(let node, _) where context.ui.isQuestionOpen: [.select(node)]
     case .node(let node): [.select(node), .openNodeMenu]
+    case .cell(let node, let index) where context.ui.stage == nil:
+      [.select(node)] + ScreenAction.following(entryAt: index, of: node, context)
     case .cell(let node, let index): [.select(node), .inform(LogsPane.describe(node, index, in: context.cluster))]
     case .message(let number): [.selectMessage(number)]
     default: []

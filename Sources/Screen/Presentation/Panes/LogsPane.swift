@@ -1,11 +1,21 @@
 import ClusterView
+import ClusterViewBuilder
 import Pictures
 import Raft
+import RaftExplanation
+import RaftSession
+import RaftSimulation
 import TerminalUI
 
 /// The indexes that the board shows. Only the web page paints the logs as a picture of their own.
 struct LogsPane: PaneContent {
   static let keyHints: [KeyHintSpec] = [KeyHintSpec(.olderIndexes, .newerIndexes, label: "indexes", place: .help).listedInKeyTable]
+
+  /// The keys while the logs have the board's whole width.
+  static let focusedKeyHints: [KeyHintSpec] = [
+    KeyHintSpec(.follow, label: "follow the last entry", help: "Follow the last entry that is shown of the selected node's log."),
+    KeyHintSpec(.olderIndexes, .newerIndexes, label: "indexes").listedInKeyTable,
+  ]
 
   /// The last index that is shown, or nil to follow the end of the logs.
   private var lastShown: LogIndex?
@@ -20,8 +30,19 @@ struct LogsPane: PaneContent {
     return [.inform("The logs have no \(press.action == .olderIndexes ? "lower" : "higher") index.")]
   }
 
+  func followLastEntry(_ context: RenderContext) -> [ScreenAction] {
+    let node = context.ui.selectedNode
+    let last = min(lastShown ?? .max, context.source.lastIndex)
+    let holder = context.source.run?.cluster.node(node)
+    let index = holder?.slotEntries.last { $0.index <= last }?.index ?? min(holder?.lastLogIndex ?? 0, last)
+    guard index > 0, let id = context.source.run?.requestID(at: index, of: node) else {
+      return [.problem("The last entry that is shown of \(nodeName(node)) belongs to no request.")]
+    }
+    return [.followRequest(id)]
+  }
+
   /// Scrolls so that `index` is visible. If `index` is nil, scrolls to the end of the logs.
-  mutating func show(_ index: LogIndex?) { lastShown = index.map { $0 + 2 } }
+  mutating func show(_ index: LogIndex?, margin: LogIndex = 2) { lastShown = index.map { $0 + margin } }
 
   /// The range of log indexes that fits in `width` columns at the minimum cell width.
   func window(width: Int, lastIndex: LogIndex) -> ClosedRange<LogIndex> {

@@ -28,7 +28,8 @@ struct Panes: Hashable, Sendable {
 
   func keyHints(of pane: Pane) -> [KeyHintSpec] {
     switch pane {
-    case .cluster, .logs, .lesson: LogsPane.keyHints
+    case .cluster, .lesson: LogsPane.keyHints
+    case .logs: LogsPane.focusedKeyHints
     case .messages: messages.keyHints
     case .votes: VotesPane.keyHints
     case .events: EventsPane.keyHints
@@ -41,6 +42,7 @@ struct Panes: Hashable, Sendable {
   /// Returns nil if the pane does not handle the key.
   mutating func handle(_ press: KeyPress, in pane: Pane, _ context: RenderContext) -> [ScreenAction]? {
     switch pane {
+    case .logs where press.action == .follow: logs.followLastEntry(context)
     case .cluster, .logs, .lesson: logs.handle(press, context)
     case .messages: messages.handle(press, context)
     case .events: events.handle(press, context)

@@ -5,11 +5,12 @@ import TerminalUI
 
 /// Shows what has become of each client request, newest last, or a summary if there are many.
 struct ResultsPane: PaneContent {
-  private static let allKeyHints: [KeyHintSpec] = [
-    KeyHintSpec(.choose, label: "slowest", help: "Go to the answer of the request that waited longest."),
-    KeyHintSpec(.changeLook, label: "rows or summary", help: "Show a row for each request, or a summary of them all."), scrollHint,
+  private static let slowestHint = KeyHintSpec(.choose, label: "follow the slowest", help: "Follow the request that waited longest.")
+  private static let lookHint = KeyHintSpec(
+    .changeLook, label: "rows or summary", help: "Show a row for each request, or a summary of them all.")
+  private static let rowHints: [KeyHintSpec] = [
+    KeyHintSpec(.choose, label: "follow", help: "Follow the selected request."), KeyHintSpec.rows("select").listedInKeyTable,
   ]
-  private static let scrollHint: KeyHintSpec = KeyHintSpec.rows("scroll").listedInKeyTable
 
   /// So few requests are followed one by one, even if their rows have to scroll.
   static let followedCountMax: Int = Run.fewRequestsMax
@@ -22,13 +23,19 @@ struct ResultsPane: PaneContent {
 
   /// The number of requests up to the last row, if the user has scrolled away from the newest.
   private var scrolledEnd: Int?
+  /// The position of the selected request. Nil for the newest.
+  private var selected: Int?
   private var prefersRows: Bool = false
   /// The number of requests whose rows fit.
   private var capacity: Int = 1
   /// Whether there are too many requests for rows.
   private var isCrowded: Bool = false
 
-  var keyHints: [KeyHintSpec] { isCrowded ? Self.allKeyHints : [Self.scrollHint] }
+  var keyHints: [KeyHintSpec] {
+    if showsSummary { return [Self.slowestHint, Self.lookHint, KeyHintSpec.rows("select").listedInKeyTable] }
+    return isCrowded ? Self.rowHints + [Self.lookHint] : Self.rowHints
+  }
+
   private var showsSummary: Bool { isCrowded && !prefersRows && scrolledEnd == nil }
 
   /// The height that shows all there is: a title, and two lines for each request or a summary.
@@ -39,32 +46,46 @@ struct ResultsPane: PaneContent {
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     let count = context.cluster.requestCount
     switch press.action {
-    case .rowDown: scrolledEnd = min((scrolledEnd ?? count) + (press.count ?? 1), count)
-    case .rowUp: scrolledEnd = max((scrolledEnd ?? count) - (press.count ?? 1), 0)
+    case .rowDown: select((selected ?? count - 1) + (press.count ?? 1), of: count)
+    case .rowUp: select((selected ?? count - 1) - (press.count ?? 1), of: count)
     case .changeLook:
       prefersRows = showsSummary
-      scrolledEnd = nil
-    case .choose: return goToSlowest(context)
+      showNewest()
+    case .choose where showsSummary: return followSlowest(context)
+    case .choose: return count == 0 ? [.main(.follow)] : ScreenAction.following(row: selected ?? count - 1, in: context.source.run)
     default: return nil
     }
     return []
   }
 
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
-    target == .choice(0) ? goToSlowest(context) : []
+    guard case .choice(let row) = target else { return [] }
+    return showsSummary ? followSlowest(context) : ScreenAction.following(row: row, in: context.source.run)
   }
 
-  mutating func showNewest() { scrolledEnd = nil }
+  mutating func showNewest() {
+    scrolledEnd = nil
+    selected = nil
+  }
 
   mutating func showSummary() { prefersRows = false }
 
-  private mutating func goToSlowest(_ context: RenderContext) -> [ScreenAction] {
+  private mutating func select(_ row: Int, of count: Int) {
+    let row = max(min(row, count - 1), 0)
+    selected = row
+    scrolledEnd = min(max(scrolledEnd ?? count, row + 1), row + capacity)
+  }
+
+  private mutating func followSlowest(_ context: RenderContext) -> [ScreenAction] {
     guard let slowest = context.cluster(with: .resultSummary).resultSummary?.slowest,
       let result = context.cluster(with: .results(slowest.position..<slowest.position + 1)).results.first
     else { return [.inform("No request has been answered yet.")] }
     scrolledEnd = slowest.position + 1
+    selected = slowest.position
     let wait = "‘\(result.label)’ waited \(result.timeText), since event \(slowest.events.lowerBound)."
-    return [.pause, .seek(slowest.events.upperBound), .inform("\(wait) Press \(context.keys.name(of: .end)) to go to the end.")]
+    return [.pause, .seek(slowest.events.upperBound)] + ScreenAction.following(row: slowest.position, in: context.source.run) + [
+      .inform("\(wait) Press \(context.keys.name(of: .end)) to go to the end.")
+    ]
   }
 
   /// Chooses between rows and the summary, and keeps the scroll position within the rows.
@@ -73,6 +94,7 @@ struct ResultsPane: PaneContent {
     let room = Self.room(in: rect)
     capacity = max(ResultsDrawing.capacity(of: room.size), 1)
     isCrowded = count > max(capacity, Self.followedCountMax)
+    if selected ?? 0 >= count { selected = nil }
     if let end = scrolledEnd { scrolledEnd = min(max(end, capacity), count) }
   }
 
@@ -103,7 +125,14 @@ struct ResultsPane: PaneContent {
       if !context.ui.isPresented { canvas.write(Self.whatIfHint(context.keys), row: 1, in: room) }
       return
     }
-    for (row, line) in drawing.rows.joined().enumerated() { canvas.write(line, row: row, in: room) }
+    var free = room
+    for (position, lines) in zip(shown, drawing.rows) {
+      let place = free.takeTop(lines.count)
+      for (row, line) in lines.enumerated() { canvas.write(line, row: row, in: place) }
+      canvas.hit(place, .choice(position))
+      guard context.ui.isFocused, position == selected ?? view.requestCount - 1 else { continue }
+      canvas.write(StyledText(canvas.glyphs.pointer, .borderFocused, .bold), row: place.y - rect.y, in: rect)
+    }
   }
 
   private func drawTitle(_ title: String, _ legend: [StyledText], in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
@@ -139,7 +168,7 @@ struct ResultsPane: PaneContent {
     var legend = [StyledText(waits)]
     if !context.ui.isPresented {
       let place = context.ui.isFocused ? "" : " in this pane"
-      legend.append(StyledText("\(context.keys.name(of: .choose))\(place) goes to the slowest", .dim))
+      legend.append(StyledText("\(context.keys.name(of: .choose))\(place) follows the slowest", .dim))
     }
     canvas.write(StyledText.joining(legend, within: footer.width, canvas.glyphs), row: 0, in: footer)
     canvas.hit(footer, .choice(0))

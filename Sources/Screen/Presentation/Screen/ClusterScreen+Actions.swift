@@ -21,6 +21,7 @@ extension ClusterScreen {
       if isOnSlide { session.presenter.forgetKeys() }
     }
     if let before, lesson?.reader.stop.exercise == exercise { perform(lesson?.review(since: before, in: &session) ?? []) }
+    panes.keepFollowing(in: &session)
     if isSameRun { session.tellStep(from: start) }
     return result
   }
@@ -63,6 +64,7 @@ extension ClusterScreen {
 
     case .seek(let event): perform(session.visit(event))
     case .reach(let event): perform(session.reach(event))
+    case .followRequest(let id): perform(context().refusal(of: .follow) ?? session.follow(request: id))
     case .findChange(let watch): perform([.pause, .pauseAutoplay] + ChangeSearchOverlay.start(watch, in: session.source))
     case .go(let place): perform(session.go(to: place))
     case .pause: session.playback.pause()

@@ -1,4 +1,5 @@
 import ClusterView
+import ClusterViewBuilder
 import Raft
 import RaftLessons
 import RaftSession
@@ -8,6 +9,7 @@ extension ClusterScreen {
   /// Lays out the screen, fits the focus and the scroll positions to that layout, and draws it.
   public mutating func frame(size: Size, glyphs: GlyphSet) -> CellBuffer {
     if session.playback.news.at(session.bookmark) == nil { session.tellEvent() }
+    panes.keepFollowing(in: &session)
     let input = frameInput(size: size, glyphs: glyphs)
     if let race { return show(RaceFrame(race, input, prefersStage: usesPlayStage), input) }
     if mode == .lesson, let frame = lesson.flatMap({ LessonFrame($0, input) }) {
@@ -60,7 +62,8 @@ extension ClusterScreen {
     let isPresenting = shown.presenter.isOn
     let indexes = shownIndexes(width: panes.focus.pane == .logs ? size.width : size.width * 3 / 5, lastIndex: source.lastIndex)
     let isOverview = allowsOverview && ScreenLayout.Kind(size, isPresenting: isPresenting) == .compact
-    let viewModel = cache.updateViewModel(of: source, names: shown.names, indexes: indexes, isOverview: isOverview)
+    let viewModel = cache.updateViewModel(
+      of: source, names: shown.names, followed: shown.followed, indexes: indexes, isOverview: isOverview)
     var context = context(of: shown, viewModel)
     // A number, or a prompt that a number has opened, takes the mark without moving the selection.
     let named = input.number.nodes(in: numberScope)
@@ -68,6 +71,9 @@ extension ClusterScreen {
     context.ui.glyphs = glyphs
     context.ui.time = shown.playback.shownTime(at: shown.bookmark)
     context.ui.paintsVectors = isHosted && (mode != .panes || isPresenting)
+    if context.ui.paintsVectors, let own = shown.followed?.life.messages {
+      context.ui.highlights.formUnion(context.cluster.messages.filter { own.contains($0.number) }.map { Highlight.message($0.number) })
+    }
     context.ui.subject = mode == .lesson ? nil : context.news?.lead
     let showsPage = mode == .lesson || (mode == .talk && panes.focus.pane == .cluster)
     let exhibit = showsPage ? reader?.exhibit(at: shown.bookmark) : nil

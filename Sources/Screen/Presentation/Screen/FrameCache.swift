@@ -30,6 +30,7 @@ struct FrameCache: Sendable {
   /// The number of panes that were not in the cache.
   private(set) var drawingCount: Int = 0
   private var names: MessageNames?
+  private var followedID: RequestLife.ID?
   private var history = RecentHistory()
   private var pictures: [Pane: PanePicture] = [:]
   private var exhibit: ExhibitPicture?
@@ -43,17 +44,23 @@ struct FrameCache: Sendable {
   }
 
   mutating func updateViewModel(
-    of source: any EventSource, names: MessageNames, indexes: ClosedRange<LogIndex>, isOverview: Bool
+    of source: any EventSource, names: MessageNames, followed: FollowedRequest?, indexes: ClosedRange<LogIndex>, isOverview: Bool
   ) -> CachedViewModel? {
     if self.names != names { self = FrameCache() }
     self.names = names
+    if followedID != followed?.life.id {
+      followedID = followed?.life.id
+      viewModel = nil
+      pictures = [:]
+    }
     if let known = viewModel(at: source, allowsOverview: isOverview), known.key.indexes == indexes { return known }
     let key = CachedViewModel.Key(position: CachedViewModel.Position(source), indexes: indexes, isOverview: isOverview)
     if let run = source.run, !run.isAtLiveHead {
       answeredResults.update(for: run)
       classicReplay.update(for: run)
       let recent = history.history(of: run)
-      let view = run.clusterView(indexes: indexes, history: recent, pictures: isOverview ? .board : .all)
+      var view = run.clusterView(indexes: indexes, history: recent, pictures: isOverview ? .board : .all)
+      followed?.narrow(&view, of: run, indexes: indexes)
       viewModel = CachedViewModel(view, key)
     } else {
       viewModel = CachedViewModel(source, key)

@@ -38,12 +38,12 @@ extension ScreenKey {
         "Jump to the next milestone: an action, a commit or loss, a change of leader, or a log repair",
         "At the end, simulate until one occurs.")
     )
-    .navigating { $0.goForward(milestones: $1 ?? 1) },
+    .navigating { $0.moveAlongLife(by: $1 ?? 1) ?? $0.goForward(milestones: $1 ?? 1) },
     KeyBinding(
       [.character("H")], .previousMilestone, .time, "previous milestone",
       "Jump to the previous milestone."
     )
-    .navigating { $0.goBack(milestones: $1 ?? 1) },
+    .navigating { $0.moveAlongLife(by: -($1 ?? 1)) ?? $0.goBack(milestones: $1 ?? 1) },
     KeyBinding(
       [.character("g"), .home], .start, .time, "start", HelpText("Go to the start of the run", "Type a number N first to go to event N.")
     )
@@ -168,6 +168,7 @@ extension ScreenKey {
     KeyBinding([.character("N")], .searchPrevious, .view, "previous", "Go to the previous match.")
       .inSession { $0.search(isForward: false) },
     .opening(InspectorOverlay.openingKey),
+    .opening(RequestsOverlay.openingKey),
     .opening(WhyOverlay.openingKey),
     .opening(WhyNotOverlay.openingKey),
     .opening(RecoveryOverlay.openingKey),
@@ -224,7 +225,7 @@ extension ScreenKey {
 package enum Components {
   static let all: [ComponentKind] = [
     BranchesOverlay.kind, ComparisonOverlay.kind, ExploreOverlay.kind, GalleryOverlay.kind, HelpOverlay.kind,
-    InspectorOverlay.kind, ChangeSearchOverlay.kind, ClientHistoryOverlay.kind,
+    InspectorOverlay.kind, ChangeSearchOverlay.kind, LifeOverlay.kind, RequestsOverlay.kind, ClientHistoryOverlay.kind,
     ConfirmLeaveOverlay.kind, LinksOverlay.kind, MembersOverlay.kind, MenuOverlay.kind, NewClusterOverlay.kind, PartitionOverlay.kind,
     PromptOverlay.kind,
     ConfirmationOverlay.kind,

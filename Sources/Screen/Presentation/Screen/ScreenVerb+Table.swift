@@ -28,6 +28,10 @@ extension ScreenVerb {
     .completing { Glossary.suggestions(for: $0.words.joined(separator: " ")).map { ($0, "") } },
     explore.inSimulations, export,
     faultVerb("fail", help: "Make a real node's next disk write fail, which stops the node."),
+    ScreenVerb(usage: "follow [VALUE]", help: "Follow a value, a read or a membership change through the run.") {
+      $0.dispatch($0.session.following(name: path($1)))
+      return true
+    }.inSimulations,
     performing("gallery", help: "Browse the built-in scenarios and lessons.") { $0.open(GalleryOverlay()) },
     ScreenVerb(
       usage: "given [log|term|vote NODE …]", help: "Start a new run from the current logs and terms, with one of them changed if you like."

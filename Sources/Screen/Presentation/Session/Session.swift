@@ -19,6 +19,7 @@ struct Session: Sendable {
   var isLesson: Bool = false
   var playback = Playback()
   var selection: Selection
+  var followed: FollowedRequest?
   var marks: [Character: Bookmark] = [:]
   var eventSearch = EventSearch()
   /// The branch whose matches the search remembers.
@@ -111,6 +112,7 @@ struct Session: Sendable {
     var context = RenderContext(source, viewModel: viewModel, selectedNode: selection.node, keys: keys)
     context.course = preferences.course
     context.stepNews = playback.news.at(source.bookmark)
+    context.followed = followed
     context.stepStart = playback.news.start(at: source.bookmark)
     context.ui.names = names
     context.ui.prefersNames = preferences.messageNames != nil
@@ -121,6 +123,7 @@ struct Session: Sendable {
     context.ui.isAnimated = playback.isAnimated
     context.ui.restProgress = playback.scene(at: source.bookmark)?.restProgress ?? 1
     if let message = source.subject?.message { context.ui.highlights = [.message(message)] }
+    if let followed, let run = source.run { context.ui.highlights = Set(followed.cells(in: run)) }
     if let live, let run = source.run, run.isAtLiveHead {
       context.ui.liveLines = live.lines
       context.ui.trackChoices = live.state.trackChoices(in: run, startingWith: selection.node)

@@ -34,6 +34,8 @@ struct OpenViews: Sendable {
     return true
   }
 
+  func contains(_ slot: ViewSlot) -> Bool { items.contains { $0.slot == slot } }
+  mutating func close(_ slot: ViewSlot) { _ = take(slot) }
   mutating func closeFront() { _ = items.popLast() }
 
   mutating func bringForward(_ slot: ViewSlot) {

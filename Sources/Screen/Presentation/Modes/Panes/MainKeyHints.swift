@@ -38,7 +38,10 @@ enum MainKeyHints {
 
   /// The keys that open the debugger's views.
   static func views(_ context: RenderContext) -> [KeyHintSpec] {
-    [KeyHintSpec(.inspect, label: "inspect a node")]
+    let inspect = KeyHintSpec(.inspect, label: "inspect a node")
+    let count = context.cluster.requestCount
+    let follow = KeyHintSpec(.follow, label: count > ResultsPane.followedCountMax ? "follow the slowest" : "follow a value")
+    return count > 0 ? [follow, inspect] : [inspect]
   }
 
   /// The footer under a view: its own keys, among those that move through time.

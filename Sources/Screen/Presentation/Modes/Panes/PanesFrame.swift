@@ -1,4 +1,5 @@
 import ClusterView
+import ClusterViewBuilder
 import Pictures
 import Raft
 import RaftSession
@@ -66,6 +67,6 @@ struct PanesFrame: ModeFrame {
     return StatusLine(
       view: context.cluster, event: context.cursor, eventCount: context.source.eventCount,
       mode: session.playback.status(idle: session.liveText), isLive: session.isLive, count: input.count,
-      seed: seed, source: session.trace?.origin)
+      seed: seed, source: session.trace?.origin, followed: session.followed?.life.name)
   }
 }

@@ -1,3 +1,4 @@
+import ClusterViewBuilder
 import Raft
 import RaftExplanation
 import RaftSession
@@ -37,6 +38,22 @@ struct PanesMode: Sendable {
   mutating func focus(on slot: ViewSlot) {
     views.bringForward(slot)
     focus.isOnViews = true
+  }
+
+  /// Keeps the followed request up to date and its index in view, for as long as its life is open.
+  mutating func keepFollowing(in session: inout Session) {
+    guard var followed = session.followed.take(), let run = session.run else { return }
+    let index = followed.index
+    if views.contains(.life) && followed.update(for: run) {
+      if followed.index != index { contents.logs.show(followed.index, margin: 1) }
+      session.followed = followed
+      return
+    }
+    if views.contains(.life) {
+      session.notice = Notice(text: "Stopped following \(followed.life.name), which this branch does not have.", kind: .information)
+    }
+    views.close(.life)
+    contents.logs.show(nil)
   }
 
   mutating func drawViews(of selection: Selection, hasKeys: Bool, on canvas: inout Canvas, _ context: RenderContext) {

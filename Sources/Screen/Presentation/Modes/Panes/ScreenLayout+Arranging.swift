@@ -153,6 +153,7 @@ extension ScreenLayout {
     guard !focus.isOnViews || (hasSpareColumn && wantsList) else { return }
     let halves = views.splitColumns([.share(1), .share(1)])
     self[focus.pane == .results ? .results : focus.list ?? .messages] = halves[0]
+    tabs = halves[0].row(0)
     views = halves[1]
   }
 

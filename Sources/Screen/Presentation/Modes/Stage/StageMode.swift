@@ -17,7 +17,7 @@ enum StageMode {
     guard let run = context.source.run else { return [] }
     return switch target {
     case .node(let node): [.select(node), .openNodeMenu]
-    case .cell(let node, let index): [.inform(LogsPane.describe(node, index, in: context.cluster))]
+    case .cell(let node, let index): ScreenAction.following(entryAt: index, of: node, context)
     case .message(let number): [.pause, ActionMenus(run: run, context: context).link(of: number)]
     default: []
     }
@@ -56,6 +56,7 @@ enum StageMode {
     case .heal: [.main(.heal)]
     case .load: [.lines([loadCommand])]
     case .compare: [.main(.race)]
+    case .follow: [.main(.follow)]
     case .why: [.pause, .main(.why)]
     case .stageRecovery: crashWithValueUnderWay(in: run, selected: selected)
     case .useFastTrack: run.cluster.fastProposalsOn ? [] : [.main(.fastSwitch)]

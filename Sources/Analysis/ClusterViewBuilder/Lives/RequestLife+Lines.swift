@@ -1,0 +1,29 @@
+import ClusterView
+
+extension RequestLife {
+  /// A step, or a wait after one.
+  package struct Line: Hashable, Sendable {
+    package var step: Step?
+    package let text: String
+    package var isLongestWait: Bool = false
+
+    package var plainText: String {
+      guard let step else { return text + (isLongestWait ? " (the longest wait)" : "") }
+      return "event \(step.event), \(durationText(step.microseconds)): \(text)"
+    }
+  }
+
+  /// The life as a list. The travel of messages is left out, unless it is the longest wait.
+  package var lines: [Line] {
+    let longest = longestWait.flatMap { waits[$0].microseconds > 0 ? $0 : nil }
+    var groups = steps.map { [Line(step: $0, text: $0.text)] }
+    for (position, wait) in waits.enumerated() where position == longest || (!wait.isTravel && wait.microseconds > 0) {
+      groups[wait.step].append(Line(text: wait.text, isLongestWait: position == longest))
+    }
+    let end = pending.map { [Line(text: "still waiting: \($0)")] } ?? []
+    return groups.flatMap { $0 } + end
+  }
+
+  /// The event of the last step up to `event`, or of the first if there is none.
+  package func lastStep(upTo event: Int) -> Int { steps.last { $0.event <= event }?.event ?? id }
+}

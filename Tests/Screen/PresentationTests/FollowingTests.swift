@@ -1,0 +1,79 @@
+import ClusterView
+import ClusterViewBuilder
+import Raft
+import RaftSession
+import RaftSimulation
+import TerminalUI
+import Testing
+
+@testable import Presentation
+
+@Suite struct FollowingTests {
+  private let driver = ScreenDriver.opening()
+
+  private var words: String { driver.words() }
+
+  @Test(arguments: [":follow x\n", "*\n", "\t\t\t\tk\n", "\t\t\t\t\t<*"]) func aValueIsFollowedUntilEsc(keys: String) {
+    for line in ["propose 2 x", "settle", "propose 1 y", "settle"] { driver.command(line) }
+    for key in keys { if key == "\t" { driver.press(.tab) } else { driver.type(String(key)) } }
+    #expect(words.contains("The life of ‘x’"))
+    #expect(words.contains("following ‘x’"))
+    driver.press(.escape)
+    #expect(driver.application.session.followed == nil)
+  }
+
+  @Test func theBoardKeepsAnOldValuesMessagesAlone() {
+    for line in ["propose 2 old", "settle", "load 20", "follow old"] { driver.command(line) }
+    #expect(driver.block(3, 2)?.contains("old") == true)
+    let messages = driver.application.context().cluster.waves.flatMap(\.fans).flatMap(\.messages)
+    let proposals = messages.filter { $0.content.kind == .fastProposal }
+    #expect(proposals.map(\.content.value) == ["old", "old", "old", "old"])
+  }
+
+  @Test func theMilestoneKeysWalkThroughARecovery() {
+    for line in ["propose 2 x to 3", "crash 1"] { driver.command(line) }
+    let crash = driver.application.cursor
+    driver.type("*30L")
+    #expect(driver.application.run.results(0..<1)[0].isAnswered)
+    #expect(words.lowercased().contains("longest wait"))
+    var visited: Set<Int> = []
+    for _ in 0..<20 {
+      driver.type("H")
+      visited.insert(driver.application.cursor)
+    }
+    #expect(visited.contains(crash))
+    #expect(driver.application.run.input(of: driver.application.cursor) == .propose(node: 2, value: "x"))
+  }
+
+  @Test func theQuestionsAreAboutTheValue() throws {
+    for line in ["propose 2 x", "settle", "propose 3 y", "follow x"] { driver.command(line) }
+    let answer = try #require(driver.application.run.cluster.requestHistory.records[0].answer)
+    driver.type("w")
+    #expect(words.contains("Why, event \(answer.event)"))
+    driver.type("W")
+    #expect(words.contains("Already happened"))
+  }
+
+  @Test func theSlowestOfManyIsOffered() throws {
+    for line in ["crash 1", "load 20"] { driver.command(line) }
+    let slowest = try #require(driver.application.run.resultSummary.slowest)
+    #expect(words.contains("Enter follow the slowest"))
+    driver.type("*\n")
+    #expect(driver.application.session.followed?.life.row == slowest.position)
+  }
+
+  @Test func aBranchWithoutTheRequestEndsIt() {
+    driver.type("px\n*uK")
+    #expect(words.contains("Stopped following ‘x’"))
+    #expect(driver.application.topOverlayName == nil)
+  }
+
+  @Test func theStageShowsTheLifeAsASheet() {
+    driver.application.isHosted = true
+    driver.application.showPlayStage(true)
+    for button in ["propose", "follow", "next", "crashLeader"] { driver.application.press(controlNamed: button) }
+    _ = driver.picture(120, 36)
+    #expect(driver.application.hostedParts.dialog?.kind == .beside)
+    #expect(driver.application.hostedParts.dialog?.title == "The life of ‘x’")
+  }
+}
