@@ -22,7 +22,9 @@ import Testing
     }
   }
 
-  private static let pages = ["README.md", "Documentation/Start/UsingFastraft.md", "Documentation/Guides/Teaching.md"]
+  private static let pages = [
+    "README.md", "Documentation/Start/UsingFastraft.md", "Documentation/Guides/Teaching.md", "Documentation/Guides/Debugger.md",
+  ]
   private static let forecast = "p\t3\nKR"
   private static let sequences = [
     Sequence("Press `p` and Enter to propose a value, then `}`", "p\n}}", shows: "commits ‘x’ on the fast track"),

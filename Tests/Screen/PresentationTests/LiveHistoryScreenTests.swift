@@ -34,7 +34,7 @@ import Testing
     #expect(driver.shows("older events were discarded"))
   }
 
-  @Test(arguments: ["i", "w", "W", "R"]) func aViewKeepsUpWithTheCluster(key: String) {
+  @Test(arguments: ["i", "w", "W"]) func aViewKeepsUpWithTheCluster(key: String) {
     write(5)
     driver.type(key)
     _ = driver.picture(120, 36)

@@ -290,14 +290,6 @@ extension Run {
   /// The latest state of the current branch, up to `event`, that needs no replay.
   package func checkpoint(upTo event: Int) -> Cluster { checkpoints.nearest(to: event, on: branch, in: journal) }
 
-  /// The cluster after an event of the current branch.
-  package func state(after event: Int) -> Cluster {
-    if event == cursor { return cluster }
-    var state = checkpoint(upTo: event)
-    while state.eventCount < event, let input = input(of: state.eventCount + 1) { state.apply(input) }
-    return state
-  }
-
   /// A digest of the state at the cursor. The same inputs give the same digest on every machine.
   public func stateDigest() -> UInt64 { cluster.digest }
 }
