@@ -64,7 +64,7 @@ public struct RequestResult: Hashable, Sendable {
       let start = "committed after \(Self.delays(committed)), answered after \(answered)"
       return [start + (hasWaited ? ", with a wait for a timer" : ""), start, "committed \(committed), answered \(answered)"]
     case (let committed?, nil):
-      return ["committed after \(Self.delays(committed))\(timer), not answered", "committed \(committed), unanswered"]
+      return ["committed after \(Self.delays(committed)), not answered", "committed \(committed), unanswered"]
     case (nil, let answered?): return ["answered after \(Self.delays(answered))\(timer)", "answered \(answered)"]
     case (nil, nil): return [outcome == .lost ? "never answered" : "\(Self.delays(delayCount)) so far"]
     }
