@@ -9,7 +9,7 @@ struct Benchmark: ParsableCommand {
     subcommands: [
       CodingBenchmark.self, CoreBenchmark.self, DebuggerBenchmark.self, ExportBenchmark.self, ForecastBenchmark.self, FrameBenchmark.self,
       JournalBenchmark.self,
-      LifeBenchmark.self, LoadingBenchmark.self,
+      LoadingBenchmark.self,
       RecordingBenchmark.self, TraceBenchmark.self,
     ])
 }
