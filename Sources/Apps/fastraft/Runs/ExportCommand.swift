@@ -186,7 +186,8 @@ struct ExportCommand: ParsableCommand {
     guard part == nil, from == nil else { return nil }
     if format.isPage { return ExportedText(WebPageExport.text(of: talk.handout, names: naming.names ?? .paper)) }
     guard case .screen(let still) = format, format.isStill else { return nil }
-    let positions = position == nil && still == .text ? Array(talk.handout.stops.indices) : [position ?? 0]
+    guard position != nil || still == .text else { return nil }
+    let positions = position.map { [$0] } ?? Array(talk.handout.stops.indices)
     let pictures = try positions.map { position in
       var screen = talk.screen(at: position)
       if let names = naming.names { screen.use(names) }
