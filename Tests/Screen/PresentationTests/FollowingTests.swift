@@ -30,6 +30,12 @@ import Testing
     #expect(proposals.map(\.content.value) == ["old", "old", "old", "old"])
   }
 
+  @Test func aNodeThatCrashedLaterWasAliveForTheValue() {
+    for line in ["propose 2 old", "settle", "crash 4", "follow old"] { driver.command(line) }
+    let rows = driver.picture(120, 36).split(separator: "\n")
+    #expect(rows.contains { $0.contains(/^ S4.┄.*crashed/) })
+  }
+
   @Test func theMilestoneKeysWalkThroughARecovery() {
     for line in ["propose 2 x to 3", "crash 1"] { driver.command(line) }
     let crash = driver.application.cursor

@@ -80,8 +80,22 @@ package struct FollowedRequest: Sendable {
     var messages = (heartbeats + past.messages).suffix(Run.boardMessageCountMax).map { builder.view(of: $0) }
     messages += view.messages.filter { life.messages.contains($0.number) }.prefix(Run.boardMessageCountMax)
     let notes = Self.notes(past.board.notes(values), about: life, messages)
-    view.waves = Wave.waves(of: messages, notes: notes)
+    view.waves = Wave.waves(of: messages, notes: notes + laterOutages(after: notes, in: run))
     view.requestDelays = row(in: run).map { [run.delays(ofRequestAt: $0, values)] } ?? []
+  }
+
+  /// The crashes and restarts without which a node's lifeline would not lead to its present state.
+  private func laterOutages(after notes: [BoardNote], in run: Run) -> [BoardNote] {
+    let milestones = run.milestones(in: life.id...run.cursor)
+    return run.cluster.nodes.compactMap { node in
+      let last = notes.last { $0.node == node.id && ($0.kind == .crash || $0.kind == .restart) }
+      let seemsAlive = last?.kind != .crash
+      guard seemsAlive != node.isAlive else { return nil }
+      let change: Development = node.isAlive ? .restarted(node.id) : .crashed(node.id)
+      guard let event = milestones.last(where: { $0.development == change })?.event else { return nil }
+      if node.isAlive { return BoardNote(.restart, event: event, node: node.id, "restarts") }
+      return BoardNote(.crash, event: event, node: node.id, "crashed")
+    }
   }
 
   private static func notes(_ notes: [BoardNote], about life: RequestLife, _ messages: [MessageView]) -> [BoardNote] {

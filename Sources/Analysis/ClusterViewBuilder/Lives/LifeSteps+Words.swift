@@ -66,7 +66,7 @@ extension LifeSteps {
     case .delivered(let item) where item.message.kind == .voteResponse && item.message.entries.contains(where: event.request.isCopy):
       guard event.record.context.summary(of: item.message.to)?.role == .candidate else { return }
       let candidate = nodeName(item.message.to)
-      add(.election, item.sender, "reports it to \(candidate)", "report it to \(candidate)")
+      add(.election, item.sender, "reports it in its vote for \(candidate)", "report it in their votes for \(candidate)")
     default: break
     }
   }
@@ -85,7 +85,7 @@ extension LifeSteps {
       let other = rival(event.cluster.values.value(of: held))
       add(.rival, node, "already has \(other) at index \(index)", "already have \(other) at index \(index)")
     case .slotRefused(_, content, .gateClosed) where node != event.request.node:
-      add(.progress, node, "cannot vote without a leader's no-op", "cannot vote without a leader's no-op")
+      add(.progress, node, "takes no proposal before a leader's no-op", "take no proposal before a leader's no-op")
     case .fastProposalRepeated(let index, content): addOnce(.progress, "\(name) starts resending it for index \(index)")
     case .decided(let index, content, let votes, _, _, _, _):
       add(.progress, "\(name) chooses it for index \(index)" + (votes > 1 ? ", with \(votes) votes" : ""))
@@ -161,7 +161,11 @@ extension LifeSteps {
       guard wasLeader || node == event.request.node || event.changesCause else { return }
       let remark = node == event.request.node ? ", with the client still waiting" : ""
       add(.fault, (wasLeader ? "the leader " : "") + "\(nodeName(node)) crashes" + remark)
-    case .restarted(let node, _) where event.changesCause || node == event.request.node: add(.repair, "\(nodeName(node)) restarts")
+      crashedNodes.insert(node)
+    case .restarted(let node, _):
+      let wasCrashTold = crashedNodes.remove(node) != nil
+      guard wasCrashTold || event.changesCause || node == event.request.node else { return }
+      add(.repair, "\(nodeName(node)) restarts")
     case .dropped(let item) where messages.contains(item.number): describeMishap("is dropped", of: item, event)
     case .held(let item) where messages.contains(item.number): describeMishap("is held", of: item, event)
     case .delayed(let item, _) where messages.contains(item.number): describeMishap("is delayed", of: item, event)

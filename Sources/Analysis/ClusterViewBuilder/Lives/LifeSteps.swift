@@ -26,6 +26,8 @@ struct LifeSteps: Sendable {
   var content: ContentID?
   /// The term of the election that the request is waiting for.
   var contestedTerm: Term?
+  /// The nodes whose crash is a step, so that their restart must be one too.
+  var crashedNodes: Set<NodeID> = []
   private(set) var rivals: [EntryValue] = []
   private var items: [Item] = []
   private var eventNumber: Int = 0
