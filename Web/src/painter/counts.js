@@ -100,9 +100,9 @@ function paintBar(row, widths, { x, y, height }, pen) {
   return [steps, pen.text(row.ending, { x: end + 2, y }, { ink: row.ink, anchor: "start", isBold: true })];
 }
 
-/** Bars on the scale of the highest. A few requests must not look like many. */
-function paintHistogram({ histogram, ink }, { x, y, width, height }, pen) {
-  const highest = Math.max(...histogram, HISTOGRAM_SCALE_MIN);
+/** Bars on the scale of the highest in any row. A few requests must not look like many. */
+function paintHistogram({ histogram, ink }, rows, { x, y, width, height }, pen) {
+  const highest = Math.max(...rows.flatMap((row) => row.histogram ?? []), HISTOGRAM_SCALE_MIN);
   const step = Math.max(width, 0) / histogram.length;
   const base = y + height - 2;
   const bars = histogram.map((count, position) => {
@@ -143,7 +143,7 @@ function paintSummary(results, box, pen) {
     const text = fitting([row.note], size, box.width * PLAIN_GAIN);
     return [
       pen.text(text, { x: box.x, y: y + height / 2 }, { size, ink: row.ink, anchor: "start" }),
-      hasBars && row.histogram && paintHistogram(row, { x: box.x + indent, y, width: box.width - indent, height }, pen),
+      hasBars && row.histogram && paintHistogram(row, rows, { x: box.x + indent, y, width: box.width - indent, height }, pen),
     ];
   })];
 }
