@@ -15,8 +15,9 @@ export const cases = {
     const columns = async () => (await tab.rows())[0].length;
     const usual = await columns();
     await tab.menu("Present");
-    await tab.shows("Presenter mode");
-    assert.ok(await columns() < usual);
+    await until(async () => (await tab.texts("button.primary")).includes("Continue"));
+    await tab.click("Continue");
+    await until(async () => /^#fast-commit\/\d+$/.test(await tab.hash()));
     await tab.menu("Present");
     assert.equal(await columns(), usual);
   },
