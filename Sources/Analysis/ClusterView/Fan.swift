@@ -27,7 +27,6 @@ package struct Fan: Hashable, Sendable {
 
   /// Never empty, and at most one for each peer. The wires of replies all have the same status.
   package var wires: [Wire]
-  package let label: Label
   package let isReply: Bool
   /// Whether the messages were sent with an earlier wave.
   package let isLate: Bool
@@ -37,9 +36,10 @@ package struct Fan: Hashable, Sendable {
   /// Whether the messages neither changed anything nor can.
   package internal(set) var isBookkeeping: Bool
 
+  package var label: Label { wires[0].message.shared.fanLabel }
   package var first: MessageView { wires[0].message }
 
-  package var messages: [MessageView] { wires.map { $0.message } + riders }
+  package var messages: [MessageView] { wires.indices.map { wires[$0].message } + riders }
 
   package var notes: [BoardNote] { wires.flatMap { $0.notes } }
 
@@ -49,18 +49,20 @@ package struct Fan: Hashable, Sendable {
   }
 
   package func contains(where predicate: (MessageView) -> Bool) -> Bool {
-    wires.contains { predicate($0.message) } || riders.contains(where: predicate)
+    wires.indices.contains { predicate(wires[$0].message) } || riders.contains(where: predicate)
   }
 
   package func has(_ status: MessageView.Status) -> Bool {
-    wires.contains { $0.message.status == status }
+    wires.indices.contains { wires[$0].message.status == status }
   }
 
   /// Whether a message of `other` was sent because one of this fan's arrived.
   package func causes(_ other: Fan) -> Bool {
-    contains { cause in
-      cause.status == .received && other.contains { $0.sentIn == cause.endedIn }
-    }
+    contains { $0.status == .received && other.hasMessage(sentIn: $0.endedIn) }
+  }
+
+  private func hasMessage(sentIn event: Int?) -> Bool {
+    wires.indices.contains { wires[$0].message.sentIn == event } || riders.indices.contains { riders[$0].sentIn == event }
   }
 }
 
@@ -74,7 +76,7 @@ extension MessageView {
   /// and fate, and the sequence diagram by content.
   func sharesFan(with other: MessageView) -> Bool {
     guard content.kind == other.content.kind, hub == other.hub else { return false }
-    guard content.fanLabel == other.content.fanLabel else { return false }
+    guard shared === other.shared || shared.fanLabel == other.shared.fanLabel else { return false }
     // What a client or a timer causes in another event is a retry.
     return content.kind.isResponse || delay > 1 || sentIn == other.sentIn
   }

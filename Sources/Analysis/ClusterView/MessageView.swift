@@ -64,11 +64,10 @@ public struct MessageView: Hashable, Sendable {
   public var number: Int
   public var from: NodeID
   public var to: NodeID
-  /// Boxed, because thousands of messages can be in flight and many have the same content.
-  @usableFromInline var box: Boxed<Content>
+  @usableFromInline var shared: SharedContent
   @inlinable public var content: Content {
-    _read { yield box.wrappedValue }
-    _modify { yield &box.wrappedValue }
+    _read { yield shared.content }
+    set { shared = SharedContent(newValue) }
   }
   /// The length of the chain of messages that ends with this one, such as 1 for a heartbeat and 2 for the reply. It only groups messages.
   public var delay: Int = 1
@@ -94,12 +93,15 @@ public struct MessageView: Hashable, Sendable {
     self.number = number
     self.from = from
     self.to = to
-    box = Boxed(wrappedValue: content)
+    shared = SharedContent(content)
   }
 
   /// Creates a message that shares its content with another one.
   public init(number: Int, from: NodeID, to: NodeID, contentOf other: MessageView) {
-    (self.number, self.from, self.to, box) = (number, from, to, other.box)
+    self.number = number
+    self.from = from
+    self.to = to
+    shared = other.shared
   }
 
   /// The fraction of the way that the message has travelled at a simulated time. An overdue message waits at the end.

@@ -43,7 +43,7 @@ public struct MessageGroup: Hashable, Sendable {
   public private(set) var messages: [MessageView]
 
   /// The size of a broadcast in a cluster of five.
-  private static let usualCount: Int = 4
+  static let usualCount: Int = 4
 
   public init(_ message: MessageView) { messages = [message] }
 
@@ -81,7 +81,7 @@ public struct MessageGroup: Hashable, Sendable {
 
   fileprivate func accepts(_ message: MessageView) -> Bool {
     guard message.delay == delay, message.sharesFan(with: messages[0]) else { return false }
-    return message.content == messages[0].content && !messages.contains { $0.from == message.from && $0.to == message.to }
+    return message.shared == messages[0].shared && !messages.contains { $0.from == message.from && $0.to == message.to }
   }
 
   fileprivate mutating func append(_ message: MessageView) {
@@ -132,8 +132,8 @@ extension SequenceRow {
     var contentHash = 0
     for key in order.sorted(by: <) {
       while !notes.isEmpty && notes[notes.startIndex].event <= key.sentIn { insert(notes.removeFirst(), into: &rows, &outlines) }
-      let repeatsContent = previous.map { messages[$0].content == messages[key.position].content } ?? false
-      if !repeatsContent { contentHash = messages[key.position].content.hashValue }
+      let repeatsContent = previous.map { messages[$0].shared == messages[key.position].shared } ?? false
+      if !repeatsContent { contentHash = messages[key.position].shared.hashValue }
       previous = key.position
       add(messages[key.position], contentHash: contentHash, to: &rows, &outlines)
     }

@@ -15,9 +15,9 @@ extension Wave {
     let repeats = repeatedVotes(in: messages)
     var waves = schedule.waves
     for (position, message) in messages.enumerated() {
-      let effects = schedule.effects[position] ?? []
+      let effects = schedule.effects[position]
       let wire = Fan.Wire(message: message, arrivalRank: ranks[position], notes: effects)
-      let isIdle = message.isRoutine || message.isBookkeeping || repeats.contains(position)
+      let isIdle = message.isRoutine || message.isBookkeeping || repeats[position]
       let place = schedule.shownIn[position]
       let isLate = place > schedule.sentWith[position]
       waves[place].add(wire, isLate: isLate, isBookkeeping: isIdle && effects.isEmpty)
@@ -30,22 +30,22 @@ extension Wave {
   }
 
   private mutating func add(_ wire: Fan.Wire, isLate: Bool, isBookkeeping: Bool) {
-    let content = wire.message.content
+    let kind = wire.message.content.kind
     // A proposer's own vote stays apart from the others, so that it can ride with the proposal.
     let isOwnVote =
-      content.kind == .fastVote && fans.last?.first.content.kind == .fastProposal && fans.last?.first.sentIn == wire.message.sentIn
+      kind == .fastVote && fans.last?.first.content.kind == .fastProposal && fans.last?.first.sentIn == wire.message.sentIn
     for place in fans.indices.suffix(isOwnVote ? 0 : Self.openFanCount) where fans[place].isLate == isLate {
       guard fans[place].accepts(wire.message) else { continue }
-      if content.kind == .fastVote && fans[place].mayRide(with: fans[..<place].last) { continue }
+      if kind == .fastVote && fans[place].mayRide(with: fans[..<place].last) { continue }
       // A repeated vote would look like a new one.
-      if content.kind == .fastVote && fans[place].isBookkeeping != isBookkeeping { continue }
+      if kind == .fastVote && fans[place].isBookkeeping != isBookkeeping { continue }
       fans[place].wires.append(wire)
       if !isBookkeeping { fans[place].isBookkeeping = false }
       return
     }
-    let fan = Fan(
-      wires: [wire], label: content.fanLabel, isReply: content.kind.isResponse, isLate: isLate,
-      isBookkeeping: isBookkeeping)
+    var fan = Fan(wires: [], isReply: kind.isResponse, isLate: isLate, isBookkeeping: isBookkeeping)
+    fan.wires.reserveCapacity(MessageGroup.usualCount)
+    fan.wires.append(wire)
     fans.append(fan)
   }
 
@@ -69,19 +69,20 @@ extension Wave {
     }
   }
 
-  /// The positions of the votes that say what an earlier one on the same link has said.
-  private static func repeatedVotes(in messages: [MessageView]) -> Set<Int> {
+  /// For each message, whether it is a vote that says what an earlier one on the same link has said.
+  private static func repeatedVotes(in messages: [MessageView]) -> [Bool] {
     var latest: [NodeLink: Int] = [:]
-    var repeats: Set<Int> = []
-    for (position, message) in messages.enumerated() where message.content.kind == .fastVote {
-      if let earlier = latest[message.link], messages[earlier].content == message.content {
+    var repeats = [Bool](repeating: false, count: messages.count)
+    for position in messages.indices where messages[position].content.kind == .fastVote {
+      let message = messages[position]
+      if let earlier = latest[message.link], messages[earlier].shared == message.shared {
         // A repeat that overtakes the original is the one that counts.
         let isOvertaking = message.endedIn ?? .max < messages[earlier].endedIn ?? .max
         if !isOvertaking {
-          repeats.insert(position)
+          repeats[position] = true
           continue
         }
-        repeats.insert(earlier)
+        repeats[earlier] = true
       }
       if message.status == .received || message.status == .inFlight { latest[message.link] = position }
     }
@@ -89,14 +90,14 @@ extension Wave {
   }
 
   /// The order in which rivals for one index or term reached each node, by the messages' positions.
-  private static func arrivalRanks(of messages: [MessageView]) -> [Int: Int] {
+  private static func arrivalRanks(of messages: [MessageView]) -> [Int?] {
     var contests: [String: [Int]] = [:]
     for (position, message) in messages.enumerated() {
       let isBid = message.content.kind == .fastProposal || message.content.kind == .vote
       guard isBid, !message.content.isForeign else { continue }
       contests[message.content.detail, default: []].append(position)
     }
-    var ranks: [Int: Int] = [:]
+    var ranks = [Int?](repeating: nil, count: messages.count)
     for bids in contests.values {
       guard bids.contains(where: { messages[$0].from != messages[bids[0]].from }) else { continue }
       for position in bids where messages[position].status == .received {
@@ -121,7 +122,7 @@ extension Fan {
   fileprivate func accepts(_ message: MessageView) -> Bool {
     guard wires[0].message.sharesFan(with: message) else { return false }
     if isReply && wires[0].message.status != message.status { return false }
-    return !wires.contains { $0.message.link == message.link }
+    return !wires.indices.contains { wires[$0].message.link == message.link }
   }
 
   fileprivate func isLike(_ other: Fan) -> Bool { isLate == other.isLate && isBookkeeping == other.isBookkeeping }

@@ -18,7 +18,7 @@ struct WaveSchedule {
   /// For each message, the wave that shows it.
   private(set) var shownIn: [Int]
   /// What each message's receiver did about it, by the message's position.
-  private(set) var effects: [Int: [BoardNote]] = [:]
+  private(set) var effects: [[BoardNote]]
 
   /// The wave whose messages are arriving. New messages always join the last wave.
   private var arriving: Int?
@@ -34,8 +34,9 @@ struct WaveSchedule {
 
   /// - Parameter messages: In the order in which they were sent.
   init(_ messages: [MessageView], _ notes: [BoardNote]) {
-    sentWith = messages.map { _ in 0 }
+    sentWith = Array(repeating: 0, count: messages.count)
     shownIn = sentWith
+    effects = Array(repeating: [], count: messages.count)
     for step in Self.steps(messages, notes) {
       switch step.kind {
       case .arrival: receive(messages[step.position], at: step.position)
@@ -50,11 +51,12 @@ struct WaveSchedule {
 
   private static func steps(_ messages: [MessageView], _ notes: [BoardNote]) -> [Step] {
     var steps = notes.indices.map { Step(event: notes[$0].event, kind: .note, position: $0) }
-    for (position, message) in messages.enumerated() {
-      steps.append(Step(event: message.sentIn, kind: .send, position: position))
-      guard message.status == .received, let end = message.endedIn else { continue }
+    // The sends are in order, and the arrivals nearly so. Sorting is fastest if they are kept apart.
+    steps += messages.indices.map { Step(event: messages[$0].sentIn, kind: .send, position: $0) }
+    for position in messages.indices where messages[position].status == .received {
+      guard let end = messages[position].endedIn else { continue }
       // A trace may report an arrival without its send.
-      steps.append(Step(event: max(end, message.sentIn + 1), kind: .arrival, position: position))
+      steps.append(Step(event: max(end, messages[position].sentIn + 1), kind: .arrival, position: position))
     }
     return steps.sorted {
       ($0.event, $0.kind.rawValue, $0.position) < ($1.event, $1.kind.rawValue, $1.position)
@@ -81,7 +83,7 @@ struct WaveSchedule {
 
   private mutating func add(_ note: BoardNote) {
     if let cause = lastArrival, cause.event == note.event, cause.node == note.node, note.kind != .crash {
-      effects[cause.position, default: []].append(note)
+      effects[cause.position].append(note)
       return
     }
     passTime(until: note.time)
@@ -119,6 +121,6 @@ struct WaveSchedule {
 
   private mutating func startWave() {
     waves.append(Wave())
-    senders = []
+    senders.removeAll(keepingCapacity: true)
   }
 }

@@ -71,7 +71,7 @@ package struct AnsweredResults: Sendable {
     var added: [Row] = []
     unanswered = []
     for position in candidates {
-      if position < count, let row = Row(records[position], at: position, commits: commits) {
+      if position < count, records[position].answer != nil, let row = Row(records[position], at: position, commits: commits) {
         added.append(row)
       } else {
         unanswered.append(position)

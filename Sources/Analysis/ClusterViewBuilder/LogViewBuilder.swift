@@ -45,7 +45,8 @@ struct LogViewBuilder {
     let scale: Int = max(2 * cluster.settings.electionTicks - 1, timeouts.max() ?? 0)
     let progress = cluster.leaderNode?.raft?.replica.tracker.progress
     return cluster.nodes.enumerated().map { row, node in
-      var view: NodeView = NodeView(id: node.id, name: nodeName(node.id), role: role(of: node, members), term: node.currentHardState.term)
+      let state = node.currentHardState
+      var view = NodeView(id: node.id, name: nodeName(node.id), role: role(of: node, members), term: state.term)
       view.pendingWrites = node.waitingWrites.indices.map { node.news(inWrite: $0).text }
       if let replica = node.raft?.replica, replica.randomizedElectionTimeout > 0,
         [.follower, .candidate, .preCandidate].contains(view.role)
@@ -54,7 +55,7 @@ struct LogViewBuilder {
       }
       if view.role != .leader { view.progress = progress?[node.id].map { NodeView.Progress(next: $0.next, match: $0.match) } }
       view.faults = cluster.faults(of: node)
-      if node.currentHardState.vote != noNode { view.vote = node.currentHardState.vote }
+      if state.vote != noNode { view.vote = state.vote }
       view.site = cluster.settings.siteName(of: node.id)
       view.slownessMicroseconds = cluster.slowness(of: node.id)
       guard let indexes = window.indexes else { return view }

@@ -17,33 +17,47 @@ struct LogWindow {
   /// Nil if no node has an entry.
   let indexes: ClosedRange<LogIndex>?
   /// One row for each of the cluster's nodes, with one element for each index.
-  let rows: [[Held?]]
+  private(set) var rows: [[Held?]] = []
+  /// Every value in the rows, some more than once.
+  private(set) var texts: [String] = []
+  private(set) var selfApproved: [Entry] = []
 
   /// - Parameter wanted: The indexes to show, clamped to those that exist. Nil shows all of them.
   init(_ cluster: Cluster, indexes wanted: ClosedRange<LogIndex>?) {
     let last: LogIndex = cluster.lastIndex
     guard last > 0 else {
-      (indexes, rows) = (nil, cluster.nodes.map { _ in [] })
+      indexes = nil
+      rows = cluster.nodes.map { _ in [] }
       return
     }
     let wanted: ClosedRange<LogIndex> = wanted ?? 1...last
     let shown: ClosedRange<LogIndex> = wanted.overlaps(1...last) ? wanted.clamped(to: 1...last) : last...last
     indexes = shown
-    // Most nodes have the same entry at an index, so decode it once.
-    var decoded: [Held?] = shown.map { _ in nil }
-    rows = cluster.nodes.map { node in
-      let committed: LogIndex = max(node.knownCommit, node.application.appliedIndex)
-      let (first, slots): (LogIndex, [Entry]) = (node.firstLogIndex, node.slotEntries)
-      return shown.map { index in
-        if index < first { return nil }
-        let logged: Entry? = node.logEntry(at: index)
-        guard let entry = logged ?? slots.first(where: { $0.index == index }) else { return nil }
-        let position: Int = Int(index - shown.lowerBound)
-        let text: String = decoded[position].flatMap { $0.entry == entry ? $0.text : nil } ?? entry.displayValue
-        decoded[position] = Held(entry: entry, text: text, isSelfApproved: logged == nil, isCommitted: logged != nil && index <= committed)
-        return decoded[position]
-      }
+    var previous = [Held?](repeating: nil, count: shown.count)
+    for node in cluster.nodes {
+      previous = row(of: node, at: shown, after: previous)
+      rows.append(previous)
     }
+  }
+
+  /// Most nodes have the same entry at an index, so a row takes its texts from the previous one.
+  private mutating func row(of node: SimulatedNode, at shown: ClosedRange<LogIndex>, after previous: [Held?]) -> [Held?] {
+    let committed = max(node.knownCommit, node.application.appliedIndex)
+    let first = max(node.firstLogIndex, shown.lowerBound)
+    let logged = node.logEntries(from: first, through: shown.upperBound)
+    let end = first + LogIndex(logged.count)
+    let slots = node.slotEntries.filter { $0.index >= end && $0.index <= shown.upperBound }
+    selfApproved += slots
+    var row = [Held?](repeating: nil, count: previous.count)
+    for entry in logged + slots {
+      let position = Int(entry.index - shown.lowerBound)
+      let known = previous[position]?.entry == entry ? previous[position]?.text : nil
+      let text = known ?? entry.displayValue
+      if known == nil { texts.append(text) }
+      let isLogged = entry.index < end
+      row[position] = Held(entry: entry, text: text, isSelfApproved: !isLogged, isCommitted: isLogged && entry.index <= committed)
+    }
+    return row
   }
 
   /// The leader-approved entry at a position of a row.

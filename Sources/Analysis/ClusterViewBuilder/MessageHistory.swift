@@ -94,7 +94,9 @@ public struct MessageHistory: Hashable, Sendable {
 
   func part(_ events: ClosedRange<Int>) -> MessageHistory {
     var part: MessageHistory = self
-    part.messages.removeAll { !events.contains($0.event) }
+    let start = messages.firstIndex { $0.event >= events.lowerBound } ?? messages.count
+    let end = messages[start...].lastIndex { $0.event <= events.upperBound }.map { $0 + 1 } ?? start
+    part.messages = Array(messages[start..<end])
     part.notes.removeAll { !events.contains($0.event) }
     part.votes.keep(events)
     part.board.keep(events)

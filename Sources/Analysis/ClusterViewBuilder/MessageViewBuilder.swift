@@ -30,19 +30,21 @@ struct MessageViewBuilder {
   private static let recentCountMax: Int = 8
 
   private let values: ValueNames
-  private let cluster: Cluster
+  private let commits: CommitHistory
+  private let hasSlowDisks: Bool
   /// The latest gists and their labels. The messages of a broadcast, and the replies to it, share one.
   private var gists: [Gist] = []
   private var labels: [MessageView] = []
 
   init(values: ValueNames, cluster: Cluster) {
     self.values = values
-    self.cluster = cluster
+    commits = cluster.commits
+    hasSlowDisks = cluster.settings.hasSlowDisks
   }
 
   private mutating func labelled(_ item: InFlightMessage) -> MessageView {
     let gist = Gist(item.message)
-    if let position = gists.lastIndex(of: gist) {
+    if let position = gists.indices.last(where: { gists[$0].kind == gist.kind && gists[$0] == gist }) {
       return MessageView(number: item.number, from: item.sender, to: item.message.to, contentOf: labels[position])
     }
     let view = MessageView(number: item.number, from: item.sender, to: item.message.to, content: content(of: gist))
@@ -59,7 +61,7 @@ struct MessageViewBuilder {
   private mutating func view(of item: InFlightMessage, status: MessageStatus) -> MessageView {
     var view: MessageView = labelled(item)
     view.delay = item.delay
-    view.shownDelay = item.shownDelay(hasSlowDisks: cluster.settings.hasSlowDisks)
+    view.shownDelay = item.shownDelay(hasSlowDisks: hasSlowDisks)
     view.isReceiverDown = status == .receiverDown
     view.sentIn = item.sentByEvent
     view.isRoutine = item.isHeartbeat
@@ -90,7 +92,7 @@ struct MessageViewBuilder {
   /// Whether the message acknowledges an entry that was committed before an event.
   private func acknowledgesCommit(_ message: Message, before event: Int) -> Bool {
     guard message.kind == .appendResponse, !message.reject, message.index > 0 else { return false }
-    return cluster.commits[message.index].map { $0.event < event } ?? false
+    return commits.event(of: message.index).map { $0 < event } ?? false
   }
 
   private func content(of message: Gist) -> MessageView.Content {

@@ -136,7 +136,7 @@ struct QuorumTallyBuilder {
   }
 
   private func preVote(at node: SimulatedNode) -> VoteTally? {
-    guard let replica = node.raft?.replica, replica.role == .preCandidate else { return nil }
+    guard node.raft?.role == .preCandidate, let replica = node.raft?.replica else { return nil }
     let count: QuorumCount = replica.count { replica.campaignVote(of: $0) }
     var tally: VoteTally = VoteTally(title: "pre-vote", purpose: .election)
     tally.options = [VoteTally.Option(label: nodeName(node.id), marks: marks(count, at: node.id) { $0.kind == .preVoteResponse })]
@@ -176,19 +176,21 @@ struct QuorumTallyBuilder {
 extension QuorumCount {
   /// Marks every voter. `counter` is the node that counts, and `uncounted` marks a voter whose reply it does not have.
   func marks(at counter: NodeID?, uncounted: (NodeID) -> VoteTally.Mark = { _ in .missing }) -> [NodeID: VoteTally.Mark] {
-    let (agreeing, opposing): ([NodeID], [NodeID]) = (agreeing, opposing)
+    let agreeing = incoming.agreeing + (outgoing?.agreeing ?? [])
+    let opposing = incoming.opposing + (outgoing?.opposing ?? [])
     func mark(_ voter: NodeID) -> VoteTally.Mark {
       if agreeing.contains(voter) { return voter == counter ? .own : .counted }
       return opposing.contains(voter) ? .refused : uncounted(voter)
     }
-    return halves.flatMap { $0.voters }.reduce(into: [:]) { $0[$1] = mark($1) }
+    let voters = incoming.voters + (outgoing?.voters ?? [])
+    return voters.reduce(into: Dictionary(minimumCapacity: voters.count)) { $0[$1] = mark($1) }
   }
 
   /// One threshold for each half of the configuration.
   func thresholds(_ noun: String, _ plural: String, to effect: String) -> [VoteTally.Threshold] {
     func threshold(_ half: Half, _ noun: String, _ plural: String?) -> VoteTally.Threshold {
       var threshold = VoteTally.Threshold(half.agreeing.count, of: half.needed, noun, plural: plural, to: effect, isReached: half.isReached)
-      threshold.needsUnit = halves.count > 1
+      threshold.needsUnit = outgoing != nil
       return threshold
     }
     guard let outgoing else { return [threshold(incoming, noun, plural)] }

@@ -21,13 +21,17 @@ public struct RecentHistory: Sendable {
       var next: Int = events.lowerBound
       // A step moves a stretch by one event, so most of it is already known.
       if let old = known.first(where: { $0.events.overlaps(events) }) {
-        history.extend(from: next, through: old.events.lowerBound - 1, in: run)
-        history.append(old.history.part(events))
+        if next < old.events.lowerBound {
+          history.extend(from: next, through: old.events.lowerBound - 1, in: run)
+          history.append(old.history.part(events))
+        } else {
+          history = old.history.part(events)
+        }
         next = old.events.upperBound + 1
       }
       history.extend(from: next, through: events.upperBound, in: run)
       return (events, history)
     }
-    return stretches.reduce(into: MessageHistory()) { $0.append($1.history) }
+    return stretches.dropFirst().reduce(into: stretches.first?.history ?? MessageHistory()) { $0.append($1.history) }
   }
 }

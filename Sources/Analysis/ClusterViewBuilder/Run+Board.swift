@@ -14,12 +14,13 @@ extension Run {
   ///
   /// - Parameter ended: The views of the history's messages.
   func addBoard(to view: inout ClusterView, ended: [MessageView], _ history: BoardHistory, _ values: ValueNames) {
+    let cluster = cluster
     var builder = MessageViewBuilder(values: values, cluster: cluster)
     let idleHeartbeats = latestHeartbeats.filter { latest in
       !history.heartbeats.contains { $0.event == latest.event }
     }
     var messages = (history.heartbeats + idleHeartbeats).map { builder.view(of: $0) }
-    messages += ended.suffix(Self.boardMessageCountMax)
+    messages += ended[max(ended.count - Self.boardMessageCountMax, 0)...]
     messages += view.messages.prefix(Self.boardMessageCountMax)
     view.waves = Wave.waves(of: messages, notes: history.notes(values))
 
@@ -53,6 +54,7 @@ extension Run {
   }
 
   func delays(ofRequestAt position: Int, _ values: ValueNames) -> RequestDelays {
+    let cluster = cluster
     let request = cluster.requestHistory.records[position]
     let label = request.label(values.label(request.value.displayText))
     var delays = RequestDelays(position: position, label: label, event: request.event)

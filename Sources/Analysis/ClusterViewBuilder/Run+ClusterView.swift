@@ -25,6 +25,7 @@ extension Run {
   package func clusterView(
     indexes: ClosedRange<LogIndex>?, history: MessageHistory, tallyCount: Int = .max, pictures: MessagePictures
   ) -> ClusterView {
+    let cluster = cluster
     let window: LogWindow = LogWindow(cluster, indexes: indexes)
     let members: MembershipView = membership
     let values: ValueNames = ValueNames(history: history, cluster: cluster, window: window)
@@ -81,7 +82,7 @@ extension Run {
     guard settings.fastPath else { return .unsupported }
     guard cluster.fastProposalsOn else { return .switchedOff }
     guard let leader = cluster.actingLeader else { return .closed(reason: nil) }
-    if let reason = cluster.running(leader)?.fastStatus.closedReason { return .closed(reason: reason.words) }
+    if let reason = cluster.running(leader)?.replica.fastTrackClosedReason { return .closed(reason: reason.words) }
     return cluster.hasFastQuorum(at: leader) ? .open : .withoutQuorum
   }
 
@@ -120,9 +121,11 @@ extension ClusterView {
   ///
   /// - Parameter belongs: Whether a message belongs with the very last one.
   fileprivate func lastReceived(among ended: [MessageView], where belongs: (MessageView, MessageView) -> Bool) -> [MessageView] {
-    let news = ended.filter { $0.status == .received && !$0.isRoutine }
-    guard let last = news.last else { return [] }
-    let wave = news.reversed().prefix { belongs($0, last) }
+    var wave: [MessageView] = []
+    for message in ended.reversed() where message.status == .received && !message.isRoutine {
+      guard belongs(message, wave.first ?? message) else { break }
+      wave.append(message)
+    }
     let running = nodes.filter { $0.isRunning }.map { $0.id }
     return wave.reversed().filter { running.contains($0.from) && running.contains($0.to) && !network.isCut(from: $0.from, to: $0.to) }
   }

@@ -13,7 +13,7 @@ extension Run {
     let shown = topMilestones(in: places) { $0.mark.importance }
     let markers = shown.map { TimelineView.Marker(event: $0.event, kind: $0.kind.mark) }
     var view = TimelineView(eventCount: eventCount, cursor: cursor, milestones: markers, resolution: resolution) { marker in
-      label(of: shown[shown.position(ofFirstAfter: marker.event - 1)])
+      milestones(in: marker.event...marker.event).last { $0.kind.mark == marker.kind }.map(label) ?? ""
     }
     view.branch = branches.count > 1 ? branches[branch].name : nil
     return view

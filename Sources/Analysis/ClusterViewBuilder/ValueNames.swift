@@ -12,30 +12,32 @@ struct ValueNames {
   private var proposals: [LogIndex: [ContentID]] = [:]
 
   static let labelLength: Int = 12
+  private static let recentCountMax: Int = 4
 
   init(history: MessageHistory, cluster: Cluster, window: LogWindow) {
     registry = cluster.values
     var values: [String] = history.notes.compactMap { $0.value }
     var proposed: [(number: MessageNumber, index: LogIndex, content: ContentID)] = []
-    var recent: [[Entry]] = []
+    var recent: [[UInt8]] = []
     func add(_ item: InFlightMessage) {
       let entries: [Entry] = item.message.entries
-      // Skip entries that equal those of a recent message, as in a broadcast, because decoding values is expensive.
-      if !entries.isEmpty && !recent.contains(entries) {
-        for position in entries.indices where position < 2 || position == entries.count - 1 {
-          values.append(entries[position].displayValue)
-        }
-        recent = recent.suffix(3) + [entries]
+      for position in entries.indices where position < 2 || position == entries.count - 1 {
+        // Decoding is expensive, and neighbouring messages mostly carry the same value.
+        let data = entries[position].data
+        if recent.contains(data) && !data.isEmpty { continue }
+        values.append(entries[position].displayValue)
+        if recent.count == Self.recentCountMax { recent.removeLast() }
+        recent.insert(data, at: 0)
       }
-      if item.message.kind == .fastProposal { proposed += entries.map { (item.number, $0.index, $0.content) } }
+      guard item.message.kind == .fastProposal else { return }
+      for entry in entries { proposed.append((item.number, entry.index, entry.content)) }
     }
-    for ended in history.messages { add(ended.item) }
+    let ended = history.messages
+    for position in ended.indices where !ended[position].item.message.entries.isEmpty { add(ended[position].item) }
     let inFlight: [InFlightMessage] = cluster.network.messages
     for position in inFlight.indices where !inFlight[position].message.entries.isEmpty { add(inFlight[position]) }
-    for case let held? in window.rows.joined() {
-      values.append(held.text)
-      if held.isSelfApproved { proposed.append((.max, held.entry.index, held.entry.content)) }
-    }
+    values += window.texts
+    for entry in window.selfApproved { proposed.append((.max, entry.index, entry.content)) }
     for (_, index, content) in proposed.sorted(by: { $0.number < $1.number }) where proposals[index]?.contains(content) != true {
       proposals[index, default: []].append(content)
     }

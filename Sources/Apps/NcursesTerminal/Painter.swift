@@ -58,7 +58,15 @@ struct Painter {
   }
 
   private mutating func paint(_ row: RowChange, y: Int) {
-    guard let changed = row.changedColumns else { return }
+    guard row.hasChanges else { return }
+    var next = 0
+    while let changed = row.changedColumns(from: next, gapMax: 2 * (Self.gapLength + 1)) {
+      paint(changed, of: row, y: y)
+      next = changed.upperBound
+    }
+  }
+
+  private mutating func paint(_ changed: Range<Int>, of row: RowChange, y: Int) {
     // Spaces take the colour of the preceding text (see `gapLength`), so also repaint the cells around the changed ones.
     let start = max(changed.lowerBound - Self.gapLength - 1, 0)
     let end = min(changed.upperBound + Self.gapLength + 1, row.width)

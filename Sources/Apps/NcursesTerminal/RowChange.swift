@@ -10,13 +10,21 @@ struct RowChange {
   let former: UnsafePointer<Cell>?
   let width: Int
 
-  /// From the first changed cell to the last. Nil if there is none.
-  var changedColumns: Range<Int>? {
-    if let former, memcmp(cells, former, width * MemoryLayout<Cell>.stride) == 0 { return nil }
-    var start = 0
+  var hasChanges: Bool {
+    guard let former else { return true }
+    return memcmp(cells, former, width * MemoryLayout<Cell>.stride) != 0
+  }
+
+  /// The next changed cells, up to a stretch of more than `gapMax` unchanged ones.
+  func changedColumns(from first: Int, gapMax: Int) -> Range<Int>? {
+    var start = first
     while start < width && !isChanged(start) { start += 1 }
-    var end = width
-    while end > start && !isChanged(end - 1) { end -= 1 }
+    var end = start
+    var next = start
+    while next < width && next - end <= gapMax {
+      if isChanged(next) { end = next + 1 }
+      next += 1
+    }
     return start < end ? start..<end : nil
   }
 

@@ -74,7 +74,7 @@ struct RaceLane: Sendable {
       retry(position)
       return
     }
-    let input = cluster.nextDueInput
+    let input = lane.backend.withCluster { $0.nextDueInput }
     lane.play(input, isLossy: true)
     updateSubmissions(afterTick: input == .tick(nil))
   }
@@ -110,7 +110,7 @@ struct RaceLane: Sendable {
       openingTraffic = openingTraffic ?? trafficBefore
       let node: NodeID = lane.proposals[attempt].request.client
       let submission: Submission = Submission(
-        action: action, input: input, node: node, firstTerm: leaderTerm, attempts: [attempt], attemptTerm: leader(of: node)?.term)
+        action: action, input: input, node: node, firstTerm: leaderTerm, attempts: [attempt], attemptTerm: cluster.leader(of: node)?.term)
       unanswered.append(submissions.count)
       submissions.append(submission)
     }
@@ -130,45 +130,43 @@ struct RaceLane: Sendable {
   private mutating func updateSubmissions(afterTick: Bool) {
     dueRetry = nil
     if unanswered.isEmpty { return }
-    let term = leaderTerm
+    let cluster = cluster
+    let term = cluster.leader.flatMap { cluster.running($0)?.term }
+    let records = cluster.requestHistory.records
     for position in unanswered {
       if afterTick { submissions[position].ticksSinceAttempt += 1 }
       if term == nil || term != submissions[position].firstTerm { submissions[position].sawElection = true }
       if cluster.running(submissions[position].node) == nil { submissions[position].sawProposerDown = true }
     }
-    unanswered = unanswered.filter { record(ofAttempt: decisiveAttempt(of: submissions[$0]))?.answer == nil }
-    dueRetry = unanswered.first { isRetryDue(submissions[$0]) }
+    unanswered = unanswered.filter { position in
+      let record = recordPositions[decisiveAttempt(of: submissions[position])]
+      return !records.indices.contains(record) || records[record].answer == nil
+    }
+    dueRetry = unanswered.first { isRetryDue(submissions[$0], in: cluster) }
   }
 }
 
 // MARK: Retries
 
 extension RaceLane {
-  private func isRetryDue(_ submission: Submission) -> Bool {
+  private func isRetryDue(_ submission: Submission, in cluster: Cluster) -> Bool {
     let hasTimedOut = submission.ticksSinceAttempt >= max(cluster.settings.limits.fastRetransmitTicks, 1)
-    guard hasTimedOut || leader(of: submission.node)?.term != submission.attemptTerm else { return false }
+    guard hasTimedOut || cluster.leader(of: submission.node)?.term != submission.attemptTerm else { return false }
     return needsRetry(submission)
   }
 
   private mutating func retry(_ position: Int) {
     var submission: Submission = submissions[position]
     if let attempt = submit(submission.input) { submission.attempts.append(attempt) }
-    submission.attemptTerm = leader(of: submission.node)?.term
+    submission.attemptTerm = cluster.leader(of: submission.node)?.term
     submission.ticksSinceAttempt = 0
     submissions[position] = submission
     updateSubmissions(afterTick: false)
   }
 
-  /// Returns the leader that a node follows, provided that it is still leading and the node can reach it.
-  private func leader(of node: NodeID) -> RunningNode? {
-    guard let id = cluster.running(node)?.replica.leader, let leader = cluster.running(id), leader.role == .leader else { return nil }
-    if id != node && cluster.network.isCut(Link(from: node, to: id)) { return nil }
-    return leader
-  }
-
   /// Returns whether the client should retry: every attempt to propose the value has been lost, and a new attempt could succeed.
   private func needsRetry(_ submission: Submission) -> Bool {
-    guard committedAttempt(of: submission) == nil, let leader = leader(of: submission.node) else { return false }
+    guard committedAttempt(of: submission) == nil, let leader = cluster.leader(of: submission.node) else { return false }
     // The node retransmits its pending fast proposals itself.
     guard cluster.running(submission.node)?.replica.proposer.pending.isEmpty == true else { return false }
     let requests: [RequestID?] = submission.attempts.map { lane.proposals[$0].request }
@@ -289,6 +287,13 @@ extension FallBack {
 }
 
 extension Cluster {
+  /// Returns the leader that a node follows, provided that it is still leading and the node can reach it.
+  fileprivate func leader(of node: NodeID) -> RunningNode? {
+    guard let id = running(node)?.replica.leader, let leader = running(id), leader.role == .leader else { return nil }
+    if id != node && network.isCut(Link(from: node, to: id)) { return nil }
+    return leader
+  }
+
   /// Whether no message is on its way. Heartbeats on a link so slow that one is always in flight do not count.
   var isNetworkQuiet: Bool {
     network.messages.allSatisfy { item in

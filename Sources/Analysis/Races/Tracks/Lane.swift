@@ -37,9 +37,7 @@ struct Lane<Backend: LaneBackend>: Sendable {
   /// Applies an input and records its effects.
   mutating func apply(_ input: Input) {
     _ = backend.apply(input)
-    // Reading `cluster` here would copy it, because `self` is being changed.
-    losses.draw(backend.cluster)
-    meter.note(backend.cluster)
+    backend.report(to: &meter, &losses)
   }
 }
 

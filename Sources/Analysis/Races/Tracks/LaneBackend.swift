@@ -5,10 +5,21 @@ import RaftSimulation
 protocol LaneBackend: Sendable {
   var cluster: Cluster { get }
   mutating func apply(_ input: Input) -> EventRecord
+  /// It is mutating because reading ``cluster`` would copy it.
+  mutating func report(to meter: inout ProposalMeter, _ losses: inout MessageLosses)
 }
 
-extension Run: LaneBackend {}
+extension Run: LaneBackend {
+  mutating func report(to meter: inout ProposalMeter, _ losses: inout MessageLosses) {
+    withCluster { $0.report(to: &meter, &losses) }
+  }
+}
 
 extension Cluster: LaneBackend {
   var cluster: Cluster { _read { yield self } }
+
+  mutating func report(to meter: inout ProposalMeter, _ losses: inout MessageLosses) {
+    losses.draw(self)
+    meter.note(self)
+  }
 }

@@ -21,7 +21,7 @@ extension Cluster {
   /// The leader with the highest term so far, even if it has since stepped down or crashed.
   package var latestLeader: (node: NodeID, term: Term)? {
     var leaders: [(node: NodeID, term: Term)] = nodes.compactMap { node in
-      node.raft.flatMap { $0.replica.role == .leader ? (node.id, $0.replica.term) : nil }
+      node.raft.flatMap { $0.role == .leader ? (node.id, $0.term) : nil }
     }
     // Elections are sorted by start time, not by term, so collect the winners of the last few elections and pick the highest term.
     for election in elections.elections.reversed().lazy.filter({ $0.isWon }).prefix(nodes.count) {

@@ -191,7 +191,10 @@ extension Cluster {
   package func acceptsProposal(at id: NodeID) -> Bool {
     guard let node = running(id) else { return false }
     if let leader = replica(of: node.replica.leader), leader.transferee != noNode { return false }
-    return settings.isRecorded || !facts(proposingAt: id).contains { if case .denied(id, _) = $0 { true } else { false } }
+    if settings.isRecorded { return true }
+    var trial = node.raw
+    let command = ApplicationCommand(request: RequestID(client: id, number: 0), operation: .record("new"))
+    return (try? trial.propose(command.encoded)) != nil
   }
 
   func applying(_ inputs: [Input]) -> Cluster { inputs.reduce(into: self) { state, input in _ = state.apply(input) } }

@@ -15,7 +15,7 @@ package struct PagedArray<Element> {
   @usableFromInline var skipped = 0
   @usableFromInline package internal(set) var count = 0
 
-  package init() {}
+  @inlinable package init() {}
 
   package init(_ elements: some Sequence<Element>) {
     for element in elements { append(element) }

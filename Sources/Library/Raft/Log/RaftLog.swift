@@ -121,7 +121,7 @@ extension RaftLog {
   }
 
   /// Returns the entries in `first..<end`, limited to `sizeMax` bytes but always at least one.
-  func slice(from first: LogIndex, to end: LogIndex, sizeInBytesMax sizeMax: UInt64) throws(StorageError) -> [Entry] {
+  package func slice(from first: LogIndex, to end: LogIndex, sizeInBytesMax sizeMax: UInt64) throws(StorageError) -> [Entry] {
     if let firstIndex = unstable.firstIndex, first < firstIndex { throw .compacted }
     if first >= end { return [] }
     if first >= unstable.offset { return unstable.slice(from: first, to: end).prefix(sizeInBytesMax: sizeMax) }

@@ -26,8 +26,8 @@ struct UndrawnMessages {
     self.view = view
     undrawn = leftOut.filter { $0.status == .inFlight }
     let drawn = columns.flatMap { $0.fan?.messages ?? [] }
-    var drawnEvents = Set(drawn.filter { $0.status == .received }.compactMap { $0.endedIn })
-    drawnEvents.formUnion(columns.flatMap { $0.notes }.map { $0.event })
+    var drawnEvents = drawn.compactMap { $0.status == .received ? $0.endedIn : nil }
+    drawnEvents += columns.flatMap { $0.notes }.map { $0.event }
     drawsAnyInFlight = drawn.contains { $0.status == .inFlight }
     unexplained = drawn.filter { $0.status == .inFlight && !drawnEvents.contains($0.sentIn) }
     let events = Set((undrawn + unexplained).map { $0.sentIn })
@@ -53,11 +53,13 @@ struct UndrawnMessages {
   }
 
   private mutating func findCauses(of events: Set<Int>, in wave: Wave) {
+    let firstEvent = events.min() ?? 0
     for note in wave.notesBefore where events.contains(note.event) {
       if let node = note.node { causes[note.event] = "“\(view.name(of: node)) \(note.text)”" }
     }
     for fan in wave.fans {
       let isRepeat = fan.isBookkeeping && fan.first.content.kind == .fastVote
+      guard isRepeat || fan.contains(where: { $0.endedIn ?? 0 >= firstEvent }) else { continue }
       for message in fan.messages {
         if isRepeat { repeatedVotes.insert(message.number) }
         guard message.status == .received, let event = message.endedIn, events.contains(event) else { continue }

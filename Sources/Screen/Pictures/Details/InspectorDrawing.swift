@@ -88,7 +88,7 @@ package struct InspectorDrawing: Sendable {
       var text = StyledText(isSelected ? "\(glyphs.pointer) " : "  ", .borderFocused, .bold)
       text.append(row.name, row.isChanged || isSelected ? .text : .dim, isSelected ? .reverse : [])
       let indent = text.columns - row.name.columns + (row.name.isEmpty ? 0 : Self.nameWidth)
-      if !row.name.isEmpty { text = (text + " ").padded(toColumns: indent) }
+      if !row.name.isEmpty { text.append("".padded(toColumns: max(Self.nameWidth - row.name.columns, 1))) }
       var parts = [text + row.value]
       // A change that needs two lines is easiest to read with the new value under the old one.
       if row.isChanged, parts[0].columns > width, row.value.spans.count == 2 {
@@ -104,8 +104,12 @@ package struct InspectorDrawing: Sendable {
   /// Draws the inspector as a side panel, truncated to fit.
   package func drawPane(titled title: String, in rect: Rect, on canvas: inout PictureCanvas) {
     let room = Panel(title).draw(in: rect, glyphs: canvas.glyphs, on: &canvas.buffer)
-    for (row, pieces) in lines(width: room.width, selected: nil, canvas.glyphs).prefix(room.height).enumerated() {
-      canvas.write(pieces.reduce(StyledText()) { $0 + $1.text }, row: row, in: room)
+    var row = 0
+    for group in groups where row < room.height {
+      for piece in pieces(of: group, width: room.width, selected: nil, canvas.glyphs) {
+        canvas.buffer.write(piece.text, row: row, in: room)
+        row += 1
+      }
     }
   }
 }

@@ -159,10 +159,15 @@ package struct SequenceDrawing {
       let direction: Int = side[0].column < hub ? -1 : 1
       let reach: Int = side.map { abs($0.column - hub) }.max() ?? 0
       let solid: Int = side.filter { $0.message.status == .received }.map { abs($0.column - hub) }.max() ?? 0
-      // Let the arrow cross a partition divider only if a message was actually delivered to or from the other side.
-      for distance in 1..<reach where distance < solid || !walls.contains(hub + direction * distance) {
-        canvas.put(distance >= solid ? "┄" : group.content.rivalRank > 0 ? "═" : "─", style, column: hub + direction * distance, in: row)
+      let stroke = group.content.rivalRank > 0 ? "═" : "─"
+      func rule(_ symbol: String, over length: Int) {
+        let start = row.x + (direction > 0 ? hub + 1 : hub - length)
+        canvas.rule(symbol, style, over: (start..<start + length).clamped(to: row.x..<row.maxX), y: row.y)
       }
+      if solid < reach { rule("┄", over: reach - 1) }
+      // Only a delivered message crosses a partition.
+      for wall in walls where (1..<reach).contains(direction * (wall - hub)) { canvas.put("┃", Style(.linkCut), column: wall, in: row) }
+      if solid > 0 { rule(stroke, over: solid - 1) }
       guard group.isReply && !isStopped else { continue }
       // If replies arrive from both the left and the right, each direction needs its own arrowhead.
       let column: Int = sides.contains { $0.isEmpty } ? hub : hub + direction

@@ -107,6 +107,7 @@ struct FanDrawing {
   }
 
   private func weighted(_ text: StyledText) -> StyledText {
-    text.restyled { $0.role == .linkCut || $0.role == .dim ? $0 : Style($0.role, $0.attributes.union(weight)) }
+    if weight.isEmpty { return text }
+    return text.restyled { $0.role == .linkCut || $0.role == .dim ? $0 : Style($0.role, $0.attributes.union(weight)) }
   }
 }

@@ -66,16 +66,19 @@ final class FanShape {
     let arrivals = fan.isReply ? [fan.wires] : fan.wires.map { [$0] }
     let remarks = arrivals.map { self.remarks(on: $0, style) }
     let hasLongRemark = remarks.joined().contains { $0.columns > "2nd".count }
+    receivers.reserveCapacity(arrivals.count)
     for (wires, parts) in zip(arrivals, remarks) {
       let message = wires[0].message
-      let text = arrow(to: message.status, armLength: hasLongRemark ? style.armLength - 1 : armLength, style)
+      let alike = receivers.last?.message.status == message.status ? receivers.last?.text : nil
+      let text = alike ?? arrow(to: message.status, armLength: hasLongRemark ? style.armLength - 1 : armLength, style)
       var end = End(node: message.to, message: message, text: text)
+      defer { receivers.append(end) }
+      if parts.isEmpty { continue }
       // A fan leaves room for its replies.
       let room = min(max(style.width / 2, Self.remarkedWidthMin), style.width) - trunk - text.columns - 1
       let inlineCount = style.hasSpareLines && remarks.count(where: { $0.count > 1 }) == 1 ? 1 : parts.count
       end.remark = StyledText.joining(Array(parts.prefix(inlineCount)), separator: " ", within: room, style.glyphs)
       end.overflow = StyledText.joining(Array(parts.dropFirst(inlineCount)), separator: " ", within: room, style.glyphs)
-      receivers.append(end)
     }
   }
 

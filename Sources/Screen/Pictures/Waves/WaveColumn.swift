@@ -32,7 +32,8 @@ struct WaveColumn {
       if columns.first?.changesNetwork != false { columns.insert(WaveColumn(wave: position), at: 0) }
       columns[0].pause = wave.pause
     }
-    columns += wave.fans.map { WaveColumn(wave: position, fan: $0) }
+    columns.reserveCapacity(columns.count + wave.fans.count)
+    for fan in wave.fans { columns.append(WaveColumn(wave: position, fan: fan)) }
     columns += packing(wave.notesAfter, wave: position)
     for order in columns.indices { columns[order].order = order }
     return columns

@@ -23,11 +23,14 @@ struct WaveSelection {
     // The last column needs no gap.
     freeWidth = style.width + 1
     let byWave = waves.enumerated().map { WaveColumn.columns(of: $1, at: $0) }
-    let all = byWave.flatMap { $0 }
+    var all: [WaveColumn] = []
+    all.reserveCapacity(byWave.reduce(0) { $0 + $1.count })
+    for wave in byWave { all += wave }
     let lastNews = all.lastIndex { $0.fan?.isBookkeeping != true } ?? -1
 
+    let pending = all.filter { $0.fan?.has(.inFlight) == true || $0.fan?.has(.held) == true }
     add(all.filter { $0.fan?.contains(where: isSubject) == true })
-    add(all.filter { $0.fan?.isBookkeeping == false && $0.fan?.has(.inFlight) == true })
+    add(pending.filter { $0.fan?.isBookkeeping == false && $0.fan?.has(.inFlight) == true })
     addIdleHeartbeats(all.dropFirst(lastNews + 1).filter { $0.fan?.isHeartbeat == true }, isPlaying: isPlaying)
     add(causes(among: byWave.suffix(Self.causeWaveCount).flatMap { $0 }, of: columns.filter { $0.fan?.has(.inFlight) == true }))
     let firstNeeded = columns.map { $0.wave }.min() ?? .max
@@ -35,7 +38,7 @@ struct WaveSelection {
     let starts = exchangeStarts(in: waves)
     exchangeStart = starts.last ?? 0
     if !isWhole, let start = starts.first, start <= firstNeeded { dropLeftovers(before: start) }
-    add(all.filter { $0.fan?.has(.inFlight) == true || $0.fan?.has(.held) == true })
+    add(pending)
     columns.sort { ($0.wave, $0.order) < ($1.wave, $1.order) }
     // A pause means nothing without something before it.
     if let first = columns.first, first.fan == nil, first.notes.isEmpty { columns.removeFirst() }
@@ -98,12 +101,17 @@ struct WaveSelection {
   }
 
   private func causes(among candidates: [WaveColumn], of effects: [WaveColumn]) -> [WaveColumn] {
-    effects.flatMap { effect -> [WaveColumn] in
-      guard let fan = effect.fan else { return [] }
-      let arrivals = candidates.filter { $0.wave < effect.wave && $0.fan?.causes(fan) == true }
-      let timers = candidates.filter { column in column.notes.contains { $0.event == fan.first.sentIn } }
-      return arrivals + timers
+    var found: [WaveColumn] = []
+    for effect in effects {
+      guard let fan = effect.fan else { continue }
+      for position in candidates.indices where candidates[position].wave < effect.wave {
+        if candidates[position].fan?.causes(fan) == true { found.append(candidates[position]) }
+      }
+      for position in candidates.indices where !candidates[position].notes.isEmpty {
+        if candidates[position].notes.contains(where: { $0.event == fan.first.sentIn }) { found.append(candidates[position]) }
+      }
     }
+    return found
   }
 
   /// Returns whether all the candidates fit.
@@ -112,8 +120,8 @@ struct WaveSelection {
     var isComplete = true
     for candidate in candidates where !columns.contains(where: candidate.isSame) {
       // A node that keeps trying a dead link would fill the board.
-      let isRetry = columns.contains { candidate.fan?.failsLike($0.fan) == true }
-      if isRetry && skipsRetries { continue }
+      let mayBeRetry = skipsRetries && candidate.fan?.first.status.isStopped == true
+      if mayBeRetry && columns.contains(where: { candidate.fan?.failsLike($0.fan) == true }) { continue }
       let mayFit = candidate.fan == nil || freeWidth >= Self.fanWidthMin
       guard mayFit, case let column = candidate.measured(style), column.width <= freeWidth else {
         isComplete = false

@@ -1,4 +1,5 @@
 import ClusterView
+import Pictures
 import TerminalUI
 
 /// Draws the run as a timeline, labelling as many milestones as fit and marking the cursor with a dot.
@@ -18,9 +19,10 @@ struct Timeline {
     }
     guard track.width > 1 else { return }
     let head: Int = view.place(of: view.cursor, among: track.width)
-    canvas.write(
-      StyledText(String(repeating: "━", count: head) + String(repeating: "─", count: track.width - head), .border), row: 0, in: track)
-
+    canvas.paint { picture in
+      picture.rule("━", Style(.border), over: track.x..<track.x + head, y: track.y)
+      picture.rule("─", Style(.border), over: track.x + head..<track.maxX, y: track.y)
+    }
     var events: [Int] = (0..<track.width).map { ($0 * view.eventCount + (track.width - 1) / 2) / (track.width - 1) }
     for mark in view.marks.reversed() {
       let column: Int = view.place(of: mark.event, among: track.width)
@@ -38,7 +40,8 @@ struct Timeline {
       let column: Int = view.place(of: mark.event, among: track.width)
       guard let label = mark.label, column == head || !taken.contains(where: { $0.contains(column) }) else { continue }
       let text: StyledText = canvas.glyphs.show(StyledText(" \(label) ", mark.kind.role))
-      let places: [Range<Int>] = [column - text.columns..<column, column + 1..<column + 1 + text.columns]
+      let width = text.columns
+      let places: [Range<Int>] = [column - width..<column, column + 1..<column + 1 + width]
       guard let place = places.first(where: { $0.lowerBound >= 0 && $0.upperBound <= track.width && !taken.contains(where: $0.overlaps) })
       else { continue }
       canvas.buffer.write(text, row: 0, column: place.lowerBound, in: track)

@@ -13,8 +13,9 @@ extension KeyMap {
 
   /// The first action in the hints that is bound to the key.
   func action(for key: KeyEvent, among keyHints: [KeyHintSpec]) -> Action? {
-    for spec in keyHints {
-      if let action = spec.actions.first(where: { keys(of: $0).contains(key) }) { return action }
+    let bound = actionsByKey[key] ?? []
+    for position in keyHints.indices {
+      if let action = keyHints[position].actions.first(where: bound.contains) { return action }
     }
     return nil
   }

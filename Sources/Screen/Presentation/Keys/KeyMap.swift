@@ -6,7 +6,9 @@ public struct KeyMap: Sendable {
   /// The bindings, in the order in which the help lists them.
   package private(set) var bindings: [KeyBinding]
   /// The keys of each action, derived from `bindings`. They are cached because drawing a frame looks up keys hundreds of times.
-  private var keysByAction: [Action: [KeyEvent]]
+  private var keysByAction: [Action: [KeyEvent]] { didSet { indexKeys() } }
+  /// Each list is in no particular order.
+  private(set) var actionsByKey: [KeyEvent: [Action]] = [:]
 
   /// The actions that the user has rebound.
   private var rebound: Set<Action> = []
@@ -14,6 +16,14 @@ public struct KeyMap: Sendable {
   init(_ bindings: [KeyBinding]) {
     self.bindings = bindings
     keysByAction = Dictionary(keepingFirst: bindings.map { ($0.action, $0.keys) })
+    indexKeys()
+  }
+
+  private mutating func indexKeys() {
+    actionsByKey = [:]
+    for (action, keys) in keysByAction {
+      for key in keys { actionsByKey[key, default: []].append(action) }
+    }
   }
 
   /// The keys bound to an action. Hints show the first one.

@@ -63,10 +63,10 @@ struct EventsPane: PaneContent {
 
   private func draw(_ lines: [EventRow], isFocused: Bool, in room: Rect, on canvas: inout Canvas) {
     // Wrap instead of truncating, because the reason is at the end of each sentence. Keep the newest lines visible.
-    let parts = lines.flatMap { line in
-      canvas.glyphs.show(line.text).wrapped(toColumns: max(room.width, 1), hangingIndent: Self.indent).enumerated().map {
-        (event: line.event, isFirst: $0.offset == 0, text: $0.element)
-      }
+    var parts: [(event: Int, isFirst: Bool, text: StyledText)] = []
+    for line in lines.reversed() where parts.count < room.height {
+      let texts = canvas.glyphs.show(line.text).wrapped(toColumns: max(room.width, 1), hangingIndent: Self.indent)
+      parts.insert(contentsOf: texts.enumerated().map { (line.event, $0.offset == 0, $0.element) }, at: 0)
     }
     var shown = parts.suffix(room.height)
     // If the first lines of a wrapped sentence have scrolled out of view, hide the rest of that sentence too.

@@ -1,5 +1,6 @@
 import ClusterView
 import ClusterViewBuilder
+import Pictures
 import Races
 import Raft
 import RaftExplanation
@@ -12,7 +13,7 @@ import TerminalUI
 struct FrameCache: Sendable {
   /// Every input that affects how a pane is drawn.
   private struct PaneKey: Equatable, Sendable {
-    let state: Panes
+    let state: Panes?
     let viewModel: CachedViewModel.Key?
     let ui: RenderContext.UIState
   }
@@ -33,6 +34,7 @@ struct FrameCache: Sendable {
   private var followedID: RequestLife.ID?
   private var history = RecentHistory()
   private var pictures: [Pane: PanePicture] = [:]
+  private var inspector: (key: PaneKey, cells: CellBuffer)?
   private var exhibit: ExhibitPicture?
   /// A long run has tens of thousands of milestones, too many to go through in every frame of an animation.
   private var timeline: (position: CachedViewModel.Position, width: Int, view: TimelineView)?
@@ -52,6 +54,7 @@ struct FrameCache: Sendable {
       followedID = followed?.life.id
       viewModel = nil
       pictures = [:]
+      inspector = nil
     }
     if let known = viewModel(at: source, allowsOverview: isOverview), known.key.indexes == indexes { return known }
     let key = CachedViewModel.Key(position: CachedViewModel.Position(source), indexes: indexes, isOverview: isOverview)
@@ -80,6 +83,7 @@ struct FrameCache: Sendable {
     var context = context
     if !plan.allowsKeyHints { context.ui.showsKeyHints = false }
     for pane in plan.shownPanes { draw(pane, of: panes, plan.layout, on: &canvas, context) }
+    drawInspector(in: plan.layout.inspector, on: &canvas, context)
     frame.draw(on: &canvas, context)
     drawTimeline(of: context.source, hidesFuture: hidesFuture, in: plan.layout.timeline, on: &canvas)
   }
@@ -102,11 +106,24 @@ struct FrameCache: Sendable {
     let hitCount = canvas.hits.count
     let sceneCount = canvas.hosted.pictures.count
     canvas.owner = .pane(pane)
-    key.state.draw(pane, in: layout[pane], on: &canvas, context)
+    dependencies.state.draw(pane, in: layout[pane], on: &canvas, context)
     canvas.owner = .main
     pictures[pane] = PanePicture(
       key: key, cells: canvas.buffer.part(layout[pane]), hits: Array(canvas.hits[hitCount...]),
       scenes: Array(canvas.hosted.pictures[sceneCount...]))
+  }
+
+  private mutating func drawInspector(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+    guard !rect.isEmpty else { return }
+    var ui = context.ui
+    ui.time = nil
+    let key = PaneKey(state: nil, viewModel: viewModel?.key, ui: ui)
+    if let inspector, inspector.key == key { return canvas.buffer.put(inspector.cells, at: rect.origin) }
+    var drawing = InspectorDrawing()
+    drawing.add(fields: context.source.fields(of: ui.selectedNode, after: context.cursor), earlier: [], watched: nil)
+    drawing.add(details: context.source.details(message: ui.selectedMessage, in: context.cluster))
+    canvas.paint { drawing.drawPane(titled: "Inspector: \(context.cluster.name(of: ui.selectedNode))", in: rect, on: &$0) }
+    inspector = (key, canvas.buffer.part(rect))
   }
 
   private mutating func drawTimeline(of source: any EventSource, hidesFuture: Bool, in rect: Rect, on canvas: inout Canvas) {

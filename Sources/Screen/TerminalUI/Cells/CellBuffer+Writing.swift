@@ -30,7 +30,7 @@ extension CellBuffer {
   public mutating func write(
     _ text: String, _ role: StyleRole, _ attributes: Attributes = [], row: Int, column: Int = 0, in rect: Rect, ellipsis: String = ""
   ) -> Int {
-    write(StyledText(text, Style(role, attributes)), row: row, column: column, in: rect, ellipsis: ellipsis)
+    write(text, Style(role, attributes), row: row, column: column, in: rect, ellipsis: ellipsis)
   }
 
   /// Writes text with the given horizontal alignment within the rectangle.

@@ -40,6 +40,15 @@ extension String {
       case .center: space / 2
       case .right: space
       }
-    return String(repeating: " ", count: before) + text + String(repeating: " ", count: space - before)
+    return Self.spaces(before) + text + Self.spaces(space - before)
+  }
+
+  /// Much faster than `String(repeating:count:)`, which appends one space at a time.
+  static func spaces(_ count: Int) -> String {
+    guard count > 0 else { return "" }
+    return String(unsafeUninitializedCapacity: count) { bytes in
+      bytes.initialize(repeating: UInt8(ascii: " "))
+      return count
+    }
   }
 }

@@ -21,7 +21,9 @@ public struct StyledText: Hashable, Sendable {
   /// Appends text, merging it into the last span if the styles match.
   public mutating func append(_ text: String, _ style: Style = .text) {
     if text.isEmpty { return }
-    if spans.last?.style == style {
+    if spans.isEmpty {
+      spans = [Span(text, style)]
+    } else if spans[spans.count - 1].style == style {
       spans[spans.count - 1].text += text
     } else {
       spans.append(Span(text, style))
@@ -31,6 +33,10 @@ public struct StyledText: Hashable, Sendable {
   public mutating func append(_ text: String, _ role: StyleRole, _ attributes: Attributes = []) { append(text, Style(role, attributes)) }
 
   public mutating func append(_ other: StyledText) {
+    if isEmpty {
+      self = other
+      return
+    }
     for span in other.spans { append(span.text, span.style) }
   }
 
@@ -59,7 +65,9 @@ public struct StyledText: Hashable, Sendable {
 
   /// Pads the text with unstyled spaces to at least `width` columns. Used to align tables.
   public func padded(toColumns width: Int) -> StyledText {
-    self + StyledText(String(repeating: " ", count: max(0, width - columns)))
+    var result = self
+    result.append(String.spaces(width - columns))
+    return result
   }
 }
 

@@ -38,6 +38,14 @@ public struct Milestone: Hashable, Sendable {
   package var kind: ChangeKind { development.kind }
 }
 
+/// A milestone without its development, which is slow to load for every column of a timeline.
+package struct MilestoneMark: Sendable {
+  package let event: Int
+  let rawKind: UInt8
+
+  package var kind: ChangeKind { ChangeKind.allCases[Int(rawKind)] }
+}
+
 /// The branches of a run as a tree, with children in the order of their forks.
 ///
 /// ```

@@ -46,13 +46,13 @@ struct Journal: Hashable, Sendable {
   /// Returns the last of the most important milestones in a range of events.
   ///
   /// - Parameter importances: The importance of each kind, by its raw value.
-  func topMilestone(of branch: Branch.ID, in events: ClosedRange<Int>, importances: [Int]) -> Milestone? {
-    var top: Milestone?
+  func topMilestone(of branch: Branch.ID, in events: ClosedRange<Int>, importances: [Int]) -> MilestoneMark? {
+    var top: MilestoneMark?
     var topImportance = Int.min
     if let parent = branches[branch].parent, events.lowerBound <= branches[branch].forkEvent {
       let inherited = events.lowerBound...min(events.upperBound, branches[branch].forkEvent)
       top = topMilestone(of: parent, in: inherited, importances: importances)
-      if let top { topImportance = importances[Int(top.kind.rawValue)] }
+      if let top { topImportance = importances[Int(top.rawKind)] }
     }
     let own = branches[branch].ownMilestones
     let kinds = branches[branch].ownKinds
@@ -63,7 +63,7 @@ struct Journal: Hashable, Sendable {
       topImportance = importance
       topPosition = position
     }
-    return topPosition.map { own[$0] } ?? top
+    return topPosition.map { MilestoneMark(event: own[$0].event, rawKind: kinds[$0]) } ?? top
   }
 
   func rejectedEvents(on branch: Branch.ID) -> [Int] {

@@ -62,7 +62,7 @@ public struct Run: Sendable {
   package func milestones(in events: ClosedRange<Int>) -> [Milestone] { journal.milestones(of: branch, in: events) }
 
   /// The last of the most important milestones in each range of events that has any.
-  package func topMilestones(in ranges: [ClosedRange<Int>], importance: (ChangeKind) -> Int) -> [Milestone] {
+  package func topMilestones(in ranges: [ClosedRange<Int>], importance: (ChangeKind) -> Int) -> [MilestoneMark] {
     let importances = ChangeKind.allCases.map(importance)
     return ranges.compactMap { journal.topMilestone(of: branch, in: $0, importances: importances) }
   }
@@ -136,8 +136,11 @@ extension Run {
     cluster.nextDueInput
   }
 
-  /// Passes the cluster to `look` as `inout`, which avoids copying it.
-  private mutating func withCluster(_ look: (inout Cluster) -> Input) -> Input { look(&cluster) }
+  /// Passes the cluster to `look` as `inout`, which avoids copying it. `look` must not change it.
+  @inlinable
+  package mutating func withCluster<Value, Failure>(_ look: (inout Cluster) throws(Failure) -> Value) throws(Failure) -> Value {
+    try look(&box.wrappedValue)
+  }
 
   private mutating func redo() -> EventRecord? {
     guard let input = journal.input(of: cursor + 1, on: branch) else { return nil }

@@ -23,7 +23,6 @@ package struct LoadGenerator: Sendable {
   /// In microseconds.
   private let patience: UInt64
   private let draws: LoadDraws
-  private let violationCount: Int
   private var crashes: CrashPlan
   private var awaitsFirstLeader: Bool
   private var nextRequestTime: UInt64
@@ -39,7 +38,6 @@ package struct LoadGenerator: Sendable {
     spacing = plan.spacingMicroseconds ?? Self.roundTripsApart * cluster.settings.meanRoundTripMicroseconds
     patience = Self.patienceTimeouts * cluster.settings.electionTimeoutMicroseconds
     draws = LoadDraws(randomness: cluster.randomness, earlierRequestCount: cluster.requestHistory.records.count)
-    violationCount = cluster.violations.count
     crashes = CrashPlan(plan, draws: draws)
     awaitsFirstLeader = cluster.leader == nil
     nextRequestTime = cluster.time
@@ -72,12 +70,13 @@ package struct LoadGenerator: Sendable {
   package mutating func advance(_ run: inout Run, eventCountMax: Int = .max) throws(CommandFailure) {
     var count = 0
     while count < eventCountMax && !isFinished {
-      guard let input = try nextInput(in: run.cluster) else {
+      guard let input = try run.withCluster({ cluster throws(CommandFailure) in try nextInput(in: cluster) }) else {
         isFinished = true
         return
       }
-      note(run.apply(input))
-      isFinished = run.cluster.violations.count > violationCount
+      let record = run.apply(input)
+      note(record)
+      isFinished = !record.violations.isEmpty
       count += 1
     }
   }

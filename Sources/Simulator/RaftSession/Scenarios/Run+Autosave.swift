@@ -31,7 +31,19 @@ extension Run {
     return lines + (cursor == impliedCursor ? "" : cursorLine)
   }
 
-  private func commandLines(after event: Int) -> String { acceptedInputs(after: event).map { "\(Command(for: $0))\n" }.joined() }
+  private func commandLines(after event: Int) -> String {
+    var text = ""
+    for input in acceptedInputs(after: event) {
+      // Most inputs are deliveries, and building a command for each would take a fifth of a load's time.
+      if case .deliver(let number) = input {
+        text += "deliver " + MessageSelector.number(Int64(number)).description
+      } else {
+        text += Command(for: input).description
+      }
+      text += "\n"
+    }
+    return text
+  }
 
   /// A scenario stops at a violation that it does not expect.
   private func violationLines(after event: Int) -> String {

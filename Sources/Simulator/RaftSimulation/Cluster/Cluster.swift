@@ -176,7 +176,7 @@ extension Cluster {
     commits.noteCounts(of: record) { id in
       nodes.first { $0.id == id }?.raft?.replica.tracker.config.voters.incoming.voters.ids ?? []
     }
-    noteRequests(in: &record)
+    noteRequests(in: &record, isNotable: isNotable)
     if isNotable { noteDevelopments(in: &record) }
     return record
   }

@@ -21,12 +21,12 @@ package struct RequestHistory: Sendable {
   }
 
   /// - Parameter record: Gets the requests that the event committed, answered and lost.
-  mutating func note(_ record: inout EventRecord, in cluster: Cluster, horizon: CommitHorizon) {
+  mutating func note(_ record: inout EventRecord, isNotable: Bool, in cluster: Cluster, horizon: CommitHorizon) {
     chains.note(record)
     for fact in record.facts { note(fact, of: &record, in: cluster) }
     if record.changes.contains(.fault) || record.changes.contains(.heal) { noteOutages(record, in: cluster) }
     if record.changes.contains(.commitFast) || record.changes.contains(.commitClassic) { noteCommits(of: &record, in: cluster) }
-    if !record.isRoutine {
+    if isNotable {
       noteAnswers(of: &record, in: cluster)
       noteLosses(in: &record, cluster, horizon: horizon)
       if case .delivered(let item)? = record.facts.first { countDelay(of: item, in: record, cluster) }
@@ -35,7 +35,7 @@ package struct RequestHistory: Sendable {
       noteLosses(in: &record, cluster, horizon: horizon)
     }
     guard isIdle else { return }
-    chains = CausalChains()
+    chains = Self.placeholder.chains
     votes = CountedVotes()
   }
 }
@@ -283,11 +283,11 @@ extension RequestHistory {
 }
 
 extension Cluster {
-  mutating func noteRequests(in record: inout EventRecord) {
+  mutating func noteRequests(in record: inout EventRecord, isNotable: Bool) {
     guard settings.recordsDecisions, !requestHistory.isIdle || record.input.isClientRequest else { return }
     var history = exchange(&requestHistory, with: .placeholder)
     let horizon = CommitHorizon(commits, hasFastTrack: settings.fastPath)
-    history.note(&record, in: self, horizon: horizon)
+    history.note(&record, isNotable: isNotable, in: self, horizon: horizon)
     for position in record.committedRequests { commits.setRequestPosition(position, at: history.records[position].index) }
     if !history.isIdle { numberMessages(sentIn: record, history) }
     // An assignment would allocate a new box.

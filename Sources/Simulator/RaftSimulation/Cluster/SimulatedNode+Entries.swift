@@ -12,9 +12,12 @@ extension SimulatedNode {
   /// The values of the handovers that the node can neither append nor forward yet (rule E7.2).
   package var heldEntries: [Entry] { raft?.replica.direct.heldHandovers.flatMap { $0.entries } ?? [] }
 
-  package func logEntries(from first: LogIndex) -> [Entry] {
-    let start: LogIndex = max(first, firstLogIndex)
-    return start > lastLogIndex ? [] : (start...lastLogIndex).compactMap(logEntry)
+  package func logEntries(from first: LogIndex, through last: LogIndex? = nil) -> [Entry] {
+    let start = max(first, firstLogIndex)
+    let end = min(last ?? lastLogIndex, lastLogIndex)
+    guard start <= end else { return [] }
+    guard let log = raft?.replica.log else { return (start...end).compactMap(disk.entry) }
+    return (try? log.slice(from: start, to: end + 1, sizeInBytesMax: .max)) ?? []
   }
 
   package func logEntry(at index: LogIndex) -> Entry? { isAlive ? raft?.replica.log.entry(at: index) : disk.entry(at: index) }

@@ -15,6 +15,9 @@ public struct CommitHistory: Sendable {
   /// The track of a committed index. Unlike the subscript, this copies no record.
   package func track(of index: LogIndex) -> CommitTrack? { position(of: index).map { records[$0].track } }
 
+  /// The event in which an index was first committed.
+  package func event(of index: LogIndex) -> Int? { position(of: index).map { records[$0].event } }
+
   /// Returns the number of message delays from the proposal until all of `nodes` knew that the index was committed. Returns nil if any of
   /// them does not know yet, or learned it through an unrelated message.
   public func delays(of index: LogIndex, at nodes: [NodeID]) -> Int? {

@@ -25,7 +25,6 @@ struct PanesFrame: ModeFrame {
     let layout = plan.layout
     statusLine.draw(in: layout.status, on: &canvas)
     if layout.kind == .tiny { return canvas.drawSizeNotice(in: layout.notice) }
-    if !layout.inspector.isEmpty { drawInspector(on: &canvas, context) }
     if input.focus.showsWelcome {
       WelcomePanel.draw(in: layout.lower, context, on: &canvas)
     } else {
@@ -34,14 +33,6 @@ struct PanesFrame: ModeFrame {
     }
     canvas.drawNoticeLine(of: input.session, layout, context)
     drawViewKeys(on: &canvas, context)
-  }
-
-  private func drawInspector(on canvas: inout Canvas, _ context: RenderContext) {
-    let node = context.ui.selectedNode
-    var drawing = InspectorDrawing()
-    drawing.add(fields: context.source.fields(of: node, after: context.cursor), earlier: [], watched: nil)
-    drawing.add(details: context.source.details(message: context.ui.selectedMessage, in: context.cluster))
-    canvas.paint { drawing.drawPane(titled: "Inspector: \(context.cluster.name(of: node))", in: plan.layout.inspector, on: &$0) }
   }
 
   /// Offers the views in the room that the notice leaves, because the footer is full.
