@@ -109,7 +109,7 @@ let screen: [Target] = [
   Layer.screen.module(
     "RaftExport",
     session + [
-      "BuiltInFiles", "ClusterView", "ClusterViewBuilder", "Pictures", "RaftExplanation", "RaftTraces", "TerminalUI", "TextFormats",
+      "BuiltInFiles", "ClusterView", "ClusterViewBuilder", "Pictures", "Races", "RaftExplanation", "RaftTraces", "TerminalUI", "TextFormats",
     ],
     exclude: [
       "lesson-page.html", "lesson-page.js", "page.css", "page.html", "pictures.js", "race-page.html", "race-page.js", "run-page.html",
@@ -126,12 +126,13 @@ let analysis: [Target] = [
   Layer.analysis.module("LatencyTables", ["RaftSimulation", "Tables", "TextFormats"]),
   Layer.analysis.module("Races", session + ["LatencyTables", "RaftCoding", "TextFormats"], settings: explicitImports + optimized),
   Layer.analysis.module("RaftExplanation", session + ["TextFormats"]),
-  Layer.analysis.module("RaftLessons", session + ["BuiltInFiles", "ClusterView", "RaftExplanation", "Tables", "TextFormats"]),
+  Layer.analysis.module(
+    "RaftLessons", session + ["BuiltInFiles", "ClusterView", "ClusterViewBuilder", "RaftExplanation", "Tables", "TextFormats"]),
   Layer.analysis.module("RaftTraces", ["ClusterView", "Raft", "RaftSimulation", "TextFormats"]),
 ]
 
 let simulator: [Target] = [
-  Layer.simulator.module("RaftSearch", session),
+  Layer.simulator.module("RaftSearch", session + ["TextFormats"]),
   Layer.simulator.module("RaftSession", ["BuiltInFiles", "Raft", "RaftRecording", "RaftSimulation", "TextFormats"]),
   Layer.simulator.module("RaftSimulation", ["Raft", "TextFormats"], settings: explicitImports + optimized),
   Layer.simulator.module("RaftTranscripts", ["Raft"]),

@@ -1,4 +1,5 @@
 import Presentation
+import RaftLessons
 import RaftSession
 import RaftSimulation
 

@@ -1,5 +1,6 @@
 import Presentation
 import RaftExport
+import RaftLessons
 import RaftSession
 import RaftSimulation
 import TerminalUI

@@ -53,12 +53,12 @@ struct Show: ParsableCommand {
       try session.play(slides: talk?.handout.text)
       return
     }
-    var model = ClusterScreen(run: start.run, title: start.title, setting: setting)
+    var model = setting.screen(for: start.run, title: start.title)
     model.adopt(start.script)
     model.savedRun = StateFile.savedRunPath
     if let problem = start.problem { model.report(problem: problem) }
     if file == nil && !program.audience.isGiven { model.welcome() }
-    try model.begin(with: program.audience, setting.configuration)
+    try program.audience.apply(to: &model, setting.configuration)
     if let page = options.page {
       model.presentFromStart()
       model.show(stop: try TalkSource.slide(page, of: start).position)

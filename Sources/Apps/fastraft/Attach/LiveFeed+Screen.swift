@@ -14,8 +14,8 @@ extension LiveFeed {
     throws
   {
     var feed = self
-    var model = ClusterScreen(run: try feed.begin(), title: title, setting: setting)
-    try model.begin(with: audience, setting.configuration)
+    var model = setting.screen(for: try feed.begin(), title: title)
+    try audience.apply(to: &model, setting.configuration)
     if let hint { model.report("To write a value: \(hint)") }
     try faultSender?.check()
     feed.acceptsFaults = faultSender != nil

@@ -78,8 +78,8 @@ struct OpenCommand: ParsableCommand {
       var session = PlainSession(start: start, names: try audience.naming.with(setting.configuration) ?? .etcd)
       return try session.play()
     }
-    var model = ClusterScreen(run: start.run, title: start.title, setting: setting)
-    try model.begin(with: audience, setting.configuration)
+    var model = setting.screen(for: start.run, title: start.title)
+    try audience.apply(to: &model, setting.configuration)
     if !recorded.isAtEnd { model.report("The recordings are long. You can browse the beginning while the rest loads.") }
     var loop = try ScreenLoop(model: model, setting: setting)
     if !recorded.isAtEnd {

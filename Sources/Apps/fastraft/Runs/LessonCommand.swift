@@ -121,7 +121,7 @@ struct LessonCommand: ParsableCommand {
       lesson: playback, themeName: setting.themeName, themeNames: setting.library.names, isMouseOn: setting.options.mouse,
       keyMap: setting.keyMap)
     if let stop { model.show(stop: stop) }
-    try model.begin(with: audience, setting.configuration)
+    try audience.apply(to: &model, setting.configuration)
     var loop = try ScreenLoop(model: model, setting: setting)
     try loop.run()
   }

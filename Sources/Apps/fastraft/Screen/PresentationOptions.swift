@@ -1,6 +1,7 @@
 import ArgumentParser
 import Platform
 import Presentation
+import RaftLessons
 import UserFiles
 
 /// Options for presenting a scenario or a lesson.
@@ -22,14 +23,14 @@ struct PresentationOptions: ParsableArguments {
   var isGiven: Bool { present || autoplay }
 }
 
-extension ClusterScreen {
-  /// Applies the presentation options to the screen, and loads the user's saved progress in the lessons.
-  mutating func begin(with options: PresentationOptions, _ configuration: Configuration) throws {
-    isAnimationEnabled = !options.noMotion
-    if let names = try options.naming.with(configuration) { use(names) }
-    remember(LessonProgress(text: StateFile.lessons.read()))
-    if options.present { presentFromStart() }
-    if options.autoplay { autoplay(true) }
+extension PresentationOptions {
+  /// Applies the options to a screen, and loads the user's saved progress in the lessons.
+  func apply(to screen: inout ClusterScreen, _ configuration: Configuration) throws {
+    screen.isAnimationEnabled = !noMotion
+    if let names = try naming.with(configuration) { screen.use(names) }
+    screen.remember(LessonProgress(text: StateFile.lessons.read()))
+    if present { screen.presentFromStart() }
+    if autoplay { screen.autoplay(true) }
   }
 }
 

@@ -2,6 +2,7 @@ import ArgumentParser
 import NcursesTerminal
 import Platform
 import Presentation
+import RaftLessons
 import RaftRecording
 import TerminalUI
 import UserFiles

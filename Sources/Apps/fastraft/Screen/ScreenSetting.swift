@@ -48,10 +48,8 @@ struct ScreenSetting {
   }
 }
 
-extension ClusterScreen {
-  init(run: Run, title: String?, setting: ScreenSetting) {
-    self.init(
-      run: run, themeName: setting.themeName, themeNames: setting.library.names, isMouseOn: setting.options.mouse, keyMap: setting.keyMap,
-      scenarioTitle: title)
+extension ScreenSetting {
+  func screen(for run: Run, title: String?) -> ClusterScreen {
+    ClusterScreen(run: run, themeName: themeName, themeNames: library.names, isMouseOn: options.mouse, keyMap: keyMap, scenarioTitle: title)
   }
 }

@@ -22,8 +22,8 @@ struct FoundViolation {
   /// Opens the counterexample on the screen and shows the explanation of the violation.
   func open() throws {
     let setting = try ScreenSetting(DisplayOptions.parse([]))
-    var model = ClusterScreen(run: run, title: "a counterexample", setting: setting)
-    try model.begin(with: PresentationOptions.parse([]), setting.configuration)
+    var model = setting.screen(for: run, title: "a counterexample")
+    try PresentationOptions.parse([]).apply(to: &model, setting.configuration)
     model.explainViolation()
     var loop = try ScreenLoop(model: model, setting: setting)
     try loop.run()

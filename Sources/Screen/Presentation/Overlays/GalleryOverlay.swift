@@ -1,4 +1,5 @@
 import RaftExplanation
+import RaftLessons
 import TerminalUI
 import TextFormats
 

@@ -1,4 +1,5 @@
 import ClusterView
+import Pictures
 import Raft
 import RaftExplanation
 import RaftSession

@@ -1,3 +1,4 @@
+import RaftSession
 import RaftTraces
 import TerminalUI
 

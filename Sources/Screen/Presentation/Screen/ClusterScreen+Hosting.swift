@@ -1,4 +1,6 @@
+import ClusterViewBuilder
 import Races
+import RaftLessons
 import RaftSession
 import TerminalUI
 

@@ -1,3 +1,4 @@
+import ClusterViewBuilder
 import RaftLessons
 import RaftSession
 import RaftSimulation

@@ -1,3 +1,4 @@
+import RaftLessons
 import RaftSession
 import RaftTraces
 import TerminalUI

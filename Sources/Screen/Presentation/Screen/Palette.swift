@@ -1,4 +1,5 @@
 import RaftExplanation
+import RaftLessons
 import RaftSession
 
 /// The command palette: it completes a line, and gives it to a ``ScreenVerb`` or to the simulation.

@@ -1,3 +1,4 @@
+import Pictures
 import RaftLessons
 import RaftSession
 

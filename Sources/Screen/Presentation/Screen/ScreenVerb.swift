@@ -1,4 +1,5 @@
 import RaftExplanation
+import RaftLessons
 import RaftRecording
 import RaftSession
 import TextFormats

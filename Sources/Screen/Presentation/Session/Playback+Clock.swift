@@ -1,4 +1,5 @@
 import ClusterView
+import ClusterViewBuilder
 import Raft
 import RaftExplanation
 import RaftSession

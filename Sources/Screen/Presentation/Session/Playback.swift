@@ -1,3 +1,4 @@
+import ClusterViewBuilder
 import Raft
 import RaftExplanation
 import RaftSession

@@ -1,3 +1,4 @@
+import RaftLessons
 import RaftSession
 
 /// The user's choices, which carry over when another scenario or lesson is opened.

@@ -1,3 +1,4 @@
+import ClusterViewBuilder
 import Raft
 import RaftRecording
 import RaftSession

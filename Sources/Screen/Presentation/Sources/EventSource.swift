@@ -105,12 +105,6 @@ struct SourceTraits: Sendable {
   var cannotAct: String { "This is \(name). Its nodes do not run here, so you cannot act on them." }
 }
 
-/// A position in a source: a branch of a simulation or a run of a trace, and an event in it.
-struct Bookmark: Hashable, Sendable {
-  var branch: Branch.ID
-  var event: Int
-}
-
 /// One line of the event list.
 struct EventRow: Sendable {
   var event: Int

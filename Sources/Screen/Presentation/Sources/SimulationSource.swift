@@ -93,14 +93,6 @@ final class SimulationSource: EventSource {
   }
 }
 
-extension Run {
-  var bookmark: Bookmark { Bookmark(branch: branch, event: cursor) }
-
-  mutating func go(to bookmark: Bookmark) {
-    if bookmark.branch == branch { seek(to: bookmark.event) } else { checkout(bookmark.branch, at: bookmark.event) }
-  }
-}
-
 extension EventRow {
   /// Formats a line of a simulation's event log, prefixed with its event number and node.
   init(_ line: EventLine) {

@@ -2,6 +2,7 @@ import Foundation
 import Presentation
 import RaftExport
 import RaftLessons
+import RaftSession
 import TestSupport
 import Testing
 

@@ -1,5 +1,6 @@
 import Pictures
 import Raft
+import RaftSession
 import RaftTranscripts
 import TerminalUI
 

@@ -1,5 +1,6 @@
 import ClusterViewBuilder
 import RaftExplanation
+import RaftSearch
 import RaftSession
 import RaftSimulation
 import TextFormats

@@ -5,8 +5,8 @@ package struct LegendEntry: Sendable {
   package var mark: String
   package var meaning: String
   /// The text to look for on the screen. The legend shows this entry only if the text is visible.
-  var sign: String
-  var style: Style
+  package var sign: String
+  package var style: Style
 
   init(_ mark: String, sign: String? = nil, _ meaning: String, _ style: Style = .text) {
     self.mark = mark

@@ -1,25 +1,24 @@
-import RaftLessons
 import RaftSession
 
 /// A titled page of a lesson, which the stage may show in several parts.
-struct FoundPage: Sendable {
+package struct FoundPage: Sendable {
   /// An excerpt starts at a multiple of this many words.
   private static let excerptStep: Int = 4
 
-  let lesson: Course.Item
-  let title: String
-  let passages: [String]
+  package let lesson: Course.Item
+  package let title: String
+  package let passages: [String]
   /// The passage that fits the search best, and its text from just before the words that do.
   private var passage: String = ""
-  private(set) var excerpt: String = ""
+  package private(set) var excerpt: String = ""
 
-  init(lesson: Course.Item, title: String, passages: [String]) {
+  package init(lesson: Course.Item, title: String, passages: [String]) {
     self.lesson = lesson
     self.title = title
     self.passages = passages
   }
 
-  func quoting(_ query: SearchQuery) -> FoundPage {
+  package func quoting(_ query: SearchQuery) -> FoundPage {
     var page = self
     page.passage = Self.best(of: passages, for: query)
     let words = page.passage.unicodeScalars.split(separator: " ").map { String($0) }
@@ -38,7 +37,7 @@ struct FoundPage: Sendable {
   }
 
   /// What `:lesson` needs to open the part with the passage. Only running the lesson gives the parts their numbers.
-  var address: String {
+  package var address: String {
     guard let parsed = try? Lesson.parse(lesson.text, file: lesson.file), let played = try? LessonPlayback(parsed, file: lesson.file) else {
       return lesson.name
     }

@@ -1,7 +1,7 @@
 /// What the user is looking for in the contents: a name, a phrase or a question.
-struct SearchQuery {
+package struct SearchQuery {
   /// How well a text fits, best first.
-  enum Fit: Comparable {
+  package enum Fit: Comparable {
     case phrase, allWords, synonym
   }
 
@@ -17,7 +17,7 @@ struct SearchQuery {
   private let words: [SearchableText]
   private let synonyms: [SearchableText]
 
-  init(_ text: String, synonyms: [String]) {
+  package init(_ text: String, synonyms: [String]) {
     phrase = SearchableText(text)
     self.synonyms = synonyms.map { SearchableText($0) }
     var kept: [String] = []
@@ -33,7 +33,7 @@ struct SearchQuery {
   }
 
   /// Nil if the text does not fit at all.
-  func fit(of text: SearchableText) -> Fit? {
+  package func fit(of text: SearchableText) -> Fit? {
     if text.contains(phrase) { return .phrase }
     if !words.isEmpty && words.allSatisfy({ text.contains($0) }) { return .allWords }
     return synonyms.contains { text.contains($0) } ? .synonym : nil

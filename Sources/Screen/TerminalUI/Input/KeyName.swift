@@ -1,8 +1,5 @@
-import TerminalUI
-import TextFormats
-
 /// Converts between keys and the names used in the help and in configuration files.
-enum KeyName {
+package enum KeyName {
   private static let named: [(name: String, key: KeyEvent)] = [
     ("Space", .character(" ")), ("Enter", .enter), ("Esc", .escape), ("Tab", .tab), ("Shift-Tab", .backTab), ("←", .left), ("→", .right),
     ("↑", .up), ("↓", .down), ("Home", .home), ("End", .end), ("PgUp", .pageUp), ("PgDn", .pageDown), ("Backspace", .backspace),
@@ -13,11 +10,11 @@ enum KeyName {
   private static let spelled: [(name: String, key: KeyEvent)] = [("Left", .left), ("Right", .right), ("Up", .up), ("Down", .down)]
 
   /// The accepted key names, for error messages.
-  static let accepted =
+  package static let accepted =
     "a character, Ctrl-x, Alt-x, F1 to F12, Space, Enter, Esc, Tab, Shift-Tab, Left, Right, Up, Down, Home, End, PgUp, PgDn, Backspace, Del, Ins, "
     + "or a combination such as Ctrl-Right"
 
-  static func text(_ key: KeyEvent) -> String {
+  package static func text(_ key: KeyEvent) -> String {
     // Handle plain characters first, because most keys are letters and each frame formats many key names.
     if case .character(let character) = key, character != " " { return String(character) }
     if let known = named.first(where: { $0.key == key }) { return known.name }
@@ -36,7 +33,7 @@ enum KeyName {
   ]
 
   /// Parses a key name, or returns nil if it is unknown.
-  static func key(_ name: String) -> KeyEvent? {
+  package static func key(_ name: String) -> KeyEvent? {
     if let known = keysByLowercasedName[name.lowercased()] { return known }
     if name.count == 1, let character = name.first { return .character(character) }
     let parts = name.split(separator: "-", maxSplits: 1, omittingEmptySubsequences: false)
@@ -49,7 +46,7 @@ enum KeyName {
   }
 
   private static let keysByLowercasedName: [String: KeyEvent] = Dictionary(
-    keepingFirst: (named + spelled).map { ($0.name.lowercased(), $0.key) })
+    uniqueKeysWithValues: (named + spelled).map { ($0.name.lowercased(), $0.key) })
 
   /// Parses a non-character key with modifiers, such as `Ctrl-Right`.
   private static func modifiedKey(_ name: String) -> KeyEvent? {
@@ -64,7 +61,7 @@ enum KeyName {
   }
 
   /// The reason why a key can't be bound, or nil if it can. Some keys are reserved, and terminals send others ambiguously or not at all.
-  static func obstacle(_ key: KeyEvent) -> String? {
+  package static func obstacle(_ key: KeyEvent) -> String? {
     switch key {
     case .character(let character) where character.isASCII && character.isNumber: "digits set the repeat count or the node for the next key"
     case .control("h"): "terminals send the same code for Backspace"

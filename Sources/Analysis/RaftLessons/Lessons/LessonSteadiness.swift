@@ -1,25 +1,24 @@
 import Raft
 import RaftExplanation
-import RaftLessons
 import RaftSession
 
 /// What the pages of a lesson must agree on, so that the nodes keep their places and shapes when a page is turned.
-struct LessonSteadiness: Sendable {
+package struct LessonSteadiness: Sendable {
   /// The most readouts on any page.
-  let readoutRows: Int
+  package let readoutRows: Int
   /// Whether any page has a picture beside the cluster.
   private let sharesWidth: Bool
   /// Whether some page that shows the logs is about terms.
-  let spellsTerms: Bool
+  package let spellsTerms: Bool
   /// The length of the logs at the end, as far as it is worth keeping room for.
-  let logLength: Int
+  package let logLength: Int
   private let isAlone: [Bool]
 
   /// Fewer pages in a row than this are not worth moving the nodes for.
   private static let pagesForFullWidth: Int = 3
   private static let logLengthMax: LogIndex = 6
 
-  init(_ stops: [LessonStop], in run: Run) {
+  package init(_ stops: [LessonStop], in run: Run) {
     var end = run
     end.seek(to: end.eventCount)
     logLength = Int(min(end.indexLast, Self.logLengthMax))
@@ -30,7 +29,7 @@ struct LessonSteadiness: Sendable {
   }
 
   /// Whether a page that shows only the cluster leaves room for the second picture of the pages around it.
-  func keepsSecondPlace(at position: Int) -> Bool {
+  package func keepsSecondPlace(at position: Int) -> Bool {
     let pagesBefore = isAlone[..<position].reversed().prefix { $0 }.count
     let pagesFromHere = isAlone[position...].prefix { $0 }.count
     return sharesWidth && (pagesFromHere == 0 || pagesBefore + pagesFromHere < Self.pagesForFullWidth)

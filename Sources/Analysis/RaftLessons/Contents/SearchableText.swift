@@ -1,10 +1,10 @@
 /// Text that is prepared for searching. Case, spaces and punctuation are left out, so `matchIndex` and `match index` are the same.
-struct SearchableText: Sendable {
+package struct SearchableText: Sendable {
   private var letters: [UInt8] = []
   /// The positions in `letters` at which a word starts, or a part of one such as the `Vote` of `RequestVote`.
   private var starts: [Int] = []
 
-  init(_ text: String) {
+  package init(_ text: String) {
     var previous = UInt8(ascii: " ")
     // Curly quotes and dashes are punctuation too, but other characters beyond ASCII may be letters.
     for scalar in text.unicodeScalars {
@@ -23,10 +23,10 @@ struct SearchableText: Sendable {
     }
   }
 
-  var isEmpty: Bool { letters.isEmpty }
+  package var isEmpty: Bool { letters.isEmpty }
 
   /// Whether the phrase occurs, starting at a word. It may end within one, because the user may still be typing.
-  func contains(_ phrase: SearchableText) -> Bool {
+  package func contains(_ phrase: SearchableText) -> Bool {
     guard let first = phrase.letters.first else { return false }
     return starts.contains { letters[$0] == first && letters[$0...].starts(with: phrase.letters) }
   }

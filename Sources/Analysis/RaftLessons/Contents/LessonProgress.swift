@@ -1,21 +1,19 @@
-import RaftLessons
-
 /// The user's progress in each lesson, stored as lines such as `leader-election 4/9`, and the tasks that they have solved.
 public struct LessonProgress: Hashable, Sendable {
   /// The furthest page that was read, and the total number of pages.
-  struct Position: Hashable, Sendable {
-    var stop: Int
-    var count: Int
+  package struct Position: Hashable, Sendable {
+    package var stop: Int
+    package var count: Int
 
     /// Whether the lesson was finished.
-    var isFinished: Bool { stop >= count }
+    package var isFinished: Bool { stop >= count }
 
     /// Whether a larger share of the lesson was read. The page counts differ if the lesson was edited in between.
     func isFurther(than other: Position) -> Bool { Double(stop) / Double(count) > Double(other.stop) / Double(other.count) }
   }
 
   private var marks: [String: Position] = [:]
-  var solved = SolvedTasks()
+  package var solved = SolvedTasks()
 
   /// Creates a record with no lessons started.
   public init() {}
@@ -38,7 +36,7 @@ public struct LessonProgress: Hashable, Sendable {
   }
 
   /// The progress in a lesson, or nil if it was never opened.
-  subscript(name: String) -> Position? { marks[name] }
+  package subscript(name: String) -> Position? { marks[name] }
 
   /// Merges in another record, keeping the furthest page of each lesson.
   public mutating func add(_ other: LessonProgress) {
@@ -52,7 +50,7 @@ public struct LessonProgress: Hashable, Sendable {
   /// Records that a page was read.
   ///
   /// - Returns: Whether the stored progress changed.
-  mutating func reach(_ stop: Int, of count: Int, in name: String) -> Bool {
+  package mutating func reach(_ stop: Int, of count: Int, in name: String) -> Bool {
     let reached = Position(stop: stop, count: count)
     if let mark = marks[name], !reached.isFurther(than: mark) { return false }
     marks[name] = reached

@@ -1,10 +1,9 @@
 import ClusterView
-import ClusterViewBuilder
 import RaftSession
 import RaftSimulation
 
 /// The news of the step that led to the cursor.
-struct ShownNews: Sendable {
+package struct ShownNews: Sendable {
   private struct Entry: Sendable {
     /// Where the news is shown. While a run plays, this moves on over quiet events.
     var place: Bookmark
@@ -20,16 +19,18 @@ struct ShownNews: Sendable {
   /// Still on the screen while the last step is animated.
   private var previous: Entry?
   /// The latest steps of several events, whose headlines a search must find again.
-  private(set) var longSteps: [ClosedRange<Int>] = []
+  package private(set) var longSteps: [ClosedRange<Int>] = []
 
-  func at(_ place: Bookmark) -> News? { [current, previous].first { $0?.place == place }??.news }
+  package init() {}
 
-  func start(at place: Bookmark) -> Int? { [current, previous].first { $0?.place == place }??.start }
+  package func at(_ place: Bookmark) -> News? { [current, previous].first { $0?.place == place }??.news }
 
-  func isCurrent(at place: Bookmark) -> Bool { current?.place == place }
+  package func start(at place: Bookmark) -> Int? { [current, previous].first { $0?.place == place }??.start }
+
+  package func isCurrent(at place: Bookmark) -> Bool { current?.place == place }
 
   /// Shows the step from event `start` to the cursor, or the last event alone if the cursor is not after `start`.
-  mutating func tell(since start: Int, in run: Run) {
+  package mutating func tell(since start: Int, in run: Run) {
     previous = current
     current = Self.entry(since: start, in: run)
     guard let current, run.cursor - current.start > 1 else { return }
@@ -38,19 +39,19 @@ struct ShownNews: Sendable {
   }
 
   /// Shows what an action has led to. If that is nothing of note, the action stays the news.
-  mutating func tell(resultOf action: Int, in run: Run) {
+  package mutating func tell(resultOf action: Int, in run: Run) {
     tell(since: action, in: run)
     if current?.news.lead.kind.isMoment != true { tell(since: action - 1, in: run) }
   }
 
   /// Shows what has happened since the last action of a run that has just been opened.
-  mutating func open(_ run: Run) {
+  package mutating func open(_ run: Run) {
     let action = run.milestones.last { $0.event <= run.cursor && $0.kind.isAction }
     tell(since: action?.event ?? 0, in: run)
   }
 
   /// Keeps up with a run that is playing. Quiet events leave the news in place, and a wave's messages add up to one sentence.
-  mutating func follow(from place: Bookmark, in run: Run) {
+  package mutating func follow(from place: Bookmark, in run: Run) {
     let shown = current?.place == place ? current : nil
     let isRoutine = run.cursor == place.event + 1 && run.record(of: run.cursor)?.isRoutine == true
     let latest = isRoutine && shown != nil ? nil : Self.entry(since: place.event, in: run)

@@ -1,23 +1,23 @@
-import RaftSession
-
 /// Remembers which events each of the user's actions made, so that undo takes them back together.
-struct ActionHistory: Sendable {
-  struct Entry: Sendable {
+package struct ActionHistory: Sendable {
+  package struct Entry: Sendable {
     /// The last event before the action.
-    var start: Int
-    var end: Bookmark
+    package var start: Int
+    package var end: Bookmark
     /// The command that made the events, if one did.
-    var command: String?
+    package var command: String?
   }
 
   private var entries: [Entry] = []
   /// Whether the key that made the last entry is still being handled.
   private var isOpen: Bool = false
   /// The command that is being run.
-  var command: String?
+  package var command: String?
+
+  package init() {}
 
   /// Records the events from `start` to the cursor. Those of one key press join a single entry.
-  mutating func record(since start: Bookmark, in run: Run) {
+  package mutating func record(since start: Bookmark, in run: Run) {
     let forkEvent = run.branch == start.branch ? start.event : run.branches[run.branch].forkEvent
     var entry = Entry(start: min(start.event, forkEvent), end: run.bookmark, command: command)
     if isOpen, entries.last?.end == start, let earlier = entries.popLast() {
@@ -28,10 +28,10 @@ struct ActionHistory: Sendable {
     isOpen = true
   }
 
-  mutating func finishAction() { isOpen = false }
+  package mutating func finishAction() { isOpen = false }
 
   /// The action that made an event of the run's current branch. An event from a file or an earlier visit counts as an action of its own.
-  func entry(containing event: Int, in run: Run) -> Entry {
+  package func entry(containing event: Int, in run: Run) -> Entry {
     let found = entries.last { event > $0.start && event <= $0.end.event && run.shares(event, with: $0.end.branch) }
     guard var entry = found else { return Entry(start: event - 1, end: Bookmark(branch: run.branch, event: event)) }
     // The current branch may have forked off in the middle of the action.

@@ -1,5 +1,4 @@
 import Raft
-import RaftSession
 import RaftSimulation
 
 /// The run that the program starts with: a scenario, a run decoded from a share token, or a new cluster with a leader.
@@ -52,7 +51,7 @@ public struct Start: Sendable {
 
 extension Run {
   /// Runs until the cluster is idle.
-  mutating func prepareForProposal() {
+  package mutating func prepareForProposal() {
     _ = try? perform(.settle())
     // Stop just after a tick. Otherwise the next tick falls inside the first proposal, and makes every node repeat its vote.
     apply(.tick(nil))

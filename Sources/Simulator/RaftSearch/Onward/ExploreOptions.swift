@@ -1,26 +1,25 @@
-import RaftSearch
 import RaftSession
 import TextFormats
 
 /// The arguments of `:explore`.
-struct ExploreOptions: Hashable, Sendable {
-  var bounds = OnwardBounds()
+package struct ExploreOptions: Hashable, Sendable {
+  package var bounds = OnwardBounds()
   /// The maximum number of states to visit.
-  var statesMax = 20_000
+  package var statesMax = 20_000
 
   /// The names and descriptions of the settings.
-  static let settings: [(name: String, help: String)] =
+  package static let settings: [(name: String, help: String)] =
     OnwardBounds.Setting.allCases.map { ($0.rawValue, $0.help) } + [("states", "the maximum number of states to visit")]
 
   /// The allowed range for the state limit. More states would not fit in memory on most machines.
-  static let statesRange = 1...2_000_000
+  package static let statesRange = 1...2_000_000
 
-  init() {}
+  package init() {}
 
   /// Parses arguments such as `steps=6 crashes=0`.
   ///
   /// - Throws: ``ArgumentError`` for the first invalid argument.
-  init(words: String) throws(ArgumentError) {
+  package init(words: String) throws(ArgumentError) {
     for word in words.split(separator: " ") {
       let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
       guard parts.count == 2, let number = Int64.parse(grouped: String(parts[1])).map({ Int(clamping: $0) }) else {
@@ -42,8 +41,8 @@ struct ExploreOptions: Hashable, Sendable {
   }
 
   /// An error in the arguments.
-  struct ArgumentError: Error, Hashable, Sendable {
+  package struct ArgumentError: Error, Hashable, Sendable {
     /// The invalid argument and what was expected.
-    var text: String
+    package var text: String
   }
 }

@@ -2,7 +2,6 @@ import ClusterView
 import Races
 import Raft
 import RaftExplanation
-import RaftExport
 import RaftSession
 import RaftSimulation
 import TextFormats

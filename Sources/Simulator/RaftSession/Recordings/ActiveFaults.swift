@@ -4,13 +4,15 @@ import RaftSimulation
 
 /// The faults that the user has injected into a live cluster and that are still active. They are tracked here because no event reveals
 /// them: a paused node just goes silent.
-struct ActiveFaults: Hashable, Sendable {
+package struct ActiveFaults: Hashable, Sendable {
   private var paused: Set<NodeID> = []
   private var stalled: Set<NodeID> = []
   private var held: Set<Link> = []
 
+  package init() {}
+
   /// Records a command that the nodes have accepted.
-  mutating func note(_ fault: FaultCommand) {
+  package mutating func note(_ fault: FaultCommand) {
     switch fault {
     case .node(let node, .pause): paused.insert(node)
     case .node(let node, .resume): paused.remove(node)
@@ -28,7 +30,7 @@ struct ActiveFaults: Hashable, Sendable {
   }
 
   /// A short description of each fault, such as `S3 paused`.
-  var words: [String] {
+  package var words: [String] {
     paused.sorted().map { "\(nodeName($0)) paused" } + stalled.sorted().map { "\(nodeName($0)) stalled" }
       + held.sorted().map { "\($0) held" }
   }

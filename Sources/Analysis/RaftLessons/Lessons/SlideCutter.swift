@@ -1,11 +1,10 @@
 import ClusterView
 import ClusterViewBuilder
-import RaftLessons
 import RaftSession
 import RaftSimulation
 
 /// Cuts a scenario into the slides of a talk: one for each caption, each exhibit, and each wave or action that has news.
-struct SlideCutter {
+package struct SlideCutter {
   /// A wave that has only news of these kinds is passed over.
   private static let routineKinds: Set<NewsItem.Kind> = [
     .quiet, .diskWrite, .learning, .following, .leadersCommit, .acknowledgement, .resend, .counting, .lag, .stateChange,
@@ -20,7 +19,7 @@ struct SlideCutter {
   private var cuts: ArraySlice<Int>
 
   /// - Parameter run: A run whose first branch begins with the script's events.
-  static func slides(of script: ScenarioScript, in run: Run) -> [LessonStop] {
+  package static func slides(of script: ScenarioScript, in run: Run) -> [LessonStop] {
     var cutter = SlideCutter(script, run)
     cutter.cut(script)
     for position in cutter.stops.indices {

@@ -1,4 +1,3 @@
-import RaftLessons
 import RaftSession
 import TextFormats
 
@@ -20,9 +19,9 @@ public struct Course: Sendable {
     /// A one-line description.
     public let summary: String
     /// A lesson's reading time, or a built-in exercise's difficulty.
-    fileprivate(set) var effort: String = ""
+    package fileprivate(set) var effort: String = ""
     /// A lesson's pages, for searching.
-    private(set) var pages: [Lesson.Page] = []
+    package private(set) var pages: [Lesson.Page] = []
 
     public init(_ lesson: Lesson, name: String, file: String, text: String) {
       (kind, self.name, self.file, self.text) = (.lesson, name, file, text)
@@ -39,11 +38,11 @@ public struct Course: Sendable {
   }
 
   /// A part of the contents.
-  struct Chapter: Sendable {
+  package struct Chapter: Sendable {
     /// Nil for the user's own items and for the scenarios.
-    var number: Int?
-    var title: String
-    var items: [Item]
+    package var number: Int?
+    package var title: String
+    package var items: [Item]
   }
 
   private static let builtInChapters: [Chapter] = CourseChapter.all.enumerated().map { position, chapter in
@@ -57,7 +56,7 @@ public struct Course: Sendable {
     return item
   }
 
-  static let builtInLessons: [Item] = builtInChapters.flatMap { $0.items }
+  package static let builtInLessons: [Item] = builtInChapters.flatMap { $0.items }
   static let builtInScenarios: [Item] = BuiltInScenario.all.map {
     Item(scenarioTitled: $0.title, name: $0.name, file: $0.name, text: $0.text)
   }
@@ -77,14 +76,14 @@ public struct Course: Sendable {
   }
 
   /// The contents: the user's own items, the built-in chapters and the built-in scenarios.
-  var chapters: [Chapter] {
+  package var chapters: [Chapter] {
     var builtIn = Self.builtInChapters + [Chapter(title: "Scenarios", items: Self.builtInScenarios)]
     for position in builtIn.indices { builtIn[position].items.removeAll { hides($0) } }
     return ([Chapter(title: "Your course", items: own)] + builtIn).filter { !$0.items.isEmpty }
   }
 
   /// The title of a built-in lesson's chapter.
-  func chapterTitle(of item: Item) -> String? { Self.builtInChapters.first { $0.items.contains(item) }?.title }
+  package func chapterTitle(of item: Item) -> String? { Self.builtInChapters.first { $0.items.contains(item) }?.title }
 
   private func hides(_ builtIn: Item) -> Bool { own.contains { $0.kind == builtIn.kind && $0.name == builtIn.name } }
 
@@ -106,7 +105,7 @@ public struct Course: Sendable {
   }
 
   /// The lesson or exercise after `lesson` in the contents. The user's own lessons don't lead on to the built-in ones.
-  func lesson(after lesson: Item) -> Item? {
+  package func lesson(after lesson: Item) -> Item? {
     let isOwn = own.contains(lesson)
     let series: [Item] = isOwn ? own.filter { $0.kind == .lesson } : Self.builtInLessons
     // The tour is a preview, so no lesson leads to it.
