@@ -37,6 +37,8 @@ public struct RequestResult: Hashable, Sendable {
   /// Where the request was made: the node's name or, in a race, the lane's.
   public var place: String
   public var outcome: Outcome = .waiting
+  /// Whether the value is neither committed nor known to be lost, but no node is working on it.
+  public var isStranded: Bool = false
   /// What the client has waited for, until its answer or until now.
   public var steps: [Step] = []
   /// The number of message delays until the commit. Nil for a read, and until the value is committed.
@@ -52,6 +54,8 @@ public struct RequestResult: Hashable, Sendable {
     self.place = place
   }
 
+  /// The outcome as the screen names it.
+  public var word: String { isStranded ? "stranded" : outcome.rawValue }
   public var delayCount: Int { steps.count { !$0.isTimer } }
   public var answeredAfter: Int? { isAnswered ? delayCount : nil }
 
@@ -73,7 +77,7 @@ public struct RequestResult: Hashable, Sendable {
   /// The whole row as a line of text.
   public var text: String {
     let time = timeText.isEmpty ? "" : " (\(timeText))"
-    return "\(label) at \(place): \(outcome.rawValue), \(counts[0]); \(reasons.first ?? "")\(time)"
+    return "\(label) at \(place): \(word), \(counts[0]); \(reasons.first ?? "")\(time)"
   }
 
   private static func delays(_ count: Int) -> String { count == 1 ? "1 delay" : "\(count) delays" }

@@ -17,7 +17,11 @@ public struct ResultSummary: Hashable, Sendable {
       self.isAtLeader = isAtLeader
     }
 
-    public var name: String { isAtLeader ? "at leader" : outcome.rawValue }
+    public var name: String {
+      if isAtLeader { return "at leader" }
+      // A summary does not look ahead, so it cannot tell the waiting values from the stranded ones.
+      return outcome == .waiting ? "undecided" : outcome.rawValue
+    }
   }
 
   /// The answered request that waited longest.

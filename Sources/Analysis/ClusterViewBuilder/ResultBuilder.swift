@@ -8,11 +8,17 @@ struct ResultBuilder {
   let cluster: Cluster
   let position: Int
   let request: RequestRecord
+  /// Nil until the builder has looked ahead.
+  private var checkedWait: (cause: WaitCause, isStranded: Bool)?
 
   init(cluster: Cluster, position: Int) {
     self.cluster = cluster
     self.position = position
     request = cluster.requestHistory.records[position]
+  }
+
+  mutating func lookAhead(with outlook: inout Outlook) {
+    if request.answer == nil && outcome != .lost { checkedWait = outlook.wait(ofRequestAt: position) }
   }
 
   private var name: String { nodeName(request.node) }
@@ -21,6 +27,7 @@ struct ResultBuilder {
   func result(label: String) -> RequestResult {
     var result = RequestResult(label: label, place: name)
     result.outcome = outcome
+    result.isStranded = checkedWait?.isStranded == true
     result.committedAfter = request.commit?.path.count
     result.isAnswered = request.answer != nil
     result.reasons = withSecondCommit(reasons(for: result.outcome))
@@ -80,7 +87,7 @@ struct ResultBuilder {
     case .read:
       return joined([request.readValue.map { "it returned \(FallBack.label(.text($0)))" } ?? "the key has no value"], outage?.last)
     case .lost: return request.loss.map { [cluster.words(for: $0, of: request)] } ?? []
-    case .waiting: return waitCause
+    case .waiting: return waitCause.wordings
     case .fast, .direct, .classic, .fellBack, .retried, .recovered, .delayed: return withAnswerDelay(commitReasons)
     }
   }
@@ -114,7 +121,7 @@ struct ResultBuilder {
 
   private var classicRoute: String { commit?.committedBy == request.node ? "it was proposed at the leader" : "it went through the leader" }
 
-  private var waitCause: [String] { WaitFinder(TrackedRequest(request), in: cluster).cause.wordings }
+  private var waitCause: WaitCause { checkedWait?.cause ?? WaitFinder(TrackedRequest(request), in: cluster).cause }
 
   /// Adds why the answer to a committed value is late or missing.
   private func withAnswerDelay(_ reasons: [String]) -> [String] {
@@ -122,12 +129,12 @@ struct ResultBuilder {
       guard let lateAnswer else { return reasons }
       return reasons.map { "\($0); \(lateAnswer)" } + [lateAnswer]
     }
-    let cause = WaitFinder(TrackedRequest(request), in: cluster).cause
+    let cause = waitCause
     let wordings = cause.wordings
     let both = reasons.suffix(1).flatMap { reason in wordings.map { "\(reason); \($0)" } }
     // Where only one fits, an answer that is simply on its way matters less.
     if case .messages = cause { return both + reasons.suffix(1) }
-    return both + wordings.suffix(1)
+    return both + wordings.suffix(1).flatMap { ["no answer: " + $0, $0] }
   }
 
   private var lateAnswer: String? {

@@ -13,7 +13,9 @@ extension Run {
   /// What has become of some requests, which are counted from 0 in the order in which they were made.
   public func results(_ positions: Range<Int>) -> [RequestResult] {
     let shown = positions.clamped(to: 0..<requestCount)
-    let builders = shown.map { ResultBuilder(cluster: cluster, position: $0) }
+    var builders = shown.map { ResultBuilder(cluster: cluster, position: $0) }
+    var outlook = Outlook(cluster)
+    for place in builders.indices { builders[place].lookAhead(with: &outlook) }
     let labels = ValueLabels(builders.map { $0.request.value.displayText }, length: ValueNames.labelLength)
     return builders.map { $0.result(label: $0.request.label(labels[$0.request.value.displayText])) }
   }

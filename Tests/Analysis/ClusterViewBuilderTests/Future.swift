@@ -79,6 +79,16 @@ struct Future {
     }
   }
 
+  /// Holds a forwarded request back until the cluster has settled, because a busy or leaderless node drops it.
+  mutating func deliverLast(_ write: RequestID) {
+    let forwards = cluster.network.messages.filter { item in
+      item.message.kind == .propose && item.message.entries.contains { $0.isWrite(write) }
+    }
+    apply(forwards.map { .hold($0.number) })
+    run(ticks: 6 * cluster.settings.electionTicks)
+    apply(repairs)
+  }
+
   func index(of write: RequestID) -> LogIndex? { cluster.commits.records.first { $0.entry.isWrite(write) }?.index }
 
   func isAnswered(_ fate: JournalCount.Fate) -> Bool {

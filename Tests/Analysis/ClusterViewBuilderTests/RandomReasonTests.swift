@@ -10,9 +10,6 @@ import Testing
   private static let eventsBetweenChecks: Int = 97
 
   private var checkCounts: [String: Int] = [:]
-  /// The waiting values that no experiment could commit.
-  private var hopelessCount: Int = 0
-  private var needlessRepairs: [String] = []
   private var seed: UInt64 = 0
 
   @Test("Each reason holds in an experiment, no count decreases, and the waits add up") mutating func reasons() {
@@ -31,10 +28,6 @@ import Testing
       }
       checkLives(of: run, journal)
     }
-    // A row does not look ahead, so a pending election or membership change can make a repair pointless.
-    #expect(needlessRepairs.count * 100 <= 3 * checkCounts["fault", default: 0], "\(needlessRepairs)")
-    // A value keeps waiting while a rival that must beat it is still uncommitted.
-    #expect(hopelessCount * 10 <= checkCounts["waiting", default: 0])
     #expect(Set(checkCounts.keys).isSuperset(of: ["in flight", "fault", "lost", "waiting", "waits"]))
   }
 
@@ -59,18 +52,22 @@ import Testing
     for (result, fate) in rows where result.outcome != .lost {
       let experiment = ReasonExperiment(reason: result.reasons[0], fate: fate, cluster: run.cluster)
       check("in flight", experiment.areMessagesReal, result.text, in: run)
-      guard let helps = experiment.doesRepairHelp else { continue }
-      checkCounts["fault", default: 0] += 1
-      if !helps { needlessRepairs.append("seed \(seed), event \(run.cursor): \(result.text)") }
+      check("fault", experiment.doesRepairHelp, result.text, in: run)
     }
-    let waiting = rows.filter { $0.0.outcome == .waiting }.compactMap(\.1.write)
+    let waiting = rows.filter { $0.0.word == "waiting" }.compactMap(\.1.write)
     let committable = committableWrites(in: run.cluster, lookingFor: waiting)
     for (result, fate) in rows {
       guard let write = fate.write else { continue }
       if result.outcome == .lost { check("lost", !committable.contains(write), result.text, in: run) }
       guard result.outcome == .waiting else { continue }
-      check("waiting", Future(run.cluster).hasCopy(of: write), result.text, in: run)
-      if !committable.contains(write) { hopelessCount += 1 }
+      check("copy", Future(run.cluster).hasCopy(of: write), result.text, in: run)
+      guard result.isStranded else {
+        check("waiting", committable.contains(write), result.text, in: run)
+        continue
+      }
+      var untouched = Future(run.cluster)
+      untouched.run(ticks: 6 * run.settings.electionTicks)
+      check("stranded", untouched.index(of: write) == nil, result.text, in: run)
     }
   }
 
@@ -99,7 +96,11 @@ import Testing
     finish(repaired)
     tryElections(from: repaired, afterTicks: lease) { $0 || !$1.isSuperset(of: wanted) }
     tryElections(from: repaired, afterTicks: 0) { !$1.isSuperset(of: wanted) }
+    for id in ids where !found.isSuperset(of: wanted) { finish(Future(repaired.cluster, after: [.campaign(id)])) }
     for write in wanted where !found.contains(write) {
+      var late = repaired
+      late.deliverLast(write)
+      finish(late)
       var filled = repaired
       filled.fillGap(before: write)
       finish(filled)

@@ -42,6 +42,16 @@ import Testing
     #expect(status.contains("event 11/11") && status.contains("live"), "\(status)")
   }
 
+  @Test func findsAChangeAmongRecordedEvents() {
+    advance(ticks: 3)
+    driver.command("goto 1")
+    driver.type("in")
+    _ = driver.application.elapse(milliseconds: 1)
+    #expect(driver.application.cursor == 2)
+    #expect(driver.words().contains("role follower → leader"))
+    #expect(driver.application.run.branches.count == 1)
+  }
+
   @Test("pauses on Space, and resumes from there up to the newest event") func held() {
     driver.type(" ")
     advance(ticks: 4)

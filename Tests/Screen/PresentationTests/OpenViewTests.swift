@@ -41,6 +41,24 @@ import Testing
     #expect(words.contains("election 2 of 2"))
   }
 
+  @Test func theForecastFollowsASteppingKey() {
+    let reopened = ScreenDriver.opening()
+    reopened.type("px\nK}R")
+    driver.type("px\nKR")
+    let before = words
+    driver.type("}")
+    #expect(words != before)
+    #expect(words == reopened.words())
+  }
+
+  @Test func aListSaysWhereItEnds() {
+    driver.type("i99k")
+    driver.type("k")
+    #expect(words.contains("the top of the list"))
+    driver.type("j")
+    #expect(!words.contains("the top of the list"))
+  }
+
   @Test func theInspectorMarksWhatAnElectionChanges() {
     driver.type("K3i3t")
     for change in ["role follower → candidate", "term 1 → 2", "voted for S1 → S3"] { #expect(words.contains(change)) }

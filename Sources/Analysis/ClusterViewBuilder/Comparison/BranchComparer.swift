@@ -145,7 +145,7 @@ struct BranchComparer {
     let statement: String
     switch result.outcome {
     case .lost: statement = "Lost"
-    case .waiting: statement = "Still waiting"
+    case .waiting: statement = result.isStranded ? "Stranded" : "Still waiting"
     case .read: statement = "Answered" + after(delays: result.answeredAfter)
     default:
       let isFast = end.cluster.commits.track(of: request.index) == .fast

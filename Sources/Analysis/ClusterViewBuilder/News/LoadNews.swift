@@ -34,7 +34,7 @@ extension ResultSummary.OutcomeGroup {
     case .classic: isAtLeader ? "\(were) made at the leader" : "\(were) forwarded"
     case .fellBack: "\(count) fell back"
     case .read: count == 1 ? "1 was a read" : "\(were) reads"
-    case .waiting: "\(count) \(count == 1 ? "is" : "are") waiting"
+    case .waiting: "\(count) \(count == 1 ? "is" : "are") undecided"
     case .direct, .retried, .recovered, .delayed, .lost: "\(were) \(outcome.rawValue)"
     }
   }

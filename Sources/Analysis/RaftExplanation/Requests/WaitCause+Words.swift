@@ -34,6 +34,11 @@ extension WaitCause {
       return holders.isEmpty ? [lack] : ["only \(subject(holders, "has", "have")) it; \(lack)", lack]
     case .strayMessage(let node):
       return ["it is only in a message to \(nodeName(node)), which cannot take it now", "\(nodeName(node)) cannot take it now"]
+    case .abandoned(let holders):
+      let place = holders.isEmpty ? "it is only in messages" : "only \(subject(holders, "has", "have")) it"
+      return ["\(place), and no node will propose it again", "no node will propose it again"]
+    case .removedCarrier(let node):
+      return ["\(nodeName(node)) is removed before it can pass the value on", "\(nodeName(node)) is removed first"]
     case .notMember(let node):
       return ["\(nodeName(node)) is not a member, so it will never be told", "\(nodeName(node)) is not a member"]
     case .laterTerm(let node, let leader):
@@ -62,7 +67,7 @@ extension Obstruction {
       case .delivery: "it cannot reach the leader"
       case .answer: "its client cannot be answered"
       }
-    return ["\(consequence): \(causes)", causes]
+    return faults.isEmpty ? [consequence] : ["\(consequence): \(causes)", causes]
   }
 
   /// One clause for each kind of fault.

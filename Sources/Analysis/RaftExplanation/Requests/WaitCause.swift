@@ -35,6 +35,10 @@ package enum WaitCause: Hashable, Sendable {
   case stranded(holders: [NodeID], leader: NodeID)
   /// Every copy is in a message that will be lost or ignored unless the user intervenes.
   case strayMessage(to: NodeID)
+  /// No proposer will send the value again, and no rehearsed election recovers it.
+  case abandoned(holders: [NodeID])
+  /// The node that would pass the value on leaves the cluster first.
+  case removedCarrier(NodeID)
   case notMember(NodeID)
   /// The client's node is in a later term, and ignores the leader.
   case laterTerm(NodeID, leader: NodeID)
@@ -50,7 +54,8 @@ package struct Obstruction: Hashable, Sendable {
   }
 
   let need: Need
-  let faults: [Fault]
+  /// Empty if repairing them would not help.
+  var faults: [Fault]
   /// The node that is at one end of every faulty link.
   let hub: NodeID
 }

@@ -83,9 +83,7 @@ struct VerifyCommand: ParsableCommand {
       VerifyCheck(
         claim: "random schedules are safe, \(track)",
         arguments: ["soak", "--quiet", "--\(track)", "--seeds", "\(seeds)", "--output", directory]
-      ) {
-        String($0.first?.split(separator: " in ").first ?? "")
-      }
+      ) { [seeds] _ in counted(seeds, "seed") }
     } + [
       VerifyCheck(claim: "all small schedules are safe", arguments: explore + ["--output", "\(directory)/found"]) {
         String($0.first ?? "")

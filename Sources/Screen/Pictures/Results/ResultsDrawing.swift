@@ -65,7 +65,7 @@ package struct ResultsDrawing {
       let indent = line.columns
       line += DelayBar(result: result, scale: scale, glyphs: glyphs).text(width: barWidth).padded(toColumns: barWidth + 1)
       line.append(result.timeText.padded(toColumns: timeWidth, .right) + "  ")
-      line.append(result.outcome.rawValue.padded(toColumns: Self.outcomeWidth), result.outcome.style)
+      line.append(result.word.padded(toColumns: Self.outcomeWidth), result.outcome.style)
       if isDouble { return doubleLines(of: result, startingWith: line, indent: indent) }
       if width >= Self.widthForCounts {
         line.append(fitting(result.counts, Self.countsWidth - 1).padded(toColumns: Self.countsWidth), .text)

@@ -75,7 +75,7 @@ package struct ResultsScene {
   package mutating func add(_ results: [RequestResult]) {
     let labels = ValueLabels(results.map { $0.label }, length: Self.labelLength)
     for result in results {
-      let outcome = SceneText(text: result.outcome.rawValue, ink: result.outcome.style.role)
+      let outcome = SceneText(text: result.word, ink: result.outcome.style.role)
       let request = ResultsPicture.Request(
         label: labels[result.label], place: result.place, outcome: outcome, time: result.timeText, steps: steps(of: result),
         ending: DelayBar.endingMark(of: result), counts: result.counts, reasons: result.reasons)
@@ -121,7 +121,7 @@ extension ResultSummaryDrawing {
     let axis = summary.medianWait.flatMap { WaitAxis(median: $0, width: WaitAxis.sceneWidth) }
     let outcomes = rows(countMax: rowCountMax).map { row -> ResultsPicture.Row in
       var median = row.waits.isEmpty ? "" : ", median \(row.medianText)"
-      if !row.classicText.isEmpty { median = ", \(row.medianText); classic Raft \(row.classicText)" }
+      if !row.classicText.isEmpty { median += "; classic \(row.classicText)" }
       let text = SceneText(text: "\(row.name): \(row.count) (\(summary.shareText(row.count)))\(median)", ink: row.style.role)
       return .outcome(text, counts: axis?.counts(of: row.waits) ?? [])
     }

@@ -99,6 +99,8 @@ enum ScreenAction: Sendable {
   /// Show a notice.
   case showNotice(Notice)
   case clearNotice
+  /// Say why a key did nothing, until the next key.
+  case refuseKey(String)
   /// Ask the executable to write an export. The warning is shown once it has.
   case export(ScreenEffect, warning: String? = nil)
   /// Ask the executable to perform a side effect, such as saving a file or quitting.

@@ -184,3 +184,10 @@ extension LessonTask {
     return values
   }
 }
+
+extension ActionMenus {
+  static func ofSelectedNode(_ context: RenderContext, task: LessonTask?) -> [ScreenAction] {
+    guard let run = context.source.run else { return [] }
+    return [ActionMenus(run: run, context: context, task: task).node(context.ui.selectedNode)]
+  }
+}

@@ -15,6 +15,7 @@ struct ForecastOverlay: ListDialog {
       KeyHintSpec(
         .changeLook, label: "other case", help: "Show the table after a message arrives, a write is lost or a proposal is resent."),
       KeyHintSpec(.nextPane, label: "past elections"),
+      KeyHintSpec(.nextWave, .previousWave, label: "step by a delay", place: .help).passingThrough(),
     ] + KeyHintSpec.close(openedBy: .recovery)
 
   /// The elections to hold between two frames.
@@ -31,6 +32,8 @@ struct ForecastOverlay: ListDialog {
 
   let backdrop: Backdrop = .logs
   private var forecast: ElectionForecast
+  /// The event after which the forecast was made.
+  private let event: Int
   private let hasHistory: Bool
   /// The open index that is shown. Nil if the table lists winners instead.
   private var position: Int?
@@ -48,10 +51,16 @@ struct ForecastOverlay: ListDialog {
   /// - Parameter candidate: The node to offer as the winner, where there is a choice.
   init(of cluster: Cluster, candidate: NodeID? = nil) {
     forecast = ElectionForecast(of: cluster)
+    event = cluster.eventCount
     hasHistory = !cluster.elections.elections.isEmpty
     preferredCandidate = candidate
     Self.advance(&forecast)
     if forecast.isComplete { start() }
+  }
+
+  mutating func follow(_ context: RenderContext) {
+    guard context.cursor != event, let run = context.source.run, !run.isLive else { return }
+    self = ForecastOverlay(of: run.cluster, candidate: preferredCandidate)
   }
 
   /// Does one frame's share of the work on a forecast.

@@ -34,7 +34,7 @@ struct RequestsOverlay: ChoiceList {
     title = positions.count < run.requestCount ? "The slowest of \(run.requestCount) requests" : "Requests"
     choices = results.enumerated().map { row, result in
       var text = StyledText((result.label + " ").padded(toColumns: Self.labelWidth), .text, .bold)
-      text.append("\(result.place) \(result.timeText.padded(toColumns: 8, .right))  \(result.outcome.rawValue.padded(toColumns: 11))")
+      text.append("\(result.place) \(result.timeText.padded(toColumns: 8, .right))  \(result.word.padded(toColumns: 11))")
       let reason = result.reasons.first { $0.columns <= Self.noteWidth } ?? ""
       return ChoiceRow(text: text, note: reason, actions: ScreenAction.following(row: positions[row], in: run))
     }

@@ -77,6 +77,7 @@ extension ClusterScreen {
     case .select(let node, let isChosen): session.selection = Selection(node: node, isChosen: isChosen)
     case .showNotice(let notice): session.notice = notice
     case .clearNotice: session.notice = nil
+    case .refuseKey(let reason): input.refusal = Notice(text: reason, kind: .information)
 
     case .selectMessage(let number): panes.select(message: number)
     case .focus(let pane): panes.focus.pane = pane
@@ -99,9 +100,7 @@ extension ClusterScreen {
     case .remember(let line): if input.commandHistory.last != line { input.commandHistory.append(line) }
 
     case .push(let dialog): if !panes.open(view: dialog) { stack.append(Palette.preparing(dialog, on: self)) }
-    case .openNodeMenu:
-      guard let run = session.run else { return }
-      dispatch(ActionMenus(run: run, context: context(), task: reader?.attempt?.task).node(session.selection.node))
+    case .openNodeMenu: perform(ActionMenus.ofSelectedNode(context(), task: reader?.attempt?.task))
     case .keepForRetry(let prompt): perform(input.keep(filePrompt: prompt, after: session.notice))
     case .close: if stack.popLast() == nil { panes.views.closeFront() }
     case .interrupt: interrupt()

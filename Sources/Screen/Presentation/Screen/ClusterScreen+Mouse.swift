@@ -96,10 +96,5 @@ extension ClusterScreen {
     }
   }
 
-  package mutating func navigate(to event: Int?) {
-    guard let event else { return }
-    if event != cursor { session.playback.autoplay.pause() }
-    session.playback.motion = nil
-    perform([.pause, .seek(event), .showNewest])
-  }
+  package mutating func navigate(to event: Int?) { perform(session.scrub(to: event)) }
 }

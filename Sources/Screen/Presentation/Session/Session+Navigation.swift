@@ -5,6 +5,14 @@ import RaftSimulation
 
 // Moving the cursor.
 extension Session {
+  /// Goes to the event that the user has clicked or dragged to, if there is one.
+  mutating func scrub(to event: Int?) -> [ScreenAction] {
+    guard let event else { return [] }
+    if event != cursor { playback.autoplay.pause() }
+    playback.motion = nil
+    return [.pause, .seek(event), .showNewest]
+  }
+
   private static let waveCountMax: Int = 100
   private static let milestoneCountMax: (forward: Int, back: Int) = (100, 10_000)
 

@@ -15,8 +15,11 @@ extension ListDialog {
   func isChosenByClick(_ row: Int) -> Bool { row == cursor.selected }
 
   mutating func move(by steps: Int, _ context: RenderContext) -> [ScreenAction] {
+    let former = cursor.selected
     cursor.move(by: steps, count: rowCount(context))
-    return select(cursor.selected, context)
+    let actions = select(cursor.selected, context)
+    guard cursor.selected == former && actions.isEmpty else { return actions }
+    return [.refuseKey(steps < 0 ? "This is the top of the list." : "This is the end of the list.")]
   }
 
   mutating func select(_ row: Int, _ context: RenderContext) -> [ScreenAction] {
