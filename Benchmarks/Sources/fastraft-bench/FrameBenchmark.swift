@@ -16,7 +16,8 @@ struct FrameBenchmark: ParsableCommand {
       Plays key scripts at three terminal sizes, on five nodes with 1,000 entries and on nine nodes with 10,000. Times are CPU times, so a \
       busy machine barely affects them. The limits: a key is painted within 16 ms at p99, and within 5 ms at 120x36 with five nodes. A jump \
       may take another 50 ms to replay the journal. Animation uses at most 5% of a core. No frame of the large cluster takes three times \
-      as long as one of the small cluster. A step at 120x36 writes at most 2,000 bytes at the median and 4,000 at p99.
+      as long as one of the small cluster. A step at 120x36 writes at most 2,000 bytes at the median and 5,000 at p99, \
+      when the board's waves move left.
       """)
 
   @Option(name: .long, help: "Measure a single cluster with this many log entries, instead of the two default clusters.")
@@ -31,7 +32,7 @@ struct FrameBenchmark: ParsableCommand {
   private static let sizes = [Size(width: 80, height: 24), Size(width: 120, height: 36), Size(width: 200, height: 60)]
   private static let millisecondsMax = 16.0
   private static let motionPercentMax = 5.0
-  private static let bytesMax = (median: 2000.0, p99: 4000.0)
+  private static let bytesMax = (median: 2000.0, p99: 5000.0)
 
   /// The maximum ratio of the large cluster's frame time to the small cluster's. The large cluster may be slower to draw because it has
   /// almost twice as many nodes, but its longer log must not add to the frame time.

@@ -27,7 +27,7 @@ package struct Fan: Hashable, Sendable {
 
   /// Never empty, and at most one for each peer. The wires of replies all have the same status.
   package var wires: [Wire]
-  package let isReply: Bool
+  package let kind: MessageKind
   /// Whether the messages were sent with an earlier wave.
   package let isLate: Bool
   /// Messages that travel beside the wires and share their fates, so that the label can stand for
@@ -37,16 +37,14 @@ package struct Fan: Hashable, Sendable {
   package internal(set) var isBookkeeping: Bool
 
   package var label: Label { wires[0].message.shared.fanLabel }
+  package var isReply: Bool { kind.isResponse }
   package var first: MessageView { wires[0].message }
 
   package var messages: [MessageView] { wires.indices.map { wires[$0].message } + riders }
 
   package var notes: [BoardNote] { wires.flatMap { $0.notes } }
 
-  package var isHeartbeat: Bool {
-    let kind = first.content.kind
-    return isBookkeeping && (kind == .heartbeat || kind == .heartbeatResponse)
-  }
+  package var isHeartbeat: Bool { isBookkeeping && (kind == .heartbeat || kind == .heartbeatResponse) }
 
   package func contains(where predicate: (MessageView) -> Bool) -> Bool {
     wires.indices.contains { predicate(wires[$0].message) } || riders.contains(where: predicate)

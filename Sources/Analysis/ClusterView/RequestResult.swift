@@ -37,7 +37,7 @@ public struct RequestResult: Hashable, Sendable {
   /// Where the request was made: the node's name or, in a race, the lane's.
   public var place: String
   public var outcome: Outcome = .waiting
-  /// Whether the value is neither committed nor known to be lost, but no node is working on it.
+  /// Whether the value is neither committed nor known to be lost, but no node will see it through.
   public var isStranded: Bool = false
   /// What the client has waited for, until its answer or until now.
   public var steps: [Step] = []

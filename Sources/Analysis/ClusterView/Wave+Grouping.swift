@@ -33,17 +33,17 @@ extension Wave {
     let kind = wire.message.content.kind
     // A proposer's own vote stays apart from the others, so that it can ride with the proposal.
     let isOwnVote =
-      kind == .fastVote && fans.last?.first.content.kind == .fastProposal && fans.last?.first.sentIn == wire.message.sentIn
+      kind == .fastVote && fans.last?.kind == .fastProposal && fans.last?.first.sentIn == wire.message.sentIn
     for place in fans.indices.suffix(isOwnVote ? 0 : Self.openFanCount) where fans[place].isLate == isLate {
-      guard fans[place].accepts(wire.message) else { continue }
-      if kind == .fastVote && fans[place].mayRide(with: fans[..<place].last) { continue }
+      guard fans[place].kind == kind, fans[place].accepts(wire.message) else { continue }
+      if kind == .fastVote && place > 0 && fans[place].mayRide(with: fans[place - 1]) { continue }
       // A repeated vote would look like a new one.
       if kind == .fastVote && fans[place].isBookkeeping != isBookkeeping { continue }
       fans[place].wires.append(wire)
       if !isBookkeeping { fans[place].isBookkeeping = false }
       return
     }
-    var fan = Fan(wires: [], isReply: kind.isResponse, isLate: isLate, isBookkeeping: isBookkeeping)
+    var fan = Fan(wires: [], kind: kind, isLate: isLate, isBookkeeping: isBookkeeping)
     fan.wires.reserveCapacity(MessageGroup.usualCount)
     fan.wires.append(wire)
     fans.append(fan)
@@ -127,8 +127,9 @@ extension Fan {
 
   fileprivate func isLike(_ other: Fan) -> Bool { isLate == other.isLate && isBookkeeping == other.isBookkeeping }
 
-  fileprivate func mayRide(with carrier: Fan?) -> Bool {
-    guard let carrier, carrier.isLate == isLate, !first.content.isForeign else { return false }
+  fileprivate func mayRide(with carrier: Fan) -> Bool {
+    guard carrier.kind == .fastProposal || carrier.kind == .append else { return false }
+    guard carrier.isLate == isLate, !first.content.isForeign else { return false }
     let main = carrier.first
     switch first.content.kind {
     case .fastVote: return main.content.kind == .fastProposal && main.sentIn == first.sentIn

@@ -134,3 +134,20 @@ extension EventRecord {
     return false
   }
 }
+
+extension MessageHistory {
+  /// A position in `messages` after which there are more fans with news than a board can draw, and which splits no exchange.
+  func start(ofLastFans count: Int, in cluster: Cluster) -> Int {
+    // A broadcast that arrives is one fan, and the replies to it are mostly another.
+    var missing = count * (cluster.nodes.count - 1) * 2 / 3
+    var firstSend = cluster.network.messages.reduce(Int.max) { min($0, $1.sentByEvent) }
+    for position in messages.indices.reversed() {
+      if missing <= 0 && messages[position].event < firstSend { return position + 1 }
+      firstSend = min(firstSend, messages[position].item.sentByEvent)
+      let kind = messages[position].item.message.kind
+      let bringsValue = (kind == .fastProposal || kind == .append) && !messages[position].item.message.entries.isEmpty
+      if bringsValue && messages[position].wasReceived { missing -= 1 }
+    }
+    return 0
+  }
+}

@@ -72,13 +72,13 @@ struct LogViewBuilder {
 
   private func role(of node: SimulatedNode, _ members: MembershipView) -> NodeView.Role {
     if node.isUnknown { return .unknown }
-    guard let replica = node.raft?.replica else { return .crashed }
-    return switch replica.role {
-    case .leader: replica.term < latestLeader?.term ?? 0 ? .staleLeader : .leader
+    guard let raft = node.raft else { return .crashed }
+    return switch raft.role {
+    case .leader: raft.term < latestLeader?.term ?? 0 ? .staleLeader : .leader
     case .candidate: .candidate
     case .preCandidate: .preCandidate
     // A new learner's log does not say yet that it is one.
-    case .follower where replica.isLearner || members.standing(of: node.id) == .learner: .learner
+    case .follower where raft.replica.isLearner || members.standing(of: node.id) == .learner: .learner
     case .follower: members.standing(of: node.id) == .none ? .nonMember : .follower
     }
   }

@@ -26,7 +26,7 @@ extension Run {
 
     let newest = (0..<requestCount).suffix(Self.numberedRequestCount)
     let requests = Set(history.requests.suffix(Self.numberedRequestCount)).union(newest)
-    view.requestDelays = requests.sorted().map { delays(ofRequestAt: $0, values) }
+    view.requestDelays = requests.sorted().map { cluster.delays(ofRequestAt: $0, values) }
 
     view.assignTalliesToColumns()
     let holders = HeldValuesTallyBuilder(cluster: cluster, values: values)
@@ -52,15 +52,16 @@ extension Run {
     let isWhole = inFlight != nil || found.contains { $0.item.message.kind == .heartbeat && $0.item.sentByEvent == start }
     return isWhole ? found : []
   }
+}
 
+extension Cluster {
   func delays(ofRequestAt position: Int, _ values: ValueNames) -> RequestDelays {
-    let cluster = cluster
-    let request = cluster.requestHistory.records[position]
+    let request = requestHistory.records[position]
     let label = request.label(values.label(request.value.displayText))
     var delays = RequestDelays(position: position, label: label, event: request.event)
     delays.index = request.index
     delays.isWaiting = request.answer == nil && request.loss == nil
-    let path = cluster.requestHistory.wait(ofRequestAt: position, in: cluster)
+    let path = requestHistory.wait(ofRequestAt: position, in: self)
     delays.arrivals = path.steps.filter { $0.message != nil }.map { $0.event }
     return delays
   }

@@ -23,7 +23,7 @@ extension Run {
   private static let boardCommitCount: Int = 2
 
   package func clusterView(
-    indexes: ClosedRange<LogIndex>?, history: MessageHistory, tallyCount: Int = .max, pictures: MessagePictures
+    indexes: ClosedRange<LogIndex>?, history: MessageHistory, tallyCount: Int = .max, pictures: MessagePictures, fanCountMax: Int? = nil
   ) -> ClusterView {
     let cluster = cluster
     let window: LogWindow = LogWindow(cluster, indexes: indexes)
@@ -38,11 +38,12 @@ extension Run {
     for position in view.nodes.indices { view.nodes[position].client = clients[view.nodes[position].id] }
     view.columns = logs.columns
     view.lastIndex = cluster.lastIndex
-    view.term = cluster.nodes.filter { $0.isAlive || cluster.leader == nil }.map { $0.currentHardState.term }.max() ?? 0
+    view.term = cluster.nodes.indices.filter { cluster.nodes[$0].isAlive || cluster.leader == nil }.map { view.nodes[$0].term }.max() ?? 0
     view.fastTrack = fastTrackState
     view.network = network(linkView)
     view.messages = messages.views(in: cluster.network)
-    let ended: [MessageView] = history.messages.map { messages.view(of: $0) }
+    let start = fanCountMax.map { history.start(ofLastFans: $0, in: cluster) } ?? 0
+    let ended: [MessageView] = history.messages[start...].map { messages.view(of: $0) }
     view.lostMessages = ended.filter { $0.endedIn == cursor && $0.status == .lost }
     view.lastWave = view.lastReceived(among: ended) { $0.delay == $1.delay }
     view.lastArrivals = view.lastReceived(among: ended) { message, last in
@@ -79,7 +80,8 @@ extension Run {
   }
 
   private var fastTrackState: FastTrackState {
-    guard settings.fastPath else { return .unsupported }
+    let cluster = cluster
+    guard cluster.settings.fastPath else { return .unsupported }
     guard cluster.fastProposalsOn else { return .switchedOff }
     guard let leader = cluster.actingLeader else { return .closed(reason: nil) }
     if let reason = cluster.running(leader)?.replica.fastTrackClosedReason { return .closed(reason: reason.words) }

@@ -24,8 +24,8 @@ import Testing
         var screen = ClusterScreen(run: run)
         let overview = screen.frame(size: Self.size, glyphs: .unicode)
         var key = try #require(screen.cache.viewModel?.key)
-        try #require(key.isOverview)
-        key.isOverview = false
+        try #require(key.overviewWidth != nil)
+        key.overviewWidth = nil
         screen.cache.viewModel = CachedViewModel(screen.session.source, key)
         let complete = screen.frame(size: Self.size, glyphs: .unicode)
         try #require(screen.cache.viewModel?.key == key)

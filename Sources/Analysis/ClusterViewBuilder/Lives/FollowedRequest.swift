@@ -81,7 +81,7 @@ package struct FollowedRequest: Sendable {
     messages += view.messages.filter { life.messages.contains($0.number) }.prefix(Run.boardMessageCountMax)
     let notes = Self.notes(past.board.notes(values), about: life, messages)
     view.waves = Wave.waves(of: messages, notes: notes + laterOutages(after: notes, in: run))
-    view.requestDelays = row(in: run).map { [run.delays(ofRequestAt: $0, values)] } ?? []
+    view.requestDelays = row(in: run).map { [run.cluster.delays(ofRequestAt: $0, values)] } ?? []
   }
 
   /// The crashes and restarts without which a node's lifeline would not lead to its present state.

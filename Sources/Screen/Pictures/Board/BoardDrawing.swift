@@ -37,6 +37,16 @@ package struct BoardDrawing {
     return NodeRows.fullHeaderHeight + max(nodeCount - 1, 0) * step + 1 + footerHeight
   }
 
+  /// More fans than a board of this width can draw, beside its nodes and logs.
+  package static func fanCountMax(width: Int) -> Int { width * 3 / 4 / WaveSelection.fanWidthMin }
+
+  /// The earliest time at which the board looks as it does at `time`, apart from its tokens.
+  package static func phaseStart(of time: UInt64, afterEventAt start: UInt64, isPlaying: Bool) -> UInt64 {
+    if time <= start { return start }
+    let isAfterFlash = isPlaying && time > start + flashMicroseconds
+    return start + 1 + (isAfterFlash ? flashMicroseconds : 0)
+  }
+
   package func draw(in rect: Rect, on canvas: inout PictureCanvas) {
     guard !rect.isEmpty else { return }
     let blanks = [String](repeating: "", count: max((look.stage?.readoutRows ?? 0) - readouts.count, 0))

@@ -58,7 +58,7 @@ struct UndrawnMessages {
       if let node = note.node { causes[note.event] = "“\(view.name(of: node)) \(note.text)”" }
     }
     for fan in wave.fans {
-      let isRepeat = fan.isBookkeeping && fan.first.content.kind == .fastVote
+      let isRepeat = fan.isBookkeeping && fan.kind == .fastVote
       guard isRepeat || fan.contains(where: { $0.endedIn ?? 0 >= firstEvent }) else { continue }
       for message in fan.messages {
         if isRepeat { repeatedVotes.insert(message.number) }
@@ -77,10 +77,15 @@ struct UndrawnMessages {
   }
 
   private func route(of group: Group) -> String {
-    let senders = view.list(Set(group.messages.map { $0.from }).sorted())
-    let receivers = view.list(Set(group.messages.map { $0.to }).sorted())
-    let hasSharedLinks = Set(group.messages.map { $0.link }).count < group.messages.count
-    return "\(senders)→\(receivers)" + (hasSharedLinks ? " (\(group.messages.count) of these)" : "")
+    var senders: [NodeID] = []
+    var receivers: [NodeID] = []
+    for message in group.messages {
+      if !senders.contains(message.from) { senders.append(message.from) }
+      if !receivers.contains(message.to) { receivers.append(message.to) }
+    }
+    // One of the two lists has only the hub.
+    let hasSharedLinks = senders.count * receivers.count < group.messages.count
+    return "\(view.list(senders.sorted()))→\(view.list(receivers.sorted()))" + (hasSharedLinks ? " (\(group.messages.count) of these)" : "")
   }
 
   private func name(of message: MessageView) -> String {

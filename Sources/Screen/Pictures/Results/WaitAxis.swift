@@ -13,8 +13,8 @@ struct WaitAxis {
   private static let overflowTitle: String = "longer"
   /// The columns between the axis and the longer waits. The last label reaches into them.
   private static let overflowGap: Int = 1
-  private static let blocks: [Unicode.Scalar] = ["▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"]
-  private static let plainBlocks: [Unicode.Scalar] = [".", ":", "#"]
+  private static let blocks: [Character] = ["▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"]
+  private static let plainBlocks: [Character] = [".", ":", "#"]
 
   /// Returns nil if `width` is too small for a picture.
   init?(median: UInt64, width: Int) {
@@ -63,7 +63,6 @@ struct WaitAxis {
     let blocks = glyphs.hasHalfBlocks ? Self.blocks : Self.plainBlocks
     // A few requests must not look like many.
     let highest = max(peak, blocks.count)
-    let row = counts.map { count -> Unicode.Scalar in count == 0 ? " " : blocks[(count * blocks.count - 1) / highest] }
-    return String(decoding: row.map { $0.value }, as: UTF32.self)
+    return String(counts.map { count -> Character in count == 0 ? " " : blocks[(count * blocks.count - 1) / highest] })
   }
 }

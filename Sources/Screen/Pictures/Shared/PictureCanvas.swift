@@ -17,6 +17,8 @@ package struct PictureCanvas: Sendable {
   package let glyphs: GlyphSet
   /// In drawing order, so later ones cover earlier ones.
   package var places: [(rect: Rect, element: PictureElement)] = []
+  /// If set, tokens are collected here instead of being drawn, so that the rest of the board can be reused.
+  package var heldTokens: [FanTokens]?
 
   /// The columns of a frame's bottom edge that a legend cannot use.
   package static let legendMargin: Int = 5
@@ -65,6 +67,10 @@ package struct PictureCanvas: Sendable {
   /// Draws a pane's frame and returns its interior.
   mutating func panel(_ title: String, isFocused: Bool, in rect: Rect) -> Rect {
     Panel(StyledText(title, .title, .bold), isFocused: isFocused).draw(in: rect, glyphs: glyphs, on: &buffer)
+  }
+
+  mutating func draw(_ tokens: FanTokens, at time: UInt64) {
+    if heldTokens == nil { tokens.draw(at: time, on: &self) } else { heldTokens?.append(tokens) }
   }
 
   mutating func hit(_ rect: Rect, _ element: PictureElement) { places.append((rect, element)) }

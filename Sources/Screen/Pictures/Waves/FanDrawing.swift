@@ -2,7 +2,7 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Draws the wires of one fan, and a token on each while time passes.
+/// Draws the wires of one fan.
 struct FanDrawing {
   let shape: FanShape
   let rows: NodeRows
@@ -35,36 +35,11 @@ struct FanDrawing {
     }
   }
 
-  /// Draws each message in flight as far along its wire as it has come.
-  func drawTokens(at time: UInt64, on canvas: inout PictureCanvas) {
-    var takenLines: [Int] = []
-    for wire in shape.fan.wires where wire.message.status == .inFlight {
-      let path = path(of: wire.message)
-      let progress = wire.message.progress(at: time)
-      guard progress > 0, !path.isEmpty else { continue }
-      let point = path[min(Int(progress * Double(path.count)), path.count - 1)]
-      // Tokens that travel together are one.
-      if takenLines.contains(point.y) { continue }
-      takenLines.append(point.y)
-      let end = path[path.count - 1].x + 1
-      let start = path[0].x
-      let text = Self.token(of: wire.message.content, widthMax: end - start, canvas.glyphs)
-      let left = min(max(point.x - text.columns / 2, start), end - text.columns)
-      let place = Rect(x: left, y: point.y, width: text.columns, height: 1)
-      canvas.buffer.write(
-        text, Style(wire.message.content.isRefusal ? .linkCut : wire.message.content.role, [.bold, .reverse]), row: 0, in: place)
-      canvas.hit(place, .message(wire.message.number))
-    }
+  var tokens: FanTokens {
+    let moving = shape.fan.wires.map { $0.message }.filter { $0.status == .inFlight }
+    return FanTokens(tracks: moving.map { FanTokens.Track(message: $0, path: path(of: $0)) })
   }
 
-  private static func token(of content: MessageView.Content, widthMax: Int, _ glyphs: GlyphSet) -> String {
-    // A reply's answer stands at its sender already.
-    let isBare = content.kind == .heartbeat || content.kind.isResponse || content.isForeign
-    let forms = isBare ? [] : [glyphs.show(content.word)]
-    return forms.first { $0.columns <= widthMax } ?? glyphs.show("●")
-  }
-
-  /// The cells between the sender's mark and the arrowhead.
   private func path(of message: MessageView) -> [Point] {
     guard let from = rows.line(of: message.from), let to = rows.line(of: message.to),
       let sender = shape.senders.first(where: { $0.node == message.from }),

@@ -13,7 +13,7 @@ struct WaveSelection {
   private var freeWidth: Int
 
   /// No fan is narrower, so there is no need to measure one in less room.
-  private static let fanWidthMin: Int = 9
+  static let fanWidthMin: Int = 9
   /// How far back to look for the causes of what is in flight.
   private static let causeWaveCount: Int = 4
 

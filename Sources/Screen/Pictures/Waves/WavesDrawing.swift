@@ -33,7 +33,9 @@ struct WavesDrawing {
   /// The messages in the network that no fan shows.
   var leftOut: [MessageView] {
     var skipped = look.hiddenMessages
-    for fan in fans { skipped.formUnion(fan.messages.map { $0.number }) }
+    for fan in fans {
+      for message in fan.messages where message.status.isPending { skipped.insert(message.number) }
+    }
     return view.messages.filter { $0.status.isPending && !skipped.contains($0.number) }
   }
 
@@ -64,7 +66,7 @@ struct WavesDrawing {
       if shape.fan.has(.inFlight) { weight = .bold }
       let drawing = FanDrawing(shape: shape, rows: rows, x: item.x, weight: weight)
       drawing.draw(selectedMessage: look.selectedMessage, on: &canvas)
-      if let time { drawing.drawTokens(at: time, on: &canvas) }
+      if let time { canvas.draw(drawing.tokens, at: time) }
       drawLabel(of: shape, item, weight: weight, on: &canvas)
     }
   }

@@ -11,8 +11,8 @@ struct CachedViewModel: Sendable {
     var position: Position
     /// The log indexes that may be shown.
     var indexes: ClosedRange<LogIndex>
-    /// Whether the view model has only what the board draws.
-    var isOverview: Bool = false
+    /// Set if the view model has only what a board of this width draws.
+    var overviewWidth: Int?
   }
 
   struct Position: Hashable, Sendable {

@@ -3,6 +3,7 @@ import TerminalUI
 extension Canvas {
   /// The maximum number of key hints in the footer, including the hint for help.
   private static let keyBarLimit: Int = 10
+  private static let hintGap: String = "   "
 
   /// Returns the key hints that belong on the component's frame, omitting those meant only for the footer or the help.
   func hints(_ keyHints: [KeyHintSpec]) -> [KeyActionHint] {
@@ -15,36 +16,47 @@ extension Canvas {
 
   /// Makes a line of hints that starts at `origin` clickable.
   mutating func hitHints(_ keyHints: [KeyHintSpec], separator: String, at origin: Point) {
+    hit(hints(keyHints), separator: separator, at: origin)
+  }
+
+  private mutating func hit(_ hints: [KeyActionHint], separator: String, at origin: Point) {
     var column = origin.x
-    for hint in hints(keyHints) {
+    for hint in hints {
       let width = glyphs.show(hint.text).columns
       for hit in hint.hits(in: Rect(x: column, y: origin.y, width: width, height: 1)) { self.hit(hit.rect, hit.target) }
       column += width + separator.columns
     }
   }
 
-  /// Draws a line of clickable, widely spaced hints inside a pane, truncated to fit.
+  /// Draws a line of clickable, widely spaced hints inside a pane. It leaves a hint out rather than cut it.
   mutating func writeHints(_ keyHints: [KeyHintSpec], keyStyle: Style = Style(.dim), row: Int, in rect: Rect) {
-    var line = StyledText()
-    var keyHints: [KeyHintSpec] = keyHints
-    // Leave a hint out rather than cut it.
-    while keyHints.count > 1 && hints(keyHints).reduce(-3, { $0 + glyphs.show($1.text).columns + 3 }) > rect.width { keyHints.removeLast() }
-    for hint in hints(keyHints) {
-      if !line.isEmpty { line.append("   ", .dim) }
-      line.append(hint.keyText, keyStyle)
-      line.append(" " + hint.label, .dim)
-    }
-    write(line, row: row, in: rect)
     guard row >= 0 && row < rect.height else { return }
-    hitHints(keyHints, separator: "   ", at: Point(x: rect.x, y: rect.y + row))
+    var shown = hints(keyHints)
+    while shown.count > 1 && width(of: shown) > rect.width { shown.removeLast() }
+    write(shown, keyStyle: keyStyle, in: rect.row(row))
   }
 
   /// Draws as many hints as fit at the right end of a line.
   mutating func writeHintsAtEnd(_ keyHints: [KeyHintSpec], of line: Rect) {
-    var widths = hints(keyHints).map { $0.text.columns + 3 }
-    while widths.reduce(0, +) > line.width { widths.removeLast() }
-    if widths.isEmpty { return }
-    writeHints(keyHints, keyStyle: Style(.text, .bold), row: 0, in: line.columns(line.width - widths.reduce(-2, +)))
+    guard !line.isEmpty else { return }
+    var shown = hints(keyHints)
+    while width(of: shown) + Self.hintGap.count > line.width { shown.removeLast() }
+    if !shown.isEmpty { write(shown, keyStyle: Style(.text, .bold), in: line.columns(line.width - width(of: shown) - 1)) }
+  }
+
+  private func width(of hints: [KeyActionHint]) -> Int {
+    hints.reduce(0) { $0 + glyphs.show($1.text).columns } + (hints.count - 1) * Self.hintGap.count
+  }
+
+  private mutating func write(_ hints: [KeyActionHint], keyStyle: Style, in row: Rect) {
+    var line = StyledText()
+    for hint in hints {
+      if !line.isEmpty { line.append(Self.hintGap, .dim) }
+      line.append(hint.keyText, keyStyle)
+      line.append(" " + hint.label, .dim)
+    }
+    write(line, row: 0, in: row)
+    hit(hints, separator: Self.hintGap, at: row.origin)
   }
 
   /// Draws the footer, which lists the keys of the focused component.

@@ -38,6 +38,13 @@ struct Canvas: Sendable {
     picture.places = []
   }
 
+  /// Draws everything but the tokens on a board's wires, and returns those.
+  mutating func holdingTokens(_ draw: (inout Canvas) -> Void) -> [FanTokens] {
+    picture.heldTokens = []
+    draw(&self)
+    return picture.heldTokens.take() ?? []
+  }
+
   /// Writes one line, truncated to fit.
   mutating func write(_ text: StyledText, row: Int, column: Int = 0, in rect: Rect) {
     picture.write(text, row: row, column: column, in: rect)

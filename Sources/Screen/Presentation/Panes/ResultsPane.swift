@@ -36,7 +36,7 @@ struct ResultsPane: PaneContent {
     return isCrowded ? Self.rowHints + [Self.lookHint] : Self.rowHints
   }
 
-  private var showsSummary: Bool { isCrowded && !prefersRows && scrolledEnd == nil }
+  var showsSummary: Bool { isCrowded && !prefersRows && scrolledEnd == nil }
 
   /// The height that shows all there is: a title, and two lines for each request or a summary.
   static func height(requestCount: Int) -> Int { min(1 + 2 * max(requestCount, 1), summaryHeight) }

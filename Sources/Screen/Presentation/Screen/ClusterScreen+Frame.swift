@@ -63,7 +63,7 @@ extension ClusterScreen {
     let indexes = shownIndexes(width: panes.focus.pane == .logs ? size.width : size.width * 3 / 5, lastIndex: source.lastIndex)
     let isOverview = allowsOverview && ScreenLayout.Kind(size, isPresenting: isPresenting) == .compact
     let viewModel = cache.updateViewModel(
-      of: source, names: shown.names, followed: shown.followed, indexes: indexes, isOverview: isOverview)
+      of: source, names: shown.names, followed: shown.followed, indexes: indexes, overviewWidth: isOverview ? size.width : nil)
     var context = context(of: shown, viewModel)
     // A number, or a prompt that a number has opened, takes the mark without moving the selection.
     let named = input.number.nodes(in: numberScope)

@@ -5,6 +5,7 @@ import Races
 import Raft
 import RaftExplanation
 import RaftSession
+import RaftSimulation
 import TerminalUI
 
 /// What a frame can reuse from the previous one.
@@ -14,8 +15,16 @@ struct FrameCache: Sendable {
   /// Every input that affects how a pane is drawn.
   private struct PaneKey: Equatable, Sendable {
     let state: Panes?
-    let viewModel: CachedViewModel.Key?
+    var viewModel: CachedViewModel.Key?
     let ui: RenderContext.UIState
+    var summary: SummaryKey?
+  }
+
+  /// What the summary of the results depends on. Most events leave it alone.
+  private struct SummaryKey: Equatable, Sendable {
+    let branch: Branch.ID
+    let lastChange: Int
+    let classicWaits: [UInt64?]
   }
 
   private struct PanePicture: Sendable {
@@ -23,6 +32,7 @@ struct FrameCache: Sendable {
     let cells: CellBuffer
     let hits: [HitArea]
     let scenes: [HostedParts.PlacedPicture]
+    let tokens: [FanTokens]
   }
 
   var viewModel: CachedViewModel?
@@ -32,6 +42,7 @@ struct FrameCache: Sendable {
   private(set) var drawingCount: Int = 0
   private var names: MessageNames?
   private var followedID: RequestLife.ID?
+  private var summaryKey: SummaryKey?
   private var history = RecentHistory()
   private var pictures: [Pane: PanePicture] = [:]
   private var inspector: (key: PaneKey, cells: CellBuffer)?
@@ -42,11 +53,11 @@ struct FrameCache: Sendable {
   /// The last frame's view model, if it still applies. A key can bring up the messages, and the next act on them, between two frames.
   func viewModel(at source: any EventSource, allowsOverview: Bool) -> CachedViewModel? {
     guard let viewModel, viewModel.key.position == CachedViewModel.Position(source) else { return nil }
-    return allowsOverview || !viewModel.key.isOverview ? viewModel : nil
+    return allowsOverview || viewModel.key.overviewWidth == nil ? viewModel : nil
   }
 
   mutating func updateViewModel(
-    of source: any EventSource, names: MessageNames, followed: FollowedRequest?, indexes: ClosedRange<LogIndex>, isOverview: Bool
+    of source: any EventSource, names: MessageNames, followed: FollowedRequest?, indexes: ClosedRange<LogIndex>, overviewWidth: Int?
   ) -> CachedViewModel? {
     if self.names != names { self = FrameCache() }
     self.names = names
@@ -56,16 +67,21 @@ struct FrameCache: Sendable {
       pictures = [:]
       inspector = nil
     }
-    if let known = viewModel(at: source, allowsOverview: isOverview), known.key.indexes == indexes { return known }
-    let key = CachedViewModel.Key(position: CachedViewModel.Position(source), indexes: indexes, isOverview: isOverview)
+    if let known = viewModel(at: source, allowsOverview: true), known.key.indexes == indexes {
+      if known.key.overviewWidth ?? .max >= overviewWidth ?? .max { return known }
+    }
+    let key = CachedViewModel.Key(position: CachedViewModel.Position(source), indexes: indexes, overviewWidth: overviewWidth)
     if let run = source.run, !run.isAtLiveHead {
       answeredResults.update(for: run)
       classicReplay.update(for: run)
       let recent = history.history(of: run)
-      var view = run.clusterView(indexes: indexes, history: recent, pictures: isOverview ? .board : .all)
+      summaryKey = SummaryKey(branch: run.branch, lastChange: run.cluster.requestHistory.lastChange, classicWaits: classicReplay.waits)
+      let fanCountMax = overviewWidth.map(BoardDrawing.fanCountMax)
+      var view = run.clusterView(indexes: indexes, history: recent, pictures: fanCountMax == nil ? .all : .board, fanCountMax: fanCountMax)
       followed?.narrow(&view, of: run, indexes: indexes)
       viewModel = CachedViewModel(view, key)
     } else {
+      summaryKey = nil
       viewModel = CachedViewModel(source, key)
     }
     return viewModel
@@ -95,22 +111,36 @@ struct FrameCache: Sendable {
     context.ui.hideAll(but: dependencies.aspects)
     // If the cluster pane is visible, move the messages only there, so that the other panes can be drawn from the cache.
     if pane != .cluster && !layout[.cluster].isEmpty { context.ui.time = nil }
-    let key = PaneKey(state: dependencies.state, viewModel: viewModel?.key, ui: context.ui)
+    let time = context.ui.time
+    if pane == .cluster, !context.ui.paintsVectors, let time {
+      context.ui.time = BoardDrawing.phaseStart(of: time, afterEventAt: context.cluster.time, isPlaying: context.ui.isPlaying)
+    }
+    var key = PaneKey(state: dependencies.state, viewModel: viewModel?.key, ui: context.ui)
+    if pane == .results, panes.contents.results.showsSummary, let summaryKey {
+      key.viewModel = nil
+      key.summary = summaryKey
+    }
+    canvas.owner = .pane(pane)
+    defer { canvas.owner = .main }
     if let picture = pictures[pane], picture.key == key {
       canvas.buffer.put(picture.cells, at: layout[pane].origin)
       canvas.hits += picture.hits
       canvas.hosted.pictures += picture.scenes
-      return
+    } else {
+      drawAfresh(pane, key, in: layout[pane], on: &canvas, context)
     }
+    guard let time else { return }
+    for tokens in pictures[pane]?.tokens ?? [] { canvas.paint { tokens.draw(at: time, on: &$0) } }
+  }
+
+  private mutating func drawAfresh(_ pane: Pane, _ key: PaneKey, in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     drawingCount += 1
     let hitCount = canvas.hits.count
     let sceneCount = canvas.hosted.pictures.count
-    canvas.owner = .pane(pane)
-    dependencies.state.draw(pane, in: layout[pane], on: &canvas, context)
-    canvas.owner = .main
+    let tokens = canvas.holdingTokens { key.state?.draw(pane, in: rect, on: &$0, context) }
     pictures[pane] = PanePicture(
-      key: key, cells: canvas.buffer.part(layout[pane]), hits: Array(canvas.hits[hitCount...]),
-      scenes: Array(canvas.hosted.pictures[sceneCount...]))
+      key: key, cells: canvas.buffer.part(rect), hits: Array(canvas.hits[hitCount...]),
+      scenes: Array(canvas.hosted.pictures[sceneCount...]), tokens: tokens)
   }
 
   private mutating func drawInspector(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {

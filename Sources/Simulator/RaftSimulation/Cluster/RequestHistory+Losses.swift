@@ -36,6 +36,7 @@ extension RequestHistory {
 
   mutating func lose(_ position: Int, _ loss: RequestRecord.Loss, in record: inout EventRecord) {
     records[position].loss = loss
+    lastChange = record.number
     record.developments.append(.lost(request: position, records[position].value))
   }
 

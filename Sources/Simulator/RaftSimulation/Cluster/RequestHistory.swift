@@ -5,6 +5,8 @@ package struct RequestHistory: Sendable {
   /// The requests, oldest first.
   package internal(set) var records = PagedArray<RequestRecord>()
   var open: [OpenRequest] = []
+  /// The last event in which a request was made, committed, answered or lost.
+  package internal(set) var lastChange: Int = 0
   var chains = CausalChains()
   private var votes = CountedVotes()
 
@@ -34,6 +36,8 @@ package struct RequestHistory: Sendable {
       // A self-approved entry goes stale without any decision.
       noteLosses(in: &record, cluster, horizon: horizon)
     }
+    let hasOutcome = !record.committedRequests.isEmpty || !record.answeredRequests.isEmpty
+    if hasOutcome || record.input.isClientRequest { lastChange = record.number }
     guard isIdle else { return }
     chains = Self.placeholder.chains
     votes = CountedVotes()

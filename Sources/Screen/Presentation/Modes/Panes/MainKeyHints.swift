@@ -28,7 +28,10 @@ enum MainKeyHints {
 
     let bindings: [KeyBinding] = context.keys.bindings
     var keyHints = own
-    for action in actions where !keyHints.contains(where: { $0.actions.contains(action) }) {
+    keyHints.reserveCapacity(own.count + actions.count)
+    var offered = own.flatMap { $0.actions }
+    for action in actions where !offered.contains(action) {
+      offered.append(action)
       // Searching by position avoids copying every binding on the way.
       guard let position = bindings.indices.first(where: { bindings[$0].action == action }) else { continue }
       keyHints.append(KeyHintSpec(action, label: action == .race && offersComparison ? "vs classic Raft" : bindings[position].hint))
