@@ -12,8 +12,11 @@ import Testing
   private var checkCounts: [String: Int] = [:]
   private var seed: UInt64 = 0
 
+  /// These have a stranded value, a repair that does not help, a removed proposer and a proposal that expires.
+  private static let hardSeeds: [UInt64] = [61, 321, 877, 971]
+
   @Test("Each reason holds in an experiment, no count decreases, and the waits add up") mutating func reasons() {
-    for seed in Seeds.range(usual: 2000, sample: 12) {
+    for seed in Array(Seeds.range(usual: 2000, sample: 12)) + Self.hardSeeds {
       self.seed = seed
       let schedule = RandomSchedule.withAnySettings(seed: seed)
       var settings = schedule.cluster.settings
@@ -28,7 +31,7 @@ import Testing
       }
       checkLives(of: run, journal)
     }
-    #expect(Set(checkCounts.keys).isSuperset(of: ["in flight", "fault", "lost", "waiting", "waits"]))
+    #expect(Set(checkCounts.keys).isSuperset(of: ["in flight", "fault", "lost", "stranded", "waiting", "waits"]))
   }
 
   private mutating func check(_ claim: String, _ holds: Bool?, _ text: String, in run: Run) {
@@ -96,6 +99,9 @@ import Testing
     finish(repaired)
     tryElections(from: repaired, afterTicks: lease) { $0 || !$1.isSuperset(of: wanted) }
     tryElections(from: repaired, afterTicks: 0) { !$1.isSuperset(of: wanted) }
+    // A node that is to crash at its next write can still pass on what it has.
+    let stalls = cluster.nodes.filter { $0.crashPoint != nil }.map { Input.stallDisk($0.id, true) }
+    if !stalls.isEmpty { finish(Future(repaired.cluster, after: stalls)) }
     for id in ids where !found.isSuperset(of: wanted) { finish(Future(repaired.cluster, after: [.campaign(id)])) }
     for write in wanted where !found.contains(write) {
       var late = repaired

@@ -84,11 +84,12 @@ extension Cluster {
 
   func faults(of id: NodeID) -> [Fault] {
     guard let node = node(id), !node.isUnknown else { return [] }
-    let conditions: [(Bool, Fault)] = [
-      (!node.isAlive, .down(id)), (node.crashPoint != nil, .armedCrash(id)), (node.isDiskStalled, .stalledDisk(id)),
-      (node.isApplicationHeld, .pausedApplication(id)),
-    ]
-    return conditions.filter { $0.0 }.map { $0.1 }
+    var faults: [Fault] = []
+    if !node.isAlive { faults.append(.down(id)) }
+    if node.crashPoint != nil { faults.append(.armedCrash(id)) }
+    if node.isDiskStalled { faults.append(.stalledDisk(id)) }
+    if node.isApplicationHeld { faults.append(.pausedApplication(id)) }
+    return faults
   }
 
   /// The faults that affect these kinds of message on a link.

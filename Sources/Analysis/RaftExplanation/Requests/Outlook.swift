@@ -11,7 +11,9 @@ package struct Outlook {
 
   package init(_ cluster: Cluster) { self.cluster = cluster }
 
-  /// What an unanswered request waits for. A value is stranded if no node is working on it, and no rehearsal commits it.
+  /// What an unanswered request waits for.
+  ///
+  /// A value is stranded if the leader lacks it, no node will see it through, and no rehearsal commits it.
   package mutating func wait(ofRequestAt position: Int) -> (cause: WaitCause, isStranded: Bool) {
     let record = cluster.requestHistory.records[position]
     let request = TrackedRequest(record)
@@ -31,13 +33,15 @@ package struct Outlook {
     let copies = Whereabouts(of: request, in: cluster)
     let isForwarded = copies.messages.contains { $0.message.kind == .propose }
     let isLookedAfter = copies.proposal != nil || !copies.handovers.isEmpty || isForwarded
-    if isLookedAfter && !hasMembershipChange { return nil }
+    let mayExpire = copies.proposal != nil && cluster.settings.options[.boundProposals]
+    if isLookedAfter && !mayExpire && !hasMembershipChange { return nil }
     let repairs = Self.repairs(of: cluster.faults)
     let campaigns = copies.holders.map { repairs + [.campaign($0)] }
     for inputs in [repairs, []] + campaigns where mayCommit(requestAt: position, after: inputs) { return nil }
     if isLookedAfter {
       let carriers = copies.proposal == nil ? copies.handovers + copies.messages.map { $0.message.to } : [request.node]
       guard let end = rehearsals[repairs]?.latest, let reference = end.referenceNode else { return nil }
+      if case .expired? = end.requestHistory.records[position].mishap?.cause { return .expiring(proposer: request.node) }
       return carriers.first { end.progress(of: $0, at: reference) == nil }.map { .removedCarrier($0) }
     }
     switch cause {
