@@ -65,7 +65,7 @@ import Testing
     for seed in 1...Self.seedCount { expectSame(try ScreenDriver(seed: seed).application, seed: seed, stepCount: 40) }
   }
 
-  @Test("an animation redraws only the messages, and moving the selection does not redraw the votes or events")
+  @Test("an animation redraws the board once, and moving the selection does not redraw the votes or events")
   func drawings() throws {
     let driver = try ScreenDriver()
     driver.application.isAnimationEnabled = true
@@ -81,7 +81,7 @@ import Testing
     #expect(drawings {} == 0)
     #expect(drawings { driver.type("j") } == 2)
     #expect(drawings { driver.type("l") } == 2)
-    for _ in 0..<3 { #expect(drawings { _ = driver.application.elapse(milliseconds: 40) } == 1) }
+    for count in [1, 0, 0] { #expect(drawings { _ = driver.application.elapse(milliseconds: 40) } == count) }
     #expect(drawings { _ = driver.application.elapse(milliseconds: 400) } == 5)
   }
 

@@ -34,7 +34,9 @@ package struct ClassicReplay: Sendable {
     let requests = end.cluster.requestHistory.records
     isComplete = requests.count > Self.requestCountMax
     let lastEvent = isComplete ? requests[Self.requestCountMax].event - 1 : end.eventCount
-    var classic = lane ?? RaceLane(settings: run.settings.withoutFastTrack, lossPermille: 0)
+    var settings = run.settings.withoutFastTrack
+    settings.skipsSelfChecks = true
+    var classic = lane ?? RaceLane(settings: settings, lossPermille: 0)
     for original in RaceInput.all(in: end, after: seenEventCount, through: lastEvent) where !original.isOmitted {
       classic.play(until: original.time)
       classic.transfer(original, action: original.event)

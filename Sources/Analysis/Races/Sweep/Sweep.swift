@@ -47,16 +47,19 @@ public struct Sweep: Sendable {
 
   public var isComplete: Bool { points.count == conditions.count }
 
-  /// Measures one batch of seeds, so that a caller can show progress.
+  /// The number of seeds that have been measured for the next point.
+  package var unfinishedSeedCount: Int { unfinished?.seedCount ?? 0 }
+
+  /// Measures one seed, so that a caller can show progress and take keys.
   public mutating func measureNext() {
     guard !isComplete else { return }
     var point = unfinished.take() ?? Point(condition: conditions[points.count])
-    for _ in 0..<Self.seedsPerBatch {
-      let trial = cluster.advancingSeed(by: point.seedCount)
-      point.classic.add(seed: measure(.classic, of: trial, under: point.condition))
-      point.fast.add(seed: measure(.fast, of: trial, under: point.condition))
-    }
-    if point.dependsOnSeed && point.seedCount < Self.seedCountMax { unfinished = point } else { points.append(point) }
+    let trial = cluster.advancingSeed(by: point.seedCount)
+    point.classic.add(seed: measure(.classic, of: trial, under: point.condition))
+    point.fast.add(seed: measure(.fast, of: trial, under: point.condition))
+    let endsBatch = point.seedCount.isMultiple(of: Self.seedsPerBatch)
+    let isFinished = endsBatch && (!point.dependsOnSeed || point.seedCount >= Self.seedCountMax)
+    if isFinished { points.append(point) } else { unfinished = point }
   }
 
   public mutating func complete() {

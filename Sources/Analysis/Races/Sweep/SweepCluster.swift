@@ -17,6 +17,7 @@ public struct SweepCluster: Sendable {
     settings.given = GivenState()
     settings.mutants = []
     settings.recordsDecisions = false
+    settings.skipsSelfChecks = true
     settings.startsUncontended = true
     lossPermille = options.lossPermille
     let voters = (1...settings.nodeCount).map { NodeID($0) }

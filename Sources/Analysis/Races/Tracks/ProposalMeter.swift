@@ -79,17 +79,14 @@ struct ProposalMeter: Sendable {
 
   /// Records which nodes have learned of each commit.
   private mutating func noteKnowledge(_ cluster: Cluster) {
-    let nodes = cluster.nodes
-    let live = nodes.indices.lazy.filter { nodes[$0].isAlive }.map { nodes[$0].id }
-    if !live.elementsEqual(liveNodes) {
+    if !cluster.hasRunningNodes(liveNodes) {
       // "Everywhere" now means other nodes.
-      liveNodes = Array(live)
+      liveNodes = cluster.nodes.filter { $0.isAlive }.map { $0.id }
       spreading = proposals.indices.filter { proposals[$0].result.isCommitted }
     }
     if spreading.isEmpty { return }
-    let known = nodes.indices.lazy.filter { nodes[$0].isAlive }.map { nodes[$0].observed.knownCommit }.min() ?? 0
-    func knownCommit(at id: NodeID) -> LogIndex { nodes.indices.first { nodes[$0].id == id }.map { nodes[$0].observed.knownCommit } ?? 0 }
-    let knownToLeader = cluster.leader.map(knownCommit) ?? 0
+    let known = cluster.commitKnownToAll
+    let knownToLeader = cluster.leader.map(cluster.observedCommit) ?? 0
     for position in spreading {
       var result = proposals[position].result
       guard let index = result.index, result.delaysEverywhere == nil || !result.isAnswered else { continue }
@@ -99,7 +96,7 @@ struct ProposalMeter: Sendable {
         result.microseconds = elapsed
         result.delaysToCommit = cluster.commits[index]?.delaysAtLeader
       }
-      if !result.isAnswered, knownCommit(at: proposer) >= index {
+      if !result.isAnswered, cluster.observedCommit(at: proposer) >= index {
         result.answeredByEvent = cluster.eventCount
         result.microsecondsAtProposer = elapsed
         result.delaysAtProposer = cluster.commits.delays(of: index, at: [proposer])

@@ -8,7 +8,6 @@ struct StatusLine {
   let view: ClusterView
   let event: Int
   let eventCount: Int
-  /// The playback state, such as `paused` or `playing 2×`, or the state of a live cluster.
   /// What is moving the cursor. Nil while it is paused.
   let mode: String?
   /// Whether the screen shows a live cluster. In that case `mode` warns that key presses affect real nodes, so `mode` is one of the last

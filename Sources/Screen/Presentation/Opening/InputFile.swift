@@ -10,7 +10,7 @@ public enum InputFile {
   public static func text(of bytes: [UInt8], name: String, expected: String) throws(Problem) -> String {
     if bytes.count > InputLimits.fileBytes {
       // Three consecutive zero bytes mean a binary file. Even UTF-16 text never has them.
-      let isBinary: Bool = (0..<1022).contains { bytes[$0] | bytes[$0 + 1] | bytes[$0 + 2] == 0 }
+      let isBinary: Bool = (0..<1022).contains { bytes[$0...].starts(with: [0, 0, 0]) }
       let problem: String = isBinary ? "not a text file" : "is larger than \(InputLimits.fileBytes >> 20) MiB"
       throw Problem(description: "\(name): \(problem); expected \(expected)")
     }

@@ -74,7 +74,8 @@ extension SimulatedNode {
     let broken = settings.mutants.broken
     diskWhileDown.compactsBeyondCommit = broken.contains(.compactionBeyondCommit)
     var node = try RawNode(
-      config: config(settings: settings, seed: seed), storage: diskWhileDown, traceLogger: traceLogger, broken: broken)
+      config: config(settings: settings, seed: seed), storage: diskWhileDown, traceLogger: traceLogger, broken: broken,
+      checksItself: settings.skipsSelfChecks ? false : nil)
     node.fastProposalsSuspended = fastProposalsSuspended
     if settings.startsUncontended { node.replica.proposer.contention.win(since: 0) }
     raft = RunningNode(raw: node)

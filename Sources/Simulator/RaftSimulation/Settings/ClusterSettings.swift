@@ -63,6 +63,8 @@ public struct ClusterSettings: Hashable, Sendable {
   /// proposal. The side-by-side comparison of classic Raft and Fast Raft sets this to avoid making warm-up proposals. Scenario files do not
   /// store this setting.
   package var startsUncontended: Bool = false
+  /// Whether the nodes leave out the checks of their own state, which take a fifth of a measurement. The safety checkers still run.
+  package var skipsSelfChecks: Bool = false
   /// The optional protocol settings that are on.
   public var options: OptionalSettings = []
   /// Whether the cluster replays recordings. If so, each node's state is unknown until its recording begins.

@@ -58,7 +58,8 @@ struct RaceSweepDrawing {
   }
 
   private var conclusion: [StyledText] {
-    guard sweep.isComplete else { return [StyledText("Measuring: \(sweep.points.count) of \(sweep.conditions.count)", .dim)] }
+    let progress = "\(sweep.points.count) of \(sweep.conditions.count), seed \(sweep.unfinishedSeedCount + 1)"
+    guard sweep.isComplete else { return [StyledText("Measuring: " + progress, .dim)] }
     return sweep.verdict.map { StyledText($0, .text, .bold) } + (sweep.remark.map { [StyledText($0)] } ?? [])
   }
 
