@@ -33,15 +33,15 @@ package struct Outlook {
     let copies = Whereabouts(of: request, in: cluster)
     let isForwarded = copies.messages.contains { $0.message.kind == .propose }
     let isLookedAfter = copies.proposal != nil || !copies.handovers.isEmpty || isForwarded
-    let mayExpire = copies.proposal != nil && cluster.settings.options[.boundProposals]
-    if isLookedAfter && !mayExpire && !hasMembershipChange { return nil }
+    let mayGiveUp = copies.proposal != nil && canProposersGiveUp
+    if isLookedAfter && !mayGiveUp && !hasMembershipChange { return nil }
     let repairs = Self.repairs(of: cluster.faults)
     let campaigns = copies.holders.map { repairs + [.campaign($0)] }
     for inputs in [repairs, []] + campaigns where mayCommit(requestAt: position, after: inputs) { return nil }
     if isLookedAfter {
       let carriers = copies.proposal == nil ? copies.handovers + copies.messages.map { $0.message.to } : [request.node]
       guard let end = rehearsals[repairs]?.latest, let reference = end.referenceNode else { return nil }
-      if case .expired? = end.requestHistory.records[position].mishap?.cause { return .expiring(proposer: request.node) }
+      if mayGiveUp && Whereabouts(of: request, in: end).proposal == nil { return .givingUp(proposer: request.node) }
       return carriers.first { end.progress(of: $0, at: reference) == nil }.map { .removedCarrier($0) }
     }
     switch cause {
@@ -49,6 +49,8 @@ package struct Outlook {
     default: return .abandoned(holders: copies.holders)
     }
   }
+
+  private var canProposersGiveUp: Bool { cluster.settings.options[.boundProposals] || cluster.nodes.contains { $0.firstLogIndex > 1 } }
 
   private var hasMembershipChange: Bool {
     let founders = cluster.initialConfState

@@ -39,8 +39,8 @@ package enum WaitCause: Hashable, Sendable {
   case abandoned(holders: [NodeID])
   /// The node that would pass the value on leaves the cluster first.
   case removedCarrier(NodeID)
-  /// The proposal expires first (rule E5).
-  case expiring(proposer: NodeID)
+  /// The proposal will expire, or its proposer will find its index compacted.
+  case givingUp(proposer: NodeID)
   case notMember(NodeID)
   /// The client's node is in a later term, and ignores the leader.
   case laterTerm(NodeID, leader: NodeID)
