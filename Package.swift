@@ -9,9 +9,13 @@ let strict: [SwiftSetting] = Context.environment["FASTRAFT_STRICT"] == "1" ? [.t
 let wholeModule: [String] = ["-whole-module-optimization", "-disable-batch-mode", "-no-emit-module-separately-wmo", "-num-threads", "2"]
 let optimizationFlags: [String] = ["-O", "-assert-config", "Debug"] + wholeModule
 
-/// With `FASTRAFT_OPTIMIZED=1`, debug builds optimize the modules in which the tests spend most of their time.
-let optimized: [SwiftSetting] =
-  Context.environment["FASTRAFT_OPTIMIZED"] == "1" ? [.unsafeFlags(optimizationFlags, .when(configuration: .debug))] : []
+/// The modules that a debug build optimizes. The scripts choose `simulator`, which is as much as a quick first build allows.
+let optimizedModules: Set<String> =
+  switch Context.environment["FASTRAFT_OPTIMIZED"] {
+  case "simulator": ["RaftSimulation"]
+  case "1": ["ClusterView", "Races", "Raft", "RaftSimulation", "RaftVerification", "TerminalUI", "TextFormats"]
+  default: []
+  }
 
 /// Makes each file import what it uses. Embedded Swift requires that, and it keeps all of Foundation from leaking in through a dependency.
 let explicitImports: [SwiftSetting] = strict + [.enableUpcomingFeature("MemberImportVisibility")]
@@ -54,7 +58,9 @@ enum Layer: String {
   func module(
     _ name: String, _ dependencies: [Target.Dependency], exclude: [String] = [], settings: [SwiftSetting] = explicitImports
   ) -> Target {
-    .target(name: name, dependencies: dependencies, path: "Sources/\(rawValue)/\(name)", exclude: exclude, swiftSettings: settings)
+    var settings = settings
+    if optimizedModules.contains(name) { settings.append(.unsafeFlags(optimizationFlags, .when(configuration: .debug))) }
+    return .target(name: name, dependencies: dependencies, path: "Sources/\(rawValue)/\(name)", exclude: exclude, swiftSettings: settings)
   }
 
   func cModule(_ name: String, settings: [CSetting]? = nil, linking: [LinkerSetting]? = nil) -> Target {
@@ -109,22 +115,23 @@ let screen: [Target] = [
   Layer.screen.module(
     "RaftExport",
     session + [
-      "BuiltInFiles", "ClusterView", "ClusterViewBuilder", "Pictures", "Races", "RaftExplanation", "RaftTraces", "TerminalUI", "TextFormats",
+      "BuiltInFiles", "ClusterView", "ClusterViewBuilder", "Pictures", "Races", "RaftExplanation", "RaftTraces", "TerminalUI",
+      "TextFormats",
     ],
     exclude: [
       "lesson-page.html", "lesson-page.js", "page.css", "page.html", "pictures.js", "race-page.html", "race-page.js", "run-page.html",
       "run-page.js",
     ]
     .map { "WebPage/\($0)" }),
-  Layer.screen.module("TerminalUI", [], settings: explicitImports + optimized),
+  Layer.screen.module("TerminalUI", []),
   Layer.screen.module("Themes", ["BuiltInFiles", "TerminalUI", "TextFormats"]),
 ]
 
 let analysis: [Target] = [
-  Layer.analysis.module("ClusterView", ["Raft"], settings: explicitImports + optimized),
+  Layer.analysis.module("ClusterView", ["Raft"]),
   Layer.analysis.module("ClusterViewBuilder", session + ["ClusterView", "RaftExplanation", "TextFormats"]),
   Layer.analysis.module("LatencyTables", ["RaftSimulation", "Tables", "TextFormats"]),
-  Layer.analysis.module("Races", session + ["LatencyTables", "RaftCoding", "TextFormats"], settings: explicitImports + optimized),
+  Layer.analysis.module("Races", session + ["LatencyTables", "RaftCoding", "TextFormats"]),
   Layer.analysis.module("RaftExplanation", session + ["TextFormats"]),
   Layer.analysis.module(
     "RaftLessons", session + ["BuiltInFiles", "ClusterView", "ClusterViewBuilder", "RaftExplanation", "Tables", "TextFormats"]),
@@ -134,15 +141,14 @@ let analysis: [Target] = [
 let simulator: [Target] = [
   Layer.simulator.module("RaftSearch", session + ["TextFormats"]),
   Layer.simulator.module("RaftSession", ["BuiltInFiles", "Raft", "RaftRecording", "RaftSimulation", "TextFormats"]),
-  Layer.simulator.module("RaftSimulation", ["Raft", "TextFormats"], settings: explicitImports + optimized),
+  Layer.simulator.module("RaftSimulation", ["Raft", "TextFormats"]),
   Layer.simulator.module("RaftTranscripts", ["Raft"]),
-  Layer.simulator.module(
-    "RaftVerification", session + ["BuiltInFiles", "RaftSearch", "TextFormats"], settings: explicitImports + optimized),
+  Layer.simulator.module("RaftVerification", session + ["BuiltInFiles", "RaftSearch", "TextFormats"]),
 ]
 
 let libraries: [Target] = [
   Layer.library.cModule("CChecksum"),
-  Layer.library.module("Raft", [], settings: explicitImports + optimized),
+  Layer.library.module("Raft", []),
   Layer.library.module("RaftCoding", ["CChecksum", "Raft"]),
   Layer.library.module("RaftObservation", ["Raft", logging, metrics]),
   Layer.library.module("RaftRecording", ["Raft", "RaftCoding"]),
@@ -165,7 +171,7 @@ let support: [Target] = [
   Layer.support.module("BuiltInFiles", ["CBuiltInFiles"]),
   Layer.support.module("Platform", []),
   Layer.support.module("Tables", ["TextFormats"]),
-  Layer.support.module("TextFormats", [], settings: explicitImports + optimized),
+  Layer.support.module("TextFormats", []),
 ]
 
 let tools: [Target] = [

@@ -1,8 +1,6 @@
 # shellcheck shell=bash
 # Shared by .ci/run and .ci/full: it runs their steps, and reports the times and the skipped tests. It needs Debian 12.
 
-# Everything is built only once.
-export FASTRAFT_INCREMENTAL=${FASTRAFT_INCREMENTAL:-0}
 # shellcheck source=Tools/setup.sh
 source "$(dirname "$0")/../Tools/setup.sh"
 cd "$root" || exit
@@ -142,5 +140,5 @@ start_server_build() {
   mkdir -p .build/ccache
   ln -sf "$(command -v ccache)" .build/ccache/clang
   start "Building the server" 5000 nice -n 19 env CC="$root/.build/ccache/clang" CCACHE_PATH="$toolchain" CCACHE_BASEDIR="$root" \
-    CCACHE_NOHASHDIR=1 Tools/with-huge-pages swift build "${build_options[@]}" --quiet --package-path RealNodes --build-tests
+    CCACHE_NOHASHDIR=1 swift build "${build_options[@]}" --quiet --package-path RealNodes --build-tests
 }

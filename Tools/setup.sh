@@ -50,7 +50,7 @@ elif [ "$(uname)" = Linux ]; then
   # The index cannot be disabled altogether, because SwiftPM discovers tests with it.
   build_options+=(-Xswiftc -index-ignore-system-modules)
   if has ld.lld; then build_options+=(-Xswiftc -use-ld=lld); fi
-  if [ "${FASTRAFT_INCREMENTAL:-1}" = 1 ]; then
+  if [ "${FASTRAFT_INCREMENTAL:-0}" = 1 ]; then
     # Every batch of files repeats some work, so make only one for each core.
     build_options+=(-Xswiftc -driver-batch-size-limit -Xswiftc 1000)
   else
@@ -61,6 +61,9 @@ elif [ "$(uname)" = Linux ]; then
   fi
 fi
 
+# Package.swift reads this. Only the main package gains from it.
+optimize_simulator() { export FASTRAFT_OPTIMIZED=${FASTRAFT_OPTIMIZED:-simulator}; }
+
 # This sed script drops the messages that no option silences: two about the compiler's mode, and one
 # about a flag that Swift Build itself passes.
 drop_noise='
@@ -69,4 +72,4 @@ drop_noise='
   /warning: argument unused during compilation: .-rdynamic/d'
 
 # build OPTION...: runs swift build with the shared options. It leaves standard input and output to the program that runs next.
-build() { "$root/Tools/with-huge-pages" swift build "${build_options[@]}" "$@" </dev/null 2>&1 | LC_ALL=C sed -u "$drop_noise" >&2; }
+build() { swift build "${build_options[@]}" "$@" </dev/null 2>&1 | LC_ALL=C sed -u "$drop_noise" >&2; }

@@ -54,7 +54,7 @@ import Testing
         #expect(!words.contains("import") || line.contains("//"), "\(path):\(number + 1): \(line)")
       }
     }
-    #expect(try SourceTree.text("Package.swift").contains(#"module("Raft", [], settings: explicitImports + optimized)"#))
+    #expect(try SourceTree.text("Package.swift").contains(#"module("Raft", [])"#))
   }
 
   @Test("Three nodes agree")
