@@ -63,7 +63,18 @@ package struct LifeReader: Sendable {
     life.steps = steps.all
     life.waits = waits.listed(under: life.steps)
     life.rivals = steps.rivals
+    notePending()
+  }
+
+  /// The life ends with the same words as the row.
+  private mutating func notePending() {
     life.pending = cause?.wordings.first
+    life.isStranded = false
+    guard cause != nil, let row = life.row else { return }
+    var outlook = Outlook(cluster)
+    let wait = outlook.wait(ofRequestAt: row)
+    life.pending = wait.cause.wordings.first
+    life.isStranded = wait.isStranded
   }
 
   private mutating func read(_ record: EventRecord) {

@@ -20,7 +20,8 @@ extension RequestLife {
     for (position, wait) in waits.enumerated() where position == longest || (!wait.isTravel && wait.microseconds > 0) {
       groups[wait.step].append(Line(text: wait.text, isLongestWait: position == longest))
     }
-    let end = pending.map { [Line(text: "still waiting: \($0)")] } ?? []
+    let state = isStranded ? "stranded" : "still waiting"
+    let end = pending.map { [Line(text: "\(state): \($0)")] } ?? []
     return groups.flatMap { $0 } + end
   }
 

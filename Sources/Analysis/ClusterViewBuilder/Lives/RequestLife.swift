@@ -46,6 +46,7 @@ package struct RequestLife: Sendable {
   package var waits: [Wait] = []
   /// What the request is waiting for at the end of the branch. Nil if it is answered or lost.
   package var pending: String?
+  package var isStranded: Bool = false
   /// Its own messages, and those of the rivals and elections that affected it.
   package var messages: Set<MessageNumber> = []
   /// The indexes that it has had, in order.

@@ -50,7 +50,9 @@ package struct Outlook {
     }
   }
 
-  private var canProposersGiveUp: Bool { cluster.settings.options[.boundProposals] || cluster.nodes.contains { $0.firstLogIndex > 1 } }
+  private var canProposersGiveUp: Bool {
+    cluster.settings.options[.boundProposals] || cluster.nodes.contains { $0.firstLogIndex > 1 || $0.crashPoint != nil }
+  }
 
   private var hasMembershipChange: Bool {
     let founders = cluster.initialConfState
@@ -78,7 +80,9 @@ package struct Outlook {
     let others = Self.repairs(of: faults.filter { !obstruction.names($0) })
     let isOver = endOfWait(for: obstruction.need, ofRequestAt: position)
     for context in [[], others] {
-      guard let ticks = rehearse(named + context, { $0.ticks(until: isOver) }) else { continue }
+      guard let ticks = rehearse(named + context, { $0.ticks { isOver($0) && !Self.lingers(requestAt: position, in: $0) } }) else {
+        continue
+      }
       if rehearse(context, { $0.ticks(atMost: ticks, until: isOver) }) == nil { return true }
     }
     return rehearsals[named]?.isCutShort == true
@@ -93,6 +97,12 @@ package struct Outlook {
       if record.isRead || wasCommitted { return record.answer != nil }
       return record.commit != nil || record.loss != nil
     }
+  }
+
+  /// Whether a lost value is still on a node, where it looks as if it were waiting.
+  private static func lingers(requestAt position: Int, in state: Cluster) -> Bool {
+    let record = state.requestHistory.records[position]
+    return record.loss != nil && !Whereabouts(of: TrackedRequest(record), in: state).holders.isEmpty
   }
 
   /// Disarming a crash would take a crash.

@@ -39,7 +39,8 @@ extension WaitCause {
       return ["\(place), and no node will propose it again", "no node will propose it again"]
     case .removedCarrier(let node):
       return ["\(nodeName(node)) is removed before it can pass the value on", "\(nodeName(node)) is removed first"]
-    case .givingUp(let node): return ["\(nodeName(node)) will give up before a leader takes it", "\(nodeName(node)) will give up"]
+    case .givingUp(let node):
+      return ["\(nodeName(node)) will let go of it before a leader takes it", "\(nodeName(node)) will let go of it"]
     case .notMember(let node):
       return ["\(nodeName(node)) is not a member, so it will never be told", "\(nodeName(node)) is not a member"]
     case .laterTerm(let node, let leader):

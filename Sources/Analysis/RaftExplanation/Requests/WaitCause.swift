@@ -39,7 +39,7 @@ package enum WaitCause: Hashable, Sendable {
   case abandoned(holders: [NodeID])
   /// The node that would pass the value on leaves the cluster first.
   case removedCarrier(NodeID)
-  /// The proposal will expire, or its proposer will find its index compacted.
+  /// The proposer will crash, let the proposal expire, hand it over in vain, or find its index compacted.
   case givingUp(proposer: NodeID)
   case notMember(NodeID)
   /// The client's node is in a later term, and ignores the leader.
