@@ -59,6 +59,10 @@ package struct Fan: Hashable, Sendable {
     contains { $0.status == .received && other.hasMessage(sentIn: $0.endedIn) }
   }
 
+  func hasMessage(endedIn event: Int) -> Bool {
+    wires.indices.contains { wires[$0].message.endedIn == event } || riders.indices.contains { riders[$0].endedIn == event }
+  }
+
   private func hasMessage(sentIn event: Int?) -> Bool {
     wires.indices.contains { wires[$0].message.sentIn == event } || riders.indices.contains { riders[$0].sentIn == event }
   }

@@ -15,12 +15,12 @@ public struct ValueLabels: Sendable {
     // A value that fits is shown whole, wherever it differs.
     let differences: [Int] = texts.indices.map { texts[$0].utf8.count <= length ? 0 : Self.firstDifference(at: $0, in: texts) }
     var short: [String] = zip(texts, differences).map { Self.label($0, differingAt: $1, length: length) }
-    for extra in 1...8 {
-      let clashes: [Int] = Self.clashes(in: short)
-      if clashes.isEmpty { break }
+    var clashes = Self.clashes(in: short)
+    for extra in 1...8 where !clashes.isEmpty {
       for position in clashes { short[position] = Self.label(texts[position], differingAt: differences[position], length: length + extra) }
+      clashes = Self.clashes(in: short)
     }
-    for (number, position) in Self.clashes(in: short).enumerated() {
+    for (number, position) in clashes.enumerated() {
       short[position] = String(texts[position].prefix(max(length - 3, 1))) + "…#\(number + 1)"
     }
     labels = Dictionary(uniqueKeysWithValues: zip(distinct, short).filter(!=))

@@ -72,7 +72,7 @@ package struct RequestDelays: Hashable, Sendable {
   /// Which of the request's delays a wave is, counted from 1.
   package func number(of wave: Wave) -> Int? {
     for fan in wave.fans {
-      let ended = arrivals.lastIndex { arrival in fan.contains { $0.endedIn == arrival } }
+      let ended = arrivals.lastIndex { arrival in fan.hasMessage(endedIn: arrival) }
       if let ended { return ended + 1 }
     }
     let isUnderWay = isWaiting && wave.fans.contains { $0.contains(where: isAwaited) }

@@ -24,7 +24,10 @@ extension Run {
   }
 
   /// The rule that explains an event.
-  public func rule(behind event: Int) -> Rule? { mainLine(of: event)?.rule ?? lines(of: event).last { $0.rule != nil }?.rule }
+  public func rule(behind event: Int) -> Rule? {
+    let lines = lines(of: event)
+    return mainLine(among: lines, of: event)?.rule ?? lines.last { $0.rule != nil }?.rule
+  }
 }
 
 extension EventLine {

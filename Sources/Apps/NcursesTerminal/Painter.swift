@@ -107,7 +107,11 @@ struct Painter {
   }
 
   private mutating func rendition(of style: Style) -> Rendition {
-    if let known = looks.first(where: { $0.style == style }) { return known.rendition }
+    if let known = looks.indices.first(where: { looks[$0].style == style }) {
+      // Styles alternate, so the next search is shortest if this one moves forward.
+      looks.swapAt(known, known / 2)
+      return looks[known / 2].rendition
+    }
     let resolved = theme.resolve(style, at: depth)
     let background = colors.background(resolved.background)
     let foreground = colors.foreground(resolved.foreground, on: background)

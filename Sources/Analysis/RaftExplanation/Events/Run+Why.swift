@@ -38,17 +38,19 @@ extension Run {
   }
 
   package func lines(of record: EventRecord) -> [EventLine] {
-    EventAnalysis(run: self, record: record).lines.enumerated().map { part, claims in
-      let line: EventWording.Line = wording(claims, in: record, isDetailed: false).main
+    let explainer = Explainer(cluster, explaining: record.facts)
+    return EventAnalysis(run: self, record: record).lines.enumerated().map { part, claims in
+      let line: EventWording.Line = wording(claims, in: record, isDetailed: false, explainer).main
       return EventLine(
         event: record.number, part: part, node: line.node, text: line.text, kind: line.kind, rule: line.rule, topic: line.topic,
         isRepetition: line.isRepetition, clauses: line.clauses)
     }
   }
 
-  private func wording(_ claims: LineClaims, in record: EventRecord, isDetailed: Bool) -> EventWording {
+  private func wording(_ claims: LineClaims, in record: EventRecord, isDetailed: Bool, _ explainer: Explainer? = nil) -> EventWording {
     EventWording(
-      explainer: Explainer(cluster, explaining: record.facts), messageNames: messageNames, claims: claims, event: record.number,
+      explainer: explainer ?? Explainer(cluster, explaining: record.facts), messageNames: messageNames, claims: claims,
+      event: record.number,
       facts: record.facts, isDetailed: isDetailed)
   }
 }

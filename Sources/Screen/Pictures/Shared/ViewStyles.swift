@@ -92,12 +92,14 @@ extension NodeView {
   /// The election timer as a bar that shrinks, and the number of ticks left. Nil if the node has no timer.
   package func timerBar(width: Int, role: StyleRole) -> StyledText? {
     guard let timer else { return nil }
-    let number: String = " " + String(timer.ticksLeft).padded(toColumns: max(String(timer.scale).count, 2), .right)
-    let length: Int = max(width - number.count, 0)
+    let number: String = " " + String(timer.ticksLeft).padded(toColumns: max(String(timer.scale).utf8.count, 2), .right)
+    let length: Int = max(width - number.utf8.count, 0)
     let filled: Int = (timer.ticksLeft * length + timer.scale - 1) / timer.scale
     let style: Style = 4 * timer.ticksLeft <= timer.scale ? Style(.candidate, .bold) : Style(role)
-    return StyledText(String(repeating: "━", count: filled), style) + StyledText(String(repeating: "─", count: length - filled), .border)
-      + StyledText(number, style)
+    var bar = StyledText(String(repeating: "━", count: filled), style)
+    bar.append(String(repeating: "─", count: length - filled), .border)
+    bar.append(number, style)
+    return bar
   }
 }
 

@@ -19,8 +19,7 @@ package struct VotesDrawing {
     let tallies = Array(view.tallies.prefix(max(height - 1, 0)))
     let columns = VoteColumns(tallies, nodeCount: view.nodes.count, width: width)
     var lines = [header(columns.showsNames ? "" : "node", columns)]
-    var blocks = blocks(of: tallies, columns, width: width)
-    while blocks.count > 1 && blocks.joined().count >= height { blocks.removeLast() }
+    let blocks = blocks(of: tallies, columns, width: width, height: height)
     var spare: Int = height - 1 - blocks.joined().count
     for (position, block) in blocks.enumerated() {
       if position > 0 && blocks[position - 1].count > 1 && spare > 0 {
@@ -37,18 +36,24 @@ package struct VotesDrawing {
     return StyledText(title.padded(toColumns: columns.labelWidth) + names.joined(), .dim)
   }
 
-  /// Returns the lines of each tally. The first tally and the undecided ones also get their thresholds and notes.
-  private func blocks(of tallies: [VoteTally], _ columns: VoteColumns, width: Int) -> [[StyledText]] {
+  /// Returns the lines of each tally that fits. The first tally and the undecided ones also get their thresholds and notes.
+  private func blocks(of tallies: [VoteTally], _ columns: VoteColumns, width: Int, height: Int) -> [[StyledText]] {
     var explained: Set<[String]> = []
-    return tallies.enumerated().map { position, tally in
+    var blocks: [[StyledText]] = []
+    var lineCount = 0
+    for tally in tallies {
       var block = rows(of: [tally], columns)
-      guard position == 0 || tally.outcome == .open else { return block }
-      let hasNewThresholds = explained.insert(tally.thresholds.map { $0.text }).inserted
-      let verdicts = reason(of: tally, width: width - 2) + (hasNewThresholds ? tally.thresholds.map(text) : []) + obstacle(of: tally)
-      block += verdicts.flatMap { glyphs.show(StyledText("  ") + $0).wrapped(toColumns: width, hangingIndent: 4) }
-      if let note = tally.note { block += glyphs.show(StyledText("  " + note, .dim)).wrapped(toColumns: width, hangingIndent: 2) }
-      return block
+      if blocks.isEmpty || tally.outcome == .open {
+        let hasNewThresholds = explained.insert(tally.thresholds.map { $0.text }).inserted
+        let verdicts = reason(of: tally, width: width - 2) + (hasNewThresholds ? tally.thresholds.map(text) : []) + obstacle(of: tally)
+        block += verdicts.flatMap { glyphs.show(StyledText("  ") + $0).wrapped(toColumns: width, hangingIndent: 4) }
+        if let note = tally.note { block += glyphs.show(StyledText("  " + note, .dim)).wrapped(toColumns: width, hangingIndent: 2) }
+      }
+      lineCount += block.count
+      if lineCount >= height && !blocks.isEmpty { break }
+      blocks.append(block)
     }
+    return blocks
   }
 
   /// Formats the options of tallies that share a title, which only the first line shows.

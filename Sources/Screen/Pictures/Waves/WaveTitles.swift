@@ -21,13 +21,16 @@ struct WaveTitles {
   /// - Parameter subject: The news that the headline tells.
   init(_ drawing: WavesDrawing, waves: [Wave], subject: NewsItem?) {
     var positions: [Int] = []
-    for item in drawing.placed where item.column.fan != nil && item.column.wave != positions.last {
-      positions.append(item.column.wave)
+    var drawn = [[Fan]](repeating: [], count: waves.count)
+    for item in drawing.placed {
+      guard let fan = item.column.fan else { continue }
+      if item.column.wave != positions.last { positions.append(item.column.wave) }
+      drawn[item.column.wave].append(fan)
     }
     func number(ofWaveAt position: Int, for request: RequestDelays) -> Int? {
-      let drawn = drawing.placed.filter { $0.column.wave == position }.compactMap { $0.column.fan }
+      guard let number = request.number(of: waves[position]) else { return nil }
       // A number above nothing but other values would seem to be theirs.
-      return drawn.allSatisfy { Self.isAboutOtherValues($0, than: request) } ? nil : request.number(of: waves[position])
+      return drawn[position].allSatisfy { Self.isAboutOtherValues($0, than: request) } ? nil : number
     }
     let requests = drawing.view.requestDelays.filter { request in
       !drawing.look.isOnStage && positions.contains { number(ofWaveAt: $0, for: request) != nil }

@@ -14,7 +14,7 @@ import TerminalUI
 struct FrameCache: Sendable {
   /// Every input that affects how a pane is drawn.
   private struct PaneKey: Equatable, Sendable {
-    let state: Panes?
+    let state: Panes
     var viewModel: CachedViewModel.Key?
     let ui: RenderContext.UIState
     var summary: SummaryKey?
@@ -45,7 +45,7 @@ struct FrameCache: Sendable {
   private var summaryKey: SummaryKey?
   private var history = RecentHistory()
   private var pictures: [Pane: PanePicture] = [:]
-  private var inspector: (key: PaneKey, cells: CellBuffer)?
+  private var inspector: (pane: InspectorPane, glyphs: GlyphSet, cells: CellBuffer)?
   private var exhibit: ExhibitPicture?
   /// A long run has tens of thousands of milestones, too many to go through in every frame of an animation.
   private var timeline: (position: CachedViewModel.Position, width: Int, view: TimelineView)?
@@ -65,7 +65,6 @@ struct FrameCache: Sendable {
       followedID = followed?.life.id
       viewModel = nil
       pictures = [:]
-      inspector = nil
     }
     if let known = viewModel(at: source, allowsOverview: true), known.key.indexes == indexes {
       if known.key.overviewWidth ?? .max >= overviewWidth ?? .max { return known }
@@ -137,7 +136,7 @@ struct FrameCache: Sendable {
     drawingCount += 1
     let hitCount = canvas.hits.count
     let sceneCount = canvas.hosted.pictures.count
-    let tokens = canvas.holdingTokens { key.state?.draw(pane, in: rect, on: &$0, context) }
+    let tokens = canvas.holdingTokens { key.state.draw(pane, in: rect, on: &$0, context) }
     pictures[pane] = PanePicture(
       key: key, cells: canvas.buffer.part(rect), hits: Array(canvas.hits[hitCount...]),
       scenes: Array(canvas.hosted.pictures[sceneCount...]), tokens: tokens)
@@ -145,15 +144,12 @@ struct FrameCache: Sendable {
 
   private mutating func drawInspector(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     guard !rect.isEmpty else { return }
-    var ui = context.ui
-    ui.time = nil
-    let key = PaneKey(state: nil, viewModel: viewModel?.key, ui: ui)
-    if let inspector, inspector.key == key { return canvas.buffer.put(inspector.cells, at: rect.origin) }
-    var drawing = InspectorDrawing()
-    drawing.add(fields: context.source.fields(of: ui.selectedNode, after: context.cursor), earlier: [], watched: nil)
-    drawing.add(details: context.source.details(message: ui.selectedMessage, in: context.cluster))
-    canvas.paint { drawing.drawPane(titled: "Inspector: \(context.cluster.name(of: ui.selectedNode))", in: rect, on: &$0) }
-    inspector = (key, canvas.buffer.part(rect))
+    let pane = InspectorPane(context)
+    if let inspector, inspector.pane == pane, inspector.glyphs == canvas.glyphs, inspector.cells.size == rect.size {
+      return canvas.buffer.put(inspector.cells, at: rect.origin)
+    }
+    pane.draw(in: rect, on: &canvas)
+    inspector = (pane, canvas.glyphs, canvas.buffer.part(rect))
   }
 
   private mutating func drawTimeline(of source: any EventSource, hidesFuture: Bool, in rect: Rect, on canvas: inout Canvas) {

@@ -50,7 +50,7 @@ extension CellBuffer {
     var x = rect.x + column
     let isVisible = row >= 0 && y >= area.y && y < area.maxY
     if let count = text.singleCellCount {
-      if isVisible { place(text.unicodeScalars, style, from: x, y: y, in: area.x..<area.maxX) }
+      if isVisible { place(text, count: count, style, from: x, y: y, in: area.x..<area.maxX) }
       return column + count
     }
     for character in text {

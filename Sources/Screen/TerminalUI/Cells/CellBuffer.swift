@@ -81,19 +81,26 @@ public struct CellBuffer: Hashable, Sendable {
     if glyph.width == 2 { cells[index + 1] = Cell(scalar: " ", style: style, width: 0) }
   }
 
-  /// An optimized form of ``place(_:_:x:y:)`` that stores consecutive single-column scalars, clipped to `columns`.
-  mutating func place(_ scalars: String.UnicodeScalarView, _ style: Style, from start: Int, y: Int, in columns: Range<Int>) {
-    var x = start
-    for scalar in scalars {
-      if x >= columns.upperBound { return }
-      if x >= columns.lowerBound {
-        let index = y * size.width + x
-        if cells[index].width != 1 { blankPartner(ofColumn: x, row: y) }
-        var style = style
-        if style.surface == nil { style.surface = cells[index].style.surface }
-        cells[index] = Cell(scalar: scalar, style: style)
+  /// An optimized form of ``place(_:_:x:y:)`` that stores `count` single-column scalars, clipped to `columns`.
+  mutating func place(_ text: String, count: Int, _ style: Style, from start: Int, y: Int, in columns: Range<Int>) {
+    let shown = (start..<start + count).clamped(to: columns)
+    guard !shown.isEmpty else { return }
+    blankPartner(ofColumn: shown.lowerBound, row: y)
+    blankPartner(ofColumn: shown.upperBound - 1, row: y)
+    let rowStart = y * size.width
+    var text = text
+    cells.withUnsafeMutableBufferPointer { buffer in
+      let cells = buffer
+      func store(_ scalar: Unicode.Scalar, at x: Int) {
+        cells[rowStart + x] = Cell(scalar: scalar, style: style.on(style.surface ?? cells[rowStart + x].style.surface))
       }
-      x += 1
+      if text.utf8.count == count {
+        text.withUTF8 { bytes in
+          for x in shown { store(Unicode.Scalar(bytes[x - start]), at: x) }
+        }
+      } else {
+        for (offset, scalar) in text.unicodeScalars.enumerated() where shown.contains(start + offset) { store(scalar, at: start + offset) }
+      }
     }
   }
 

@@ -15,12 +15,25 @@ extension String {
   /// The display width if every scalar is `isSingleCell`. Otherwise nil, and the text must be measured character by character.
   var singleCellCount: Int? {
     var text: String = self
-    if text.withUTF8({ $0.allSatisfy { $0 >= 0x20 && $0 < 0x7F } }) { return utf8.count }
-    var count: Int = 0
-    for scalar in unicodeScalars {
-      guard scalar.isSingleCell else { return nil }
-      count += 1
+    // Decoding by hand is several times faster than the scalar view. No single-cell scalar has more than three bytes.
+    return text.withUTF8 { bytes in
+      var count = 0
+      var position = 0
+      while position < bytes.count {
+        var value = UInt32(bytes[position])
+        position += 1
+        count += 1
+        if value >= 0x20 && value < 0x7F { continue }
+        guard value >= 0xC0 && value < 0xF0 else { return nil }
+        let end = position + (value < 0xE0 ? 1 : 2)
+        value &= 0x1F
+        while position < end {
+          value = value << 6 | UInt32(bytes[position] & 0x3F)
+          position += 1
+        }
+        guard Unicode.Scalar(value)?.isSingleCell == true else { return nil }
+      }
+      return count
     }
-    return count
   }
 }

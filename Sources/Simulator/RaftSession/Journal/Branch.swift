@@ -15,8 +15,8 @@ public struct Branch: Hashable, Sendable {
   public internal(set) var inputs: [Input] = []
   /// The events after the fork that are marked on the timeline, in order.
   public internal(set) var ownMilestones: [Milestone] = []
-  /// The raw kinds of those milestones. The timeline reads tens of thousands of them for each frame, so they lie close together.
-  var ownKinds: [UInt8] = []
+  /// The marks of those milestones. The timeline reads tens of thousands of them for each frame, so they lie close together.
+  var ownMarks: [MilestoneMark] = []
 
   /// The events after the fork whose input was impossible, in order.
   var rejectedEvents: [Int] = []
@@ -39,7 +39,7 @@ public struct Milestone: Hashable, Sendable {
 }
 
 /// A milestone without its development, which is slow to load for every column of a timeline.
-package struct MilestoneMark: Sendable {
+package struct MilestoneMark: Hashable, Sendable {
   package let event: Int
   let rawKind: UInt8
 

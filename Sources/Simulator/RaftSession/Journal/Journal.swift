@@ -43,27 +43,28 @@ struct Journal: Hashable, Sendable {
     return milestones(of: parent, in: events.lowerBound...min(events.upperBound, line.forkEvent)) + found
   }
 
-  /// Returns the last of the most important milestones in a range of events.
+  /// Returns the last of the most important milestones in each range of events. The ranges must be in order, without gaps.
   ///
   /// - Parameter importances: The importance of each kind, by its raw value.
-  func topMilestone(of branch: Branch.ID, in events: ClosedRange<Int>, importances: [Int]) -> MilestoneMark? {
-    var top: MilestoneMark?
-    var topImportance = Int.min
-    if let parent = branches[branch].parent, events.lowerBound <= branches[branch].forkEvent {
-      let inherited = events.lowerBound...min(events.upperBound, branches[branch].forkEvent)
-      top = topMilestone(of: parent, in: inherited, importances: importances)
-      if let top { topImportance = importances[Int(top.rawKind)] }
+  func topMilestones(of branch: Branch.ID, in ranges: [ClosedRange<Int>], importances: [Int], through end: Int = .max) -> [MilestoneMark?] {
+    let line = branches[branch]
+    let inherited = line.parent.map { topMilestones(of: $0, in: ranges, importances: importances, through: min(end, line.forkEvent)) }
+    var tops = inherited ?? Array(repeating: nil, count: ranges.count)
+    let marks = line.ownMarks
+    var position = line.ownMilestones.position(ofFirstAfter: (ranges.first?.lowerBound ?? 0) - 1)
+    for place in ranges.indices {
+      let last = min(ranges[place].upperBound, end)
+      var topImportance = tops[place].map { importances[Int($0.rawKind)] } ?? .min
+      var topPosition = -1
+      while position < marks.count && marks[position].event <= last {
+        let importance = importances[Int(marks[position].rawKind)]
+        if importance >= topImportance { topPosition = position }
+        topImportance = max(topImportance, importance)
+        position += 1
+      }
+      if topPosition >= 0 { tops[place] = marks[topPosition] }
     }
-    let own = branches[branch].ownMilestones
-    let kinds = branches[branch].ownKinds
-    var topPosition: Int?
-    for position in own.position(ofFirstAfter: events.lowerBound - 1)..<own.position(ofFirstAfter: events.upperBound) {
-      let importance = importances[Int(kinds[position])]
-      guard importance >= topImportance else { continue }
-      topImportance = importance
-      topPosition = position
-    }
-    return topPosition.map { MilestoneMark(event: own[$0].event, rawKind: kinds[$0]) } ?? top
+    return tops
   }
 
   func rejectedEvents(on branch: Branch.ID) -> [Int] {
@@ -78,7 +79,7 @@ struct Journal: Hashable, Sendable {
     if case .impossible? = record.facts.first { branches[branch].rejectedEvents.append(event) }
     for development in record.developments {
       branches[branch].ownMilestones.append(Milestone(event: event, development))
-      branches[branch].ownKinds.append(development.kind.rawValue)
+      branches[branch].ownMarks.append(MilestoneMark(event: event, rawKind: development.kind.rawValue))
     }
   }
 

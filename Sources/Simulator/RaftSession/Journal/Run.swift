@@ -64,7 +64,7 @@ public struct Run: Sendable {
   /// The last of the most important milestones in each range of events that has any.
   package func topMilestones(in ranges: [ClosedRange<Int>], importance: (ChangeKind) -> Int) -> [MilestoneMark] {
     let importances = ChangeKind.allCases.map(importance)
-    return ranges.compactMap { journal.topMilestone(of: branch, in: $0, importances: importances) }
+    return journal.topMilestones(of: branch, in: ranges, importances: importances).compactMap { $0 }
   }
 }
 

@@ -23,7 +23,7 @@ struct EventAnalysis {
     var prefix: [Fact] = []
     // Replaying is slow, and few events need it.
     let before: Cluster? =
-      run.settings.options[.votesByID] && record.facts.contains(where: Self.fillsGap) ? run.at(record.number - 1).cluster : nil
+      record.facts.contains(where: Self.fillsGap) && run.settings.options[.votesByID] ? run.at(record.number - 1).cluster : nil
     for (position, fact) in record.facts.enumerated() {
       switch fact {
       case .was, .leaderLastIndex:
