@@ -45,7 +45,11 @@ struct ResultBuilder {
 
   /// Why a committed value did not simply take the fast track, longest first. Empty if it did, or if nothing offered it.
   var detour: [String] {
-    if let lostIndex { return lostIndex.wordings }
+    if let lostIndex {
+      guard request.keptBy != nil else { return lostIndex.wordings }
+      // An election takes far longer than a retry.
+      return lostIndex.wordings.map { $0 + ", and waited for an election" } + ["it waited for an election"]
+    }
     if let leader = request.keptBy {
       let name = nodeName(leader)
       let wasReported = request.fallBacks.contains { $0.cause == .recovered(by: leader) }

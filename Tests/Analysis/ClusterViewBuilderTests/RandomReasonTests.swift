@@ -12,8 +12,8 @@ import Testing
   private var checkCounts: [String: Int] = [:]
   private var seed: UInt64 = 0
 
-  /// These have a stranded value, a repair that does not help, a removed proposer and proposers that let go.
-  private static let hardSeeds: [UInt64] = [61, 321, 877, 971, 101_288, 101_941]
+  /// These have stranded values, repairs that do not help, proposers that are removed or let go, and a vote that outlasts its entry.
+  private static let hardSeeds: [UInt64] = [61, 321, 877, 971, 101_288, 101_941, 200_444]
 
   @Test("Each reason holds in an experiment, no count decreases, and the waits add up") mutating func reasons() {
     for seed in Array(Seeds.range(usual: 2000, sample: 12)) + Self.hardSeeds {

@@ -5,8 +5,10 @@ import Raft
 /// Remembering one copy saves searching every log and message again after each event.
 enum SurvivingCopy: Sendable {
   case log(NodeID, EntryPosition)
-  /// A node proposes or holds the value, has self-approved it, or has it only on a disk. It was found when this index was the last committed.
+  /// A node proposes or holds the value, or has it only on a disk. It was found when this index was the last committed.
   case node(NodeID, lastCommitted: LogIndex)
+  /// Whether self-approved entries can commit depends on several nodes and on their votes, so any event may end that.
+  case selfApproved
   /// A forwarded proposal has no position.
   case message(MessageNumber, EntryPosition?)
 }
@@ -45,6 +47,7 @@ struct CopyChanges {
     switch copy {
     case .log(let node, let position): shortenedLogs.contains(node) || !horizon.admits(position)
     case .node(let node, let lastCommitted): lastCommitted != horizon.lastCommitted || changedNode == nil || changedNode == node
+    case .selfApproved: true
     case .message(let number, let position): removedMessages.contains(number) || position.map(horizon.admits) == false
     }
   }
@@ -120,7 +123,7 @@ extension Cluster {
       if isQueued || hasCopy(node.disk) { return atNode }
       if let saved = node.savedDisk?.storage, hasCopy(saved) || saved.slots.contains(where: canCommit) { return atNode }
     }
-    return keeperOfSelfApproved(where: canCommit).map { .node($0, lastCommitted: horizon.lastCommitted) }
+    return keeperOfSelfApproved(where: canCommit) == nil ? nil : .selfApproved
   }
 
   /// A node through which a value that is only self-approved can still commit. Under rule E5, nobody votes for a stale entry, and only
