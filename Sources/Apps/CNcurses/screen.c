@@ -110,8 +110,18 @@ static attr_t attributes_of(int attributes) {
 }
 
 static void put(int row, int column, const wchar_t *text, attr_t attributes, int pair) {
-  cchar_t cell;
-  if (fill_cell(&cell, text, attributes, pair)) mvadd_wch(row, column, &cell);
+  // Most cells repeat their neighbour, in a line or a gap, and setcchar is slow.
+  static struct { wchar_t letter; attr_t attributes; int pair; cchar_t cell; } last;
+  wchar_t letter = text[1] == 0 ? text[0] : 0;
+  bool is_repeat = letter != 0 && letter == last.letter && attributes == last.attributes && pair == last.pair;
+  if (!is_repeat) {
+    last.letter = 0;
+    if (!fill_cell(&last.cell, text, attributes, pair)) return;
+    last.letter = letter;
+    last.attributes = attributes;
+    last.pair = pair;
+  }
+  mvadd_wch(row, column, &last.cell);
 }
 
 void terminal_put(int row, int column, const uint32_t *scalars, int count, int width, int attributes, int pair) {

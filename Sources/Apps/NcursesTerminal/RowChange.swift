@@ -28,7 +28,7 @@ struct RowChange {
     return start < end ? start..<end : nil
   }
 
-  /// A cell has padding only at its end, which its size leaves out.
+  /// A cell has no padding.
   func isChanged(_ x: Int) -> Bool {
     guard let former else { return true }
     return memcmp(cells + x, former + x, MemoryLayout<Cell>.size) != 0

@@ -36,7 +36,7 @@ struct Timeline {
 
   private func drawLabels(head: Int, in track: Rect, on canvas: inout Canvas) {
     var taken: [Range<Int>] = [head..<head + 1]
-    for mark in view.marks {
+    for mark in view.marks.prefix(while: { $0.label != nil }) {
       let column: Int = view.place(of: mark.event, among: track.width)
       guard let label = mark.label, column == head || !taken.contains(where: { $0.contains(column) }) else { continue }
       let text: StyledText = canvas.glyphs.show(StyledText(" \(label) ", mark.kind.role))

@@ -60,7 +60,8 @@ extension ClusterScreen {
     let shown = isCovered ? session : session.beforeMotion
     let source = shown.source
     let isPresenting = shown.presenter.isOn
-    let indexes = shownIndexes(width: panes.focus.pane == .logs ? size.width : size.width * 3 / 5, lastIndex: source.lastIndex)
+    let indexes = shownIndexes(
+      width: panes.focus.pane == .logs ? size.width : ScreenLayout.logsWidthMax(in: size), lastIndex: source.lastIndex)
     let isOverview = allowsOverview && ScreenLayout.Kind(size, isPresenting: isPresenting) == .compact
     let viewModel = cache.updateViewModel(
       of: source, names: shown.names, followed: shown.followed, indexes: indexes, overviewWidth: isOverview ? size.width : nil)

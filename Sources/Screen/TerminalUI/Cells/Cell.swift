@@ -1,8 +1,8 @@
 /// One character cell. It holds no references, so buffers of cells are copied as plain memory.
 public struct Cell: Hashable, Sendable {
-  /// The character's Unicode scalars, packed at 21 bits each, lowest bits first. `low` holds the first three and `high` the next three.
+  /// The character's Unicode scalars, lowest bits first. `low` holds three of 21 bits and `high` two of 16, so that a cell has 16 bytes.
   private var low: UInt64
-  private var high: UInt64 = 0
+  private var high: UInt32 = 0
   public var style: Style
   /// The width in columns: 1 for a normal character, 2 for the first cell of a wide character and 0 for its second cell.
   public var width: UInt8
@@ -15,13 +15,16 @@ public struct Cell: Hashable, Sendable {
     self.init(character: character, style: style, width: 1)
   }
 
-  /// Creates a cell from the character's first six Unicode scalars. Any others are dropped, because terminals store fewer than six scalars
-  /// per cell anyway.
+  /// Creates a cell from the character's first five Unicode scalars, which is all that ncurses stores. The last two are kept
+  /// only if they are in the Basic Multilingual Plane.
   init(character: Character, style: Style, width: UInt8) {
     self.init(scalar: "\0", style: style, width: width)
-    for (position, scalar) in character.unicodeScalars.prefix(6).enumerated() {
-      let bits: UInt64 = UInt64(scalar.value) << (UInt64(position % 3) * Self.scalarBits)
-      if position < 3 { low |= bits } else { high |= bits }
+    for (position, scalar) in character.unicodeScalars.prefix(5).enumerated() {
+      if position < 3 {
+        low |= UInt64(scalar.value) << (UInt64(position) * Self.scalarBits)
+      } else if scalar.value <= UInt16.max {
+        high |= scalar.value << ((position - 3) * UInt16.bitWidth)
+      }
     }
   }
 
@@ -37,8 +40,9 @@ public struct Cell: Hashable, Sendable {
   /// The character to display. The second cell of a wide character holds a space that is never drawn.
   public var character: Character {
     if let scalar { return Character(scalar) }
-    let values: [UInt64] = [low, high].flatMap { word in (0..<3).map { word >> ($0 * Self.scalarBits) & Self.scalarMask } }
-    return Character(String(String.UnicodeScalarView(values.prefix { $0 != 0 }.compactMap { Unicode.Scalar(UInt32($0)) })))
+    let first = (0..<3).map { (position: UInt64) in UInt32(low >> (position * Self.scalarBits) & Self.scalarMask) }
+    let values = first + [high & UInt32(UInt16.max), high >> UInt16.bitWidth]
+    return Character(String(String.UnicodeScalarView(values.prefix { $0 != 0 }.compactMap { Unicode.Scalar($0) })))
   }
 
   /// The character's only scalar, or nil if it has combining marks.

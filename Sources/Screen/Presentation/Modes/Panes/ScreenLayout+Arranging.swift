@@ -60,6 +60,12 @@ extension ScreenLayout {
   static let heightForTallBanner: Int = 30
   static let tallBannerRows: Int = 3
 
+  /// More than the logs get beside the board's messages.
+  static func logsWidthMax(in size: Size) -> Int {
+    let hasInspector = size.width >= widthForInspector && Kind(size, isPresenting: false) == .wide
+    return (size.width - (hasInspector ? inspectorWidth : 0)) * 3 / 5
+  }
+
   /// Whether free play also works on an upright phone, where 80 columns would be too small to read.
   static func canStackPanes(in session: Session) -> Bool {
     session.preferences.isHosted && !session.isLesson && !session.isReadOnly
