@@ -1,5 +1,6 @@
 import ClusterView
 import Pictures
+import Raft
 import TerminalUI
 
 /// What a wide screen shows of the selected node and message. Most events leave it unchanged.
