@@ -20,18 +20,30 @@ import Testing
       var run = Run(settings: schedule.cluster.settings)
       for input in schedule.inputs {
         _ = run.apply(input)
-        guard run.cursor % 10 == 0 else { continue }
-        var screen = ClusterScreen(run: run)
-        let overview = screen.frame(size: Self.size, glyphs: .unicode)
-        var key = try #require(screen.cache.viewModel?.key)
-        try #require(key.overviewWidth != nil)
-        key.overviewWidth = nil
-        screen.cache.viewModel = CachedViewModel(screen.session.source, key)
-        let complete = screen.frame(size: Self.size, glyphs: .unicode)
-        try #require(screen.cache.viewModel?.key == key)
-        try #require(overview.picture() == complete.picture(), "seed \(seed), event \(run.cursor)")
+        if run.cursor % 10 == 0 { try requireSameFrames(of: run) }
       }
     }
+  }
+
+  @Test("It does so in a calm run, whose older exchanges it leaves out") func calmFrames() throws {
+    var run = Start(newCluster: ClusterSettings(nodeCount: 5, seed: 4, fastPath: true)).run
+    try run.perform(line: "load 10")
+    for event in stride(from: 200, to: 300, by: 7) {
+      run.seek(to: event)
+      try requireSameFrames(of: run)
+    }
+  }
+
+  private func requireSameFrames(of run: Run) throws {
+    var screen = ClusterScreen(run: run)
+    let overview = screen.frame(size: Self.size, glyphs: .unicode)
+    var key = try #require(screen.cache.viewModel?.key)
+    try #require(key.overviewWidth != nil)
+    key.overviewWidth = nil
+    screen.cache.viewModel = CachedViewModel(screen.session.source, key)
+    let complete = screen.frame(size: Self.size, glyphs: .unicode)
+    try #require(screen.cache.viewModel?.key == key)
+    try #require(overview.picture() == complete.picture(), "seed \(run.settings.seed), event \(run.cursor)")
   }
 
   @Test("Keys that are typed ahead of the next frame still find the messages") func typedAhead() throws {

@@ -17,7 +17,8 @@ extension WaitCause {
       return ["it waits for a new leader, because \(nodeName(leader)) has no majority", "it waits for a new leader"]
     case .staleLeader(let node, let hasSuccessor):
       let name = nodeName(node)
-      return [hasSuccessor ? "\(name) is a stale leader, without a majority" : "the leader \(name) has no majority"]
+      guard hasSuccessor else { return ["the leader \(name) has no majority"] }
+      return ["\(name) is a stale leader, without a majority", "\(name) is a stale leader"]
     case .catchUp(let nodes): return ["\(nodeNames(nodes)) must catch up first"]
     case .heartbeat(let leader): return ["it waits for \(nodeName(leader))'s next heartbeat", "it waits for a heartbeat"]
     case .resend(let node): return ["it waits for \(nodeName(node))'s timer to send it again", "it waits to be sent again"]
