@@ -20,15 +20,23 @@ export function encodeBase85(bytes) {
   return new TextDecoder().decode(codes.subarray(0, bytes.length + groupCount));
 }
 
+/** The loop over a group is written out, because this delays the page's start. */
+function decodeGroups(codes, values, words) {
+  for (let start = 0, offset = 0; start < codes.length; start += 5, offset += 4) {
+    let word = values[codes[start]] * 85 + values[codes[start + 1]];
+    word = word * 85 + values[codes[start + 2]];
+    word = word * 85 + values[codes[start + 3]];
+    words.setInt32(offset, (Math.imul(word, 85) + values[codes[start + 4]]) | 0);
+  }
+}
+
 export function decodeBase85(text) {
   const groupCount = Math.ceil(text.length / 5);
+  const codes = new Uint8Array(5 * groupCount);
+  new TextEncoder().encodeInto(text, codes);
   // The highest digit makes up for the characters that were cut off.
-  const codes = new TextEncoder().encode(text.padEnd(5 * groupCount, DIGITS[84]));
+  codes.fill(DIGITS.charCodeAt(84), text.length);
   const words = new DataView(new ArrayBuffer(4 * groupCount));
-  for (let group = 0; group < groupCount; group++) {
-    let word = 0;
-    for (let place = 0; place < 5; place++) word = (Math.imul(word, 85) + VALUES[codes[5 * group + place]]) | 0;
-    words.setInt32(4 * group, word);
-  }
+  decodeGroups(codes, VALUES, words);
   return new Uint8Array(words.buffer, 0, text.length - groupCount);
 }

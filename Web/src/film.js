@@ -5,6 +5,8 @@ import { paintFrame, readPoster } from "./film-frame.js";
 import { ScenePainter } from "./painter/painter.js";
 
 const PAINT_MILLISECONDS = 40;
+/** The first picture stands still until this long after the page was opened, so that the film does not slow the module's start. */
+const START_MILLISECONDS = 700;
 /** The film stops after this long without a sign of the visitor, so that a forgotten tab costs nothing. */
 const UNATTENDED_MILLISECONDS = 60000;
 
@@ -36,6 +38,7 @@ export class Film {
   }
 
   async load() {
+    await new Promise((resolve) => setTimeout(resolve, START_MILLISECONDS - performance.now()));
     this.frames = await new Response(unpacked(element("film-data").textContent)).json();
     this.pause(this.isPaused);
   }
