@@ -3,9 +3,12 @@
 // usage: node Web/assemble.js MODULE.wasm VERSION [--debug]
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { recordFilm } from "./film.js";
+import { snapshot } from "./snapshot.js";
 import { encodeBase85 } from "./src/base85.js";
 
 const [modulePath, version, option] = process.argv.slice(2);
@@ -25,7 +28,17 @@ const escaped = (text) => text.replace(/&/g, "&amp;").replace(/</g, "&lt;");
 const packed = (bytes) => encodeBase85(gzipSync(bytes, { level: 9 }));
 
 /** Zopfli writes the same format about 4% shorter, but is too slow for the large debug module. */
-const tightlyPacked = (path) => encodeBase85(execFileSync("zopfli", ["--i5", "-c", path], { maxBuffer: Infinity }));
+function tightlyPacked(bytes) {
+  // It reads only files.
+  const folder = mkdtempSync(join(tmpdir(), "fastraft-"));
+  const path = join(folder, "fastraft.wasm");
+  try {
+    writeFileSync(path, bytes);
+    return encodeBase85(execFileSync("zopfli", ["--i5", "-c", path], { maxBuffer: Infinity }));
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
 
 /** A browser can paint and run scripts only between elements. Chromium reads plain text twice as fast as a script's. */
 function inPieces(text) {
@@ -33,7 +46,6 @@ function inPieces(text) {
   return pieces.map((piece) => `<span>${piece}</span>`).join("");
 }
 
-const moduleBytes = readFileSync(modulePath);
 const script = bundle("Web/src/start.js");
 const style = ["page", "stage", "lists", "play", "sheet", "timeline"].map((name) => readFileSync(`Web/${name}.css`, "utf8")).join("\n");
 const parts = {
@@ -41,7 +53,6 @@ const parts = {
   style,
   version: escaped(version),
   worker: bundle("Web/src/worker.js"),
-  module: inPieces(option === "--debug" ? packed(moduleBytes) : tightlyPacked(modulePath)),
   example: escaped(readFileSync("Web/example.lesson", "utf8")),
   licences: escaped(["Web/notices.txt", "LICENSE"].map((path) => readFileSync(path, "utf8")).join("\n")),
   policy: [
@@ -49,7 +60,9 @@ const parts = {
     "worker-src blob:", "img-src data:", "base-uri 'none'", "form-action 'none'",
   ].join("; "),
 };
-recordFilm(moduleBytes).then(({ frames, poster }) => {
+snapshot(readFileSync(modulePath)).then(async (moduleBytes) => {
+  const { frames, poster } = await recordFilm(moduleBytes);
+  parts.module = inPieces(option === "--debug" ? packed(moduleBytes) : tightlyPacked(moduleBytes));
   parts.film = packed(JSON.stringify(frames));
   parts.poster = JSON.stringify(poster).replace(/</g, "\\u003c");
   process.stdout.write(readFileSync("Web/page.html", "utf8").replace(/\{\{(\w+)\}\}/g, (_, name) => parts[name]));

@@ -21,7 +21,7 @@ export function encodeFields(fields) {
 export async function instantiate(module) {
   const printed = [];
   const { exports } = await WebAssembly.instantiate(module, { env: { putchar: (byte) => printed.push(byte) } });
-  return (fields) => {
+  const respond = (fields) => {
     const request = encodeFields(fields);
     try {
       // Memory can grow during a call, so take its buffer afterwards.
@@ -34,4 +34,6 @@ export async function instantiate(module) {
       throw error;
     }
   };
+  respond.memory = exports.memory;
+  return respond;
 }

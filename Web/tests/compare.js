@@ -8,6 +8,7 @@ import { spawn } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { cpus } from "node:os";
 import { createInterface } from "node:readline";
+import { snapshot } from "../snapshot.js";
 import { encodeFields, instantiate } from "../src/module.js";
 import { LARGE_NUMBER_COMMANDS, largeNumberFiles, OVERSIZED_TRACES, RandomInputs } from "./inputs.js";
 
@@ -17,7 +18,7 @@ if (!nativePath) {
   console.error("usage: node Web/tests/compare.js [--sample] MODULE.wasm NATIVE-PAGE [INPUTS [FIRST-SEED]]");
   process.exit(2);
 }
-const compiled = new WebAssembly.Module(readFileSync(modulePath));
+const compiled = snapshot(readFileSync(modulePath)).then(WebAssembly.compile);
 const SIZES = [[80, 24], [108, 30], [120, 36], [160, 44]];
 const STAGE_SIZES = [[44, 18], [70, 12], [64, 30], [126, 24]];
 const INPUTS_PER_SEED = 250;
@@ -38,7 +39,7 @@ async function inParallel(cases, act) {
 /** The two screens, in step. */
 class Pair {
   async start(size) {
-    this.respond = await instantiate(compiled);
+    this.respond = await instantiate(await compiled);
     this.native = spawn(nativePath, { stdio: ["pipe", "pipe", "inherit"] });
     this.lines = createInterface({ input: this.native.stdout })[Symbol.asyncIterator]();
     this.requests = [];

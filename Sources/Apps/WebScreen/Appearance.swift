@@ -12,6 +12,9 @@ struct Appearance {
   /// The theme that the user opened from a file, and the file's text.
   private(set) var own: (loaded: LoadedTheme, text: String)?
   private var isSystemLight: Bool = false
+  // Parsed in advance, so that they are in the page's snapshot of the module's memory.
+  private let darkTheme: LoadedTheme? = try? BuiltInThemes.load(named: BuiltInThemes.defaultName, among: [])
+  private let lightTheme: LoadedTheme? = try? BuiltInThemes.load(named: BuiltInThemes.lightName, among: [])
 
   var names: [String] {
     let builtIn: [String] = [BuiltInThemes.automaticName] + BuiltInThemes.names
@@ -28,12 +31,13 @@ struct Appearance {
 
   mutating func choose(_ typed: String) throws(UserFileError) {
     let name: String = Keyword.match(typed, in: names) ?? typed
-    let automatic: String = isSystemLight ? BuiltInThemes.lightName : BuiltInThemes.defaultName
     let loaded: LoadedTheme
     if let own, own.loaded.theme.name == name {
       loaded = own.loaded
+    } else if name == BuiltInThemes.automaticName, let automatic = isSystemLight ? lightTheme : darkTheme {
+      loaded = automatic
     } else {
-      loaded = try BuiltInThemes.load(named: name == BuiltInThemes.automaticName ? automatic : name, among: names)
+      loaded = try BuiltInThemes.load(named: name, among: names)
     }
     self.name = name
     theme = loaded.theme
