@@ -79,6 +79,7 @@ extension FreshSlots.Mark: StateArchivable {
 extension FreshSlots {
   /// Checks that the indexes ascend, and that `isFilled` is true for each.
   func checkInvariants(isFilled: (LogIndex) -> Bool) throws(BrokenInvariant) {
+    if marks.count == 0 { return }
     var previous: LogIndex = 0
     for mark in marks {
       try invariant(mark.index > previous, "the fresh index \(mark.index) follows \(previous)")

@@ -26,10 +26,11 @@ package struct PagedArray<Element> {
   package mutating func append(_ element: consuming Element) {
     let position = skipped + count
     if position & Self.pageMask == 0 {
-      pages.append([element])
-    } else {
-      pages[position >> Self.pageShift].append(element)
+      pages.append([])
+      // An array that has filled one page is likely to fill the next.
+      if position > 0 { pages[position >> Self.pageShift].reserveCapacity(Self.pageMask + 1) }
     }
+    pages[position >> Self.pageShift].append(element)
     count += 1
   }
 

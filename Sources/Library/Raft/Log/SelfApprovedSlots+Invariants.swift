@@ -3,7 +3,7 @@ extension SelfApprovedSlots {
   @inline(__always)
   package func checkInvariants() throws(BrokenInvariant) {
     try invariant(stableSequence <= sequence, "change \(stableSequence) of the slots is durable, but the last one is \(sequence) (R11)")
-    for position in held.indices {
+    for position in 0..<held.count {
       let index = held[position].index
       try invariant(
         position == 0 || held[position - 1].index < index,

@@ -11,7 +11,7 @@ extension Unstable {
       try invariant(
         snapshot.index < offset, "the entry at index \(offset) is in memory but precedes the snapshot at index \(snapshot.index)")
     }
-    for position in entries.indices {
+    for position in 0..<entries.count {
       let index = offset + LogIndex(position)
       try invariant(entries[position].index == index, "the entry at index \(index) claims to be at index \(entries[position].index)")
       try invariant(

@@ -39,7 +39,7 @@ package struct Unstable: Hashable, Sendable {
   /// and a later acknowledgement marked those entries stable. In that case the snapshot's index takes precedence, as in etcd/raft.
   @inline(__always)
   var lastIndex: LogIndex {
-    if entries.isEmpty, let snapshot { return snapshot.index }
+    if let index = snapshot?.index, entries.isEmpty { return index }
     return offset + LogIndex(entries.count) - 1
   }
 
@@ -47,8 +47,8 @@ package struct Unstable: Hashable, Sendable {
   @inline(__always)
   func term(at index: LogIndex) -> Term? {
     if index < offset {
-      let before = snapshot.map { $0.position } ?? termBefore.map { EntryPosition(term: $0, index: offset - 1) }
-      return before?.index == index ? before?.term : nil
+      if let snapshot { return snapshot.index == index ? snapshot.term : nil }
+      return index == offset - 1 ? termBefore : nil
     }
     let position = Int(index - offset)
     return position < entries.count ? entries[position].term : nil

@@ -3,6 +3,9 @@ extension ProgressTracker {
   ///
   /// - Throws: ``RaftError/invalidConfChange(_:)`` describing the inconsistency.
   func checkMembership() throws(RaftError) {
+    // This runs after every step of a leader that checks itself, and most clusters satisfy all of it trivially.
+    let hasOnlyVoters = config.learners.ids.isEmpty && config.learnersNext.ids.isEmpty && !config.voters.isJoint && !config.autoLeave
+    if hasOnlyVoters && config.voters.incoming.voters.ids == progress.ids { return }
     try requireProgress(of: config.voters.isJoint ? config.voters.voters : config.voters.incoming.voters)
     try requireProgress(of: config.learners)
     try requireProgress(of: config.learnersNext)
@@ -23,7 +26,7 @@ extension ProgressTracker {
   }
 
   private func requireProgress(of ids: NodeIDSet) throws(RaftError) {
-    for id in ids { try require(progress.position(of: id) != nil, "no progress for \(id)") }
+    for id in ids.ids { try require(progress.position(of: id) != nil, "no progress for \(id)") }
   }
 
   private func isMarkedLearner(_ id: NodeID) -> Bool {

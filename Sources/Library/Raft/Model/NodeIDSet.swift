@@ -18,12 +18,7 @@ public struct NodeIDSet: Hashable, Sendable {
 
   /// Returns whether the set contains `id`.
   @inlinable
-  public func contains(_ id: NodeID) -> Bool {
-    // IDs are usually consecutive, so try the expected position first.
-    guard !ids.isEmpty, id >= ids[0] else { return false }
-    let guess = Int(clamping: id.value - ids[0].value)
-    return (guess < ids.count && ids[guess] == id) || ids.contains(id)
-  }
+  public func contains(_ id: NodeID) -> Bool { ids.sortedPosition(of: id) != nil }
 
   /// Inserts `id` if it is not already present.
   public mutating func insert(_ id: NodeID) {
@@ -67,5 +62,19 @@ extension NodeIDSet: StateArchivable {
     var nodes = ids
     archive.serialize(&nodes)
     if archive.isReading { self = NodeIDSet(nodes) }
+  }
+}
+
+extension [NodeID] {
+  /// The position of an ID in a sorted array. It runs many times for each message, so it avoids generic algorithms, which are slow in a
+  /// debug build.
+  @inlinable @inline(__always)
+  func sortedPosition(of id: NodeID) -> Int? {
+    let count = count
+    if count == 0 { return nil }
+    // IDs are usually consecutive, so try the expected position first.
+    let guess = id.value &- self[0].value
+    if guess < UInt64(count) && self[Int(guess)].value == id.value { return Int(guess) }
+    return firstIndex(of: id)
   }
 }

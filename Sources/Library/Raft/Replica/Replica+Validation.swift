@@ -75,7 +75,7 @@ extension Replica {
     let needsTerm = message.kind.demandsTerm && !(mayLackTerm && message.kind.isUsedInBootstrap)
     try require(message.term > 0 || !needsTerm, message, "carries no term")
     try require(message.from != noNode || !message.kind.demandsTerm, message, "has no sender")
-    for position in message.entries.indices {
+    for position in 0..<message.entries.count {
       let bits = message.entries[position].term.value | message.entries[position].index
       try require(bits < numberMax, message, "carries an implausibly large term or index")
       guard message.entries[position].lacksPayload else { continue }
@@ -86,7 +86,7 @@ extension Replica {
 
   private static func validateAppend(_ message: Message, fastPath: Bool, anyTerms: Bool) throws(RaftError) {
     var previous = EntryPosition(term: message.logTerm, index: message.index)
-    for position in message.entries.indices {
+    for position in 0..<message.entries.count {
       let next = message.entries[position].position
       try require(next.index == previous.index + 1, message, "carries entries out of order")
       let isInOrder = next.term >= previous.term && next.term <= message.term
@@ -124,7 +124,7 @@ extension Replica {
   private static func validateFastEntries(_ message: Message, _ broken: BrokenRules) throws(RaftError) {
     var last: LogIndex = 0
     if message.kind == .fastVote && message.reject { return }
-    for position in message.entries.indices {
+    for position in 0..<message.entries.count {
       let index = message.entries[position].index
       try require(index > last, message, "carries entries out of order")
       let kind = message.entries[position].kind

@@ -14,17 +14,10 @@ public struct ProgressMap: Hashable, Sendable {
   public var count: Int { ids.count }
 
   /// The positions of the members, for ``subscript(at:)``.
-  public var indices: Range<Int> { ids.indices }
+  public var indices: Range<Int> { 0..<ids.count }
 
   /// Returns the position of a node, or nil if it is not a member. Membership changes invalidate positions.
-  public func position(of id: NodeID) -> Int? {
-    // IDs are usually consecutive, so try the expected position first.
-    guard !ids.isEmpty, id >= ids[0] else { return nil }
-    let guess = Int(clamping: id.value - ids[0].value)
-    if guess < ids.count && ids[guess] == id { return guess }
-    for position in ids.indices where ids[position] >= id { return ids[position] == id ? position : nil }
-    return nil
-  }
+  public func position(of id: NodeID) -> Int? { ids.sortedPosition(of: id) }
 
   /// Accesses the progress at a position without copying it.
   public package(set) subscript(at position: Int) -> PeerProgress {
@@ -67,7 +60,10 @@ public struct ProgressMap: Hashable, Sendable {
   }
 
   /// A copy of a node's progress, or nil if it is not a member.
-  public subscript(id: NodeID) -> PeerProgress? { position(of: id).map { values[$0] } }
+  public subscript(id: NodeID) -> PeerProgress? {
+    guard let position = position(of: id) else { return nil }
+    return values[position]
+  }
 
   /// Mutates a node's progress in place.
   ///
