@@ -6,7 +6,7 @@ import RaftSimulation
 /// their race. Keep one between frames, so that it repeats only what is new.
 package struct ClassicReplay: Sendable {
   /// Repeating more would slow a large load down noticeably.
-  private static let requestCountMax: Int = 200
+  private static let requestCountMax: Int = 100
 
   /// The waits of the branch's first requests, in microseconds. Nil for a read, and for a write that classic Raft does not answer.
   package private(set) var waits: [UInt64?] = []
@@ -36,7 +36,7 @@ package struct ClassicReplay: Sendable {
     let lastEvent = isComplete ? requests[Self.requestCountMax].event - 1 : end.eventCount
     var settings = run.settings.withoutFastTrack
     settings.skipsSelfChecks = true
-    var classic = lane ?? RaceLane(settings: settings, lossPermille: 0)
+    var classic = lane ?? RaceLane(settings: settings, lossPermille: 0, isShown: false)
     for original in RaceInput.all(in: end, after: seenEventCount, through: lastEvent) where !original.isOmitted {
       classic.play(until: original.time)
       classic.transfer(original, action: original.event)

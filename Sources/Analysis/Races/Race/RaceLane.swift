@@ -41,7 +41,10 @@ struct RaceLane: Sendable {
   /// The position in `submissions` of the first proposal that the client should retry now.
   private var dueRetry: Int?
 
-  init(settings: ClusterSettings, lossPermille: Int) { lane = Lane(Run(settings: settings), lossPermille: lossPermille) }
+  init(settings: ClusterSettings, lossPermille: Int, isShown: Bool = true) {
+    lane = Lane(Run(settings: settings), lossPermille: lossPermille)
+    lane.backend.isHurrying = !isShown
+  }
 
   var run: Run { lane.backend }
   var time: UInt64 { cluster.time }
@@ -83,11 +86,17 @@ struct RaceLane: Sendable {
   @discardableResult
   mutating func play(until time: UInt64) -> Int {
     var count = 0
-    while nextDue <= time {
+    while isDue(by: time) {
       playForward()
       count += 1
     }
     return count
+  }
+
+  /// It is mutating because reading ``nextDue`` would copy the cluster.
+  private mutating func isDue(by time: UInt64) -> Bool {
+    let hasRetry = dueRetry != nil
+    return lane.backend.withCluster { hasRetry ? $0.time : $0.nextDue } <= time
   }
 
   /// Repeats an input of the original run. Where that dropped a message, the messages on the same link are lost.
@@ -120,10 +129,10 @@ struct RaceLane: Sendable {
   /// Applies an input and, if it is a proposal, returns its position in `lane.proposals`.
   private mutating func submit(_ input: Input) -> Int? {
     let attempt: Int = lane.proposals.count
-    lane.apply(input)
+    let record = lane.apply(input)
     guard lane.proposals.count > attempt else { return nil }
     recordPositions.append(cluster.requestHistory.records.count - 1)
-    for case .denied in run.record(of: run.cursor)?.facts ?? [] { dropped.insert(lane.proposals[attempt].request) }
+    for case .denied in record.facts { dropped.insert(lane.proposals[attempt].request) }
     return attempt
   }
 
@@ -289,7 +298,7 @@ extension FallBack {
 extension Cluster {
   /// Returns the leader that a node follows, provided that it is still leading and the node can reach it.
   fileprivate func leader(of node: NodeID) -> RunningNode? {
-    guard let id = running(node)?.replica.leader, let leader = running(id), leader.role == .leader else { return nil }
+    guard let id = running(node)?.leader, let leader = running(id), leader.role == .leader else { return nil }
     if id != node && network.isCut(Link(from: node, to: id)) { return nil }
     return leader
   }

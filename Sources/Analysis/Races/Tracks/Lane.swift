@@ -22,7 +22,7 @@ struct Lane<Backend: LaneBackend>: Sendable {
   var proposals: [ProposalMeter.Proposal] { meter.proposals }
 
   /// The time of the next delivery or tick, in microseconds.
-  var nextDue: UInt64 { backend.cluster.nextDue }
+  var nextDue: UInt64 { backend.nextDue }
 
   /// Applies an input that is due, unless the network loses its message.
   mutating func play(_ input: Input, isLossy: Bool) {
@@ -35,12 +35,10 @@ struct Lane<Backend: LaneBackend>: Sendable {
   }
 
   /// Applies an input and records its effects.
-  mutating func apply(_ input: Input) {
-    _ = backend.apply(input)
+  @discardableResult
+  mutating func apply(_ input: Input) -> EventRecord {
+    let record = backend.apply(input)
     backend.report(to: &meter, &losses)
+    return record
   }
-}
-
-extension Cluster {
-  var nextDue: UInt64 { min(network.nextDeliverable?.dueAt ?? nextTickAt, nextTickAt) }
 }

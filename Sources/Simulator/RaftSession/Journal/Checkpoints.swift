@@ -10,6 +10,8 @@ struct Checkpoints: Sendable {
 
   /// The initial number of events between checkpoints, which bounds how many events a seek must replay.
   static let eventsApart = 256
+  /// A seek fills in the missing checkpoints as it replays.
+  static let eventsApartInHurry: Int = 4 * eventsApart
   /// When a branch has more checkpoints than this, every other one is dropped and the spacing doubles.
   private let countMax: Int
 
@@ -42,7 +44,7 @@ struct Checkpoints: Sendable {
 
   /// Saves the cluster as a checkpoint if its event number is a multiple of the branch's checkpoint spacing.
   mutating func offer(_ cluster: Boxed<Cluster>, on branch: Branch.ID) {
-    let event = cluster.wrappedValue.eventCount
+    let event = cluster.eventCount
     // Test the initial spacing first, so that most events return without a dictionary lookup.
     guard event % Self.eventsApart == 0 else { return }
     let apart = eventsApart[branch] ?? Self.eventsApart
@@ -69,7 +71,7 @@ struct Checkpoints: Sendable {
   /// Saves an extra checkpoint if the cluster's last event is shortly before the seek target. These checkpoints make it cheap to step
   /// backward from the target.
   mutating func offerNear(_ cluster: Boxed<Cluster>, target: Int) {
-    let event = cluster.wrappedValue.eventCount
+    let event = cluster.eventCount
     guard event % Self.eventsApartNear == 0, target - event < Self.countNearMax * Self.eventsApartNear else { return }
     keepNear(cluster, on: near.branch)
   }
@@ -77,7 +79,7 @@ struct Checkpoints: Sendable {
   /// Saves an extra checkpoint at any event.
   mutating func keepNear(_ cluster: Boxed<Cluster>, on branch: Branch.ID) {
     if branch != near.branch { near = (branch, []) }
-    let event = cluster.wrappedValue.eventCount
+    let event = cluster.eventCount
     guard event > near.kept.last?.event ?? 0 else { return }
     near.kept.append(Checkpoint(event: event, cluster: cluster.wrappedValue))
     if near.kept.count > 2 * Self.countNearMax { near.kept.removeFirst(Self.countNearMax) }

@@ -11,12 +11,12 @@ struct Journal: Hashable, Sendable {
 
   /// Returns the input of an event on a branch, looking in the branch's ancestors for events before its fork.
   func input(of event: Int, on branch: Branch.ID) -> Input? {
-    let line = branches[branch]
-    if event > line.forkEvent {
-      let position = event - line.forkEvent - 1
-      return position < line.inputs.count ? line.inputs[position] : nil
+    let position = event - branches[branch].forkEvent - 1
+    if position >= 0 {
+      let inputs = branches[branch].inputs
+      return position < inputs.count ? inputs[position] : nil
     }
-    guard event > 0, let parent = line.parent else { return nil }
+    guard event > 0, let parent = branches[branch].parent else { return nil }
     return input(of: event, on: parent)
   }
 

@@ -21,6 +21,8 @@ public struct Run: Sendable {
   /// The latest state of the live cluster. It is saved here while the cursor is at an earlier event or on another branch.
   @Boxed private var live: Cluster?
 
+  /// Whether the new events are unlikely to be looked at. If so, their records are not cached, and they get fewer checkpoints.
+  package var isHurrying: Bool = false
   private var journal = Journal()
   private var checkpoints: Checkpoints
   private var window = RecordWindow()
@@ -39,10 +41,10 @@ public struct Run: Sendable {
     return run
   }
 
-  public var settings: ClusterSettings { cluster.settings }
+  public var settings: ClusterSettings { box.settings }
 
   /// The number of the last applied event, or 0 at the start of the run.
-  public var cursor: Int { cluster.eventCount }
+  public var cursor: Int { box.eventCount }
 
   /// The number of the last event on the current branch.
   public var eventCount: Int { journal.branches[branch].eventCount }
@@ -79,8 +81,9 @@ extension Run {
     }
     let record = cluster.apply(input)
     journal.append(record, to: branch)
-    window.append(record)
-    checkpoints.offer(box, on: branch)
+    if !isHurrying { window.append(record) }
+    let skipsCheckpoint = isHurrying && !record.number.isMultiple(of: Checkpoints.eventsApartInHurry)
+    if !skipsCheckpoint { checkpoints.offer(box, on: branch) }
     return record
   }
 
@@ -246,10 +249,12 @@ extension Run {
   /// The number of events up to the cursor, without those that the simulation rejected.
   var acceptedEventCount: Int { cursor - journal.rejectedEvents(on: branch).count { $0 <= cursor } }
 
-  /// The inputs of the branch after an event, without those that the simulation rejected. It needs no replay.
-  package func acceptedInputs(after event: Int) -> [Input] {
+  /// Visits the inputs of the branch after an event, without those that the simulation rejected. It needs no replay.
+  func forEachAcceptedInput(after event: Int, _ visit: (Input) -> Void) {
     let rejected = Set(journal.rejectedEvents(on: branch))
-    return (min(event, eventCount)..<eventCount).compactMap { rejected.contains($0 + 1) ? nil : input(of: $0 + 1) }
+    for number in stride(from: event + 1, through: eventCount, by: 1) where !rejected.contains(number) {
+      if let input = input(of: number) { visit(input) }
+    }
   }
 }
 

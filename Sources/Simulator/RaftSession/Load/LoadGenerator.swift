@@ -13,6 +13,8 @@ package struct LoadGenerator: Sendable {
   private static let patienceTimeouts: UInt64 = 8
   /// The default spacing, at which a few requests collide.
   private static let roundTripsApart: UInt64 = 4
+  /// The user is likely to look back at this many of the last requests.
+  private static let watchedCount: Int = 50
 
   package let plan: LoadPlan
   package private(set) var madeCount: Int = 0
@@ -68,12 +70,14 @@ package struct LoadGenerator: Sendable {
   ///
   /// - Throws: If the remaining requests cannot be made. The events so far stay in the run.
   package mutating func advance(_ run: inout Run, eventCountMax: Int = .max) throws(CommandFailure) {
+    defer { run.isHurrying = false }
     var count = 0
     while count < eventCountMax && !isFinished {
       guard let input = try run.withCluster({ cluster throws(CommandFailure) in try nextInput(in: cluster) }) else {
         isFinished = true
         return
       }
+      run.isHurrying = plan.requestCount - madeCount > Self.watchedCount
       let record = run.apply(input)
       note(record)
       isFinished = !record.violations.isEmpty
@@ -82,6 +86,7 @@ package struct LoadGenerator: Sendable {
   }
 
   private mutating func note(_ record: EventRecord) {
+    if record.answeredRequests.isEmpty && record.developments.isEmpty { return }
     var ended = record.answeredRequests
     for case .lost(let position, _) in record.developments { ended.append(position) }
     if ended.isEmpty { return }
@@ -115,18 +120,13 @@ package struct LoadGenerator: Sendable {
 
   private func isRequestDue(in cluster: Cluster, before next: Input) -> Bool {
     if nextRequestTime <= cluster.time { return true }
-    let nextTime: UInt64 =
-      switch next {
-      case .deliver(let number): cluster.network.message(number)?.dueAt ?? cluster.time
-      case .tick: cluster.nextTickAt
-      default: cluster.time
-      }
-    return 2 * nextRequestTime < cluster.time + nextTime
+    if case .persist = next { return false }
+    return 2 * nextRequestTime < cluster.time + cluster.nextDue
   }
 
   /// Nil if all the chosen nodes are down.
   private mutating func makeRequest(in cluster: Cluster) -> Input? {
-    let running = nodes.filter { cluster.node($0)?.isAlive == true }
+    let running = nodes.filter { cluster.running($0) != nil }
     if running.isEmpty { return nil }
     let node = running[draws.choice(.node, madeCount, among: running.count)]
     let position = cluster.requestHistory.records.count

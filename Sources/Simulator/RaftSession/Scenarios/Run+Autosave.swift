@@ -32,17 +32,21 @@ extension Run {
   }
 
   private func commandLines(after event: Int) -> String {
-    var text = ""
-    for input in acceptedInputs(after: event) {
-      // Most inputs are deliveries, and building a command for each would take a fifth of a load's time.
-      if case .deliver(let number) = input {
-        text += "deliver " + MessageSelector.number(Int64(number)).description
-      } else {
-        text += Command(for: input).description
+    let deliver = Array("deliver ".utf8)
+    let tick = Array(Command(for: .tick(nil)).description.utf8)
+    var text: [UInt8] = []
+    forEachAcceptedInput(after: event) { input in
+      // Most inputs are deliveries and ticks, and building a command for each would take a fifth of a load's time.
+      switch input {
+      case .deliver(let number):
+        text += deliver
+        text += String(number).utf8
+      case .tick(nil): text += tick
+      default: text += Command(for: input).description.utf8
       }
-      text += "\n"
+      text.append(UInt8(ascii: "\n"))
     }
-    return text
+    return String(decoding: text, as: UTF8.self)
   }
 
   /// A scenario stops at a violation that it does not expect.

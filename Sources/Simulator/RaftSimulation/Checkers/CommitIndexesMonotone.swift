@@ -28,16 +28,14 @@ struct CommitIndexesMonotone: Checker {
 
   private mutating func compare(_ node: NodeID, _ commit: LogIndex, _ fast: LogIndex) -> String? {
     let before = known[node] ?? Known()
-    known[node, default: Known()].commit = commit
-    known[node, default: Known()].fast = fast
+    known[node] = Known(commit: commit, fast: fast, applied: before.applied)
     if commit < before.commit { return "\(nodeName(node)) lowers its commit index from \(before.commit) to \(commit)" }
     if fast < before.fast { return "\(nodeName(node)) lowers its fast commit index from \(before.fast) to \(fast)" }
     return nil
   }
 
   private mutating func advance(_ node: NodeID, to index: LogIndex) -> String? {
-    let before = known[node]?.applied ?? 0
-    known[node, default: Known()].applied = index
+    let before = exchange(&known[node, default: Known()].applied, with: index)
     return index > before ? nil : "\(nodeName(node)) applies index \(index) after index \(before)"
   }
 }

@@ -3,16 +3,18 @@ import Raft
 // Finds the developments of an event while the state right after it is at hand.
 extension Cluster {
   mutating func noteDevelopments(in record: inout EventRecord) {
-    var found = record.violations.prefix(1).map { Development.violation($0) }
-    found += actions(in: record)
-    found += firstCommits(in: record)
+    var found = actions(in: record)
+    if let violation = record.violations.first { found.insert(.violation(violation), at: 0) }
+    for commit in firstCommits(in: record) { found.append(commit) }
     for position in record.facts.indices {
       if let development = development(ofFactAt: position, in: record) { found.append(development) }
     }
     var followers = exchange(&laggingFollowers, with: LaggingFollowers())
-    found += followers.note(record, in: self)
+    for repair in followers.note(record, in: self) { found.append(repair) }
     laggingFollowers = followers
-    if !found.isEmpty { record.developments = found + record.developments }
+    if found.isEmpty { return }
+    found += record.developments
+    record.developments = found
   }
 
   /// Every node applies a change, and a new node applies the old ones too. Only the first time is news.
@@ -48,11 +50,11 @@ extension Cluster {
   private mutating func firstCommits(in record: EventRecord) -> [Development] {
     let isFast = record.changes.contains(.commitFast)
     guard isFast || record.changes.contains(.commitClassic) else { return [] }
-    let made = Array(commits.records.reversed().prefix { $0.event == record.number })
-    guard let last = made.first, let first = made.last else { return [] }
-    let main = made.first { $0.entry.isClientsValue } ?? last
+    let made = commits.made(in: record.number)
+    guard let first = made.first, let last = made.last else { return [] }
+    let main = made.last { $0.entry.isClientsValue } ?? last
     var found: [Development] = [.committed(first.index...last.index, main.value, isFast: isFast)]
-    for commit in made.reversed() where commit.requestPosition == nil {
+    for commit in made where commit.requestPosition == nil {
       guard let id = commit.request, let request = requestHistory.record(of: id), request.commit != nil else { continue }
       requestHistory.noteSecondCommit(of: id, at: commit.index)
       found.append(.duplicated(commit.index, commit.value, first: request.index))

@@ -59,7 +59,7 @@ extension Cluster {
         values.learn(entry)
         draft.touch(id, entry.index)
       }
-      let previous = (try? nodes[position].raft?.storage.term(at: first.index - 1)) ?? 0
+      let previous = inspect(position) { (try? $0.storage.term(at: first.index - 1)) ?? 0 } ?? 0
       check(.appended(id, previousTerm: previous, write.entries))
     }
     for change in write.slotWrites {
@@ -90,23 +90,24 @@ extension Cluster {
   mutating func noteCommitIndexes(at position: Int) {
     guard let (commit, fast) = inspect(position, { ($0.replica.log.committed, $0.replica.log.fast) }) else { return }
     let before = nodes[position].observed
-    guard commit != before.commit || fast != before.fast, let log = nodes[position].raft?.replica.log else { return }
+    guard commit != before.commit || fast != before.fast else { return }
     let id = nodes[position].id
     check(.commitIndexes(id, commit: commit, fast: fast))
     nodes[position].observed.commit = commit
     nodes[position].observed.fast = fast
-    let reach = min(max(commit, fast), log.lastIndex)
+    let reach = min(max(commit, fast), inspect(position) { $0.replica.log.lastIndex } ?? 0)
     let acknowledged: LogIndex = max(commit, inspect(position) { $0.replica.directCommit.acknowledged } ?? 0)
-    var index = max(before.knownCommit + 1, log.firstIndex)
+    var index = max(before.knownCommit + 1, inspect(position) { $0.replica.log.firstIndex } ?? 0)
     while index <= reach {
-      if let entry = log.entry(at: index) { noteCommitted(entry, track: index <= acknowledged ? .classic : .fast, at: position) }
+      let entry: Entry? = inspect(position) { $0.replica.log.entry(at: index) } ?? nil
+      if let entry { noteCommitted(entry, track: index <= acknowledged ? .classic : .fast, at: position) }
       index += 1
     }
   }
 
   private mutating func noteCommitted(_ entry: Entry, track: CommitTrack, at position: Int) {
     let id = nodes[position].id
-    let term = nodes[position].raft?.replica.term ?? entry.term
+    let term = nodes[position].raft?.term ?? entry.term
     check(.committed(id, entry, term: term))
     let isDirect: Bool = inspect(position) { $0.replica.directCommit.index >= entry.index } == true
     let isLeader: Bool = inspect(position) { $0.replica.role == .leader } == true

@@ -102,6 +102,7 @@ extension Cluster {
   }
 
   mutating func send(_ messages: [Message], from position: Int) {
+    if settings.recordsDecisions && messages.count > 1 { draft.context.sent.reserveCapacity(messages.count) }
     for message in messages {
       checkOutgoing(message, at: position)
       if message.kind == .readIndexResponse { noteLease(message, at: position) }
@@ -193,7 +194,8 @@ extension Cluster {
       let decisions = inspect(position, { $0.takeDecisions() })
     else { return }
     let id = nodes[position].id
-    for (count, decision) in decisions.enumerated() {
+    for count in decisions.indices {
+      let decision = decisions[count]
       while steps.first?.decisionCount == count { draft.add(.direct(id, DirectFact(steps.removeFirst().step))) }
       if let summary = nodes[position].observed.summary, summary.explains(decision, isBroken: !settings.mutants.isEmpty) {
         draft.add(.was(id, summary))

@@ -23,17 +23,17 @@ extension Cluster {
 
   /// Returns the live nodes that can exchange messages with node `id`, including that node itself, sorted by ID.
   func reach(of id: NodeID) -> [NodeID] {
-    nodes.filter { $0.isAlive && isConnected(id, $0.id) }.map { $0.id }
+    nodes.indices.filter { nodes[$0].isAlive && isConnected(id, nodes[$0].id) }.map { nodes[$0].id }
   }
 
   /// Returns whether a leader or voter can reach a quorum of its own configuration. A leader that has removed itself still qualifies,
   /// because it keeps leading until it is replaced, as in etcd/raft.
   package func reachesQuorum(_ node: SimulatedNode) -> Bool {
-    guard let replica = node.raft?.replica else { return false }
-    let voters = replica.tracker.config.voters
-    guard voters.contains(node.id) || replica.role == .leader else { return false }
-    let reach = reach(of: node.id)
-    return voters.voteResult { id in reach.contains(id) && self.node(id)?.isDiskStalled != true } == .won
+    guard let raft = node.raft else { return false }
+    let voters = raft.replica.tracker.config.voters
+    guard voters.contains(node.id) || raft.role == .leader else { return false }
+    let responsive = reach(of: node.id).filter { id in position(of: id).map { nodes[$0].isDiskStalled } == false }
+    return voters.voteResult { responsive.contains($0) } == .won
   }
 
   /// Whether the node can reach a quorum of voters whose logs are no more up to date than its own.

@@ -53,7 +53,7 @@ public struct Cluster: Sendable {
   /// The number of requests made by each node's client, cached because recounting would get slower as the run grows.
   var requestCounts = [UInt64](repeating: 0, count: ClusterSettings.nodeCountMax + 1)
   /// The effects of the current event so far.
-  var draft = EventDraft()
+  @Boxed var draft = EventDraft()
   /// The client request that led to the current event, and the number of message delays since that request.
   var cause = Cause.input
 
@@ -122,10 +122,13 @@ extension Cluster {
   /// The first node that has a queued disk write ready to complete. Iterates by index to avoid copying nodes.
   var firstWriting: NodeID? { nodes.indices.first { nodes[$0].isWriting }.map { nodes[$0].id } }
 
+  /// The time of the next delivery or tick, in microseconds.
+  package var nextDue: UInt64 { min(network.nextDelivery?.dueAt ?? nextTickAt, nextTickAt) }
+
   /// The next input in simulated time: a write, a message delivery or a tick.
   package var nextDueInput: Input {
     if let firstWriting { return .persist(firstWriting) }
-    guard let next = network.nextDeliverable, next.dueAt <= nextTickAt else { return .tick(nil) }
+    guard let next = network.nextDelivery, next.dueAt <= nextTickAt else { return .tick(nil) }
     return .deliver(next.number)
   }
 
@@ -167,14 +170,16 @@ extension Cluster {
     execute(input)
     noteSplitVote()
     captureContextAfter()
-    var record = EventRecord(number: eventCount, input: input, time: time, draft: exchange(&draft, with: EventDraft()))
+    var record = EventRecord(number: eventCount, input: input, time: time, effects: _draft)
+    draft = EventDraft()
     elections.note(record)
     let isNotable = settings.recordsDecisions && !record.isRoutine
     if isNotable { activity.add(record.number) }
     noteReadRound(record)
     let nodes = nodes
     commits.noteCounts(of: record) { id in
-      nodes.first { $0.id == id }?.raft?.replica.tracker.config.voters.incoming.voters.ids ?? []
+      let position = nodes.indices.first { nodes[$0].id == id }
+      return position.flatMap { nodes[$0].raft }?.replica.tracker.config.voters.incoming.voters.ids ?? []
     }
     noteRequests(in: &record, isNotable: isNotable)
     if isNotable { noteDevelopments(in: &record) }

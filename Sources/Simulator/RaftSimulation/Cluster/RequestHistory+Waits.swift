@@ -32,7 +32,7 @@ extension RequestHistory {
   mutating func countDelay(of item: InFlightMessage, in record: EventRecord, _ cluster: Cluster) {
     guard !open.isEmpty, isProgress(item, in: record) else { return }
     let receiver = item.message.to
-    let beginsNextDelay = !record.context.sent.isEmpty
+    let beginsNextDelay = !record.sent.isEmpty
     for place in open.indices where !open[place].isLost {
       let index = open[place].index
       if receiver == open[place].node && index != open[place].settledIndex && cluster.knowsCommit(of: index, at: receiver) {

@@ -185,7 +185,7 @@ extension RequestHistory {
     let delays = CountedDelays(start: record.number)
     let lacksQuorum = cluster.lacksQuorum(at: node)
     open.append(OpenRequest(position: records.count, subject: subject, node: node, delays: delays, lacksQuorum: lacksQuorum))
-    let startCount = cluster.node(node)?.startCount ?? 0
+    let startCount = cluster.position(of: node).map { cluster.nodes[$0].startCount } ?? 0
     records.append(
       RequestRecord(subject: subject, value: value, node: node, startCount: startCount, event: record.number, time: record.time))
   }
@@ -213,7 +213,7 @@ extension RequestHistory {
 extension RequestHistory {
   private mutating func noteCommits(of record: inout EventRecord, in cluster: Cluster) {
     let event = record.number
-    for commit in cluster.commits.records.reversed().prefix(while: { $0.event == event }).reversed() {
+    for commit in cluster.commits.made(in: event) {
       guard let place = commit.request.flatMap({ place(of: .write($0)) }), !open[place].isCommitted else { continue }
       let position = open[place].position
       if commit.track == .classic && records[position].isFastProposal && records[position].keptBy == nil {
@@ -249,10 +249,8 @@ extension RequestHistory {
   private mutating func answer(_ place: Int, in record: inout EventRecord) {
     let path = countDelays(of: place, to: open[place].node, in: record)
     let position = open.remove(at: place).position
-    var request = records[position]
-    if request.directTrack == .fast { request.fallBacks.removeAll { $0.isAboutVotes } }
-    request.answer = RequestRecord.Stage(path: path, event: record.number, time: record.time)
-    records[position] = request
+    if records[position].directTrack == .fast { records[position].fallBacks.removeAll { $0.isAboutVotes } }
+    records[position].answer = RequestRecord.Stage(path: path, event: record.number, time: record.time)
     record.answeredRequests.append(position)
   }
 }
@@ -300,7 +298,7 @@ extension Cluster {
 
   private mutating func numberMessages(sentIn record: EventRecord, _ history: RequestHistory) {
     // New messages are due last, or nearly so.
-    var remaining = record.context.sent.count
+    var remaining = record.sent.count
     var position = network.messages.count
     while remaining > 0 && position > 0 {
       position -= 1

@@ -25,6 +25,7 @@ package struct RunningNode: Sendable {
   }
 
   package var role: Role { raw.replica.state.role }
+  package var leader: NodeID { raw.replica.leader }
   package var term: Term { raw.replica.term }
   /// The highest index known to be committed on either track. It is computed here because calling `log.knownCommit` would copy the log.
   package var knownCommit: LogIndex { max(raw.replica.log.committed, raw.replica.log.fast) }

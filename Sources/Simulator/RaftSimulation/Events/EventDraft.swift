@@ -1,17 +1,19 @@
 import Raft
 
 /// Accumulates the effects of the current event.
-struct EventDraft: Sendable {
-  private(set) var facts: [Fact] = []
-  private(set) var touched: [TouchedEntry] = []
-  private(set) var changes: [ChangeKind] = []
-  private(set) var violations: [Violation] = []
-  private(set) var developments: [Development] = []
+struct EventDraft: Hashable, Sendable {
+  var facts: [Fact] = []
+  var touched: [TouchedEntry] = []
+  var changes: [ChangeKind] = []
+  var violations: [Violation] = []
+  var developments: [Development] = []
+  var committedRequests: [Int] = []
+  var answeredRequests: [Int] = []
   var context = EventContext()
 
   mutating func add(_ fact: Fact) {
     // Most events have only a few facts, so reserving up front avoids reallocations.
-    if facts.isEmpty { facts.reserveCapacity(4) }
+    if facts.isEmpty { facts.reserveCapacity(6) }
     facts.append(fact)
   }
 

@@ -2,7 +2,7 @@ import Raft
 
 extension EventRecord {
   /// Whether the event changed what a node stores, knows or has counted. Ticks, heartbeats and resent messages usually do not.
-  package var changesState: Bool { !milestones.isEmpty || !touched.isEmpty || facts.contains { $0.changesState } }
+  package var changesState: Bool { !touched.isEmpty || changes.contains { $0.exported != nil } || facts.contains { $0.changesState } }
 }
 
 extension Fact {

@@ -7,39 +7,68 @@ public struct EventRecord: Hashable, Sendable {
   public var input: Input
   /// The simulated time after the event, in microseconds.
   public var time: UInt64
+  /// Boxed, because a record is copied many times.
+  @Boxed private var effects: EventDraft
+
   /// What happened, in order. The first fact describes the input itself.
-  public var facts: [Fact] = []
+  public var facts: [Fact] {
+    get { effects.facts }
+    _modify { yield &effects.facts }
+  }
+
   /// The leader-approved and self-approved entries that any node wrote during the event.
-  public var touched: [TouchedEntry] = []
+  public var touched: [TouchedEntry] {
+    get { effects.touched }
+    _modify { yield &effects.touched }
+  }
+
   /// The kinds of change that the cluster noted during the event, without duplicates.
-  package var changes: [ChangeKind] = []
+  package var changes: [ChangeKind] { effects.changes }
   /// The same, as the JSON export lists them.
   public var milestones: [MilestoneKind] { changes.compactMap { $0.exported } }
+
   /// The invariant violations detected during the event.
-  public var violations: [Violation] = []
+  public var violations: [Violation] {
+    get { effects.violations }
+    _modify { yield &effects.violations }
+  }
+
   /// The context needed to explain the event.
-  public var context = EventContext()
+  public var context: EventContext {
+    _read { yield effects.context }
+    _modify { yield &effects.context }
+  }
+
   /// Empty unless the cluster records decisions.
-  package internal(set) var developments: [Development] = []
+  package internal(set) var developments: [Development] {
+    get { effects.developments }
+    _modify { yield &effects.developments }
+  }
+
   /// The positions in ``RequestHistory/records`` of the writes that the event committed first.
-  package internal(set) var committedRequests: [Int] = []
+  package internal(set) var committedRequests: [Int] {
+    get { effects.committedRequests }
+    _modify { yield &effects.committedRequests }
+  }
+
   /// The positions of the requests that it answered.
-  package internal(set) var answeredRequests: [Int] = []
+  package internal(set) var answeredRequests: [Int] {
+    get { effects.answeredRequests }
+    _modify { yield &effects.answeredRequests }
+  }
+
+  /// The same as `context.sent`, without a copy of the context.
+  var sent: [EventContext.Sending] { effects.context.sent }
 
   package init(number: Int, input: Input, time: UInt64, facts: [Fact]) {
+    self.init(number: number, input: input, time: time, effects: Boxed(wrappedValue: EventDraft(facts: facts)))
+  }
+
+  init(number: Int, input: Input, time: UInt64, effects: Boxed<EventDraft>) {
     self.number = number
     self.input = input
     self.time = time
-    self.facts = facts
-  }
-
-  init(number: Int, input: Input, time: UInt64, draft: consuming EventDraft) {
-    (self.number, self.input, self.time, facts) = (number, input, time, draft.facts)
-    touched = draft.touched
-    changes = draft.changes
-    developments = draft.developments
-    violations = draft.violations
-    context = draft.context
+    _effects = effects
   }
 }
 

@@ -1,13 +1,15 @@
 import Raft
 
 /// An action on a cluster. Each input becomes one event in the journal, and inputs are the only way to change a cluster.
+///
+/// The large cases are indirect, because a run keeps all of its inputs.
 public enum Input: Hashable, Sendable {
   /// Proposes an opaque value on behalf of the client attached to the node.
-  case propose(node: NodeID, value: String)
+  indirect case propose(node: NodeID, value: String)
   /// Writes a key on behalf of the client attached to the node.
-  case put(node: NodeID, key: String, value: String)
+  indirect case put(node: NodeID, key: String, value: String)
   /// Starts a linearizable read on behalf of the client attached to the node.
-  case read(node: NodeID, key: String)
+  indirect case read(node: NodeID, key: String)
   case deliver(MessageNumber)
   case drop(MessageNumber)
   case duplicate(MessageNumber)

@@ -42,7 +42,7 @@ struct CausalChains: Sendable {
       default: break
       }
     }
-    for sending in record.context.sent {
+    for sending in record.sent {
       if messageCauses.isEmpty { firstMessage = sending.number }
       // A duplicate has a number of its own, but is not sent.
       while firstMessage + messageCauses.count < sending.number { messageCauses.append(nil) }

@@ -15,6 +15,13 @@ public struct CommitHistory: Sendable {
   /// The track of a committed index. Unlike the subscript, this copies no record.
   package func track(of index: LogIndex) -> CommitTrack? { position(of: index).map { records[$0].track } }
 
+  /// The first commits of the latest event, in order.
+  func made(in event: Int) -> [CommitRecord] {
+    var first = records.count
+    while first > 0 && records[first - 1].event == event { first -= 1 }
+    return (first..<records.count).map { records[$0] }
+  }
+
   /// The event in which an index was first committed.
   package func event(of index: LogIndex) -> Int? { position(of: index).map { records[$0].event } }
 

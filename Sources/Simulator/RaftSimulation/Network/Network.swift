@@ -61,6 +61,14 @@ extension Network {
     messages.first { status(of: $0) == .inFlight }
   }
 
+  /// The same, without a copy of the message.
+  var nextDelivery: (number: MessageNumber, dueAt: UInt64)? {
+    for position in messages.indices where status(of: messages[position]) == .inFlight {
+      return (messages[position].number, messages[position].dueAt)
+    }
+    return nil
+  }
+
   private func position(of number: MessageNumber) -> Int? {
     messages.indices.first { messages[$0].number == number }
   }

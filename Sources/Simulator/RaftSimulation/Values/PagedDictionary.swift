@@ -13,6 +13,8 @@ struct PagedDictionary<Key: PageKey, Value> {
 
   init() {}
 
+  func contains(_ key: Key) -> Bool { pages[key.page]?.index(forKey: key) != nil }
+
   subscript(key: Key) -> Value? {
     get { pages[key.page]?[key] }
     _modify { yield &pages[key.page, default: [:]][key] }

@@ -14,8 +14,8 @@ public struct ValueRegistry: Sendable {
   /// Registers the value of an entry seen at any node.
   mutating func learn(_ entry: Entry) {
     if entry.content.isNone {
-      if byPosition[entry.position] == nil { byPosition[entry.position] = EntryValue(entry) }
-    } else if byContent[entry.content] == nil {
+      if !byPosition.contains(entry.position) { byPosition[entry.position] = EntryValue(entry) }
+    } else if !byContent.contains(entry.content) {
       byContent[entry.content] = EntryValue(entry)
     }
   }
