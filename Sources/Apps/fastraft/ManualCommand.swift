@@ -97,7 +97,10 @@ struct ManualCommand: ParsableCommand {
     page.section("lessons")
     for chapter in CourseChapter.all {
       page.subsection(chapter.title)
-      for lesson in chapter.lessons { page.item(lesson.name, "\(lesson.title) (\(lesson.effort)): \(lesson.teaches)") }
+      for lesson in chapter.lessons {
+        guard let parsed = try? lesson.lesson() else { continue }
+        page.item(lesson.name, "\(parsed.title) (\(lesson.statedEffort ?? parsed.readingTime)): \(parsed.teaches)")
+      }
     }
   }
 
