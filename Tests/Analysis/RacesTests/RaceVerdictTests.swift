@@ -2,6 +2,7 @@ import Races
 import Raft
 import RaftSession
 import RaftSimulation
+import TestSupport
 import Testing
 
 @Suite("Many requests get one verdict") struct RaceVerdictTests {
@@ -44,9 +45,9 @@ import Testing
     return "the tracks \(adverb)tie: fast \(fast / 1000) ms, classic \(classic / 1000) ms"
   }
 
-  @Test func onFiftySeedsTheVerdictAgreesWithTheRows() throws {
+  @Test func onManySeedsTheVerdictAgreesWithTheRows() throws {
     var tones: Set<RaceReport.Tone> = []
-    for seed: UInt64 in 1...50 {
+    for seed in 1...Seeds.count(usual: 50, sample: 10) {
       let load = ["load 50", "load 50 at 2-5 every 5", "load 50", "load 50 at 1", "load 50"][Int(seed % 5)]
       let script = finishedRace(of: try run(seed: seed, load))
       let report = RaceReport(script)

@@ -72,9 +72,9 @@ private struct VoteWitness {
     for option in tally.options {
       if Set(option.marks.keys) != Set(1...NodeID(voters)) { return "of \(voters) voters \(option.marks.keys.sorted()) are shown" }
       let contents = option.voters(.inFlight).map { voter in
-        cluster.network.messages.lazy.map(\.message)
-          .filter { $0.kind == .fastVote && $0.from == voter && $0.to == leader && !$0.reject && $0.term == cluster.leaderNode?.raft?.term }
-          .flatMap(\.entries).first { $0.index == tally.number }?.content
+        let sent: [Message] = cluster.network.messages.map(\.message).filter { $0.from == voter && $0.to == leader }
+        let votes = sent.filter { $0.kind == .fastVote && !$0.reject && $0.term == cluster.leaderNode?.raft?.term }
+        return votes.flatMap(\.entries).first { $0.index == tally.number }?.content
       }
       if contents.contains(nil) { return "a vote for \(option.label) is not in flight" }
       if Set(contents + option.voters(.counted).map { known[$0] }).count > 1 { return "\(option.label) has votes for different values" }

@@ -69,7 +69,10 @@ import Testing
     // win. A round succeeds if one of those two times out before all other nodes. If two nodes time out together, they compete for the
     // other two votes and one may still win. This calculation counts every such tie as a failure, so it overestimates the failure rate.
     var alone = 0.0
-    for timeout in 0..<10 { alone += 4 * 0.1 * Double((9 - timeout) * (9 - timeout) * (9 - timeout)) / 1000 }
+    for timeout in 0..<10 {
+      let later = Double(9 - timeout) / 10
+      alone += 4 * 0.1 * later * later * later
+    }
     let failure = 1 - alone / 2
     #expect(failure > 0.53 && failure < 0.61)
     // The number of 11.5-tick election rounds that fit within the time limit, reduced by 10% to allow for slow rounds.
