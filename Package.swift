@@ -235,20 +235,41 @@ let testTargets: [Target] = [
   Layer.apps.tests("WebScreenTests", ["native-page", "WebScreen"]),
 ]
 
+let allTargets: [Target] = apps + screen + analysis + simulator + libraries + support + tools + testTargets
+
+func importedNames(of target: Target) -> [String] {
+  var names: [String] = []
+  for case .byNameItem(let name, _) in target.dependencies { names.append(name) }
+  return names
+}
+
+/// The given names, and those of every target that they need.
+func withDependencies(_ names: [String], among targets: [Target]) -> Set<String> {
+  var needed: Set<String> = []
+  var pending = names
+  while let name = pending.popLast() {
+    guard needed.insert(name).inserted, let target = targets.first(where: { $0.name == name }) else { continue }
+    pending += importedNames(of: target)
+  }
+  return needed
+}
+
+// SwiftPM rebuilds a module only if a direct dependency changes. After a struct in any other has grown, the stale code would crash.
+for target in allTargets {
+  let direct = importedNames(of: target)
+  let indirect = withDependencies(direct, among: allTargets).subtracting(direct)
+  target.dependencies += indirect.sorted().map { .byName(name: $0) }
+}
+
 /// `swift test --filter` still builds every test target. `FASTRAFT_TESTS=RaftTests,RaftStorageTests` builds only the named targets and
 /// their dependencies.
 func selected(from targets: [Target]) -> [Target] {
   guard let list: String = Context.environment["FASTRAFT_TESTS"] else { return targets }
-  var needed: Set<String> = []
-  var pending: [String] = list.split(separator: ",").map(String.init)
-  while let name: String = pending.popLast() {
-    guard needed.insert(name).inserted, let target: Target = targets.first(where: { $0.name == name }) else { continue }
-    for case .byNameItem(let dependency, _) in target.dependencies { pending.append(dependency) }
-  }
+  let needed = withDependencies(list.split(separator: ",").map(String.init), among: targets)
   return targets.filter { needed.contains($0.name) }
 }
 
-let targets: [Target] = selected(from: apps + screen + analysis + simulator + libraries + support + tools + testTargets)
+let targets: [Target] = selected(from: allTargets)
 
 let products: [Product] = [
   library("Raft"), library("RaftCoding"), library("RaftObservation"), library("RaftRecording"), library("RaftServer"),
