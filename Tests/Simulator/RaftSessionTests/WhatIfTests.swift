@@ -100,6 +100,23 @@ import Testing
     #expect(abs(mean / Double(milliseconds) - 1) < 0.25)
   }
 
+  @Test("Appends that are rejected forever add no delays to a request") func endlessRejections() throws {
+    let commands = [
+      "propose 5 x; deliver all MsgFastProp; deliver all MsgFastVote; deliver all MsgApp to 2; drop all",
+      "campaign 2; deliver S2>S1 MsgVote; drop all; campaign 3; campaign 3; deliver all MsgVote to 4; deliver all MsgVote to 5",
+      "deliver all MsgVoteResp to 3; deliver S3>S1 MsgApp; propose 1 y",
+    ]
+    var run = try run(commands.joined(separator: "; "), cluster: "fast share-commit break=electionSharesFastCommit")
+    var rejectionCount = 0
+    for _ in 0..<600 {
+      for case .decision(1, .appendRejected) in run.playForward().facts { rejectionCount += 1 }
+    }
+    let history = run.cluster.requestHistory
+    try #require(rejectionCount > 100)
+    try #require(history.records[1].answer == nil)
+    #expect(history.wait(ofRequestAt: 1, in: run.cluster).count < 10)
+  }
+
   @Test("A load waits for the first leader") func withoutLeader() throws {
     var run = Run(settings: ClusterSettings())
     try run.perform(line: "load 5")

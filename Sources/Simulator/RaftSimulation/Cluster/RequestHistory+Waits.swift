@@ -31,6 +31,12 @@ extension RequestHistory {
   /// Counts a delivery for each request that it takes further than any before it.
   mutating func countDelay(of item: InFlightMessage, in record: EventRecord, _ cluster: Cluster) {
     guard !open.isEmpty, isProgress(item, in: record) else { return }
+    // With a broken rule or disk, a follower can reject what it has acknowledged. Its leader then resends that forever.
+    for case .decision(let follower, .appendRejected(let leader, let previous, _, _)) in record.facts {
+      guard let sender = cluster.running(leader), sender.role == .leader, sender.term == item.message.term else { continue }
+      let isFaulty = !cluster.violations.isEmpty || !cluster.diskFaults.isEmpty
+      if isFaulty, let match = sender.replica.tracker.progress[follower]?.match, match >= previous.index { return }
+    }
     let receiver = item.message.to
     let beginsNextDelay = !record.sent.isEmpty
     for place in open.indices where !open[place].isLost {
