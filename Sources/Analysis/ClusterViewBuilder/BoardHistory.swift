@@ -145,8 +145,10 @@ extension MessageHistory {
       if missing <= 0 && messages[position].event < firstSend { return position + 1 }
       firstSend = min(firstSend, messages[position].item.sentByEvent)
       let kind = messages[position].item.message.kind
+      // After an election or a loss, what the board shows can depend on much older messages.
+      if kind == .vote || kind == .preVote || !messages[position].wasReceived { return 0 }
       let bringsValue = (kind == .fastProposal || kind == .append) && !messages[position].item.message.entries.isEmpty
-      if bringsValue && messages[position].wasReceived { missing -= 1 }
+      if bringsValue { missing -= 1 }
     }
     return 0
   }

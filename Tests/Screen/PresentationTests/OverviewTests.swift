@@ -11,7 +11,7 @@ import Testing
   private static let size = Size(width: 80, height: 24)
 
   @Test("It draws the same screen as the complete one, on random runs") func frames() throws {
-    for seed in Seeds.range(usual: 6, sample: 2) {
+    for seed in Seeds.range(usual: 6, sample: 3) {
       var options: OptionalSettings = []
       let bits = (seed &* 0x9E37_79B9_7F4A_7C15) >> 40
       for (position, setting) in OptionalSetting.allCases.enumerated() { options[setting] = bits >> position & 1 == 1 }
