@@ -17,7 +17,18 @@ struct StepWitness {
   private var moves: [(old: Cluster, new: Cluster)] { Array(zip(states, states.dropFirst())) }
 
   var problems: [String] {
-    news.items.filter { !isTrue($0) }.map { "false: \($0.sentence)" } + news.items.flatMap(unnamedNodes) + omissions + staleHeadlines
+    if news.lead.sentence.contains("answered, typically in") { return summaryProblems }
+    let falsehoods = news.items.filter { !isTrue($0) }.map { "false: \($0.sentence)" }
+    return falsehoods + news.items.flatMap(unnamedNodes) + omissions + staleHeadlines
+  }
+
+  /// A step with many requests only sums them up.
+  private var summaryProblems: [String] {
+    let made = resultsAfter.dropFirst(resultsBefore.count)
+    let answeredCount = made.count { $0.isAnswered }
+    let subject = answeredCount == made.count ? "All \(made.count)" : "\(answeredCount) of \(made.count)"
+    let isRight = made.count > Run.fewRequestsMax && news.lead.sentence.hasPrefix(subject + " requests")
+    return isRight ? [] : ["false: \(news.lead.sentence)"]
   }
 
   /// What the headline says, although it does not hold at the end of the step.
