@@ -205,8 +205,8 @@ async function compareRandom(trace) {
         for (const request of random.next({ ...frame, card, scene, dialog }, pair.areas)) await pair.send(...request);
       }
       // Whatever the inputs led to must survive a reload.
-      const { work, frame: { place } } = pair;
       const links = await pair.effects("copy", "action", "share");
+      const { work, frame: { place } } = pair;
       await pair.open("restore", work, ...place);
       // A lesson's page comes back at the end of its movement.
       if (String(links).includes("#lesson/")) place[4] = Math.max(place[4], pair.frame.place[4]);
