@@ -96,6 +96,8 @@ import Testing
   @Test func aLongJumpComesInSlicesAndCanBeSteppedBack() throws {
     var script = RepeatableRace(replaying: try run(seed: 1, "load 110"))
     script.jumpToEnd()
+    #expect(script.backlog == 60)
+    script.work()
     #expect(script.backlog == 10)
     script.work()
     let end = script.race

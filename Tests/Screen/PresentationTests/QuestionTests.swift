@@ -76,6 +76,7 @@ import UserFiles
     driver.command("load 20")
     let start = driver.application.cursor
     driver.command("load 150 with crashes")
+    driver.wait(100)
     let headline = try #require(driver.application.run.news(since: start)).headline
     #expect(picture.contains("150 requests are answered"))
     #expect(headline.moments.isEmpty)

@@ -22,7 +22,9 @@ public struct RepeatableRace: Sendable {
   /// How long to wait for the next message in a race that makes no progress.
   private static let idleEventCountMax: Int = 2000
   /// This many steps take a few tens of milliseconds.
-  private static let stepsPerSlice: Int = 100
+  private static let stepsPerSlice: Int = 50
+  /// A jump of up to this many steps is over too soon to show its progress.
+  private static let instantStepCountMax: Int = 100
 
   public private(set) var race: Race
   public private(set) var options: RaceOptions
@@ -160,7 +162,7 @@ public struct RepeatableRace: Sendable {
 
   /// Takes all remaining steps, unless they are too many to take at once.
   public mutating func skipToLastStep() {
-    if pending.count <= Self.stepsPerSlice { jump(over: pending.count, thenSettling: false) }
+    if pending.count <= Self.instantStepCountMax { jump(over: pending.count, thenSettling: false) }
   }
 
   /// Starts a jump to the end of the race.
@@ -170,6 +172,7 @@ public struct RepeatableRace: Sendable {
     backlog = stepCount
     settlesAfterBacklog = settles
     work()
+    while backlog > 0 && stepCount <= Self.instantStepCountMax { work() }
   }
 
   /// Goes on with a long jump, briefly enough for a caller to show progress and read keys.

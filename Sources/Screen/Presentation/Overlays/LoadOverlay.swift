@@ -7,7 +7,7 @@ struct LoadOverlay: TextDialog {
   static let allKeyHints: [KeyHintSpec] = KeyHintSpec.close("cancel")
 
   /// A load of up to this many requests is over too soon to need a dialog.
-  static let instantCountMax: Int = 200
+  static let instantCountMax: Int = 100
   /// This many events take a few tens of milliseconds.
   private static let eventsPerFrame: Int = 2000
 
