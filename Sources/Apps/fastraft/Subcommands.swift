@@ -69,11 +69,12 @@ struct Subcommands: ParsableCommand {
     else { return arguments }
     let word: String = arguments[position]
     let subcommands: [String] = names + aliases + ["show", "help"]
-    let (scenarios, lessons): ([String], [String]) = (BuiltInScenario.all.map(\.name), BuiltInLesson.course.map(\.name))
     if subcommands.contains(word) { return arguments }
+    let scenarios = BuiltInScenario.all.map(\.name)
     let isPrinted: Bool = ["--plain", "--text", "--html", "--check"].contains(where: arguments.contains)
     let page: [String] = isPrinted ? [] : typed.flatMap { PageLink(address: $0)?.pageOption ?? [] }
     if scenarios.contains(word) { return page + arguments }
+    let lessons = BuiltInLesson.course.map(\.name)
     let isFile: Bool = TextFile.exists(word)
     if isFile ? LessonSource.isLesson(file: word) : word.lowercased().hasSuffix(".lesson") || Keyword.match(word, in: lessons) != nil {
       return ["lesson"] + page + arguments.map { $0 == "--plain" ? "--text" : $0 }

@@ -1,4 +1,5 @@
 import Raft
+import RaftSession
 import RaftSimulation
 
 /// Runs a series of proposals in order to measure their latency.
@@ -68,10 +69,10 @@ extension Lane where Backend == Cluster {
     run { trial in trial.meter.proposals.reversed().allSatisfy { $0.result.microsecondsEverywhere != nil } }
   }
 
-  /// Plays until the condition holds or `ticksMax` ticks have passed.
-  private mutating func run(ticksMax: Int = 400, isLossy: Bool = true, until isOver: (Self) -> Bool) {
+  /// Plays until the condition holds or `ticksMax` ticks have passed. The condition gets the lane `inout` only to avoid a copy.
+  private mutating func run(ticksMax: Int = 400, isLossy: Bool = true, until isOver: (inout Self) -> Bool) {
     var ticks = 0
-    while !isOver(self) && ticks < ticksMax {
+    while !isOver(&self) && ticks < ticksMax {
       if isLeaderBusy { proposeAtIdleLeader() }
       let input = backend.nextDueInput
       play(input, isLossy: isLossy)
@@ -84,9 +85,10 @@ extension Lane where Backend == Cluster {
   /// Retries the proposals that are still uncommitted after an election timeout, because nothing else retransmits a lost classic proposal.
   /// The state machine removes duplicates (rule L2).
   private mutating func retryOverdueRequests() {
-    let patience = UInt64(cluster.settings.electionTicks) * cluster.settings.tickMicroseconds
-    for (position, proposal) in meter.proposals.enumerated()
-    where !proposal.result.isCommitted && cluster.time >= proposal.askedAt + patience {
+    let patience = backend.settings.electionTimeoutMicroseconds
+    for position in meter.proposals.indices where !meter.proposals[position].result.isCommitted {
+      let proposal = meter.proposals[position]
+      guard cluster.time >= proposal.askedAt + patience else { continue }
       meter.proposals[position].askedAt = cluster.time
       // A tag is a value shortened for display. The values proposed here are short, so the tag equals the value.
       let command = ApplicationCommand(request: proposal.request, operation: .record(proposal.tag))

@@ -21,7 +21,7 @@ extension Run: LaneBackend {
 extension Cluster: LaneBackend {
   var cluster: Cluster { _read { yield self } }
 
-  mutating func report(to meter: inout ProposalMeter, _ losses: inout MessageLosses) {
+  func report(to meter: inout ProposalMeter, _ losses: inout MessageLosses) {
     losses.draw(self)
     meter.note(self)
   }

@@ -17,9 +17,8 @@ struct MessageLosses: Sendable {
 
   /// Decides which of the messages sent since the last call will be dropped.
   mutating func draw(_ cluster: Cluster) {
-    guard cluster.network.sentCount > lastSeen else { return }
+    guard permille > 0, cluster.network.sentCount > lastSeen else { return }
     defer { lastSeen = cluster.network.sentCount }
-    guard permille > 0 else { return }
     for item in cluster.network.messages.filter({ $0.number > lastSeen }).sorted(by: { $0.number < $1.number }) {
       let subject = item.link.from.value << 8 | item.link.to.value
       if cluster.randomness.happens(.raceLoss, subject: subject, ordinal: carried[item.link], permille: permille) {

@@ -56,13 +56,14 @@ struct ProposalMeter: Sendable {
   mutating func forgetTraffic() { (messageCount, byteCount, loadCount) = (0, 0, 0) }
 
   private mutating func countSent(_ cluster: Cluster) {
-    guard cluster.network.sentCount > lastSeen else { return }
-    let messages = cluster.network.messages
+    let network = cluster.network
+    guard network.sentCount > lastSeen else { return }
+    let messages = network.messages
     for position in messages.indices where messages[position].number > lastSeen && !messages[position].isHeartbeat {
       messageCount += 1
       byteCount += messages[position].message.wireByteCount
     }
-    lastSeen = cluster.network.sentCount
+    lastSeen = network.sentCount
   }
 
   private mutating func noteCommit(_ record: CommitRecord, at time: UInt64) {

@@ -136,8 +136,10 @@ struct LessonCommand: ParsableCommand {
     var rows: [[String]] = []
     for (position, chapter) in CourseChapter.all.enumerated() {
       for lesson in chapter.lessons {
-        let title = lesson.difficulty == nil ? lesson.title : "Exercise: \(lesson.title)"
-        rows.append([lesson.name, "\(position) \(chapter.title)", lesson.effort, "\(title) – \(lesson.teaches)"])
+        let parsed = try lesson.lesson()
+        let effort = lesson.statedEffort ?? parsed.readingTime
+        let title = lesson.difficulty == nil ? parsed.title : "Exercise: \(parsed.title)"
+        rows.append([lesson.name, "\(position) \(chapter.title)", effort, "\(title) – \(parsed.teaches)"])
       }
     }
     // There are no heading lines, because scripts take the first word of every line for a name.

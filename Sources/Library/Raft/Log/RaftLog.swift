@@ -230,6 +230,7 @@ extension RaftLog {
 
   @inline(__always)
   func hasNextCommittedEntries(allowUnstable: Bool) -> Bool {
+    if applying >= knownCommit { return false }
     if applyingPaused || hasNextOrInProgressSnapshot || readPause.isActive { return false }
     return applying < appliableIndexMax(allowUnstable: allowUnstable)
   }

@@ -38,8 +38,10 @@ extension MessageKind {
     case .vote:
       MessagePromise(
         .afterWrites, "R18",
-        "Claims a term, the sender's own vote in it, and a log up to an index. A candidate that crashed before it had written them could campaign "
-          + "in the same term again with a shorter log, and win with a vote granted before the crash.")
+        """
+        Claims a term, the sender's own vote in it, and a log up to an index. A candidate that crashed before it had written them \
+        could campaign in the same term again with a shorter log, and win with a vote granted before the crash.
+        """)
     case .voteResponse:
       MessagePromise(
         .afterWrites, "Raft thesis, section 3.8; R9, R11",
@@ -54,8 +56,10 @@ extension MessageKind {
     case .append:
       MessagePromise(
         .atOnce, "Raft thesis, section 10.2.1",
-        "Claims to lead the term. The leader's own vote was durable before it requested any other (R18). The entries need not be durable at "
-          + "the leader: it counts itself only afterwards.")
+        """
+        Claims to lead the term. The leader's own vote was durable before it requested any other (R18). The entries need not be \
+        durable at the leader: it counts itself only afterwards.
+        """)
     case .snapshot:
       MessagePromise(.atOnce, "Raft thesis, chapter 5", "Carries a snapshot that the sender's storage holds.")
     case .heartbeat:

@@ -104,7 +104,8 @@ extension Replica {
 
   /// Rule R15: updates the classic and fast commit indexes together, clamping both to the last index known to match the leader's log.
   mutating func learnCommitIndexes(_ message: Message, lastMatching: LogIndex) {
-    let before = (log.committed, log.knownCommit)
+    let committedBefore = log.committed
+    let knownBefore = log.knownCommit
     if broken.contains(.fastFrontierFalls) { log.fast = min(log.fast, message.fastCommit) }
     log.commit(to: min(message.commit, broken.contains(.commitClampedByOwnLog) ? log.lastIndex : lastMatching))
     if fastPath {
@@ -113,7 +114,7 @@ extension Replica {
     }
     // Stop here if nothing new was committed. The fast commit index may have increased, but that commits nothing new unless it exceeds the
     // classic commit index.
-    guard (log.committed, log.knownCommit) != before else { return }
+    guard log.committed != committedBefore || log.knownCommit != knownBefore else { return }
     trace(.learn, in: .full)
     record(.frontiersLearned(leader: message.from, commit: log.committed, fast: log.fast))
     resolveProposals()

@@ -31,11 +31,11 @@ extension Replica {
 
   /// Checks that a correct peer could have sent the message.
   ///
-  /// This is inlined, and its helpers are static, to avoid copying the whole state for every message.
+  /// This is inlined and `mutating`, and its helpers are static, to avoid copying the whole state for every message.
   ///
   /// - Throws: ``RaftError/malformedMessage(_:)``, before any state changes.
   @inline(__always)
-  func validate(_ message: Message) throws(RaftError) {
+  mutating func validate(_ message: Message) throws(RaftError) {
     if broken.contains(.messagesNotValidated) { return }
     let takesTermless = config.takesTermlessMessages
     try Self.validateNumbers(message, mayLackTerm: !fastPath && (takesTermless || term == 0))

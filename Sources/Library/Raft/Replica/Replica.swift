@@ -72,7 +72,7 @@ package struct Replica: Sendable {
 
   /// The reason the node halted, or nil if it is running.
   package internal(set) var haltReason: String?
-  var decisions: [Decision] = []
+  package internal(set) var decisions: [Decision] = []
   /// The steps recorded beside ``decisions``, and cleared with them.
   package internal(set) var directSteps: [RecordedDirectStep] = []
   package internal(set) var directCommit = DirectCommitMark()
@@ -286,9 +286,9 @@ extension Replica {
     messageAfterAppendCountLast = messagesAfterAppend.count
   }
 
-  /// Whether messages of this kind must wait for pending writes (``MessageKind/promise``).
+  /// Whether messages of this kind must wait for pending writes (``MessageKind/promise``). It is `mutating` only to avoid a copy.
   @inline(__always)
-  private func waitsForWrites(_ kind: MessageKind) -> Bool {
+  private mutating func waitsForWrites(_ kind: MessageKind) -> Bool {
     switch kind.promise.order {
     case .atOnce: false
     case .afterIncarnation: !proposer.isIncarnationStable

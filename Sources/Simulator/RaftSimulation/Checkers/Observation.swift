@@ -1,7 +1,7 @@
 import Raft
 
 /// A state change reported to the checkers. Observations are incremental, so the cost of checking an event is proportional to what it
-/// changed.
+/// changed. The large cases are indirect, because every checker copies the observation.
 public enum Observation: Sendable {
   /// A node started. `applied` is the last index that its application has already applied.
   case started(NodeID, applied: LogIndex)
@@ -16,7 +16,7 @@ public enum Observation: Sendable {
   /// A node started a campaign while holding these self-approved entries.
   case campaigned(NodeID, term: Term, slots: [Entry])
   /// A node is about to send a message that relies on durable state. `disk` is the node's storage at that time.
-  case promised(Message, disk: MemoryStorage)
+  indirect case promised(Message, disk: MemoryStorage)
   /// A node's classic commit index or fast commit index changed.
   case commitIndexes(NodeID, commit: LogIndex, fast: LogIndex)
   /// A node learned that the entry is committed. `term` is the node's current term.
@@ -25,7 +25,7 @@ public enum Observation: Sendable {
   /// the node has applied.
   case applied(NodeID, Entry, history: UInt64, knownCommit: LogIndex)
   /// A node's application was restored from a snapshot.
-  case restored(NodeID, application: Application, index: LogIndex)
+  indirect case restored(NodeID, application: Application, index: LogIndex)
   /// The leader of this term appended entries, which are not yet durable.
   case led(NodeID, term: Term, [Entry])
   /// A client request took effect when a node applied the entry at `index`.

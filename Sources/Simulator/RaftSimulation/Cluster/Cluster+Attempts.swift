@@ -17,17 +17,17 @@ extension Cluster {
   /// simulation continues.
   ///
   /// - Parameters:
-  ///   - message: The message that the `input` closure passes to the node, if any.
+  ///   - item: The message that the `input` closure passes to the node, if any.
   ///   - bytes: The size of the proposed payload, if the input is not a message.
   mutating func attempt(
-    at position: Int, with message: Message? = nil, proposing bytes: UInt64 = 0,
+    at position: Int, with item: InFlightMessage? = nil, proposing bytes: UInt64 = 0,
     _ input: (inout RawNode<MemoryStorage>) throws(RaftError) -> Void
   ) {
     do throws(RaftError) {
       try input(&nodes[position].raft!.raw)
     } catch {
       collectDecisions(at: position)
-      let rejection = settings.recordsDecisions ? rejectionReason(for: error, at: position, message, proposing: bytes) : nil
+      let rejection = settings.recordsDecisions ? rejectionReason(for: error, at: position, item?.message, proposing: bytes) : nil
       draft.add(rejection.map { .denied(nodes[position].id, $0) } ?? .refused(nodes[position].id, reason: error.description))
     }
     pump(at: position)

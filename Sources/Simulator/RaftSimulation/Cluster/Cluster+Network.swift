@@ -22,7 +22,7 @@ extension Cluster {
     cause = Cause(delivering: item)
     let before = arrival(of: item.message, at: position)
     let (former, count) = (item.message.kind == .transferLeader ? successor(at: position) : nil, draft.facts.count)
-    attempt(at: position, with: item.message) { node throws(RaftError) in try node.step(item.message) }
+    attempt(at: position, with: item) { node throws(RaftError) in try node.step(item.message) }
     noteReplaced(successor: former, at: position, factCount: count)
     if let before { noteConsequence(of: item.message, before, at: position) }
     reportSnapshot(item, hasArrived: true)

@@ -9,7 +9,7 @@ extension Cluster {
   }
 
   /// Returns a node's disk, avoiding the copy of the running node that `SimulatedNode.disk` would make.
-  func disk(at position: Int) -> MemoryStorage {
+  package func disk(at position: Int) -> MemoryStorage {
     if let raft = nodes[position].raft { return raft.storage }
     return nodes[position].disk
   }
@@ -190,7 +190,9 @@ extension Cluster {
 
   /// Moves the node's recorded decisions into the current event.
   mutating func collectDecisions(at position: Int) {
-    guard settings.recordsDecisions, var steps = inspect(position, { $0.replica.directSteps[...] }),
+    guard settings.recordsDecisions else { return }
+    let hasAny = inspect(position) { !$0.replica.decisions.isEmpty || !$0.replica.directSteps.isEmpty }
+    guard hasAny == true, var steps = inspect(position, { $0.replica.directSteps[...] }),
       let decisions = inspect(position, { $0.takeDecisions() })
     else { return }
     let id = nodes[position].id

@@ -16,7 +16,8 @@ public struct InFlightMessage: Hashable, Sendable {
   }
 
   public var number: MessageNumber
-  public var message: Message
+  /// Boxed, because the network and the records of events copy it many times.
+  var box: Boxed<Message>
   /// The send time, in microseconds.
   public var sentAt: UInt64
   /// The simulated time at which the message is scheduled to arrive, in microseconds.
@@ -39,6 +40,11 @@ public struct InFlightMessage: Hashable, Sendable {
   /// The actual sender, if that is not `message.from`. The two can differ because `message.from` is the original requester in a forwarded
   /// request, and the transferee in a leadership transfer request.
   public var forwardedBy: NodeID?
+
+  public var message: Message {
+    _read { yield box.wrappedValue }
+    _modify { yield &box.wrappedValue }
+  }
 
   /// The node that actually sent the message.
   public var sender: NodeID { forwardedBy ?? message.from }

@@ -82,7 +82,8 @@ extension Network {
     let link = Link(from: sender, to: message.to)
     let due = max(time + latency.microseconds(on: link, ordinal: carried[link]), lastDue[link])
     var item = InFlightMessage(
-      number: sentCount, message: message, sentAt: time, dueAt: due, sentByEvent: event, delay: cause.delay + 1, request: cause.request)
+      number: sentCount, box: Boxed(wrappedValue: message), sentAt: time, dueAt: due, sentByEvent: event, delay: cause.delay + 1,
+      request: cause.request)
     item.count = cause.count
     if sender != message.from { item.forwardedBy = sender }
     item.isLostAtRestart = dropsWhenDown && isDown(message.to)

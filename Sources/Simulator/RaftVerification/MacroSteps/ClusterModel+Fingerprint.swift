@@ -54,6 +54,8 @@ extension ClusterModel where Steps == MacroSteps {
   /// Computes each node's fingerprint from the node's own state, what leaders know about the node, and the election votes and fast votes
   /// that it has sent.
   private func fill(_ columns: UnsafeMutableBufferPointer<Fingerprint>, _ state: SystemState, _ exchange: Int) {
+    // A debug build would copy the table at each use.
+    let table = table
     let count = bounds.nodeCount
     for column in 0..<count {
       let id = Int(state.nodes[column])
