@@ -7,13 +7,19 @@ let strict: [SwiftSetting] = Context.environment["FASTRAFT_STRICT"] == "1" ? [.t
 
 /// The optimizer needs the whole module, even where the rest of the build compiles file by file.
 let wholeModule: [String] = ["-whole-module-optimization", "-disable-batch-mode", "-no-emit-module-separately-wmo", "-num-threads", "2"]
-let optimizationFlags: [String] = ["-O", "-assert-config", "Debug"] + wholeModule
+
+/// These keep the standard library's debug checks and its messages. They slow the build down, so the quick one goes without them.
+let assertions: [String] = Context.environment["FASTRAFT_OPTIMIZED"] == "1" ? ["-assert-config", "Debug"] : []
+let optimizationFlags: [String] = ["-O"] + assertions + wholeModule
+
+/// The simulator, and small modules that compile while the build waits for a larger one.
+let quickModules: Set<String> = ["HistoryChecker", "RaftSchedules", "RaftSimulation", "TextFormats"]
 
 /// The modules that a debug build optimizes. The scripts choose `simulator`, which is as much as a quick first build allows.
 let optimizedModules: Set<String> =
   switch Context.environment["FASTRAFT_OPTIMIZED"] {
-  case "simulator": ["RaftSimulation"]
-  case "1": ["ClusterView", "Races", "Raft", "RaftSimulation", "RaftVerification", "TerminalUI", "TextFormats"]
+  case "simulator": quickModules
+  case "1": quickModules.union(["ClusterView", "Races", "Raft", "RaftVerification", "TerminalUI"])
   default: []
   }
 
@@ -129,21 +135,22 @@ let screen: [Target] = [
 
 let analysis: [Target] = [
   Layer.analysis.module("ClusterView", ["Raft"]),
-  Layer.analysis.module("ClusterViewBuilder", session + ["ClusterView", "RaftExplanation", "TextFormats"]),
+  Layer.analysis.module("ClusterViewBuilder", session + ["ClusterView", "RaftExplanation", "RaftTraces", "TextFormats"]),
   Layer.analysis.module("LatencyTables", ["RaftSimulation", "Tables", "TextFormats"]),
   Layer.analysis.module("Races", session + ["LatencyTables", "RaftCoding", "TextFormats"]),
   Layer.analysis.module("RaftExplanation", session + ["TextFormats"]),
   Layer.analysis.module(
     "RaftLessons", session + ["BuiltInFiles", "ClusterView", "ClusterViewBuilder", "RaftExplanation", "Tables", "TextFormats"]),
-  Layer.analysis.module("RaftTraces", ["ClusterView", "Raft", "RaftSimulation", "TextFormats"]),
+  Layer.analysis.module("RaftTraces", ["ClusterView", "HistoryChecker", "Raft", "TextFormats"]),
 ]
 
 let simulator: [Target] = [
+  Layer.simulator.module("RaftSchedules", ["Raft", "RaftSimulation", "TextFormats"]),
   Layer.simulator.module("RaftSearch", session + ["TextFormats"]),
   Layer.simulator.module("RaftSession", ["BuiltInFiles", "Raft", "RaftRecording", "RaftSimulation", "TextFormats"]),
-  Layer.simulator.module("RaftSimulation", ["Raft", "TextFormats"]),
+  Layer.simulator.module("RaftSimulation", ["HistoryChecker", "Raft", "TextFormats"]),
   Layer.simulator.module("RaftTranscripts", ["Raft"]),
-  Layer.simulator.module("RaftVerification", session + ["BuiltInFiles", "RaftSearch", "TextFormats"]),
+  Layer.simulator.module("RaftVerification", session + ["BuiltInFiles", "RaftSchedules", "RaftSearch", "TextFormats"]),
 ]
 
 let libraries: [Target] = [
@@ -169,6 +176,7 @@ let libraries: [Target] = [
 let support: [Target] = [
   Layer.support.cModule("CBuiltInFiles"),
   Layer.support.module("BuiltInFiles", ["CBuiltInFiles"]),
+  Layer.support.module("HistoryChecker", []),
   Layer.support.module("Platform", []),
   Layer.support.module("Tables", ["TextFormats"]),
   Layer.support.module("TextFormats", []),
@@ -200,13 +208,13 @@ let tools: [Target] = [
 let testTargets: [Target] = [
   .target(name: "FieldReflection", path: "Tests/FieldReflection", swiftSettings: strict),
   .target(
-    name: "TestSupport", dependencies: ["Platform", "Raft", "RaftSimulation", "TextFormats"], path: "Tests/TestSupport",
+    name: "TestSupport", dependencies: ["Platform", "Raft", "RaftSchedules", "RaftSimulation", "TextFormats"], path: "Tests/TestSupport",
     swiftSettings: strict),
   Layer.analysis.tests("ClusterViewTests", ["ClusterView"]),
   Layer.apps.tests("FastraftTests", ["fastraft", "fuzz-inputs", "screen-monkey", "terminal-probe", "TestSupport"]),
   Layer.analysis.tests("ClusterViewBuilderTests", ["ClusterViewBuilder", "TestSupport"]),
   Layer.analysis.tests("LatencyTablesTests", ["LatencyTables", "RaftSession"]),
-  Layer.analysis.tests("RacesTests", ["Races", "TestSupport"]),
+  Layer.analysis.tests("RacesTests", ["Races", "RaftExplanation", "TestSupport"]),
   Layer.apps.tests("NcursesTerminalTests", ["NcursesTerminal"]),
   Layer.screen.tests("PresentationTests", ["Presentation", "TestSupport", "UserFiles"], exclude: ["Screens"]),
   Layer.library.tests("RaftCodingTests", ["Raft", "RaftCoding"], exclude: ["Golden"]),
@@ -219,10 +227,10 @@ let testTargets: [Target] = [
       "RaftObservation", logging, product("InMemoryLogging", of: "swift-log", traits: ["Program", "Observation"]),
       product("MetricsTestKit", of: "swift-metrics", traits: ["Program", "Observation"]),
     ]),
-  Layer.library.tests("RaftRecordingTests", ["RaftRecording", "RaftSession"]),
+  Layer.library.tests("RaftRecordingTests", ["RaftRecording", "RaftSchedules", "RaftSession"]),
   Layer.simulator.tests(
     "RaftSessionTests", ["ClusterViewBuilder", "RaftExplanation", "RaftSession", "TestSupport"], exclude: ["Transcripts"]),
-  Layer.simulator.tests("RaftSimulationTests", ["RaftExplanation", "RaftSession", "RaftSimulation", "TestSupport"]),
+  Layer.simulator.tests("RaftSimulationTests", ["RaftExplanation", "RaftSimulation", "RaftVerification", "TestSupport"]),
   Layer.library.tests("RaftStorageTests", ["Platform", "RaftStorage", "RaftTesting"]),
   Layer.library.tests("RaftTests", ["FieldReflection", "Raft", "RaftTesting"]),
   Layer.analysis.tests("RaftTracesTests", ["RaftTraces", "TestSupport"], exclude: ["Cases"]),

@@ -1,4 +1,5 @@
 import ClusterView
+import RaftSchedules
 import RaftSession
 import RaftSimulation
 import TestSupport

@@ -1,6 +1,7 @@
 import ClusterView
 import ClusterViewBuilder
 import Raft
+import RaftSchedules
 import RaftSession
 import RaftSimulation
 import TestSupport

@@ -1,3 +1,4 @@
+import RaftSchedules
 import RaftSimulation
 
 extension RandomSchedule {

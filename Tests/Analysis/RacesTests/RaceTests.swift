@@ -1,5 +1,6 @@
 import Races
 import Raft
+import RaftExplanation
 import RaftSession
 import RaftSimulation
 import TestSupport

@@ -1,3 +1,4 @@
+import RaftSchedules
 import RaftSession
 import RaftSimulation
 import TestSupport

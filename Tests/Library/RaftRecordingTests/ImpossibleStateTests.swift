@@ -1,6 +1,7 @@
 import Foundation
 import Raft
 import RaftRecording
+import RaftSchedules
 import RaftSession
 import RaftSimulation
 import Synchronization

@@ -1,6 +1,7 @@
 import Foundation
 import Raft
 import RaftRecording
+import RaftSchedules
 import RaftSimulation
 import Synchronization
 

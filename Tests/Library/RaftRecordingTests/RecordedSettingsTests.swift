@@ -1,5 +1,6 @@
 import Raft
 import RaftRecording
+import RaftSchedules
 import RaftSimulation
 import Testing
 

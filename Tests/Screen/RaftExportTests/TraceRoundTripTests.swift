@@ -3,6 +3,7 @@ import ClusterViewBuilder
 import Raft
 import RaftExplanation
 import RaftExport
+import RaftSchedules
 import RaftSession
 import RaftSimulation
 import RaftTraces

@@ -4,6 +4,7 @@ import Foundation
 import Raft
 import RaftExplanation
 import RaftExport
+import RaftSchedules
 import RaftSession
 import RaftSimulation
 import TerminalUI

@@ -1,4 +1,5 @@
 import Raft
+import RaftSchedules
 import RaftSimulation
 import Testing
 

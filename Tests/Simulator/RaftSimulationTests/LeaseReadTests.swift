@@ -1,5 +1,6 @@
 import Raft
 import RaftExplanation
+import RaftSchedules
 import RaftSession
 import RaftSimulation
 import Testing

@@ -1,3 +1,4 @@
+import HistoryChecker
 import Raft
 import RaftSession
 import RaftSimulation

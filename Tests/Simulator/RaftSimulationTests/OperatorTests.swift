@@ -1,4 +1,5 @@
 import Raft
+import RaftSchedules
 import RaftSession
 import RaftSimulation
 import Testing

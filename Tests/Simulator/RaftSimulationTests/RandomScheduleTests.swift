@@ -1,6 +1,8 @@
 import Foundation
+import RaftSchedules
 import RaftSession
 import RaftSimulation
+import RaftVerification
 import TestSupport
 import Testing
 

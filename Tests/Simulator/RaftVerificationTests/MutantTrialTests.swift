@@ -1,4 +1,5 @@
 import Raft
+import RaftSession
 import RaftSimulation
 import RaftVerification
 import TestSupport

@@ -1,4 +1,5 @@
 import Foundation
+import RaftSchedules
 import RaftSearch
 import RaftSession
 import RaftSimulation

@@ -1,3 +1,4 @@
+import RaftSession
 import RaftSimulation
 import RaftVerification
 import TestSupport

@@ -1,4 +1,5 @@
 import Foundation
+import RaftSession
 import RaftSimulation
 import TestSupport
 import Testing

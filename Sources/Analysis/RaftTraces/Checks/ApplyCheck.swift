@@ -1,15 +1,13 @@
-import Raft
-import RaftSimulation
-
 /// Checks that all nodes apply the same value at each index.
 struct ApplyCheck {
   let replay: Replay
 
   func run(_ findings: inout Findings) {
-    var invariants: PartialInvariants = PartialInvariants()
+    var firstValues: [Int: Symbol] = [:]
     replay.forEachLine { node, line in
-      guard let (index, value) = applied(node, line), !invariants.apply(UInt64(value.number), at: LogIndex(index), node: NodeID(node + 1))
-      else { return }
+      guard let (index, value) = applied(node, line) else { return }
+      if firstValues[index] == nil { firstValues[index] = value }
+      guard firstValues[index] != value else { return }
       findings.add(.appliedValues, at: replay[node].lines[line].position, node: node, index: index) {
         var first: String?
         replay.forEachLine { other, earlier in

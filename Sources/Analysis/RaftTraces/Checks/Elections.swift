@@ -1,5 +1,4 @@
 import Raft
-import RaftSimulation
 
 /// The leader of each term. The initializer also checks that no term has two leaders.
 struct Elections: Sendable {
@@ -27,7 +26,6 @@ struct Elections: Sendable {
   func latest(before position: Int32) -> Election? { all.filter { $0.position < position }.max { $0.term < $1.term } }
 
   init(_ replay: Replay, _ findings: inout Findings) {
-    var invariants: PartialInvariants = PartialInvariants()
     var ledTerms: Set<[Int]> = []
     var latest: [Int?] = replay.nodes.map { _ in nil }
     replay.forEachLine { node, line in
@@ -48,7 +46,7 @@ struct Elections: Sendable {
       ledTerms.insert([Int(node), term])
       let log = Self.logWhenElected(node, at: line, term: term, replay)
       let election: Election = Election(node: node, term: term, line: line, position: history.lines[line].position, log: log)
-      if !invariants.elect(NodeID(node + 1), in: Term(term)), let other = self[term] {
+      if let other = self[term] {
         findings.add(.oneLeader, at: election.position, node: node) {
           "\(replay.subject(node)) \(isSend ? "sent an append" : "became leader") in term \(term), but \(replay.name(other.node)) is the "
             + "leader of that term (\(replay.place(other.position)))."

@@ -1,4 +1,4 @@
-import RaftSimulation
+import HistoryChecker
 
 /// Shrinks a history that is not linearizable until no operation can be removed, or until its work budget is used up.
 ///

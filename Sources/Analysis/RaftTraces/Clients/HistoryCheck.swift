@@ -1,13 +1,13 @@
-import RaftSimulation
+import HistoryChecker
 
 /// Checks the histories of several keys for linearizability, and finds the operations of the earliest violation.
-struct HistoryCheck {
+package struct HistoryCheck {
   /// The smallest set of operations that cannot be linearized. Empty if no violation was found.
-  private(set) var culprits: [KeyOperation] = []
+  package private(set) var culprits: [KeyOperation] = []
   /// The number of keys with too many concurrent operations to check.
   private(set) var undecidedCount: Int = 0
 
-  init(_ histories: [[KeyOperation]]) {
+  package init(_ histories: [[KeyOperation]]) {
     var budget: Int = histories.reduce(2_000_000) { $0 + 20 * $1.count }
     for var history in histories {
       // Once a violation is found, check the remaining keys only up to its time.
@@ -27,10 +27,10 @@ struct HistoryCheck {
     }
   }
 
-  var skipReason: String? { undecidedCount > 0 ? "keys with too many concurrent operations: \(undecidedCount)" : nil }
+  package var skipReason: String? { undecidedCount > 0 ? "keys with too many concurrent operations: \(undecidedCount)" : nil }
 
   /// - Parameter skipReason: Why some keys were not checked, if any weren't.
-  static func verdict(culpritCount: Int, skipReason: String?) -> String {
+  package static func verdict(culpritCount: Int, skipReason: String?) -> String {
     switch culpritCount {
     case 0: skipReason.map { "Linearizability is not fully checked: \($0)." } ?? "The history is linearizable."
     case 1: "No write explains the highlighted operation."

@@ -1,16 +1,24 @@
 /// A get, put or append of one key. A missing key and an empty value are the same, because many stores do not tell them apart.
-struct KeyOperation: Sendable {
-  enum Kind: String, Sendable {
+package struct KeyOperation: Sendable {
+  package enum Kind: String, Sendable {
     case get, put, append
   }
 
   /// The operation's index in the run's list of client calls.
-  let number: Int
+  package let number: Int
   let kind: Kind
   let value: ArraySlice<UInt8>
   let start: Int
   /// The time at which the operation returned. Nil if it never did, in which case it may take effect at any later time, or never.
   let end: Int?
+
+  package init(number: Int, kind: Kind, value: ArraySlice<UInt8>, start: Int, end: Int?) {
+    self.number = number
+    self.kind = kind
+    self.value = value
+    self.start = start
+    self.end = end
+  }
 
   /// Whether a get may have seen this write.
   func isVisible(in get: KeyOperation) -> Bool {

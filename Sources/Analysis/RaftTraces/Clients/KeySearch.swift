@@ -1,4 +1,4 @@
-import RaftSimulation
+import HistoryChecker
 
 /// Decides whether the operations on one key are linearizable.
 ///

@@ -1,3 +1,4 @@
+import HistoryChecker
 import RaftSimulation
 
 /// Concurrent clients that write and read at all nodes, and record when each request starts and ends.

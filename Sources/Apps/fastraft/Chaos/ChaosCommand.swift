@@ -1,4 +1,5 @@
 import ArgumentParser
+import HistoryChecker
 import Platform
 import RaftRecording
 import RaftSession

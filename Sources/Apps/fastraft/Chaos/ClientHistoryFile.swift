@@ -1,4 +1,5 @@
 import ClusterView
+import HistoryChecker
 import Pictures
 import Presentation
 import RaftSimulation

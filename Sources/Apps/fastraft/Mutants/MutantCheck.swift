@@ -1,5 +1,6 @@
 import ArgumentParser
 import Platform
+import RaftSchedules
 import RaftSimulation
 import RaftVerification
 

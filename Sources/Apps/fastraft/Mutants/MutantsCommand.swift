@@ -1,5 +1,6 @@
 import ArgumentParser
 import Platform
+import RaftSession
 import RaftSimulation
 import RaftVerification
 

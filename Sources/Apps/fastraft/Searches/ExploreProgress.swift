@@ -1,5 +1,6 @@
 import Platform
 import RaftSearch
+import RaftSession
 import RaftSimulation
 import RaftVerification
 

@@ -1,4 +1,5 @@
 import Platform
+import RaftSchedules
 import RaftSimulation
 import RaftVerification
 import Synchronization

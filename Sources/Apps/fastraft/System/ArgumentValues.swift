@@ -1,4 +1,5 @@
 import ArgumentParser
+import RaftSession
 import RaftSimulation
 import TextFormats
 

@@ -1,4 +1,6 @@
 import ArgumentParser
+import RaftSchedules
+import RaftSession
 import RaftSimulation
 import RaftVerification
 

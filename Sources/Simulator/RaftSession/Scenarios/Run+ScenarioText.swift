@@ -46,12 +46,3 @@ extension Run {
       + cluster.violations.map { .violation($0.checker) }
   }
 }
-
-extension RandomSchedule {
-  /// Returns the schedule's inputs as the text of a scenario file.
-  public func scenarioText(title: String) -> String {
-    var run = Run(settings: cluster.settings)
-    for input in inputs { run.apply(input) }
-    return run.journalText(title: title)
-  }
-}

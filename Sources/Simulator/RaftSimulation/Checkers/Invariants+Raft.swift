@@ -1,3 +1,5 @@
+import HistoryChecker
+
 extension Invariants {
   /// Returns the classic Raft rules that a checker's property depends on. Violations cite these when the fast track is disabled.
   static func classicRules(behind checker: String) -> String {

@@ -1,3 +1,5 @@
+import HistoryChecker
+
 /// The set of all safety checkers, which are run together on every observed state change.
 public struct Invariants: Sendable {
   private var electionSafety = ElectionSafety()

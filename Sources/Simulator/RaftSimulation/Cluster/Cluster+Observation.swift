@@ -1,3 +1,4 @@
+import HistoryChecker
 import Raft
 
 extension Cluster {

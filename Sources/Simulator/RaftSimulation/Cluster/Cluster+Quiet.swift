@@ -22,7 +22,7 @@ extension Cluster {
   }
 
   /// Returns the live nodes that can exchange messages with node `id`, including that node itself, sorted by ID.
-  func reach(of id: NodeID) -> [NodeID] {
+  package func reach(of id: NodeID) -> [NodeID] {
     nodes.indices.filter { nodes[$0].isAlive && isConnected(id, nodes[$0].id) }.map { nodes[$0].id }
   }
 

@@ -25,12 +25,12 @@ package struct GivenState: Hashable, Sendable {
 
     package init() {}
 
-    var lastTerm: Term { entries.last?.term ?? 0 }
+    package var lastTerm: Term { entries.last?.term ?? 0 }
 
-    func holds(term: Term, at offset: Int) -> Bool { offset < entries.count && entries[offset].term == term }
+    package func holds(term: Term, at offset: Int) -> Bool { offset < entries.count && entries[offset].term == term }
 
     /// The leader-approved or self-approved value at index `offset + 1`.
-    func value(at offset: Int) -> EntryValue? {
+    package func value(at offset: Int) -> EntryValue? {
       if offset < entries.count { return entries[offset].value }
       return offset - entries.count < slots.count ? slots[offset - entries.count] : nil
     }
@@ -58,9 +58,9 @@ package struct GivenState: Hashable, Sendable {
     return (logs.values.map { $0.lastTerm } + Array(terms.values)).reduce(needsTerm ? 1 : 0) { max($0, $1) }
   }
 
-  func log(of node: NodeID) -> Log { logs[node] ?? Log() }
+  package func log(of node: NodeID) -> Log { logs[node] ?? Log() }
 
-  func term(of node: NodeID) -> Term { terms[node] ?? highestTerm }
+  package func term(of node: NodeID) -> Term { terms[node] ?? highestTerm }
 }
 
 // What a state implies about its past.
@@ -71,7 +71,7 @@ extension GivenState {
   }
 
   /// A voter that can have won the election of a term, preferring the one with the most entries from it. Nil if there is none.
-  func possibleLeader(of term: Term, voters: [NodeID]) -> NodeID? {
+  package func possibleLeader(of term: Term, voters: [NodeID]) -> NodeID? {
     func supports(_ voter: NodeID, _ candidate: NodeID) -> Bool {
       self.term(of: voter) > term || (self.term(of: voter) == term && statedVote(of: voter) ?? candidate == candidate)
     }
@@ -94,7 +94,7 @@ extension GivenState {
 
   /// The longest prefix of a log that can have been committed on the classic track. A majority holds its last entry, and so does every
   /// log that ends in a later term, which rules out Figure 8 of the Raft paper.
-  func classicPrefix(voters: [NodeID]) -> [Item] {
+  package func classicPrefix(voters: [NodeID]) -> [Item] {
     let (voting, all): ([Log], [Log]) = (voters.map { log(of: $0) }, Array(logs.values))
     var longest: [Item] = []
     for log in voting {

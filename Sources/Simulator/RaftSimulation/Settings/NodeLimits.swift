@@ -23,5 +23,5 @@ public struct NodeLimits: Hashable, Sendable {
   public init() {}
 
   /// Whether the in-flight limits are tighter than the defaults.
-  var boundsInflight: Bool { inflightMessagesMax < NodeLimits().inflightMessagesMax || inflightBytesMax > 0 }
+  package var boundsInflight: Bool { inflightMessagesMax < NodeLimits().inflightMessagesMax || inflightBytesMax > 0 }
 }

@@ -1,4 +1,5 @@
 import Raft
+import RaftSession
 import RaftSimulation
 
 /// The bounds and starting point of a search that tests one mutant.

@@ -1,4 +1,5 @@
 import Raft
+import RaftSchedules
 import RaftSearch
 import RaftSession
 import RaftSimulation

@@ -1,4 +1,5 @@
 import Raft
+import RaftSchedules
 import RaftSimulation
 
 /// A classic and a fast-track cluster that get the same random faults and proposals.

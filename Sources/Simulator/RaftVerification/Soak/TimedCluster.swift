@@ -1,4 +1,5 @@
 import Raft
+import RaftSchedules
 import RaftSimulation
 
 /// A cluster that runs in simulated time. For each proposal, it records when it committed, and whether its outcome was reported as unknown.

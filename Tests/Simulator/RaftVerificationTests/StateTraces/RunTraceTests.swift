@@ -1,5 +1,6 @@
 import Foundation
 import Raft
+import RaftSchedules
 import RaftSession
 import RaftSimulation
 import RaftVerification

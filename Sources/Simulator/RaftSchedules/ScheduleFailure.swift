@@ -1,0 +1,43 @@
+import Raft
+import RaftSimulation
+
+/// Why a random schedule failed.
+public enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
+  /// A safety property was violated.
+  case violation(Violation)
+  /// The cluster did not settle after all faults were removed.
+  case stuck(ticks: Int)
+  /// A value proposed after all faults were removed was not committed everywhere.
+  case unresolved(value: String)
+
+  /// A leader held a self-approved entry or a fast vote at `index` for `ticks` ticks without choosing that index's value (rule L3).
+  case overdue(node: NodeID, index: LogIndex, ticks: Int)
+  /// A proposer reported an outcome for its proposal at this index that contradicts the commit history (rules L1, E3).
+  case wrongOutcome(node: NodeID, index: LogIndex)
+  /// After this event, a leader's match index for a follower covered an entry that was not on the follower's disk.
+  case falseMatch(leader: NodeID, follower: NodeID, index: LogIndex, event: Int)
+  /// Fast Raft stalled where classic Raft did not: under the same faults, the fast proposal still had no outcome one election timeout after
+  /// classic Raft had committed the value.
+  case stalled(value: String)
+  /// The leader appended `count` empty entries for proposals, which is more than the proposals made can account for.
+  case flooded(count: Int)
+  /// The log of an idle cluster grew although every proposal should have expired (rules E4, E5). `value` is the new entry's tag.
+  case revived(value: String)
+
+  public var description: String {
+    switch self {
+    case .violation(let violation): "\(violation) (event \(violation.event))"
+    case .stuck(let ticks): "the cluster has not settled \(ticks) ticks after the last fault"
+    case .overdue(let node, let index, let ticks):
+      "\(nodeName(node)) is the leader but has not decided index \(index) for \(ticks) ticks (rule L3)"
+    case .wrongOutcome(let node, let index):
+      "\(nodeName(node)) reported an outcome for index \(index) that does not match what was committed (rule L1)"
+    case .falseMatch(let leader, let follower, let index, let event):
+      "\(nodeName(leader)) has the match index \(index) for \(nodeName(follower)), which lacks that entry (event \(event))"
+    case .stalled(let value): "classic Raft committed \(value), but the fast track had no outcome for it an election timeout later"
+    case .flooded(let count): "the leader appended \(count) no-ops, which is more than the proposals can account for"
+    case .revived(let value): "the leader of an idle cluster appended \(value) after every proposal should have expired (rules E4, E5)"
+    case .unresolved(let value): "\(value) was proposed after the last fault but is not committed everywhere"
+    }
+  }
+}
