@@ -25,6 +25,7 @@ struct ArgumentProblem {
   /// Returns an error message with a suggestion if an option or its value is misspelt. ArgumentParser suggests nothing for values, and
   /// reports a misspelt option only if nothing else is wrong.
   private static func typo(causing message: String, in arguments: [String]) -> String? {
+    if message.hasPrefix("Unknown option") { return nil }
     guard let program: CommandDescription = try? CommandDescription.program() else { return nil }
     let command: CommandDescription? = program.subcommands?.first { $0.commandName == arguments.first.map(Keyword.folded) }
     let options: [CommandDescription.Argument] = (command.map { [$0] } ?? [program] + (program.subcommands ?? [])).flatMap {
@@ -34,7 +35,6 @@ struct ArgumentProblem {
       guard let values: [String] = options.first(where: { $0.names?.contains { $0.text == option } == true })?.allValues else { return nil }
       return "t\(text.dropFirst()): \(Keyword.hint(for: String(value), in: values))"
     }
-    if message.hasPrefix("Unknown option") { return nil }
     let names: [String] = options.flatMap { $0.names ?? [] }.map(\.text).filter { $0.hasPrefix("--") }
     for argument in arguments.prefix(while: { $0 != "--" }) where argument.hasPrefix("--") {
       let name: String = String(argument.prefix { $0 != "=" })
