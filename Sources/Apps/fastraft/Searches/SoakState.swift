@@ -1,4 +1,5 @@
 import Platform
+import Raft
 import RaftSchedules
 import RaftSimulation
 import RaftVerification
@@ -15,7 +16,7 @@ struct SoakTotals {
   var seconds = 0.0
   var coverage = Coverage()
   /// The result of the lowest-numbered seed that failed, if any.
-  var failed: SoakSeed?
+  @Boxed var failed: SoakSeed?
 
   /// The summary: the amount of work, the coverage counts and the verdict.
   var lines: [String] {

@@ -7,7 +7,7 @@ import RaftSimulation
 import TerminalUI
 
 /// An action that a component asks the screen to perform.
-enum ScreenAction: Sendable {
+indirect enum ScreenAction: Sendable {
   /// Apply an input to the simulation, possibly several times.
   case apply(Input, times: Int = 1)
   /// Run a command in the simulation. If the screen is attached to a live cluster and `atRealNodes` is not nil, send `atRealNodes` to that

@@ -1,4 +1,5 @@
 import Pictures
+import Raft
 import TerminalUI
 
 /// What fills the screen behind any dialogs. Each mode has a folder with its state, keys and layout.
@@ -9,7 +10,7 @@ enum ScreenMode: Sendable {
 /// The one value from which a mode lays out a frame.
 struct FrameInput {
   let size: Size
-  let session: Session
+  @Boxed private(set) var session: Session
   let focus: Focus
   let context: RenderContext
   let hasDialog: Bool

@@ -31,7 +31,8 @@ extension Session {
 
   mutating func playOrPause() -> [ScreenAction] {
     let isFollowing = !playback.play.isPlaying && !playback.autoplay.isOn && run?.isAtLiveHead == true
-    if isFollowing, let actions = live?.togglePause(preferences.keyMap) { return actions }
+    let keyMap = preferences.keyMap
+    if isFollowing, let actions = live?.togglePause(keyMap) { return actions }
     let feedback = playback.togglePlaying(keys)
     return playback.autoplay.isRunning ? [.resumeAutoplay, feedback] : [feedback]
   }

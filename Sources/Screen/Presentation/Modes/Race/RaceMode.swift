@@ -76,11 +76,11 @@ struct RaceMode: Sendable {
     return [.pause, .endAutoplay, .clearNotice, .startRace]
   }
 
-  private(set) var script: RepeatableRace
+  @Boxed private(set) var script: RepeatableRace
   /// Kept between frames, because a race after a load has many rows.
-  private(set) var report: RaceReport
+  @Boxed private(set) var report: RaceReport
   /// Set while the charts are shown instead of the race.
-  private(set) var sweeps: RaceSweeps?
+  @Boxed private(set) var sweeps: RaceSweeps?
   /// The race before each wave that has been played since any other key changed it.
   private var beforeWaves: [RepeatableRace] = []
   /// Whether the result bars measure time or message delays.
@@ -101,7 +101,7 @@ struct RaceMode: Sendable {
   /// Creates a race that already has the results that the session's run has. Without any, it waits at its start.
   init?(in session: inout Session) {
     guard let run = session.run else { return nil }
-    script = RepeatableRace(replaying: run)
+    var script = RepeatableRace(replaying: run)
     let keys = session.keys
     let propose = "\(keys.name(of: .propose)) proposes"
     var hints = "\(keys.name(of: .playPause)) plays   \(keys.name(of: .forward)) steps   \(propose) at the selected node in both clusters"
@@ -112,6 +112,7 @@ struct RaceMode: Sendable {
     }
     if run.hasFaults { hints = "your run's faults apply here too   " + hints }
     if script.omissionCount > 0 { hints = "skipped \(counted(script.omissionCount, "action")) that a race cannot repeat; \(propose)" }
+    self.script = script
     report = RaceReport(script)
     session.hint(hints)
   }
@@ -120,15 +121,17 @@ struct RaceMode: Sendable {
   ///
   /// - Parameter proposer: The node that proposes if the run has no proposal.
   init(settled run: Run, proposer: NodeID) {
-    script = RepeatableRace(replaying: run)
+    var script = RepeatableRace(replaying: run)
     if script.isEmpty { try? script.perform(.propose(.id(proposer), run.suggestedValue)) }
     script.jumpToEnd()
     while script.backlog > 0 { script.work() }
+    self.script = script
     report = RaceReport(script)
   }
 
   init(_ link: RaceLink, of run: Run) {
-    script = RepeatableRace(replaying: run, to: link.position)
+    let script = RepeatableRace(replaying: run, to: link.position)
+    self.script = script
     report = RaceReport(script)
     if let chart = link.chart { sweeps = RaceSweeps(script, axis: chart, isRecommended: link.isRecommended) }
   }

@@ -10,7 +10,7 @@ import TerminalUI
 
 /// The results, a race or a forecast as a slide. It is worked out once, for the run up to the slide's event.
 struct ExhibitPicture: Sendable {
-  private enum Content: Sendable {
+  private indirect enum Content: Sendable {
     /// The Results pane draws these.
     case results
     /// Each result of a talk, with that of the same request in classic Raft.
