@@ -26,16 +26,16 @@ struct ArgumentProblem {
   /// reports a misspelt option only if nothing else is wrong.
   private static func typo(causing message: String, in arguments: [String]) -> String? {
     if message.hasPrefix("Unknown option") { return nil }
-    guard let program: CommandDescription = try? CommandDescription.program() else { return nil }
-    let command: CommandDescription? = program.subcommands?.first { $0.commandName == arguments.first.map(Keyword.folded) }
-    let options: [CommandDescription.Argument] = (command.map { [$0] } ?? [program] + (program.subcommands ?? [])).flatMap {
-      $0.arguments ?? []
-    }
+    // Describing every command takes a third of a second in a debug build.
+    let subcommand = Subcommands.all.first { $0.configuration.commandName == arguments.first.map(Keyword.folded) }
+    guard let command = try? CommandDescription.describing(subcommand ?? Fastraft.self) else { return nil }
+    let commands: [CommandDescription] = [command] + (command.subcommands ?? [])
+    let options: [CommandDescription.Argument] = commands.flatMap { $0.arguments ?? [] }
     if let (text, value, option) = message.prefixMatch(of: /The value '(.*)' is invalid for '(--\S+) <[^']*'/)?.output {
       guard let values: [String] = options.first(where: { $0.names?.contains { $0.text == option } == true })?.allValues else { return nil }
       return "t\(text.dropFirst()): \(Keyword.hint(for: String(value), in: values))"
     }
-    let names: [String] = options.flatMap { $0.names ?? [] }.map(\.text).filter { $0.hasPrefix("--") }
+    let names: [String] = options.flatMap { $0.names ?? [] }.map(\.text).filter { $0.hasPrefix("--") } + ["--version"]
     for argument in arguments.prefix(while: { $0 != "--" }) where argument.hasPrefix("--") {
       let name: String = String(argument.prefix { $0 != "=" })
       guard !names.contains(name.lowercased()), let meant: String = Keyword.suggestion(for: name, in: names) else { continue }

@@ -57,8 +57,10 @@ struct CommandDescription: Decodable {
   }
 
   /// Returns the description of the `fastraft` command and all its subcommands.
-  static func program() throws -> CommandDescription {
+  static func program() throws -> CommandDescription { try describing(Fastraft.self) }
+
+  static func describing(_ command: any ParsableCommand.Type) throws -> CommandDescription {
     struct Tool: Decodable { var command: CommandDescription }
-    return try JSONDecoder().decode(Tool.self, from: Data(Fastraft._dumpHelp().utf8)).command
+    return try JSONDecoder().decode(Tool.self, from: Data(command._dumpHelp().utf8)).command
   }
 }

@@ -23,11 +23,13 @@ struct Subcommands: ParsableCommand {
     CommandGroup(name: "Setup", subcommands: [ConfigurationTemplate.self, ManualCommand.self, TextsCommand.self]),
   ]
 
+  static let all: [any ParsableCommand.Type] = groups.flatMap(\.subcommands)
+
   /// The names of all subcommands, in the order of the help.
-  static let names: [String] = groups.flatMap(\.subcommands).compactMap { $0.configuration.commandName }
+  static let names: [String] = all.compactMap { $0.configuration.commandName }
 
   /// The earlier names of renamed subcommands.
-  private static let aliases: [String] = groups.flatMap(\.subcommands).flatMap { $0.configuration.aliases }
+  private static let aliases: [String] = all.flatMap { $0.configuration.aliases }
 
   static func isName(_ text: String) -> Bool { names.contains(text) || aliases.contains(text) }
 
