@@ -1,4 +1,5 @@
 import Pictures
+import Raft
 import TerminalUI
 
 /// The state of user input: incomplete key sequences, dragging, and the input history.
@@ -34,7 +35,7 @@ struct InputState: Sendable {
   var filePrompt: AnyDialog?
   /// The clickable areas of the last frame.
   var hits: [HitArea] = []
-  var hosted = HostedParts()
+  @Boxed var hosted = HostedParts()
   var tokenPlaces = TokenPlaces()
   var dragged: HitArea?
 

@@ -14,15 +14,14 @@ extension KeyMap {
   /// - Throws: ``KeyMapError`` if the user bound one key to two actions in the same pane or dialog.
   public func checked() throws(KeyMapError) -> KeyMap {
     for pane in Pane.allCases {
-      var owners: [(key: KeyEvent, action: Action)] = []
+      var owners: [KeyEvent: Action] = [:]
       for binding in bindings(in: pane) {
         for key in binding.keys {
-          if let owner = owners.first(where: { $0.key == key }), owner.action != binding.action,
-            !isBuiltIn(key, owner.action, binding.action)
-          {
-            return try resolving(key, owner.action, binding.action, place: "")
+          let owner = owners[key] ?? binding.action
+          if owner != binding.action && !isBuiltIn(key, owner, binding.action) {
+            return try resolving(key, owner, binding.action, place: "")
           }
-          owners.append((key, binding.action))
+          owners[key] = owner
         }
       }
     }
