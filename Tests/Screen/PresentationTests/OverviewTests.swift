@@ -19,9 +19,10 @@ import Testing
       var schedule = RandomSchedule(seed: seed, fastPath: seed % 5 != 0, options: options)
       schedule.run(eventCount: 300)
       var run = Run(settings: schedule.cluster.settings)
+      var cache = FrameCache()
       for input in schedule.inputs {
         _ = run.apply(input)
-        if run.cursor % 10 == 0 { try requireSameFrames(of: run) }
+        if run.cursor % 10 == 0 { try requireSameFrames(of: run, cache: &cache) }
       }
     }
   }
@@ -29,15 +30,18 @@ import Testing
   @Test("It does so in a calm run, whose older exchanges it leaves out") func calmFrames() throws {
     var run = Start(newCluster: ClusterSettings(nodeCount: 5, seed: 4, fastPath: true)).run
     try run.perform(line: "load 10")
+    var cache = FrameCache()
     for event in stride(from: 200, to: 300, by: 7) {
       run.seek(to: event)
-      try requireSameFrames(of: run)
+      try requireSameFrames(of: run, cache: &cache)
     }
   }
 
-  private func requireSameFrames(of run: Run) throws {
+  private func requireSameFrames(of run: Run, cache: inout FrameCache) throws {
     var screen = ClusterScreen(run: run)
+    screen.cache = cache
     let overview = screen.frame(size: Self.size, glyphs: .unicode)
+    cache = screen.cache
     var key = try #require(screen.cache.viewModel?.key)
     try #require(key.overviewWidth != nil)
     key.overviewWidth = nil

@@ -29,11 +29,13 @@ struct ScreenRecord {
   /// Describes the screen's styles in a theme: a legend that gives each style a letter, followed by the run-length encoded rows.
   private func looks(_ theme: Theme, at depth: ColorDepth) -> [String] {
     var names: [String] = []
+    var namesByStyle: [Style: String] = [:]
     var lines: [String] = []
     for y in rows {
       var runs: [(letter: Character, count: Int)] = []
       for cell in unicode.row(y) {
-        let name = Self.name(of: theme.resolve(cell.style, at: depth))
+        let name = namesByStyle[cell.style] ?? Self.name(of: theme.resolve(cell.style, at: depth))
+        namesByStyle[cell.style] = name
         var letter: Character = "."
         if !name.isEmpty {
           if !names.contains(name) { names.append(name) }
