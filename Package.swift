@@ -8,18 +8,20 @@ let strict: [SwiftSetting] = Context.environment["FASTRAFT_STRICT"] == "1" ? [.t
 /// The optimizer needs the whole module, even where the rest of the build compiles file by file.
 let wholeModule: [String] = ["-whole-module-optimization", "-disable-batch-mode", "-no-emit-module-separately-wmo", "-num-threads", "2"]
 
-/// These keep the standard library's debug checks and its messages. They slow the build down, so the quick one goes without them.
-let assertions: [String] = Context.environment["FASTRAFT_OPTIMIZED"] == "1" ? ["-assert-config", "Debug"] : []
-let optimizationFlags: [String] = ["-O"] + assertions + wholeModule
+/// The thorough level keeps the standard library's debug checks and its messages. The quick one compiles sooner.
+let optimizationLevel: [String] = Context.environment["FASTRAFT_OPTIMIZED"] == "1" ? ["-O", "-assert-config", "Debug"] : ["-Osize"]
+let optimizationFlags: [String] = optimizationLevel + wholeModule
 
-/// The simulator, and small modules that compile while the build waits for a larger one.
-let quickModules: Set<String> = ["HistoryChecker", "RaftSchedules", "RaftSimulation", "TextFormats"]
+/// The core, the simulator, and smaller modules that compile while the build waits for a larger one.
+let quickModules: Set<String> = [
+  "HistoryChecker", "Raft", "RaftSchedules", "RaftSimulation", "RaftVerification", "TerminalUI", "TextFormats",
+]
 
 /// The modules that a debug build optimizes. The scripts choose `simulator`, which is as much as a quick first build allows.
 let optimizedModules: Set<String> =
   switch Context.environment["FASTRAFT_OPTIMIZED"] {
   case "simulator": quickModules
-  case "1": quickModules.union(["ClusterView", "Races", "Raft", "RaftVerification", "TerminalUI"])
+  case "1": quickModules.union(["ClusterView", "Races"])
   default: []
   }
 
@@ -102,9 +104,8 @@ let apps: [Target] = [
     name: "fastraft",
     dependencies: session + [
       "CBuildOrigin", "ClusterView", "ClusterViewBuilder", "LatencyTables", "NcursesTerminal", "Pictures", "Platform", "Presentation",
-      "Races",
-      "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording", "RaftSearch", "RaftTraces", "RaftTranscripts", "RaftVerification",
-      "TerminalUI", "UserFiles", argumentParser,
+      "Races", "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording", "RaftSearch", "RaftTraces",
+      "RaftTranscripts", "RaftVerification", "TerminalUI", "UserFiles", argumentParser,
     ],
     path: "Sources/Apps/fastraft", swiftSettings: explicitImports),
 ]
@@ -129,7 +130,8 @@ let screen: [Target] = [
       "run-page.js",
     ]
     .map { "WebPage/\($0)" }),
-  Layer.screen.module("TerminalUI", []),
+  // It imports nothing. Waiting for TextFormats leaves a core to Raft, which holds up the whole first build.
+  Layer.screen.module("TerminalUI", ["TextFormats"]),
   Layer.screen.module("Themes", ["BuiltInFiles", "TerminalUI", "TextFormats"]),
 ]
 
