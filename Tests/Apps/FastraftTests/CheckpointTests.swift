@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("Searches with checkpoints on disk") struct CheckpointTests {
+@Suite("Searches with checkpoints on disk", .ownThread) struct CheckpointTests {
   private let search = ["explore", "-q", "--user-indexes", "2", "--terms", "2", "--crashes", "0", "--compactions", "0"]
 
   private func counts(_ output: String) -> Substring? { output.firstMatch(of: /\d+ distinct states, \d+ transitions, depth \d+/)?.output }

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// The archives in Tests/Compatibility were written by released builds. Never regenerate them; add a directory for each new release.
-@Suite("Files from released versions keep opening") struct CompatibilityTests {
+@Suite("Files from released versions keep opening", .ownThread) struct CompatibilityTests {
   private static let releases = ["ce2ec16", "f82a46a"]
   private let files: TemporaryFiles
 

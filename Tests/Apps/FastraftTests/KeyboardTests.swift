@@ -2,9 +2,7 @@ import Foundation
 import Testing
 
 /// Tests escape sequences, pastes and destructive actions in a real terminal.
-@Suite(
-  "Keyboard input never crashes the program, runs a command by accident or loses a file",
-  .enabled(if: TerminalHarness.isAvailable, Comment(rawValue: TerminalHarness.skipReason)), .serialized)
+@Suite("Keyboard input never crashes the program, runs a command by accident or loses a file", .needsTerminal, .serialized, .ownThread)
 struct KeyboardTests {
   @Test("An existing file is overwritten only after confirmation, also with ~ in its path")
   func files() throws {

@@ -4,7 +4,7 @@ import Testing
 
 /// Sends random keys, pastes, clicks, resizes, malformed sequences and commands to every kind of screen. The test runs in a child process
 /// that prints each seed, so that a crash can be reproduced from its seed and reduced to a minimal list of actions.
-@Suite("Random input causes no crash, hang or dialog that cannot be closed")
+@Suite("Random input causes no crash, hang or dialog that cannot be closed", .ownThread)
 struct MonkeyTests {
   private static let program = TerminalHarness.builtProgram("screen-monkey")
   private static let transcripts = SourceTree.root.appending(path: "Tests/Simulator/RaftTranscriptsTests/Transcripts/interaction").path
@@ -58,7 +58,7 @@ struct MonkeyTests {
 
   @Test(
     "In a terminal, which is restored on exit",
-    .enabled(if: TerminalHarness.isAvailable, Comment(rawValue: TerminalHarness.skipReason)), arguments: [UInt64(1), 2])
+    .needsTerminal, arguments: [UInt64(1), 2])
   func terminal(seed: UInt64) throws {
     var state = seed
     func number(_ bound: Int) -> Int {

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@Suite("fastraft open with a trace")
+@Suite("fastraft open with a trace", .ownThread)
 struct OpenTraceTests {
   private static let leader = #"@raft {"node": 0, "event": "state", "role": "leader", "term": 1}"# + "\n"
   private static let rival = #"@raft {"node": 1, "event": "state", "role": "leader", "term": 1}"# + "\n"
@@ -237,7 +237,7 @@ struct OpenTraceTests {
 extension OpenTraceTests {
   @Test(
     "The screen follows a growing file and a pipe",
-    .enabled(if: TerminalHarness.isAvailable, Comment(rawValue: TerminalHarness.skipReason)),
+    .needsTerminal,
     arguments: [#""$0" open "$1""#, #"{ cat "$1"; until [ -s "$1.next" ]; do sleep 0.1; done; cat "$1.next"; } | "$0" open -"#])
   func live(script: String) throws {
     let terminal = try TerminalHarness(width: 120, height: 36)

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Tests the scripts in Packaging. Small wrappers replace the release binaries, so binary size and linked libraries are not checked here.
-@Suite("Installation") struct PackageTests {
+@Suite("Installation", .ownThread) struct PackageTests {
   private static let packaging = SourceTree.root.appending(path: "Packaging").path
   private static func has(_ tool: String) -> Bool { FileManager.default.isExecutableFile(atPath: "/usr/bin/\(tool)") }
 

@@ -2,8 +2,7 @@ import TestSupport
 import Testing
 
 /// Simulates a user's first five minutes with the built program in a real terminal.
-@Suite(
-  "A user at the terminal", .enabled(if: TerminalHarness.isAvailable, Comment(rawValue: TerminalHarness.skipReason)), .serialized)
+@Suite("A user at the terminal", .needsTerminal, .serialized, .ownThread)
 struct StoryTests {
   @Test(
     "Steps to a fast commit, crashes the leader, recovers, cuts and heals a link, and quits",

@@ -1,8 +1,7 @@
 import Foundation
 import Testing
 
-@Suite(
-  "fastraft as a terminal program", .enabled(if: TerminalHarness.isAvailable, Comment(rawValue: TerminalHarness.skipReason)), .serialized)
+@Suite("fastraft as a terminal program", .needsTerminal, .serialized, .ownThread)
 struct TerminalProgramTests {
   @Test(
     "A termination signal ends it with the matching status",

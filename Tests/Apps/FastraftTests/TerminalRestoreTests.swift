@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Checks that the terminal is restored however a program ends. It uses terminal-probe, which can end in each of these ways.
-@Suite("The terminal is restored", .enabled(if: TerminalHarness.isAvailable, Comment(rawValue: TerminalHarness.skipReason)), .serialized)
+@Suite("The terminal is restored", .needsTerminal, .serialized, .ownThread)
 struct TerminalRestoreTests {
   private let probe = TerminalHarness.builtProgram("terminal-probe")
 

@@ -1,8 +1,7 @@
 import Foundation
 import Testing
 
-@Suite(
-  "A session in a real terminal", .enabled(if: TerminalHarness.isAvailable, Comment(rawValue: TerminalHarness.skipReason)), .serialized)
+@Suite("A session in a real terminal", .needsTerminal, .serialized, .ownThread)
 struct TerminalSessionTests {
   private let probe = TerminalHarness.builtProgram("terminal-probe")
 
