@@ -13,15 +13,13 @@ let optimizationLevel: [String] = Context.environment["FASTRAFT_OPTIMIZED"] == "
 let optimizationFlags: [String] = optimizationLevel + wholeModule
 
 /// The core, the simulator, and smaller modules that compile while the build waits for a larger one.
-let quickModules: Set<String> = [
-  "HistoryChecker", "Raft", "RaftSchedules", "RaftSimulation", "RaftVerification", "TerminalUI", "TextFormats",
-]
+let quickModules: Set<String> = ["HistoryChecker", "Raft", "RaftExplorer", "RaftSchedules", "RaftSimulation", "TerminalUI", "TextFormats"]
 
 /// The modules that a debug build optimizes. The scripts choose `simulator`, which is as much as a quick first build allows.
 let optimizedModules: Set<String> =
   switch Context.environment["FASTRAFT_OPTIMIZED"] {
   case "simulator": quickModules
-  case "1": quickModules.union(["ClusterView", "Races"])
+  case "1": quickModules.union(["ClusterView", "Races", "RaftVerification"])
   default: []
   }
 
@@ -104,7 +102,7 @@ let apps: [Target] = [
     name: "fastraft",
     dependencies: session + [
       "CBuildOrigin", "ClusterView", "ClusterViewBuilder", "LatencyTables", "NcursesTerminal", "Pictures", "Platform", "Presentation",
-      "Races", "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording", "RaftSearch", "RaftTraces",
+      "Races", "RaftExplanation", "RaftExplorer", "RaftExport", "RaftLessons", "RaftRecording", "RaftSearch", "RaftTraces",
       "RaftTranscripts", "RaftVerification", "TerminalUI", "UserFiles", argumentParser,
     ],
     path: "Sources/Apps/fastraft", swiftSettings: explicitImports),
@@ -147,12 +145,13 @@ let analysis: [Target] = [
 ]
 
 let simulator: [Target] = [
+  Layer.simulator.module("RaftExplorer", session + ["RaftSearch"]),
   Layer.simulator.module("RaftSchedules", ["Raft", "RaftSimulation", "TextFormats"]),
   Layer.simulator.module("RaftSearch", session + ["TextFormats"]),
   Layer.simulator.module("RaftSession", ["BuiltInFiles", "Raft", "RaftRecording", "RaftSimulation", "TextFormats"]),
   Layer.simulator.module("RaftSimulation", ["HistoryChecker", "Raft", "TextFormats"]),
   Layer.simulator.module("RaftTranscripts", ["Raft"]),
-  Layer.simulator.module("RaftVerification", session + ["BuiltInFiles", "RaftSchedules", "RaftSearch", "TextFormats"]),
+  Layer.simulator.module("RaftVerification", session + ["BuiltInFiles", "RaftExplorer", "RaftSchedules", "RaftSearch", "TextFormats"]),
 ]
 
 let libraries: [Target] = [

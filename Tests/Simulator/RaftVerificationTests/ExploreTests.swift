@@ -1,3 +1,4 @@
+import RaftExplorer
 import RaftSession
 import RaftSimulation
 import RaftVerification

@@ -2,7 +2,7 @@ import Raft
 import RaftSearch
 import RaftSimulation
 
-@testable import RaftVerification
+@testable import RaftExplorer
 
 extension Explorer {
   /// Returns the names of the entries in a node's initial log, such as `N1` for the no-op of term 1 and `2x` for value x at index 2.

@@ -1,4 +1,4 @@
-import RaftVerification
+import RaftExplorer
 import Testing
 
 @Suite("Schedule notation")

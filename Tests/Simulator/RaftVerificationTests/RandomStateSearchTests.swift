@@ -1,9 +1,9 @@
 import Foundation
+import RaftExplorer
 import RaftSchedules
 import RaftSearch
 import RaftSession
 import RaftSimulation
-import RaftVerification
 import TestSupport
 import Testing
 

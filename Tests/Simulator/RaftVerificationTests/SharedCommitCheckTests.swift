@@ -1,4 +1,5 @@
 import Raft
+import RaftExplorer
 import RaftSession
 import RaftSimulation
 import RaftVerification

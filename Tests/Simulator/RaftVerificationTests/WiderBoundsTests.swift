@@ -1,3 +1,4 @@
+import RaftExplorer
 import RaftSearch
 import RaftSession
 import RaftSimulation

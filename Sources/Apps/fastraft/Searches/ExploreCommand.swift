@@ -1,4 +1,5 @@
 import ArgumentParser
+import RaftExplorer
 import RaftSearch
 import RaftSession
 import RaftSimulation

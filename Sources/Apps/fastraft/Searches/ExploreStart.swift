@@ -1,7 +1,7 @@
 import ArgumentParser
+import RaftExplorer
 import RaftSession
 import RaftSimulation
-import RaftVerification
 
 /// The state from which a search starts: either the final state of a scenario, or the state in which the first node is the leader.
 struct ExploreStart {

@@ -1,4 +1,5 @@
 import Platform
+import RaftExplorer
 import RaftSearch
 import RaftSession
 import RaftSimulation

@@ -1,5 +1,5 @@
 import Platform
-import RaftVerification
+import RaftExplorer
 
 /// The directory that the shards of a search share.
 struct SearchDirectory: SearchFiles {

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Platform
+import RaftExplorer
 import RaftSearch
 import RaftVerification
 

@@ -1,7 +1,7 @@
 import Dispatch
 import Platform
+import RaftExplorer
 import RaftSearch
-import RaftVerification
 
 /// Runs this process's shards of a search, one per core.
 struct ShardedSearch<Counterexample: Sendable> {

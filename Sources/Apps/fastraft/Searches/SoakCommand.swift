@@ -1,6 +1,7 @@
 import ArgumentParser
 import Dispatch
 import Platform
+import RaftExplorer
 import RaftSchedules
 import RaftSession
 import RaftSimulation

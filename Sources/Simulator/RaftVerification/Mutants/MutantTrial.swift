@@ -1,4 +1,5 @@
 import Raft
+import RaftExplorer
 import RaftSchedules
 import RaftSearch
 import RaftSession

@@ -1,3 +1,4 @@
+import RaftExplorer
 import RaftSchedules
 import RaftSession
 import RaftSimulation

@@ -1,4 +1,5 @@
 import Foundation
+import RaftExplorer
 import RaftVerification
 import TestSupport
 import Testing
