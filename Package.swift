@@ -207,7 +207,8 @@ let tools: [Target] = [
 ]
 
 let testTargets: [Target] = [
-  .target(name: "FieldReflection", path: "Tests/FieldReflection", swiftSettings: strict),
+  // SwiftPM starts ready targets in reverse alphabetical order. An earlier name would leave RaftTests, the largest, to compile last.
+  .target(name: "StoredFields", path: "Tests/StoredFields", swiftSettings: strict),
   .target(
     name: "TestSupport", dependencies: ["Platform", "Raft", "RaftSchedules", "RaftSimulation", "TextFormats"], path: "Tests/TestSupport",
     swiftSettings: strict),
@@ -233,10 +234,10 @@ let testTargets: [Target] = [
     "RaftSessionTests", ["ClusterViewBuilder", "RaftExplanation", "RaftSession", "TestSupport"], exclude: ["Transcripts"]),
   Layer.simulator.tests("RaftSimulationTests", ["RaftExplanation", "RaftSimulation", "RaftVerification", "TestSupport"]),
   Layer.library.tests("RaftStorageTests", ["Platform", "RaftStorage", "RaftTesting"]),
-  Layer.library.tests("RaftTests", ["FieldReflection", "Raft", "RaftTesting"]),
+  Layer.library.tests("RaftTests", ["Raft", "RaftTesting", "StoredFields"]),
   Layer.analysis.tests("RaftTracesTests", ["RaftTraces", "TestSupport"], exclude: ["Cases"]),
   Layer.simulator.tests("RaftTranscriptsTests", ["RaftTranscripts", "TestSupport"], exclude: ["Transcripts"]),
-  Layer.simulator.tests("RaftVerificationTests", ["FieldReflection", "RaftVerification", "TestSupport"]),
+  Layer.simulator.tests("RaftVerificationTests", ["RaftVerification", "StoredFields", "TestSupport"]),
   .testTarget(name: "RepositoryTests", dependencies: ["BuiltInFiles", "Raft", "TestSupport"], swiftSettings: strict),
   Layer.screen.tests("TerminalUITests", ["TerminalUI"]),
   Layer.support.tests("TextFormatsTests", ["TextFormats"]),

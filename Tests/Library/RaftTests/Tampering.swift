@@ -1,4 +1,4 @@
-import FieldReflection
+import StoredFields
 
 /// Mutates a stored property, even a private one, in order to build an invalid state.
 ///

@@ -1,4 +1,4 @@
-import FieldReflection
+import StoredFields
 
 /// A type's name without its module, such as `Replica` or `FastProposer.Pending`.
 func typeName(_ type: Any.Type) -> String { String(reflecting: type).replacing(/Raft[A-Za-z]*\./, with: "") }

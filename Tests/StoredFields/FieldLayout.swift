@@ -24,7 +24,7 @@ package struct FieldLayout {
   }
 }
 
-/// Has the layout of the runtime's `_FieldReflectionMetadata`.
+/// Has the layout of the runtime's `_StoredFieldsMetadata`.
 private struct FieldMetadata {
   var name: UnsafePointer<CChar>?
   var freeName: (@convention(c) (UnsafePointer<CChar>?) -> Void)?
