@@ -12,14 +12,14 @@ let wholeModule: [String] = ["-whole-module-optimization", "-disable-batch-mode"
 let optimizationLevel: [String] = Context.environment["FASTRAFT_OPTIMIZED"] == "1" ? ["-O", "-assert-config", "Debug"] : ["-Osize"]
 let optimizationFlags: [String] = optimizationLevel + wholeModule
 
-/// The core, the simulator, and smaller modules that compile while the build waits for a larger one.
-let quickModules: Set<String> = ["HistoryChecker", "Raft", "RaftExplorer", "RaftSchedules", "RaftSimulation", "TerminalUI", "TextFormats"]
+/// The simulator, and modules that compile while the build waits for a larger one. The core would delay the first screen too much.
+let quickModules: Set<String> = ["HistoryChecker", "RaftExplorer", "RaftSchedules", "RaftSimulation", "TerminalUI", "TextFormats"]
 
 /// The modules that a debug build optimizes. The scripts choose `simulator`, which is as much as a quick first build allows.
 let optimizedModules: Set<String> =
   switch Context.environment["FASTRAFT_OPTIMIZED"] {
   case "simulator": quickModules
-  case "1": quickModules.union(["ClusterView", "Races", "RaftVerification"])
+  case "1": quickModules.union(["ClusterView", "Races", "Raft", "RaftVerification"])
   default: []
   }
 
