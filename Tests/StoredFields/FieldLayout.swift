@@ -24,7 +24,7 @@ package struct FieldLayout {
   }
 }
 
-/// Has the layout of the runtime's `_StoredFieldsMetadata`.
+/// Has the layout of the runtime's `_FieldReflectionMetadata`.
 private struct FieldMetadata {
   var name: UnsafePointer<CChar>?
   var freeName: (@convention(c) (UnsafePointer<CChar>?) -> Void)?
