@@ -12,14 +12,14 @@ let wholeModule: [String] = ["-whole-module-optimization", "-disable-batch-mode"
 let optimizationLevel: [String] = Context.environment["FASTRAFT_OPTIMIZED"] == "1" ? ["-O", "-assert-config", "Debug"] : ["-Osize"]
 let optimizationFlags: [String] = optimizationLevel + wholeModule
 
-/// The simulator, and modules that compile while the build waits for a larger one. The core would delay the first screen too much.
-let quickModules: Set<String> = ["HistoryChecker", "RaftExplorer", "RaftSchedules", "RaftSimulation", "TerminalUI", "TextFormats"]
+/// The core, the simulator, and smaller modules that compile while the build waits for a larger one.
+let quickModules: Set<String> = ["HistoryChecker", "Raft", "RaftSchedules", "RaftSimulation", "TerminalUI", "TextFormats"]
 
 /// The modules that a debug build optimizes. The scripts choose `simulator`, which is as much as a quick first build allows.
 let optimizedModules: Set<String> =
   switch Context.environment["FASTRAFT_OPTIMIZED"] {
   case "simulator": quickModules
-  case "1": quickModules.union(["ClusterView", "Races", "Raft", "RaftVerification"])
+  case "1": quickModules.union(["ClusterView", "Races", "RaftExplorer", "RaftVerification"])
   default: []
   }
 
@@ -114,8 +114,7 @@ let screen: [Target] = [
     "Presentation",
     session + [
       "ClusterView", "ClusterViewBuilder", "Pictures", "Races", "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording",
-      "RaftSearch",
-      "RaftTraces", "RaftTranscripts", "TerminalUI", "TextFormats",
+      "RaftSearch", "RaftTraces", "RaftTranscripts", "Slides", "TerminalUI", "TextFormats",
     ]),
   Layer.screen.module(
     "RaftExport",
@@ -139,9 +138,9 @@ let analysis: [Target] = [
   Layer.analysis.module("LatencyTables", ["RaftSimulation", "Tables", "TextFormats"]),
   Layer.analysis.module("Races", session + ["LatencyTables", "RaftCoding", "TextFormats"]),
   Layer.analysis.module("RaftExplanation", session + ["TextFormats"]),
-  Layer.analysis.module(
-    "RaftLessons", session + ["BuiltInFiles", "ClusterView", "ClusterViewBuilder", "RaftExplanation", "Tables", "TextFormats"]),
+  Layer.analysis.module("RaftLessons", session + ["BuiltInFiles", "ClusterView", "RaftExplanation", "Tables", "TextFormats"]),
   Layer.analysis.module("RaftTraces", ["ClusterView", "HistoryChecker", "Raft", "TextFormats"]),
+  Layer.analysis.module("Slides", session + ["ClusterView", "ClusterViewBuilder", "RaftLessons"]),
 ]
 
 let simulator: [Target] = [
@@ -233,7 +232,7 @@ let testTargets: [Target] = [
   Layer.simulator.tests(
     "RaftSessionTests", ["ClusterViewBuilder", "RaftExplanation", "RaftSession", "TestSupport"], exclude: ["Transcripts"]),
   Layer.simulator.tests("RaftSimulationTests", ["RaftExplanation", "RaftSimulation", "RaftVerification", "TestSupport"]),
-  Layer.library.tests("RaftStorageTests", ["Platform", "RaftStorage", "RaftTesting"]),
+  Layer.library.tests("RaftStorageTests", ["Platform", "RaftStorage", "RaftTesting", "TestSupport"]),
   Layer.library.tests("RaftTests", ["Raft", "RaftTesting", "StoredFields"]),
   Layer.analysis.tests("RaftTracesTests", ["RaftTraces", "TestSupport"], exclude: ["Cases"]),
   Layer.simulator.tests("RaftTranscriptsTests", ["RaftTranscripts", "TestSupport"], exclude: ["Transcripts"]),

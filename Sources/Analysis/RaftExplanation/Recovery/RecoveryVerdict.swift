@@ -8,9 +8,9 @@ package struct RecoveryVerdict: Sendable {
   package let indexes: [OpenIndex]
   package let outcome: ElectionOutcome
   /// The other elections that the same logs allowed. Nil if nothing was left behind.
-  package var alternatives: ElectionForecast?
+  @Boxed package var alternatives: ElectionForecast?
   /// The cluster just before the last vote arrived.
-  private let before: Cluster
+  @Boxed private var before: Cluster
   private let isJoint: Bool
   /// The leader of a later term, if the last vote arrived only after that one had been elected.
   private let successor: NodeID?
@@ -20,7 +20,8 @@ package struct RecoveryVerdict: Sendable {
   package init?(of report: RecoveryReport, in run: Run) {
     guard let event = report.wonByEvent, event > 0 else { return nil }
     var state = run.at(event - 1).cluster
-    before = state
+    let before = state
+    self.before = before
     guard let input = run.input(of: event) else { return nil }
     state.apply(input)
     let election = state.elections.elections.last { $0.candidate == report.candidate && $0.outcome == .won(event: event) }

@@ -14,7 +14,7 @@ public struct Exercise: Hashable, Sendable {
   }
 
   public let task: LessonTask
-  let settings: ClusterSettings
+  @Boxed private(set) var settings: ClusterSettings
   /// The lesson's events before the task.
   private let opening: [Input]
 

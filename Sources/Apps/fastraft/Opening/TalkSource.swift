@@ -1,11 +1,12 @@
 import Presentation
+import Raft
 import RaftLessons
 import RaftSession
 
 /// A scenario that is opened as a talk.
 struct TalkSource {
   let handout: TalkHandout
-  private let screen: ClusterScreen
+  @Boxed private var screen: ClusterScreen
 
   /// Returns nil if the run is no scenario's, or has nothing to click through.
   init?(_ start: Start) {

@@ -76,6 +76,7 @@ struct HelpSearch {
 
   /// Whether a typed word is the start of a row's word, or that word with an ending, as in `crashed` or `colliding`.
   private static func isMatch(_ typed: Word, _ word: Word) -> Bool {
+    guard typed.isEmpty || typed.first == word.first else { return false }
     let stem = word.last == UInt8(ascii: "e") ? word.dropLast() : word
     let mayBeStem = stem.count >= stemLengthMin && typed.count - stem.count <= endingLengthMax
     return word.starts(with: typed) || (mayBeStem && typed.starts(with: stem))

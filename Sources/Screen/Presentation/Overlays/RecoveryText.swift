@@ -11,7 +11,7 @@ struct RecoveryText {
 
   let report: RecoveryReport
   /// Nil unless the election was won.
-  let verdict: RecoveryVerdict?
+  @Boxed private(set) var verdict: RecoveryVerdict?
   let width: Int
   let context: RenderContext
 

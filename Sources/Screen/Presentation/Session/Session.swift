@@ -13,23 +13,23 @@ struct Session: Sendable {
   @Boxed var live: LiveCluster?
   let title: String?
   /// The lesson or scenario of the course that is open, if any.
-  var origin: RunSource?
+  @Boxed var origin: RunSource?
   /// The captions of the scenario that the run was made from.
-  var script: ScenarioScript?
+  @Boxed var script: ScenarioScript?
   var isLesson: Bool = false
   var playback = Playback()
   var selection: Selection
   @Boxed var followed: FollowedRequest?
   var marks: [Character: Bookmark] = [:]
-  var eventSearch = EventSearch()
+  @Boxed var eventSearch = EventSearch()
   /// The branch whose matches the search remembers.
   var searchedBranch: Branch.ID?
   /// The feedback for the last key press.
   var notice: Notice?
   /// A warning about the whole run, shown whenever there is no other notice.
   let standingNotice: Notice?
-  var preferences: Preferences
-  var presenter = Presenter()
+  @Boxed var preferences: Preferences
+  @Boxed var presenter = Presenter()
 
   init(_ source: any EventSource, _ preferences: Preferences, title: String?) {
     content = ScreenContent(source, keys: preferences.keyMap)

@@ -120,9 +120,11 @@ extension ClusterModel {
   /// Checks that entries with the same index and term hold the same value.
   private mutating func checkLogMatching(_ column: Int, _ state: SystemState) {
     guard properties.contains(.logMatching) else { return }
-    let own = table.log(summary(state, column).log)
-    for other in 0..<bounds.nodeCount where summary(state, other).log != summary(state, column).log {
-      checkLogsMatch(own, table.log(summary(state, other).log), column, other)
+    let ownID = summary(state, column).log
+    let own = table.log(ownID)
+    for other in 0..<bounds.nodeCount {
+      let otherID = summary(state, other).log
+      if otherID != ownID { checkLogsMatch(own, table.log(otherID), column, other) }
     }
   }
 

@@ -94,9 +94,11 @@ extension ClusterModel where Steps == MacroSteps {
   /// campaign in the same term again.
   func forgettableTerms(_ state: SystemState) -> UInt8 {
     guard bounds.hasSlowDisks, state.termLast > 1 else { return 0 }
-    return (2...Int(state.termLast)).reduce(0) { terms, term in
-      table[state.nodes[Int(state.owners[term])]].durableTerm < term ? terms | 1 << UInt8(term) : terms
+    var terms: UInt8 = 0
+    for term in 2..<Int(state.termLast) + 1 where summary(state, Int(state.owners[term])).durableTerm < term {
+      terms |= 1 << UInt8(term)
     }
+    return terms
   }
 
   /// Adds two things to each node's fingerprint: the node's outstanding vote requests, identified by term, and the terms in which the node

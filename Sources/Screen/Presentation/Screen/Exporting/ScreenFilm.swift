@@ -1,3 +1,4 @@
+import Raft
 import RaftExport
 import RaftSession
 import RaftSimulation
@@ -20,7 +21,7 @@ public struct ScreenFilm {
     static let last: Int = 2500
   }
 
-  private let screen: ClusterScreen
+  @Boxed private var screen: ClusterScreen
   private let size: Size
   private let glyphs: GlyphSet
   private let theme: Theme

@@ -1,5 +1,6 @@
 import ClusterView
 import ClusterViewBuilder
+import RaftLessons
 import RaftSession
 import RaftSimulation
 
