@@ -3,6 +3,8 @@ import TestSupport
 
 /// The dependencies between the folders of a module, based on the types that they refer to.
 struct FolderArrows {
+  private static let declaringWords: Set<Substring> = ["struct", "enum", "class", "protocol", "actor", "typealias", "case"]
+
   /// The folders that contain code, sorted.
   let folders: [String]
   /// For each folder, the folders that it depends on, sorted.
@@ -19,26 +21,29 @@ struct FolderArrows {
 
   /// - Parameter files: the text of each file, by its path within the module.
   init(files: [String: String]) {
-    // Ignore comments and string literals.
-    let code = files.mapValues { $0.replacing(#/(?m)//.*$|"[^"\\\n]*"/#, with: "") }
+    // A regular expression is compiled anew each time that its literal is evaluated.
+    let commentOrString = #/(?m)//.*$|"[^"\\\n]*"/#.matchingSemantics(.unicodeScalar)
+    let topLevelType = #/\n(?:public |package |indirect |final )*(?:struct|enum|class|protocol|actor|typealias) (\w+)/#
+    let code = files.mapValues { "\n" + $0.replacing(commentOrString, with: "") }
     var homes: [Substring: String] = [:]
     for (path, text) in code {
-      for match in text.matches(of: #/(?m)^(?:public |package |indirect |final )*(?:struct|enum|class|protocol|actor|typealias) (\w+)/#) {
-        homes[match.1] = Self.folder(of: path)
-      }
+      for match in text.matches(of: topLevelType) { homes[match.1] = Self.folder(of: path) }
     }
     var found: [String: Set<String>] = [:]
     // Skip the one intended dependency on a higher layer: the Raft core passes a whole node to its recorder.
     for (path, text) in code where path != "Replica/InputRecorder.swift" {
       let folder = Self.folder(of: path)
+      let words = text.utf8.split { !Self.isInName($0) }.map { Substring($0) }
       // A nested type may have the same name as a type in another folder.
-      let own = Set(text.matches(of: #/(?:struct|enum|class|protocol|actor|typealias|case) (\w+)/#).map(\.1))
-      let named = text.matches(of: #/\b[A-Z]\w*/#.wordBoundaryKind(.simple)).filter { !own.contains($0.0) }.compactMap { homes[$0.0] }
+      let own = Set(zip(words, words.dropFirst()).filter { Self.declaringWords.contains($0.0) }.map(\.1))
+      let named = Set(words).subtracting(own).compactMap { homes[$0] }
       found[folder, default: []].formUnion(named.filter { $0 != folder })
     }
     folders = found.keys.sorted()
     arrows = found.mapValues { $0.sorted() }
   }
+
+  private static func isInName(_ byte: UInt8) -> Bool { isalnum(Int32(byte)) != 0 || byte == UInt8(ascii: "_") }
 
   /// Returns the folder that a file is assigned to. The top level of a module counts as a folder. In the Raft core, `FastTrack` counts as
   /// part of the `Replica` folder, because it extends `Replica`. Each subfolder of `Instrumentation` counts as a separate folder, because

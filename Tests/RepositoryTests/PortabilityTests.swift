@@ -1,3 +1,4 @@
+import Foundation
 import TestSupport
 import Testing
 
@@ -25,6 +26,7 @@ struct PortabilityTests {
     "Sources/Apps/UserFiles/Writing/SessionFiles.swift": "the name of the modification time field",
     "Sources/Apps/fastraft/Attach/StreamSocket.swift": "socket constants, and how SIGPIPE is suppressed",
     "Tests/Screen/PresentationTests/Export/PictureExportTests.swift": "where the XML parser is",
+    "Tests/TestSupport/OwnThread.swift": "whether the SDK has the testing library",
     "Tools/ScreenMonkey/main.swift": "the type of a timer constant",
   ]
   private static let conditions = ["os(", "canImport(", "__APPLE__", "__linux__", "__GLIBC__"]
@@ -81,8 +83,8 @@ struct PortabilityTests {
   @Test("Linux-only functions are not called anywhere else")
   func calls() throws {
     for file in try Self.sources() where file.hasPrefix("Sources") && Self.places[file] == nil {
-      let text = try SourceTree.text(file)
-      for name in Self.onlyOnLinux { #expect(!text.contains(name + "("), "\(file) calls \(name)") }
+      let bytes = Data(try SourceTree.text(file).utf8)
+      for name in Self.onlyOnLinux { #expect(bytes.range(of: Data("\(name)(".utf8)) == nil, "\(file) calls \(name)") }
     }
   }
 

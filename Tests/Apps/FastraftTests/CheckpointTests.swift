@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @Suite("Searches with checkpoints on disk", .ownThread) struct CheckpointTests {

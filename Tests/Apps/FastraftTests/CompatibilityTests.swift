@@ -20,6 +20,13 @@ import Testing
     return names.map { files.file("\(folder)/\($0)").path }
   }
 
+  /// Leaves out the nodes' directories, which are many megabytes.
+  private func unpackLooseFiles(of release: String) throws {
+    let path = SourceTree.root.appending(path: "Tests/Compatibility/\(release)/data.tar.gz").path
+    let arguments = ["tar", "--exclude", "*-data", "-xzf", path, "-C", files.directory.path]
+    try #require(try Invocation(program: "/usr/bin/env", arguments: arguments).run().status == 0)
+  }
+
   private func output(of arguments: [String], environment: [String: String] = [:]) throws -> String {
     let result = try Fastraft.run(arguments, environment: environment)
     #expect(result.status == 0, "\(arguments.prefix(3)): \(result.errors)")
@@ -110,7 +117,7 @@ import Testing
 
       let tokens: [Token]
     }
-    _ = try unpack("fastraft-data", of: release, archive: "data")
+    try unpackLooseFiles(of: release)
     let tokens = try JSONDecoder().decode(Expected.self, from: Data(contentsOf: files.file("expected.json"))).tokens
     #expect(tokens.count == count)
     for stored in tokens {
@@ -133,14 +140,14 @@ import Testing
       ("849b64a3", "homework.lesson"), ("849b64a3", "commit-a-value"), ("849b64a3", "recommended.lesson"),
     ])
   func handIn(release: String, lesson: String) throws {
-    _ = try unpack("fastraft-data", of: release, archive: "data")
+    try unpackLooseFiles(of: release)
     let source = lesson.hasSuffix(".lesson") ? files.file(lesson).path : lesson
     #expect(try output(of: ["lesson", source, "--grade", files.file("hand-in.txt").path]).contains("Zoë Example: solved page 1"))
   }
 
   @Test("A released progress file gives the same hand-in", arguments: ["a8df16e9", "a613b046", "849b64a3"])
   func progress(release: String) throws {
-    _ = try unpack("fastraft-data", of: release, archive: "data")
+    try unpackLooseFiles(of: release)
     let solved = SolvedTasks(storedText: try String(contentsOf: files.file("progress"), encoding: .utf8))
     #expect(try solved.handInText == String(contentsOf: files.file("hand-in.txt"), encoding: .utf8))
   }
@@ -149,7 +156,7 @@ import Testing
     "A trace that a released build exported still passes its checks",
     arguments: [("cd5349e2", 569), ("0fb69db9", 578), ("a8df16e9", 576), ("a613b046", 572), ("849b64a3", 577)])
   func trace(release: String, eventCount: Int) throws {
-    _ = try unpack("fastraft-data", of: release, archive: "data")
+    try unpackLooseFiles(of: release)
     #expect(
       try output(of: ["open", files.file("run.trace").path, "--check"]).contains("5 nodes, \(eventCount) events: no violation found"))
   }

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Replays the fuzzer's seed inputs and past failures. `Tools/Fuzzing/fuzz` generates new inputs.
-@Suite("No input crashes a parser")
+@Suite("No input crashes a parser", .ownThread)
 struct CorpusTests {
   private static let corpus = SourceTree.root.appending(path: "Tools/Fuzzing/Corpus").path
 

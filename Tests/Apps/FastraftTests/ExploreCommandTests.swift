@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@Suite("fastraft explore")
+@Suite("fastraft explore", .ownThread)
 struct ExploreCommandTests {
   private static let small = ["--user-indexes", "2", "--log", "3", "--terms", "2", "--crashes", "0", "--compactions", "0", "--quiet"]
 

@@ -1,7 +1,8 @@
 import Foundation
+import TestSupport
 import Testing
 
-@Suite("fastraft explore --from continues from the end of a scenario")
+@Suite("fastraft explore --from continues from the end of a scenario", .ownThread)
 struct ExploreFromTests {
   private static let twoFastCommits = """
     # All but S1 hold x at 2, and two of them at 3: both are committed fast.

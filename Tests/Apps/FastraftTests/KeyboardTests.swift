@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Tests escape sequences, pastes and destructive actions in a real terminal.

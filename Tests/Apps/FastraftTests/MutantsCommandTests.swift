@@ -1,7 +1,8 @@
 import Foundation
+import TestSupport
 import Testing
 
-@Suite("fastraft mutants") struct MutantsCommandTests {
+@Suite("fastraft mutants", .ownThread) struct MutantsCommandTests {
   @Test("Prints which checks caught each mutant, and the totals")
   func table() throws {
     let result = try Fastraft.run(["mutants", "--only", "M1,refusalCountsAsGrant", "--seeds", "1", "--events", "50", "--states", "2000"])

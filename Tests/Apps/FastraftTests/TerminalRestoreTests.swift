@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Checks that the terminal is restored however a program ends. It uses terminal-probe, which can end in each of these ways.

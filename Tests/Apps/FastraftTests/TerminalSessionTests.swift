@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @Suite("A session in a real terminal", .needsTerminal, .serialized, .ownThread)

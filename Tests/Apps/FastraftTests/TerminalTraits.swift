@@ -1,25 +1,4 @@
-import Dispatch
 import Testing
-
-/// Runs a suite on a thread of its own. Tests share one thread per core, so a test that waits for a program would leave a core idle.
-struct OwnThread: SuiteTrait, TestScoping {
-  private final class QueueExecutor: TaskExecutor {
-    private let queue = DispatchQueue(label: "suite")
-
-    func enqueue(_ job: consuming ExecutorJob) {
-      let job = UnownedJob(job)
-      queue.async { job.runSynchronously(on: self.asUnownedTaskExecutor()) }
-    }
-  }
-
-  func provideScope(for test: Test, testCase: Test.Case?, performing function: @Sendable () async throws -> Void) async throws {
-    try await withTaskExecutorPreference(QueueExecutor(), operation: function)
-  }
-}
-
-extension SuiteTrait where Self == OwnThread {
-  static var ownThread: Self { OwnThread() }
-}
 
 extension Trait where Self == ConditionTrait {
   static var needsTerminal: Self { .enabled(if: TerminalHarness.isAvailable, Comment(rawValue: TerminalHarness.skipReason)) }

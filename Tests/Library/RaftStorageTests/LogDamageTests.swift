@@ -1,11 +1,12 @@
 import Foundation
 import Platform
 import Raft
+import TestSupport
 import Testing
 
 @testable import RaftStorage
 
-@Suite("Damaged logs") struct LogDamageTests {
+@Suite("Damaged logs", .ownThread) struct LogDamageTests {
   enum Shape: CaseIterable {
     case appended, unsyncedCommits, snapshotOnly, snapshotWithEntries, receivedSnapshot, appendedAfterSnapshot, metadata
   }

@@ -17,7 +17,7 @@ extension Trait where Self == ConditionTrait {
   fileprivate static var needsBrowser: Self { .enabled(if: Browser.path != nil, Comment(rawValue: Browser.skipReason)) }
 }
 
-@Suite("Web pages") struct WebPageTests {
+@Suite("Web pages", .ownThread) struct WebPageTests {
   private func scenario(_ name: String) throws -> Run {
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named(name)).scenario(), file: name)
     runner.runToEnd()

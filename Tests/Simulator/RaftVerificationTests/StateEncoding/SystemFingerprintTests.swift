@@ -36,6 +36,8 @@ import Testing
         var state = state
         return withUnsafeMutablePointer(to: &state) { field.value(in: $0) }
       }
+      var seen: Set<String> = []
+      values = values.filter { seen.insert(String(reflecting: $0)).inserted }
       if field.type == SIMD8<UInt8>.self { values.append(SIMD8<UInt8>(repeating: 2)) }
       return samples.allSatisfy { state in
         let before = fingerprint(state)
