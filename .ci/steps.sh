@@ -140,5 +140,5 @@ start_server_build() {
   mkdir -p .build/ccache
   ln -sf "$(command -v ccache)" .build/ccache/clang
   start "Building the server" 5000 nice -n 19 env CC="$root/.build/ccache/clang" CCACHE_PATH="$toolchain" CCACHE_BASEDIR="$root" \
-    CCACHE_NOHASHDIR=1 swift build "${build_options[@]}" --quiet --package-path RealNodes --build-tests
+    CCACHE_NOHASHDIR=1 swift build "${build_options[@]}" "$fresh_plan" --quiet --package-path RealNodes --build-tests
 }

@@ -61,6 +61,9 @@ elif [ "$(uname)" = Linux ]; then
   fi
 fi
 
+# For the packages that depend on the main one: SwiftPM's cached build plan misses a file that is added to a dependency.
+fresh_plan=--disable-build-manifest-caching
+
 # Package.swift reads this. Only the main package gains from it.
 optimize_simulator() { export FASTRAFT_OPTIMIZED=${FASTRAFT_OPTIMIZED:-simulator}; }
 
