@@ -22,4 +22,14 @@ import Testing
     arrows = FolderArrows(files: ["Disk/Disk.swift": "struct Disk { var node: Node }", "Node/Node.swift": "struct Node { let disk: Disk }"])
     #expect(arrows.circle == ["Disk", "Node"])
   }
+
+  @Test func onlyADeclarationHidesATypeOfAnotherFolder() {
+    let arrows = FolderArrows(files: [
+      "Disk/Disk.swift": "struct Disk {}",
+      "Nested/Node.swift": "struct Node { enum Disk {} }",
+      "Pattern/Match.swift": "func match() { if case (Disk.full, _) = pair {} }",
+    ])
+    #expect(arrows.arrows["Nested"] == [])
+    #expect(arrows.arrows["Pattern"] == ["Disk"])
+  }
 }

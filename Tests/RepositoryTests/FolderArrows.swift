@@ -35,7 +35,10 @@ struct FolderArrows {
       let folder = Self.folder(of: path)
       let words = text.utf8.split { !Self.isInName($0) }.map { Substring($0) }
       // A nested type may have the same name as a type in another folder.
-      let own = Set(zip(words, words.dropFirst()).filter { Self.declaringWords.contains($0.0) }.map(\.1))
+      let declarations = zip(words, words.dropFirst()).filter { keyword, name in
+        Self.declaringWords.contains(keyword) && text[keyword.endIndex..<name.startIndex] == " "
+      }
+      let own = Set(declarations.map(\.1))
       let named = Set(words).subtracting(own).compactMap { homes[$0] }
       found[folder, default: []].formUnion(named.filter { $0 != folder })
     }
