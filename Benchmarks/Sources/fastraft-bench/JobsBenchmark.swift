@@ -14,7 +14,7 @@ struct JobsBenchmark: ParsableCommand {
   private static let size: Size = Size(width: 120, height: 36)
   private static let tasks: [String] = [
     "/zebra\n", ":export html a\n", ":export jsonl a\n", ":export mermaid a\n", ":export animation request a\n", ":export html race a\n",
-    ":save a\n", "U", "u3x:compare main\n",
+    ":save a\n", ":play 30000\n", "U", "u3x:compare main\n",
   ]
 
   @Option(help: "The number of requests.")

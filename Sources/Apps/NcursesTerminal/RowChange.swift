@@ -3,7 +3,7 @@ import TerminalUI
 
 /// One row of a frame, beside the same row of the previous frame.
 ///
-/// It uses pointers and plain loops because it visits every cell, also in unoptimized builds.
+/// It uses pointers and plain loops because it visits every cell of every frame.
 struct RowChange {
   let cells: UnsafePointer<Cell>
   /// Nil if the whole row has to be painted.

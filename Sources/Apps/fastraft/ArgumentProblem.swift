@@ -26,7 +26,7 @@ struct ArgumentProblem {
   /// reports a misspelt option only if nothing else is wrong.
   private static func typo(causing message: String, in arguments: [String]) -> String? {
     if message.hasPrefix("Unknown option") { return nil }
-    // Describing every command takes a third of a second in a debug build.
+    // Describing every command is slow.
     let subcommand = Subcommands.all.first { $0.configuration.commandName == arguments.first.map(Keyword.folded) }
     guard let command = try? CommandDescription.describing(subcommand ?? Fastraft.self) else { return nil }
     let commands: [CommandDescription] = [command] + (command.subcommands ?? [])

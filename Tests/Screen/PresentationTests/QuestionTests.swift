@@ -102,16 +102,16 @@ import UserFiles
 
   @Test("A large load shows its progress, can be cancelled, and is one action") func largeLoad() throws {
     var expected = driver.application.run
-    driver.command("load 201")
+    driver.command("load 601")
     driver.wait(1)
-    #expect(picture.contains(/[1-9]\d* of 201 requests/))
+    #expect(picture.contains(/[1-9]\d* of 601 requests/))
     driver.press(.escape)
     #expect(driver.application.eventCount == expected.eventCount)
-    driver.command("load 201")
+    driver.command("load 601")
     driver.wait(100)
-    try expected.perform(line: "load 201")
+    try expected.perform(line: "load 601")
     #expect(driver.application.run.stateDigest() == expected.stateDigest())
-    #expect(picture.contains("Results: 201 requests"))
+    #expect(picture.contains("Results: 601 requests"))
     driver.type("u")
     #expect(driver.application.run.requestCount == 0)
   }
@@ -148,7 +148,7 @@ import UserFiles
     driver.command("load 30 with crashes")
     driver.type("F")
     #expect(picture.contains("commits: fast 29/30, classic 22/30"))
-    #expect(driver.words().contains("8 lost on a track: fast 1, classic 8."))
+    #expect(driver.words().contains("Requests lost: fast 1, classic 8."))
   }
 
   @Test("A race with a slow node comes to an end, although a heartbeat is always in flight") func raceWithSlowNode() {

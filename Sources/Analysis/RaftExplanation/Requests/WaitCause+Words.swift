@@ -31,10 +31,10 @@ extension WaitCause {
     case .catchUp(let nodes): return ["\(nodeNames(nodes)) must catch up first"]
     case .heartbeat(let leader): return ["it waits for \(nodeName(leader))'s next heartbeat", "it waits for a heartbeat"]
     case .resend(let node): return ["it waits for \(nodeName(node))'s timer to send it again", "it waits to be sent again"]
-    case .moreVotes(let leader, let heldVoters):
+    case .moreVotes(let leader, let hasHeldMessages):
       let wait = "\(nodeName(leader)) waits for more votes"
-      if heldVoters.isEmpty { return ["\(wait), or for its timer", wait] }
-      return ["\(wait), with those of \(nodeNames(heldVoters)) on hold", "votes that it needs are on hold"]
+      return [wait + (hasHeldMessages ? ", while messages are held" : ", or for its timer"), wait]
+    case .noOp(let leader): return ["it waits for \(nodeName(leader))'s no-op to commit", "it waits for a no-op"]
     case .contestedIndex(let index): return ["it waits for the outcome at index \(index)"]
     case .earlierIndex(let index): return ["it waits for index \(index) to be decided", "it waits for index \(index)"]
     case .rival(let index, let value, let proposer, let isKnown):

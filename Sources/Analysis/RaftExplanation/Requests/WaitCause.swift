@@ -26,7 +26,9 @@ package enum WaitCause: Hashable, Sendable {
   case heartbeat(leader: NodeID)
   /// The client's node sends the request again when its timer fires.
   case resend(NodeID)
-  case moreVotes(leader: NodeID, heldVoters: [NodeID])
+  case moreVotes(leader: NodeID, hasHeldMessages: Bool)
+  /// An entry of an earlier term commits only with one of the leader's own.
+  case noOp(leader: NodeID)
   case earlierIndex(LogIndex)
   /// The leader has another entry at the request's index, which may never commit.
   case contestedIndex(LogIndex)

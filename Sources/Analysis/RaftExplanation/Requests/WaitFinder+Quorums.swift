@@ -15,7 +15,10 @@ extension WaitFinder {
   }
 
   func causeOfCommitting(_ index: LogIndex, at leader: NodeID) -> WaitCause {
-    cause(ofCollecting: .acknowledgements(index: cluster.countedIndex(for: index, at: leader)), at: leader)
+    let counted = cluster.countedIndex(for: index, at: leader)
+    let cause = cause(ofCollecting: .acknowledgements(index: counted), at: leader)
+    guard case .messages(_, _, _, false) = cause, counted != index else { return cause }
+    return cluster.node(leader)?.logEntry(at: counted)?.data.isEmpty == true ? .noOp(leader: leader) : cause
   }
 
   /// A quorum waits for the farthest of its nearest voters.

@@ -68,8 +68,7 @@ package struct WaitFinder {
     if let index = undecidedIndex(at: leader) {
       if let cause = missingMajority(at: leader) { return cause }
       if index > lastIndex + 1 { return .earlierIndex(lastIndex + 1) }
-      let heldVoters = current.filter { $0.isHeld }.compactMap { $0.message.fastVoter }
-      return .moreVotes(leader: leader, heldVoters: Set(heldVoters).sorted())
+      return .moreVotes(leader: leader, hasHeldMessages: current.contains { $0.isHeld })
     }
     guard copies.proposal != nil else { return .stranded(holders: copies.holders, leader: leader) }
     return causeOfResending(.fastProposal, to: leader)
@@ -143,6 +142,7 @@ package struct WaitFinder {
   /// A leader announces a fast commit again when it also has a majority of acks, which may be before its next heartbeat.
   private func causeOfAnnouncing(_ index: LogIndex, at leader: NodeID) -> WaitCause {
     let cause = causeOfCommitting(index, at: leader)
+    if case .noOp = cause { return cause }
     guard case .messages(_, _, _, false) = cause else { return .heartbeat(leader: leader) }
     return cause
   }

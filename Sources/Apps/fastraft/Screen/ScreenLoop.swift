@@ -214,7 +214,7 @@ struct ScreenLoop {
   private mutating func open(_ path: String) {
     do {
       let text = try TextFile.read(path, expected: "a scenario file or the name of a built-in scenario")
-      try application.load(scenario: text, from: path)
+      try application.open(scenario: text, from: path)
     } catch { application.report(problem: "\(error)") }
   }
 }

@@ -29,7 +29,7 @@ extension Job {
 
 /// Shows how far a job has come, and lets the user cancel it.
 struct ProgressOverlay<Work: Job>: TextDialog {
-  static var place: String { "a long search or export" }
+  static var place: String { "a long command" }
   static var allKeyHints: [KeyHintSpec] { KeyHintSpec.close("cancel") }
 
   let shape: DialogShape = .prompt(width: .max)

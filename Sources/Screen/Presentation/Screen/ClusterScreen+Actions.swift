@@ -45,6 +45,8 @@ extension ClusterScreen {
     case .adopt(let revised):
       panes.stopFollowing(in: &session)
       perform(session.adopt(revised.run))
+    case .finishCommand(let job): perform(session.finish(job.work))
+    case .finishOpening(let job): show(job.runner)
     case .followAdvice(let advice): inSimulation { $0.follow(advice) }
     case .holdElection(let commands):
       inSimulation { $0.holdElection(commands) }
@@ -112,6 +114,9 @@ extension ClusterScreen {
       session.content.simulation?.autosave.isSaving = false
       exportWarning = warning
       effects.append(effect)
+    case .saveRun(let path, let text):
+      session.content.simulation?.autosave.isSaving = true
+      effects.append(.save(path: path, text: text))
     case .ask(let effect): effects.append(effect)
     }
   }

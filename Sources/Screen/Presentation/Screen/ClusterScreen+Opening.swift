@@ -78,10 +78,22 @@ extension ClusterScreen {
     if let refusal = session.refusalToReplace { return dispatch(refusal) }
     let scenario = try Scenario.parse(text, file: file)
     var runner = ScenarioRunner(scenario: scenario, file: file)
-    let outcome = runner.runToEnd()
+    runner.runToEnd()
+    show(runner)
+  }
+
+  /// The same, but a long scenario runs between frames.
+  package mutating func open(scenario text: String, from file: String) throws(ScenarioError) {
+    if let refusal = session.refusalToReplace { return dispatch(refusal) }
+    let runner = ScenarioRunner(scenario: try Scenario.parse(text, file: file), file: file)
+    perform(OpenJob(runner: runner).start())
+  }
+
+  mutating func show(_ runner: ScenarioRunner) {
+    let scenario = runner.scenario
     let wasAutoplaying = session.playback.autoplay.isOn
-    replace(with: runner.run, title: scenario.title.isEmpty ? file : scenario.title)
-    if case .failed(let failure) = outcome { return dispatch(.problem(failure.description)) }
+    replace(with: runner.run, title: scenario.title.isEmpty ? runner.file : scenario.title)
+    if case .failed(let failure)? = runner.outcome { return dispatch(.problem(failure.description)) }
     seek(to: runner.script?.savedEvent ?? 0)
     adopt(runner.script)
     if wasAutoplaying { autoplay(true) }

@@ -70,17 +70,12 @@ extension ClusterScreen {
   }
 
   private mutating func finishWork(at position: Int) {
-    if let result = stack[position].result {
-      input.refusal = nil
-      return supervising { screen in
-        screen.stack.removeSubrange(position...)
-        screen.perform(result)
-      }
+    guard let result = stack[position].result else { return }
+    input.refusal = nil
+    supervising { screen in
+      screen.stack.removeSubrange(position...)
+      screen.perform(result)
     }
-    // Unwrapping a running load is harmless only because the copy is gone before the next step.
-    guard let load = stack[position].unwrapped(as: LoadOverlay.self), load.outcome != nil else { return }
-    stack.removeSubrange(position...)
-    supervising { $0.perform($0.session.finish(load)) }
   }
 
   /// Appends new events from a live cluster, and returns whether the screen needs to be redrawn.

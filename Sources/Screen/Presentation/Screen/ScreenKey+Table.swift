@@ -231,7 +231,7 @@ package enum Components {
     PromptOverlay.kind,
     ConfirmationOverlay.kind,
     ForecastOverlay.kind, StagingOverlay.kind,
-    LoadOverlay.kind, RaceMode.kind,
+    RaceMode.kind,
     RecoveryOverlay.kind, ShareOverlay.kind, TextOverlay.kind, ThemesOverlay.kind, TraceRunsOverlay.kind, WhyNotOverlay.kind,
     WhyOverlay.kind,
   ]

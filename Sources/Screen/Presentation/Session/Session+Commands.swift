@@ -30,32 +30,33 @@ extension Session {
   mutating func perform(line: String) -> [ScreenAction] {
     let request = faultRequest { run throws(CommandFailure) in try run.faultCommands(for: line) }
     if let request { return request }
-    if let command = try? Command.parse(line), case .load(let plan)? = command.request { return startLoad(command, plan) }
-    return inSimulation { $0.perform(line) { run throws(CommandFailure) in try run.perform(line: line) } }
-  }
-
-  /// `load` is the one command that can take seconds.
-  private mutating func startLoad(_ command: Command, _ plan: LoadPlan) -> [ScreenAction] {
+    let command = try? Command.parse(line)
     // A live run grows meanwhile, so a copy could not replace it.
-    guard plan.requestCount > LoadOverlay.instantCountMax, !isLive, let run else {
-      return performLoad(command) { run throws(CommandFailure) in try run.perform(command) }
-    }
-    do { return [.pause, .open(try LoadOverlay(command, plan, in: run))] } catch { return [.problem("\(error)")] }
+    if let command, !isLive, let actions = startInBackground(command) { return actions }
+    return perform(line, as: command) { run throws(CommandFailure) in try run.perform(line: line) }
   }
 
-  /// Adopts the run of a load that has ended.
-  mutating func finish(_ load: LoadOverlay) -> [ScreenAction] {
-    guard let outcome = load.outcome else { return [] }
-    return performLoad(load.command) { run throws(CommandFailure) in
-      run = load.run
+  private func startInBackground(_ command: Command) -> [ScreenAction]? {
+    guard let run, let work = try? LongCommand(command, in: run) else { return nil }
+    return [.pause] + CommandJob(work: work).start()
+  }
+
+  /// Adopts the run of a command that has ended.
+  mutating func finish(_ work: LongCommand) -> [ScreenAction] {
+    guard let outcome = work.outcome else { return [] }
+    return perform("\(work.command)", as: work.command) { run throws(CommandFailure) in
+      run = work.run
       return try outcome.get()
     }
   }
 
-  private mutating func performLoad(_ command: Command, _ change: (inout Run) throws(CommandFailure) -> PerformResult) -> [ScreenAction] {
+  private mutating func perform(_ line: String, as command: Command?, _ change: (inout Run) throws(CommandFailure) -> PerformResult)
+    -> [ScreenAction]
+  {
     let start = bookmark
-    let actions = inSimulation { $0.perform("\(command)", change) }
-    return bookmark == start ? actions : actions + [.showSummary]
+    let actions = inSimulation { $0.perform(line, change) }
+    guard case .load? = command?.request, bookmark != start else { return actions }
+    return actions + [.showSummary]
   }
 
   func interventions(for press: KeyPress) -> Interventions? {

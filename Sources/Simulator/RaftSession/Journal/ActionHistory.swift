@@ -1,3 +1,6 @@
+import Raft
+import RaftSimulation
+
 /// Remembers which events each of the user's actions made, so that undo takes them back together.
 package struct ActionHistory: Sendable {
   package struct Entry: Sendable {
@@ -26,6 +29,11 @@ package struct ActionHistory: Sendable {
     }
     entries.append(entry)
     isOpen = true
+  }
+
+  /// Whether an event is the election with which the program starts a cluster.
+  package func isOpening(_ event: Int, in run: Run) -> Bool {
+    event == 1 && run.input(of: event) == .campaign(1) && !entries.contains { $0.start == 0 }
   }
 
   package mutating func finishAction() { isOpen = false }

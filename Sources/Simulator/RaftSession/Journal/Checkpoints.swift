@@ -44,7 +44,7 @@ struct Checkpoints: Sendable {
 
   /// Saves the cluster as a checkpoint if its event number is a multiple of the branch's checkpoint spacing.
   mutating func offer(_ cluster: Boxed<Cluster>, on branch: Branch.ID) {
-    let event = cluster.eventCount
+    let event = cluster.wrappedValue.eventCount
     // Test the initial spacing first, so that most events return without a dictionary lookup.
     guard event % Self.eventsApart == 0 else { return }
     let apart = eventsApart[branch] ?? Self.eventsApart
@@ -71,7 +71,7 @@ struct Checkpoints: Sendable {
   /// Saves an extra checkpoint if the cluster's last event is shortly before the seek target. These checkpoints make it cheap to step
   /// backward from the target.
   mutating func offerNear(_ cluster: Boxed<Cluster>, target: Int) {
-    let event = cluster.eventCount
+    let event = cluster.wrappedValue.eventCount
     guard event % Self.eventsApartNear == 0, target - event < Self.countNearMax * Self.eventsApartNear else { return }
     keepNear(cluster, on: near.branch)
   }
@@ -79,7 +79,7 @@ struct Checkpoints: Sendable {
   /// Saves an extra checkpoint at any event.
   mutating func keepNear(_ cluster: Boxed<Cluster>, on branch: Branch.ID) {
     if branch != near.branch { near = (branch, []) }
-    let event = cluster.eventCount
+    let event = cluster.wrappedValue.eventCount
     guard event > near.kept.last?.event ?? 0 else { return }
     near.kept.append(Checkpoint(event: event, cluster: cluster.wrappedValue))
     if near.kept.count > 2 * Self.countNearMax { near.kept.removeFirst(Self.countNearMax) }

@@ -16,7 +16,7 @@ extension Cluster {
   }
 
   /// The simulated time after an input that playing or stepping would apply now.
-  func time(after input: Input) -> UInt64 {
+  package func time(after input: Input) -> UInt64 {
     switch input {
     case .deliver(let number): max(time, network.message(number)?.dueAt ?? time)
     case .tick(nil): max(time, nextTickAt)

@@ -43,10 +43,10 @@ public struct Run: Sendable {
     return run
   }
 
-  public var settings: ClusterSettings { box.settings }
+  public var settings: ClusterSettings { cluster.settings }
 
   /// The number of the last applied event, or 0 at the start of the run.
-  public var cursor: Int { box.eventCount }
+  public var cursor: Int { cluster.eventCount }
 
   /// The number of the last event on the current branch.
   public var eventCount: Int { journal.branches[branch].eventCount }

@@ -31,9 +31,7 @@ extension Run {
     var deadline = cluster.time + microseconds
     if let waitEnd, waitEnd.place == bookmark { deadline = waitEnd.time + microseconds }
     while cluster.time(after: nextPlayInput()) <= deadline {
-      guard cursor - start < InputLimits.count else {
-        throw CommandFailure(.unsettled, "stopped after \(InputLimits.count) events; use several shorter waits")
-      }
+      guard cursor - start < InputLimits.count else { throw .waitTooLong }
       apply(nextPlayInput())
     }
     waitEnd = (bookmark, deadline)
@@ -80,6 +78,10 @@ extension Run {
     // Stop early if the node crashes, which happens if a crash was scheduled for its next write.
     for _ in 0..<count where cluster.node(id)?.isAlive == true { apply(nextStepInput(at: id)) }
   }
+}
+
+extension CommandFailure {
+  static let waitTooLong = CommandFailure(.unsettled, "stopped after \(InputLimits.count) events; use several shorter waits")
 }
 
 extension Cluster {

@@ -11,8 +11,12 @@ extension Run {
   /// Returns the current branch as a scenario file that reopens at the cursor. It ends with expectations for the final leader, commits and
   /// violations, so running the file later fails if the outcome has changed.
   public func sessionText(title: String = "") -> String {
-    var writer = SessionWriter(self, comments: title.isEmpty ? [] : ["# " + Scenario.oneLine(title)])
+    var writer = sessionWriter(title: title)
     return writer.finish()
+  }
+
+  package func sessionWriter(title: String) -> SessionWriter {
+    SessionWriter(self, comments: title.isEmpty ? [] : ["# " + Scenario.oneLine(title)])
   }
 
   /// An input that the simulation rejected is an event, but has no command.

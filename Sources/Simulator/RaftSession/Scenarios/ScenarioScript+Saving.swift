@@ -2,9 +2,15 @@ import RaftSimulation
 
 extension ScenarioScript {
   /// Like `Run.sessionText`, but as far as the run's branch follows this script, it keeps the script's captions and commands.
-  package func sessionText(of run: Run, title heading: String) -> String {
+  package func sessionText(of run: Run, title: String) -> String {
+    var writer = sessionWriter(of: run, title: title)
+    return writer.finish()
+  }
+
+  /// A writer that has written the part of the run that follows this script.
+  package func sessionWriter(of run: Run, title heading: String) -> SessionWriter {
     let expectsHappening = steps.contains { if case .happened? = $0.command.expectation { true } else { false } }
-    guard expectsHappening || !cues.isEmpty || !title.paragraphs.isEmpty else { return run.sessionText(title: heading) }
+    guard expectsHappening || !cues.isEmpty || !title.paragraphs.isEmpty else { return run.sessionWriter(title: heading) }
     let sharedCount = inputs.indices.first { inputs[$0] != run.input(of: $0 + 1) } ?? inputs.count
     var writer = SessionWriter(run, comments: Caption(heading: Scenario.oneLine(heading), paragraphs: title.paragraphs).lines)
     var remaining = cues[...]
@@ -18,7 +24,7 @@ extension ScenarioScript {
       guard position < steps.count, steps[position].lastEvent <= sharedCount else { break }
       writer.write(steps[position])
     }
-    return writer.finish()
+    return writer
   }
 }
 

@@ -2,7 +2,7 @@ import Raft
 import RaftSimulation
 
 /// Writes the lines of a saved run: its actions with the steps or waits between them, its place, and what it has led to.
-struct SessionWriter {
+package struct SessionWriter: Sendable {
   var lines: [String]
   private var finder: CommandFinder
   private let savedEvent: Int
@@ -25,7 +25,7 @@ struct SessionWriter {
   }
 
   /// The last event that has been written.
-  var event: Int { finder.replay.cursor }
+  package var event: Int { finder.replay.cursor }
 
   /// The events at which a command must end.
   private var stops: [Int] { [savedEvent, shrinking?.lastEvent ?? savedEvent] }
@@ -40,15 +40,21 @@ struct SessionWriter {
     write(step.command, after: start)
   }
 
-  mutating func finish() -> String {
+  /// Writes whole commands for at least so many events, and returns whether that was all.
+  package mutating func advance(eventCount: Int) -> Bool {
+    writeEvents(through: finder.replay.eventCount, pausingAfter: event + eventCount)
+    return event == finder.replay.eventCount
+  }
+
+  package mutating func finish() -> String {
     writeEvents(through: finder.replay.eventCount)
     markPosition()
     for expectation in outcome { expect(expectation) }
     return lines.joined(separator: "\n") + "\n"
   }
 
-  private mutating func writeEvents(through last: Int) {
-    while event < last {
+  private mutating func writeEvents(through last: Int, pausingAfter pause: Int = .max) {
+    while event < min(last, pause) {
       let start = event
       let stop = stops.filter { $0 > start }.reduce(last, min)
       if let command = finder.nextCommand(through: stop, mayWait: !followsWait) { write(command, after: start) }

@@ -60,6 +60,7 @@ extension Command {
 
   package static let wait = TypedVerb(
     "wait", WaitParameter(), help: "runs the events that are due within this much simulated time",
+    request: { .wait(microseconds: $0) },
     operation: { (run: inout Run, microseconds: UInt64) throws(CommandFailure) in try run.wait(microseconds: microseconds) })
 
   package static let settle = TypedVerb(

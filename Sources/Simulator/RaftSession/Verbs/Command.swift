@@ -22,6 +22,7 @@ public struct Command: Sendable {
     case tick(count: Int)
     case step(count: Int, at: NodeSelector?)
     case play(count: Int, until: Expectation?)
+    case wait(microseconds: UInt64)
     case settle
     case expect(Expectation)
   }

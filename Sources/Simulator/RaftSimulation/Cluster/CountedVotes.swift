@@ -87,7 +87,7 @@ extension Cluster {
 
 extension Message {
   /// The node whose fast vote the message asks for or carries.
-  package var fastVoter: NodeID? {
+  var fastVoter: NodeID? {
     switch kind {
     case .fastProposal: to
     case .fastVote: from

@@ -74,6 +74,8 @@ extension RequestHistory {
   private func canFinish(_ place: Int, within count: Int, in cluster: Cluster) -> Bool {
     let messages = cluster.network.messages
     for position in messages.indices {
+      let isFast = messages[position].message.kind == .fastProposal || messages[position].message.kind == .fastVote
+      if isFast && !cluster.canCountVotes { continue }
       let rest = messages[position].message.kind.delaysToFollow(isCommitted: open[place].isCommitted)
       guard rest < count, open[place].waits(for: messages[position].message, in: cluster) else { continue }
       let number = chains.delay(of: messages[position].originalNumber, for: open[place].delays)
@@ -84,6 +86,13 @@ extension RequestHistory {
 
   private func newestPlace(waitingFor message: Message, in cluster: Cluster) -> Int? {
     open.indices.last { open[$0].waits(for: message, in: cluster) }
+  }
+}
+
+extension Cluster {
+  /// False from a leader's crash until its successor has committed an entry.
+  fileprivate var canCountVotes: Bool {
+    settings.options[.direct] || nodes.contains { $0.raft?.role == .leader && $0.raft?.term == commits.records.last?.entry.term }
   }
 }
 

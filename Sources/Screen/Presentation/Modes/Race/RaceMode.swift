@@ -120,9 +120,7 @@ struct RaceMode: Sendable {
   ///
   /// - Parameter proposer: The node that proposes if the run has no proposal.
   init(settled run: Run, proposer: NodeID) {
-    var script = RepeatableRace(replaying: run)
-    if script.isEmpty { try? script.perform(.propose(.id(proposer), run.suggestedValue)) }
-    script.jumpToEnd()
+    var script = RepeatableRace(finishing: run, proposer: proposer)
     while script.backlog > 0 { script.work() }
     self.script = script
     report = RaceReport(script)
@@ -368,6 +366,15 @@ struct RaceMode: Sendable {
 
   private static func next<Choice: Equatable>(after current: Choice, in choices: [Choice]) -> Choice {
     choices[((choices.firstIndex(of: current) ?? 0) + 1) % choices.count]
+  }
+}
+
+extension RepeatableRace {
+  /// A race that has begun the jump to its end.
+  init(finishing run: Run, proposer: NodeID) {
+    self.init(replaying: run)
+    if isEmpty { try? perform(.propose(.id(proposer), run.suggestedValue)) }
+    jumpToEnd()
   }
 }
 

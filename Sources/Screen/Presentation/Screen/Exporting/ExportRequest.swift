@@ -45,7 +45,7 @@ struct ExportRequest {
     }
     if let part, !screen.canExport(part) { return [.problem("The \(part.rawValue) cannot be exported from \(source.traits.name).")] }
     let meansRace = part == .race || (part == nil && !screen.traits.showsRun)
-    if format == .run(.html), meansRace, let page = screen.racePage() { return [.export(.save(path: path, text: page))] }
+    if format == .run(.html), meansRace, let job = ScreenExport(screen).racePageJob(savingTo: path) { return job.start() }
     if let part, !format.hasParts { return [.problem("\(format.name) cannot export the \(part.rawValue) alone; use svg or text")] }
     switch format {
     case .animation where meansRace: return [.problem("A race cannot be animated as SVG; its html plays it.")]

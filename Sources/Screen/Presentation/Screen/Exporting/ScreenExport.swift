@@ -1,4 +1,5 @@
 import ClusterView
+import Races
 import Raft
 import RaftExplanation
 import RaftExport
@@ -90,9 +91,13 @@ struct ScreenExport {
     return part.buffer(context, size: size, growsToFit: first != nil)
   }
 
-  func racePage() -> String? {
-    let title = "Fast track or classic Raft?" + (screen.title.map { " \($0)" } ?? "")
-    return race.map { RacePageExport.text(of: $0.race, title: title, names: screen.session.names) }
+  private var raceTitle: String { "Fast track or classic Raft?" + (screen.title.map { " \($0)" } ?? "") }
+
+  func racePage() -> String? { race.map { RacePageExport.text(of: $0.race, title: raceTitle, names: screen.session.names) } }
+
+  func racePageJob(savingTo path: String) -> RacePageJob? {
+    let script = screen.race?.script ?? source.run.map { RepeatableRace(finishing: $0, proposer: screen.session.selection.node) }
+    return script.map { RacePageJob(script: $0, title: raceTitle, names: screen.session.names, path: path) }
   }
 }
 

@@ -67,7 +67,7 @@ extension Simulation {
     let scripted = scriptedEventCount
     while event > scripted, run.input(of: event)?.isIntervention != true { event -= 1 }
     if scriptEnd != nil && event <= scripted { return undoTime(backTo: event) }
-    guard event > 0, let input = run.input(of: event) else {
+    guard event > 0, !history.isOpening(event, in: run), let input = run.input(of: event) else {
       let recorded = "Events from real nodes cannot be undone. Press \(keys.name(of: .back)) to step back."
       return [.problem(run.settings.isRecorded ? recorded : "Nothing to undo.")]
     }

@@ -89,9 +89,8 @@ struct Simulation: Sendable {
     return []
   }
 
-  mutating func save(to path: String, title: String, script: ScenarioScript?) -> [ScreenAction] {
-    autosave.isSaving = true
-    return [.ask(.save(path: path, text: script?.sessionText(of: run, title: title) ?? run.sessionText(title: title)))]
+  func save(to path: String, title: String, script: ScenarioScript?) -> [ScreenAction] {
+    SaveJob(path: path, writer: script?.sessionWriter(of: run, title: title) ?? run.sessionWriter(title: title)).start()
   }
 
   /// The node that crashed in the current event.

@@ -1,0 +1,46 @@
+import Raft
+import RaftSession
+import RaftSimulation
+
+/// Runs a long `load`, `play`, `step` or `wait`.
+struct CommandJob: Job {
+  /// Boxed, because an action carries it; ``ScreenContent`` says why.
+  @Boxed var work: LongCommand
+
+  var name: String { work.command.verb.name }
+  var progressText: String { ":\(work.command)   \(work.progressText)" }
+
+  mutating func advance() -> [ScreenAction]? {
+    work.advance()
+    return work.outcome == nil ? nil : [.finishCommand(self)]
+  }
+}
+
+/// Runs the scenario of a file that the user opens.
+struct OpenJob: Job {
+  let name: String = "opening"
+  @Boxed var runner: ScenarioRunner
+
+  var progressText: String { "Opening \(runner.file): \(runner.run.cursor) events" }
+
+  mutating func advance() -> [ScreenAction]? {
+    let end = runner.run.cursor + LongCommand.eventsPerPiece
+    while runner.run.cursor < end {
+      if runner.advance() != nil { return [.finishOpening(self)] }
+    }
+    return nil
+  }
+}
+
+/// Writes a run as a scenario.
+struct SaveJob: Job {
+  let name: String = "save"
+  let path: String
+  var writer: SessionWriter
+
+  var progressText: String { "Saving \(path): \(writer.event) events" }
+
+  mutating func advance() -> [ScreenAction]? {
+    writer.advance(eventCount: LongCommand.eventsPerPiece) ? [.saveRun(path: path, text: writer.finish())] : nil
+  }
+}

@@ -1,0 +1,22 @@
+import Races
+import RaftExport
+import RaftSession
+
+/// Runs a race to the end of its jump, and then has its web page saved.
+struct RacePageJob: Job {
+  let name: String = "export"
+  var script: RepeatableRace
+  let title: String
+  let names: MessageNames
+  let path: String
+
+  var progressText: String { "Exporting \(path): \(script.backlog) requests and faults to go" }
+
+  mutating func advance() -> [ScreenAction]? {
+    guard script.backlog > 0 else {
+      return [.export(.save(path: path, text: RacePageExport.text(of: script.race, title: title, names: names)))]
+    }
+    script.work()
+    return nil
+  }
+}

@@ -1,0 +1,36 @@
+import Raft
+import RaftSession
+import Testing
+
+@testable import Presentation
+
+@Suite("Long commands run between frames") struct LongCommandTests {
+  private let driver = ScreenDriver.opening()
+
+  @Test(arguments: ["play 8001", "step 8500", "wait 45s"]) func theResultIsThatOfOneCommand(line: String) throws {
+    var expected = driver.application.run
+    driver.command(line)
+    #expect(driver.words().contains("Esc cancel"))
+    driver.press(.escape)
+    #expect(driver.application.eventCount == expected.eventCount)
+    driver.command(line)
+    driver.wait(100)
+    try expected.perform(line: line)
+    #expect(driver.application.run.stateDigest() == expected.stateDigest())
+  }
+
+  @Test func aLongRunIsSavedAndOpened() throws {
+    driver.command("load 500")
+    driver.wait(30)
+    let run = driver.application.run
+    driver.command("save a.fastraft")
+    #expect(driver.words().contains("Saving a.fastraft"))
+    driver.wait(30)
+    #expect(driver.effects() == [.save(path: "a.fastraft", text: run.sessionText())])
+    let later = ScreenDriver.opening()
+    try later.application.open(scenario: run.sessionText(), from: "a.fastraft")
+    #expect(later.words().contains("Opening a.fastraft"))
+    later.wait(30)
+    #expect(later.application.run.stateDigest() == run.stateDigest())
+  }
+}
