@@ -60,7 +60,8 @@ struct ResultBuilder {
     if isFast { return outage ?? earlierIndex }
     guard let causes = request.fallBacks.last?.wordings else { return outage ?? [] }
     // An outage explains the wait, but not the track.
-    return joined(causes, outage?.last)
+    guard let wait = outage?.last else { return causes }
+    return causes.map { "\($0); \(wait)" }
   }
 
   private var earlierIndex: [String] {
@@ -99,7 +100,7 @@ struct ResultBuilder {
   var commitReasons: [String] {
     switch outcome {
     case .fast:
-      let votes = "\(voteCount) voted for it"
+      let votes = "\(voteCount) votes were enough"
       return earlierIndex.isEmpty ? [votes] : earlierIndex.map { "\(votes), but \($0)" } + earlierIndex
     case .direct:
       let counted = "\(name) counted the \(request.directTrack == .fast ? "votes" : "acks") itself"
@@ -107,6 +108,8 @@ struct ResultBuilder {
       return detour.isEmpty ? [counted] : detour.map { "\(counted); \($0)" } + detour
     default:
       let route = detour.isEmpty ? [classicRoute] : detour
+      // Where only one fits, an outage has cost more than the track.
+      if let wait = outage?.last, route.last != wait { return route + [wait] }
       return route == earlierIndex ? route : joined(route, earlierIndex.first)
     }
   }
@@ -118,7 +121,7 @@ struct ResultBuilder {
   }
 
   private var voteCount: String {
-    guard let half = commit?.count?.incoming else { return "a fast quorum" }
+    guard let half = commit?.count?.incoming else { return "the" }
     return "\(half.agreeing.count) of \(half.voters.count)"
   }
 
@@ -128,7 +131,7 @@ struct ResultBuilder {
     let wordings = cause.wordings
     let both = reasons.suffix(1).flatMap { reason in wordings.map { "\(reason); \($0)" } }
     // Where only one fits, an answer that is simply on its way matters less.
-    if case .messages = cause { return both + reasons.suffix(1) }
+    if case .messages(.commit, _, _, false) = cause { return both + reasons.suffix(1) }
     return both + wordings.suffix(1).flatMap { ["no answer: " + $0, $0] }
   }
 

@@ -36,7 +36,7 @@ import Testing
   @Test("A value that had its votes says that it waited for an earlier index") func earlierIndex() throws {
     let run = try run("nodes=5 fast", "propose 2 x; hold all; propose 2 y; step 8; release all; settle")
     let reasons = run.results(0..<2).map { $0.reasons.last }
-    #expect(reasons == ["4 of 5 voted for it", "it waited for index 2"])
+    #expect(reasons == ["4 of 5 votes were enough", "it waited for index 2"])
   }
 
   @Test("An election is not blamed for a value that was never on the fast track") func neverFast() throws {

@@ -48,6 +48,39 @@ struct ReasonExperiment {
     return leader.logEntries(from: 1).contains { $0.index <= reach && $0.isWrite(write) }
   }
 
+  // MARK: Timers, disks and lag
+
+  /// Whether the request stays where it is while no clock ticks. Nil unless the reason names a timer.
+  var isTimerNeeded: Bool? {
+    guard reason.contains(/waits for S\d's (next heartbeat|timer)/) else { return nil }
+    // A message on a slow link arrives after the timer.
+    let late = cluster.network.messages.filter { $0.isHeartbeat || $0.dueAt >= cluster.nextTickAt }
+    return ticksToWait(after: late.map { .drop($0.number) }, atMost: 0) == .max
+  }
+
+  /// Whether each named node has a write to complete, and the wait outlasts stalled disks.
+  var areDisksNeeded: Bool? {
+    guard let match = reason.firstMatch(of: /a disk write at [^;]+/) else { return nil }
+    let haveWrites = nodes(in: match.0).allSatisfy { cluster.node($0)?.waitingWrites.isEmpty == false }
+    return haveWrites && ticksToWait(after: cluster.nodes.map { .stallDisk($0.id, true) }, atMost: 0) == .max
+  }
+
+  /// Whether the named leader has yet to commit an entry of its own term.
+  var isNoOpOpen: Bool? {
+    guard let match = reason.firstMatch(of: /waits for S\d's no-op/), let leader = nodes(in: match.0).first.flatMap(cluster.running) else {
+      return nil
+    }
+    return leader.role == .leader && leader.replica.log.termOrZero(at: leader.replica.log.committed) < leader.term
+  }
+
+  /// Whether each named node lacks an entry that the leader has.
+  var areNodesBehind: Bool? {
+    guard let match = reason.firstMatch(of: /[^;:]+ must catch up/), let leader = cluster.leader.flatMap(cluster.node) else { return nil }
+    return nodes(in: match.0).allSatisfy {
+      cluster.node($0)?.disk.entry(at: leader.lastLogIndex) != leader.logEntry(at: leader.lastLogIndex)
+    }
+  }
+
   // MARK: Leaders and rivals
 
   /// Whether the named node fails to commit a new value, even after a campaign. Nil if the reason names none.

@@ -12,7 +12,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("fast", "propose 2 x; settle", "x at S2: FAST, committed after 2 delays, answered after 3; 4 of 5 voted for it"),
+    ("fast", "propose 2 x; settle", "x at S2: FAST, committed after 2 delays, answered after 3; 4 of 5 votes were enough"),
     ("classic", "propose 2 x; settle", "x at S2: classic, committed after 3 delays, answered after 4; it went through the leader"),
     ("fast", "propose 1 x; settle", "x at S1: classic, committed after 2 delays, answered after 2; it was proposed at the leader"),
     ("fast direct", "propose 2 x; settle", "x at S2: direct, committed after 2 delays, answered after 2; S2 counted the "),

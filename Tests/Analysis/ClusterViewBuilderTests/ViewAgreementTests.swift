@@ -10,7 +10,7 @@ import Testing
 
 @Suite("The views give one account of a request") struct ViewAgreementTests {
   /// These have a node that will follow no new leader, requests that share a rehearsal, and an index that is filled after a loss.
-  private static let hardSeeds: [UInt64] = [223, 10402, 10646, 10773, 11593, 11881]
+  private static let hardSeeds: [UInt64] = [223, 10402, 10646, 10773, 11593, 11881, 20052]
 
   private var checkedClaims: Set<String> = []
   private var place: String = ""
@@ -46,7 +46,7 @@ import Testing
       checkWhyNot(in: run, rows)
       checkRecovery(in: run, rows)
     }
-    let expected: Set<String> = ["life", "headline", "waiting", "why not", "recovery", "fault", "majority", "successor", "rival"]
+    let expected: Set<String> = ["life", "headline", "waiting", "why not", "recovery", "fault", "majority", "successor", "rival", "timer"]
     #expect(expected.subtracting(checkedClaims) == [])
   }
 
@@ -134,6 +134,10 @@ import Testing
     let experiment = ReasonExperiment(reason: reason, fate: fate, cluster: cluster)
     let text = "event \(cluster.eventCount), S\(fate.request.node): \(reason)"
     check("in flight", experiment.areMessagesReal, text)
+    check("timer", experiment.isTimerNeeded, text)
+    check("disk", experiment.areDisksNeeded, text)
+    check("lag", experiment.areNodesBehind, text)
+    check("no-op", experiment.isNoOpOpen, text)
     check("fault", experiment.doesRepairHelp, text)
     check("majority", experiment.isMajorityMissing, text)
     check("successor", experiment.isSuccessorElected, text)

@@ -68,7 +68,7 @@ import Testing
     var rest: [String] = []
     let lostCounts = lanes.map { lane in lane.values.count { $0.wait == nil } }
     if lostCounts != [0, 0] {
-      rest.append("\(values.count - answered.count) lost on a track: fast \(lostCounts[0]), classic \(lostCounts[1]).")
+      rest.append("Requests lost: fast \(lostCounts[0]), classic \(lostCounts[1]).")
     }
     if !apart.isEmpty { rest.append("\(apart.count) met an outage: mean " + both(means(apart))) }
     if judged.isEmpty { return ["Over \(values.count) requests, there is no winner."] + rest }
@@ -76,8 +76,9 @@ import Testing
     var verdict = "the means tie: " + both(mean)
     if mean[0] + 4000 < mean[1] { verdict = "the fast track wins: mean \(mean[0] / 1000) ms against \(mean[1] / 1000) ms." }
     if mean[1] + 4000 < mean[0] { verdict = "classic Raft wins: mean \(mean[1] / 1000) ms against \(mean[0] / 1000) ms." }
+    if judged.count == 1 { return ["Over 1 of \(values.count) requests, \(verdict)"] + rest }
     let slowerCount = zip(waits(judged)[0], waits(judged)[1]).count { $0 > $1 + 4000 }
-    let among = rest.isEmpty ? "" : " of the rest"
+    let among = rest.isEmpty ? "" : " of the other \(judged.count)"
     let subject = [0: "None\(among) was", 1: "1\(among) was"][slowerCount] ?? "\(slowerCount)\(among) were"
     rest.append(subject + " over 4 ms slower on the fast track.")
     rest.append((among.isEmpty ? "Worst: " : "Their worst: ") + both(waits(judged).compactMap { $0.max() }))
@@ -112,7 +113,7 @@ import Testing
   @Test func unansweredRequestsAreNotHidden() throws {
     let report = RaceReport(finishedRace(of: try run(seed: 1, "load 10", "propose 3 x", "crash 3", "settle")))
     #expect(report.headline.hasPrefix("Over 10 of 11 requests"))
-    #expect(report.detail.hasPrefix("1 unanswered on a track: fast 1, classic 1."))
+    #expect(report.detail.hasPrefix("Unanswered: fast 1, classic 1."))
   }
 
   @Test func aLaterElectionDoesNotChangeTheVerdict() throws {

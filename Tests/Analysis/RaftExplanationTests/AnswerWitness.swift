@@ -58,7 +58,7 @@ struct AnswerWitness {
 
   /// Types the commands in the printed advice, and checks that they reach the goal.
   static func typing(_ answer: WhyNot, in start: Run) -> String? {
-    guard let line = answer.lines.first(where: { $0.hasPrefix("Run `") }) else {
+    guard let line = answer.lines.first(where: { $0.hasPrefix("Run `") || $0.hasPrefix("Or run `") }) else {
       let isPending = !answer.hasHappened && !answer.isImpossible
       return isPending && (!answer.ways.isEmpty || answer.ticks != nil || answer.remedy != nil) ? "a way exists, but no commands" : nil
     }

@@ -45,7 +45,7 @@ import Testing
   private static let third: WhyNot.Subject = .commit(index: 3, content: nil)
   private static let questions: [(cluster: String, lines: String, subject: WhyNot.Subject, text: String)] = [
     ("nodes=5 direct", appended, second, "Acknowledgements at S3, for a direct commit: 2 of the 3 needed (S1 and S3)"),
-    ("nodes=5 direct", appended + "; crash 1", second, "Run `deliver "),
+    ("nodes=5 direct", appended + "; crash 1", second, "Or run `deliver "),
     ("nodes=5 direct", appended + "; drop all to 3; deliver all to 1", second, "copies are not resent"),
     ("nodes=5 direct", acknowledged, second, "committed index 2 directly"),
     ("nodes=5 direct", "propose 3 x; deliver all MsgFastProp; deliver all MsgFastVote to 3", second, "until it accepts an append"),

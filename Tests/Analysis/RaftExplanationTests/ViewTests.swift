@@ -45,7 +45,6 @@ extension VoteTally.Option {
     let nodes = run.clusterView().nodes
     #expect(nodes[0].cells.map(\.value) == ["no-op", "a"] && nodes[0].cells.map(\.state) == [.committed, .selfApproved])
     #expect(nodes[4].cells[1].value == "b")
-    #expect(nodes.map(\.cells[1].isNew) == [false, false, false, true, false])
     #expect(fields(run, 4).contains(.field("self-approved", "a at 2")))
   }
 

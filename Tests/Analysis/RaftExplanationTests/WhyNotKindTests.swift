@@ -39,7 +39,7 @@ import Testing
   @Test("The only voter's own vote waits for its disk, and that write elects it") func ownVote() throws {
     let elect = try answer("nodes=1 classic slow-disks", "campaign 1", .elect(1))
     #expect(elect.headline.contains("has to write its own vote to disk before it can ask for votes or win"))
-    #expect(elect.lines.contains("Run `persist 1`. Then S1 is elected."))
+    #expect(elect.lines.contains("Or run `persist 1`. Then S1 is elected."))
     #expect(try works("nodes=1 classic slow-disks", "campaign 1", .elect(1)))
     #expect(try works("nodes=1 classic", "", .elect(1)))
   }

@@ -60,6 +60,7 @@ package struct LifeReader: Sendable {
 
   private mutating func readRest(of run: Run) {
     while cause != nil, let input = run.input(of: cluster.eventCount + 1) {
+      if cluster.time(after: input) > cluster.time { checkCause() }
       var diskQueues: [NodeID] = []
       if case .crash = input { diskQueues = Whereabouts(of: request, in: cluster).diskQueues }
       read(cluster.apply(input), formerDiskQueues: diskQueues)
@@ -100,14 +101,14 @@ package struct LifeReader: Sendable {
     let former = cause
     cause = event.isLast ? nil : WaitFinder(request, in: cluster).cause
     event.changesCause = cause != former
-    checkCause(after: record)
+    if record.isUsersAction || !record.developments.isEmpty { checkedCauses = [:] }
     if request.index != 0 && life.indexes.last != request.index { life.indexes.append(request.index) }
     life.messages.formUnion(event.messages(following: life.messages))
     steps.read(event, at: record.time - startTime, messages: life.messages)
   }
 
-  private mutating func checkCause(after record: EventRecord) {
-    if record.isUsersAction || !record.developments.isEmpty { checkedCauses = [:] }
+  /// Rehearses a cause in the state in which time is first charged to it.
+  private mutating func checkCause() {
     guard let cause, let row = life.row, checkedCauses[cause] == nil else { return }
     var finder = StatusFinder(cluster)
     checkedCauses[cause] = finder.checked(cause, ofRequestAt: row)

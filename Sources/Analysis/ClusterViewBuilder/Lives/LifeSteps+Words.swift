@@ -189,7 +189,7 @@ extension LifeSteps {
     case .readIndexResponse: start = "the read index for "
     case .fastProposal where isCarrier: start = "the proposal to "
     case .fastVote where isCarrier: start = "the vote from "
-    case .appendResponse: start = "the ack from "
+    case .appendResponse where message.index > 0 && !message.reject: start = "the ack from "
     case .append where event.request.isCommitted && message.to == event.request.node: start = "the commit notice to "
     case .append where isCarrier: start = "the append to "
     default: return

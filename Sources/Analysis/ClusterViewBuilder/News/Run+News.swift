@@ -22,7 +22,9 @@ extension Run {
 
 extension StepFacts {
   var moments: [NewsItem] {
-    ActionNews(step: self).items + ValueNews(step: self).items + LeaderNews(step: self).items + LogNews(step: self).items
+    // Most events have no moment, and a search reads them all.
+    if milestones.isEmpty && records.allSatisfy({ $0.answeredRequests.isEmpty }) { return [] }
+    return ActionNews(step: self).items + ValueNews(step: self).items + LeaderNews(step: self).items + LogNews(step: self).items
   }
 }
 

@@ -9,16 +9,19 @@ extension RunAction {
   /// The actions of a run up to an event, without its deliveries. The run must be at the end of its branch.
   static func all(in run: Run, after start: Int = 0, through end: Int) -> [RunAction] {
     var actions = run.actions.filter { $0.event > start && $0.event <= end && !$0.isAutomatic }
-    guard run.hasManyRequests() else { return actions }
-    // In a load, a request follows idle time if the earlier ones have their answers.
+    let isLoad = run.hasManyRequests()
+    let firstFault = actions.first { !$0.isProposal && $0.event > 1 }?.event ?? .max
+    // A request follows idle time if the earlier ones have their answers. Outside a load, a fault may still be playing out.
     var followsAnswers: [Int: Bool] = [:]
     var lastAnswer = 0
     for request in run.cluster.requestHistory.records.prefix(while: { $0.event <= end }) {
       followsAnswers[request.event] = lastAnswer < request.event
-      lastAnswer = max(lastAnswer, request.answer?.event ?? 0)
+      lastAnswer = max(lastAnswer, request.answer?.event ?? (isLoad ? 0 : .max))
     }
     for position in actions.indices {
-      if let isIdle = followsAnswers[actions[position].event] { actions[position].followedIdle = isIdle }
+      guard let isIdle = followsAnswers[actions[position].event] else { continue }
+      let followsProposal = position > 0 && actions[position - 1].isProposal && actions[position].event < firstFault
+      if isLoad || (isIdle && followsProposal) { actions[position].followedIdle = isIdle }
     }
     return actions
   }

@@ -297,7 +297,8 @@ extension RaceLane {
         } == true
       return isCutOff && !result.isAnswered ? .link : .election
     }
-    if submission.attempts.count > 1 { return .retry }
+    let satOutAnOutage = hasTimer && record(ofAttempt: submission.attempts[0])?.outageEnd != nil
+    if submission.attempts.count > 1 || satOutAnOutage { return .retry }
     // Backing off and waiting for votes are inherent costs of the fast track. Don't report them as a `RaceWait`, because that would exclude
     // the proposal from the race's score.
     if result.fallBacks.contains(where: { $0.isOwnCost }) { return nil }

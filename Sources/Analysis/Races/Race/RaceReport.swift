@@ -45,6 +45,8 @@ package struct RaceReport: Sendable {
       tone = .waiting
     } else if let lead = RaceLead(latest, unit: unit) {
       tell(lead, of: latest)
+    } else if isComplete && !latest.fast.isAnswered && !latest.classic.isAnswered {
+      headline = "No winner: neither lane has answered ‘\(latest.tag)’"
     } else {
       headline = "\(nodeName(latest.request.client)) proposes \(latest.tag)"
     }

@@ -58,16 +58,18 @@ package struct WaitComparison: Sendable {
 
   /// The sentences about what the verdict leaves out, and what a mean hides.
   package var details: [String] {
-    var sentences = counts("lost") { $0.isLost } + counts("unanswered") { !$0.isLost && !$0.isAnswered }
+    var sentences = counts("Requests lost") { $0.isLost } + counts("Unanswered") { !$0.isLost && !$0.isAnswered }
     if !interrupted.isEmpty {
       let fast = meanText(interrupted.map { $0.fastProgress.microseconds })
       let classic = meanText(interrupted.map { $0.classicProgress.microseconds })
       sentences.append("\(interrupted.count) met an outage: mean fast \(fast), classic \(classic).")
     }
     guard let fast = fastWaits.last, let classic = classicWaits.last else { return sentences }
+    // The verdict has said all there is about a single request.
+    if fastWaits.count == 1 { return sentences }
     let margin = jitter == 0 ? "" : "over \(milliseconds(jitter)) "
     let isRest = !sentences.isEmpty
-    let amount = (slowerCount == 0 ? "None" : "\(slowerCount)") + (isRest ? " of the rest" : "")
+    let amount = (slowerCount == 0 ? "None" : "\(slowerCount)") + (isRest ? " of the other \(fastWaits.count)" : "")
     let subject = amount + (slowerCount > 1 ? " were" : " was")
     sentences.append("\(subject) \(margin)slower on the fast track.")
     return sentences + ["\(isRest ? "Their worst" : "Worst"): fast \(precision.text(fast)), classic \(precision.text(classic))."]
@@ -80,8 +82,7 @@ package struct WaitComparison: Sendable {
     let fast = unanswered.count { isCounted($0.fastProgress) }
     let classic = unanswered.count { isCounted($0.classicProgress) }
     if fast + classic == 0 { return [] }
-    let either = unanswered.count { isCounted($0.fastProgress) || isCounted($0.classicProgress) }
-    return ["\(either) \(name) on a track: fast \(fast), classic \(classic)."]
+    return ["\(name): fast \(fast), classic \(classic)."]
   }
 
   private func meanText(_ waits: [UInt64]) -> String { precision.text(Self.mean(of: waits)) }

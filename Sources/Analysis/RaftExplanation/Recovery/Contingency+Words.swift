@@ -7,11 +7,11 @@ extension Contingency {
   /// A sentence names this many messages, writes or entries, and counts the rest.
   private static let namedCountMax: Int = 2
 
-  /// What the answer depends on, such as `a message in flight: S1's append of ‘x’ to S5`.
+  /// What the answer depends on, such as `an undelivered message: S1's append of ‘x’ to S5`.
   package var phrase: String {
     var parts: [String] = []
     if !messageNames.isEmpty {
-      parts.append("\(messageNames.count == 1 ? "a message" : "messages") in flight: \(Self.shortList(messageNames))")
+      parts.append("\(messageNames.count == 1 ? "an undelivered message" : "undelivered messages"): \(Self.shortList(messageNames))")
     }
     if !writeNames.isEmpty {
       parts.append(

@@ -154,6 +154,9 @@ extension WhyNot {
     statements = claims.map { $0.flatStatement.saying(wording.sentences([$0])) }
   }
 
+  /// Delivering messages by hand is an alternative to waiting, and may end differently.
+  package var adviceVerb: String { outlook != nil && !ways.isEmpty ? "Or run" : "Run" }
+
   /// The needs and the obstacles as sentences. Nodes that would respond alike share one.
   public var details: [String] {
     var groups: [(nodes: [NodeID], first: Obstacle)] = []
@@ -170,7 +173,7 @@ extension WhyNot {
 
   /// The whole answer as plain text.
   public var lines: [String] {
-    let wayForward = [outlook, advice?.text].compactMap { $0 }
+    let wayForward = [outlook, advice?.text(openingWith: adviceVerb)].compactMap { $0 }
     let citation = rule.map { [$0.citation] } ?? []
     return [[headline], details.map { "  " + $0 }, wayForward, fates, citation].flatMap { $0 }
   }

@@ -106,7 +106,7 @@ struct WhyNotOverlay: ListDialog {
     let causes = subject.mainCauses.map { " " + $0 }.joined()
     var lines: [DialogLine] = [tabs, .blank, .reason(StyledText(subject.conclusion, .title, .bold) + StyledText(causes))]
     if let outlook = subject.outlook { lines.append(.reason(StyledText(outlook))) }
-    if let advice = subject.advice { lines += Self.lines(of: advice, width: room.width) }
+    if let advice = subject.advice { lines += Self.lines(of: advice, verb: subject.adviceVerb, width: room.width) }
     let details = subject.details.map { DialogLine.item(StyledText("  " + $0)) }
     let fates = subject.fates.map { DialogLine.reason(StyledText($0)) }
     for section in [details, fates] where !section.isEmpty { lines += [.blank] + section }
@@ -134,8 +134,8 @@ struct WhyNotOverlay: ListDialog {
   }
 
   /// Lays out the commands so that none is split between lines, if it fits on one.
-  private static func lines(of advice: WhyNot.Advice, width: Int) -> [DialogLine] {
-    var lines: [StyledText] = [StyledText("Run")]
+  private static func lines(of advice: WhyNot.Advice, verb: String, width: Int) -> [DialogLine] {
+    var lines: [StyledText] = [StyledText(verb)]
     for command in advice.commands.map({ StyledText(command: $0) }) {
       if lines[lines.count - 1].columns + 2 + command.columns > width { lines.append(StyledText("   ")) }
       lines[lines.count - 1] += StyledText("  ") + command

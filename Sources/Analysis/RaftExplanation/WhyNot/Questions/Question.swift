@@ -79,6 +79,7 @@ extension Question {
   /// already listed there.
   private func addRemedy(to findings: inout Findings) {
     let named: [Fault] = findings.stateClaims.compactMap { if case .fault(let fault) = $0 { fault } else { nil } }
+    findings.search.remedy = findings.search.remedy ?? repairForWaitingValue(findings, suspects: named)
     // The nodes whose election timers expire may repeatedly be candidates that don't bring the goal any closer. As a last resort, start a
     // campaign at the node with the most up-to-date log.
     for mayCampaign in [false, true] where findings.search.remedy == nil && !(mayCampaign && findings.search.wait != nil) {
@@ -89,6 +90,16 @@ extension Question {
     for fault in findings.search.remedy?.faults ?? [] where !named.contains(fault) {
       findings.add([.fault(fault: fault)], to: fault.node(leader: cluster.leader))
     }
+  }
+
+  /// A new proposal could fill the index too, but would leave the waiting value where it is.
+  private func repairForWaitingValue(_ findings: Findings, suspects: [Fault]) -> Remedy? {
+    guard case .commit = findings.goal.subject, findings.goal.expected == nil, cluster.actingLeader != nil else { return nil }
+    let waiting = cluster.pendingProposals.map { $0.value }
+    if waiting.isEmpty { return nil }
+    let remedy = Remedy.find(in: cluster, goal: findings.goal, suspects: suspects, isStrict: true) { _ in nil }
+    guard case .commits(_, let value, _)? = remedy?.outcome.result, waiting.contains(value) else { return nil }
+    return remedy
   }
 
   /// Returns those of the given claims that hold in the current state.
@@ -203,7 +214,7 @@ extension Run {
     // A proposer may still be counting for an index that the leader has committed.
     let index = isProposed ? next : DirectWait.oldest(in: cluster).first?.index
     return [
-      index.map { .commit(index: $0, content: nil) }, laggard.map { .lag($0) }, .elect(node), read.map { .read($0.number) },
+      index.map { .commit(index: $0, content: nil) }, laggard.map { .lag($0) }, read.map { .read($0.number) }, .elect(node),
       settings.fastPath ? .fastTrack : nil,
     ].compactMap { $0 }
   }

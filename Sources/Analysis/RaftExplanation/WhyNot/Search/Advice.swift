@@ -12,7 +12,9 @@ extension WhyNot {
 
     /// What is true after the last command, such as `S2 is elected`.
     public var outcome: String { result.text }
-    public var text: String { "Run \(list(commands.map { "`\($0)`" })). Then \(outcome)." }
+    public var text: String { text(openingWith: "Run") }
+
+    func text(openingWith verb: String) -> String { "\(verb) \(list(commands.map { "`\($0)`" })). Then \(outcome)." }
   }
 }
 

@@ -37,7 +37,9 @@ struct LanePictures {
     let quorum = "needs \(needed) of \(members.voters.count)"
     let position = requestPosition
     let result = run.results(position..<position + 1).first
-    let counts = result?.counts ?? []
+    // The client may send a lost value again, and its delays are then those of the last attempt.
+    var counts = result?.outcome == .lost ? [] : result?.counts ?? []
+    if position > 0 && run.cluster.requestHistory.records[position].event > start { counts = counts.map { "sent again, then " + $0 } }
     // A value that has left the fast track does not need its quorum.
     let needsQuorum = !run.settings.fastPath || [.fast, .waiting].contains(result?.outcome ?? .waiting)
     var summaries = counts

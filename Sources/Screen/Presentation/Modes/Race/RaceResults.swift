@@ -44,7 +44,8 @@ struct RaceResults {
   /// The result in the user's run if, as far as it has come, it contradicts the race's.
   private func differingOriginal(of row: RaceRow) -> RequestResult? {
     guard let original = mode.script.originalResult(of: row), original.outcome != .waiting else { return nil }
-    guard let fast = mode.race.result(of: row, on: .fast), fast.isAnswered else { return nil }
+    guard let fast = mode.race.result(of: row, on: .fast), fast.committedAfter != nil else { return nil }
+    guard fast.isAnswered else { return original.committedAfter == fast.committedAfter ? nil : original }
     if original.outcome != fast.outcome || original.committedAfter != fast.committedAfter { return original }
     return original.isAnswered && original.answeredAfter != fast.answeredAfter ? original : nil
   }
