@@ -25,6 +25,7 @@ struct MessageCard {
     if let message {
       canvas.write(fields(of: message, in: view), row: 0, in: room)
       keys = message.status.isPending ? Self.keys : [KeyHintSpec(.deliver, label: "go to it")] + Self.keys.suffix(3)
+      if message.status == .held { keys = keys.map { $0.actions == [.hold] ? KeyHintSpec(.hold, label: "release") : $0 } }
     } else {
       canvas.write(StyledText("Nothing is in flight.", .text, .bold), row: 0, in: room)
     }

@@ -45,6 +45,8 @@ struct HelpRow: Sendable {
   var name: String = ""
   /// Other words by which a search finds the row.
   var keywords: String = ""
+  /// Whether the row is a command whose first argument is a node.
+  var isCommandAtNode: Bool = false
 
   var part: Part {
     switch kind {
@@ -71,8 +73,9 @@ struct HelpRow: Sendable {
   /// The row as it applies to the nodes that a search mentions. Nil if it would act on another node.
   func applied(to nodes: [NodeID]) -> HelpRow? {
     if case .atSelection = kind { return nil }
-    guard case .atNodes(let action, let key, _, let summary) = kind else { return self }
     var row = self
+    if isCommandAtNode, let node = nodes.first { row.kind = .action([.open(PromptOverlay(.command, text: "\(name) \(node) "))]) }
+    guard case .atNodes(let action, let key, _, let summary) = kind else { return row }
     let numbers = nodes.map { "\($0)" }
     row.kind = .action([.atNodes(action, nodes)])
     row.label = action == .contend ? numbers.joined() + key : numbers.map { $0 + key }.joined(separator: " ")

@@ -77,6 +77,8 @@ struct HelpSearch {
     if case .atNodes = row.kind, !nodes.isEmpty {
       if words.isEmpty { fit.wordCount = 1 }
       fit.score += Self.namedNodeScore
+    } else if row.isCommandAtNode && !nodes.isEmpty {
+      fit.score += Self.namedNodeScore
     }
     return fit
   }
@@ -119,7 +121,7 @@ extension HelpSearch {
     "drop": "packet",
     "loss": "lose packet flaky unreliable network",
     "latency": "slow lag far network",
-    "members": "add remove join node server voter learner",
+    "members": "join node server voter learner",
     "transfer": "change move leader",
     "play-pause": "run go animate resume",
     "slower": "speed",

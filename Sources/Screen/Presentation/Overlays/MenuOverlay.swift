@@ -27,6 +27,14 @@ struct MenuOverlay: ChoiceList {
 
   func isChosenByClick(_ row: Int) -> Bool { true }
 
+  func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    guard press.action == nil else { return nil }
+    for case .main(let action) in choices.map({ $0.action }) where context.keys.keys(of: action).contains(press.key) {
+      return [.close, .main(action)]
+    }
+    return nil
+  }
+
   func rows(_ context: RenderContext) -> [ChoiceRow] {
     let labelWidth = choices.reduce(Self.labelWidthMin) { max($0, $1.label.columns + 1) }
     return choices.map { choice in

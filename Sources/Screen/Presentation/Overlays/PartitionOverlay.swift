@@ -35,6 +35,11 @@ struct PartitionOverlay: NodePrompt {
     proposal = ([first] + voters.filter { $0 != first }).prefix(max((voters.count - 1) / 2, 1)).sorted()
   }
 
+  var keyHints: [KeyHintSpec] {
+    guard editor.chosen.isEmpty else { return Self.allKeyHints }
+    return [Self.allKeyHints[0], KeyHintSpec(fixed: "1-9", label: "choose your own sides"), Self.allKeyHints[3]]
+  }
+
   private var sides: [[NodeID]] {
     let chosen: [[NodeID]] = editor.chosen.isEmpty ? [proposal] : editor.groups.map { $0.sorted() }
     return (chosen + [editor.nodes.filter { !chosen.joined().contains($0) }]).filter { !$0.isEmpty }

@@ -30,6 +30,7 @@ struct PromptOverlay: PromptDialog {
     let usage: @Sendable (String) -> String?
     /// The end of the line, if that is a path.
     let path: @Sendable (String) -> String?
+    let isComplete: @Sendable (String) -> Bool
   }
 
   let kind: Kind
@@ -46,7 +47,7 @@ struct PromptOverlay: PromptDialog {
   /// Nil unless the prompt takes a command.
   private var syntax: Syntax?
   private var menu = CompletionMenu()
-  /// Whether the arrows made the selection. Enter then only chooses it, whereas after Tab it runs the line, as in a shell.
+  /// Whether Enter only takes the selection. After Tab it runs the line, as in a shell, unless that still lacks a word.
   private var isChoosing: Bool = false
 
   /// The rows that the menu leaves to the usage, the hints and the status line.
@@ -144,12 +145,14 @@ struct PromptOverlay: PromptDialog {
   /// Returns false if the key is left to the editor.
   private mutating func handleInMenu(_ key: KeyEvent) -> Bool {
     let hasSelection = menu.selection != nil
+    let before = editor.text
     switch key {
     case .tab, .backTab:
       menu.cycle(isForward: key == .tab)
       showSelection(isChoosing: false)
       // There is nothing to cycle through, so the next Tab completes the next word.
       if menu.completions.count == 1 { closeMenu() }
+      isChoosing = syntax?.isComplete(editor.text) == false && editor.text != before
     case .down where hasSelection || !editor.isRecalling: moveSelection(by: 1)
     case .up where hasSelection: moveSelection(by: -1)
     case .pageDown: moveSelection(by: CompletionMenu.rowCountMax)

@@ -60,6 +60,11 @@ struct WhyOverlay: ListDialog {
 
   private var why: Why? { whys.dropFirst(cursor.selected).first }
 
+  var keyHints: [KeyHintSpec] {
+    guard why?.causes.isEmpty != false else { return Self.allKeyHints }
+    return Self.allKeyHints.map { $0.actions == [.choose] ? KeyHintSpec(.choose, label: $0.label, place: .help) : $0 }
+  }
+
   func rowCount(_ context: RenderContext) -> Int { whys.count }
   func isChosenByClick(_ row: Int) -> Bool { false }
 

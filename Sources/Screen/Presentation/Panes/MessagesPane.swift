@@ -32,12 +32,15 @@ struct MessagesPane: PaneContent {
   private var successor: MessageNumber?
   private var mode: SequenceLines.Mode = .grouped
   private var isDense: Bool = false
+  private var heldMessages: [MessageNumber] = []
 
   private var selected: SequenceItem? { chosen ?? next }
   var selectedMessage: MessageNumber? { if case .message(let number)? = selected { number } else { nil } }
 
   var keyHints: [KeyHintSpec] {
     var keyHints: [KeyHintSpec] = Self.allKeyHints
+    let isHeld = heldMessages.contains { $0 == selectedMessage }
+    if isHeld, let position = keyHints.firstIndex(where: { $0.actions == [.hold] }) { keyHints[position].label = "release" }
     guard let position = keyHints.firstIndex(where: { $0.actions == [.changeLook] }) else { return keyHints }
     keyHints[position].label = mode == .grouped ? "unfold all" : mode == .unfolded ? "queue" : "fold"
     return keyHints
@@ -47,6 +50,7 @@ struct MessagesPane: PaneContent {
 
   mutating func revalidateSelection(_ run: Run) {
     let pending: [MessageNumber] = run.messagesInFlight.map { $0.number }
+    heldMessages = run.messagesInFlight.filter { $0.isHeld }.map { $0.number }
     let neighbour = successor.take().flatMap { pending.contains($0) ? $0 : nil }
     if case .message(let number)? = chosen, pending.contains(number) {
       // A message stays selected while it is in flight.

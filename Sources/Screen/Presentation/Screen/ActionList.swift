@@ -136,11 +136,12 @@ struct ActionList {
   /// Enter runs a command that needs no arguments. For any other, it opens the palette with the name filled in.
   private static func row(name: String, usage: String, help: HelpText, in section: String) -> HelpRow {
     let arguments = usage.dropFirst(name.count + 1)
-    let needsArguments = !arguments.isEmpty && arguments.first != "["
+    // Without its optional words, a command such as `play` would not do what its row says.
+    let needsArguments = !arguments.isEmpty && (arguments.first != "[" || Verbs.named(name) != nil)
     let action: ScreenAction = needsArguments ? .open(PromptOverlay(.command, text: name + " ")) : .line(name)
     return HelpRow(
       kind: .action([action]), section: section, label: ":" + name, text: help.summary, detail: ":\(usage)\n\(help.text)",
-      name: name, keywords: name == Command.leave.name ? "" : HelpSearch.keywords(of: name))
+      name: name, keywords: name == Command.leave.name ? "" : HelpSearch.keywords(of: name), isCommandAtNode: arguments.hasPrefix("NODE"))
   }
 }
 

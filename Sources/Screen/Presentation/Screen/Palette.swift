@@ -26,6 +26,10 @@ struct Palette: Sendable {
     return ScreenVerb.named(name)?.usage ?? Verbs.named(name)?.usage
   }
 
+  private static func isComplete(_ line: String) -> Bool {
+    ScreenVerb.named(line.firstWordAndRest.word) != nil || (try? Command.parse(line)) != nil
+  }
+
   private static func path(in line: String) -> String? {
     let parts = line.firstWordAndRest
     return parts.rest.flatMap { ScreenVerb.named(parts.word)?.typedPath($0) }
@@ -37,7 +41,8 @@ extension Palette {
   static func preparing(_ dialog: AnyDialog, on screen: ClusterScreen) -> AnyDialog {
     guard var prompt = dialog.unwrapped(as: PromptOverlay.self) else { return dialog }
     let palette = Palette(themeNames: screen.themeNames, course: screen.course)
-    let syntax = PromptOverlay.Syntax(completions: palette.completions, usage: { usage(of: $0) }, path: { path(in: $0) })
+    let syntax = PromptOverlay.Syntax(
+      completions: palette.completions, usage: { usage(of: $0) }, path: { path(in: $0) }, isComplete: { isComplete($0) })
     prompt.prepare(history: screen.input.histories[prompt.historyName] ?? [], syntax: syntax)
     prompt.offersStaging = screen.lesson?.isInExercise != true && screen.session.run?.isAtLiveHead == false
     return AnyDialog(prompt)

@@ -42,7 +42,10 @@ struct ScreenEdges {
       return canvas.drawKeyBar(hints, last: help, in: layout.hints)
     }
     if screen.panes.focusedView != nil && screen.input.pendingLetter == nil {
-      return canvas.drawKeyBar(MainKeyHints.footer(around: screen.panes.viewKeyHints(in: shown), context), last: help, in: layout.hints)
+      let own = screen.panes.viewKeyHints(in: shown)
+      // A page has its own meanings for the keys that move through time.
+      let hints = screen.traits.showsPage ? own : MainKeyHints.footer(around: own, context)
+      return canvas.drawKeyBar(hints, last: help, in: layout.hints)
     }
     if screen.talk?.showsKeys(in: shown) == false { return }
     if shown.presenter.isOn {

@@ -16,7 +16,7 @@ enum MainKeyHints {
 
   /// They keep their places, whatever happens in the run.
   private static let main: [KeyHintSpec] = [
-    KeyHintSpec(.nextWave, label: "next"), KeyHintSpec(.back, label: "back"), KeyHintSpec(.propose, label: "propose"),
+    KeyHintSpec(.nextWave, label: "next"), KeyHintSpec(.previousWave, label: "back"), KeyHintSpec(.propose, label: "propose"),
     KeyHintSpec(.killLeader, label: "crash leader"), KeyHintSpec(.partition, label: "partition"), KeyHintSpec(.nextPane, label: "messages"),
     KeyHintSpec(.forward, label: "step"), KeyHintSpec(.playPause, label: "play"), KeyHintSpec(.why, label: "why"),
   ]
@@ -24,7 +24,9 @@ enum MainKeyHints {
   /// Returns the focused pane's keys, followed by the main ones.
   static func footer(after own: [KeyHintSpec], in pane: Pane) -> [KeyHintSpec] {
     let first = pane == .cluster ? own : own + [KeyHintSpec(.nextPane, label: "pane")]
-    let offered = first.flatMap { $0.actions }
+    var offered = first.flatMap { $0.actions }
+    // One key for going back is enough.
+    if offered.contains(.back) { offered.append(.previousWave) }
     return first + main.filter { !offered.contains($0.actions[0]) }
   }
 

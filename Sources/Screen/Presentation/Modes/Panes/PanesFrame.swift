@@ -46,7 +46,10 @@ struct PanesFrame: ModeFrame {
   private func drawTabs(on canvas: inout Canvas) {
     let layout = plan.layout
     guard !layout.tabs.isEmpty else { return }
-    let hidden = input.focus.order(in: input.session).filter { layout[$0].isEmpty && $0 != input.focus.pane && $0 != .lesson }
+    let order = input.focus.order(in: input.session)
+    let current = order.firstIndex(of: input.focus.pane) ?? 0
+    let upcoming = Array(order[current...] + order[..<current])
+    let hidden = upcoming.filter { layout[$0].isEmpty && $0 != input.focus.pane && $0 != .lesson }
     canvas.drawTabs(hidden, on: layout.tabs)
   }
 

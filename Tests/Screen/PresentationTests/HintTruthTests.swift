@@ -1,0 +1,25 @@
+import TerminalUI
+import Testing
+
+@Suite("A key does what the screen says") struct HintTruthTests {
+  @Test(arguments: [
+    ("?/slow down S3\n", ":slow 3"),
+    ("u", "Nothing to undo."),
+    (":put \t\n", "Usage: put"),
+    ("|", "1-9 choose your own sides"),
+    ("p\n\ts", "s release"),
+    ("2p\n}:hold S3>S1 FastVote\n:drop S4>S1 FastVote\n}W", "Or run :deliver"),
+    ("|\n2p\n}}}3t}}}}4p\n}}}}}}W", "Then ‘x’ commits"),
+    ("345x2p\n:wait 1000\n3X:settle\nF", "both lanes waited"),
+    ("345x2p\n}}}3XLLL", "delays: it waited until S3 restarted"),
+    ("24PK}1X:campaign 3 with 1 2\nq", "3 delays so far"),
+    ("1p\n}K}3t}}", "it waits for S3's no-op"),
+  ])
+  func after(keys: String, text: String) {
+    let driver = ScreenDriver.opening()
+    for key in keys {
+      if key == "\t" { driver.press(.tab) } else { driver.type(String(key)) }
+    }
+    #expect(driver.words(120, 36).contains(text))
+  }
+}
