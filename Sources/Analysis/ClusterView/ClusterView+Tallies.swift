@@ -9,10 +9,14 @@ extension ClusterView {
 
   /// The tallies that are open, or that were decided after an event. Nil if nobody is counting.
   ///
-  /// - Parameter preferred: The nodes to choose from if several count. Otherwise it is a proposer that has just committed, or the one with the highest term.
-  package func indexTallies(of indexes: [LogIndex], since start: Int, preferring preferred: [NodeID]) -> IndexTallies? {
+  /// - Parameters:
+  ///   - preferred: The nodes to choose from if several count. Otherwise it is a proposer that has just committed, or the one with the
+  ///     highest term.
+  ///   - keepsChoices: Whether the count behind a leader's choice stays for its step even if there were no rivals.
+  package func indexTallies(of indexes: [LogIndex], since start: Int, preferring preferred: [NodeID], keepsChoices: Bool) -> IndexTallies? {
     let current = tallies.filter { tally in
-      tally.isCurrent(since: start) && indexes.contains { tally.indexes?.contains($0) == true }
+      guard keepsChoices || tally.isWorthShowing else { return false }
+      return tally.isCurrent(since: start) && indexes.contains { tally.indexes?.contains($0) == true }
     }
     let counters = nodes.filter { node in
       let hasSteppedDown = node.role == .follower
@@ -29,6 +33,14 @@ extension ClusterView {
       result.byIndex[index] = Self.deciding(among: own.filter { $0.indexes?.contains(index) == true }, since: start)
     }
     return result
+  }
+
+  /// The tally that decides the same index as another does, which may be that one.
+  package func currentTally(like tally: VoteTally, since start: Int) -> VoteTally {
+    guard let index = tally.indexes?.lowerBound, let counter = tally.counter else { return tally }
+    let current = indexTallies(of: [index], since: start, preferring: [counter], keepsChoices: true)?.byIndex[index]
+    guard let current, current.counter == counter, tally.proposer == nil else { return tally }
+    return current
   }
 
   /// A new leader's reports give way once its first appends are acknowledged.
@@ -49,6 +61,18 @@ extension ClusterView {
 }
 
 extension VoteTally {
+  /// Whether the leader has made its choice from these votes or reports, and they can do no more.
+  package var isSpent: Bool {
+    if purpose == .election { return outcome != .open }
+    return outcome == .open && obstacle != nil && options.contains { $0.isChosen }
+  }
+
+  /// A choice is of interest only among rivals, and reports only once another node has made one.
+  fileprivate var isWorthShowing: Bool {
+    if isSpent { return options.count { !$0.isAbsence } > 1 }
+    return purpose != .election || hasReplies
+  }
+
   fileprivate var hasReplies: Bool { has(.counted) || has(.inFlight) }
 
   /// A proposer's own count is news only when it commits.

@@ -58,6 +58,9 @@ package struct Fan: Hashable, Sendable {
     wires.indices.contains { wires[$0].message.status == status }
   }
 
+  /// Whether any of the messages was sent, or ended, after an event.
+  package func continues(after event: Int) -> Bool { contains { ($0.endedIn ?? $0.sentIn) > event } }
+
   /// Whether a message of `other` was sent because one of this fan's arrived.
   package func causes(_ other: Fan) -> Bool {
     contains { $0.status == .received && other.hasMessage(sentIn: $0.endedIn) }

@@ -46,7 +46,7 @@ public struct MessageView: Hashable, Sendable {
     package var entryCount: Int = 0
     /// For a vote with a few entries, the vote that each would be alone.
     package var singleVotes: [Content] = []
-    /// The index that a reply to an append refers to, or that an append without entries commits.
+    /// The index that a vote or a reply to an append refers to, or that an append without entries commits.
     package var index: LogIndex?
     /// What a reply says, such as `x` or `yes`. Empty if its label says it all.
     package var answer: String = ""

@@ -151,8 +151,6 @@ public struct LogCell: Hashable, Sendable {
   public var rivalRank: Int = 0
   /// Whether the entry is on disk. False while its write is waiting for a slow disk.
   public var isDurable: Bool = true
-  /// Whether the current event wrote the entry.
-  public var isNew: Bool = false
   /// The event in which the node learned of the commit, if that is recent. Otherwise 0.
   package var committedIn: Int = 0
   /// Whether the cell's contents break a safety property.

@@ -19,7 +19,7 @@ package struct Wave: Hashable, Sendable {
   /// Whether anything in the wave happened after an event.
   package func continues(after event: Int) -> Bool {
     if notes.contains(where: { $0.event > event }) { return true }
-    return fans.contains { fan in fan.contains { ($0.endedIn ?? $0.sentIn) > event } }
+    return fans.contains { $0.continues(after: event) }
   }
 }
 

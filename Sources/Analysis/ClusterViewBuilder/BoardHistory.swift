@@ -72,10 +72,19 @@ struct BoardHistory: Hashable, Sendable {
     case .diskFailed(let fault): add(.refusal, "loses writes", at: fault.node, record)
     case .denied(let node, .noLeader), .denied(let node, .handingOver), .denied(let node, .removed),
       .denied(let node, .tailFull):
-      add(.refusal, "drops request", at: node, record)
+      addDrop(at: node, record)
     case .decision(let node, let decision): add(decision, at: node, of: record)
     default: break
     }
+  }
+
+  private mutating func addDrop(at node: NodeID, _ record: EventRecord) {
+    for case .requested(_, let value) in record.facts {
+      add(.refusal, "drops", at: node, record)
+      items[items.count - 1].note.value = value.displayText
+      return
+    }
+    add(.refusal, "drops request", at: node, record)
   }
 
   private mutating func add(_ decision: Decision, at node: NodeID, of record: EventRecord) {
@@ -84,6 +93,7 @@ struct BoardHistory: Hashable, Sendable {
     case .fastProposalRepeated where record.isTimer: add(.other, "resends", at: node, record)
     case .roleChanged(.leader, _, _): add(.election, "wins", at: node, record)
     case .roleChanged where record.wasLeader(node), .quorumLost: add(.stepDown, "steps down", at: node, record)
+    case .roleChanged(.follower, _, _) where record.endsCampaign(of: node): add(.other, "loses", at: node, record)
     case .recovered(_, let content, _, _, _): add(.other, "keeps", at: node, record, content: content)
     case .voteRefused(_, _, _, let reason, _, _): add(reason, at: node, of: record)
     case .slotTaken(_, let held, let proposed) where held != proposed:
@@ -133,6 +143,10 @@ extension EventRecord {
 
   fileprivate var isTimer: Bool {
     if case .ticked? = facts.first { true } else { false }
+  }
+
+  fileprivate func endsCampaign(of node: NodeID) -> Bool {
+    context.summary(of: node)?.role == .candidate && deliveredMessage?.message.kind == .voteResponse
   }
 
   fileprivate func wasLeader(_ node: NodeID) -> Bool {

@@ -8,15 +8,12 @@ import RaftSimulation
 struct LogViewBuilder {
   private let cluster: Cluster
   private let window: LogWindow
-  /// The entries that the current event wrote.
-  private let touched: Set<TouchedEntry>
   private let values: ValueNames
   private let latestLeader: (node: NodeID, term: Term)?
 
-  init(cluster: Cluster, window: LogWindow, touched: [TouchedEntry], values: ValueNames) {
+  init(cluster: Cluster, window: LogWindow, values: ValueNames) {
     self.cluster = cluster
     self.window = window
-    self.touched = Set(touched)
     self.values = values
     latestLeader = cluster.latestLeader
   }
@@ -98,7 +95,6 @@ struct LogViewBuilder {
     cell.term = held.isSelfApproved ? nil : entry.term
     cell.rivalRank = held.isSelfApproved ? values.rivalRank(of: entry.content, at: entry.index) : 0
     cell.isDurable = !node.waitingWrites.contains { $0.storageWrite.contains(entry, isSelfApproved: held.isSelfApproved) }
-    cell.isNew = touched.contains(TouchedEntry(node: node.id, index: entry.index))
     return cell
   }
 

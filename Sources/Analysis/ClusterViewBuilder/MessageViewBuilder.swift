@@ -126,6 +126,7 @@ struct MessageViewBuilder {
     content.entryCount = entries.count
     if message.kind == .append && entries.isEmpty { content.index = max(message.commit, message.fastCommit) }
     if message.kind == .appendResponse && message.index > 0 { content.index = message.index }
+    if message.kind == .fastVote && entries.count == 1 { content.index = entries[0].index }
     if message.isCopy { content.verb += " copy" }
     content.sharedLabel = Self.sharedLabel(of: message, content)
     content.answer = Self.answer(of: message, content)

@@ -29,7 +29,7 @@ extension Run {
     let window: LogWindow = LogWindow(cluster, indexes: indexes)
     let members: MembershipView = membership
     let values: ValueNames = ValueNames(history: history, cluster: cluster, window: window)
-    let logs: LogViewBuilder = LogViewBuilder(cluster: cluster, window: window, touched: record(of: cursor)?.touched ?? [], values: values)
+    let logs: LogViewBuilder = LogViewBuilder(cluster: cluster, window: window, values: values)
     var messages = MessageViewBuilder(values: values, cluster: cluster)
 
     var view: ClusterView = ClusterView()

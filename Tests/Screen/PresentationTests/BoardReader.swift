@@ -45,7 +45,7 @@ struct BoardReader {
     self.buffer = buffer
     rows = (0..<buffer.size.height).map { buffer.row($0).map(\.character) }
     for (y, row) in rows.enumerated() {
-      if "─╭".contains(row[0]) || "━●•".contains(row[1]) || row.starts(with: " ()()") || row.starts(with: " [  ]") { break }
+      if "─╭".contains(row[0]) || "━●•".contains(row[1]) || row.starts(with: " (  )") || row.starts(with: " [  ]") { break }
       guard let name = String(row.prefix(5)).prefixMatch(of: /\sS(\d+)[\s…┃]/), let id = NodeID(name.1) else { continue }
       nodes.append((id, y))
       // The label has a background, which no text among the messages has across a node's name.

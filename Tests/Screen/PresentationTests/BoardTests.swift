@@ -55,6 +55,15 @@ import Testing
     #expect(driver(after: "45xp\n}").picture(80, 24).dropFirst(80).contains("no fast quorum"))
   }
 
+  @Test(arguments: ["45xp\n}}", "p\n}Kd3t}}"]) func acksTakeOverFromAnUncontestedChoice(keys: String) {
+    #expect(driver(after: keys).picture(80, 24).contains(/needs +3 acks/))
+  }
+
+  @Test func theWinnersProposalIsDrawnBeforeTheLosers() throws {
+    let labels = try fans(driver(after: "p\n}}}}24P}}")).map(\.label)
+    #expect(labels.contains("propose y +vote"))
+  }
+
   @Test func aRaceDrawsOnlyItsLastRequest() {
     let picture = driver(after: "p\n}}}fp\n}}}}F").picture(120, 36)
     #expect(picture.ranges(of: /[│ ]answers(?! its)/).count == 2, "\(picture)")

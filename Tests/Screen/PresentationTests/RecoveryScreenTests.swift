@@ -74,7 +74,7 @@ import Testing
     let driver = try ScreenDriver()
     for line in ["propose 2 x to 3 4 5", "drop all", "propose 1 y", "crash 1"] { driver.command(line) }
     driver.type("R")
-    #expect(small(driver).contains("It depends on a message in flight: S1's append of ‘y’"), "\(small(driver))")
+    #expect(small(driver).contains("It depends on an undelivered message: S1's append of ‘y’"), "\(small(driver))")
     #expect(small(driver).contains(/if it is lost +if it arrives/), "\(small(driver))")
     #expect(small(driver).contains(/2 3 4 .* x +3 of 3.* y +in/), "\(small(driver))")
     driver.type("a\n")

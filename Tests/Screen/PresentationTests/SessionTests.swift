@@ -17,7 +17,7 @@ import Testing
     driver.type("7l")
     #expect(driver.block(1, 2) == "xt1✓")
     #expect(
-      driver.shows(
+      driver.words(120, 36).contains(
         "S1 commits ‘x’ on the fast track after 2 delays. Classic Raft needs 3. At least 4 of 5 voters have it"))
   }
 
@@ -149,7 +149,7 @@ import Testing
   func whyNot() throws {
     let driver = try ScreenDriver()
     driver.type("P5lW")
-    #expect(driver.shows("Run  :"))
+    #expect(driver.shows("Or run  :"))
     driver.press(.enter)
     #expect(driver.application.run.cluster.commits.lastIndex >= 2)
   }

@@ -164,7 +164,7 @@ import Testing
     #expect(error?.description.contains(problem) == true)
   }
 
-  @Test(arguments: [("results", "4 of 5 voted for it"), ("race", "Classic Raft"), ("forecast", "voters")])
+  @Test(arguments: [("results", "4 of 5 votes were enough"), ("race", "Classic Raft"), ("forecast", "voters")])
   func aLessonShowsTheSameExhibits(exhibit: String, text: String) throws {
     let source =
       "# T\nteaches x\ncluster nodes=5 fast\npage P\ncampaign 1\nsettle\npropose 2 x\nsettle\nshow \(exhibit)\n| {S1|leader} leads."

@@ -89,10 +89,11 @@ import Testing
       }
       let noun = String(demand.2)
       let words = reader.rows[1...counter.y + 2].indices.map { reader.text(in: column, y: $0) }
-      let isOutOfReach = words.contains { $0.hasPrefix("nofast") || $0.hasPrefix("chose") }
+      // A narrow column has no room for "or 3 acks", and names the choice instead.
+      let isOutOfReach = words.contains { $0.hasPrefix("nofast") || ($0.hasPrefix("chose") && demand.1 == "3") }
       if isOutOfReach && canCommitFast(column.index, at: raft) { errors.append("index \(column.index) can commit fast") }
       let recovery = cluster.elections.elections.last { $0.candidate == counter.id }?.recoveries.first { $0.index == column.index }
-      let reportCount = recovery.map { kept in kept.reports.count { $0.content == kept.content } } ?? 2
+      let reportCount = recovery.map { $0.reports.count { $0.content != .none || $0.term > 0 } } ?? 2
       if Int(demand.1) != ["vote": isOutOfReach ? 3 : 4, "ack": 3, "rep": reportCount][noun] {
         errors.append("index \(column.index) needs \(demand.0)")
       }

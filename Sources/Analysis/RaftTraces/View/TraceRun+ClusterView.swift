@@ -139,7 +139,6 @@ extension TraceRun {
       (cell.value, cell.term, cell.isKnown) = (entry.value.map(value) ?? "?", entry.term.map { Term($0) }, entry.term != nil)
       let wasCommitted = line > 0 && index <= replay[node][line - 1].commit ?? 0
       if cell.state == .committed && !wasCommitted { cell.committedIn = Int(current.position) + 1 }
-      cell.isNew = current.position == step - 1 && index >= current.changedIndex ?? .max
     } else if let held = slot(of: node, at: index, line: line) {
       (cell.state, cell.value) = (.selfApproved, value(held))
     } else {

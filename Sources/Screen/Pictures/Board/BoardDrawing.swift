@@ -57,7 +57,7 @@ package struct BoardDrawing {
     let hasTable = contents.hasLogs || contents.hasStores
     if contents.hasMessages && hasTable && rect.width < BoardLayout.fullWidthMin {
       drawStacked(in: rect, on: &canvas)
-    } else if look.isOnStage && !hasTable && view.network.sides.isEmpty && view.waves.allSatisfy({ $0.fans.isEmpty }) {
+    } else if look.traits.fillsRoom && !hasTable && view.network.sides.isEmpty && view.waves.allSatisfy({ $0.fans.isEmpty }) {
       drawNodesAlone(in: rect, on: &canvas)
     } else {
       let isAlone = !hasTable && look.stage?.keepsSecondPlace != true
@@ -124,14 +124,13 @@ package struct BoardDrawing {
     let legend = BoardLegend(view, look, contents, logs: logs, hasLateMarks: tallies?.hasLateMarks == true, glyphs: canvas.glyphs)
     let legendEnd = legend.draw(layout, on: &canvas)
     tallies?.draw(after: legendEnd, on: &canvas)
-    line.draw(UndrawnMessages(waves?.drawing.leftOut ?? [], among: view.waves), on: &canvas)
+    line.draw(UndrawnMessages(waves?.drawing.leftOut ?? [], in: view), on: &canvas)
   }
 
   private func situation(_ rows: NodeRows) -> [StyledText] {
     var notes: [StyledText] = []
     if rows.ids.count < view.nodes.count { notes.append(StyledText("\(rows.ids.count) of \(view.nodes.count) nodes", .warning)) }
-    // A lesson has no status line.
-    if let property = view.violatedProperty, look.isOnStage {
+    if let property = view.violatedProperty, look.traits.reportsViolations {
       notes.append(StyledText("VIOLATED: \(property)", .error, [.bold, .reverse]))
     }
     if let joint = view.jointText, contents.hasBadges { notes.append(StyledText(joint, .milestone)) }
@@ -140,11 +139,11 @@ package struct BoardDrawing {
 
   private func waves(_ layout: BoardLayout, _ values: BoardValues, _ glyphs: GlyphSet) -> BoardWaves {
     // The paper's names are long, so a lesson's last fan may touch the nodes.
-    let margin = look.isOnStage && !layout.rows.needsLetters ? 0 : 1
+    let margin = look.traits.fillsRoom && !layout.rows.needsLetters ? 0 : 1
     var style = WaveStyle(
       glyphs: glyphs, values: values, width: layout.waves.width - margin, hasTwoLabelLines: layout.rows.header.height > 1)
     if layout.rows.step > 1 { style.nodesWithSpareLine = layout.rows.ids.dropLast(layout.rows.hasFullFooter ? 0 : 1) }
-    style.usesPaperNames = look.isOnStage && view.fastTrack == .unsupported
+    style.usesPaperNames = look.traits.prefersPaperNames && view.fastTrack == .unsupported
     style.nameOfKind = nameOfKind
     style.hasTitles = layout.rows.header.height == NodeRows.fullHeaderHeight
     return BoardWaves(view, look, layout, style, subject: subject)

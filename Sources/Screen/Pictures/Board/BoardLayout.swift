@@ -24,7 +24,7 @@ struct BoardLayout {
   private static let legendMargin: Int = 10
 
   init(_ view: ClusterView, _ look: ClusterLook, _ contents: BoardContents, in room: Rect) {
-    let hasTitles = contents.hasMessages && !look.isOnStage
+    let hasTitles = contents.hasMessages && look.traits.numbersDelays
     let headerMax = NodeRows.fullHeaderHeight - (hasTitles ? 0 : 1)
     rows = NodeRows(view, in: room, headerMax: headerMax, footerMin: 2, coveredRows: contents.coveredRows, selected: look.selectedNode)
     nameWidth = min(view.nodes.reduce(0) { max($0, $1.name.columns) }, Self.nameWidthMax)
@@ -57,7 +57,7 @@ struct BoardLayout {
     func columnCount(in width: Int) -> Int { (width - LogFrame.foldWidth) / entries.pitch }
     if isWide { return max(min(free - (entries.isTermOnly ? "AppendEntries " : "InstallSnapshot ").count, free * 4 / 5), 0) }
     var count = max(columnCount(in: free / 2), LogFrame.countMin)
-    if look.isOnStage { count = min(count, columnCount(in: free - lessonWavesWidth)) }
+    if look.traits.fillsRoom { count = min(count, columnCount(in: free - lessonWavesWidth)) }
     return min(LogFrame.foldWidth + max(count, 1) * entries.pitch, free)
   }
 

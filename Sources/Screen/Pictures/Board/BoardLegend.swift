@@ -28,7 +28,7 @@ struct BoardLegend {
     guard contents.hasMessages && view.nodes.count > 1 else { return }
     let hasTallies = logs != nil && view.isComplete
     fates = [Self.key(hasTallies ? "▶ ●" : "▶", "arrived"), Self.key(hasTallies ? "▷ ○" : "▷", "in flight")]
-    let spellsBlocked = look.isOnStage && view.fastTrack == .unsupported
+    let spellsBlocked = look.traits.prefersPaperNames && view.fastTrack == .unsupported
     var last = spellsBlocked ? StyledText() : Self.key(hasTallies ? "ø  " : "ø", "blocked", .linkCut)
     if !view.isComplete { last = Self.key("?", "not reported") }
     if hasLateMarks { late = [Self.key(VoteTally.Mark.late.symbol, "late")] }
@@ -39,7 +39,7 @@ struct BoardLegend {
     var states: [State] = []
     let isClassic = logs.view.fastTrack == .unsupported
     if !isClassic {
-      let swatch = StyledText("()", .selfApprovedBlock(rivalRank: 0)) + StyledText("()", .selfApprovedBlock(rivalRank: 1))
+      let swatch = StyledText("( ", .selfApprovedBlock(rivalRank: 0)) + StyledText(" )", .selfApprovedBlock(rivalRank: 1))
       states.append(State(swatch: swatch, name: "self-approved", brief: StyledText("(self-approved)", .selfApproved)))
     }
     let name = isClassic ? "uncommitted" : "leader-approved"

@@ -25,19 +25,20 @@ struct BoardWaves {
     priorities.selectedMessage = look.selectedMessage
     priorities.request = view.requestDelays.last { request in
       guard let commit = request.commitEvent else { return false }
-      let isOnPage = look.isOnStage && commit > look.stepStart && !waves.contains { $0.fans.contains { $0.has(.inFlight) } }
+      let isOnPage = look.traits.keepsOutcomes && commit > look.stepStart && !waves.contains { $0.fans.contains { $0.has(.inFlight) } }
       return isOnPage || subject?.requests.contains(request.position) == true
     }
     priorities.stepStart = look.stepStart
     priorities.isPlaying = look.isPlaying
-    priorities.showsBookkeeping = look.isOnStage || look.selectedMessage != nil || !view.isComplete
+    priorities.showsBookkeeping = look.traits.showsBookkeeping || look.selectedMessage != nil || !view.isComplete
     // Until the first value, heartbeats are all that there is to see.
-    priorities.areHeartbeatsNews = priorities.showsBookkeeping || (isQuiet && !look.isRecorded) || view.lastIndex <= 1
-    priorities.keepsEarlierExchanges = look.isOnStage || !style.isNarrow
+    priorities.areHeartbeatsNews = priorities.showsBookkeeping || (isQuiet && look.showsIdleHeartbeats) || view.lastIndex <= 1
+    priorities.keepsEarlierExchanges = look.traits.keepsOutcomes || !style.isNarrow
 
     let selection = WaveSelection(waves, style, priorities)
     exchangeStart = selection.exchangeStart
     drawing = WavesDrawing(view, look, layout.rows, style, span: layout.waves.x..<layout.waves.maxX)
+    drawing.toldRequest = priorities.request
     drawing.place(selection.columns, from: layout.waves.x)
   }
 

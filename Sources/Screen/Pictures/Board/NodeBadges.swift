@@ -27,7 +27,7 @@ struct NodeBadges {
   /// A timer matters while idle time passes, and when it is all that a node without a leader waits for.
   private func showsTimer(of node: NodeView) -> Bool {
     guard look.showsTimers else { return false }
-    if look.isOnStage { return true }
+    if !look.traits.choosesDetails { return true }
     if look.isPlaying && view.messages.allSatisfy({ $0.isRoutine || $0.status != .inFlight }) { return true }
     let hearsLeader = view.leader.map { !view.network.isCut(from: $0, to: node.id) } ?? false
     return !hearsLeader && !view.messages.contains { $0.status == .inFlight && $0.content.purpose == .election }
@@ -41,8 +41,11 @@ struct NodeBadges {
       badges.append(Badge(forms: [fault], isEssential: true, inPlaceOfRole: node.role == .follower ? fault : nil))
     }
     badges += latencies(to: node)
-    badges += [progress(of: node), vote(of: node), client(of: node), site(of: node)].compactMap { $0 }
-    if showsTimer(of: node), let timer = timer(of: node) { badges.append(timer) }
+    let timer = showsTimer(of: node) ? timer(of: node) : nil
+    // Without a leader, the timers say who goes next.
+    let isTimerFirst = view.leader == nil && look.traits.choosesDetails
+    let rest = isTimerFirst ? [timer, client(of: node), site(of: node)] : [client(of: node), site(of: node), timer]
+    badges += ([progress(of: node), vote(of: node)] + rest).compactMap { $0 }
     return badges
   }
 
@@ -53,7 +56,9 @@ struct NodeBadges {
       guard let option = tally.options.first(where: { $0.node == node.id }) else { continue }
       let count = TallyMeter(tally: tally).count(of: option)
       let votes = counted(option.count, "vote")
-      if tally.decidedIn > look.stepStart && look.isOnStage { return [Badge(forms: [StyledText(votes + ": enough", .candidate, .bold)])] }
+      if tally.decidedIn > look.stepStart && look.traits.keepsOutcomes {
+        return [Badge(forms: [StyledText(votes + ": enough", .candidate, .bold)])]
+      }
       guard tally.outcome == .open else { continue }
       guard tally.purpose == .election else { return [Badge(forms: [StyledText("read: " + count)], isEssential: true)] }
       var forms = [count]
@@ -85,7 +90,7 @@ struct NodeBadges {
   private func progress(of node: NodeView) -> Badge? {
     guard let progress = node.progress, view.leader != nil else { return nil }
     let isRepaired = view.isRepairingLog && !contents.hasMessages
-    guard look.isOnStage ? look.stage?.showsProgress == true : isRepaired else { return nil }
+    guard look.traits.choosesDetails ? isRepaired : look.stage?.showsProgress == true else { return nil }
     let forms = [", ", " "].map { "next \(progress.next)\($0)match \(progress.match)" } + ["next \(progress.next)"]
     return Badge(forms: forms.map { StyledText($0, .leader) }, isEssential: true)
   }
@@ -93,7 +98,7 @@ struct NodeBadges {
   private func client(of node: NodeView) -> Badge? {
     guard let client = node.client, look.showsClient(of: node) else { return nil }
     // Outside a lesson, the waves and the results tell of an answer.
-    if client.state == .answered && !look.isOnStage { return nil }
+    if client.state == .answered && !look.traits.keepsOutcomes { return nil }
     let isValue = view.valuesByLabel[client.label] != nil
     let value = isValue ? values[client.label] : glyphs.show(client.label).cut(toColumns: Self.readWidthMax, ellipsis: glyphs.ellipsis)
     let state: StyledText =
@@ -114,7 +119,7 @@ struct NodeBadges {
 
   private func timer(of node: NodeView) -> Badge? {
     guard let bar = node.timerBar(width: Self.timerWidth, role: .dim) else { return nil }
-    let isUrgent = node.role == .follower && (view.leader == nil || look.isOnStage)
+    let isUrgent = node.role == .follower && (view.leader == nil || !look.traits.choosesDetails)
     return Badge(forms: [StyledText("timer ", .dim) + bar, bar], inPlaceOfRole: isUrgent ? bar : nil)
   }
 

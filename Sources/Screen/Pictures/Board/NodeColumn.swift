@@ -77,7 +77,7 @@ struct NodeColumn {
 
   private func roles(of node: NodeView) -> [String] {
     // A lesson introduces the word.
-    let isUnexplained = look.isOnStage && look.stage?.namesFollowers == false && view.term == 0
+    let isUnexplained = !look.traits.choosesDetails && look.stage?.namesFollowers == false && view.term == 0
     return node.role == .follower && isUnexplained ? [] : node.role.words
   }
 

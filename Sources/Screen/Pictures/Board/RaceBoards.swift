@@ -101,7 +101,7 @@ package struct RaceBoards {
     canvas.rule("─", Style(.border), over: row.x..<row.maxX, y: row.y)
     var title = " " + lane.title + " "
     let folded = lane.view.nodes.map { $0.id }.filter { !drawing.rows.ids.contains($0) }
-    if !folded.isEmpty { title.append("\(lane.view.list(folded)) not shown ", .dim) }
+    if !folded.isEmpty { title.append("(\(lane.view.list(folded)) not shown) ", .dim) }
     for side in lane.view.network.sides where !side.hasQuorum {
       title.append("\(lane.view.list(side.nodes)): no quorum ", .linkCut)
     }

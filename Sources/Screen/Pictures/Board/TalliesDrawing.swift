@@ -28,7 +28,9 @@ struct TalliesDrawing {
     spareLine = isAllBelow ? above : nil
     valueLines = below.y + (isAllBelow ? 1 : 0)..<below.maxY
     let wanted = logs.frame.entries.isTermOnly ? nil : preferred
-    tallies = wanted.flatMap { logs.view.indexTallies(of: logs.indexes, since: logs.look.stepStart, preferring: $0) }
+    tallies = wanted.flatMap {
+      logs.view.indexTallies(of: logs.indexes, since: logs.look.stepStart, preferring: $0, keepsChoices: logs.look.keepsChoices)
+    }
   }
 
   var hasLateMarks: Bool { tallies?.byIndex.values.contains { $0.has(.late) } == true }
@@ -43,13 +45,24 @@ struct TalliesDrawing {
       if let tally = tallies?.byIndex[index] {
         usedCount = draw(tally, column: column, on: &canvas)
         // The index may be committed without the knowledge of the node that counts.
-        if tally.outcome == .open || tally.purpose == .election { verdicts = TallyMeter(tally: tally).verdicts }
+        if tally.outcome == .open || tally.purpose == .election {
+          verdicts = TallyMeter(tally: tally).verdicts(isAboveDemand: usedCount >= valueLines.count && !isInHeader)
+        }
+        if verdicts.isEmpty { verdicts = origin(at: index) }
       }
-      let verdictLine = valueLines.dropFirst(max(usedCount, 1)).first ?? spareLine ?? freeLineUnderNodes(column: column, on: canvas)
+      let verdictLine = valueLines.dropFirst(max(usedCount, 1)).first ?? freeLineUnderNodes(column: column, on: canvas) ?? spareLine
       if let verdictLine { write(verdicts, column: column, y: verdictLine, on: &canvas) }
       let isSpareLineFree = verdicts.isEmpty || verdictLine != spareLine
       if let spareLine, isSpareLineFree { write(logs.unplacedTrace(at: index), column: column, y: spareLine, on: &canvas) }
     }
+  }
+
+  /// Why acks are counted for a value that came on the fast track.
+  private func origin(at index: LogIndex) -> [StyledText] {
+    let spent = logs.view.tallies.first { $0.isSpent && $0.counter == tallies?.counter && $0.indexes == index...index }
+    guard let spent else { return [] }
+    if spent.purpose == .election { return TallyMeter(tally: spent).verdicts(isAboveDemand: false) }
+    return TallyMeter.noFastQuorum.map { StyledText($0, .warning) }
   }
 
   private func freeLineUnderNodes(column: Int, on canvas: PictureCanvas) -> Int? {
@@ -59,11 +72,11 @@ struct TalliesDrawing {
 
   private func track(at index: LogIndex) -> [StyledText] {
     guard let track = logs.view.position(of: index).flatMap(logs.view.track) else { return [] }
-    return [StyledText(track.word, track.role, tallies?.byIndex[index] == nil ? [] : .bold)]
+    return [StyledText(track.word, track.role, tallies?.byIndex[index] == nil ? [] : [.bold, .reverse])]
   }
 
   private func drawOpening(after legendEnd: Int, on canvas: inout PictureCanvas) {
-    guard let tallies, let first = logs.indexes.compactMap({ tallies.byIndex[$0] }).first else { return }
+    guard let tallies else { return }
     let name = logs.view.name(of: tallies.counter)
     func open(_ y: Int?, with forms: [String]) {
       guard let y else { return }
@@ -71,7 +84,9 @@ struct TalliesDrawing {
       let place = Rect(x: start, y: y, width: layout.textEnd - 1 - start, height: 1)
       canvas.write(firstOf: forms.map { StyledText($0, .dim) }, aligned: .right, in: place)
     }
-    open(demandLine, with: TallyMeter(tally: first).verbs.map { name + " " + $0 })
+    let openings = logs.indexes.compactMap { tallies.byIndex[$0] }.map { TallyMeter(tally: $0).openings(of: name) }
+    guard let first = openings.first else { return }
+    open(demandLine, with: openings.allSatisfy { $0 == first } ? first : [name + " needs"])
     open(valueLines.first, with: [isInHeader || demandLine == nil ? name + " has" : "has"])
   }
 

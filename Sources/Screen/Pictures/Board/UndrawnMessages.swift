@@ -3,36 +3,50 @@ import Raft
 import TerminalUI
 import TextFormats
 
-/// Counts the messages in the network that a board does not draw, by kind.
+/// Counts the messages in the network that a board does not draw. Those that can still change something are named by kind.
 struct UndrawnMessages {
   private var kinds: [(name: String, count: Int)] = []
+  private var slowCount: Int = 0
+  private var blockedCount: Int = 0
+  private var routineCount: Int = 0
 
-  init(_ messages: [MessageView], among waves: [Wave]) {
+  init(_ messages: [MessageView], in view: ClusterView) {
     guard !messages.isEmpty else { return }
-    // Counted as votes, they would seem to be missing from the tally.
-    let repeats = waves.flatMap { $0.fans }.filter { $0.kind == .fastVote && $0.isBookkeeping }
-    let repeated = Set(repeats.flatMap { $0.messages }.map { $0.number })
+    let bookkeeping = view.waves.flatMap { $0.fans }.filter { $0.isBookkeeping }
+    let routine = Set(bookkeeping.flatMap { $0.messages }.map { $0.number })
+    let slowNodes = view.nodes.filter { $0.slownessMicroseconds > 0 }.map { $0.id }
+    var named: [MessageView] = []
     for message in messages {
-      let name = repeated.contains(message.number) ? "repeat" : Self.name(of: message.content)
-      if let position = kinds.firstIndex(where: { $0.name == name }) {
-        kinds[position].count += 1
+      if message.status == .blocked {
+        blockedCount += 1
+      } else if message.isRoutine || message.isBookkeeping || routine.contains(message.number) {
+        routineCount += 1
+      } else if slowNodes.contains(message.from) || slowNodes.contains(message.to) {
+        slowCount += 1
       } else {
-        kinds.append((name, 1))
+        named.append(message)
       }
+    }
+    for name in named.map({ Self.name(of: $0.content) }) {
+      if let position = kinds.firstIndex(where: { $0.name == name }) { kinds[position].count += 1 } else { kinds.append((name, 1)) }
     }
   }
 
   /// Longest first. Empty if everything is drawn.
   var forms: [StyledText] {
-    guard !kinds.isEmpty else { return [] }
+    var groups = kinds.map { (text: counted($0.count, $0.name), count: $0.count) }
+    if slowCount > 0 { groups.append(("\(slowCount) slow", slowCount)) }
+    if blockedCount > 0 { groups.append(("\(blockedCount) blocked", blockedCount)) }
+    if routineCount > 0 { groups.append(("\(routineCount) routine", routineCount)) }
+    guard !groups.isEmpty else { return [] }
     var forms: [String] = []
-    for namedCount in (1...kinds.count).reversed() {
-      var parts = kinds.prefix(namedCount).map { counted($0.count, $0.name) }
-      let restCount = kinds.dropFirst(namedCount).reduce(0) { $0 + $1.count }
+    for namedCount in (1...groups.count).reversed() {
+      var parts = groups.prefix(namedCount).map { $0.text }
+      let restCount = groups.dropFirst(namedCount).reduce(0) { $0 + $1.count }
       if restCount > 0 { parts.append("\(restCount) more") }
       forms.append("not drawn: " + parts.joined(separator: ", "))
     }
-    let total = kinds.reduce(0) { $0 + $1.count }
+    let total = groups.reduce(0) { $0 + $1.count }
     return (forms + ["not drawn: \(total)", "\(total) more"]).map { StyledText($0, .dim) }
   }
 

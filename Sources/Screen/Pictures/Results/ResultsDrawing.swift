@@ -72,7 +72,7 @@ package struct ResultsDrawing {
       }
       // Where nothing went wrong, the counts say more than the reason.
       let prefersCounts = width < Self.widthForCounts && result.isAnswered && [.fast, .classic].contains(result.outcome)
-      return [line + StyledText(fitting(prefersCounts ? result.counts : result.reasons, width - line.columns), .text)]
+      return [line + StyledText(fitting(prefersCounts ? result.counts : result.reasons, width - line.columns), .dim)]
     }
   }
 

@@ -8,7 +8,7 @@ extension ClusterLook {
     // While time passes, the last wave would come and go with every heartbeat.
     if moment.isPlaying { return [] }
     if view.messages.contains(where: { $0.status == .inFlight && !hiddenMessages.contains($0.number) }) { return [] }
-    guard let stage, stage.isLesson else {
+    guard let stage, traits.keepsOutcomes else {
       guard let start = stage?.firstEvent else { return view.lastWave }
       return view.lastWave.filter { ($0.endedIn ?? 0) > start }
     }

@@ -36,11 +36,11 @@ package struct ClusterScene {
   private var emptyPicture: ClusterPicture { ClusterPicture(ring: view.ringOrder, sides: view.network.sides.map(side), links: links) }
 
   private func addWords(about messages: [MessageView], to picture: inout ClusterPicture) {
-    if !look.isOnStage {
+    if look.traits.numbersDelays {
       let wave = WaveCaption(view, drawn: messages)
       let count = wave.delay.map { "Delay \($0) in flight" } ?? ""
       // A slide's caption counts the delays that have passed, not the one that is under way.
-      picture.caption = look.isSlide ? "" : count
+      picture.caption = look.hasText ? "" : count
       picture.footnote = wave.text(width: Self.captionLengthMax) ?? ""
     }
     if let property = view.violatedProperty { picture.warning = "VIOLATED: \(property)" }
@@ -115,13 +115,14 @@ extension ClusterScene {
   /// The ways to label an arrow, longest first. Only a lesson names heartbeats.
   private func texts(of token: MessageToken) -> [String] {
     let content = token.message.content
-    if token.message.isRoutine { return look.isOnStage ? [TokenForm.heartbeatWord(content)] : [] }
+    if token.message.isRoutine { return look.traits.showsBookkeeping ? [TokenForm.heartbeatWord(content)] : [] }
     let suffix = token.message.status == .held ? ", held" : ""
-    let usesPaperNames = look.isOnStage && view.fastTrack == .unsupported
-    let keepsName = look.isOnStage && content.kind == .vote
+    let usesPaperNames = look.traits.prefersPaperNames && view.fastTrack == .unsupported
+    let keepsName = look.traits.prefersPaperNames && content.kind == .vote
+    let isCountedByText = look.hasText && look.traits.numbersDelays
     var texts: [String] = []
     for form in [TokenForm.sentence, .word, .tight] where form == .sentence || !keepsName {
-      let count = form == .sentence && !look.isSlide ? token.countText : ""
+      let count = form == .sentence && !isCountedByText ? token.countText : ""
       let text = form.words(for: content, usesPaperNames: usesPaperNames) + count + suffix
       if text != texts.last { texts.append(text) }
     }

@@ -20,7 +20,7 @@ extension VotesDrawing {
     guard let counter = tally.counter, let indexes = tally.indexes else { return "Votes: \(tally.title)" }
     let meter = TallyMeter(tally: tally)
     let subject = indexes.count == 1 ? "Index \(indexes.lowerBound)" : "Indexes \(indexes.lowerBound)-\(indexes.upperBound)"
-    return "\(subject): \(view.name(of: counter)) \(meter.verbs[0]) \(meter.demands[0])"
+    return "\(subject): \(meter.openings(of: view.name(of: counter))[0]) \(meter.demands[0])"
   }
 
   private func row(of option: VoteTally.Option, in tally: VoteTally) -> TallyPicture.Option {

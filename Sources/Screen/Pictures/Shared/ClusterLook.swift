@@ -8,12 +8,14 @@ package struct ClusterLook {
   package var selectedMessage: Int?
   /// Whether the run is playing, so that timers and heartbeats move.
   package var isPlaying: Bool = false
-  /// Whether the nodes are real ones, whose heartbeats never rest.
-  package var isRecorded: Bool = false
+  /// False if heartbeats never rest, as on real nodes.
+  package var showsIdleHeartbeats: Bool = true
   /// The event after which the user's last step began. What has changed since then stands out.
   package var stepStart: Int = .max
   /// The last index to show, if the user has scrolled the logs.
   package var lastIndex: LogIndex?
+  /// Whether the votes or reports behind a leader's choice stay for their step, even without rivals.
+  package var keepsChoices: Bool = false
   var highlights: Set<Highlight> = []
   var stage: StageLook?
 
@@ -21,12 +23,12 @@ package struct ClusterLook {
     self.selectedNode = selectedNode
     self.highlights = highlights
     self.stage = stage
+    keepsChoices = hasText
   }
 
-  /// Whether the picture is part of a lesson's page.
-  var isOnStage: Bool { stage?.isLesson == true }
-  /// Whether it is a talk's slide in the web page.
-  var isSlide: Bool { !isOnStage && stage?.firstEvent != nil }
+  var traits: PictureTraits { stage?.traits ?? .freePlay }
+  /// Whether a page or a slide discusses the picture.
+  var hasText: Bool { stage?.firstEvent != nil }
   var showsTerms: Bool { stage?.showsTerms ?? true }
   var spellsTerms: Bool { stage?.spellsTerms ?? true }
   var showsTimers: Bool { stage?.showsTimers ?? true }
@@ -45,7 +47,7 @@ package struct ClusterLook {
   }
 
   func showsClient(of node: NodeView) -> Bool {
-    guard let stage, stage.isLesson else { return true }
+    guard let stage, !traits.choosesDetails else { return true }
     return stage.clientStates.contains { $0 == node.client?.state }
   }
 

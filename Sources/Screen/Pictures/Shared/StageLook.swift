@@ -8,8 +8,7 @@ package struct StageLook: Hashable, Sendable {
   /// Whether the logs show the leader's next and match index for each follower.
   package var showsProgress: Bool
   package var showsSelection: Bool
-  /// False outside a lesson, where the user types commands and does not choose messages in the picture.
-  package var isLesson: Bool
+  package let traits: PictureTraits
   /// Messages that are in flight, but belong to a later page.
   package var hiddenMessages: Set<Int>
   /// Delivered votes that the last wave leaves out, because they did not count.
@@ -43,17 +42,18 @@ package struct StageLook: Hashable, Sendable {
   package var keepsRoomForTerms: Bool = true
 
   /// Presenter mode and free play on a small screen.
-  package static let presenting = StageLook(showsTimers: true, showsTerms: true, showsSelection: true, isLesson: false)
+  package static let presenting = StageLook(showsTimers: true, showsTerms: true, showsSelection: true, traits: .freePlay)
 
   package init(
-    showsTimers: Bool = false, showsTerms: Bool = false, showsProgress: Bool = false, showsSelection: Bool = false, isLesson: Bool = true,
+    showsTimers: Bool = false, showsTerms: Bool = false, showsProgress: Bool = false, showsSelection: Bool = false,
+    traits: PictureTraits = .lesson,
     hiddenMessages: Set<Int> = []
   ) {
     self.showsTimers = showsTimers
     self.showsTerms = showsTerms
     self.showsProgress = showsProgress
     self.showsSelection = showsSelection
-    self.isLesson = isLesson
+    self.traits = traits
     self.hiddenMessages = hiddenMessages
   }
 }

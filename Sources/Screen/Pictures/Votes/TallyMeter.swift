@@ -7,6 +7,8 @@ import TextFormats
 struct TallyMeter {
   let tally: VoteTally
 
+  static let noFastQuorum: [String] = ["no fast quorum", "no fast"]
+
   /// Whether the old and the new voters each need a quorum.
   private var isJoint: Bool { tally.thresholds.count == 2 && tally.thresholds[0].effect == tally.thresholds[1].effect }
   private var chosen: VoteTally.Option? { tally.options.first { $0.isChosen } }
@@ -14,12 +16,14 @@ struct TallyMeter {
   private var kept: VoteTally.Option? {
     countsReports && tally.outcome != .open ? tally.options.first { !$0.hasLost && !$0.isAbsence } : nil
   }
+  /// The number of entries among which a new leader has chosen.
+  private var reportCount: Int? { kept == nil ? nil : tally.options.filter { !$0.isAbsence }.reduce(0) { $0 + $1.count } }
   private var countsReports: Bool { tally.purpose == .election && tally.indexes != nil }
 
   /// Without a fast quorum in reach, the votes serve only to choose a value.
   private var needed: Int? {
     let votes = tally.obstacle == nil ? tally.fastQuorum : tally.classicQuorum
-    return votes ?? kept?.count ?? tally.reportQuorum ?? tally.thresholds.last?.needed
+    return votes ?? reportCount ?? tally.reportQuorum ?? tally.thresholds.last?.needed
   }
 
   private var noun: String {
@@ -27,10 +31,12 @@ struct TallyMeter {
     return tally.purpose == .fastTrack || tally.purpose == .election ? "vote" : "ack"
   }
 
-  /// What follows the name of the node that counts.
-  var verbs: [String] {
-    guard countsReports else { return ["needs"] }
-    return tally.outcome == .open ? ["recovers with", "takes"] : ["recovered with", "took"]
+  /// The words before the demand.
+  func openings(of counter: String) -> [String] {
+    let needs = counter + " needs"
+    if countsReports { return tally.isSpent ? [counter + " recovered from", counter + " took"] : [counter + " must recover at", needs] }
+    let isForChoice = tally.purpose == .fastTrack && tally.outcome == .open && tally.obstacle != nil
+    return isForChoice ? [counter + " chooses after", needs] : [needs]
   }
 
   /// Such as `4 votes`.
@@ -44,21 +50,22 @@ struct TallyMeter {
   }
 
   /// What the marks alone do not tell.
-  var verdicts: [StyledText] {
+  func verdicts(isAboveDemand: Bool) -> [StyledText] {
     if countsReports { return recoveries.map { StyledText($0, .candidate, .bold) } }
     guard tally.outcome == .open else { return [] }
     var forms: [String] = []
     if let index = tally.awaitedIndex, tally.obstacle == nil {
-      forms = ["after index \(index)", "after \(index)", "waits"]
+      forms = ["after index \(index)", "\(index) first", "waits"]
     } else if tally.purpose == .fastTrack && tally.fastQuorum == nil {
       forms = ["track closed", "closed"]
     } else if tally.obstacle != nil {
-      forms = (chosen.map { ["no fast: chose \($0.label)", "chose \($0.label)"] } ?? []) + ["no fast quorum", "no fast"]
+      forms = (chosen.map { ["chose \($0.label), acks next", "chose \($0.label)"] } ?? []) + Self.noFastQuorum
     } else if isJoint, let position = tally.thresholds.firstIndex(where: { !$0.isReached }) {
       let count = "\(tally.thresholds[position].count) " + (position == 0 ? "new" : "old")
       forms = ["only " + count, count]
-    } else if chosen != nil, let acks = tally.classicQuorum {
-      return ["or " + counted(acks, "ack"), "or acks"].map { StyledText($0, .dim) }
+    } else if let chosen, let acks = tally.classicQuorum {
+      let alternative = isAboveDemand ? "\(counted(acks, "ack")) or" : "or \(counted(acks, "ack"))"
+      return [alternative, "chose \(chosen.label)", "chosen"].map { StyledText($0, .dim) }
     }
     return forms.map { StyledText($0, .warning) }
   }

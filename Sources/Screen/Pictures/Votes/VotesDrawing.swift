@@ -7,10 +7,13 @@ import TextFormats
 package struct VotesDrawing {
   let view: ClusterView
   let glyphs: GlyphSet
+  /// The event after which the last step began.
+  private let stepStart: Int
 
-  package init(view: ClusterView, glyphs: GlyphSet) {
+  package init(view: ClusterView, glyphs: GlyphSet, stepStart: Int = .max) {
     self.view = view
     self.glyphs = glyphs
+    self.stepStart = stepStart
   }
 
   /// Returns the header and as many tallies as fit, undecided ones first. Tallies with the same quorum thresholds share one explanation.
@@ -118,6 +121,8 @@ package struct VotesDrawing {
   /// The first tally and those that compete with it, such as the tallies of the candidates in one term.
   var contest: [VoteTally] {
     guard let first = view.tallies.first else { return [] }
+    let current = view.currentTally(like: first, since: stepStart)
+    guard current == first else { return [current] }
     return [first]
       + view.tallies.dropFirst().filter {
         $0.title == first.title && $0.purpose == first.purpose && ($0.indexes == nil || $0.counter == first.counter)

@@ -44,7 +44,7 @@ extension ClusterLook {
   /// those that change the leader or commit an entry or, on a page with nothing else, its bookkeeping.
   func topics(among waves: [Wave]) -> [Int] {
     guard let stage, let firstEvent = stage.firstEvent else { return [] }
-    let own = waves.flatMap { $0.fans }.filter { fan in fan.contains { ($0.endedIn ?? $0.sentIn) > firstEvent } }
+    let own = waves.flatMap { $0.fans }.filter { $0.continues(after: firstEvent) }
     if own.allSatisfy({ $0.isBookkeeping }) { return own.prefix(2).map { $0.first.number } }
     guard stage.isAtRest else { return [] }
     let changes = own.filter { fan in fan.notes.contains { $0.kind == .election || $0.kind == .stepDown } }

@@ -18,12 +18,14 @@ struct FanDrawing {
     for end in shape.senders {
       guard let y = rows.line(of: end.node) else { continue }
       let wire = String(repeating: "─", count: shape.trunk - end.text.columns)
-      canvas.write(weighted(end.text + StyledText(wire, shape.role)), at: Point(x: x, y: y))
+      // Only the wires recede, so that the words stay legible.
+      let answer = weight == .dim ? end.text : weighted(end.text)
+      canvas.write(answer + weighted(StyledText(wire, shape.role)), at: Point(x: x, y: y))
     }
     for end in shape.receivers {
       guard let y = rows.line(of: end.node) else { continue }
-      canvas.write(weighted(end.text) + end.remark, at: Point(x: trunkX + 1, y: y))
-      canvas.write(end.deed, at: Point(x: trunkX + 1, y: y + 1))
+      canvas.write(weighted(end.text) + emphasized(end.remark), at: Point(x: trunkX + 1, y: y))
+      canvas.write(emphasized(end.deed), at: Point(x: trunkX + 1, y: y + 1))
     }
     for end in shape.fan.isReply ? shape.senders : shape.receivers {
       guard let y = rows.line(of: end.node) else { continue }
@@ -78,6 +80,13 @@ struct FanDrawing {
     guard !shape.fan.isReply, let source = rows.line(of: shape.senders[0].node) else { return nil }
     let lines = shape.receivers.filter { !$0.message.status.isStopped }.compactMap { rows.line(of: $0.node) }
     return lines.reduce(source, min)...lines.reduce(source, max)
+  }
+
+  /// A win, a commit or an answer is a filled block for as long as it is news.
+  private func emphasized(_ deed: StyledText) -> StyledText {
+    guard weight != .dim, !deed.isEmpty else { return deed }
+    let outcomes = [BoardNote.Kind.election, .commit, .answer].map { $0.style }
+    return deed.restyled { outcomes.contains($0) ? Style($0.role, [.bold, .reverse]) : $0 }
   }
 
   private func weighted(_ text: StyledText) -> StyledText {

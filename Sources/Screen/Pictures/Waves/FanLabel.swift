@@ -43,7 +43,8 @@ struct FanLabel {
     if content.kind == .fastVote {
       if fan.isBookkeeping { return "again" }
       // A vote's value stands at its sender, and its mark beside the entry.
-      return style.isNarrow ? "" : fan.label.subject
+      guard style.isNarrow else { return fan.label.subject }
+      return content.index.map { "at \($0)" } ?? ""
     }
     if content.kind == .vote && style.isNarrow { return fan.label.subject.columns > WaveStyle.titleWidth ? "vote" : fan.label.subject }
     if content.hasEntries && !fan.isReply { return style.values.name(of: content) }

@@ -32,6 +32,8 @@ struct WaveSelection {
   static let fanWidthMin: Int = 6
   /// How far back to look for the causes of what is in flight.
   private static let causeWaveCount: Int = 4
+  /// How far back to look for the commits of the last step.
+  private static let recentColumnCount: Int = 6
 
   init(_ waves: [Wave], _ style: WaveStyle, _ priorities: Priorities) {
     self.style = style
@@ -46,13 +48,18 @@ struct WaveSelection {
     let pending = all.filter { $0.fan?.has(.inFlight) == true || $0.fan?.has(.held) == true }
     if let selected = priorities.selectedMessage { add(all.filter { $0.fan?.contains { $0.number == selected } == true }) }
     add(all.filter { $0.fan?.contains(where: priorities.isSubject) == true })
-    let moving = pending.filter { $0.fan?.isBookkeeping == false && $0.fan?.has(.inFlight) == true }
+    let unfinished = pending.filter { $0.fan?.isBookkeeping == false && $0.fan?.has(.inFlight) == true }
+    let moving = unfinished.filter { $0.fan?.isOvertaken(in: waves) == false }
     let news = moving.filter { $0.fan?.isCommitIndex == false }
     let justSent = news.filter { $0.fan?.first.sentIn ?? 0 > priorities.stepStart }
     // What follows a request's commit says less than the way there.
     add(justSent.filter { $0.fan?.first.content.value != priorities.request?.label }.sorted { $0.isOpening && !$1.isOpening })
     if let request = priorities.request { addDelays(of: request, among: all) }
-    add(justSent + news)
+    add(justSent)
+    let commits = all.suffix(Self.recentColumnCount).filter { $0.commits(after: priorities.stepStart) }
+    if !priorities.showsBookkeeping { add(commits) }
+    add(news)
+    if moving.isEmpty { addLostElection(among: all) }
     if priorities.areHeartbeatsNews {
       addIdleHeartbeats(all.dropFirst(lastNews + 1).filter { $0.fan?.isHeartbeat == true }, isPlaying: priorities.isPlaying)
     }
@@ -60,10 +67,12 @@ struct WaveSelection {
     add(moving)
     let firstNeeded = columns.map { $0.wave }.min() ?? .max
     let isWhole = byWave.reversed().allSatisfy { addEarlier($0) }
+    pairRivals(among: all, priorities)
     let starts = exchangeStarts(in: waves)
     exchangeStart = starts.last ?? 0
     if !priorities.keepsEarlierExchanges, let start = starts.last(where: { $0 <= firstNeeded }) { dropLeftovers(before: start) }
     if !isWhole, let start = starts.first, start <= firstNeeded { dropLeftovers(before: start) }
+    add(unfinished)
     add(pending.filter { priorities.showsBookkeeping || $0.fan?.has(.held) == true })
     columns.sort { ($0.wave, $0.order) < ($1.wave, $1.order) }
     // A pause means nothing without something before it.
@@ -80,6 +89,28 @@ struct WaveSelection {
       if column.fan?.kind == .fastProposal { break }
     }
     add(awaited.filter { $0.fan?.first.sentIn ?? 0 >= request.commitEvent ?? .max })
+  }
+
+  /// The request for votes has the reasons for the refusals.
+  private mutating func addLostElection(among all: [WaveColumn]) {
+    guard let last = all.last(where: { $0.fan?.has(.received) == true }), let replies = last.fan else { return }
+    guard replies.kind == .voteResponse, replies.first.content.isRefusal else { return }
+    add([last] + causes(among: all, of: [last]))
+  }
+
+  /// Alone, a proposal that lost would seem to have led to the leader's append. It gets its rivals, or gives way to the winner.
+  private mutating func pairRivals(among all: [WaveColumn], _ priorities: Priorities) {
+    let appended = columns.compactMap { $0.fan }.filter { $0.kind == .append }.map { $0.first.content.value }
+    for column in columns {
+      guard let fan = column.fan, fan.kind == .fastProposal else { continue }
+      let rivals = all.filter { $0.wave == column.wave && $0.fan?.competes(with: fan) == true }
+      let isNeeded = fan.has(.inFlight) || fan.contains { $0.number == priorities.selectedMessage }
+      if add(rivals) || isNeeded { continue }
+      guard let winner = rivals.first(where: { appended.contains($0.fan?.first.content.value ?? "") }) else { continue }
+      columns.removeAll(where: column.isSame)
+      freeWidth += column.width
+      add([winner])
+    }
   }
 
   /// The shown waves whose news all come from clients and timers, in order.
@@ -157,7 +188,16 @@ struct WaveSelection {
 }
 
 extension Fan {
+  /// Whether the fan has reached some nodes, and their replies have arrived without waiting for the others.
+  func isOvertaken(in waves: [Wave]) -> Bool {
+    has(.received) && waves.contains { wave in wave.fans.contains { $0.has(.received) && causes($0) } }
+  }
+
   fileprivate var hasArrived: Bool { wires.allSatisfy { $0.message.status == .received } }
+
+  fileprivate func competes(with other: Fan) -> Bool {
+    kind == other.kind && first.from != other.first.from && first.content.detail == other.first.content.detail
+  }
 
   fileprivate func failsLike(_ other: Fan?) -> Bool {
     guard wires.allSatisfy({ $0.message.status.isStopped }), let other else { return false }
@@ -171,6 +211,8 @@ extension Fan {
 }
 
 extension WaveColumn {
+  fileprivate func commits(after event: Int) -> Bool { fan?.notes.contains { $0.kind == .commit && $0.event > event } == true }
+
   /// Whether the fan brings a value or asks for votes, rather than replies.
   fileprivate var isOpening: Bool { fan?.isReply == false }
 }

@@ -52,7 +52,7 @@ struct WaveStyle {
 }
 
 extension BoardNote.Kind {
-  fileprivate var style: Style {
+  var style: Style {
     switch self {
     case .timeout: Style(.candidate)
     case .crash, .cut: Style(.fault)

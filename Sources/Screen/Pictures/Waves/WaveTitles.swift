@@ -74,11 +74,12 @@ struct WaveTitles {
       let room = (next.map { $0.x - 1 } ?? row.maxX) - title.x
       var text = "delay \(title.number)"
       if next == nil, let name { text += " of " + name }
+      if text.columns > room && next != nil && position > 0 { text = "\(title.number)" }
       guard text.columns <= room else { continue }
       let ruleStart = title.x + text.columns + 1
       let ruleEnd = title.x + title.width - 2
       if ruleEnd > ruleStart + 1 { canvas.rule("─", Style(.border), over: ruleStart..<ruleEnd, y: row.y) }
-      canvas.write(StyledText(text, title.isInFlight ? Style(.title, .bold) : Style(.dim)), at: Point(x: title.x, y: row.y))
+      canvas.write(StyledText(text, title.isInFlight && next == nil ? Style(.title, .bold) : Style(.dim)), at: Point(x: title.x, y: row.y))
     }
   }
 }

@@ -16,6 +16,8 @@ struct WavesDrawing {
   /// The screen columns of the lifelines.
   let span: Range<Int>
   private(set) var placed: [Placed] = []
+  /// The request whose commit or answer the headline tells. Its whole way stays bright.
+  var toldRequest: RequestDelays?
   /// The notes of all waves, whether they are shown or not.
   private let notes: [BoardNote]
 
@@ -61,13 +63,20 @@ struct WavesDrawing {
         drawNotes(item, on: &canvas)
         continue
       }
-      var weight: Attributes = item.column.wave < firstBrightWave ? .dim : []
-      if shape.fan.has(.inFlight) { weight = .bold }
+      var weight: Attributes = item.column.wave < firstBrightWave || isHistory(shape.fan) ? .dim : []
+      if shape.fan.has(.inFlight) && !isHistory(shape.fan) { weight = .bold }
       let drawing = FanDrawing(shape: shape, rows: rows, x: item.x, weight: weight)
       drawing.draw(selectedMessage: look.selectedMessage, on: &canvas)
       if let time { canvas.draw(drawing.tokens, at: time) }
-      drawLabel(of: shape, item, weight: weight, on: &canvas)
+      drawLabel(of: shape, item, weight: weight.subtracting(.dim), on: &canvas)
     }
+  }
+
+  /// Whether a fan had arrived before the last step. A text may be about any of them.
+  private func isHistory(_ fan: Fan) -> Bool {
+    guard look.stepStart != .max, !look.hasText, !look.isPlaying, !fan.has(.held) else { return false }
+    let isUnderWay = fan.has(.inFlight) && !fan.isOvertaken(in: view.waves)
+    return !isUnderWay && !fan.continues(after: look.stepStart) && toldRequest?.waited(for: fan) != true
   }
 
   private func drawLabel(of shape: FanShape, _ item: Placed, weight: Attributes, on canvas: inout PictureCanvas) {

@@ -16,7 +16,20 @@ struct HeadlineText {
 
   /// The rows that the whole headline needs in a rectangle of this width.
   func height(inWidth width: Int, glyphs: GlyphSet) -> Int {
-    glyphs.show((styledExplanations + styledMoments).reduce(styledLead, +)).wrapped(toColumns: width - 2).count
+    Self.lines(keepingWhole: ([styledLead] + styledExplanations + styledMoments).map(glyphs.show), width: width - 2).count
+  }
+
+  /// Starts a new line for a sentence that does not fit in the rest of the current one.
+  private static func lines(keepingWhole sentences: [StyledText], width: Int) -> [StyledText] {
+    var groups: [StyledText] = []
+    for sentence in sentences where !sentence.isEmpty {
+      if let last = groups.last, (last + sentence).wrapped(toColumns: width).count == last.wrapped(toColumns: width).count {
+        groups[groups.count - 1] += sentence
+      } else {
+        groups.append(sentence)
+      }
+    }
+    return groups.flatMap { $0.wrapped(toColumns: width) }
   }
 
   /// Draws the headline, wrapped to fit `rect`.
@@ -29,7 +42,13 @@ struct HeadlineText {
     var explanations = styledExplanations
     var moments = styledMoments
     var hint = [StyledText(advice, .dim)]
-    func wrapped() -> [StyledText] { canvas.glyphs.show((explanations + moments + hint).reduce(lead, +)).wrapped(toColumns: room.width) }
+    func wrapped() -> [StyledText] {
+      let sentences = ([lead] + explanations + moments + hint).map(canvas.glyphs.show)
+      let unbroken = Self.lines(keepingWhole: sentences, width: room.width)
+      // A second explanation is not worth a block of text.
+      if unbroken.count <= room.height || explanations.count > 1 { return unbroken }
+      return sentences.reduce(StyledText(), +).wrapped(toColumns: room.width)
+    }
     var lines: [StyledText] = wrapped()
     // Drop whole sentences rather than truncate one.
     let explanationCountMin = headline.needsExplanation ? 1 : 0

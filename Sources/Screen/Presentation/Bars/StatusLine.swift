@@ -72,7 +72,8 @@ struct StatusLine {
     ]
     if let followed { items.append(Item(text: StyledText(" following \(followed) ", .selfApproved, [.bold, .reverse]), rank: 4)) }
     if let partition = view.partitionText {
-      items.append(Item(text: StyledText(isRoomy ? "Partitioned: \(partition)" : "Partitioned", .linkCut, .bold), rank: 2, action: .links))
+      items.append(
+        Item(text: StyledText(isRoomy ? "Partitioned: \(partition)" : "Partitioned", .linkCut, [.bold, .reverse]), rank: 2, action: .links))
     }
     if !view.network.cuts.isEmpty {
       let cuts: [NetworkView.Cut] = view.network.cuts

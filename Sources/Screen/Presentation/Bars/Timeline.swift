@@ -39,7 +39,7 @@ struct Timeline {
     for mark in view.marks.prefix(while: { $0.label != nil }) {
       let column: Int = view.place(of: mark.event, among: track.width)
       guard let label = mark.label, column == head || !taken.contains(where: { $0.contains(column) }) else { continue }
-      let text: StyledText = canvas.glyphs.show(StyledText(" \(label) ", mark.kind.role))
+      let text: StyledText = canvas.glyphs.show(StyledText(" \(label) ", mark.kind == .violation ? .error : .dim))
       let width = text.columns
       let places: [Range<Int>] = [column - width..<column, column + 1..<column + 1 + width]
       guard let place = places.first(where: { $0.lowerBound >= 0 && $0.upperBound <= track.width && !taken.contains(where: $0.overlaps) })

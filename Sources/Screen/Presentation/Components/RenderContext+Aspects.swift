@@ -24,7 +24,6 @@ extension RenderContext.UIState {
     }
     if !aspects.contains(.message) { selectedMessage = nil }
     if !aspects.contains(.time) {
-      subject = nil
       time = nil
       restProgress = 1
     }

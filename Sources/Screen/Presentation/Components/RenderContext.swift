@@ -109,7 +109,7 @@ struct RenderContext: Sendable {
 
   /// In a lesson, calls each message what its arrow calls it, unless the user has chosen the names.
   func namingAsPictures(_ text: String) -> String {
-    guard ui.stage?.isLesson == true, !ui.prefersNames, let run = source.run else { return text }
+    guard ui.stage?.traits.prefersPaperNames == true, !ui.prefersNames, let run = source.run else { return text }
     return PictureNames(for: run.settings).applied(to: text)
   }
 

@@ -91,7 +91,7 @@ extension LessonReader {
         return scene.picture(at: PictureMoment(event: place.event, time: nil, isPlaying: false), places: &places)
       case .logs: return table.picture(ofLogsIn: view)
       case .stores: return table.picture(of: run.storesView)
-      case .votes: return VotesDrawing(view: view, glyphs: .unicode).scene
+      case .votes: return VotesDrawing(view: view, glyphs: .unicode, stepStart: table.stepStart).scene
       default: return nil
       }
     }

@@ -48,7 +48,7 @@ extension BoardDrawing {
       self.contents.hasBallots = false
     }
     time = context.ui.time
-    look.isRecorded = context.source.run?.settings.isRecorded == true
+    look.showsIdleHeartbeats = context.source.run?.settings.isRecorded != true
     subject = context.ui.subject
     if context.ui.prefersNames { nameOfKind = context.ui.names.name(of:) }
     readouts = context.readouts
@@ -59,11 +59,12 @@ extension ClusterLook {
   fileprivate init(_ ui: RenderContext.UIState) {
     self.init(selectedNode: ui.selectedNode, highlights: ui.highlights, stage: ui.stage)
     isPlaying = ui.isPlaying
+    if ui.isPresented { keepsChoices = true }
     stepStart = ui.changesStart
     lastIndex = ui.scrolledIndex
     if ui.marksMessage { selectedMessage = ui.selectedMessage }
     guard let stage = ui.stage else { return }
-    if stage.showsSelection && stage.isLesson { selectedMessage = ui.selectedMessage }
+    if stage.showsSelection && stage.traits.selectsMessages { selectedMessage = ui.selectedMessage }
     if !stage.showsSelection || selectedMessage != nil { selectedNode = nil }
   }
 }

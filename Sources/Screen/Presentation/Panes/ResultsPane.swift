@@ -102,8 +102,17 @@ struct ResultsPane: PaneContent {
 
   func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     if showsSummary { return drawSummary(in: rect, on: &canvas, context) }
-    let end = scrolledEnd ?? context.cluster.requestCount
+    let end = scrolledEnd ?? endOfRows(context)
     drawRows(max(end - capacity, 0)..<end, in: rect, on: &canvas, context)
+  }
+
+  /// The newest rows give way to the request that the headline is about.
+  private func endOfRows(_ context: RenderContext) -> Int {
+    let view = context.cluster
+    guard let subject = context.ui.subject, !context.ui.isFocused, !context.ui.isPlaying else { return view.requestCount }
+    let waiting = view.requestDelays.first { $0.isWaiting && $0.index <= subject.indexes.max() ?? 0 }
+    guard let told = subject.requests.max() ?? waiting?.position else { return view.requestCount }
+    return min(told + capacity, view.requestCount)
   }
 
   private func drawRows(_ shown: Range<Int>, in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
@@ -128,6 +137,11 @@ struct ResultsPane: PaneContent {
       canvas.write(invitation, row: 0, in: room)
       canvas.write(Self.whatIfHint(context.keys), row: 1, in: room)
       return
+    }
+    // Without a title, nothing else says that there are more rows.
+    if room.height == rect.height {
+      if shown.lowerBound > 0 { canvas.write(StyledText("↑", .dim), row: 0, in: rect) }
+      if shown.upperBound < view.requestCount { canvas.write(StyledText("↓", .dim), row: rect.height - 1, in: rect) }
     }
     var free = room
     for (position, lines) in zip(shown, drawing.rows) {

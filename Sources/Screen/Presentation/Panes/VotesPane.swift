@@ -8,7 +8,8 @@ struct VotesPane: PaneContent {
 
   func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     if context.ui.paintsVectors {
-      if !context.ui.isQuestionOpen { canvas.place(VotesDrawing(view: context.cluster, glyphs: canvas.glyphs).scene, in: rect) }
+      let drawing = VotesDrawing(view: context.cluster, glyphs: canvas.glyphs, stepStart: context.ui.changesStart)
+      if !context.ui.isQuestionOpen { canvas.place(drawing.scene, in: rect) }
       return
     }
     let room: Rect = canvas.panel(.votes, StyledText("Votes", .title, .bold), isFocused: context.ui.isFocused, in: rect)

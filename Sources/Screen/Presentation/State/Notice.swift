@@ -19,7 +19,7 @@ public struct Notice: Hashable, Sendable {
 
   var role: StyleRole {
     switch kind {
-    case .command: .prompt
+    case .command: isBareCommand ? .dim : .prompt
     case .information: .explanation
     case .problem: .warning
     }

@@ -59,7 +59,6 @@ struct LogEncoder {
   private mutating func position(of cell: LogCell) -> Int {
     // The page does not show which event wrote a cell.
     var cell: LogCell = cell
-    cell.isNew = false
     cell.committedIn = 0
     if let position: Int = positions[cell] { return position }
     positions[cell] = cells.count

@@ -32,7 +32,7 @@ struct ExhibitPicture: Sendable {
     bookmark = run.bookmark
     switch exhibit {
     case .results:
-      let isLesson = context.ui.stage?.isLesson == true
+      let isLesson = context.ui.stage?.traits == .lesson
       content = (isLesson ? nil : Self.comparison(of: run)).map { .comparison($0) } ?? .results
     case .forecast: content = .forecast(ElectionForecast(completing: run.cluster))
     case .race: content = .race(Self.race(of: run))
