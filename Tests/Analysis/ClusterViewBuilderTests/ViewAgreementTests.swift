@@ -26,28 +26,42 @@ import Testing
       var user = try EverydayRun(seed: seed)
       let start = user.run.cursor
       for _ in 0..<3 + seed % 13 { user.pressKey() }
-      let run = user.run
       place = "seed \(seed)"
-      var journal = JournalCount()
-      var states = [Cluster(settings: run.settings)]
-      for event in 1...run.cursor {
-        var cluster = states[event - 1]
-        journal.add(cluster.apply(try #require(run.input(of: event))), after: cluster)
-        states.append(cluster)
-      }
-      let rows = run.results(0..<run.requestCount)
-      for (row, fate) in zip(rows, journal.fates) {
-        let life = try #require(run.life(of: fate.request.event))
-        checkEnd(of: life, against: row)
-        checkWaits(of: life, fate, states)
-        if !row.isAnswered && row.outcome != .lost { checkCause(row.reasons[0], fate, in: run.cluster) }
-      }
-      checkHeadline(of: run, since: start, rows)
-      checkWhyNot(in: run, rows)
-      checkRecovery(in: run, rows)
+      try checkViews(of: user.run, since: start)
     }
-    let expected: Set<String> = ["life", "headline", "waiting", "why not", "recovery", "fault", "majority", "successor", "rival", "timer"]
+    let expected: Set<String> = ["life", "headline", "waiting", "why not", "recovery", "fault", "majority", "successor", "rival"]
     #expect(expected.subtracting(checkedClaims) == [])
+  }
+
+  @Test(arguments: [
+    ("timer", "nodes=5 fast", "propose 1 x; drop all"),
+    ("disk", "nodes=3 classic slow-disks", "propose 1 x; deliver all"),
+    ("lag", "nodes=3 classic drop-when-down", "crash 3; propose 1 x; settle; crash 2; propose 1 y; restart 3; play 40"),
+    ("no-op", "nodes=3 classic", "propose 1 x; deliver all; crash 1; campaign 2; play 20"),
+  ])
+  mutating func onRarerCauses(claim: String, cluster: String, script: String) throws {
+    try checkViews(of: try Run(cluster, script), since: 0)
+    #expect(checkedClaims.contains(claim))
+  }
+
+  private mutating func checkViews(of run: Run, since start: Int) throws {
+    var journal = JournalCount()
+    var states = [Cluster(settings: run.settings)]
+    for event in 1...run.cursor {
+      var cluster = states[event - 1]
+      journal.add(cluster.apply(try #require(run.input(of: event))), after: cluster)
+      states.append(cluster)
+    }
+    let rows = run.results(0..<run.requestCount)
+    for (row, fate) in zip(rows, journal.fates) {
+      let life = try #require(run.life(of: fate.request.event))
+      checkEnd(of: life, against: row)
+      checkWaits(of: life, fate, states)
+      if !row.isAnswered && row.outcome != .lost { checkCause(row.reasons[0], fate, in: run.cluster) }
+    }
+    checkHeadline(of: run, since: start, rows)
+    checkWhyNot(in: run, rows)
+    checkRecovery(in: run, rows)
   }
 
   /// Whether a view's words end with the row's fate and its blocker.

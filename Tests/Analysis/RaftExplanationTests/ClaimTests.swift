@@ -90,7 +90,7 @@ import Testing
     #expect(try Self.run("nodes=3 classic", "campaign 1; settle").openQuestions(about: 2) == [.elect(2)])
     #expect(
       try Self.run("nodes=3 fast", "campaign 1; settle; propose 1 x; read 3 k").openQuestions(about: 2) == [
-        .commit(index: 2, content: nil), .lag(2), .elect(2), .read(1), .fastTrack,
+        .commit(index: 2, content: nil), .lag(2), .read(1), .elect(2), .fastTrack,
       ])
     #expect(
       try Self.run("nodes=3 classic", "campaign 1; settle; propose 2 x").openQuestions(about: 1).first == .commit(index: 2, content: nil))

@@ -13,7 +13,7 @@ import Testing
     ("345x2p\n:wait 1000\n3X:settle\nF", "both lanes waited"),
     ("345x2p\n}}}3XLLL", "delays: it waited until S3 restarted"),
     ("24PK}1X:campaign 3 with 1 2\nq", "3 delays so far"),
-    ("1p\n}K}3t}}", "it waits for S3's no-op"),
+    ("1p\n}K3t}}", "it waits for S3's no-op"),
   ])
   func after(keys: String, text: String) {
     let driver = ScreenDriver.opening()

@@ -18,7 +18,7 @@ import UserFiles
   }
 
   @Test("The help finds slow, and the badge lasts until it is turned off") func slowNode() {
-    driver.type("?/slow S4\n4\n")
+    driver.type("?/slow S4\n\n")
     #expect(picture.contains("slow +100 ms"))
     #expect(picture.contains("S4 is slow"))
     driver.command("slow 4 off")

@@ -110,7 +110,8 @@ struct ResultsPane: PaneContent {
   private func endOfRows(_ context: RenderContext) -> Int {
     let view = context.cluster
     guard let subject = context.ui.subject, !context.ui.isFocused, !context.ui.isPlaying else { return view.requestCount }
-    let waiting = view.requestDelays.first { $0.isWaiting && $0.index <= subject.indexes.max() ?? 0 }
+    let open = view.requestDelays.filter { $0.isWaiting && $0.index <= subject.indexes.max() ?? 0 }
+    let waiting = open.first { subject.indexes.contains($0.index) } ?? open.last
     guard let told = subject.requests.max() ?? waiting?.position else { return view.requestCount }
     return min(told + capacity, view.requestCount)
   }
