@@ -36,6 +36,7 @@ extension Message: WireValue {
     static let waiting: UInt64 = 112
     static let committedTerm: UInt64 = 113
     static let committedIndex: UInt64 = 114
+    static let allowsMoves: UInt64 = 115
   }
 
   /// The size in bytes of the encoded fields.
@@ -56,6 +57,7 @@ extension Message: WireValue {
     size.field(Field.acceptsVotesByID, acceptsVotesByID)
     size.field(Field.wantsDirectCommit, wantsDirectCommit)
     size.field(Field.isCopy, isCopy)
+    size.field(Field.allowsMoves, allowsMoves)
     return size.count + (hasAttachments ? attachedByteCount : 0)
   }
 
@@ -114,6 +116,7 @@ extension Message: WireValue {
       writer.field(Field.committedTerm, commitPosition.term.value)
       writer.fieldAlways(Field.committedIndex, commitPosition.index)
     }
+    writer.field(Field.allowsMoves, allowsMoves)
   }
 
   private func writeFastAttachments(to writer: inout WireWriter) {
@@ -147,6 +150,7 @@ extension Message: WireValue {
       case Field.acceptsVotesByID: acceptsVotesByID = try field.boolean(of: "a message")
       case Field.wantsDirectCommit: wantsDirectCommit = try field.boolean(of: "a message")
       case Field.isCopy: isCopy = try field.boolean(of: "a message")
+      case Field.allowsMoves: allowsMoves = try field.boolean(of: "a message")
       default: try attached.take(field, reader)
       }
     }

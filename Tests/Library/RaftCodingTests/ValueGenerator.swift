@@ -71,6 +71,7 @@ struct ValueGenerator {
       entries: list(upTo: 4) { $0.entry() }, commit: number(), fastCommit: number(), reject: below(2) == 0, rejectHint: number(),
       fastPath: below(2) == 0)
     message.acceptsVotesByID = below(3) == 0
+    message.allowsMoves = below(3) == 0
     if below(3) == 0 { message.snapshot = snapshot() }
     if below(3) == 0 { message.context = bytes(upTo: 12) }
     if below(3) == 0 { message.vote = NodeID(number()) }

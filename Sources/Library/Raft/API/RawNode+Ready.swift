@@ -27,6 +27,7 @@ extension RawNode {
         replica.handleReadFailure("the entries to apply", error)
       }
     }
+    if replica.fastPath { Self.restoreProposedIDs(in: &ready.committedEntries) }
     if ready.committedEntries.isEmpty && hasEntriesToApply { replica.halt("storage has none of the entries to apply") }
     if replica.log.hasNextOrInProgressSnapshot { ready.snapshot = replica.log.unstable.nextSnapshot }
     let writesNewTerm = replica.term != previousHardState.term
@@ -37,6 +38,14 @@ extension RawNode {
     if !delaysSlots { replica.slots.acceptWrites() }
     if let last = ready.committedEntries.last?.index {
       replica.log.acceptApplying(to: last, sizeInBytes: ready.committedEntries.sizeInBytes, allowUnstable: appliesUnstable)
+    }
+  }
+
+  /// Rule E10.5: an application may recognize its proposal by the content ID in the receipt, wherever it commits.
+  @inline(__always)
+  private static func restoreProposedIDs(in entries: inout [Entry]) {
+    for position in entries.indices where entries[position].content.isMoved {
+      entries[position].content = entries[position].content.original
     }
   }
 

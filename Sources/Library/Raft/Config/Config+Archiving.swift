@@ -54,6 +54,7 @@ extension Config: StateArchivable {
     visit(&avoidsMembershipStalls)
     visit(&guardsGrantedCommit)
     visit(&appliesAfterTermIsDurable)
+    visit(&movesLosers)
   }
 
   private mutating func serializeLimits(through archive: inout some StateArchive) {

@@ -130,6 +130,12 @@ public struct Config: Hashable, Sendable {
   /// With ``tune()``, it also keeps transfers, compactions and a full log from losing or reviving a proposal (rule E7). Nodes with different
   /// settings or older versions can be mixed. It has no effect without ``enableFastPath``. See <doc:DirectCommits>.
   public var commitsDirectly: Bool = false
+  /// Fast track: whether the leader appends the loser of a collision at once, at the next index (rule E10). The loser then waits no longer
+  /// than in classic Raft. It is reported and applied under its own content ID.
+  ///
+  /// It has no effect without ``appendsEagerly``, ``avoidsStalls``, ``boundsProposals`` and ``commitsDirectly``, or until every member has
+  /// told the leader that it has the setting. Read <doc:TheFastTrack#Moving-the-loser> before going back to release 0.8 or earlier.
+  public var movesLosers: Bool = false
   /// Whether a leader that is the only voter answers its pending reads at the next tick. It is false only in recordings of release 0.5 and
   /// earlier, whose leaders waited for a learner's response.
   package var confirmsReadsAlone: Bool = true
@@ -160,7 +166,7 @@ public struct Config: Hashable, Sendable {
   }
 
   /// Returns the configuration that a new cluster should use: ``enableFastPath``, the settings of ``tune()``, ``commitsDirectly``,
-  /// ``sharesCommitInElections``, ``avoidsMembershipStalls``, ``preVote``, ``checkQuorum`` and ``stepDownOnRemoval``.
+  /// ``movesLosers``, ``sharesCommitInElections``, ``avoidsMembershipStalls``, ``preVote``, ``checkQuorum`` and ``stepDownOnRemoval``.
   ///
   /// Later versions may add settings, but only ones that work beside nodes without them. For classic Raft, or for storage that was written
   /// without the fast track, turn ``enableFastPath`` off afterwards.
@@ -169,6 +175,7 @@ public struct Config: Hashable, Sendable {
     config.enableFastPath = true
     config.tune()
     config.commitsDirectly = true
+    config.movesLosers = true
     config.sharesCommitInElections = true
     config.avoidsMembershipStalls = true
     config.preVote = true
@@ -229,6 +236,8 @@ extension Config {
     try require(fastProposalsMax > 0, "fastProposalsMax", "must be greater than 0")
     var config = self
     if !enableFastPath { config.commitsDirectly = false }
+    let canMove: Bool = config.commitsDirectly && appendsEagerly && avoidsStalls && boundsProposals
+    if !canMove { config.movesLosers = false }
     if !asyncStorageWrites { config.appliesAfterTermIsDurable = false }
     // Use a limit of at least 1 byte, which delivers one entry at a time. A limit of 0 would block every entry.
     if committedSizePerReadyMax == 0 { config.committedSizePerReadyMax = max(sizePerMessageMax, 1) }

@@ -89,6 +89,9 @@ package struct ContentionDetector: Hashable, Sendable {
     caution = min(2 * caution, Self.cautionMax)
   }
 
+  /// Lets a node that has not been losing start on the fast track, because a collision now costs it no time (rule E10).
+  mutating func assumeQuiet() { quiet = max(quiet, 1) }
+
   /// Stops tracking the proposals that were forwarded to a previous leader.
   mutating func discardForwarded() {
     forwarded = FrontTrimmedArray()

@@ -1,4 +1,4 @@
-/// A step of rule E6 or E7. These are recorded beside ``Decision``, which is public and so cannot gain cases.
+/// A step of rule E6, E7 or E10. These are recorded beside ``Decision``, which is public and so cannot gain cases.
 package enum DirectStep: Hashable, Sendable {
   /// The leader allowed `proposer` to commit this index directly (rule E6.1).
   case released(index: LogIndex, proposer: NodeID)
@@ -20,6 +20,12 @@ package enum DirectStep: Hashable, Sendable {
   case handoverResumed(proposer: NodeID)
   /// The node dropped a held handover, because its proposal expired.
   case handoverExpired(proposer: NodeID)
+  /// The leader began or ceased to offer moves (rule E10.2).
+  case movesOffered(Bool)
+  /// The leader appended a proposal at `to`, because it has another value at the proposal's index (rule E10.4).
+  case moved(ContentID, from: LogIndex, to: LogIndex)
+  /// The node told the proposer that no moved entry will ever commit for this proposal (rule E10.6).
+  case moveRefused(ContentID, index: LogIndex)
 }
 
 package struct RecordedDirectStep: Hashable, Sendable {

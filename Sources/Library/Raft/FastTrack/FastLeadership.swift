@@ -33,7 +33,12 @@ package struct FastLeadership: Hashable, Sendable {
     }
   }
 
-  func mayHaveDecided(_ content: ContentID) -> Bool { newestDecided.contains { $0.node == content.node && $0 >= content } }
+  /// Whether another value won a compacted index: this leader filled it, and has decided no proposal of that node with this or a later
+  /// content ID (rule E7.3).
+  func rulesOutWin(of proposal: Entry) -> Bool {
+    let mayHaveDecided: Bool = newestDecided.contains { $0.node == proposal.content.node && $0 >= proposal.content }
+    return proposal.index >= noop && !mayHaveDecided
+  }
 }
 
 extension FastLeadership: StateEncodable {

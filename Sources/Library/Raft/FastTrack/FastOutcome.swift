@@ -1,6 +1,7 @@
 /// The outcome of one of this node's fast proposals (rule L1).
 public enum FastOutcome: Hashable, Sendable {
   /// The proposal was committed at the index. With ``Config/avoidsStalls``, the entry may not be in this node's log yet.
+  /// With ``Config/movesLosers``, the index may be above the one that the proposal targeted.
   case committed(content: ContentID, index: LogIndex)
   /// Another value was committed at the proposal's index, so this node retried the proposal at a new index.
   case reproposed(content: ContentID, from: LogIndex, to: LogIndex)

@@ -15,6 +15,7 @@ package struct FastProposer: Hashable, Sendable {
     /// The value of `ContentionDetector.foreignEntryCount` (the number of appended entries that came from other nodes) when the proposal
     /// was made.
     var foreignEntryCountBefore: UInt64 = 0
+    package internal(set) var move = PendingMove()
     /// Whether the outcome is known and the proposal is awaiting removal.
     fileprivate var isResolved = false
 
@@ -45,6 +46,12 @@ package struct FastProposer: Hashable, Sendable {
   private(set) var lastIndex: LogIndex = 0
   /// The highest index that other nodes have reported as occupied when rejecting this node's proposals in this term (rule L5).
   package var taken: LogIndex = 0
+  /// Whether the leader of this term offers to move losing proposals (rule E10.2).
+  package internal(set) var isMoveOffered: Bool = false
+  /// The highest index that moved entries of the proposals in flight are expected to take (rule L6).
+  var reserved: LogIndex = 0
+  /// The index up to which the committed log has been searched for this node's moved entries.
+  var searched: LogIndex = 0
 
   /// Detects concurrent proposals from other nodes.
   package var contention = ContentionDetector()
@@ -86,8 +93,9 @@ package struct FastProposer: Hashable, Sendable {
 
 extension FastProposer {
   /// Starts tracking a proposal that targets `entry.index`.
-  package mutating func add(_ entry: Entry) {
+  package mutating func add(_ entry: Entry, moveTerm: Term = 0) {
     inFlight.append(Pending(entry: entry))
+    inFlight[inFlight.count - 1].move.term = moveTerm
     inFlight[inFlight.count - 1].foreignEntryCountBefore = contention.foreignEntryCount
     firstIndex = min(firstIndex, entry.index)
     lastIndex = max(lastIndex, entry.index)
@@ -154,6 +162,12 @@ extension FastProposer {
     lost.append(proposal)
   }
 
+  /// Ends a proposal in flight, and queues it for the classic track.
+  mutating func markLost(_ position: Int) {
+    addLost(inFlight[position])
+    markResolved(position)
+  }
+
   /// Removes and returns the first `count` lost proposals.
   mutating func removeLost(_ count: Int) -> [Pending] {
     defer { lost.removeFirst(count) }
@@ -186,6 +200,28 @@ extension FastProposer {
   }
 }
 
+/// Moves (rule E10).
+extension FastProposer {
+  subscript(moveAt position: Int) -> PendingMove {
+    get { inFlight[position].move }
+    set { inFlight[position].move = newValue }
+  }
+
+  /// The position of a proposal in flight. They are in the order of their content IDs.
+  func position(of content: ContentID) -> Int? {
+    let position: Int = inFlight.partitionPoint { $0.entry.content < content }
+    return position < inFlight.count && inFlight[position].entry.content == content ? position : nil
+  }
+
+  mutating func serializeMoves(through archive: inout some StateArchive) {
+    archive.serialize(&isMoveOffered)
+    archive.serialize(counter: &reserved)
+    archive.serialize(counter: &searched)
+    for position in inFlight.indices { archive.serialize(&inFlight[position].move) }
+    for position in lost.indices { archive.serialize(&lost[position].move) }
+  }
+}
+
 extension FastProposer: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
     encoder.encode(incarnation: incarnation)
@@ -197,6 +233,11 @@ extension FastProposer: StateEncodable {
     // Encode the contention detector only if it has changed from its initial state, which happens only with `Config.yieldsUnderContention`.
     if contention != ContentionDetector() { encoder.encode(contention) }
     if !lost.isEmpty { encoder.encode(lost) }
+    if isMoveOffered { encoder.encode("moves") }
+    if reserved > 0 || searched > 0 {
+      encoder.encode(reserved)
+      encoder.encode(searched)
+    }
   }
 }
 
@@ -209,6 +250,7 @@ extension FastProposer.Pending: StateEncodable {
     if foreignEntryCountBefore > 0 { encoder.encode(foreignEntryCountBefore) }
     // The age is negated so that it cannot be mistaken for the optional count before it.
     if age > 0 && !encoder.omits(.clocks) { encoder.encode(-age) }
+    if move != PendingMove() { encoder.encode(move) }
   }
 }
 

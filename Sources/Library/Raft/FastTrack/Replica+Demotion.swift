@@ -1,12 +1,12 @@
 extension Replica {
-  /// Returns the leader-approved entries above `index` that are about to be truncated, excluding configuration changes (rules R7, R13).
+  /// Returns the leader-approved entries above `index` that are about to be truncated, and that a slot may hold (rules R7, R13, E10.1).
   ///
   /// - Throws: Any storage error. Entries must not be truncated unless they can be read and kept as self-approved entries.
   mutating func entriesToDemote(above index: LogIndex) throws(RaftError) -> [Entry] {
     guard fastPath, index < log.lastIndex else { return [] }
     let entries: [Entry]
     do { entries = try log.entries(from: max(index + 1, log.firstIndex), sizeInBytesMax: .max) } catch { throw .storage(error) }
-    return entries.filter { $0.kind.isAllowedInSlot(broken) && $0.index > index }
+    return entries.filter { $0.isAllowedInSlot(broken) && $0.index > index }
   }
 
   /// Keeps truncated entries as self-approved entries at the same indexes. This node's copy of such an entry may have counted toward a fast
@@ -37,6 +37,15 @@ extension Replica {
       }
       if let haltReason { throw .halted(haltReason) }
     }
+  }
+}
+
+extension Entry {
+  /// Rule E10.1: a moved entry survives only in a log, which has the winner at the proposal's index. Otherwise one leader could recover
+  /// the proposal, and another its moved entry.
+  @inline(__always)
+  package func isAllowedInSlot(_ broken: BrokenRules) -> Bool {
+    content.isMoved ? broken.contains(.movedEntryRecovered) : kind.isAllowedInSlot(broken)
   }
 }
 

@@ -4,6 +4,7 @@ extension Replica {
   mutating func handleFastVote(_ message: Message) {
     guard fastPath else { return }
     if config.votesByContentID && message.isPayloadRequest { return handlePayloadRequest(message) }
+    if config.movesLosers && message.isMoveRefusal { return handleMoveRefusal(message) }
     if message.reject { return handleFastRejection(message) }
     if countsAsCopy(message) { return countVotes(inCopy: message) }
     guard role == .leader else {
@@ -27,7 +28,8 @@ extension Replica {
       return advanceFastTrack(&leadership)
     }
     var withoutPayloads: [Entry] = []
-    for position in message.entries.indices {
+    // An older release may vote for a moved entry that it has demoted (rule E10.1).
+    for position in message.entries.indices where message.entries[position].isAllowedInSlot(broken) {
       let index = message.entries[position].index
       let lacksPayload: Bool = message.entries[position].lacksPayload
       let countsRepeats = broken.contains(.repeatedVoteCounts)
@@ -92,6 +94,7 @@ extension Replica {
     } else {
       if !broken.contains(.heldUndecidedWhileClosed) { _ = decideAllHeld(cause: .fastTrackClosed, &leadership) }
     }
+    if !leadership.moves.waiting.isEmpty { moveWaitingLosers(&leadership) }
     leadership.fast.possibleEntries.forget(through: log.knownCommit)
     if log.fast != fastBefore {
       resolveProposals()

@@ -57,7 +57,7 @@ extension Replica {
   /// - Parameter base: The index after which the fast window starts. This is the end of the log, unless a later index is known to be
   ///   committed.
   private mutating func nextTargetIndex(after base: LogIndex) -> LogIndex {
-    let last = max(base, log.lastIndex + LogIndex(proposer.contention.unplacedCount))
+    let last = max(base, proposer.reserved, log.lastIndex + LogIndex(proposer.contention.unplacedCount))
     return max(last, slots.lastIndex, proposer.lastIndex, min(proposer.taken, base + config.fastWindow)) + 1
   }
 
@@ -87,21 +87,23 @@ extension Replica {
   /// Broadcasts the entries on the fast track and returns the content ID of the first.
   private mutating func proposeFast(_ entries: consuming [Entry]) -> ContentID {
     let first = nextTargetIndex(after: log.lastIndex)
+    let moveTerm: Term = proposer.isMoveOffered ? term : 0
     for position in entries.indices {
       entries[position].index = first + LogIndex(position)
       entries[position].content = proposer.nextContent()
-      proposer.add(entries[position])
+      proposer.add(entries[position], moveTerm: moveTerm)
       record(.fastProposed(index: entries[position].index, content: entries[position].content, attempt: 1))
     }
     let content = entries[0].content
-    broadcastProposal(entries)
+    broadcastProposal(entries, moveTerm: moveTerm)
     return content
   }
 
   /// Sends consecutive entries to every node, including this one.
-  private mutating func broadcastProposal(_ entries: [Entry]) {
+  private mutating func broadcastProposal(_ entries: [Entry], moveTerm: Term = 0) {
     var message = Message(kind: .fastProposal, from: id, index: entries[0].index, entries: entries)
     message.wantsDirectCommit = asksForDirectCommits
+    message.moveTerm = moveTerm
     for node in tracker.progress.ids where node != id {
       var copy = message
       copy.to = node
@@ -127,7 +129,7 @@ extension Replica {
         // With `avoidsStalls`, retransmit the proposal to every node even if it has moved to a new index, because any node may be able to
         // report the proposal's outcome (rule E3).
         record(.fastProposalRepeated(index: entry.index, content: entry.content))
-        broadcastProposal([entry])
+        broadcastProposal([entry], moveTerm: proposer[moveAt: position].term)
       }
     }
   }
@@ -190,6 +192,7 @@ extension Replica {
       if proposer.inFlight[position].entry.index <= known { resolve(position, first: first, &reader) }
     }
     proposer.removeResolved()
+    if config.movesLosers && proposer.firstIndex <= known { resolveMoves(through: known) }
     retryLostProposals()
   }
 
@@ -208,7 +211,7 @@ extension Replica {
     let winner: ContentID? = message.entries.first?.content
     if winner == nil && message.index <= committed && !isLastResort(message) { return }
     for position in proposer.inFlight.indices where proposer.inFlight[position].lostAt == nil {
-      guard proposer.inFlight[position].entry.index == message.index else { continue }
+      guard proposer.inFlight[position].entry.index == message.index, !proposer[moveAt: position].hasLostIndex else { continue }
       if message.index <= committed {
         resolve(position, winner: winner == nil && broken.contains(.compactedRejectionMovesProposal) ? ContentID.none : winner)
       } else if winner != proposer.inFlight[position].entry.content {
@@ -223,6 +226,7 @@ extension Replica {
 
   /// Determines a proposal's outcome once this node's own log or snapshot has a committed entry at the proposal's index.
   private mutating func resolve(_ position: Int, first: LogIndex, _ reader: inout LogReader) {
+    if proposer[moveAt: position].hasLostIndex { return }
     let index: LogIndex = proposer.inFlight[position].entry.index
     if index < first && role != .leader && looksBeyondCompaction { return }
     if index < first { return resolve(position, winner: nil) }
@@ -237,12 +241,11 @@ extension Replica {
   private mutating func resolve(_ position: Int, winner: ContentID?) {
     let entry = proposer.inFlight[position].entry
     if let winner, winner != entry.content {
-      if config.yieldsUnderContention { proposer.contention.lose() }
-      if config.boundsProposals && !broken.contains(.loserAimsAgain) {
-        let lost: FastProposer.Pending = proposer.inFlight[position]
-        proposer.addLost(lost)
-        return proposer.markResolved(position)
-      }
+      // A pipeline that its own moved entries push along has had only one collision.
+      let isOwnMove: Bool = winner.isMoved && winner.node == id
+      if config.yieldsUnderContention && !isOwnMove { proposer.contention.lose() }
+      if proposer[moveAt: position].term > 0 && !broken.contains(.handoverFollowsLostIndex) { return awaitMove(position) }
+      if config.boundsProposals && !broken.contains(.loserAimsAgain) { return proposer.markLost(position) }
       if retriesWithoutBackoff { return proposer.backOff(position, ticks: 0) }
       // Use randomized exponential backoff so that competing proposers don't target the same index again.
       let doublings = min(proposer.inFlight[position].attempt, Int.bitWidth / 2)

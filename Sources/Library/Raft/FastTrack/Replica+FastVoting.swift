@@ -30,6 +30,7 @@ extension Replica {
       for proposal in filling.overStaleSlots { replica.decide(overStaleSlot: proposal, &leadership) }
       if message.context == FastProposer.leaderOnlyContext { replica.decideLeaderOnlyProposal(&leadership) }
       replica.advanceFastTrack(&leadership)
+      if replica.config.movesLosers { replica.moveLosers(in: message, &leadership) }
     }
   }
 

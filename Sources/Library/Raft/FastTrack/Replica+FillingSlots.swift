@@ -130,5 +130,6 @@ extension Replica {
       rejection.fastCommit = broken.contains(.rejectionOverstatesCommit) ? log.lastIndex : min(log.knownCommit, log.lastIndex)
     }
     send(rejection)
+    if config.movesLosers && logRulesOutMove(of: entry, in: message.moveTerm) { refuseMove(of: entry, in: message.moveTerm) }
   }
 }

@@ -80,11 +80,10 @@ extension Replica {
     !looksBeyondCompaction || (rejection.from == leader && rejection.index < log.firstIndex)
   }
 
-  /// Whether this node leads, has compacted the proposal's index, and can still tell that another value won it: it filled that index
-  /// itself, and has appended no proposal of that node with this or a later content ID.
+  /// Whether this node leads, has compacted the proposal's index, and can still tell that another value won it.
   func knowsCompactedLoss(of proposal: Entry) -> Bool {
     guard guardsProposalEndings, proposal.index < log.firstIndex, let fast: FastLeadership = leadership?.fast else { return false }
     if broken.contains(.compactedProposalCalledLost) { return true }
-    return proposal.index >= fast.noop && !fast.mayHaveDecided(proposal.content)
+    return fast.rulesOutWin(of: proposal)
   }
 }

@@ -1,13 +1,13 @@
 extension Replica {
   /// Rule R9: returns the recovery hints for a candidate, which are all the entries that this node holds above the candidate's last index,
   /// with their payloads. They include both self-approved entries and stale leader-approved entries, but never configuration changes
-  /// (rule R13).
+  /// or moved entries (rules R13, E10.1).
   ///
   /// - Throws: Any storage error. A node that cannot report its entries must not grant its vote.
   func hints(above index: LogIndex) throws(StorageError) -> [Entry] {
     if broken.contains(.nothingReported) { return [] }
     var held = try log.entries(from: max(index + 1, log.firstIndex), sizeInBytesMax: .max)
-    held.removeAll { !$0.kind.isAllowedInSlot(broken) }
+    held.removeAll { !$0.isAllowedInSlot(broken) }
     if broken.contains(.staleEntriesUnreported) { held = [] }
     held.append(contentsOf: slots.entries.filter { $0.index > index })
     return brokenHints(held, above: index)
@@ -77,7 +77,9 @@ extension Replica {
 
   private func reportedEntry(of voter: NodeID, at index: LogIndex, in candidacy: Candidacy) -> Entry? {
     if voter == id { return broken.contains(.ownSlotsNotRecovered) ? nil : slots.entry(at: index) }
-    return candidacy.report(of: voter)?.entry(at: index)
+    // An older release reports moved entries too (rule E10.1).
+    guard let entry: Entry = candidacy.report(of: voter)?.entry(at: index), entry.isAllowedInSlot(broken) else { return nil }
+    return entry
   }
 
   private func hintReport(of voter: NodeID, entry: Entry?) -> HintReport {

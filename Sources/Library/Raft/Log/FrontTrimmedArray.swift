@@ -46,6 +46,17 @@ struct FrontTrimmedArray<Element> {
     }
   }
 
+  /// The number of leading elements that satisfy `isBefore`, which no later element may satisfy. Complexity: logarithmic.
+  func partitionPoint(_ isBefore: (Element) -> Bool) -> Int {
+    var low: Int = 0
+    var high: Int = count
+    while low < high {
+      let middle: Int = (low + high) / 2
+      if isBefore(self[middle]) { low = middle + 1 } else { high = middle }
+    }
+    return low
+  }
+
   mutating func removeAll(where isGone: (Element) -> Bool) {
     storage.removeFirst(start)
     start = 0

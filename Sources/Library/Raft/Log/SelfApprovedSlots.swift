@@ -117,7 +117,7 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     fresh.remove(through: index)
   }
 
-  /// Removes the self-approved entry at `index`. A correct node does this only once its log or a snapshot covers the index.
+  /// Removes the self-approved entry at `index`. A correct node does this only to a moved entry (rule E10.1).
   mutating func remove(at index: LogIndex) {
     guard let position = held.position(at: index) else { return }
     held.remove(at: position)

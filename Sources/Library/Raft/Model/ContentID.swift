@@ -8,7 +8,7 @@ public struct ContentID: Hashable, Comparable, Sendable {
   public var node: NodeID
   /// The number of times the node had started when it assigned the ID. This count persists across restarts.
   public var incarnation: UInt64
-  /// The sequence number within that incarnation, starting at 1.
+  /// The sequence number within that incarnation, starting at 1. Bit 52 marks a moved entry (rule E10), so store all 64 bits.
   public var sequence: UInt64
 
   /// Creates a content ID. The caller must ensure that no other payload has the same ID.
@@ -32,9 +32,28 @@ public struct ContentID: Hashable, Comparable, Sendable {
   }
 }
 
+/// Rule E10.1. The mark is part of the ID, so that a storage or a transport keeps it without knowing of it.
+extension ContentID {
+  /// The highest bit that a `Double` still holds exactly.
+  @inline(__always)
+  private static var movedBit: UInt64 { 1 << 52 }
+
+  @inline(__always)
+  package var isMoved: Bool { sequence & Self.movedBit != 0 }
+
+  /// The ID of this proposal's moved entry.
+  package var moved: ContentID { ContentID(node: node, incarnation: incarnation, sequence: sequence | Self.movedBit) }
+
+  /// The ID under which the payload was proposed.
+  package var original: ContentID { ContentID(node: node, incarnation: incarnation, sequence: sequence & ~Self.movedBit) }
+}
+
 extension ContentID: CustomStringConvertible {
-  /// The ID formatted as `node.incarnation.sequence`, or `none` if there is no ID.
-  public var description: String { isNone ? "none" : "\(node).\(incarnation).\(sequence)" }
+  /// The ID formatted as `node.incarnation.sequence`, or `none` if there is no ID. A moved entry's ID ends in `*`.
+  public var description: String {
+    if isNone { return "none" }
+    return "\(node).\(incarnation).\(original.sequence)" + (isMoved ? "*" : "")
+  }
 }
 
 extension ContentID: StateEncodable {

@@ -16,8 +16,16 @@ extension Message {
     set { index = newValue }
   }
 
-  /// The message as a node of an earlier release receives and records it, without the fields of rules E6 and E8. No kind of message has
-  /// both.
+  /// In a fast proposal, the term whose leader may move it, or 0 (rule E10.3).
+  package var moveTerm: Term {
+    get { logTerm }
+    set { logTerm = newValue }
+  }
+
+  /// Whether this tells a proposer that no moved entry will ever commit for its proposal (rule E10.6).
+  package var isMoveRefusal: Bool { kind == .fastVote && reject && moveTerm > 0 }
+
+  /// The message as a node of an earlier release receives and records it, without the fields of rules E6, E8 and E10.
   package var withoutNewerFields: Message {
     var plain: Message = withoutDirectCommits
     if commitPosition != nil { plain.commitPosition = nil }
@@ -28,6 +36,7 @@ extension Message {
     var plain: Message = self
     plain.wantsDirectCommit = false
     plain.isCopy = false
+    plain.allowsMoves = false
     if release != nil { plain.release = nil }
     return plain
   }

@@ -16,6 +16,9 @@ public struct Message: Hashable, Sendable {
   public var wantsDirectCommit: Bool = false
   /// Whether this acknowledgement or fast vote is a copy for the proposer (rule E6.2).
   public var isCopy: Bool = false
+  /// In an append or a heartbeat, whether the leader offers to move losing proposals. In a response to one, whether the sender has
+  /// ``Config/movesLosers`` (rule E10.2).
+  public var allowsMoves: Bool = false
   /// The recipient.
   public var to: NodeID
   /// The sender, or zero for a message that the application passes to its own node.
@@ -23,6 +26,7 @@ public struct Message: Hashable, Sendable {
   /// The sender's term, or zero for local messages and forwarded proposals.
   public var term: Term
   /// The term of the entry at ``index`` or, in a rejection, at ``rejectHint``.
+  /// In a fast proposal, and in a refusal to move one, the term whose leader may move it (rule E10.3).
   public var logTerm: Term
   /// Depending on the kind: the index preceding the entries, the last acknowledged index, or the target index of a fast proposal.
   /// With ``Config/usesTimedLeases``, a heartbeat carries the leader's tick count here, and its response the tick at which the lease ends.
@@ -171,6 +175,7 @@ extension Message: StateEncodable {
     if acceptsVotesByID { encoder.encode("votes by ID") }
     if wantsDirectCommit { encoder.encode("direct") }
     if isCopy { encoder.encode("copy") }
+    if allowsMoves { encoder.encode("moves") }
     encoder.encode(to)
     encoder.encode(from)
     encoder.encode(term)

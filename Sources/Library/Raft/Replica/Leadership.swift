@@ -17,6 +17,7 @@ package struct Leadership: Hashable, Sendable {
   var snapshotOutgrown: LogIndex = 0
   package var fast: FastLeadership
   package var direct = DirectLeadership()
+  package var moves = MoveLeadership()
 
   init(pendingConfIndex: LogIndex, noop: LogIndex) {
     self.pendingConfIndex = pendingConfIndex
@@ -44,6 +45,7 @@ extension Leadership: StateEncodable {
     if lease != TimedLease() { encoder.encode(lease) }
     if direct != DirectLeadership() { encoder.encode(direct) }
     if snapshotOutgrown > 0 { encoder.encode(snapshotOutgrown) }
+    if moves != MoveLeadership() { encoder.encode(moves) }
   }
 }
 

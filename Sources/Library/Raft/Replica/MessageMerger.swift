@@ -58,9 +58,11 @@ struct MessageMerger {
       guard later.index == message.index + LogIndex(message.entries.count) else { return false }
       concatenate(later.entries, to: &message.entries)
       (message.commit, message.fastCommit) = (later.commit, later.fastCommit)
+      message.allowsMoves = later.allowsMoves
       if let release: DirectRelease = later.release { message.release = message.release?.merged(with: release) ?? release }
     case .appendResponse: message.index = max(message.index, later.index)
     case .fastProposal:
+      guard later.moveTerm == message.moveTerm else { return false }
       guard later.entries[0].index > message.entries[message.entries.count - 1].index else { return false }
       concatenate(later.entries, to: &message.entries)
     default:

@@ -79,6 +79,7 @@ extension Replica {
   mutating func handleHeartbeat(_ message: Message) throws(RaftError) {
     noteVoteFormat(ofLeader: message)
     try validateCommitIndexes(message)
+    noteMoveOffer(in: message)
     learnCommitIndexes(message, lastMatching: log.lastIndex)
     var response = Message(kind: .heartbeatResponse, to: message.from)
     if !message.context.isEmpty { response.context = message.context }
@@ -123,6 +124,7 @@ extension Replica {
   /// Appends the leader's entries if the log matches at the preceding index.
   mutating func handleAppend(_ message: Message) throws(RaftError) {
     noteVoteFormat(ofLeader: message)
+    noteMoveOffer(in: message)
     // Use the classic commit index, because the term of a fast-committed entry can still change (rule R15).
     let known = broken.contains(.appendShortcutReadsFast) ? log.knownCommit : log.committed
     if message.index < known {

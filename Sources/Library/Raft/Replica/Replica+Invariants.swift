@@ -76,7 +76,8 @@ extension Replica {
     let grants = tracker.voterNodes.filter { candidacy.votes.vote(of: $0) == true }
     var index = log.lastIndex + 1
     while true {
-      let reports = grants.compactMap { $0 == id ? slots.entry(at: index) : candidacy.report(of: $0)?.entry(at: index) }
+      var reports = grants.compactMap { $0 == id ? slots.entry(at: index) : candidacy.report(of: $0)?.entry(at: index) }
+      reports.removeAll { $0.content.isMoved }
       if reports.isEmpty { return }
       let position = Int(index - log.lastIndex - 1)
       let choice = position < recovered.count ? recovered[position].content : .none

@@ -13,6 +13,7 @@ extension Replica {
         return
       }
       handleFromMember(message, position, &leadership)
+      if config.movesLosers { noteMoveSupport(in: message, &leadership) }
     }
   }
 

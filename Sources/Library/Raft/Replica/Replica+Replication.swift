@@ -49,6 +49,7 @@ extension Replica {
     if leadership.direct.released >= next {
       message.release = leadership.direct.release(from: next, through: message.index + LogIndex(batch.entries.count))
     }
+    message.allowsMoves = leadership.moves.isOffered
     send(consume message)
     tracker.progress[at: position].sentEntries(batch.entries.count, bytes: batch.payloadBytes)
     tracker.progress[at: position].sentCommit(log.committed)
@@ -60,11 +61,11 @@ extension Replica {
   mutating func broadcastHeartbeat(_ leadership: Leadership) {
     let context: [UInt8] = leadership.readOnly.context
     for position in tracker.progress.indices where tracker.progress.ids[position] != id {
-      sendHeartbeat(position, context: context, tick: leadership.lease.now)
+      sendHeartbeat(position, context: context, tick: leadership.lease.now, offersMoves: leadership.moves.isOffered)
     }
   }
 
-  private mutating func sendHeartbeat(_ position: Int, context: [UInt8], tick: UInt64) {
+  private mutating func sendHeartbeat(_ position: Int, context: [UInt8], tick: UInt64, offersMoves: Bool) {
     // Clamp the classic and fast commit indexes to the match index, because the follower may not have the entries after it (rule R15).
     let match = tracker.progress[at: position].match
     let commit = broken.contains(.heartbeatCommitUnclamped) ? log.committed : min(match, log.committed)
@@ -72,6 +73,7 @@ extension Replica {
       broken.contains(.heartbeatFastUnclamped) ? log.knownCommit : clamp(fast: log.fast, commit: log.committed, lastMatching: match)
     var message = Message(kind: .heartbeat, to: tracker.progress.ids[position], commit: commit, fastCommit: fast)
     if !context.isEmpty { message.context = context }
+    message.allowsMoves = offersMoves
     // Rule T3: only a follower that has stored this term and an entry keeps its promise after a restart.
     if config.usesTimedLeases && match > 0 { message.index = tick }
     send(message)

@@ -5,6 +5,8 @@ extension Replica {
       term = newTerm
       vote = noNode
       proposer.taken = 0
+      proposer.isMoveOffered = false
+      proposer.reserved = 0
       proposer.contention.discardForwarded()
       slots.fresh = FreshSlots()
       direct.evidence = DirectEvidence()

@@ -169,6 +169,7 @@ extension Replica {
     }
     if config.confirmsReadsAlone && !leadership.readOnly.pending.isEmpty { confirmReadsAlone(&leadership) }
     if guardsProposalEndings { ageVotes(&leadership) }
+    if config.movesLosers { leadership.moves.ageWaiting() }
     if fastPath { tickUndecided(&leadership) }
   }
 

@@ -115,6 +115,8 @@ package struct Replica: Sendable {
     try load(initial.hardState)
     try loadApplied()
     slots.removeCovered(through: log.lastIndex)
+    // An older release may have demoted a moved entry (rule E10.1).
+    for entry in slots.entries where entry.content.isMoved && !entry.isAllowedInSlot(broken) { slots.remove(at: entry.index) }
     becomeFollower(term: term, leader: noNode)
     assumePromiseAfterRestart()
     let last = log.lastPosition
@@ -272,6 +274,7 @@ extension Replica {
     message.fastPath = fastPath
     if config.votesByContentID { message.acceptsVotesByID = fastPath && message.kind.announcesVotesByID }
     if message.kind.carriesSenderTerm && !(message.kind == .fastVote && message.reject) { message.term = term }
+    if config.movesLosers && message.kind.announcesMoves { message.allowsMoves = true }
     if config.sharesCommitInElections { addCommitPosition(to: &message) }
     trace(sending: message)
     if waitsForWrites(message.kind) && !(broken.sendsBeforeDurable(message.kind) && message.to != id) {
@@ -311,6 +314,9 @@ extension MessageKind {
   /// Whether messages of this kind carry `acceptsVotesByID`. The recipient may respond to such a message with a fast vote or a rejection,
   /// so it needs to know whether it can omit payloads from the response (rule E2).
   fileprivate var announcesVotesByID: Bool { self == .append || self == .heartbeat || self == .snapshot || self == .fastProposal }
+
+  /// Whether messages of this kind say that the sender has ``Config/movesLosers`` (rule E10.2).
+  var announcesMoves: Bool { self == .appendResponse || self == .heartbeatResponse }
 
   /// Whether `send` sets the sender's term. Vote messages carry the campaign's term, and proposals and forwarded reads carry none.
   fileprivate var carriesSenderTerm: Bool {
@@ -386,6 +392,7 @@ extension Replica: StateArchivable {
     if config.usesTimedLeases { serializeLease(through: &archive) }
     if config.commitsDirectly { serializeDirectCommits(through: &archive) }
     if config.appliesAfterTermIsDurable { archive.serialize(&durableTerm) }
+    if config.movesLosers { serializeMoves(through: &archive) }
   }
 
   /// Archives the queues that the next `Ready` drains.

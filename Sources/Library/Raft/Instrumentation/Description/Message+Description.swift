@@ -28,6 +28,7 @@ extension Message {
     if fastCommit != 0 { text += " Fast:\(fastCommit)" }
     if wantsDirectCommit { text += " Direct" }
     if isCopy { text += " Copy" }
+    if allowsMoves { text += " Moves" }
     if let release { text += " Released:\(release.index) Waiting:\(release.waiting)" }
     if let vote { text += " Vote:\(vote)" }
     if incarnation != 0 { text += " Incarnation:\(incarnation)" }

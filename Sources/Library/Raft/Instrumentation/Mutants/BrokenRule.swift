@@ -390,4 +390,17 @@ package enum BrokenRule: String, CaseIterable, Hashable, Sendable {
   case newerSnapshotNotRequested
   /// Breaks E9.3: a granted pre-vote shows the commit of an earlier term's entry to a node that will not enter the sender's term.
   case grantedCommitNotHidden
+
+  // MARK: Moved proposals
+
+  /// Breaks E10.1: a moved entry is demoted, reported and recovered like any other.
+  case movedEntryRecovered
+  /// Breaks E10.4: the leader moves a proposal each time that it arrives.
+  case movedTwice
+  /// Breaks E10.4: a leader moves a proposal that names another term.
+  case laterLeaderMoves
+  /// Breaks E10.5: a proposer hands over as soon as its index is lost.
+  case handoverFollowsLostIndex
+  /// Breaks E10.5: a proposer hands over in a later term, before an entry of such a term is committed.
+  case handoverFollowsNewTerm
 }

@@ -1,0 +1,82 @@
+/// Rule E10.4: the leader appends the loser of a collision at once. It has the proposal just when it would have had a forwarded one, so
+/// the loser waits no longer than in classic Raft.
+///
+/// ```
+/// index     5    6
+/// leader    y    x*      x and y were both proposed for index 5, and y arrived first
+/// ```
+extension Replica {
+  /// Moves the entries of a fast proposal that have lost their indexes. Call this after deciding those that have won.
+  mutating func moveLosers(in proposal: Message, _ leadership: inout Leadership) {
+    guard proposal.moveTerm > 0, haltReason == nil else { return }
+    guard proposal.moveTerm == term || broken.contains(.laterLeaderMoves) else { return }
+    let last: LogIndex = log.lastIndex
+    for position in proposal.entries.indices {
+      if moveIfLost(proposal.entries[position], &leadership) { continue }
+      leadership.moves.keep(proposal.entries[position], ticks: config.electionTicks, countMax: config.fastProposalsMax)
+    }
+    if log.lastIndex != last { broadcastAppend(&leadership) }
+  }
+
+  mutating func moveWaitingLosers(_ leadership: inout Leadership) {
+    let waiting: [MoveLeadership.Waiting] = leadership.moves.waiting
+    let remaining: [MoveLeadership.Waiting] = waiting.filter { !moveIfLost($0.entry, &leadership) }
+    leadership.moves.waiting = remaining
+  }
+
+  /// Returns false if the leader has to look at the proposal again.
+  private mutating func moveIfLost(_ proposal: Entry, _ leadership: inout Leadership) -> Bool {
+    var reader = LogReader()
+    let winner: ContentID? = reader.label(at: proposal.index, in: &log)?.content
+    if winner == proposal.content { return true }
+    if winner == nil && proposal.index >= log.firstIndex { return false }
+    switch leadership.moves.verdict(on: proposal.content) {
+    case .open:
+      let hasLost: Bool = winner != nil || leadership.fast.rulesOutWin(of: proposal)
+      if hasLost && leadership.moves.isOffered { return appendMoved(proposal, &leadership) }
+      leadership.moves.remember(proposal.content)
+      refuseMove(of: proposal, in: term)
+    case .refused: refuseMove(of: proposal, in: term)
+    case .moved: if broken.contains(.movedTwice) { return appendMoved(proposal, &leadership) }
+    case .forgotten: break
+    }
+    return true
+  }
+
+  /// Returns false if a transfer or the uncommitted size limit prevents the append.
+  private mutating func appendMoved(_ proposal: Entry, _ leadership: inout Leadership) -> Bool {
+    guard leadership.transferee == noNode, increaseUncommittedSize(by: proposal.payloadSizeInBytes, &leadership) else { return false }
+    let entry: Entry = stamped(Entry(content: proposal.content.moved, data: proposal.data), index: log.lastIndex + 1)
+    leadership.moves.remember(entry.content)
+    record(direct: .moved(proposal.content, from: proposal.index, to: entry.index))
+    record(.appended(index: entry.index, term: term, content: entry.content, cause: .proposal))
+    appendStamped(CollectionOfOne(entry))
+    if leadership.direct.askers.contains(entry.content.node) { releaseLastEntry(to: entry.content.node, &leadership) }
+    return true
+  }
+}
+
+/// Rule E10.6: a refusal frees a proposer that would otherwise wait for a moved entry in vain.
+extension Replica {
+  mutating func refuseMove(of proposal: Entry, in moveTerm: Term) {
+    record(direct: .moveRefused(proposal.content, index: proposal.index))
+    let name = Entry(index: proposal.index, content: proposal.content)
+    var refusal = Message(
+      kind: .fastVote, to: proposal.content.node, index: proposal.index, entries: [name], reject: true, rejectHint: log.lastIndex + 1)
+    refusal.moveTerm = moveTerm
+    send(refusal)
+  }
+
+  /// Whether the classically committed log reaches a term after `moveTerm`, with no moved entry for the proposal on the way.
+  mutating func logRulesOutMove(of proposal: Entry, in moveTerm: Term) -> Bool {
+    guard moveTerm > 0, moveTerm < term, log.termOrZero(at: log.committed) > moveTerm else { return false }
+    // A leader knows where its own term begins even after a compaction.
+    let end: LogIndex = min(log.committed, leadership?.fast.noop ?? .max)
+    var reader = LogReader()
+    for index in stride(from: proposal.index + 1, to: end, by: 1) {
+      guard let entry: LogReader.Label = reader.label(at: index, in: &log), entry.content != proposal.content.moved else { return false }
+      if entry.term > moveTerm { break }
+    }
+    return true
+  }
+}
