@@ -18,6 +18,7 @@
 (*                                                                         *)
 (* With direct commits (E6), a proposer counts acknowledgements and votes  *)
 (* itself, so it may know of a commit before the leader does.              *)
+(* With moves (E10), the leader appends the loser of a collision at once.  *)
 (*                                                                         *)
 (* In each step, one server handles a message or acts on its own. The step *)
 (* ends with a disk write, and its messages are sent only after that (R11, *)
@@ -38,6 +39,8 @@ CONSTANTS
   Direct,        \* E6. The servers that release indexes as leaders, and commit them directly as followers. Any subset is safe.
   Proposal(_),   \* The values that may be proposed at an index. Each value targets one index at a time (L1).
   IsChange(_),   \* Whether a value is a membership change. A change is represented by the server that joins or leaves.
+  IsMoved(_),    \* E10. Whether a value is a moved entry.
+  Movable,       \* E10.3. The proposals that a leader may move: records of their index, value, moved value and the term that they name.
   None,          \* No entry, or no vote.
   TermMax,       \* The highest term to explore.
   IndexMax,      \* The highest index that a log can reach.
@@ -113,8 +116,8 @@ End(n) == IF Without("M6") THEN Highest({Last(n)} \cup {k \in Index : slots[n][k
 Reaches(lastTerm, last, v) == lastTerm > LastTerm(v) \/ (lastTerm = LastTerm(v) /\ last >= End(v))
 UpToDate(c, v) == Reaches(LastTerm(c), End(c), v)
 
-\* R13. Membership changes are never stored in slots or reported in hints.
-MayBeKept(value) == ~IsChange(value) \/ Without("M21")
+\* R13, E10.1. Membership changes and moved entries are never stored in slots or reported in hints.
+MayBeKept(value) == IF IsMoved(value) THEN Without("movedEntryRecovered") ELSE ~IsChange(value) \/ Without("M21")
 
 \* R9. A voter reports everything that it holds above the candidate's log: both slots and entries from earlier leaders.
 Hints(v, above) ==
@@ -140,6 +143,13 @@ KnownCommitted(n) == IF Without("rejectionOverstatesCommit") THEN Last(n) ELSE M
 \* entry proves nothing.
 HasLost(n, k, value) ==
   k <= KnownCommitted(n) /\ IF k <= compacted[n] THEN Without("compactedRejectionMovesProposal") ELSE log[n][k].value # value
+
+\* E10.5, E10.6. Server n can prove that the moved entry of proposal p will never commit. A compacted entry proves nothing.
+RulesOutMove(n, p) ==
+  \/ /\ commit[n] > 0
+     /\ (IF Without("handoverFollowsNewTerm") THEN term[n] ELSE log[n][commit[n]].term) > p.term
+     /\ \A k \in p.index + 1..commit[n] : k > compacted[n] /\ log[n][k].value # p.moved
+  \/ Without("handoverFollowsLostIndex")
 
 \* R10. Candidate c has won with the votes of Q. It must adopt a value that a majority of Q reported at index k.
 Reported(c, Q, k) == {role[c].grants[v][k] : v \in Q} \ {None}
@@ -306,6 +316,15 @@ DecideAndCrash(l, value) ==
   /\ Age({l})
   /\ \E sending \in {[Releasing(l) EXCEPT ![term[l]].log = Append(@, [term |-> term[l], value |-> value])]} :
        FollowSending(commit, [fast EXCEPT ![l] = commit[l]], sending)
+
+\* E10.4. The leader of the term that proposal p names has another value at its index. It appends the moved entry, at most once.
+\* The offer (E10.2) is omitted, because every server here follows E10.1.
+MoveLoser(l, p) ==
+  /\ Leads(l) /\ p.index <= Last(l) /\ log[l][p.index].value # p.value
+  /\ Last(l) + TermMax - term[l] < IndexMax    \* The model leaves room for the later no-ops.
+  /\ term[l] = p.term \/ Without("laterLeaderMoves")
+  /\ (\A k \in 1..Last(l) : log[l][k].value # p.moved) \/ Without("movedTwice")
+  /\ Decide(l, p.moved) \/ DecideAndCrash(l, p.moved)
 
 \* Not part of the protocol. In this mutant of E2, the leader appends a value that it knows only from a vote by content ID.
 DecideWithoutPayload(l) ==
@@ -499,6 +518,7 @@ Next ==
   \E n \in Server :
     \/ \E k \in Index : \E value \in Proposal(k) \ Server : Insert(n, k, value)
     \/ \E value \in Proposal(Last(n) + 1) : Decide(n, value) \/ DecideAndCrash(n, value)
+    \/ \E p \in Movable : MoveLoser(n, p)
     \/ Count(n)
     \/ \E k \in Index : CommitDirectly(n, k)
     \/ DecideWithoutPayload(n)
@@ -521,6 +541,9 @@ OneValue == \A r, s \in chosen : r.index = s.index => r.value = s.value
 
 \* L1. No value is committed at two indexes.
 CommittedOnce == \A r, s \in chosen : r.value = s.value => r.index = s.index
+
+\* E10. A proposal and its moved entry are not both committed.
+MovedOnce == \A p \in Movable : ~({p.value, p.moved} \subseteq {r.value : r \in chosen})
 
 \* As in Raft: if two logs have an entry with the same index and term, they are identical up to that entry.
 LogMatching ==

@@ -8,6 +8,8 @@ EXTENDS FastRaft, TLC
 CONSTANTS
   a, b, c, d, e,               \* Servers.
   x2, y2, x3, y3,              \* Values.
+  m2,                          \* The moved entry of x2.
+  MoveTerm,                    \* The term whose leader may move x2, or 0.
   Prefix                       \* The name of the schedule to run before the search starts. See `Schedule`.
 
 VARIABLES
@@ -25,6 +27,11 @@ TwoIndexes(k) == CASE k = 2 -> {x2, y2} [] k = 3 -> {x3, y3} [] OTHER -> {}
 Moving(k) == CASE k = 2 -> {x2, y2} [] k = 3 -> {x2} [] OTHER -> {}
 \* E4. x3 is the classic entry that carries the payload of x2 under a new content ID.
 Handover(k) == CASE k = 2 -> {x2, y2} [] k = 3 -> {x3} [] OTHER -> {}
+\* E10. The leader of term 1, or of term 2, may move x2. The `check` script sets MoveTerm.
+Loser(k) == OneIndex(k)
+LateLoser(k) == OneIndex(k)
+IsM2(value) == value = m2
+MovableX2 == IF MoveTerm = 0 THEN {} ELSE {[index |-> 2, value |-> x2, moved |-> m2, term |-> MoveTerm]}
 JoinThenOne(k) == CASE k = 2 -> {d} [] k = 3 -> {x3, y3} [] OTHER -> {}
 JoinThenTwo(k) == CASE k = 2 -> {d} [] k = 3 -> {x3} [] k = 4 -> {x2, y2} [] OTHER -> {}
 TwoChanges(k) == CASE k = 2 -> {x2} [] k = 3 -> {x3, a} [] k = 4 -> {d} [] k = 6 -> {y2} [] OTHER -> {}
@@ -49,6 +56,8 @@ Schedule ==
   CASE Prefix = "none" -> <<>>
     [] Prefix = "two leaders" -> <<
          <<"decide", a, x2>>, <<"insert", b, 2, y2>>, <<"insert", c, 2, y2>>, <<"campaign", d>>>>
+    [] Prefix = "loser kept" -> <<
+         <<"insert", b, 2, x2>>, <<"decide", a, y2>>, <<"campaign", c>>, <<"answer", b, c>>, <<"win", c, {b, c}>>>>
     [] Prefix = "two indexes" -> <<
          <<"insert", b, 2, x2>>, <<"insert", c, 2, x2>>, <<"insert", b, 3, x3>>, <<"insert", c, 3, x3>>, <<"campaign", b>>,
          <<"answer", c, b>>, <<"decide", a, x2>>, <<"decide", a, x3>>>>
@@ -93,7 +102,8 @@ Sequel == IF Proposal(3) \in {{x2}, {x3}} /\ Proposal(2) = {x2, y2} THEN Proposa
 \* L1, E3, E4. The proposer of x2 learns from any server that another value won index 2. Its messages for that index may still arrive
 \* afterwards. A proposal that merely expires has no sequel, except in a mutant.
 Move ==
-  /\ Sequel # {} /\ ~moved
+  /\ (Sequel # {} \/ Movable # {}) /\ ~moved
+  /\ \A p \in Movable : \E n \in Server : RulesOutMove(n, p)
   /\ (\E n \in Server : HasLost(n, 2, x2)) \/ Without("expiredProposalHandedOver")
   /\ moved' = TRUE /\ UNCHANGED <<vars, at>>
 
@@ -101,7 +111,10 @@ Move ==
 NotAtIndex3UntilMoved == moved \/ \A n \in Server : slots'[n][3] \notin Sequel /\ (Len(log'[n]) >= 3 => log'[n][3].value \notin Sequel)
 
 \* E4. A payload is not committed both as a fast proposal and as its classic copy.
-HandedOverOnce == Sequel = {x3} => ~({x2, x3} \subseteq {r.value : r \in chosen})
+\* E10.5. A proposal whose moved entry commits is never handed over.
+HandedOverOnce ==
+  /\ Sequel = {x3} => ~({x2, x3} \subseteq {r.value : r \in chosen})
+  /\ moved => \A r \in chosen : r.value # m2
 
 ModelInit == Init /\ at = 0 /\ moved = FALSE /\ (Prefix # "none" => Leads(a))
 ModelNext ==

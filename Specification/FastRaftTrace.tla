@@ -36,6 +36,9 @@ HasFastPath == Traces[trace][1].fast
 
 Range(f) == {f[i] : i \in DOMAIN f}
 IsChange(value) == "change" \in DOMAIN value
+IsMoved(value) == "moved" \in DOMAIN value
+\* E10. The proposed value that a moved entry stands for.
+Original(value) == IF IsMoved(value) THEN [field \in DOMAIN value \ {"moved"} |-> value[field]] ELSE value
 MergesMessages == "merges" \in DOMAIN Traces[trace][1]
 SharesCommit == "sharesCommit" \in DOMAIN Traces[trace][1]
 IsBounded == "bounded" \in DOMAIN Traces[trace][1]
@@ -46,7 +49,7 @@ Each(field) == [s \in Server |-> node[s][field]]
 Nothing(k) == {}
 
 F == INSTANCE FastRaft WITH
-  Founder <- {}, FastPath <- Server, Bounded <- {}, Direct <- {}, Proposal <- Nothing, TermMax <- 0, Event <- {},
+  Founder <- {}, FastPath <- Server, Bounded <- {}, Direct <- {}, Proposal <- Nothing, Movable <- {}, TermMax <- 0, Event <- {},
   Late <- {}, Busy <- {}, Broken <- {}, copies <- <<>>, stale <- [s \in Server |-> {}],
   term <- Each("term"), vote <- Each("vote"), log <- Each("log"), slots <- Each("slots"), commit <- Each("commit"),
   compacted <- Each("compacted"), voters <- [s \in Server |-> node[s].conf[1]], applied <- Each("applied"), role <- Each("role"),
@@ -73,6 +76,9 @@ Blank(disk) == disk @@ [
   got |-> NoMessage,               \* The last message received.
   announced |-> {},                \* <<server, term>> for each server that announced support for votes by content ID (E2).
   proposed |-> {},                 \* <<term, index, value>> for each fast proposal received, with the receiver's term (E5).
+  movable |-> {},                  \* The same, with the term that the proposal names (E10.3).
+  supporters |-> {},               \* The servers whose latest response allowed moves (E10.2).
+  refused |-> {},                  \* The content IDs that the server has refused to move (E10.6).
   evidence |-> {},                 \* The copies received, and the appends that carried a release (E6).
   commits |-> {},                  \* <<term, index>> for each classic commit that the server ever made as a leader (E8).
   held |-> {},                     \* Messages waiting for the next write.
@@ -90,7 +96,7 @@ AsSlots(pairs) == IF pairs = {} THEN NoSlots ELSE [k \in {p[1] : p \in pairs} |-
 SlotsAbove(last) == IF HasFastPath THEN TLCEval(F!SlotsAbove(n, last)) ELSE NoSlots
 \* E2. A vote by content ID names a value without carrying its payload.
 IsByID(value) == "byID" \in DOMAIN value
-ID(value) == <<value.node, value.incarnation, value.sequence>>
+ID(value) == <<value.node, value.incarnation, value.sequence, IsMoved(value)>>
 Names(voted, value) == value # None /\ IF IsByID(voted) THEN ID(voted) = ID(value) ELSE voted = value
 IsOwn(value) == value.node = n /\ value.incarnation = me.incarnation
 \* E5. The server made this proposal, or received it in its current term. A trace has no clock, so the timeout is not checked.
@@ -180,8 +186,8 @@ Ready ==
       last == me.applied + Len(entries)
       write == [disk |-> Durable(me), messages |-> me.held]
   IN /\ Demand(entries = <<>> \/ (Follows(entries, me.applied) /\ last <= F!Min(me.fast, Last)), "what is applied is committed, and in order")
-     /\ Demand(AsLog(entries) = SubSeq(me.log, me.applied + 1, last), "what is applied is in the log")
-     /\ Demand(\A x \in Range(entries) : x.index \in DOMAIN chosen => chosen[x.index].value = x.value, "OneValue is violated")
+     /\ Demand(\A x \in Range(entries) : x.term = me.log[x.index].term /\ x.value = Original(me.log[x.index].value), "what is applied is in the log")
+     /\ Demand(\A x \in Range(entries) : x.index \in DOMAIN chosen => chosen[x.index].value = me.log[x.index].value, "OneValue is violated")
      /\ chosen' = chosen \o [i \in 1..last - Len(chosen) |-> [index |-> Len(chosen) + i, value |-> me.log[Len(chosen) + i].value, term |-> me.term]]
      /\ Becomes(IF e.prop.written THEN [me EXCEPT !.applied = last, !.writes = Append(@, write), !.held = {}] ELSE [me EXCEPT !.applied = last])
      /\ UNCHANGED <<network, led>>
@@ -209,14 +215,18 @@ IsMerged ==
 \* Only responses from the current term count.
 Receive ==
   LET counts == m.term = me.term /\ ~m.reject
-      s == [me EXCEPT !.got = m, !.announced = IF "acceptsVotesByID" \in DOMAIN m THEN @ \cup {<<m.from, m.term>>} ELSE @]
+      isResponse == m.term = me.term /\ m.type \in {"MsgAppResp", "MsgHeartbeatResp"}
+      supporters == IF ~isResponse THEN me.supporters ELSE IF "moves" \in DOMAIN m THEN me.supporters \cup {m.from} ELSE me.supporters \ {m.from}
+      s == [me EXCEPT !.got = m, !.supporters = supporters,
+                      !.announced = IF "acceptsVotesByID" \in DOMAIN m THEN @ \cup {<<m.from, m.term>>} ELSE @]
   IN /\ Demand(m.to = n /\ (m \in network \/ IsMerged),
                "R11, R18: a message arrives only after it was sent, and after the write that it waits for")
      /\ Only(CASE counts /\ Leads /\ m.type = "MsgAppResp" -> [s EXCEPT !.role.match[m.from] = F!Max(@, m.index)]
                [] counts /\ Leads /\ m.type = "MsgFastVote" -> [s EXCEPT !.votes = @ \cup {<<m.from>> \o p : p \in Pairs(m.entries)}]
                [] counts /\ Leads /\ m.type = "MsgHeartbeatResp" -> [s EXCEPT !.role.confirmed[m.from] = F!Max(@, m.round)]
                [] counts /\ me.role.is = "candidate" /\ m.type = "MsgVoteResp" -> [s EXCEPT !.role.parts = @ \cup {m}]
-               [] IsBounded /\ m.type = "MsgFastProp" -> [s EXCEPT !.proposed = @ \cup {<<me.term>> \o p : p \in Pairs(m.entries)}]
+               [] IsBounded /\ m.type = "MsgFastProp" -> [s EXCEPT !.proposed = @ \cup {<<me.term>> \o p : p \in Pairs(m.entries)},
+                                                                   !.movable = @ \cup {<<m.logTerm>> \o p : p \in Pairs(m.entries)}]
                [] ~m.reject /\ (IsCopy(m) \/ Released(m) > 0) -> [s EXCEPT !.evidence = @ \cup {m}]
                [] OTHER -> s)
 
@@ -260,7 +270,7 @@ BecomeLeader ==
      /\ Demand(Q \subseteq Voters /\ Quorum(Q), "R1: a classic quorum elects, in each half of a joint configuration")
      /\ Demand(HasFastPath /\ n \in Voters => n \in Q, "R10: the candidate is among those who report")
      /\ Demand(me.term \notin DOMAIN led, "a term has one leader")
-     /\ Becomes([me EXCEPT !.votes = {}, !.barrier = 0, !.role = F!Leader @@ [
+     /\ Becomes([me EXCEPT !.votes = {}, !.supporters = {}, !.barrier = 0, !.role = F!Leader @@ [
           grants |-> grants, noop |-> 0, reads |-> <<>>, answered |-> 0, confirmed |-> [s \in Server |-> 0],
           leased |-> <<>>,         \* The indexes of the unanswered reads that need no quorum.
           releasable |-> {},       \* The indexes that were appended while the fast track was open (E6.1).
@@ -292,10 +302,18 @@ Recover ==
   /\ Demand(IsBounded => Binding # {}, "E5: a leader recovers only what a majority has reported")
   /\ Appends(me)
 
+MayMove(value) ==
+  /\ Demand(Voters \ {n} \subseteq me.supporters, "E10.2: a leader moves a proposal only while every member allows it")
+  /\ Demand(\E p \in me.movable : p[1] = me.term /\ p[3] = Original(value) /\ p[2] <= Last,
+            "E10.4: a leader moves only a proposal that names its term, and whose index it has filled")
+  /\ Demand(\A k \in 1..Last : Original(me.log[k].value) # Original(value), "E10.4: a leader moves only a proposal that is not in its log")
+  /\ Demand(ID(Original(value)) \notin me.refused, "E10.6: a leader does not move a proposal that it has refused")
+
 Replicate ==
   LET changes == {x \in Range(e.prop.entries) : IsChange(x.value)} IN
   /\ Demand(changes # {} => Cardinality(changes) = 1 /\ ~HasPendingChange(Last) /\ (HasFastPath => IsNoopCommitted),
             "R14: one change at a time, and on the fast track after the no-op is committed")
+  /\ \A x \in Range(e.prop.entries) : IsMoved(x.value) => MayMove(x.value)
   /\ IF me.role.noop > 0 THEN Appends(me) ELSE
      /\ Demand(Binding = {}, "R10: recovery ends only where no value has a majority of the reports")
      /\ Demand(F!LeaderCompleteness, "LeaderCompleteness is violated")
@@ -437,6 +455,8 @@ FastPropose ==
   /\ Demand(IsBounded => \A p \in network \cup me.held : p.type = m.type /\ p.from = n =>
                            \A x \in Range(m.entries), y \in Range(p.entries) : x.value = y.value => x.index = y.index,
             "E4: a proposal targets only one index")
+  /\ Demand(m.logTerm > 0 => \A p \in network \cup me.held : p.type = m.type /\ Pairs(p.entries) \cap Pairs(m.entries) # {} => p.logTerm = m.logTerm,
+            "E10.3: a proposal never names another term")
   /\ IF me.disk.incarnation = me.incarnation THEN SendAtOnce(me) ELSE SendAfterWrite(me)
 
 Insert ==
@@ -452,6 +472,13 @@ IsRequestedCopy == IsCopy(m) /\ me.got.type = "MsgFastProp" /\ me.got.from = m.t
 
 \* E7.3. In the rejection of a proposal for a compacted index, an entry without a content ID stands for "another value".
 ReportsLoss == m.reject /\ m.index <= e.state.compacted /\ \E x \in Range(m.entries) : x.value.node = Nobody
+
+RefuseMove ==
+  LET id == ID(m.entries[1].value)
+      IsAbsent(last) == \A k \in 1..last : IsMoved(me.log[k].value) => ID(Original(me.log[k].value)) # id
+  IN /\ Demand(IF Leads /\ me.term = m.logTerm THEN IsAbsent(Last) ELSE TermAt(me.log, me.commit) > m.logTerm /\ IsAbsent(me.commit),
+               "E10.6: a server refuses a move only if no moved entry can commit")
+     /\ SendAfterWrite([me EXCEPT !.refused = @ \cup {id}])
 
 Vote ==
   /\ Demand(m.reject \/ F!VoterGate(n), "R2: only a server whose last entry has its term votes")
@@ -492,7 +519,7 @@ Step ==
     [] e.name = "SendRequestVoteRequest" -> Sends({"MsgVote"}, AskForVote)
     [] e.name = "SendRequestVoteResponse" -> Sends({"MsgVoteResp"}, AnswerCandidate)
     [] e.name = "FastPropose" -> Sends({"MsgFastProp"}, FastPropose)
-    [] e.name = "SendFastVote" -> Sends({"MsgFastVote"}, Vote)
+    [] e.name = "SendFastVote" -> Sends({"MsgFastVote"}, IF m.reject /\ m.logTerm > 0 THEN RefuseMove ELSE Vote)
     [] e.name = "Replicate" -> AtLeader(Replicate)
     [] e.name = "Decide" -> AtLeader(Decide)
     [] e.name = "Recover" -> AtLeader(Recover)
@@ -516,11 +543,11 @@ Step ==
 \* A content ID always denotes the same payload.
 OnePayload ==
   LET named == {value \in UNION {{x.value : x \in Range(message.entries)} : message \in network} : value.node # Nobody /\ ~IsByID(value)}
-  IN Cardinality({<<value.node, value.incarnation, value.sequence>> : value \in named}) = Cardinality(named)
+  IN Cardinality({ID(value) : value \in named}) = Cardinality(named)
 
 \* L1. No proposal is applied at two indexes. Membership changes and classic entries have no content ID, so they may repeat.
 CommittedOnce ==
-  LET named == {k \in DOMAIN chosen : chosen[k].value.node # Nobody} IN Cardinality({chosen[k].value : k \in named}) = Cardinality(named)
+  LET named == {k \in DOMAIN chosen : chosen[k].value.node # Nobody} IN Cardinality({Original(chosen[k].value) : k \in named}) = Cardinality(named)
 
 \* Committed entries agree, including those that no server has applied yet.
 CommittedAgree == \A a, b \in Server : \A k \in 1..F!Min(node[a].commit, node[b].commit) : node[a].log[k] = node[b].log[k]
