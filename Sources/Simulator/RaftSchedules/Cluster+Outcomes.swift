@@ -9,7 +9,7 @@ extension Cluster {
     for case .decision(let node, .proposalSettled(let outcome)) in record.facts where running(node) != nil {
       switch outcome {
       case .committed(let content, let index):
-        if commits[index]?.entry.content != content { return .wrongOutcome(node: node, index: index) }
+        if commits[index]?.entry.content.original != content { return .wrongOutcome(node: node, index: index) }
       case .reproposed(let content, let index, _):
         if commits[index].map({ $0.entry.content == content }) ?? true { return .wrongOutcome(node: node, index: index) }
       case .unknown: break

@@ -115,4 +115,15 @@ enum EventDraw: UInt64 {
 
   /// Whether a restart changes a setting. The raw value of the setting's name is added.
   case isSettingChanged = 400
+  case startsWithAllSettings = 97
+
+  // Choices for a collision whose loser the leader moves.
+  case isMoveChallenged = 500
+  case loser = 501
+  case isLoserLate = 502
+  case electionCountAfterMove = 503
+  /// Whether a node gets the loser's proposal. The node ID is added to the raw value.
+  case receivesLoser = 600
+  /// How many appends a node gets. The node ID is added to the raw value.
+  case appendCount = 700
 }

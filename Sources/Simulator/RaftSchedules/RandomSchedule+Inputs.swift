@@ -12,6 +12,7 @@ extension RandomSchedule {
     if isSoonAfterElection, let input = readAfterElection() { return input }
     if cluster.settings.readMethod == .timedLease, let input = challengeLease() { return input }
     if cluster.settings.options[.direct], let input = challengeDirectCommit() { return input }
+    if cluster.settings.options[.moveLosers], let input = challengeMove() { return input }
     let isWriting = cluster.settings.hasSlowDisks && cluster.nodes.contains { !$0.waitingWrites.isEmpty }
     if isWriting && draw.selects(isCalm ? 500 : swarm.persist), let input = persist() { return input }
     if isCalm { return draw.selects(swarm.propose / 2) ? proposal() ?? delivery() : delivery() }

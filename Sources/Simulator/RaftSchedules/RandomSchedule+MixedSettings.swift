@@ -8,6 +8,8 @@ extension RandomSchedule {
 
   /// Restarts every node, which gives it its own settings.
   mutating func mixSettings() {
+    // Moves need five settings on every node, which chance would seldom give. Later restarts still change them.
+    if cluster.settings.options[.moveLosers] && happens(.startsWithAllSettings, 500) { return }
     for node in cluster.nodes { crashAndRestart(node.id) }
   }
 

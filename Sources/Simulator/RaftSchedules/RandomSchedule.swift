@@ -18,6 +18,7 @@ public struct RandomSchedule: Sendable {
   /// The simulated human operator, who intervenes when the cluster cannot recover on its own.
   private var supervisor = Operator()
   private var deadlineChecker: SlotDeadlineChecker
+  private var repeatChecker = RepeatedWriteChecker()
   /// Whether, in the last event, an entry was committed on the fast track or a non-leader applied a fast-committed entry.
   var justCommittedFast = false
   /// Whether the last event produced a `GuardOutcome` that this schedule had not seen before.
@@ -109,6 +110,7 @@ public struct RandomSchedule: Sendable {
     // With a mutant, the soak should go on to a seed whose damage can be shown.
     if diskMismatch == nil && cluster.settings.mutants.isEmpty { diskMismatch = cluster.volatileCommit(formerMembers: formerMembers) }
     if let overdue = deadlineChecker.observe(record, in: cluster) { failure = overdue }
+    if ignoredCheckers.isEmpty, let repeated = repeatChecker.observe(record, in: cluster) { failure = repeated }
     if let wrong = cluster.wrongOutcome(in: record) { failure = wrong }
     if let violation = record.violations.first(where: { !ignoredCheckers.contains($0.checker) }) { failure = .violation(violation) }
   }

@@ -25,6 +25,8 @@ public enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
   case flooded(count: Int)
   /// The log of an idle cluster grew although every proposal should have expired (rules E4, E5). `value` is the new entry's tag.
   case revived(value: String)
+  /// A write was committed again at this index, although the network had not duplicated it as a classic proposal (rules E4, E10).
+  case repeated(value: String, index: LogIndex)
 
   public var description: String {
     switch self {
@@ -41,6 +43,7 @@ public enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
     case .stalled(let value): "classic Raft committed \(value), but the fast track had no outcome for it an election timeout later"
     case .flooded(let count): "the leader appended \(count) no-ops, which is more than the proposals can account for"
     case .revived(let value): "the leader of an idle cluster appended \(value) after every proposal should have expired (rules E4, E5)"
+    case .repeated(let value, let index): "\(value) was committed again at index \(index), although it was not forwarded twice (rule L2)"
     case .unresolved(let value): "\(value) was proposed after the last fault but is not committed everywhere"
     }
   }

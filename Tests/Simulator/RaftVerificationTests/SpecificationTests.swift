@@ -27,11 +27,12 @@ import Testing
   /// caught by trace validation instead of model checking.
   private static let missing: Set = ["M26"]
 
-  /// The mutants of rules E1 to E6, which are identified by name rather than by number.
+  /// The mutants of rules E1 to E6 and E10, which are identified by name rather than by number.
   private static let extensions: Set = [
     "eagerLeaderCountsAnyVote", "decidesWithoutPayload", "rejectionOverstatesCommit", "compactedRejectionMovesProposal",
     "expiredProposalHandedOver", "staleSlotOverwritten", "leaderAppendAcknowledges", "votesCountAsAcknowledgements",
     "directCommitOutOfOrder", "votesCommitWithoutEntry", "releasesWhileClosed", "countsWithLaggingConfiguration", "readsIgnoreRelease",
+    "movedEntryRecovered", "movedTwice", "laterLeaderMoves", "handoverFollowsLostIndex", "handoverFollowsNewTerm",
   ]
 
   @Test("All but one of the fast track's unsafe mutants have a search that catches them")

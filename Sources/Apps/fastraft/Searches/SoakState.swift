@@ -12,6 +12,7 @@ struct SoakTotals {
   var comparedCount: Int = 0
   var skipped: [ComparisonSkip: Int] = [:]
   var directCommitCount: Int = 0
+  var movedCount: Int = 0
   var seconds = 0.0
   var coverage = Coverage()
   /// The result of the lowest-numbered seed that failed, if any.
@@ -31,6 +32,7 @@ struct SoakTotals {
   private var verdict: [String] {
     var lines: [String] = []
     if directCommitCount > 0 { lines.append("\(directCommitCount) indexes committed by their proposer before the leader") }
+    if movedCount > 0 { lines.append("\(movedCount) losers of collisions moved and committed") }
     if comparedCount > 0 { lines.append("\(comparedCount) proposals compared with classic Raft") }
     if !skipped.isEmpty {
       lines.append("\(skipped.values.reduce(0, +)) not compared, because:")
@@ -107,6 +109,7 @@ final class SoakState: Sendable {
       shared.totals.comparedCount += result.differential?.comparedCount ?? 0
       for reason in result.differential?.skipped ?? [] { shared.totals.skipped[reason, default: 0] += 1 }
       shared.totals.directCommitCount += result.directCommitCount
+      shared.totals.movedCount += result.movedCount
       shared.totals.seconds = seconds
       shared.totals.coverage.add(result.coverage)
       if result.failure != nil && result.seed < shared.totals.failed?.seed ?? .max { shared.totals.failed = result }

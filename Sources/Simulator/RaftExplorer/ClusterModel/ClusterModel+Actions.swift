@@ -9,6 +9,7 @@ extension ClusterModel {
       if summary.isHalted { continue }
       let node = NodeID(column + 1)
       addProposals(node, summary, state, &actions)
+      if checksMoves { addLosers(node, summary, state, &actions) }
       Steps.listActions(of: node, summary, state, self, into: &actions)
       addFaults(node, summary, state, &actions)
     }
@@ -35,6 +36,14 @@ extension ClusterModel {
           steps.add(.proposeAndCrash(node, index: index, value: value))
         }
       }
+    }
+  }
+
+  /// Adds the proposals that reach a leader after it has filled their indexes (rule E10.4).
+  private func addLosers(_ node: NodeID, _ summary: NodeSummary, _ state: SystemState, _ steps: inout [ScheduleStep]) {
+    guard summary.role == .leader, summary.lastIndex < bounds.indexMax else { return }
+    for index in stride(from: 2, through: min(summary.lastIndex, bounds.userIndexMax), by: 1) {
+      for value in 0..<valueCount(at: index, state) { steps.add(.propose(node, index: index, value: value)) }
     }
   }
 

@@ -10,6 +10,7 @@ struct ClusterModel<Steps: StepGranularity>: Sendable {
   let properties: [ExplorationViolation.Property]
   var table: NodeTable
   let checksDirectCommits: Bool
+  let checksMoves: Bool
   /// The memoized conclusions of proposers.
   var directCommits: [DirectWitness: Int] = [:]
   /// The violation caused by the last step, if any.
@@ -38,6 +39,7 @@ struct ClusterModel<Steps: StepGranularity>: Sendable {
     self.prefix = prefix
     broken = mutants.broken
     checksDirectCommits = !bounds.isClassic && bounds.options.including(mutants.broken)[.direct]
+    checksMoves = checksDirectCommits && bounds.options.including(mutants.broken)[.moveLosers]
     self.properties = ExplorationViolation.Property.allCases.filter(properties.contains)
     // Symmetry reduction over values is only implemented for exactly two competing values per index.
     let areAlike = bounds.valuesPerIndex == 2 && !prefix.contains { $0.step.value ?? 0 >= 2 }
@@ -152,6 +154,7 @@ extension ClusterModel: SearchModel {
       takenTies.removeAll(keepingCapacity: true)
     }
     execute(action.step, &next)
+    if checksMoves { checkMoves(next) }
     if checksDirectCommits { normalizeTestimonies(&next) }
     Steps.normalize(&next, self)
     let isSame = next.nodes == state.nodes && next.grants == state.grants && next.inFlight == state.inFlight

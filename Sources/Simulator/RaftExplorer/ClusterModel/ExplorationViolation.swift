@@ -20,6 +20,8 @@ public struct ExplorationViolation: Hashable, Sendable, CustomStringConvertible 
     /// The outcome that a proposer infers from a rejection agrees with the value committed at that index (rule E3). The proposer reports a
     /// commit only if its own value committed there, and retries at another index only if a different value did.
     case trueRejection = "true-rejection"
+    /// A proposal whose moved entry commits is neither committed at another index nor handed over (rule E10).
+    case oneIndex = "one-index"
   }
 
   /// The violated property.

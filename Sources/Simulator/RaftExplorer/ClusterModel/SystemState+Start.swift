@@ -60,6 +60,7 @@ extension SystemState {
     }
     Self.elect(&nodes)
     if model.checksDirectCommits { nodes[0].replica.assumeAskers(Content.clients(nodeCount: ids.count)) }
+    if nodes[0].replica.config.movesLosers { nodes[0].replica.assumeMoveSupport() }
     for (column, node) in nodes.enumerated() {
       let state = NodeState(
         raft: node, isDiskSlow: slowDisks >> UInt8(column) & 1 == 1, isApplicationSlow: column == slowApplication)

@@ -5,6 +5,10 @@ import Raft
 /// the log position.
 enum Content {
   private static let termStride: UInt64 = 1000
+  /// The term that every proposal names as the one whose leader may move it (rule E10.3). All proposals are in flight from the start.
+  static let moveTerm: Term = 1
+  /// The bit by which the code of a moved entry differs from its value's.
+  static let movedMark: UInt32 = 1 << 15
 
   /// Returns the content ID of a client's value. Clients get higher node IDs than the cluster's nodes, so a client's content IDs sort after
   /// those of a leader's no-ops.
@@ -24,7 +28,8 @@ enum Content {
   static func code(_ content: ContentID, nodeCount: Int, exchange: ValueSwap = .none) -> UInt32 {
     if content.isNone { return 0 }
     if content.node > NodeID(nodeCount) {
-      return exchange.applied(toCode: UInt32(Int(content.node) - nodeCount) << 16 | UInt32(content.sequence))
+      let mark: UInt32 = content.isMoved ? movedMark : 0
+      return exchange.applied(toCode: UInt32(Int(content.node) - nodeCount) << 16 | mark | UInt32(content.original.sequence))
     }
     return 1 << 31 | UInt32(truncatingIfNeeded: content.sequence)
   }
@@ -57,6 +62,7 @@ enum Content {
   static func name(ofCode code: UInt32) -> String {
     if code == 0 || code == changeCode { return "the conf change" }
     if code >> 31 == 1 { return "N\(UInt64(code & 0x7FFF_FFFF) / termStride)" }
+    if code & movedMark != 0 { return name(ofCode: code & ~movedMark) + "*" }
     return "\(code & 0xFFFF)\(MacroStep.name(ofValue: Int(code >> 16) - 1))"
   }
 

@@ -24,6 +24,7 @@ struct NodeRunner {
   /// Applies a stimulus and processes all the work that results from it.
   mutating func execute(_ stimulus: Stimulus, table: NodeTable) {
     defer { if raft.replica.config.commitsDirectly { raft.replica.assumeAskers(Content.clients(nodeCount: nodeCount)) } }
+    defer { if raft.replica.config.movesLosers { raft.replica.assumeMoveSupport() } }
     switch stimulus {
     case .proposal(let index, let value): step(proposal(index, value))
     case .proposalBeforeCrash(let index, let value):
@@ -150,6 +151,7 @@ struct NodeRunner {
     var message = Message(
       kind: .fastProposal, to: raft.replica.id, from: content.node, index: entry.index, entries: [entry], fastPath: true)
     message.wantsDirectCommit = raft.replica.config.commitsDirectly
+    if raft.replica.config.movesLosers { message.moveTerm = Content.moveTerm }
     return message
   }
 

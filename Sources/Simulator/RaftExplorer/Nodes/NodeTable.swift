@@ -17,6 +17,8 @@ struct NodeTable: Sendable {
   /// The full node states, including their disks.
   private(set) var states: [NodeState] = []
   private(set) var rejectionEffects: [RejectionEffects] = []
+  /// The proposals that would be handed over, for each node state.
+  private(set) var handovers: [HandoverWitness] = []
   /// The index that each node state has released for direct commits, or 0.
   private(set) var releases: [LogIndex] = []
   /// The fingerprint of each node state, including node IDs.
@@ -186,6 +188,7 @@ extension NodeTable {
     if granularity == .macroSteps { addSymmetricFingerprints(fingerprinter, knowsPeers: knowsPeers) }
     summaries.append(summary)
     states.append(node)
+    handovers.append(HandoverWitness(of: node, nodeCount: nodeCount, broken: broken))
     rejectionEffects.append(RejectionEffects(of: node, nodeCount: nodeCount, broken: broken))
     releases.append(node.raft.replica.leadership?.direct.released ?? 0)
     exactFingerprints.append(exact)

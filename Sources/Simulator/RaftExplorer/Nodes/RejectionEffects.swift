@@ -16,7 +16,7 @@ struct RejectionEffects: Sendable {
   }
 
   /// The most values that a search proposes at one index.
-  private static let valueCount: Int = 3
+  static let valueCount: Int = 3
 
   private(set) var effects: [Effect] = []
 

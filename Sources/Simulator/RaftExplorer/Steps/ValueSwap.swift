@@ -10,7 +10,7 @@ import Raft
 ///   π(s) reaches π(t) by letting the lowest win there.
 /// - The safety properties also only compare contents for equality, so s violates one exactly when π(s) does.
 ///
-/// A client value is only ever stored at the index that it was proposed for, so indexes can be swapped independently. Only one unused value
+/// Values belong to the index that they were proposed for, even when moved, so indexes can be swapped independently. Only one unused value
 /// is tried per index (``ClusterModel/listActions(in:into:)``), because swapping two unused values does not change the state.
 ///
 /// The argument fails if the search only uses the core's tie-break (`triesBothTies` is false), so nothing is swapped then. Searches with
@@ -58,7 +58,7 @@ struct ValueSet: Hashable, Sendable {
   mutating func note(code: UInt32) {
     // Ignore no-ops and the third value, z, which are never swapped.
     guard code != 0, code >> 31 == 0, code >> 16 <= 2 else { return }
-    bits |= 1 << ((code & 0xFFFF) * 2 + (code >> 16) - 1)
+    bits |= 1 << ((code & 0xFF) * 2 + (code >> 16) - 1)
   }
 
   @inline(__always)

@@ -5,7 +5,7 @@ extension Mutant {
   /// All mutants, in display order. The numbered mutants, such as `M4`, come first, followed by one mutant for each remaining safety check
   /// in the Raft core.
   public static let all: [Mutant] =
-    numbered + guards + extensionGuards + leaseGuards + directGuards + sharedCommitGuards + membershipStallGuards
+    numbered + guards + extensionGuards + leaseGuards + directGuards + sharedCommitGuards + membershipStallGuards + moveGuards
 
   /// Looks up a mutant by ``name`` or ``fault``, ignoring case.
   public static func named(_ name: String) -> Mutant? {

@@ -226,8 +226,8 @@ extension ClusterOption {
   /// It is never written, because its meaning may grow: the settings that it stands for are written instead.
   fileprivate static let recommended = ClusterOption(
     name: "recommended", usage: "recommended",
-    help: "The settings of real nodes: `prevote`, `checkquorum`, `yields`, `tuned`, `direct`, `share-commit` and "
-      + "`avoid-membership-stalls`. Later words override it.",
+    help: "The settings of real nodes: `prevote`, `checkquorum`, `yields`, `tuned`, `direct`, `share-commit`, "
+      + "`avoid-membership-stalls` and `move-losers`. Later words override it.",
     read: { _, settings throws(CommandSyntaxError) in settings.adoptRecommended() },
     text: { _ in nil })
 

@@ -32,6 +32,8 @@ public enum Observation: Sendable {
   case led(NodeID, term: Term, [Entry])
   /// A client request took effect when a node applied the entry at `index`.
   case tookEffect(NodeID, RequestID, index: LogIndex)
+  /// A node submitted the payload of its fast proposal as a classic proposal (rule E4).
+  case handedOver(NodeID, ContentID)
   /// A node became leader with this log, which starts at `firstIndex`.
   case elected(NodeID, term: Term, firstIndex: LogIndex, log: [Entry])
 }
@@ -42,7 +44,8 @@ extension Observation {
     switch self {
     case .started(let node, _), .halted(let node, _), .hardState(let node, _), .appended(let node, _, _), .slotFilled(let node, _),
       .campaigned(let node, _, _), .commitIndexes(let node, _, _), .committed(let node, _, _), .applied(let node, _, _, _),
-      .restored(let node, _, _), .led(let node, _, _), .tookEffect(let node, _, _), .elected(let node, _, _, _), .handedOut(let node, _, _):
+      .restored(let node, _, _), .led(let node, _, _), .tookEffect(let node, _, _), .elected(let node, _, _, _), .handedOut(let node, _, _),
+      .handedOver(let node, _):
       node
     case .promised(let message, _): message.from
     }

@@ -1,20 +1,32 @@
 import Raft
 
 /// Checks that a fast proposal is committed at no more than one index (rules L1, L2). Classic proposals are exempt, because they have no
-/// content ID and may commit more than once.
+/// content ID and may commit more than once. A moved entry counts as its proposal, and so does its handover (rule E10).
 struct OneIndex: Checker {
   static let name = "one-index"
   static let rule = "L1, L2"
   static let property = "No fast proposal is committed at two indexes."
 
   private var indexes = PagedDictionary<ContentID, LogIndex>()
+  private var handovers = PagedDictionary<ContentID, NodeID>()
 
   mutating func check(_ observation: Observation) -> String? {
-    guard case .committed(let node, let entry, _) = observation, !entry.content.isNone else { return nil }
-    guard let before = indexes[entry.content], before != entry.index else {
-      indexes[entry.content] = entry.index
-      return nil
+    switch observation {
+    case .committed(let node, let entry, _) where !entry.content.isNone:
+      return problem(committing: entry).map { "\(nodeName(node)) commits \(EntryValue(entry).quoted) at index \(entry.index), but \($0)" }
+    case .handedOver(let node, let content):
+      handovers[content] = node
+      return indexes[content.moved].map { "\(nodeName(node)) hands over a proposal that was moved, and committed at index \($0)" }
+    default: return nil
     }
-    return "\(nodeName(node)) commits \(EntryValue(entry).quoted) at index \(entry.index), but it was already committed at index \(before)"
+  }
+
+  private mutating func problem(committing entry: Entry) -> String? {
+    let proposal: ContentID = entry.content.original
+    if let before = indexes[proposal] { return before == entry.index ? nil : "it was already committed at index \(before)" }
+    indexes[proposal] = entry.index
+    guard entry.content.isMoved else { return nil }
+    indexes[entry.content] = entry.index
+    return handovers[proposal].map { "\(nodeName($0)) has also handed it over" }
   }
 }

@@ -18,6 +18,9 @@ struct OneValue: Checker {
   }
 
   private mutating func compare(_ entry: Entry, _ node: NodeID, _ verb: String) -> String? {
+    // A moved entry is applied under its proposal's ID (rule E10.5).
+    var entry: Entry = entry
+    entry.content = entry.content.original
     guard let before = values[entry.index] else {
       values[entry.index] = (entry, node)
       return nil

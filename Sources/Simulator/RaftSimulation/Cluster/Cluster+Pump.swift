@@ -186,7 +186,10 @@ extension Cluster {
   }
 
   mutating func noteHandovers(in ready: Ready, at position: Int) {
-    for handover in ready.fastHandovers { draft.add(.handedOver(nodes[position].id, handover)) }
+    for handover in ready.fastHandovers {
+      draft.add(.handedOver(nodes[position].id, handover))
+      check(.handedOver(nodes[position].id, handover.content))
+    }
   }
 
   /// Moves the node's recorded decisions into the current event.

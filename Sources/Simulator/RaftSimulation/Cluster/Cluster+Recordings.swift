@@ -120,7 +120,7 @@ extension Cluster {
   private mutating func arrive(_ message: Message, at id: NodeID) {
     let isSame: (InFlightMessage) -> Bool = { item in
       guard item.message.from == message.from, item.message.to == id else { return false }
-      return item.message == message || item.message.withoutNewerFields == message
+      return item.message == message || item.message.withoutNewerFields == message.withoutNewerFields
     }
     if !network.messages.contains(where: isSame), let sender: Int = position(of: message.from), isFollowingRecording(sender) {
       // A response may have to wait for a disk write at the sender. The receiver can record the response's arrival before the sender

@@ -75,6 +75,10 @@ extension RequestHistory {
       records[position].isFastProposal = false
       setIndex(handover.lostIndex, at: position, record)
       add(.lostIndex(handover.lostIndex, winner: cluster.commits[handover.lostIndex]?.value), to: position, record)
+    case .direct(let node, let fact):
+      guard case .moved(let content, let from, _) = fact.step, let position = position(of: content) else { return }
+      records[position].isFastProposal = false
+      add(.moved(from: from, winner: cluster.node(node)?.logEntry(at: from).map { EntryValue($0) }), to: position, record)
     case .decision(let node, let decision): note(decision, at: node, record, in: cluster)
     default: break
     }

@@ -9,8 +9,13 @@ extension SimulatedNode {
   /// The fast proposals whose outcome the node is waiting for.
   package var proposedEntries: [Entry] { raft?.replica.proposer.pending.map { $0.entry } ?? [] }
 
-  /// The values of the handovers that the node can neither append nor forward yet (rule E7.2).
-  package var heldEntries: [Entry] { raft?.replica.direct.heldHandovers.flatMap { $0.entries } ?? [] }
+  /// The values of the handovers that the node can neither append nor forward yet, and of the losers that it cannot move yet
+  /// (rules E7.2, E10.4).
+  package var heldEntries: [Entry] {
+    guard let replica = raft?.replica else { return [] }
+    let waiting: [Entry] = replica.leadership?.moves.waiting.map { $0.entry } ?? []
+    return replica.direct.heldHandovers.flatMap { $0.entries } + waiting.filter { $0.index <= replica.log.lastIndex }
+  }
 
   package func logEntries(from first: LogIndex, through last: LogIndex? = nil) -> [Entry] {
     let start = max(first, firstLogIndex)

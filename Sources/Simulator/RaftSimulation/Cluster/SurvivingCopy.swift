@@ -9,6 +9,8 @@ enum SurvivingCopy: Sendable {
   case node(NodeID, lastCommitted: LogIndex)
   /// Whether self-approved entries can commit depends on several nodes and on their votes, so any event may end that.
   case selfApproved
+  /// A fast proposal is on its way to the leader that may move it (rule E10). Any event may end that leader's term.
+  case movable
   /// A forwarded proposal has no position.
   case message(MessageNumber, EntryPosition?)
 }
@@ -47,7 +49,7 @@ struct CopyChanges {
     switch copy {
     case .log(let node, let position): shortenedLogs.contains(node) || !horizon.admits(position)
     case .node(let node, let lastCommitted): lastCommitted != horizon.lastCommitted || changedNode == nil || changedNode == node
-    case .selfApproved: true
+    case .selfApproved, .movable: true
     case .message(let number, let position): removedMessages.contains(number) || position.map(horizon.admits) == false
     }
   }
@@ -112,6 +114,7 @@ extension Cluster {
     }
     for item in network.messages.reversed() where !item.isDoomed {
       if item.message.kind == .propose && item.message.entries.contains(where: isCopy) { return .message(item.number, nil) }
+      if mayBeMoved(item.message) && item.message.entries.contains(where: isCopy) { return .movable }
       if let entry = item.message.entries.first(where: canCommit) { return .message(item.number, entry.position) }
     }
     for node in nodes {
@@ -124,6 +127,11 @@ extension Cluster {
       if let saved = node.savedDisk?.storage, hasCopy(saved) || saved.slots.contains(where: canCommit) { return atNode }
     }
     return keeperOfSelfApproved(where: canCommit) == nil ? nil : .selfApproved
+  }
+
+  private func mayBeMoved(_ message: Message) -> Bool {
+    guard message.kind == .fastProposal, message.moveTerm > 0, let receiver = running(message.to) else { return false }
+    return receiver.role == .leader && receiver.term == message.moveTerm
   }
 
   /// A node through which a value that is only self-approved can still commit. Under rule E5, nobody votes for a stale entry, and only

@@ -8,7 +8,7 @@ public struct DirectFact: Hashable, Sendable {
 }
 
 extension Fact {
-  /// The step of rule E6 or E7 that this fact reports, if any.
+  /// The step of rule E6, E7 or E10 that this fact reports, if any.
   package var directStep: DirectStep? { if case .direct(_, let fact) = self { fact.step } else { nil } }
 }
 

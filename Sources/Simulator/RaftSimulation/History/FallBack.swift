@@ -12,6 +12,8 @@ public struct FallBack: Hashable, Sendable {
     case unproven
     /// Another value won the index, so the proposal was retried at a later one or on the classic track.
     case lostIndex(LogIndex, winner: EntryValue?)
+    /// The leader had another value at the index, so it appended the proposal at a later one (rule E10).
+    case moved(from: LogIndex, winner: EntryValue?)
     /// Other values got so many votes that none could reach a fast quorum.
     case splitVote(votes: Int, needed: Int)
     case unreachableVoters(down: [NodeID], cutOff: [NodeID], needed: Int)
@@ -39,7 +41,8 @@ public struct FallBack: Hashable, Sendable {
   var isAboutVotes: Bool {
     switch cause {
     case .splitVote, .unreachableVoters, .hinderedVoters, .silentVoters, .lateVotes, .earlierIndex, .trackClosed: true
-    case .leaderProposed, .notOpenToProposer, .firstProposal, .unproven, .lostIndex, .decidedAlone, .decidedWhileClosed, .recovered: false
+    case .leaderProposed, .notOpenToProposer, .firstProposal, .unproven, .lostIndex, .moved, .decidedAlone, .decidedWhileClosed, .recovered:
+      false
     }
   }
 

@@ -14,7 +14,7 @@ public struct NodeSetting: Hashable, Sendable {
     /// The uncommitted log size above which proposals are dropped (`Config.uncommittedEntriesSizeMax`), or 0 for no limit.
     case uncommittedBytes
     /// Whether the ``OptionalSetting`` of the same name is on: 1 or 0.
-    case direct, eager, avoidStalls, votesByID, mergeMessages, boundProposals, timedLeases, shareCommit, avoidMembershipStalls
+    case direct, eager, avoidStalls, votesByID, mergeMessages, boundProposals, timedLeases, shareCommit, avoidMembershipStalls, moveLosers
 
     package var optionalSetting: OptionalSetting? {
       switch self {
@@ -28,6 +28,7 @@ public struct NodeSetting: Hashable, Sendable {
       case .timedLeases: .timedLeases
       case .shareCommit: .shareCommit
       case .avoidMembershipStalls: .avoidMembershipStalls
+      case .moveLosers: .moveLosers
       }
     }
   }

@@ -3,7 +3,7 @@ import Raft
 /// A protocol setting that is off by default. The cluster line, the command line, the manual, searches and recordings all derive what they
 /// know about it from its ``declaration``.
 public enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
-  case eager, avoidStalls, votesByID, mergeMessages, boundProposals, timedLeases, direct, shareCommit, avoidMembershipStalls
+  case eager, avoidStalls, votesByID, mergeMessages, boundProposals, timedLeases, direct, shareCommit, avoidMembershipStalls, moveLosers
 
   package struct Declaration: Sendable {
     /// The word in a cluster line, and the name of the command-line flag.
@@ -89,6 +89,13 @@ public enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
           .grantsOmitCommit, .grantedCommitKeepsTerm, .outgrownSnapshotWithheld, .outgrownSnapshotRejected, .newerSnapshotNotRequested,
           .grantedCommitNotHidden,
         ], guardsNeed: [.shareCommit], needsFastTrack: false)
+    case .moveLosers:
+      Declaration(
+        name: "move-losers", label: "moving losers",
+        help: "With tuned and direct, the leader appends the loser of a collision at once, at the next index.",
+        isOn: { $0.movesLosers }, set: { $0.movesLosers = $1 },
+        guards: [.movedEntryRecovered, .movedTwice, .laterLeaderMoves, .handoverFollowsLostIndex, .handoverFollowsNewTerm],
+        guardsNeed: OptionalSettings(OptionalSettings.tuned.enabled + [.direct]))
     }
   }
 }

@@ -6,7 +6,7 @@ public struct ValueRegistry: Sendable {
   private var byContent = PagedDictionary<ContentID, EntryValue>()
   private var byPosition = PagedDictionary<EntryPosition, EntryValue>()
 
-  public func value(of content: ContentID) -> EntryValue? { byContent[content] }
+  public func value(of content: ContentID) -> EntryValue? { byContent[content.original] }
 
   /// Returns the value of the entry at this position, for entries without a content ID.
   public func value(at position: EntryPosition) -> EntryValue? { byPosition[position] }
@@ -15,8 +15,8 @@ public struct ValueRegistry: Sendable {
   mutating func learn(_ entry: Entry) {
     if entry.content.isNone {
       if !byPosition.contains(entry.position) { byPosition[entry.position] = EntryValue(entry) }
-    } else if !byContent.contains(entry.content) {
-      byContent[entry.content] = EntryValue(entry)
+    } else if !byContent.contains(entry.content.original) {
+      byContent[entry.content.original] = EntryValue(entry)
     }
   }
 }

@@ -40,7 +40,7 @@ public struct MutantSearch: Hashable, Sendable {
 
 extension MutantSearch {
   /// All predefined searches. If a mutant has several, its scenario is generated from the first.
-  public static let all: [MutantSearch] = unsafe + direct + sharedCommit + safe
+  public static let all: [MutantSearch] = unsafe + direct + sharedCommit + moves + safe
 
   private static let unsafe = [
     MutantSearch(.halfIsClassicQuorum, nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 6),
@@ -95,6 +95,23 @@ extension MutantSearch {
     MutantSearch(.electionSharesFastCommit, nodes: 5, indexes: 2, log: 4, terms: 3, behind: fastCommitShared),
     MutantSearch(.sharedCommitUnmatched, nodes: 3, indexes: 2, log: 4, terms: 3, behind: unreplicatedAndDeposed),
   ]
+
+  private static let moves: [MutantSearch] = [
+    MutantSearch(.movedEntryRecovered, nodes: 5, indexes: 2, log: 4, terms: 3, behind: movedAndRecovered),
+    MutantSearch(.movedTwice, nodes: 3, indexes: 2, log: 4, terms: 2),
+    MutantSearch(.laterLeaderMoves, nodes: 3, indexes: 2, log: 4, terms: 2),
+    MutantSearch(.handoverFollowsLostIndex, nodes: 3, indexes: 2, log: 4, terms: 2),
+    MutantSearch(.handoverFollowsNewTerm, nodes: 3, indexes: 2, log: 4, terms: 2),
+  ]
+
+  /// Opening steps for five nodes: S1 moves y, and only S2 gets that entry. S3 recovers y at its own index, and S4 gets only that. S4
+  /// then asks S1 and S2 for their votes.
+  private static let movedAndRecovered: [ScheduleStep] = [
+    .propose(1, index: 2, value: 0), .propose(1, index: 2, value: 1), .propose(3, index: 2, value: 1), .propose(4, index: 2, value: 1),
+    .replicate(term: 1, behind: 1, through: 3, to: 2), .campaign(3), .answer(4, candidate: 3), .answer(5, candidate: 3),
+    .win(3, grants: [4, 5]), .replicate(term: 2, behind: 1, through: 2, to: 4), .campaign(4), .answer(1, candidate: 4),
+    .answer(2, candidate: 4),
+  ].map { ScheduleStep($0) }
 
   /// Opening steps for five nodes: x commits on the fast track, S2 learns of that and asks S1 for its vote, and S3, whose log lacks x,
   /// collects a quorum of votes.

@@ -98,6 +98,7 @@ extension ScheduleFailure {
     case .stalled: "stalled"
     case .flooded: "no-ops"
     case .revived: "revived"
+    case .repeated: "committed twice"
     }
   }
 }

@@ -1,3 +1,4 @@
+import Raft
 import RaftExplorer
 import RaftSchedules
 import RaftSession
@@ -13,6 +14,8 @@ public struct SoakSeed: Sendable {
   public let coverage: Coverage
   /// The number of indexes that a proposer committed before the leader did (rule E6).
   public var directCommitCount: Int { schedule.cluster.commits.records.count { $0.isDirect } }
+  /// The number of moved entries that were committed (rule E10).
+  public var movedCount: Int { schedule.cluster.commits.records.count { $0.entry.content.isMoved } }
   /// The failure, or nil if the run passed.
   public let failure: ScheduleFailure?
 

@@ -22,6 +22,7 @@ struct TimedCluster: Sendable {
   var loadInterval: UInt64?
   /// Whether every proposal should have expired by now, so that a leader has no reason to append one.
   var isIdle: Bool = false
+  private var repeatChecker = RepeatedWriteChecker()
   private var values: [ContentID: String] = [:]
   /// The simulated time up to which the cluster has run. This can be later than `cluster.time`, which stops at the last event.
   private var horizon: UInt64 = 0
@@ -43,7 +44,7 @@ struct TimedCluster: Sendable {
   func leaderCanRuleOut(_ outcome: UnknownOutcome) -> Bool {
     guard let noop: LogIndex = cluster.leader.flatMap({ cluster.running($0)?.replica.leadership?.fast.noop }) else { return false }
     let hasLaterCommit: Bool = cluster.commits.records.contains {
-      $0.entry.content.node == outcome.content.node && $0.entry.content > outcome.content
+      !$0.entry.content.isMoved && $0.entry.content.node == outcome.content.node && $0.entry.content > outcome.content
     }
     return outcome.index >= noop && !hasLaterCommit
   }
@@ -69,6 +70,7 @@ struct TimedCluster: Sendable {
       noteAppend(decision, by: node)
     }
     if failure == nil { failure = record.violations.first.map { .violation($0) } ?? cluster.wrongOutcome(in: record) }
+    if failure == nil { failure = repeatChecker.observe(record, in: cluster) }
   }
 
   /// Counts no-ops, and checks that an idle cluster appends only what an election requires: the values that a majority reports, and the

@@ -60,7 +60,7 @@ extension StateTraceValue {
       "parts": .number(UInt64(max(message.hintPartCount, 1))), "round": .number(ReadOnlyRequests.number(in: message.context) ?? 0),
       "acceptsVotesByID": message.acceptsVotesByID ? .truth(true) : nil,
       "direct": message.wantsDirectCommit ? .truth(true) : nil, "copy": message.isCopy ? .truth(true) : nil,
-      "released": message.release.map { .number($0.index) },
+      "released": message.release.map { .number($0.index) }, "moves": message.allowsMoves ? .truth(true) : nil,
     ])
   }
 
@@ -75,7 +75,8 @@ extension StateTraceValue {
     payload.encode(entry.data)
     return StateTraceValue([
       "node": StateTraceValue(entry.content.node), "incarnation": .number(entry.content.incarnation),
-      "sequence": .number(entry.content.sequence), "data": .word(entry.data.isEmpty ? "" : String(payload.fingerprint.high, radix: 36)),
+      "sequence": .number(entry.content.original.sequence), "moved": entry.content.isMoved ? .truth(true) : nil,
+      "data": .word(entry.data.isEmpty ? "" : String(payload.fingerprint.high, radix: 36)),
       "change": (try? entry.confChange()).map { value(of: $0.asV2) }, "byID": entry.lacksPayload ? .truth(true) : nil,
     ])
   }

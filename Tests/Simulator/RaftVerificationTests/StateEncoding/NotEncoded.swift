@@ -51,7 +51,7 @@ enum NotEncoded {
     "InFlightMessage.number": anyOrder, "InFlightMessage.dueAt": anyOrder,
     "Network.sentCount": anyOrder, "Network.carried": anyOrder, "Network.lastDue": anyOrder, "Network.latency.own": anyOrder,
     "Cluster.time": still, "Cluster.nextTickAt": still, "ReadRequest.ticksWaited": still, "FastProposer.Pending.ticks": still,
-    "FastProposer.Pending.age": still, "PossibleEntries.Tally.age": still,
+    "FastProposer.Pending.age": still, "PossibleEntries.Tally.age": still, "MoveLeadership.Waiting.ticksLeft": still,
     "Replica.randomizedElectionTimeout": still, "Replica.draws": still,
     "SimulatedNode.startCount": count, "MessageAttachments.slotSequence": count,
     "Cluster.readCount": count, "Cluster.requestCounts": count,

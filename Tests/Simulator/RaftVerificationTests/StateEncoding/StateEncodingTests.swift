@@ -55,6 +55,14 @@ struct StateEncodingTests {
     return [try #require(run.cluster.running(1)?.replica.leadership), try #require(run.cluster.running(2)?.replica.direct), append]
   }
 
+  /// The states of a leader that has moved one loser and cannot move another yet, and of their proposer.
+  private static func moveStates() throws -> [Any] {
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 recommended"))
+    let lines = ["campaign 1", "settle", "propose 1 x", "propose 2 y", "deliver 2>1", "transfer 3", "propose 2 z", "deliver 2>1"]
+    for line in lines { try run.perform(line: line) }
+    return [try #require(run.cluster.running(1)?.replica.leadership), try #require(run.cluster.running(2)?.replica.proposer)]
+  }
+
   /// A `ContentionDetector` that is waiting for forwarded proposals. Sampled states rarely contain one.
   private static var passedProposals: ContentionDetector {
     var watch = ContentionDetector()
@@ -96,7 +104,7 @@ struct StateEncodingTests {
     for value in rareValues { values.search(value) }
     values.search(try leaseholder())
     values.search(try nodeWithOutstandingWrite())
-    for state in try directStates() { values.search(state) }
+    for state in try directStates() + moveStates() { values.search(state) }
     for cluster in try intermediateStates() { values.search(cluster) }
     for cluster in randomStates { values.search(cluster) }
     return values

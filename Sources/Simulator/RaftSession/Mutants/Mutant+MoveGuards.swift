@@ -1,0 +1,23 @@
+import Raft
+import RaftSimulation
+
+extension Mutant {
+  /// The guards of rule E10. Without any of them, a payload commits twice.
+  static let moveGuards: [Mutant] = [
+    Mutant(
+      rule: "E10.1", .movedEntryRecovered, nodes: 5, "a moved entry is kept, reported and recovered like any other",
+      "one leader recovers the proposal, and the next its moved entry"),
+    Mutant(
+      rule: "E10.4", .movedTwice, nodes: 3, "the leader moves a proposal each time that it arrives",
+      "a retransmitted proposal commits twice"),
+    Mutant(
+      rule: "E10.4", .laterLeaderMoves, nodes: 3, "a leader moves a proposal from an earlier term",
+      "the proposer hands it over too, and it commits twice"),
+    Mutant(
+      rule: "E10.5", .handoverFollowsLostIndex, nodes: 3, "a proposer hands over as soon as another value commits at its index",
+      "both the moved entry and the handover commit"),
+    Mutant(
+      rule: "E10.5", .handoverFollowsNewTerm, nodes: 3, "a proposer hands over in a new term, before an entry of that term commits",
+      "the new leader commits both the moved entry and the handover"),
+  ]
+}
