@@ -43,6 +43,7 @@ MergesMessages == "merges" \in DOMAIN Traces[trace][1]
 SharesCommit == "sharesCommit" \in DOMAIN Traces[trace][1]
 IsBounded == "bounded" \in DOMAIN Traces[trace][1]
 IsCopy(message) == "copy" \in DOMAIN message
+IsMoveRefusal(message) == message.type = "MsgFastVote" /\ message.reject /\ message.logTerm > 0
 Released(message) == IF "released" \in DOMAIN message THEN message.released ELSE 0
 EndOf(append) == append.index + Len(append.entries)
 Each(field) == [s \in Server |-> node[s][field]]
@@ -519,7 +520,7 @@ Step ==
     [] e.name = "SendRequestVoteRequest" -> Sends({"MsgVote"}, AskForVote)
     [] e.name = "SendRequestVoteResponse" -> Sends({"MsgVoteResp"}, AnswerCandidate)
     [] e.name = "FastPropose" -> Sends({"MsgFastProp"}, FastPropose)
-    [] e.name = "SendFastVote" -> Sends({"MsgFastVote"}, IF m.reject /\ m.logTerm > 0 THEN RefuseMove ELSE Vote)
+    [] e.name = "SendFastVote" -> Sends({"MsgFastVote"}, IF IsMoveRefusal(m) THEN RefuseMove ELSE Vote)
     [] e.name = "Replicate" -> AtLeader(Replicate)
     [] e.name = "Decide" -> AtLeader(Decide)
     [] e.name = "Recover" -> AtLeader(Recover)
@@ -540,9 +541,10 @@ Step ==
     [] e.name = "Bootstrap" -> Bootstrap
     [] OTHER -> Demand(FALSE, "there is no such event")
 
-\* A content ID always denotes the same payload.
+\* A content ID always denotes the same payload. A refusal to move a proposal names it without one.
 OnePayload ==
-  LET named == {value \in UNION {{x.value : x \in Range(message.entries)} : message \in network} : value.node # Nobody /\ ~IsByID(value)}
+  LET carriers == {message \in network : ~IsMoveRefusal(message)}
+      named == {value \in UNION {{x.value : x \in Range(message.entries)} : message \in carriers} : value.node # Nobody /\ ~IsByID(value)}
   IN Cardinality({ID(value) : value \in named}) = Cardinality(named)
 
 \* L1. No proposal is applied at two indexes. Membership changes and classic entries have no content ID, so they may repeat.

@@ -23,7 +23,9 @@ struct CounterIncrement {
     ]
     let causes: [DecisionCause] = [.overdue(ticks: 0), .classicFollows, .fastTrackClosed, .askedAlone]
     let kinds: [String] = ["vote", "append", "slot", "conf_change", "transfer", "snapshot", "message"]
-    var metrics: [Metric] = ["elections", "leaderships", "eager_appends", "held_reads"].map { Metric(name: $0, label: nil, value: "") }
+    var metrics: [Metric] = ["elections", "leaderships", "eager_appends", "held_reads", "moves"].map {
+      Metric(name: $0, label: nil, value: "")
+    }
     metrics.append(handovers)
     metrics += ["fast", "classic"].map { Metric(name: "commits", label: "track", value: $0) }
     metrics += ["acknowledgements", "votes"].map { Metric(name: directCommits, label: "evidence", value: $0) }
@@ -64,6 +66,7 @@ struct CounterIncrement {
     case .committedByAcknowledgements(let from, let to, _): self.init(Self.directCommits, "evidence", "acknowledgements", amount: to - from)
     case .committedByVotes: self.init(Self.directCommits, "evidence", "votes")
     case .readHeld: self.init("held_reads")
+    case .moved: self.init("moves")
     default: return nil
     }
   }

@@ -20,6 +20,7 @@ import Raft
 /// | `raft_fall_backs_total`, `cause` | Indexes decided without a quorum of votes, other than eager appends |
 /// | `raft_eager_appends_total` | Indexes that the leader decided at once; they can still commit on the fast track |
 /// | `raft_handovers_total` | Fast proposals that lost their index and continued on the classic track |
+/// | `raft_moves_total` | Fast proposals that lost their index, and that it appended at a later one as leader |
 /// | `raft_refusals_total`, `kind` | Rejected votes, appends, fast proposals and other requests |
 /// | `raft_term`, `raft_commit_index`, `raft_applied_index` | The current term, commit index and applied index |
 /// | `raft_unapplied_entries` | Entries that are committed but not yet applied |

@@ -27,7 +27,8 @@ extension RawNode {
         replica.handleReadFailure("the entries to apply", error)
       }
     }
-    if replica.fastPath { Self.restoreProposedIDs(in: &ready.committedEntries) }
+    let hasMovedEntry: Bool = replica.fastPath && ready.committedEntries.hasMovedEntry
+    if hasMovedEntry { Self.restoreProposedIDs(in: &ready.committedEntries) }
     if ready.committedEntries.isEmpty && hasEntriesToApply { replica.halt("storage has none of the entries to apply") }
     if replica.log.hasNextOrInProgressSnapshot { ready.snapshot = replica.log.unstable.nextSnapshot }
     let writesNewTerm = replica.term != previousHardState.term
@@ -41,8 +42,8 @@ extension RawNode {
     }
   }
 
-  /// Rule E10.5: an application may recognize its proposal by the content ID in the receipt, wherever it commits.
-  @inline(__always)
+  /// Rule E10.5: an application may recognize its proposal by the content ID in the receipt, wherever it commits. This copies the array.
+  @inline(never)
   private static func restoreProposedIDs(in entries: inout [Entry]) {
     for position in entries.indices where entries[position].content.isMoved {
       entries[position].content = entries[position].content.original

@@ -49,7 +49,7 @@ package struct FastProposer: Hashable, Sendable {
   /// Whether the leader of this term offers to move losing proposals (rule E10.2).
   package internal(set) var isMoveOffered: Bool = false
   /// The highest index that moved entries of the proposals in flight are expected to take (rule L6).
-  var reserved: LogIndex = 0
+  package internal(set) var reserved: LogIndex = 0
   /// The index up to which the committed log has been searched for this node's moved entries.
   var searched: LogIndex = 0
 

@@ -29,7 +29,7 @@ extension Replica {
     }
     var withoutPayloads: [Entry] = []
     // An older release may vote for a moved entry that it has demoted (rule E10.1).
-    for position in message.entries.indices where message.entries[position].isAllowedInSlot(broken) {
+    for position in message.entries.indices where !message.entries[position].content.isMoved {
       let index = message.entries[position].index
       let lacksPayload: Bool = message.entries[position].lacksPayload
       let countsRepeats = broken.contains(.repeatedVoteCounts)

@@ -3,6 +3,7 @@ extension Replica {
   @inline(__always)
   mutating func noteMoveSupport(in message: Message, _ leadership: inout Leadership) {
     guard message.kind.announcesMoves, message.from != id else { return }
+    if message.allowsMoves && leadership.moves.isOffered { return }
     if message.allowsMoves != leadership.moves.supporters.contains(message.from) { changeMoveSupport(to: message, &leadership) }
   }
 

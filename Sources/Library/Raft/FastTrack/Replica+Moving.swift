@@ -12,7 +12,9 @@ extension Replica {
     guard proposal.moveTerm == term || broken.contains(.laterLeaderMoves) else { return }
     let last: LogIndex = log.lastIndex
     for position in proposal.entries.indices {
-      if moveIfLost(proposal.entries[position], &leadership) { continue }
+      let winner: ContentID? = loggedContent(at: proposal.entries[position].index)
+      if winner == proposal.entries[position].content { continue }
+      if move(proposal.entries[position], lostTo: winner, &leadership) { continue }
       leadership.moves.keep(proposal.entries[position], ticks: config.electionTicks, countMax: config.fastProposalsMax)
     }
     if log.lastIndex != last { broadcastAppend(&leadership) }
@@ -20,15 +22,23 @@ extension Replica {
 
   mutating func moveWaitingLosers(_ leadership: inout Leadership) {
     let waiting: [MoveLeadership.Waiting] = leadership.moves.waiting
-    let remaining: [MoveLeadership.Waiting] = waiting.filter { !moveIfLost($0.entry, &leadership) }
+    let remaining: [MoveLeadership.Waiting] = waiting.filter { proposal in
+      let winner: ContentID? = loggedContent(at: proposal.entry.index)
+      return winner != proposal.entry.content && !move(proposal.entry, lostTo: winner, &leadership)
+    }
     leadership.moves.waiting = remaining
   }
 
-  /// Returns false if the leader has to look at the proposal again.
-  private mutating func moveIfLost(_ proposal: Entry, _ leadership: inout Leadership) -> Bool {
+  @inline(__always)
+  private mutating func loggedContent(at index: LogIndex) -> ContentID? {
     var reader = LogReader()
-    let winner: ContentID? = reader.label(at: proposal.index, in: &log)?.content
-    if winner == proposal.content { return true }
+    return reader.label(at: index, in: &log)?.content
+  }
+
+  /// Returns false if the leader has to look at the proposal again.
+  ///
+  /// - Parameter winner: Nil if the proposal's index is undecided, unreadable or compacted.
+  private mutating func move(_ proposal: Entry, lostTo winner: ContentID?, _ leadership: inout Leadership) -> Bool {
     if winner == nil && proposal.index >= log.firstIndex { return false }
     switch leadership.moves.verdict(on: proposal.content) {
     case .open:

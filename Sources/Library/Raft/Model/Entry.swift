@@ -83,6 +83,12 @@ extension Array where Element == Entry {
   @inline(__always)
   func part(_ positions: Range<Int>) -> [Entry] { positions.count == count ? self : Array(self[positions]) }
 
+  @inline(__always)
+  var hasMovedEntry: Bool {
+    for position in indices where self[position].content.isMoved { return true }
+    return false
+  }
+
   package var payloadSizeInBytes: UInt64 {
     var size: UInt64 = 0
     for position in indices { size += UInt64(self[position].data.count) }

@@ -111,8 +111,7 @@ extension Replica {
     try require(!message.entries.isEmpty, message, "carries no entry")
     let isOwn = message.entries.indices.allSatisfy { message.entries[$0].content.node == message.from }
     try require(isOwn, message, "proposes an entry with another node's content ID")
-    let isMoved = message.entries.indices.contains { message.entries[$0].content.isMoved }
-    try require(!isMoved, message, "proposes a moved entry (E10.1)")
+    try require(!message.entries.hasMovedEntry, message, "proposes a moved entry (E10.1)")
     try validateFastEntries(message, broken)
   }
 

@@ -83,6 +83,7 @@ import Testing
     var servers = try Self.servers(fast: fast)
     try tick(&servers, 30)
     let follower = try #require(servers.firstIndex { $0.node.basicStatus.softState.role == .follower })
+    servers[follower].node.fastProposalsSuspended = true
     let number = try servers[follower].propose(Array("dropped".utf8))
     try servers[follower].processReady()
     servers[follower].outbox = []
