@@ -8,6 +8,8 @@ public struct RequestResult: Hashable, Sendable {
     /// The value was never on the fast track.
     case classic
     case fellBack = "fell back"
+    /// The value lost its index, and the leader appended it at a later one.
+    case moved
     case retried
     case recovered
     /// The value took the fast way, but only after an outage had ended.

@@ -115,7 +115,9 @@ struct LogViewBuilder {
     let others: [Entry] = window.rows.indices.compactMap { window.logged(row: $0, position: position)?.entry }
     if others.contains(where: { $0.term == held.entry.term && !$0.hasSameValue(as: held.entry) }) { return true }
     guard held.isCommitted, held.entry.content != .none else { return false }
-    return window.rows[row].enumerated().contains { $0 != position && $1?.isCommitted == true && $1?.entry.content == held.entry.content }
+    return window.rows[row].enumerated().contains {
+      $0 != position && $1?.isCommitted == true && $1?.entry.content.original == held.entry.content.original
+    }
   }
 }
 

@@ -55,6 +55,7 @@ struct ResultBuilder {
       }
       return forwarding.wordings.map { "\($0); \(kept)" } + forwarding.wordings
     }
+    if let move = request.move(in: cluster.commits) { return joined(move.wordings, outage?.last) }
     // The last cause is the one that says what became of the votes.
     let isFast = commit?.track == .fast || request.directTrack == .fast
     if isFast { return outage ?? earlierIndex }
@@ -153,6 +154,7 @@ extension RequestRecord {
     guard commit != nil, let track = commits.track(of: index) else { return loss == nil ? .waiting : .lost }
     if lostIndex != nil { return .retried }
     if keptBy != nil { return .recovered }
+    if move(in: commits) != nil { return .moved }
     if directTrack != nil { return satOutAnOutage ? .delayed : .direct }
     if track == .fast { return satOutAnOutage ? .delayed : .fast }
     return isFastProposal ? .fellBack : .classic

@@ -43,6 +43,7 @@ extension Run {
     case .recommitted(_, _, let value), .duplicated(_, let value, _): return "\(short(value)) again"
     case .countedDirectly: return "direct commit"
     case .retried(_, let value, _, _): return "\(short(value)) retried"
+    case .moved(_, let value, _, _): return "\(short(value)) moved"
     case .readAnswered: return "read answered"
     case .elected(let node, _): return "\(nodeName(node)) elected"
     case .voteSplit: return "split vote"

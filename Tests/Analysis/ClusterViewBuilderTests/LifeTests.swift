@@ -41,7 +41,8 @@ import Testing
 
   @Test("An election is not blamed for a value that was never on the fast track") func neverFast() throws {
     var run = try run(
-      "nodes=3 recommended", "propose 2 x; deliver all MsgProp; deliver all MsgApp; crash 1; drop all; campaign 3 with 2; settle")
+      "nodes=3 recommended move-losers off",
+      "propose 2 x; deliver all MsgProp; deliver all MsgApp; crash 1; drop all; campaign 3 with 2; settle")
     run.seek(to: try #require(run.cluster.commits[2]).event)
     #expect(try #require(run.latestNews).lead.sentence.contains("not fast: it was its node's first proposal"))
   }

@@ -32,7 +32,7 @@ import Testing
         }
       }
     }
-    if seeds.count >= 30 { #expect(outcomes.subtracting([.delayed]).count == 9, "\(outcomes)") }
+    if seeds.count >= 30 { #expect(outcomes.subtracting([.delayed, .moved]).count == 9, "\(outcomes)") }
   }
 
   private func checkNewCounts(in run: Run, before: Cluster, _ journal: JournalCount, seed: UInt64) {
@@ -62,6 +62,7 @@ import Testing
     }
     guard let commit = fate.index.flatMap({ run.cluster.commits[$0] }) else { return nil }
     if (result.outcome == .retried) != fate.hasLostAnIndex { return "it \(fate.hasLostAnIndex ? "lost an" : "kept its") index" }
+    if result.outcome != .recovered && (result.outcome == .moved) != commit.entry.content.isMoved { return "its entry says otherwise" }
     if result.outcome == .delayed && !result.steps.contains(where: \.isTimer) { return "it waited for no timer" }
     if result.outcome == .fast && commit.track != .fast { return "it was committed on the classic track" }
     if [.classic, .fellBack].contains(result.outcome) && commit.track == .fast { return "it was committed on the fast track" }

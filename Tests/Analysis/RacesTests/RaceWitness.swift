@@ -164,7 +164,7 @@ extension FallBack {
     switch cause {
     case .leaderProposed: .leaderProposed
     case .notOpenToProposer, .firstProposal, .unproven: .notOpenToProposer
-    case .lostIndex: .lostIndex
+    case .lostIndex, .moved: .lostIndex
     case .splitVote, .unreachableVoters, .hinderedVoters, .silentVoters, .lateVotes, .earlierIndex, .trackClosed: .tooFewVotes
     case .decidedAlone, .decidedWhileClosed: .decidedAlone
     case .recovered: .recovered

@@ -33,6 +33,10 @@ import Testing
     #expect(output.contains(/classic +fast +eager +tuned +acks +direct\n/))
   }
 
+  @Test("--recommended shows the three modes") func recommended() throws {
+    #expect(try Fastraft.run(small + ["--recommended"]).output.contains(/classic +fast +recommended\n/))
+  }
+
   @Test("A table of round trips gives the best leader and each site's wait") func sites() throws {
     let files = try TemporaryFiles()
     let table = "\u{FEFF}\tOslo\tNew York\tLima\r\nOslo\t\t90\t210\r\nNew York\t\t\t110\r\n"

@@ -13,6 +13,18 @@ import Testing
     #expect(driver.picture(80, 24).contains("D direct: on"))
   }
 
+  @Test("One key switches between the paper's rules and the recommended settings", arguments: [false, true])
+  func modes(startsRecommended: Bool) throws {
+    let settings = try ScenarioSettings.parse(startsRecommended ? "cluster recommended" : "cluster fast")
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
+    driver.type("FPL")
+    for isRecommended in [startsRecommended, !startsRecommended, startsRecommended] {
+      #expect(driver.shows(isRecommended ? "mode: recommended" : "mode: paper's rules"))
+      #expect(driver.picture(200, 60).contains(isRecommended ? " moved " : " retried "))
+      driver.type("r")
+    }
+  }
+
   @Test("Sites are named, and short times have decimals") func sites() throws {
     let settings = try ScenarioSettings.parse(#"cluster nodes=3 direct jitter=0 sites="Ash","Bay 2","Cay" round-trips=600,900,900"#)
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))

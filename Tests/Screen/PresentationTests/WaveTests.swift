@@ -101,7 +101,7 @@ import Testing
   }
 
   @Test func aDirectCommitSaysWhyItWasNotFast() throws {
-    let driver = try presenter("recommended")
+    let driver = try presenter("recommended move-losers off")
     driver.type("3p\n}}}")
     #expect(driver.picture(80, 24).contains("first proposal"))
   }

@@ -59,8 +59,8 @@ import Testing
   }
 
   @Test("A mixed seed of the soak replays from its scenario and from its token") func saved() throws {
-    let seed = SoakSeed(seed: 4, eventCount: 100, isRecommended: true)
-    #expect(Set(seed.schedule.cluster.nodes.map(\.ownSettings)).count > 2)
+    let seeds = (UInt64(4)...15).lazy.map { SoakSeed(seed: $0, eventCount: 100, isRecommended: true) }
+    let seed = try #require(seeds.first { Set($0.schedule.cluster.nodes.map(\.ownSettings)).count > 2 })
     var runner = ScenarioRunner(scenario: try Scenario.parse(seed.scenarioText(), file: "seed"), file: "seed")
     runner.runToEnd()
     let shared = try ShareToken.open(ShareToken(runner.run).text).run

@@ -9,7 +9,7 @@ import Testing
 @Suite("Searches, random schedules and timed writes check moves (E10)") struct MoveCheckTests {
   private static let mutants = Mutant.all.filter { $0.rule.hasPrefix("E10") }.map(\.name)
 
-  @Test("A search catches the mutant, in a schedule that is safe without it", arguments: Sample.take(2, of: mutants))
+  @Test("A search catches the mutant, and finds nothing in as many states without it", arguments: Sample.take(2, of: mutants))
   func searches(name: String) throws {
     let search = try #require(MutantSearch.all.first { $0.mutant.name == name })
     var explorer = Explorer(bounds: search.bounds, mutants: [search.mutant], prefix: search.prefix)
@@ -18,7 +18,9 @@ import Testing
     #expect(found.violation.property == .oneIndex)
     var bounds = search.bounds
     bounds.options = bounds.options.including([search.mutant].broken)
-    #expect(Explorer(bounds: bounds, prefix: found.schedule).report.counterexample == nil)
+    var sound = Explorer(bounds: bounds, prefix: search.prefix)
+    sound.explore(states: .max, statesMax: explorer.report.states)
+    #expect(sound.report.counterexample == nil)
   }
 
   @Test("Three nodes are safe in two terms", .enabled(if: Sample.isFull, "\(Sample.skipReason)")) func exhausted() {

@@ -60,6 +60,9 @@ extension LifeSteps {
     case .decision(let node, let decision):
       describeVoting(decision, at: node, event)
       describeLog(decision, at: node, event)
+    case .direct(let node, let fact):
+      guard case .moved(let moved, _, let index) = fact.step, moved == content else { return }
+      add(.progress, "the leader \(nodeName(node)) moves it to index \(index)")
     case .handedOver(let node, let handover) where handover.content == content:
       let winner = rival(event.cluster.commits[handover.lostIndex]?.value)
       add(.rival, "index \(handover.lostIndex) went to \(winner), so \(nodeName(node)) hands it to the leader")
@@ -104,7 +107,7 @@ extension LifeSteps {
   private mutating func describeLog(_ decision: Decision, at node: NodeID, _ event: LifeEvent) {
     let own = event.request.index
     switch decision {
-    case .appended(let index, _, _, _) where event.isInLog(of: node, at: index):
+    case .appended(let index, _, let content, _) where !content.isMoved && event.isInLog(of: node, at: index):
       add(.progress, "the leader \(nodeName(node)) appends it at index \(index)")
     case .appendAccepted(_, let previous, let last, _) where previous.index < own && own <= last:
       if event.isInLog(of: node, at: own) { add(.progress, node, "adds it to its log", "add it to their logs") }

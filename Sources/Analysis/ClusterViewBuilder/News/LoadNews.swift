@@ -64,7 +64,7 @@ extension ResultSummary.OutcomeGroup {
     case .fellBack: "\(count) fell back"
     case .read: count == 1 ? "1 was a read" : "\(were) reads"
     case .waiting: "\(count) \(count == 1 ? "is" : "are") undecided"
-    case .direct, .retried, .recovered, .delayed, .lost: "\(were) \(outcome.rawValue)"
+    case .direct, .moved, .retried, .recovered, .delayed, .lost: "\(were) \(outcome.rawValue)"
     }
   }
 }

@@ -13,7 +13,7 @@ struct ValueNews {
 
   var items: [NewsItem] {
     let commits = CommitNews(step: step).items
-    return losses + commits + retries + readAnswers + directAnswers + [answers].compactMap { $0 }
+    return losses + commits + retries + moves + readAnswers + directAnswers + [answers].compactMap { $0 }
   }
 
   private func request(_ position: Int) -> RequestRecord { cluster.requestHistory.records[position] }
@@ -57,6 +57,18 @@ struct ValueNews {
       var item = NewsItem(.retry, event: group.lastEvent, .fastTrack, sentence, about: Subject([retry.node]))
       item.indexes = [retry.from]
       return item
+    }
+  }
+
+  private var moves: [NewsItem] {
+    let found = step.milestones { development -> (leader: NodeID, value: EntryValue, from: LogIndex, to: LogIndex)? in
+      guard case .moved(let leader, let value, let from, let to) = development else { return nil }
+      return (leader, value, from, to)
+    }
+    return found.map { milestone in
+      let move = milestone.value
+      let sentence = "\(move.value.newsName) did not win index \(move.from), so \(nodeName(move.leader)) moves it to index \(move.to)."
+      return NewsItem(.retry, event: milestone.event, .fastTrack, sentence, about: Subject([move.leader]))
     }
   }
 

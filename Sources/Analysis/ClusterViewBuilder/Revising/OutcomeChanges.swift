@@ -91,7 +91,7 @@ extension RequestResult.Outcome {
     case .fellBack: ("falls back", "fall back", "falling back")
     case .read: ("is answered", "are answered", "being answered")
     case .waiting: ("still waits", "still wait", "waiting")
-    case .retried, .recovered, .delayed, .lost: ("is \(rawValue)", "are \(rawValue)", "being \(rawValue)")
+    case .moved, .retried, .recovered, .delayed, .lost: ("is \(rawValue)", "are \(rawValue)", "being \(rawValue)")
     }
   }
 }

@@ -38,7 +38,7 @@ struct ShrinkGoal: Sendable {
     case .retried: return goal(.retried)
     case .recovered: return goal(.recovered)
     case .read: return ShrinkGoal(.read(.id(request.node), key: value.tag, value: request.readValue))
-    case .fast, .direct, .classic, .fellBack, .delayed:
+    case .fast, .direct, .classic, .fellBack, .moved, .delayed:
       var commit = ShrinkGoal(.committed(CommitExpectation(index: nil, tag: value.tag, track: end.commits.track(of: request.index))))
       commit.clause = "\(value.newsName) \(outcome.predicates.singular)"
       commit.isMet = { trial in

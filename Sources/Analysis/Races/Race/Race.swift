@@ -154,13 +154,13 @@ extension Race {
       let record = replay.stepForward()
       if case .impossible? = record.facts.first { continue }
       play(until: before.time + lag)
-      if options.network != nil && before.isSettled && before.eventCount > 0 {
+      if options.changesTiming && before.isSettled && before.eventCount > 0 {
         settle()
         lag = max(time, before.time + lag) - before.time
       }
       transfer(RaceInput(input, after: before))
     }
-    if options.network != nil && replay.cluster.isSettled { settle() }
+    if options.changesTiming && replay.cluster.isSettled { settle() }
   }
 
   /// Repeats an input of the original run in both clusters.

@@ -309,7 +309,7 @@ extension RaceLane {
 extension FallBack {
   fileprivate var isOwnCost: Bool {
     switch cause {
-    case .lostIndex, .splitVote, .decidedAlone, .decidedWhileClosed: true
+    case .lostIndex, .moved, .splitVote, .decidedAlone, .decidedWhileClosed: true
     default: false
     }
   }

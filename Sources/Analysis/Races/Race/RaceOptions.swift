@@ -3,6 +3,14 @@ import RaftSimulation
 
 /// The conditions of a race. They apply to both clusters.
 public struct RaceOptions: Hashable, Sendable {
+  /// A mode that replaces the run's own settings.
+  public enum Rules: String, Hashable, Sendable {
+    case paper, recommended
+
+    package var phrase: String { self == .paper ? "the paper's rules" : "the recommended settings" }
+  }
+
+  public var rules: Rules?
   /// The network to simulate. Nil keeps the latencies of the run that the race started from.
   public var network: NetworkPlan?
   /// The node at the network's remote location. Nil for the last node.
@@ -19,8 +27,30 @@ public struct RaceOptions: Hashable, Sendable {
     commitsDirectly = settings.options[.direct]
   }
 
+  /// Whether the run's events may take longer in the race.
+  var changesTiming: Bool { network != nil || rules != nil }
+
+  mutating func adopt(_ rules: Rules?, over settings: ClusterSettings) {
+    self.rules = rules
+    let options = applyingRules(to: settings).options
+    appendsEagerly = options[.eager]
+    commitsDirectly = options[.direct]
+  }
+
+  private func applyingRules(to settings: ClusterSettings) -> ClusterSettings {
+    var settings = settings
+    switch rules {
+    case .recommended?: settings.adoptRecommended()
+    case .paper?:
+      settings.options = settings.options.filter { !$0.needsFastTrack }
+      settings.yieldsUnderContention = false
+    case nil: break
+    }
+    return settings
+  }
+
   func applied(to settings: ClusterSettings) -> ClusterSettings {
-    var settings: ClusterSettings = settings
+    var settings: ClusterSettings = applyingRules(to: settings)
     settings.options[.eager] = appendsEagerly
     settings.options[.direct] = commitsDirectly
     guard let network else { return settings }

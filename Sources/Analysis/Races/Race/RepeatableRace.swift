@@ -206,6 +206,17 @@ public struct RepeatableRace: Sendable {
     jump(over: stepCount, thenSettling: wasIdle)
   }
 
+  /// What a switch leads to: the mode that the run does not have, and from there back to the run's own settings.
+  package var otherRules: RaceOptions.Rules? {
+    guard options.rules == nil else { return nil }
+    return origin.settings.options.isRecommended ? .paper : .recommended
+  }
+
+  package mutating func adopt(_ rules: RaceOptions.Rules?) {
+    let settings = origin.settings
+    change { $0.adopt(rules, over: settings) }
+  }
+
   /// Goes back to the last checkpoint within so many steps, or to the start.
   private mutating func restart(keepingSteps count: Int = 0) {
     checkpoints = Array(checkpoints.prefix(count / Self.stepsPerSlice))

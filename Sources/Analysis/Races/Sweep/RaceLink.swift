@@ -14,12 +14,10 @@ package struct RaceLink: Sendable {
 
   package private(set) var position: RacePosition
   package private(set) var chart: Sweep.Axis?
-  package private(set) var isRecommended: Bool = false
 
   package init(_ script: RepeatableRace, sweeps: RaceSweeps?) {
     position = script.position
     chart = sweeps?.shown.axis
-    isRecommended = sweeps?.isRecommended == true
   }
 
   /// - Parameter text: What follows the marker, without percent-encoding.
@@ -30,7 +28,7 @@ package struct RaceLink: Sendable {
     position.options.commitsDirectly = false
     for part in Self.split(text, at: "/") {
       let halves = Self.split(part, at: "=", maxSplits: 1)
-      if read(halves.first ?? "", value: halves.last ?? "", nodeCount: settings.nodeCount) { continue }
+      if read(halves.first ?? "", value: halves.last ?? "", for: settings) { continue }
       throw CommandFailure(.impossible, "the link's race is damaged at \(SourceText.excerpt(part)); copy the whole link again")
     }
   }
@@ -48,20 +46,24 @@ package struct RaceLink: Sendable {
       parts.append("\(step.followedIdle ? "then" : "amid")=\(step.position),\(step.gap),\(command)")
     }
     if let chart, let name = Self.chartNames[chart] { parts.append("chart=\(name)") }
-    if isRecommended { parts.append("recommended") }
+    if let rules = options.rules { parts.append("rules=\(rules.rawValue)") }
     parts.append("steps=\(position.takenCount)")
     if let count = position.eventCount { parts.append("events=\(count)") }
     return parts.joined(separator: "/")
   }
 
   /// Returns whether the part is valid.
-  private mutating func read(_ name: String, value: String, nodeCount: Int) -> Bool {
+  private mutating func read(_ name: String, value: String, for settings: ClusterSettings) -> Bool {
     let number = Int(clampingText: value) ?? -1
     switch name {
     case "eager": position.options.appendsEagerly = true
     case "direct": position.options.commitsDirectly = true
-    case "recommended": isRecommended = true
-    case "far" where (1...nodeCount).contains(number): position.options.farNode = NodeID(number)
+    // Release 0.8 wrote this word.
+    case "recommended": position.options.adopt(.recommended, over: settings)
+    case "rules":
+      position.options.rules = RaceOptions.Rules(rawValue: value)
+      return position.options.rules != nil
+    case "far" where (1...settings.nodeCount).contains(number): position.options.farNode = NodeID(number)
     case "loss" where (0..<1000).contains(number): position.options.lossPermille = number
     case "steps" where Self.counts.contains(number): position.takenCount = number
     case "events" where Self.counts.contains(number): position.eventCount = number

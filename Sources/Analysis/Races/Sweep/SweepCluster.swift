@@ -10,10 +10,8 @@ public struct SweepCluster: Sendable {
   /// The inputs that make the links as they are in the run.
   private var impairments: [Input] = []
 
-  /// - Parameter isRecommended: Whether to use the settings of real nodes instead of the run's.
-  public init(_ run: Run, options: RaceOptions, isRecommended: Bool = false) {
+  public init(_ run: Run, options: RaceOptions) {
     settings = options.applied(to: run.settings)
-    if isRecommended { settings.adoptRecommended() }
     settings.given = GivenState()
     settings.mutants = []
     settings.recordsDecisions = false

@@ -19,7 +19,7 @@ public struct SiteComparison: Sendable {
   }
 
   /// Eager append is left out, because a lone write takes as long with it as with the tuned settings.
-  public static let modes: [TrackMode] = [.classic, .fast, .tuned, .acks, .direct]
+  public static let modes: [TrackMode] = [.classic, .fast, .tuned, .acks, .direct, .recommended]
 
   public let network: SiteNetwork
   private var outcomes: [TrackMode: [Outcome]] = [:]

@@ -14,6 +14,11 @@ public enum TrackMode: String, Hashable, Sendable {
   case acks
   /// Tuned, with direct commits by acknowledgements or by votes.
   case direct
+  /// The settings of `Config.recommended(id:)`.
+  case recommended
+
+  /// Classic Raft, the paper's rules and the recommended settings.
+  public static let main: [TrackMode] = [.classic, .fast, .recommended]
 
   /// The modes in which the proposer learns of its commit from the leader.
   public static let indirect: [TrackMode] = [.classic, .fast, .eager, .tuned]
@@ -25,6 +30,7 @@ public enum TrackMode: String, Hashable, Sendable {
     case .classic, .fast: break
     case .eager: settings.options[.eager] = true
     case .tuned, .acks, .direct: settings.options = .tuned
+    case .recommended: settings.adoptRecommended()
     }
     settings.options[.direct] = !Self.indirect.contains(self)
     settings.recordsDecisions = false
@@ -40,6 +46,7 @@ extension ClusterSettings {
     settings.fastPath = false
     settings.options[.eager] = false
     settings.options[.direct] = false
+    settings.options[.moveLosers] = false
     settings.mutants = []
     return settings
   }

@@ -217,6 +217,9 @@ extension DirectStep {
     case .votesExpired(let index): Statement("votesExpired", ["index": .number(index)])
     case .handoverHeld(let proposer, _): Statement("handoverHeld", ["proposer": .node(proposer)])
     case .handoverResumed(let proposer): Statement("handoverResumed", ["proposer": .node(proposer)])
+    case .movesOffered(let isOffered): Statement(isOffered ? "movesOffered" : "movesWithdrawn")
+    case .moved(_, let from, let to): Statement("moved", ["from": .number(from), "to": .number(to)])
+    case .moveRefused(let content, let index): Statement("moveRefused", ["proposer": .node(content.node), "index": .number(index)])
     case .handoverExpired(let proposer): Statement("handoverExpired", ["proposer": .node(proposer)])
     }
   }

@@ -41,6 +41,7 @@ extension Explainer {
     let values: String = valuesAt(message.entries.map { ($0.index, value(of: $0).phrase) })
     if message.isCopy { return "a copy of the vote for \(values)" }
     guard message.reject else { return "\(values), term \(message.term)" }
+    if message.isMoveRefusal { return "word that its proposal for index \(message.index) will not commit by a move" }
     if message.rejectHint == 0 { return "a request for the payload of \(values)" }
     // An entry without a term stands for a value that the leader has compacted (rule E7.3).
     let isUnnamed = message.entries.first.map { $0.content.isNone && $0.term == 0 } == true

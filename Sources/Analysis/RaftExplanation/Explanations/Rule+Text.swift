@@ -134,6 +134,8 @@ extension Rule {
       Text(
         "E9", "membership stalls",
         "granted votes carry the commit index too, and a new member restores a snapshot from before it joined.")
+    case .e10:
+      Text("E10", "moving the loser", "the leader appends a proposal that has lost its index at once, at the end of its log.")
     case .majority:
       Text(
         "majority", "Raft paper §5.2", "elections and commits need more than half of the voters, so any two quorums share a voter.",

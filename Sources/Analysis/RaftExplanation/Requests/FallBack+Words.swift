@@ -18,6 +18,9 @@ extension FallBack {
     case .lostIndex(let index, let winner):
       let rival = winner.map(Self.label) ?? "another value"
       return ["it lost index \(index) to \(rival) and was sent again", "it lost index \(index) to \(rival)"]
+    case .moved(let index, let winner):
+      let loss = "it lost index \(index) to \(winner.map(Self.label) ?? "another value")"
+      return ["\(loss), so the leader moved it", loss]
     case .splitVote(let votes, let needed):
       return ["a collision split the votes: it got \(votes), and fast needs \(needed)", "a collision split the votes"]
     case .unreachableVoters(let down, let cutOff, let needed):

@@ -55,6 +55,7 @@ package struct WaitFinder {
     if let holder = copies.handovers.first { return .handover(holder) }
     if let cause = succession(of: leader) { return cause }
     let lastIndex = cluster.node(leader)?.lastLogIndex ?? 0
+    if request.index <= lastIndex, let cause = cause(ofMovingAt: leader, copies) { return cause }
     if copies.proposal != nil && request.index <= lastIndex { return cause(ofRetryingFrom: request.index) }
     let current = copies.messages.filter { item in !item.message.reject && item.message.entries.contains { $0.index > lastIndex } }
     let proposals = current.filter { $0.message.kind == .fastProposal }
@@ -78,6 +79,15 @@ package struct WaitFinder {
   private func undecidedIndex(at leader: NodeID) -> LogIndex? {
     let tallies = cluster.replica(of: leader)?.fastTallies ?? []
     return tallies.first { tally in tally.decided == nil && tally.candidates.contains { request.isCopy($0.entry) } }?.index
+  }
+
+  /// Set if the value has lost its index, and this leader will move it when it arrives (rule E10).
+  private func cause(ofMovingAt leader: NodeID, _ copies: Whereabouts) -> WaitCause? {
+    let term = cluster.running(leader)?.term
+    let proposals = copies.messages.filter { $0.message.kind == .fastProposal && $0.message.to == leader && $0.message.moveTerm == term }
+    if let cause = travel(.proposal, proposals) { return cause }
+    let pending = cluster.replica(of: request.node)?.proposer.pending.first { request.isCopy($0.entry) }
+    return pending?.move.term == term ? causeOfResending(.fastProposal, to: leader) : nil
   }
 
   private func cause(ofRetryingFrom index: LogIndex) -> WaitCause {

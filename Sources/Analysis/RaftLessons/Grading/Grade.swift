@@ -39,7 +39,9 @@ extension Grade {
 }
 
 extension Exercise {
-  func grade(_ attempt: Run, page: Int) -> Grade {
+  func grade(_ attempt: Run, page: Int) -> Grade { asPosed(for: attempt).judge(attempt, page: page) }
+
+  private func judge(_ attempt: Run, page: Int) -> Grade {
     let other: String = "starts from another state"
     switch objection(to: attempt, isHandIn: true) {
     case .otherCluster?: return Grade(.otherStart, "\(other): expected \(settings.line)")

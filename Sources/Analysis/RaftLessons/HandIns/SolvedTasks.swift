@@ -51,8 +51,9 @@ package struct SolvedTasks: Hashable, Sendable {
   package func token(solving exercise: Exercise, lesson: String, task: String) -> String? {
     let candidates = entries.filter { $0.lesson == singleLine(lesson) && $0.task == singleLine(task) }
     return candidates.map { $0.token }.first { token in
-      guard let run = try? ShareToken.open(token).run, exercise.objection(to: run, isHandIn: true) == nil else { return false }
-      return exercise.solvingEvent(in: run, through: run.eventCount) != nil
+      guard let run = try? ShareToken.open(token).run else { return false }
+      let posed = exercise.asPosed(for: run)
+      return posed.objection(to: run, isHandIn: true) == nil && posed.solvingEvent(in: run, through: run.eventCount) != nil
     }
   }
 

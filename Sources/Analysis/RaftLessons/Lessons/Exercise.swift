@@ -14,15 +14,33 @@ public struct Exercise: Hashable, Sendable {
   }
 
   public let task: LessonTask
-  let settings: ClusterSettings
+  private(set) var settings: ClusterSettings
   /// The lesson's events before the task.
-  private let opening: [Input]
+  private var opening: [Input]
+  /// The same without rule E10, if the lesson has that.
+  private var openingWithoutMoves: [Input]?
 
-  /// Creates an exercise that starts at the run's cursor.
-  init(_ task: LessonTask, after run: Run) {
+  /// Creates an exercise that starts at the run's cursor, to which `commands` have led.
+  init(_ task: LessonTask, after run: Run, commands: [Command]) {
     self.task = task
     settings = run.settings
     opening = (0..<run.cursor).compactMap { run.input(of: $0 + 1) }
+    guard settings.options[.moveLosers] else { return }
+    var formerSettings = settings
+    formerSettings.options[.moveLosers] = false
+    var former = Run(settings: formerSettings)
+    for command in commands { _ = try? former.perform(command) }
+    openingWithoutMoves = (0..<former.cursor).compactMap { former.input(of: $0 + 1) }
+  }
+
+  /// The exercise as the release that made a hand-in posed it. The word `recommended` gained rule E9 in 0.7, and E10 in 0.9.
+  func asPosed(for attempt: Run) -> Exercise {
+    guard settings.options.isRecommended, !attempt.settings.options[.moveLosers], let openingWithoutMoves else { return self }
+    var former = self
+    former.opening = openingWithoutMoves
+    former.settings.options[.moveLosers] = false
+    former.settings.options[.avoidMembershipStalls] = attempt.settings.options[.avoidMembershipStalls]
+    return former
   }
 
   /// The number of the lesson's last event before the task.
@@ -32,10 +50,9 @@ public struct Exercise: Hashable, Sendable {
   ///
   /// - Parameter isHandIn: Whether the verbs of a `tolerate` line count as allowed.
   public func objection(to run: Run, isHandIn: Bool = false) -> Objection? {
-    let expected: ClusterSettings = expectedSettings(of: run)
-    if run.settings != expected {
-      if run.settings.line != expected.line { return .otherCluster }
-      if Cluster(settings: run.settings).digest != Cluster(settings: expected).digest { return .otherGivenState }
+    if run.settings != settings {
+      if run.settings.line != settings.line { return .otherCluster }
+      if Cluster(settings: run.settings).digest != Cluster(settings: settings).digest { return .otherGivenState }
     }
     if let offset: Int = opening.indices.first(where: { run.input(of: $0 + 1) != opening[$0] }) { return .otherOpening(event: offset + 1) }
     if task.allowed.isEmpty { return nil }
@@ -44,15 +61,6 @@ public struct Exercise: Hashable, Sendable {
       if let verb: String = run.input(of: event + 1)?.verbName, !allowed.contains(verb) { return .forbidden(verb: verb, event: event + 1) }
     }
     return nil
-  }
-
-  /// In release 0.6, a lesson's word `recommended` did not include rule E9, and attempts from then still count.
-  private func expectedSettings(of run: Run) -> ClusterSettings {
-    var recommended: ClusterSettings = settings
-    recommended.options.formUnion(.recommended)
-    guard recommended == settings else { return settings }
-    recommended.options[.avoidMembershipStalls] = run.settings.options[.avoidMembershipStalls]
-    return recommended
   }
 
   /// The first goal that does not hold at the run's cursor, with a description of what is the case instead.

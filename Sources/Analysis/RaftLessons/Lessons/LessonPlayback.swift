@@ -17,6 +17,8 @@ public struct LessonPlayback: Sendable {
   public private(set) var claimCount = 0
 
   private let file: String
+  /// The commands that have been played.
+  private var commands: [Command] = []
   private var pending: LessonQuestion?
   /// Warnings about prose that seems to contradict the run, unchecked answers and exercises that solve themselves.
   /// Empty unless `checksProse` was set.
@@ -86,6 +88,7 @@ extension LessonPlayback {
           stop = emptyStop(page, number)
         }
         try perform(step)
+        commands.append(step.command)
         if step.command.expectation == nil { stop.commands.append(step.text) }
         if skipsOpening && stops.isEmpty && step.command.description == "settle" { stop.firstEvent = run.cursor }
       case .task(let task):
@@ -108,7 +111,7 @@ extension LessonPlayback {
   }
 
   private mutating func checkedExercise(_ task: LessonTask) throws(ScenarioFailure) -> Exercise {
-    let exercise = Exercise(task, after: run)
+    let exercise = Exercise(task, after: run, commands: commands)
     try exercise.check(after: run, file: file)
     claimCount += task.goals.count
     if checksProse && exercise.solvesItself(after: run) {

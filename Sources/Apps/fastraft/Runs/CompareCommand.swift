@@ -60,8 +60,11 @@ struct Compare: ParsableCommand {
   var sites: String?
 
   @Flag(
-    name: .long, help: "Add direct commits: by acknowledgements only (\"acks\"), and by votes too (\"direct\"). A file always has them.")
+    name: .long, help: "Add direct commits: by acknowledgements only (\"acks\"), and by votes too (\"direct\").")
   var direct: Bool = false
+
+  @Flag(name: .long, help: "Compare classic Raft, the paper's rules and the recommended settings. A file always does.")
+  var recommended: Bool = false
 
   @Flag(name: .long, help: "Measure clusters in which only a bare majority of the nodes is up.")
   var degraded = false
@@ -97,7 +100,7 @@ struct Compare: ParsableCommand {
 
   func run() throws {
     if let networkFile { return try compareSites(SiteNetwork.load(networkFile, sites: sites)) }
-    let modes: [TrackMode] = TrackMode.indirect + (direct ? [.acks, .direct] : [])
+    let modes: [TrackMode] = (recommended ? TrackMode.main : TrackMode.indirect) + (direct ? [.acks, .direct] : [])
     let range = 1...UInt64(seeds)
     let figures: [TrackFigures]
     if degraded {
@@ -131,8 +134,11 @@ struct Compare: ParsableCommand {
   }
 
   private func compareSites(_ reading: TableReading) throws {
+    let modes = direct ? SiteComparison.modes : TrackMode.main
     let report: SiteReport
-    do { report = SiteReport(try SiteComparison(reading.network), reading: reading) } catch { throw Failure.failed(error.description) }
+    do { report = SiteReport(try SiteComparison(reading.network), reading: reading, modes: modes) } catch {
+      throw Failure.failed(error.description)
+    }
     try json ? report.writeJSON() : report.write()
   }
 }

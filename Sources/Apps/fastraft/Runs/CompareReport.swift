@@ -14,10 +14,11 @@ struct CompareReport {
     var window: Int?
     var fast: TrackFigures
     var classic: TrackFigures
-    var eager: TrackFigures
-    var tuned: TrackFigures
+    var eager: TrackFigures?
+    var tuned: TrackFigures?
     var acks: TrackFigures?
     var direct: TrackFigures?
+    var recommended: TrackFigures?
   }
 
   let modes: [TrackMode]
@@ -29,7 +30,8 @@ struct CompareReport {
         json: rows.map {
           Row(
             network: $0.plan.name, proposers: $0.workload.name, lossPercent: Double($0.lossPermille) / 10, fast: $0[.fast],
-            classic: $0[.classic], eager: $0[.eager], tuned: $0[.tuned], acks: $0.figures[.acks], direct: $0.figures[.direct])
+            classic: $0[.classic], eager: $0.figures[.eager], tuned: $0.figures[.tuned], acks: $0.figures[.acks],
+            direct: $0.figures[.direct], recommended: $0.figures[.recommended])
         })
     }
     for plan in NetworkPlan.all where rows.contains(where: { $0.plan == plan }) {
@@ -74,19 +76,20 @@ struct CompareReport {
       return try ReportFormat.write(
         json: rows.map {
           Row(
-            nodes: $0.nodeCount, down: $0.downCount, window: $0.window, fast: $0[.fast], classic: $0[.classic], eager: $0[.eager],
-            tuned: $0[.tuned], acks: $0.figures[.acks], direct: $0.figures[.direct])
+            nodes: $0.nodeCount, down: $0.downCount, window: $0.window, fast: $0[.fast], classic: $0[.classic], eager: $0.figures[.eager],
+            tuned: $0.figures[.tuned], acks: $0.figures[.acks], direct: $0.figures[.direct], recommended: $0.figures[.recommended])
         })
     }
     try Output.line(
       "only a bare majority up, 10 ms between nodes: milliseconds until a follower learns of its commit, median/99th percentile")
+    let compared = modes.filter { [.fast, .eager, .recommended].contains($0) }
     var table: [[String]] = [
-      ["nodes", "down", "window", "committed"] + modes.map(\.rawValue) + ["fast extra", "eager extra"]
+      ["nodes", "down", "window", "committed"] + modes.map(\.rawValue) + compared.map { "\($0.rawValue) extra" }
     ]
     for row in rows {
       let committed: String = modes.map { "\(row[$0].committedCount)/\(row[$0].proposalCount)" }.joined(separator: " ")
       let latencies: [String] = modes.map { pair(row[$0].millisecondsAtProposer) }
-      let extras: [String] = [TrackMode.fast, .eager].map { mode in
+      let extras: [String] = compared.map { mode in
         row.extraMilliseconds(mode).map { ($0 > 0 ? "+" : "") + ReportFormat.number($0) } ?? "-"
       }
       table.append(["\(row.nodeCount)", "\(row.downCount)", "\(row.window)", committed] + latencies + extras)

@@ -43,6 +43,7 @@ extension TrackMode {
     case .tuned: "+"
     case .acks: "o"
     case .direct: "@"
+    case .recommended: "%"
     }
   }
 }

@@ -10,10 +10,13 @@ struct SiteReport {
   private static let shortMilliseconds: Double = 10
 
   let comparison: SiteComparison
+  /// The modes that the text shows. JSON has them all.
+  private let modes: [TrackMode]
   let reading: TableReading
   let leader: Int
 
-  init(_ comparison: SiteComparison, reading: TableReading) {
+  init(_ comparison: SiteComparison, reading: TableReading, modes: [TrackMode]) {
+    self.modes = modes
     self.comparison = comparison
     self.reading = reading
     leader = comparison.bestLeader(.classic)
@@ -55,12 +58,12 @@ struct SiteReport {
   }
 
   private var bars: [[String]] {
-    let longest = Double(SiteComparison.modes.flatMap { comparison[$0, leader: leader].microseconds }.max() ?? 1)
+    let longest = Double(modes.flatMap { comparison[$0, leader: leader].microseconds }.max() ?? 1)
     var rows: [[String]] = []
     for site in [leader] + followers {
       var labels = site == leader ? [names[site], "(leader)"][...] : [names[site]][...]
       rows.append(["", "", "", "", ""])
-      for mode in SiteComparison.modes {
+      for mode in modes {
         let width = Int((wait(at: site, mode) / longest * Self.barWidth).rounded())
         let bar = String(repeating: mode.barMark, count: max(width, 1))
         rows.append([
@@ -72,7 +75,7 @@ struct SiteReport {
   }
 
   private var legend: [[String]] {
-    let rows = SiteComparison.modes.map { [$0.rawValue, ReportFormat.number(comparison[$0, leader: leader].messagesPerWrite), $0.summary] }
+    let rows = modes.map { [$0.rawValue, ReportFormat.number(comparison[$0, leader: leader].messagesPerWrite), $0.summary] }
     return [["mode", "messages", "meaning"]] + rows
   }
 
@@ -80,8 +83,8 @@ struct SiteReport {
     let order = names.indices.sorted {
       comparison[.classic, leader: $0].meanMicroseconds < comparison[.classic, leader: $1].meanMicroseconds
     }
-    let rows = order.map { site in [names[site]] + SiteComparison.modes.map { time(comparison[$0, leader: site].meanMicroseconds) } }
-    return [["leader"] + SiteComparison.modes.map(\.rawValue)] + rows
+    let rows = order.map { site in [names[site]] + modes.map { time(comparison[$0, leader: site].meanMicroseconds) } }
+    return [["leader"] + modes.map(\.rawValue)] + rows
   }
 
   private func time(_ microseconds: Double) -> String {
@@ -99,6 +102,7 @@ extension TrackMode {
     case .tuned: "Fast Raft with the tuned settings"
     case .acks: "direct commits by acknowledgements, as when several sites write"
     case .direct: "direct commits by acknowledgements or votes, whichever is first"
+    case .recommended: "the settings of real nodes, with direct commits"
     }
   }
 }

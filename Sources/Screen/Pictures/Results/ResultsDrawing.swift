@@ -112,7 +112,7 @@ extension RequestResult.Outcome {
     switch self {
     case .fast, .direct: Style(.selfApproved, .bold)
     case .classic, .fellBack: Style(.leaderApproved, .bold)
-    case .retried: Style(.rival, .bold)
+    case .moved, .retried: Style(.rival, .bold)
     case .recovered: Style(.candidate, .bold)
     case .read: Style(.text, .bold)
     case .lost: Style(.fault, .bold)

@@ -70,9 +70,8 @@ extension PlayCard {
     return actions + timeButtons(isPlaying: isPlaying)
   }
 
-  static func sweepButtons(isRecommended: Bool) -> [Button] {
-    let settings = isRecommended ? "Use your settings" : "Use the recommended settings"
-    return [Button(.nextChart, "Next chart"), Button(.otherSettings, settings), Button(.leaveRace, "Back to the race")]
+  static func sweepButtons(otherSettings: String) -> [Button] {
+    [Button(.nextChart, "Next chart"), Button(.otherSettings, "Use " + otherSettings), Button(.leaveRace, "Back to the race")]
   }
 
   private static func leaderButton(in run: Run) -> Button {

@@ -3,6 +3,10 @@ import RaftSimulation
 /// What a `show` line can put in the place of the usual pictures, in a talk or a lesson.
 package enum Exhibit: String, Hashable, Sendable, CaseIterable {
   case results, race, forecast
+  /// A race in which the fast track has the recommended settings.
+  case recommendedRace = "recommended-race"
+
+  package var isRace: Bool { self == .race || self == .recommendedRace }
 
   /// Reads the rest of a `show` line. Returns nil if that names no exhibit.
   package static func read(from reader: inout TokenReader) throws(CommandSyntaxError) -> Exhibit? {
@@ -16,7 +20,7 @@ package enum Exhibit: String, Hashable, Sendable, CaseIterable {
     if settings.isRecorded {
       throw CommandSyntaxError("a recording cannot show the \(rawValue)", expected: "a simulated cluster")
     }
-    if self == .race && !settings.fastPath {
+    if isRace && !settings.fastPath {
       throw CommandSyntaxError("a race needs the fast track", expected: "fast in the cluster line")
     }
   }

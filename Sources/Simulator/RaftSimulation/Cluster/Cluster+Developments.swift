@@ -68,6 +68,9 @@ extension Cluster {
     case .handedOver(let node, let handover):
       return .retried(by: node, EntryValue(Entry(data: handover.payload)), from: handover.lostIndex, to: nil)
     case .direct(let node, let fact):
+      if case .moved(_, let from, let to) = fact.step {
+        return self.node(node)?.logEntry(at: to).map { .moved(by: node, EntryValue($0), from: from, to: to) }
+      }
       guard let commit = fact.step.commit, commits[commit.indexes.lowerBound]?.event != record.number else { return nil }
       return .countedDirectly(by: node, commit.indexes, commit.track, commit.count)
     case .decision(let node, .roleChanged(let role, let term, let leader)):

@@ -29,6 +29,8 @@ package indirect enum Development: Hashable, Sendable {
   case countedDirectly(by: NodeID, ClosedRange<LogIndex>, CommitTrack, QuorumCount)
   /// A proposal lost its index. It goes to the index `to`, or without one to the leader.
   case retried(by: NodeID, EntryValue, from: LogIndex, to: LogIndex?)
+  /// The leader appended a proposal that had lost its index at a later one.
+  case moved(by: NodeID, EntryValue, from: LogIndex, to: LogIndex)
   case readAnswered(request: Int)
 
   // Leadership.
@@ -66,7 +68,7 @@ package indirect enum Development: Hashable, Sendable {
     case .committed(_, _, let isFast): isFast ? .commitFast : .commitClassic
     case .recommitted, .duplicated: .commitClassic
     case .countedDirectly: .directCommit
-    case .retried: .retry
+    case .retried, .moved: .retry
     case .readAnswered: .read
     case .elected: .election
     case .voteSplit, .candidacyFailed, .steppedDown: .setback

@@ -46,6 +46,8 @@ public struct FallBack: Hashable, Sendable {
     }
   }
 
+  var isMove: Bool { if case .moved = cause { true } else { false } }
+
   /// The index that another value won, if that is the cause.
   package var lostIndex: LogIndex? { if case .lostIndex(let index, _) = cause { index } else { nil } }
 }

@@ -88,6 +88,12 @@ package struct RequestRecord: Sendable {
 
   package var isRead: Bool { if case .read = subject { true } else { false } }
 
+  /// The leader's move of the value, if it is committed as a moved entry (rule E10).
+  package func move(in commits: CommitHistory) -> FallBack? {
+    guard commit != nil, let move = fallBacks.last(where: { $0.isMove }) else { return nil }
+    return commits[index]?.entry.content.isMoved == true ? move : nil
+  }
+
   /// The last time that another value won the index that this one was proposed for.
   package var lostIndex: FallBack? { fallBacks.last { $0.lostIndex != nil } }
 }

@@ -38,6 +38,9 @@ public struct OptionalSettings: Hashable, Sendable, ExpressibleByArrayLiteral {
     set { bits = newValue ? bits | Self.tuned.bits : bits & ~Self.tuned.bits }
   }
 
+  /// Whether all of ``recommended`` is on.
+  package var isRecommended: Bool { bits & Self.recommended.bits == Self.recommended.bits }
+
   /// The settings that are on, and that the word `tuned` does not already stand for.
   package var namedSeparately: [OptionalSetting] { isTuned ? enabled.filter { !Self.tuned[$0] } : enabled }
 

@@ -119,7 +119,7 @@ extension Transition {
       return (after.settings.options[.boundProposals] ? isMinority : !isReported) && now(id) { $0.leadership?.fast.noop == index }
     case .fastTrackOpened(let commit, let barrier): return barrier <= commit && now(id) { $0.log.committed >= commit }
     case .fastTrackClosed: return ever(id) { $0.fastTrackClosedReason != nil } || after.commits.lastIndex > before.commits.lastIndex
-    case .proposalSettled(.committed(let content, let index)): return after.commits[index]?.entry.content == content
+    case .proposalSettled(.committed(let content, let index)): return after.commits[index]?.entry.content.original == content
     case .proposalSettled(.reproposed(let content, let from, _)): return after.commits[from].map { $0.entry.content != content } == true
     case .proposalSettled(.unknown(let content, let index)):
       guard after.settings.options[.boundProposals] && record.facts.hasTick else {

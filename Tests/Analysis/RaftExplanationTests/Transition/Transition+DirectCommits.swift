@@ -27,6 +27,11 @@ extension Transition {
     case .handoverResumed(let proposer):
       let isAppended = now(id) { $0.role == .leader && $0.log.lastIndex > before.node(id)?.lastLogIndex ?? 0 }
       return was(id) { handovers($0, proposer) > 0 } && (isAppended || sends(id) { $0.kind == .propose && $0.from == proposer })
+    case .movesOffered(let isOffered):
+      return was(id) { $0.leadership?.moves.isOffered != isOffered } && now(id) { $0.leadership?.moves.isOffered != !isOffered }
+    case .moved(let content, let from, let to):
+      return from < to && now(id) { $0.log.entry(at: from)?.content != content && $0.log.entry(at: to)?.content == content.moved }
+    case .moveRefused(let content, _): return !after.commits.records.contains { $0.entry.content == content.moved }
     case .handoverExpired(let proposer):
       return record.facts.hasTick && was(id) { old in now(id) { handovers($0, proposer) < handovers(old, proposer) } }
     }

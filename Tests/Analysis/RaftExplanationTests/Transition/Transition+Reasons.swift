@@ -17,6 +17,8 @@ extension Transition {
     case .reportedTaken(let index): ever(id) { $0.proposer.taken >= index }
     case .roomForForwarded(let first, let last):
       now(id) { $0.log.lastIndex + 1 == first && $0.proposer.contention.unplacedCount == Int(last - first + 1) }
+    case .roomForMoved(let index):
+      after.commits.records.contains { $0.entry.content.isMoved && $0.entry.content.node == id && $0.index <= index }
     case .aimsAhead(let losses): losses > 1 && was(id) { $0.proposer.pending.contains { $0.attempt == losses } }
     case .lacksPayload(let index, let content):
       after.node(id)?.entry(at: index)?.content != content

@@ -58,7 +58,7 @@ struct StateEncodingTests {
   /// The states of a leader that has moved one loser and cannot move another yet, and of their proposer.
   private static func moveStates() throws -> [Any] {
     var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 recommended"))
-    let lines = ["campaign 1", "settle", "propose 1 x", "propose 2 y", "deliver 2>1", "transfer 3", "propose 2 z", "deliver 2>1"]
+    let lines = ["campaign 1", "settle", "propose 1 x", "propose 2 y", "deliver 2>1", "transfer 3", "propose 2 z", "deliver all 2>1"]
     for line in lines { try run.perform(line: line) }
     return [try #require(run.cluster.running(1)?.replica.leadership), try #require(run.cluster.running(2)?.replica.proposer)]
   }

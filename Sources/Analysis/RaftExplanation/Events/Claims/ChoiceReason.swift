@@ -19,6 +19,8 @@ enum ChoiceReason: Hashable, Sendable {
   case reportedTaken(index: LogIndex)
   /// The node leaves one index for each proposal that it has forwarded and does not count as appended.
   case roomForForwarded(first: LogIndex, last: LogIndex)
+  /// The node expects the leader to move its earlier proposals up to this index.
+  case roomForMoved(index: LogIndex)
   case aimsAhead(losses: Int)
 
   // MARK: Waiting, or not waiting
@@ -56,6 +58,7 @@ enum ChoiceReason: Hashable, Sendable {
     case .reportedTaken(let index): Statement("skipsReportedIndex", ["node": node, "index": .number(index)])
     case .roomForForwarded(let first, let last):
       Statement("roomForForwarded", ["node": node, "first": .number(first), "last": .number(last)])
+    case .roomForMoved(let index): Statement("roomForMoved", ["node": node, "index": .number(index)])
     case .aimsAhead(let losses): Statement("aimsAhead", ["node": node, "losses": .count(losses)])
     case .lacksPayload(let index, _): Statement("knowsOnlyID", ["node": node, "index": .number(index)])
     case .payloadRequested(let voter, let message, _):

@@ -72,6 +72,7 @@ struct ReasonFinder {
     if node.proposer.pending.contains(where: { $0.entry.index == previous }) { return [.ownProposal(index: previous)] }
     if let slot = node.slots.entry(at: previous) { return [.selfApproved(index: previous, content: slot.content)] }
     if node.proposer.taken >= previous { return [.reportedTaken(index: previous)] }
+    if node.proposer.reserved == previous { return [.roomForMoved(index: previous)] }
     let yields = node.config.yieldsUnderContention
     if attempt > 2 && node.role == .follower && (yields || node.config.avoidsStalls) { return [.aimsAhead(losses: attempt - 1)] }
     // The core does not expose its count of forwarded proposals. A retry can also follow a reported commit or be limited by the window.

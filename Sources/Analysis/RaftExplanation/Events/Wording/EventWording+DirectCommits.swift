@@ -1,7 +1,7 @@
 import Raft
 import RaftSimulation
 
-/// The event-log lines for rules E6 and E7.
+/// The event-log lines for rules E6, E7 and E10.
 extension EventWording {
   func line(for step: DirectStep, of node: NodeID) -> Line {
     let name = nodeName(node)
@@ -47,6 +47,17 @@ extension EventWording {
     case .handoverExpired(let proposer):
       return line(node, "drops \(whose(proposer, at: node)) handover, because the proposal has expired", .refused, .e7)
         .because("A proposal lasts two election timeouts, so that a write is not applied long after its client gave up.")
+    case .movesOffered(true):
+      return line(node, "offers to move the losers of collisions", .neutral, .e10).because("Every member has said that it allows moves.")
+    case .movesOffered(false):
+      return line(node, "stops offering to move the losers of collisions", .neutral, .e10)
+        .because("A leader offers moves only while it has other members, and all of them say that they allow moves.")
+    case .moved(let content, let from, let to):
+      return line(node, "moves \(explainer.quoted(content)) to index \(to), because another value won index \(from)", .decision, .e10)
+        .because("The proposer need not send it again. The moved entry gets no votes, and needs a majority of acknowledgements.")
+    case .moveRefused(let content, let index):
+      return line(node, "tells \(nodeName(content.node)) that its proposal for index \(index) will not commit by a move", .refused, .e10)
+        .because("A proposer may hand a losing value to the leader only once no moved entry for it can commit.")
     }
   }
 

@@ -24,6 +24,7 @@ extension EventWording {
     case .roomForForwarded(let first, let last):
       "\(name) leaves \(indexRange(first, last)) free for \(first == last ? "a proposal" : "proposals") that it forwarded to the leader "
         + "earlier. It has forwarded more than it has seen appended, and cannot tell a lost proposal from a late one"
+    case .roomForMoved(let index): "\(name) skips index \(index), because the leader may move one of its earlier proposals there"
     case .aimsAhead(let losses):
       "The proposal has lost \(losses) indexes, so \(name) aims further ahead: the leader's log may grow while the retry is in flight"
     case .lacksPayload(_, let content):

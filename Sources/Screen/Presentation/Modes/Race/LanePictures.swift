@@ -21,7 +21,8 @@ struct LanePictures {
 
   static func lanes(of mode: RaceMode, latest: RaceRow?) -> [LanePictures] {
     let race = mode.race
-    let fastTitle = mode.script.options.commitsDirectly ? "Fast + direct" : "Fast track"
+    var fastTitle = mode.script.options.commitsDirectly ? "Fast + direct" : "Fast track"
+    if race.fast.settings.options.isRecommended { fastTitle = "Recommended" }
     return [
       LanePictures(
         title: StyledText(fastTitle, .selfApproved, .bold), run: race.fast, start: latest?.fast.proposedByEvent ?? race.fast.cursor),

@@ -19,10 +19,9 @@ struct RaceMode: Sendable {
   private static let chartKeyHints: [KeyHintSpec] = [
     KeyHintSpec(.nextPane, label: "by load, loss or proposer", help: "Show the next chart: by load, by message loss or by proposer."),
     KeyHintSpec(.previousPane, label: "previous chart", help: "Show the previous chart.", place: .help),
-    KeyHintSpec(.recommended, label: "recommended", help: "Measure with the settings of real nodes, or with your run's again."),
   ]
   /// The keys of a race that also work in its sweep.
-  private static let sharedActions: [Action] = [.nextNetwork, .loseMore, .eagerAppend, .directCommits, .export, .help]
+  private static let sharedActions: [Action] = [.recommended, .nextNetwork, .loseMore, .eagerAppend, .directCommits, .export, .help]
   private static let sweepKeyHints: [KeyHintSpec] =
     [KeyHintSpec(.leave, label: "back", help: "Return to the race.")] + chartKeyHints + [
       KeyHintSpec(.nextWave, .previousWave, label: "charts", help: "Show the next or the previous chart.", place: .help),
@@ -42,6 +41,7 @@ struct RaceMode: Sendable {
     KeyHintSpec(.contend, label: "two at once", help: "In each cluster, make two followers propose at the same time."),
     KeyHintSpec(.killLeader, label: "crash leader", help: "Crash the leader of each cluster."),
     KeyHintSpec(.partition, label: "partition", help: "Partition both clusters."),
+    KeyHintSpec(.recommended, label: "rules", help: "Switch between the paper's rules and the recommended settings.", place: .help),
     KeyHintSpec(.nextNetwork, label: "network", help: "Rerun the race with different network latencies.", place: .help),
     KeyHintSpec(.loseMore, label: "loss", help: "Rerun the race with more message loss.", place: .help),
     KeyHintSpec(
@@ -61,7 +61,7 @@ struct RaceMode: Sendable {
   ]
   private static let bindings = [
     KeyBinding(onTop: [.character("w")], .sweep, "In race mode: chart when the fast track wins, by load, loss and proposer."),
-    KeyBinding(onTop: [.character("r")], .recommended, "In the charts of a race: toggle the recommended settings."),
+    KeyBinding(onTop: [.character("r")], .recommended, "In race mode: switch between the paper's rules and the recommended settings."),
     KeyBinding(onTop: [.character("d")], .loseMore, "In race mode: rerun with more message loss."),
     KeyBinding(onTop: [.character("n")], .nextNetwork, "In race mode: rerun with different network latencies."),
     KeyBinding(
@@ -119,8 +119,9 @@ struct RaceMode: Sendable {
   /// Creates a race and runs it to the end.
   ///
   /// - Parameter proposer: The node that proposes if the run has no proposal.
-  init(settled run: Run, proposer: NodeID) {
+  init(settled run: Run, proposer: NodeID, rules: RaceOptions.Rules? = nil) {
     var script = RepeatableRace(finishing: run, proposer: proposer)
+    if rules != nil { script.adopt(rules) }
     while script.backlog > 0 { script.work() }
     self.script = script
     report = RaceReport(script)
@@ -130,7 +131,7 @@ struct RaceMode: Sendable {
     let script = RepeatableRace(replaying: run, to: link.position)
     self.script = script
     report = RaceReport(script)
-    if let chart = link.chart { sweeps = RaceSweeps(script, axis: chart, isRecommended: link.isRecommended) }
+    if let chart = link.chart { sweeps = RaceSweeps(script, axis: chart) }
   }
 
   var linkEnding: String { RaceLink(script, sweeps: sweeps).text }
@@ -216,13 +217,12 @@ struct RaceMode: Sendable {
     case .leave, .sweep: sweeps = nil
     case .nextPane, .nextWave: sweeps?.turn(by: 1)
     case .previousPane, .previousWave: sweeps?.turn(by: -1)
-    case .recommended: sweeps = RaceSweeps(script, axis: current.shown.axis, isRecommended: !current.isRecommended)
     case .export:
       sweeps?.complete()
       return [.open(PromptOverlay(.command, text: "export svg race sweep.svg"))]
-    case .nextNetwork, .loseMore, .eagerAppend, .directCommits:
+    case .recommended, .nextNetwork, .loseMore, .eagerAppend, .directCommits:
       _ = handleInRace(press, in: &session)
-      sweeps = RaceSweeps(script, axis: current.shown.axis, isRecommended: current.isRecommended)
+      sweeps = RaceSweeps(script, axis: current.shown.axis)
     default: return [.inform("\(KeyName.text(press.key)) does nothing here; \(session.keys.name(of: .leave)) returns to the race")]
     }
     return []
@@ -287,6 +287,9 @@ struct RaceMode: Sendable {
       script.change { $0.lossPermille = Self.next(after: $0.lossPermille, in: Self.losses) }
       let loss: Int = script.options.lossPermille
       session.tell("race restarted: " + (loss == 0 ? "the network drops no messages" : "the network drops \(loss / 10)% of messages"))
+    case .recommended:
+      script.adopt(script.otherRules)
+      session.tell("race restarted with " + (script.options.rules?.phrase ?? "your run's settings"))
     case .nextNetwork: changeNetwork(in: &session)
     case .directCommits:
       script.change { $0.commitsDirectly.toggle() }

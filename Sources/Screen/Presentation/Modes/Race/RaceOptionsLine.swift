@@ -33,8 +33,10 @@ struct RaceOptionsLine {
       Item(actions: [.eagerAppend], labels: ["eager append: ", "eager: ", "eager: "], value: isEager ? "on" : "off"),
       Item(actions: [.directCommits], labels: ["direct commits: ", "direct: ", "direct: "], value: options.commitsDirectly ? "on" : "off"),
     ]
-    let recommended = Item(actions: [.recommended], labels: ["settings: ", "settings: ", ""], value: "recommended")
-    self.items = items + (mode.sweeps?.isRecommended == true ? [recommended] : protocolItems)
+    let isRecommended = mode.race.fast.settings.options.isRecommended
+    let isPaper = mode.race.fast.settings.options.filter { $0.needsFastTrack } == []
+    let rules = Item(actions: [.recommended], labels: ["mode: ", "mode: ", ""], value: isRecommended ? "recommended" : "paper's rules")
+    self.items = items + (isRecommended || isPaper ? [rules] : protocolItems)
   }
 
   func draw(in rect: Rect, on canvas: inout Canvas) {

@@ -43,6 +43,8 @@ struct RaceResults {
 
   /// The result in the user's run if, as far as it has come, it contradicts the race's.
   private func differingOriginal(of row: RaceRow) -> RequestResult? {
+    // Under other rules, a difference is what the race is meant to show.
+    guard mode.script.options.rules == nil else { return nil }
     guard let original = mode.script.originalResult(of: row), original.outcome != .waiting else { return nil }
     guard let fast = mode.race.result(of: row, on: .fast), fast.committedAfter != nil else { return nil }
     guard fast.isAnswered else { return original.committedAfter == fast.committedAfter ? nil : original }

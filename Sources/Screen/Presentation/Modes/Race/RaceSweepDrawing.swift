@@ -9,14 +9,16 @@ import TextFormats
 /// Lays out a sweep: its chart, and a sentence that says where the fast track stops winning.
 struct RaceSweepDrawing {
   private let sweep: Sweep
-  private let isRecommended: Bool
+  private let rules: RaceOptions.Rules?
+  private let otherRules: RaceOptions.Rules?
   private let glyphs: GlyphSet
 
   private static let question: String = "When does the fast track win?"
 
   init(_ sweeps: RaceSweeps, glyphs: GlyphSet) {
     sweep = sweeps.shown
-    isRecommended = sweeps.isRecommended
+    rules = sweeps.rules
+    otherRules = sweeps.otherRules
     self.glyphs = glyphs
   }
 
@@ -47,12 +49,12 @@ struct RaceSweepDrawing {
     canvas.place(chart.scene(title: title, key: "\(clusterText) \(sweep.spreadText)"), in: rect)
     let sentences = conclusion.map { $0.plain }
     var card = PlayCard(lead: sentences.first ?? Self.question, detail: sentences.dropFirst().joined(separator: " "))
-    card.buttons = PlayCard.sweepButtons(isRecommended: isRecommended)
+    card.buttons = PlayCard.sweepButtons(otherSettings: otherRules?.phrase ?? "your settings")
     canvas.hosted.play = card
   }
 
   private var settingsText: String {
-    let owner = isRecommended ? "the recommended settings" : "your run's settings"
+    let owner = rules?.phrase ?? "your run's settings"
     let yields = sweep.cluster.settings.yieldsUnderContention
     return "\(owner): proposers \(yields ? "leave" : "stay on") the fast track when they collide"
   }

@@ -36,14 +36,15 @@ struct ExhibitPicture: Sendable {
       content = (isLesson ? nil : Self.comparison(of: run)).map { .comparison($0) } ?? .results
     case .forecast: content = .forecast(ElectionForecast(completing: run.cluster))
     case .race: content = .race(Self.race(of: run))
+    case .recommendedRace: content = .race(Self.race(of: run, rules: .recommended))
     }
   }
 
-  private static func race(of run: Run) -> RaceMode {
+  private static func race(of run: Run, rules: RaceOptions.Rules? = nil) -> RaceMode {
     // A race replays its whole branch, and the audience has not seen the rest of this one.
     var past = run
     past.fork()
-    return RaceMode(settled: past, proposer: run.nodeIDs.first { $0 != run.leaderID } ?? 1)
+    return RaceMode(settled: past, proposer: run.nodeIDs.first { $0 != run.leaderID } ?? 1, rules: rules)
   }
 
   /// Nil unless the run has the fast track and a few requests, all of them writes.

@@ -58,7 +58,7 @@ package struct TalkHandout: Sendable {
     var context = screen.context()
     context.backgroundRace = backgroundRace
     let picture = ExhibitPicture(exhibit, of: run, context)
-    let sentence = picture.banner.map { $0.text + (exhibit == .race ? ". " : " ") + picture.detail }
+    let sentence = picture.banner.map { $0.text + (exhibit.isRace ? ". " : " ") + picture.detail }
     let rows = draw(picture, asScene: false, context).buffer.picture().split(separator: "\n")
     let scenes = draw(picture, asScene: true, context).hosted.pictures.map { $0.picture }
     return Slide(stop: stop, sentence: sentence, table: rows.joined(separator: "\n"), scenes: scenes)
