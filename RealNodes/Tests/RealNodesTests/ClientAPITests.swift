@@ -120,7 +120,7 @@ import Testing
     }
   }
 
-  @Test("Eager appends and handovers have their own counters") func fastTrackMetrics() async throws {
+  @Test("Eager appends and moves have their own counters") func fastTrackMetrics() async throws {
     try await ServerProcesses.with { servers in
       func total(_ series: String) async throws -> Int {
         var lines: [Substring] = []
@@ -138,7 +138,7 @@ import Testing
         await withTaskGroup(of: Void.self) { group in
           for node in 1...3 { group.addTask { _ = await servers.ask(node, "keys/key", put: "together") } }
         }
-        return try await min(total("raft_handovers_total"), total("raft_eager_appends_total")) > 0
+        return try await min(total("raft_moves_total"), total("raft_eager_appends_total")) > 0
       }
       let overdue = try await total("overdue")
       #expect(try await total("raft_eager_appends_total") > overdue)

@@ -50,6 +50,7 @@ final class PrometheusMetrics: MetricsFactory {
     "raft_eager_appends_total": "Indexes that the leader decided at once. They can still commit on the fast track.",
     "raft_elections_total": "Elections started by this node.",
     "raft_fall_backs_total": "Indexes decided without a quorum of votes, other than eager appends, by cause.",
+    "raft_moves_total": "Fast proposals that lost their index, and that this node appended at a later one as leader.",
     "raft_handovers_total": "Fast proposals that lost their index and continued on the classic track.",
     "raft_has_leader": "1 if this node knows a leader.",
     "raft_has_problem": "1 if this node's status names a problem.",
