@@ -97,6 +97,8 @@ public struct ClientView: Hashable, Sendable {
   /// The value, or `read k`.
   public var label: String
   public var state: State
+  /// The older writes that still wait at the same node.
+  package var earlierLabels: [String] = []
 
   public init(label: String, state: State) {
     self.label = label

@@ -78,7 +78,11 @@ extension Cluster {
       // Most requests were answered long ago, and copying one is slow.
       if let answerEvent = records[position].answer?.event, answerEvent < latestEvent { continue }
       let request = records[position]
-      if clients[request.node]?.state == .waiting { continue }
+      if clients[request.node]?.state == .waiting {
+        let isWaiting = request.answer == nil && request.loss == nil && !request.isRead
+        if isWaiting { clients[request.node]?.earlierLabels.insert(values.label(request.value.displayText), at: 0) }
+        continue
+      }
       var state = ClientView.State.waiting
       if request.answer != nil {
         state = .answered

@@ -80,7 +80,9 @@ import Testing
       let counted = reader.nodes(marked: "●", in: column)
       // In the last column, "2 reports" begins one cell early.
       let wider = LogsReader.Column(index: column.index, span: column.span.lowerBound - 1..<column.span.upperBound)
-      let demand = reader.counter.flatMap { reader.text(in: wider, y: $0.y).prefixMatch(of: /(\d)(vote|ack|rep)/) }
+      let demand = reader.counter.flatMap {
+        reader.text(in: wider, y: $0.y).replacing("nodes", with: "rep").prefixMatch(of: /(\d)(vote|ack|rep)/)
+      }
       guard let counter = reader.counter, let demand, let raft = cluster.running(counter.id) else {
         if !counted.isEmpty { errors.append("index \(column.index) has marks, but no tally") }
         let isCounting = cluster.nodes.contains { $0.raft?.role == .leader && entry(of: $0, at: column.index)?.sign == "[" }

@@ -101,7 +101,9 @@ package struct LifeReader: Sendable {
     let former = cause
     cause = event.isLast ? nil : WaitFinder(request, in: cluster).cause
     event.changesCause = cause != former
-    if record.isUsersAction || !record.developments.isEmpty { checkedCauses = [:] }
+    // While the same faults stand, the wait is one wait, even once it is too late to repair them.
+    let isSameObstruction = if case .obstructed? = cause { !event.changesCause } else { false }
+    if !isSameObstruction && (record.isUsersAction || !record.developments.isEmpty) { checkedCauses = [:] }
     if request.index != 0 && life.indexes.last != request.index { life.indexes.append(request.index) }
     life.messages.formUnion(event.messages(following: life.messages))
     steps.read(event, at: record.time - startTime, messages: life.messages)
@@ -131,9 +133,10 @@ package struct LifeReader: Sendable {
 extension LifeReader {
   package func isCopy(_ entry: Entry) -> Bool { request.isCopy(entry) }
 
-  /// Where the copies are. Empty if there are none.
+  /// Where the copies are. Empty if none can still commit.
   package func whereabouts(in run: Run) -> String {
-    request(in: run).map { Whereabouts(of: $0, in: run.cluster).text } ?? ""
+    if let row = life.row, row < run.requestCount, run.cluster.requestHistory.records[row].loss != nil { return "" }
+    return request(in: run).map { Whereabouts(of: $0, in: run.cluster).text } ?? ""
   }
 
   /// The "why not" question that is about this request.

@@ -43,7 +43,9 @@ struct LifeWaits: Sendable {
   func listed(under steps: [RequestLife.Step]) -> [RequestLife.Wait] {
     waits.map { wait in
       var listed = wait
-      listed.step = steps.lastIndex { $0.event <= wait.events.lowerBound } ?? 0
+      // A step of several nodes is dated by the last of them, when the first replies are already in flight.
+      let event = wait.isTravel ? wait.events.upperBound - 1 : wait.events.lowerBound
+      listed.step = steps.lastIndex { $0.event <= event } ?? 0
       return listed
     }
   }

@@ -21,6 +21,8 @@ struct NodeBadges {
   let glyphs: GlyphSet
 
   private static let timerWidth: Int = 9
+  /// Leaves room for a waiting client.
+  private static let shortTimerWidth: Int = 7
   private static let readWidthMax: Int = 10
   private static let siteWidths: [Int] = [24, 16, 10]
 
@@ -109,7 +111,12 @@ struct NodeBadges {
       }
     guard client.state == .waiting else { return Badge(forms: [StyledText("client: ", .dim) + state, state]) }
     let brief = state + StyledText(" waits", .dim)
-    return Badge(forms: [StyledText("client waits: ", .dim) + state, brief], inPlaceOfRole: node.role == .follower ? brief : nil)
+    var forms = [StyledText("client waits: ", .dim) + state, brief]
+    if !client.earlierLabels.isEmpty {
+      let earlier = client.earlierLabels.map { values[$0] + ", " }.joined()
+      forms.insert(StyledText(earlier, .text, .bold) + state + StyledText(" wait", .dim), at: 0)
+    }
+    return Badge(forms: forms, inPlaceOfRole: node.role == .follower ? brief : nil)
   }
 
   private func site(of node: NodeView) -> Badge? {
@@ -118,9 +125,10 @@ struct NodeBadges {
   }
 
   private func timer(of node: NodeView) -> Badge? {
-    guard let bar = node.timerBar(width: Self.timerWidth, role: .dim) else { return nil }
+    let sharesLine = node.client?.state == .waiting && look.traits.choosesDetails
+    guard let bar = node.timerBar(width: sharesLine ? Self.shortTimerWidth : Self.timerWidth, role: .dim) else { return nil }
     let isUrgent = node.role == .follower && (view.leader == nil || !look.traits.choosesDetails)
-    return Badge(forms: [StyledText("timer ", .dim) + bar, bar], inPlaceOfRole: isUrgent ? bar : nil)
+    return Badge(forms: sharesLine ? [bar] : [StyledText("timer ", .dim) + bar, bar], inPlaceOfRole: isUrgent ? bar : nil)
   }
 
   private func vote(of node: NodeView) -> Badge? {

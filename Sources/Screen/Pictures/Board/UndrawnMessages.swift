@@ -47,6 +47,7 @@ struct UndrawnMessages {
       forms.append("not drawn: " + parts.joined(separator: ", "))
     }
     let total = groups.reduce(0) { $0 + $1.count }
+    if groups.count == 1 && kinds.isEmpty { forms.append("\(total) more" + groups[0].text.drop { $0 != " " }) }
     return (forms + ["not drawn: \(total)", "\(total) more"]).map { StyledText($0, .dim) }
   }
 

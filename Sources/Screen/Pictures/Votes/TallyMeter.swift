@@ -34,7 +34,9 @@ struct TallyMeter {
   /// The words before the demand.
   func openings(of counter: String) -> [String] {
     let needs = counter + " needs"
-    if countsReports { return tally.isSpent ? [counter + " recovered from", counter + " took"] : [counter + " must recover at", needs] }
+    if countsReports {
+      return tally.isSpent ? [counter + " recovered from", counter + " took"] : [counter + " recovers what", counter + " keeps"]
+    }
     let isForChoice = tally.purpose == .fastTrack && tally.outcome == .open && tally.obstacle != nil
     return isForChoice ? [counter + " chooses after", needs] : [needs]
   }
@@ -46,6 +48,10 @@ struct TallyMeter {
       return ["\(halves[0]) new, \(halves[1]) old", "\(halves[0])+\(halves[1]) \(noun)s", "\(halves[0])+\(halves[1])"]
     }
     guard let needed else { return [noun + "s"] }
+    if countsReports && !tally.isSpent {
+      let verb = needed == 1 ? "reports" : "report"
+      return ["\(counted(needed, "node")) \(verb)", "\(needed) \(verb)", "\(needed) rep."]
+    }
     return [counted(needed, noun), "\(needed) \(noun.prefix(3))."]
   }
 

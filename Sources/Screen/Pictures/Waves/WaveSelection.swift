@@ -54,6 +54,7 @@ struct WaveSelection {
     let justSent = news.filter { $0.fan?.first.sentIn ?? 0 > priorities.stepStart }
     // What follows a request's commit says less than the way there.
     add(justSent.filter { $0.fan?.first.content.value != priorities.request?.label }.sorted { $0.isOpening && !$1.isOpening })
+    add(moving.filter { $0.fan?.isCommitIndex == true && $0.fan?.first.sentIn == priorities.request?.commitEvent })
     if let request = priorities.request { addDelays(of: request, among: all) }
     add(justSent)
     let commits = all.suffix(Self.recentColumnCount).filter { $0.commits(after: priorities.stepStart) }

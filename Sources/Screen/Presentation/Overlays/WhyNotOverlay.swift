@@ -149,7 +149,7 @@ struct WhyNotOverlay: ListDialog {
     case .elect(let node): "elect \(nodeName(node))"
     case .fastTrack: "fast track"
     case .read(let number): "read \(number)"
-    case .lag(let node): "\(nodeName(node)) lags"
+    case .lag(let node): "catch up \(nodeName(node))"
     }
   }
 }
