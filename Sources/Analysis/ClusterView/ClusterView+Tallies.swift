@@ -27,7 +27,10 @@ extension ClusterView {
     let proposer = current.lazy.compactMap { $0.proposer }.first { id in counters.contains { $0.id == id } }
     guard let counter = chosen ?? proposer ?? latest?.id else { return nil }
 
-    let own = Self.currentPhase(of: current.filter { $0.counter == counter })
+    var own = Self.currentPhase(of: current.filter { $0.counter == counter })
+    let isBusy = indexes.count { index in own.contains { $0.indexes?.contains(index) == true } } > 1
+    // Beside another count, the votes of a choice would seem to be still needed.
+    if isBusy && !keepsChoices { own.removeAll { $0.isSpent && $0.purpose == .fastTrack } }
     var result = IndexTallies(counter: counter)
     for index in indexes {
       result.byIndex[index] = Self.deciding(among: own.filter { $0.indexes?.contains(index) == true }, since: start)
@@ -55,7 +58,7 @@ extension ClusterView {
     if let decided = tallies.first(where: { $0.outcome != .open }) { return decided }
     guard let acks = tallies.first(where: { $0.purpose == .replication }) else { return tallies.first }
     guard let votes = tallies.first(where: { $0.purpose == .fastTrack && $0.fastQuorum != nil }) else { return acks }
-    if votes.obstacle == nil { return votes.has(.inFlight) || !acks.hasReplies ? votes : acks }
+    if votes.obstacle == nil && !votes.isSpent { return votes.has(.inFlight) || !acks.hasReplies ? votes : acks }
     return votes.decidedIn > start && !acks.has(.counted) ? votes : acks
   }
 }
@@ -64,7 +67,10 @@ extension VoteTally {
   /// Whether the leader has made its choice from these votes or reports, and they can do no more.
   package var isSpent: Bool {
     if purpose == .election { return outcome != .open }
-    return outcome == .open && obstacle != nil && options.contains { $0.isChosen }
+    guard outcome == .open, let chosen = options.first(where: { $0.isChosen }) else { return false }
+    // A vote for a rival is final, even while it is in flight.
+    let opponents = options.filter { !$0.isChosen }.flatMap { $0.marks }.filter { [.counted, .inFlight, .late].contains($0.value) }
+    return obstacle != nil || chosen.marks.count - opponents.count < fastQuorum ?? 0
   }
 
   /// A choice is of interest only among rivals, and reports only once another node has made one.

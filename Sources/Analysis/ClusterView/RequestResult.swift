@@ -45,6 +45,8 @@ public struct RequestResult: Hashable, Sendable {
   public var steps: [Step] = []
   /// The number of message delays until the commit. Nil for a read, and until the value is committed.
   public var committedAfter: Int?
+  /// Whether a timer after that many delays led to the commit.
+  package var isCommittedByTimer: Bool = false
   public var isAnswered: Bool = false
   /// The ways to give the reason for the outcome, longest first.
   public var reasons: [String] = []

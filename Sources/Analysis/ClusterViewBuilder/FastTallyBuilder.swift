@@ -132,8 +132,10 @@ struct FastTallyBuilder {
   private func obstacle(to record: FastTally, isSplit: Bool) -> String? {
     if isSplit { return "too split to commit fast" }
     let voted = record.candidates.flatMap { $0.voters }
-    let absent = leader.tracker.config.voters.incoming.voters.ids.filter {
-      !voted.contains($0) && cluster.isUnreachable($0, from: leader.id)
+    let arriving = votes.filter { vote in vote.entries.contains { $0.index == record.index } }.map { $0.from }
+    let absent = leader.tracker.config.voters.incoming.voters.ids.filter { voter in
+      let isGone = cluster.running(voter) == nil && !arriving.contains(voter) && cluster.node(voter)?.isUnknown == false
+      return !voted.contains(voter) && (isGone || cluster.isUnreachable(voter, from: leader.id))
     }
     let presentCount = leader.tracker.config.voters.incoming.voters.count - absent.count
     if presentCount < record.fastQuorum {

@@ -23,6 +23,7 @@ struct ResultBuilder {
     result.outcome = outcome
     result.isStranded = status.isStranded
     result.committedAfter = request.commit?.path.count
+    result.isCommittedByTimer = request.commit?.path.steps.last.map { $0.message == nil } ?? false
     result.isAnswered = request.answer != nil
     result.reasons = withSecondCommit(reasons(for: status))
     if result.outcome != .lost { result.timeText = durationText((request.answer?.time ?? cluster.time) - request.time) }

@@ -81,7 +81,7 @@ import Testing
       // In the last column, "2 reports" begins one cell early.
       let wider = LogsReader.Column(index: column.index, span: column.span.lowerBound - 1..<column.span.upperBound)
       let demand = reader.counter.flatMap {
-        reader.text(in: wider, y: $0.y).replacing("nodes", with: "rep").prefixMatch(of: /(\d)(vote|ack|rep)/)
+        reader.text(in: wider, y: $0.y).prefixMatch(of: /(\d)(vote|ack|rep)/)
       }
       guard let counter = reader.counter, let demand, let raft = cluster.running(counter.id) else {
         if !counted.isEmpty { errors.append("index \(column.index) has marks, but no tally") }
@@ -91,12 +91,13 @@ import Testing
       }
       let noun = String(demand.2)
       let words = reader.rows[1...counter.y + 2].indices.map { reader.text(in: column, y: $0) }
-      // A narrow column has no room for "or 3 acks", and names the choice instead.
-      let isOutOfReach = words.contains { $0.hasPrefix("nofast") || ($0.hasPrefix("chose") && demand.1 == "3") }
+      let hasChosen = String(reader.rows[counter.y]).contains("chose from")
+      let isOutOfReach = hasChosen || words.contains { $0.hasPrefix("nofast") }
+      let voteQuorum = isOutOfReach ? 3 : 4
       if isOutOfReach && canCommitFast(column.index, at: raft) { errors.append("index \(column.index) can commit fast") }
       let recovery = cluster.elections.elections.last { $0.candidate == counter.id }?.recoveries.first { $0.index == column.index }
       let reportCount = recovery.map { $0.reports.count { $0.content != .none || $0.term > 0 } } ?? 2
-      if Int(demand.1) != ["vote": isOutOfReach ? 3 : 4, "ack": 3, "rep": reportCount][noun] {
+      if Int(demand.1) != ["vote": hasChosen ? counted.count : voteQuorum, "ack": 3, "rep": reportCount][noun] {
         errors.append("index \(column.index) needs \(demand.0)")
       }
       let expected = voters(noun, at: column.index, of: raft)
@@ -115,8 +116,12 @@ import Testing
       let leader = raft.replica.id
       let candidates = raft.fastStatus.tallies.first { $0.index == index }?.candidates ?? []
       let voted = candidates.flatMap(\.voters)
-      let free = cluster.nodes.filter { $0.isAlive && !voted.contains($0.id) && cluster.isConnected($0.id, leader) }
       let chosen = raft.replica.log.entry(at: index)?.content
+      let opponents = cluster.network.messages.map(\.message).filter { vote in
+        vote.kind == .fastVote && !vote.reject && vote.entries.contains { $0.index == index && $0.content != chosen ?? $0.content }
+      }
+      let bound = voted + opponents.map(\.from)
+      let free = cluster.nodes.filter { $0.isAlive && !bound.contains($0.id) && cluster.isConnected($0.id, leader) }
       let best = candidates.filter { chosen == nil || $0.content == chosen }.map(\.voters.count).max() ?? 0
       return best + free.count >= 4
     }

@@ -90,8 +90,7 @@ extension LifeSteps {
     case .slotRefused(_, content, .gateClosed) where node != event.request.node:
       add(.progress, node, "takes no proposal before a leader's no-op", "take no proposal before a leader's no-op")
     case .fastProposalRepeated(let index, content): addOnce(.progress, "\(name) starts resending it for index \(index)")
-    case .decided(let index, content, let votes, _, _, _, _):
-      add(.progress, "\(name) chooses it for index \(index)" + (votes > 1 ? ", with \(votes) votes" : ""))
+    case .decided(let index, content, _, _, _, _, _): add(.progress, "\(name) chooses it for index \(index)")
     case .decided(event.former.index, let chosen, _, _, _, _, _) where event.isOnOwnSide(node):
       let other = rival(event.cluster.values.value(of: chosen))
       add(.rival, "\(name) chooses \(other) for index \(event.former.index)")

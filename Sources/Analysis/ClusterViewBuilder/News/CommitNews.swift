@@ -39,6 +39,8 @@ struct CommitNews {
 
   private func delays(of commit: CommitRecord) -> Int? { cluster.request(of: commit)?.commit?.path.count }
 
+  private func hasTimer(_ commit: CommitRecord) -> Bool { cluster.request(of: commit)?.commit?.path.hasTimer == true }
+
   private func detour(of commit: CommitRecord) -> String? {
     guard !commit.isDirect, let position = commit.requestPosition else { return nil }
     return ResultBuilder(cluster: cluster, position: position).detour.last
@@ -48,7 +50,8 @@ struct CommitNews {
     let cost = after(delays: delays(of: commit))
     if commit.isDirect { return " directly" + cost }
     guard hasDetour else {
-      return (cluster.settings.fastPath ? track(of: commit) : " at index \(commit.index)") + cost
+      let timer = hasTimer(commit) && !cost.isEmpty ? " and a timer" : ""
+      return (cluster.settings.fastPath ? track(of: commit) : " at index \(commit.index)") + cost + timer
     }
     return cost + (cluster.settings.fastPath && commit.track != .fast ? ", not fast" : "")
   }
@@ -67,7 +70,7 @@ struct CommitNews {
     var sentences: [String] = []
     let request = cluster.request(of: commit)
     let savesOne = commit.track == .fast && !commit.isDirect && delays(of: commit) == 2 && request?.node != commit.committedBy
-    if savesOne { sentences.append("Classic Raft needs 3.") }
+    if savesOne && !hasTimer(commit) { sentences.append("Classic Raft needs 3.") }
     if let count = commit.count, count.outgoing == nil {
       sentences.append(commit.isDirect ? count.directCountSentence(on: commit.track) : Self.holders(count.incoming, on: commit.track))
     }

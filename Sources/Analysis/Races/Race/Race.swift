@@ -118,6 +118,7 @@ extension Race {
       play(until: time)
       let fastInputs = try meant(fast)
       let classicInputs = try meant(classic)
+      if let input = fastInputs.first { prepareLanes(for: input) }
       for (offset, input) in fastInputs.enumerated() { fastLane.apply(input, action: actionCount + offset) }
       for (offset, input) in classicInputs.enumerated() { classicLane.apply(input, action: actionCount + offset) }
       actionCount += max(fastInputs.count, classicInputs.count)
@@ -126,6 +127,12 @@ extension Race {
       throw CommandFailure(
         .impossible, "\"\(command)\" is not available in a race; use a proposal, fault, link or membership command")
     }
+  }
+
+  private mutating func prepareLanes(for input: Input) {
+    let now = time
+    fastLane.prepare(for: input, at: now)
+    classicLane.prepare(for: input, at: now)
   }
 
   /// Returns the number of events that a step or play command asks for, or nil for other commands.
@@ -167,6 +174,7 @@ extension Race {
   mutating func transfer(_ original: RaceInput, retries: Bool = true) {
     if original.isAutomatic { return }
     if original.isOmitted { return omissions.append("event \(original.event) acts on a single message") }
+    prepareLanes(for: original.input)
     fastLane.transfer(original, action: actionCount, retries: retries)
     classicLane.transfer(original, action: actionCount, retries: retries)
     actionCount += 1

@@ -116,6 +116,18 @@ struct RaceLane: Sendable {
     }
   }
 
+  /// An idle lane's clock stands at its last event. Without this, what a repair frees would arrive before that repair.
+  mutating func prepare(for input: Input, at time: UInt64) {
+    switch input {
+    case .heal, .reconnect, .unblock:
+      guard cluster.time < time else { return }
+      for item in cluster.network.messages where item.dueAt < time && cluster.network.status(of: item) == .cutOff {
+        _ = lane.apply(.delay(item.number, microseconds: time - item.dueAt))
+      }
+    default: break
+    }
+  }
+
   /// Applies a user's input. If it is a proposal, the client retries it until it commits.
   mutating func apply(_ input: Input, action: Int) {
     let trafficBefore = allTraffic
@@ -275,7 +287,7 @@ extension RaceLane {
     case .link: true
     case .election: cluster.leader == nil
     case .restart: cluster.running(proposer) == nil
-    case .retry, nil: false
+    case .retry, .quorum, nil: false
     }
   }
 
@@ -297,8 +309,8 @@ extension RaceLane {
         } == true
       return isCutOff && !result.isAnswered ? .link : .election
     }
-    let satOutAnOutage = hasTimer && record(ofAttempt: submission.attempts[0])?.outageEnd != nil
-    if submission.attempts.count > 1 || satOutAnOutage { return .retry }
+    if hasTimer && record(ofAttempt: submission.attempts[0])?.outageEnd != nil { return .quorum }
+    if submission.attempts.count > 1 { return .retry }
     // Backing off and waiting for votes are inherent costs of the fast track. Don't report them as a `RaceWait`, because that would exclude
     // the proposal from the race's score.
     if result.fallBacks.contains(where: { $0.isOwnCost }) { return nil }

@@ -36,10 +36,13 @@ public enum RaceWait: Hashable, Sendable {
   case link
   /// The proposer crashed before it could answer.
   case restart
+  /// Too few nodes were in reach until the user made a repair.
+  case quorum
 
   var text: String {
     switch self {
     case .election: "an election"
+    case .quorum: "a quorum"
     case .retry: "a retry"
     case .link: "a link to the new leader"
     case .restart: "the proposer to restart"

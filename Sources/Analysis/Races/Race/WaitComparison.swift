@@ -10,7 +10,7 @@ package struct WaitComparison: Sendable {
   package let classicWaits: [UInt64]
   private let requestCount: Int
   private let slowerCount: Int
-  /// The requests that both lanes answered, but one only after an election or a restart. How long that takes is chance.
+  /// The requests that both lanes answered, but one only after an election or a repair. How long that takes is chance.
   private let interrupted: [RaceRow]
   /// The requests that at least one lane has not answered.
   private let unanswered: [RaceRow]
@@ -93,5 +93,7 @@ package struct WaitComparison: Sendable {
 extension RaceRow {
   var isAnswered: Bool { fast.isAnswered && classic.isAnswered }
 
-  fileprivate var isInterrupted: Bool { [fastProgress.wait, classicProgress.wait].contains { $0 == .election || $0 == .restart } }
+  fileprivate var isInterrupted: Bool {
+    [fastProgress.wait, classicProgress.wait].contains { [.election, .restart, .quorum].contains($0) }
+  }
 }

@@ -56,14 +56,16 @@ struct DelayBar {
     var number = 0
     let firstTimer = result.steps.firstIndex { $0.isTimer }
     let count = result.delayCount
-    if result.committedAfter == 0 { pieces.append(Piece(text: commit, isOptional: false)) }
+    if result.committedAfter == 0 && !result.isCommittedByTimer { pieces.append(Piece(text: commit, isOptional: false)) }
     for (position, step) in result.steps.enumerated() {
       guard let purpose = step.purpose else {
-        pieces.append(Piece(text: timer, isOptional: position != firstTimer))
+        let isFirstInRow = position == 0 || !result.steps[position - 1].isTimer
+        let isCommit = result.isCommittedByTimer && number == result.committedAfter && isFirstInRow
+        pieces.append(Piece(text: isCommit ? timer + commit : timer, isOptional: position != firstTimer && !isCommit))
         continue
       }
       number += 1
-      let isCommit = number == result.committedAfter
+      let isCommit = number == result.committedAfter && !result.isCommittedByTimer
       let isLast = number == count
       let isAfterCommit = result.committedAfter.map { number > $0 } ?? false
       let role = isAfterCommit ? .committedFast : purpose.role(rivalRank: 0)

@@ -16,14 +16,13 @@ struct TallyMeter {
   private var kept: VoteTally.Option? {
     countsReports && tally.outcome != .open ? tally.options.first { !$0.hasLost && !$0.isAbsence } : nil
   }
-  /// The number of entries among which a new leader has chosen.
-  private var reportCount: Int? { kept == nil ? nil : tally.options.filter { !$0.isAbsence }.reduce(0) { $0 + $1.count } }
   private var countsReports: Bool { tally.purpose == .election && tally.indexes != nil }
 
   /// Without a fast quorum in reach, the votes serve only to choose a value.
   private var needed: Int? {
+    if tally.isSpent { return tally.options.filter { !$0.isAbsence }.reduce(0) { $0 + $1.count } }
     let votes = tally.obstacle == nil ? tally.fastQuorum : tally.classicQuorum
-    return votes ?? reportCount ?? tally.reportQuorum ?? tally.thresholds.last?.needed
+    return votes ?? tally.reportQuorum ?? tally.thresholds.last?.needed
   }
 
   private var noun: String {
@@ -34,9 +33,7 @@ struct TallyMeter {
   /// The words before the demand.
   func openings(of counter: String) -> [String] {
     let needs = counter + " needs"
-    if countsReports {
-      return tally.isSpent ? [counter + " recovered from", counter + " took"] : [counter + " recovers what", counter + " keeps"]
-    }
+    if tally.isSpent { return [counter + (countsReports ? " recovered from" : " chose from"), counter + " took"] }
     let isForChoice = tally.purpose == .fastTrack && tally.outcome == .open && tally.obstacle != nil
     return isForChoice ? [counter + " chooses after", needs] : [needs]
   }
@@ -48,23 +45,20 @@ struct TallyMeter {
       return ["\(halves[0]) new, \(halves[1]) old", "\(halves[0])+\(halves[1]) \(noun)s", "\(halves[0])+\(halves[1])"]
     }
     guard let needed else { return [noun + "s"] }
-    if countsReports && !tally.isSpent {
-      let verb = needed == 1 ? "reports" : "report"
-      return ["\(counted(needed, "node")) \(verb)", "\(needed) \(verb)", "\(needed) rep."]
-    }
     return [counted(needed, noun), "\(needed) \(noun.prefix(3))."]
   }
 
   /// What the marks alone do not tell.
   func verdicts(isAboveDemand: Bool) -> [StyledText] {
+    if countsReports && !tally.isSpent { return ["to force recovery", "to force"].map { StyledText($0, .dim) } }
     if countsReports { return recoveries.map { StyledText($0, .candidate, .bold) } }
     guard tally.outcome == .open else { return [] }
     var forms: [String] = []
     if let index = tally.awaitedIndex, tally.obstacle == nil {
-      forms = ["after index \(index)", "\(index) first", "waits"]
+      forms = ["after index \(index)", "after \(index)", "waits"]
     } else if tally.purpose == .fastTrack && tally.fastQuorum == nil {
       forms = ["track closed", "closed"]
-    } else if tally.obstacle != nil {
+    } else if tally.obstacle != nil || tally.isSpent {
       forms = (chosen.map { ["chose \($0.label), acks next", "chose \($0.label)"] } ?? []) + Self.noFastQuorum
     } else if isJoint, let position = tally.thresholds.firstIndex(where: { !$0.isReached }) {
       let count = "\(tally.thresholds[position].count) " + (position == 0 ? "new" : "old")

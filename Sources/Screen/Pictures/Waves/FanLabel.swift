@@ -49,10 +49,9 @@ struct FanLabel {
     if content.kind == .vote && style.isNarrow { return fan.label.subject.columns > WaveStyle.titleWidth ? "vote" : fan.label.subject }
     if content.hasEntries && !fan.isReply { return style.values.name(of: content) }
     guard let index = content.index else { return fan.label.subject }
-    let isTight = style.isNarrow && (!style.hasTitles || fan.label.subject.columns > WaveStyle.titleWidth)
-    if fan.isReply { return isTight ? "at \(index)" : fan.label.subject }
+    if fan.isReply { return style.isNarrow ? "at \(index)" : fan.label.subject }
     guard style.isNarrow && !style.usesPaperNames else { return fan.label.subject }
-    let long = "\(style.glyphs.tick) to \(index)"
+    let long = "\(style.glyphs.tick) at \(index)"
     return long.columns <= WaveStyle.titleWidth ? long : "\(style.glyphs.tick) \(index)"
   }
 }

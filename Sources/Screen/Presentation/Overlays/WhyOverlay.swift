@@ -14,7 +14,7 @@ struct WhyOverlay: ListDialog {
   static let allKeyHints =
     [
       KeyHintSpec.rows("lines", place: .frame), KeyHintSpec(.choose, label: "go to cause"),
-      KeyHintSpec(fixed: "1-9", label: "by number", place: .frame),
+      KeyHintSpec(fixed: "1-9", label: "cause by number", place: .frame),
     ] + KeyHintSpec.view(openedBy: .why)
   static let openingKey = OpeningKey(
     [.character("w")], .why, .view, "why", "Explain this event: its cause, the rule that applied and the values that were compared."
@@ -62,7 +62,9 @@ struct WhyOverlay: ListDialog {
 
   var keyHints: [KeyHintSpec] {
     guard why?.causes.isEmpty != false else { return Self.allKeyHints }
-    return Self.allKeyHints.map { $0.actions == [.choose] ? KeyHintSpec(.choose, label: $0.label, place: .help) : $0 }
+    return Self.allKeyHints.filter { $0.fixedKeys != "1-9" }.map {
+      $0.actions == [.choose] ? KeyHintSpec(.choose, label: $0.label, place: .help) : $0
+    }
   }
 
   func rowCount(_ context: RenderContext) -> Int { whys.count }
