@@ -34,6 +34,7 @@ struct MessageViewBuilder {
   private let values: ValueNames
   private let commits: CommitHistory
   private let hasSlowDisks: Bool
+  private let knownCommits: [(node: NodeID, index: LogIndex)]
   /// The latest gists and their labels. The messages of a broadcast, and the replies to it, share one.
   private var gists: [Gist] = []
   private var labels: [MessageView] = []
@@ -42,6 +43,7 @@ struct MessageViewBuilder {
     self.values = values
     commits = cluster.commits
     hasSlowDisks = cluster.settings.hasSlowDisks
+    knownCommits = cluster.nodes.map { ($0.id, $0.knownCommit) }
   }
 
   private mutating func labelled(_ item: InFlightMessage) -> MessageView {
@@ -67,7 +69,7 @@ struct MessageViewBuilder {
     view.isReceiverDown = status == .receiverDown
     view.sentIn = item.sentByEvent
     view.isRoutine = item.isHeartbeat
-    view.isBookkeeping = acknowledgesCommit(item.message, before: .max)
+    view.isBookkeeping = acknowledgesCommit(item.message, before: .max) || repeatsCommit(item.message)
     view.flight = item.sentAt...max(item.sentAt, item.dueAt)
     view.status =
       switch status {
@@ -89,6 +91,12 @@ struct MessageViewBuilder {
     // Once it has arrived, the logs show what an append without entries did.
     if ended.item.message.kind == .append && ended.item.message.entries.isEmpty { view.isBookkeeping = true }
     return view
+  }
+
+  /// Whether the message only announces a commit that its receiver knows of, as the classic commit after a fast one does.
+  private func repeatsCommit(_ message: Message) -> Bool {
+    guard message.kind == .append && message.entries.isEmpty else { return false }
+    return knownCommits.contains { $0.node == message.to && $0.index >= max(message.index, message.commit, message.fastCommit) }
   }
 
   /// Whether the message acknowledges an entry that was committed before an event.

@@ -137,7 +137,7 @@ private struct ElectionWitness {
     var forecast = ElectionForecast(completing: story.run.cluster)
     let answer = forecast.answer(at: 0)
     #expect(answer.lead == "It depends on an undelivered message: S1's append of ‘y’ to S2, S3, S4 and S5.")
-    #expect(answer.detail.hasPrefix("If it is lost, the voters decide. If it arrives, the winner keeps ‘y’."))
+    #expect(answer.detail.hasPrefix("If it is lost, the voters decide. If it arrives first, the winner keeps ‘y’."))
     #expect(!forecast.lines.contains { $0.contains("must") && $0.contains("keeps ‘x’") })
     forecast.shown = try #require(forecast.qualifyingTable(at: 0))
     var run = story.run

@@ -50,7 +50,8 @@ struct CommitNews {
     let cost = after(delays: delays(of: commit))
     if commit.isDirect { return " directly" + cost }
     guard hasDetour else {
-      let timer = hasTimer(commit) && !cost.isEmpty ? " and a timer" : ""
+      let path = cost.isEmpty ? nil : cluster.request(of: commit)?.commit?.path
+      let timer = path.map { timers(on: $0) } ?? ""
       return (cluster.settings.fastPath ? track(of: commit) : " at index \(commit.index)") + cost + timer
     }
     return cost + (cluster.settings.fastPath && commit.track != .fast ? ", not fast" : "")

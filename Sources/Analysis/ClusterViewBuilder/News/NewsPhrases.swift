@@ -31,6 +31,13 @@ func after(delays: Int?) -> String {
   return " after " + counted(delays, "delay")
 }
 
+/// ` and a timer`, or nothing if there was none.
+func timers(on path: DelayPath) -> String {
+  let count = path.steps.count { $0.message == nil }
+  if count == 0 { return "" }
+  return count == 1 ? " and a timer" : " and timers"
+}
+
 extension EntryValue {
   /// The value as the news names it.
   var newsName: String { [self].newsNames }

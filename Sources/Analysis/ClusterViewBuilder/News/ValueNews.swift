@@ -132,6 +132,6 @@ struct ValueNews {
     let paths = requests.compactMap { $0.answer?.path }
     guard let path = paths.first, path.count > 0 else { return "" }
     guard paths.allSatisfy({ $0.count == path.count && $0.hasTimer == path.hasTimer }) else { return "" }
-    return after(delays: path.count) + (path.hasTimer ? " and a timer" : "")
+    return after(delays: path.count) + timers(on: path)
   }
 }

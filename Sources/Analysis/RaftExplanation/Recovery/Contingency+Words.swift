@@ -33,7 +33,7 @@ extension Contingency {
     if arrivals.isEmpty {
       return writeNames.count == 1 ? ("if it is written", "if it is lost") : ("if they are written", "if they are lost")
     }
-    return messageNames.count == 1 ? ("if it is lost", "if it arrives") : ("if they are lost", "if they arrive")
+    return messageNames.count == 1 ? ("if it is lost", "if it arrives first") : ("if they are lost", "if they arrive first")
   }
 
   static let presentCondition: String = "as the logs are"

@@ -61,7 +61,9 @@ struct TalliesDrawing {
   private func origin(at index: LogIndex) -> [StyledText] {
     let spent = logs.view.tallies.first { $0.isSpent && $0.counter == tallies?.counter && $0.indexes == index...index }
     guard let spent else { return [] }
-    if spent.purpose == .election { return TallyMeter(tally: spent).verdicts(isAboveDemand: false) }
+    if spent.purpose == .election {
+      return spent.decidedIn <= logs.look.stepStart ? [] : TallyMeter(tally: spent).verdicts(isAboveDemand: false)
+    }
     return TallyMeter.noFastQuorum.map { StyledText($0, .warning) }
   }
 

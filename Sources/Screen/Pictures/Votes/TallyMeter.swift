@@ -25,6 +25,12 @@ struct TallyMeter {
     return votes ?? tally.reportQuorum ?? tally.thresholds.last?.needed
   }
 
+  /// A leader that the proposal cannot reach still supports the value that it chooses.
+  private var lacksOwnVote: Bool {
+    guard tally.purpose == .fastTrack, tally.has(.unreachable), !tally.has(.own) else { return false }
+    return tally.options.contains { $0.count + $0.marks.values.count(where: { $0 == .inFlight }) + 1 == tally.fastQuorum }
+  }
+
   private var noun: String {
     if countsReports { return "report" }
     return tally.purpose == .fastTrack || tally.purpose == .election ? "vote" : "ack"
@@ -66,6 +72,8 @@ struct TallyMeter {
     } else if let chosen, let acks = tally.classicQuorum {
       let alternative = isAboveDemand ? "\(counted(acks, "ack")) or" : "or \(counted(acks, "ack"))"
       return [alternative, "chose \(chosen.label)", "chosen"].map { StyledText($0, .dim) }
+    } else if lacksOwnVote {
+      return ["+ its own", "+ own"].map { StyledText($0, .dim) }
     }
     return forms.map { StyledText($0, .warning) }
   }

@@ -114,7 +114,10 @@ struct WavesDrawing {
     drawLabel(of: item, labelStyle, on: &canvas)
     let hasWalls = !rows.walls.isEmpty && notes.contains { $0 == lastNetworkChange }
     if item.column.changesNetwork && !hasWalls {
-      for y in rows.header.maxY..<rows.footer.y { canvas.write(StyledText("⋮", labelStyle), at: Point(x: item.x + 1, y: y)) }
+      for y in rows.header.maxY..<rows.footer.y
+      where rows.lines.contains(y) || canvas.isFree(Rect(x: item.x + 1, y: y, width: 1, height: 1)) {
+        canvas.write(StyledText("⋮", labelStyle), at: Point(x: item.x + 1, y: y))
+      }
     }
     for note in notes {
       guard let y = note.node.flatMap(rows.line) else { continue }

@@ -184,7 +184,8 @@ extension HelpOverlay {
     var content = DialogContent(title: title, scrolling: .list, height: boxHeight(in: room), bodyHeight: height)
     content.header = [searchLine(context.keys)]
     guard let selection else {
-      content.header += [.blank, .row(StyledText("Nothing matches. Try fewer or other words.", .dim))]
+      let advice = dialog.map { "These are only the keys of \($0)." } ?? "Try fewer or other words."
+      content.header += [.blank, .row(StyledText("Nothing matches. " + advice, .dim))]
       return content
     }
     // There are hundreds of rows, so only those in view get their text.

@@ -1,3 +1,4 @@
+import ClusterViewBuilder
 import Raft
 import RaftLessons
 import RaftSession
@@ -64,7 +65,9 @@ extension ClusterScreen {
       replace(with: Run(settings: settings))
       perform(GivenCommand.finish(note: note, in: &session))
     case .startCluster(let settings):
-      replace(with: Start(newCluster: settings).run)
+      let run = Start(newCluster: settings).run
+      replace(with: run)
+      session.playback.news.open(run)
       dispatch(.inform("Started a new \(settings.line)."))
 
     case .seek(let event): perform(session.visit(event))
