@@ -1,6 +1,7 @@
 import ClusterView
 import Raft
 import RaftExplanation
+import RaftSession
 import RaftSimulation
 
 /// Builds the short labels of messages in the sequence diagram, such as `append x` or `ack`.

@@ -39,8 +39,8 @@ indirect enum ScreenAction: Sendable {
   case compare(Branch.ID)
   /// Continue with a copy of the run, on the branch that skipping, reapplying or shrinking has added.
   case adopt(RevisedRun)
-  case finishCommand(CommandJob)
-  case finishOpening(OpenJob)
+  case finishCommand(Boxed<LongCommand>)
+  case finishOpening(Boxed<ScenarioRunner>)
   case saveRun(path: String, text: String)
   /// Run the commands that the "why not" dialog advised.
   case followAdvice(WhyNot.Advice)

@@ -37,7 +37,7 @@ struct PartitionOverlay: NodePrompt {
 
   var keyHints: [KeyHintSpec] {
     guard editor.chosen.isEmpty else { return Self.allKeyHints }
-    return [Self.allKeyHints[0], KeyHintSpec(fixed: "1-9", label: "choose your own sides"), Self.allKeyHints[3]]
+    return Self.allKeyHints.map { $0.fixedKeys == "1-9" ? KeyHintSpec(fixed: "1-9", label: "choose your own sides") : $0 }
   }
 
   private var sides: [[NodeID]] {

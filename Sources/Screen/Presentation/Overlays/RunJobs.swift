@@ -12,7 +12,7 @@ struct CommandJob: Job {
 
   mutating func advance() -> [ScreenAction]? {
     work.advance()
-    return work.outcome == nil ? nil : [.finishCommand(self)]
+    return work.outcome == nil ? nil : [.finishCommand(_work)]
   }
 }
 
@@ -26,7 +26,7 @@ struct OpenJob: Job {
   mutating func advance() -> [ScreenAction]? {
     let end = runner.run.cursor + LongCommand.eventsPerPiece
     while runner.run.cursor < end {
-      if runner.advance() != nil { return [.finishOpening(self)] }
+      if runner.advance() != nil { return [.finishOpening(_runner)] }
     }
     return nil
   }

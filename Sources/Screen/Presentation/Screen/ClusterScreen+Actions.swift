@@ -46,8 +46,8 @@ extension ClusterScreen {
     case .adopt(let revised):
       panes.stopFollowing(in: &session)
       perform(session.adopt(revised.run))
-    case .finishCommand(let job): perform(session.finish(job.work))
-    case .finishOpening(let job): show(job.runner)
+    case .finishCommand(let work): perform(session.finish(work.wrappedValue))
+    case .finishOpening(let runner): show(runner.wrappedValue)
     case .followAdvice(let advice): inSimulation { $0.follow(advice) }
     case .holdElection(let commands):
       inSimulation { $0.holdElection(commands) }
