@@ -10,7 +10,7 @@ import Testing
 
 @Suite("The views give one account of a request") struct ViewAgreementTests {
   /// These have a node that will follow no new leader, requests that share a rehearsal, and an index that is filled after a loss.
-  private static let hardSeeds: [UInt64] = [223, 10402, 10646, 10773, 11593, 11881, 20052]
+  private static let hardSeeds: [UInt64] = [223, 10402, 10646, 10773, 11593, 11881, 20052, 41465, 41505, 41612, 42038]
 
   private var checkedClaims: Set<String> = []
   private var place: String = ""

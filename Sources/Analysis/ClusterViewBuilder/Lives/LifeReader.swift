@@ -101,6 +101,7 @@ package struct LifeReader: Sendable {
     let former = cause
     cause = event.isLast ? nil : WaitFinder(request, in: cluster).cause
     event.changesCause = cause != former
+    if event.changesCause, let cause, case .heartbeat = cause { checkedCauses[cause] = nil }
     // While the same faults stand, the wait is one wait, even once it is too late to repair them.
     let isSameObstruction = if case .obstructed? = cause { !event.changesCause } else { false }
     if !isSameObstruction && (record.isUsersAction || !record.developments.isEmpty) { checkedCauses = [:] }

@@ -34,15 +34,23 @@ package struct StatusFinder {
     return .waiting(WaitFinder(request, in: cluster).cause)
   }
 
-  /// Leaves out the faults of a cause if repairing them would not help, and a new leader if none would come.
+  /// Leaves out the faults of a cause if repairing them would not help, a new leader if none would come, and a needless heartbeat.
   package mutating func checked(_ cause: WaitCause, ofRequestAt position: Int) -> WaitCause {
     guard canRehearse else { return cause }
     if case .successor(let former, _) = cause, !getsSuccessor(of: former, forRequestAt: position) {
       return .obstructed(Obstruction(need: .majority(leader: former), faults: [], hub: former))
     }
+    if case .heartbeat = cause, !needsHeartbeat(requestAt: position) { return .otherTraffic }
     guard case .obstructed(var obstruction) = cause else { return cause }
     if !isWorthRepairing(obstruction, forRequestAt: position) { obstruction.faults = [] }
     return .obstructed(obstruction)
+  }
+
+  private mutating func needsHeartbeat(requestAt position: Int) -> Bool {
+    let nextTick = cluster.nextTickAt
+    let excluded = cluster.network.messages.filter { $0.isHeartbeat || $0.dueAt >= nextTick }
+    let isOver = endOfWait(for: .answer, ofRequestAt: position)
+    return firstTick(after: excluded.map { .drop($0.number) }, atMost: 0, where: isOver) == nil
   }
 
   private mutating func getsSuccessor(of former: NodeID, forRequestAt position: Int) -> Bool {

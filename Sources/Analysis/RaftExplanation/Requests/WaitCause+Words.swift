@@ -30,6 +30,7 @@ extension WaitCause {
       return ["\(name) is a stale leader, without a majority", "\(name) is a stale leader"]
     case .catchUp(let nodes): return ["\(nodeNames(nodes)) must catch up first"]
     case .heartbeat(let leader): return ["it waits for \(nodeName(leader))'s next heartbeat round", "it waits for a heartbeat"]
+    case .otherTraffic: return ["it waits for other messages or writes", "it waits for other traffic"]
     case .resend(let node): return ["it waits for \(nodeName(node))'s timer to send it again", "it waits to be sent again"]
     case .moreVotes(let leader, let hasHeldMessages):
       let wait = "\(nodeName(leader)) waits for more votes"

@@ -24,6 +24,8 @@ package enum WaitCause: Hashable, Sendable {
   case catchUp([NodeID])
   /// The leader repeats what is missing with its next heartbeat.
   case heartbeat(leader: NodeID)
+  /// What is already under way settles the request, although none of it is the request's own.
+  case otherTraffic
   /// The client's node sends the request again when its timer fires.
   case resend(NodeID)
   case moreVotes(leader: NodeID, hasHeldMessages: Bool)
