@@ -105,7 +105,9 @@ import Testing
       if arrived.sorted() != expected.sorted() { errors.append("index \(column.index) has \(noun)s of \(expected)") }
       checkMarksInFlight(noun, column, to: counter.id)
 
-      let lines = (1...2).map { String(reader.rows[counter.y + $0][column.span]) }.joined(separator: "\n")
+      // The last column may use the rest of the line.
+      let end = column.index == reader.columns.last?.index ? reader.rows[0].count : column.span.upperBound
+      let lines = (1...2).map { String(reader.rows[counter.y + $0][column.span.lowerBound..<end]) }.joined(separator: "\n")
       let sums = lines.matches(of: /(?m)(?:^| )(\d)●|:(\d)|●/).map { ($0.1 ?? $0.2).flatMap { Int($0) } ?? 1 }
       let overflows = (1...2).contains { reader.rows[counter.y + $0][column.span.upperBound...].prefix(2) != [" ", " "] }
       let isWhole = !lines.contains("more") && !(overflows && column.index >= cluster.lastIndex)
