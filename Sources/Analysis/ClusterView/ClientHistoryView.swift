@@ -11,7 +11,10 @@ public struct ClientHistoryView: Hashable, Sendable {
     public var isCulprit: Bool = false
 
     public init(client: String, text: String, start: Int, end: Int?) {
-      (self.client, self.text, self.start, self.end) = (client, text, start, end)
+      self.client = client
+      self.text = text
+      self.start = start
+      self.end = end
     }
   }
 

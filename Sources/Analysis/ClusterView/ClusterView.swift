@@ -21,7 +21,7 @@ public struct ClusterView: Hashable, Sendable {
   /// The highest term of any node. While there is a leader, nodes that are down are left out.
   public var term: Term = 0
   public var fastTrack: FastTrackState = .unsupported
-  public var network: NetworkView = NetworkView()
+  public var network = NetworkView()
   /// The messages in flight, in the order in which they will be delivered.
   public var messages: [MessageView] = []
   /// The messages that were lost in the current event.

@@ -47,7 +47,7 @@ struct FastTallyBuilder {
     tally.counter = leader.id
     tally.classicQuorum = record.classicQuorum
     if record.index > leader.log.lastIndex + 1 { tally.awaitedIndex = leader.log.lastIndex + 1 }
-    let explainer: Explainer = Explainer(cluster)
+    let explainer = Explainer(cluster)
     let voters: [NodeID] = record.candidates.flatMap { $0.voters } + leader.tracker.config.voters.voters.ids
     let chosen: Entry? = leader.log.entry(at: record.index)
     let isSplit: Bool = cluster.isFastVoteSplit(at: record.index, of: leader.id)
@@ -63,7 +63,7 @@ struct FastTallyBuilder {
         for voter in candidate.afterChoice where voter != leader.id { marks[voter] = .late }
       }
       if marks[leader.id] == .own, let ownVote, ownVote != candidate.content { marks[leader.id] = .holding }
-      var option: VoteTally.Option = VoteTally.Option(label: values.label(explainer.value(of: candidate.entry).displayText), marks: marks)
+      var option = VoteTally.Option(label: values.label(explainer.value(of: candidate.entry).displayText), marks: marks)
       option.rivalRank = values.rivalRank(of: candidate.content, at: record.index)
       option.isChosen = isChosen
       return option

@@ -21,7 +21,7 @@ struct LogViewBuilder {
   var columns: [LogColumn] {
     guard let indexes = window.indexes else { return [] }
     return indexes.map { index in
-      var column: LogColumn = LogColumn(index: index)
+      var column = LogColumn(index: index)
       guard let commit = cluster.commits[index] else { return column }
       column.track = commit.track == .fast ? .fast : .classic
       column.committedIn = commit.event
@@ -85,7 +85,7 @@ struct LogViewBuilder {
 
   private func cell(_ held: LogWindow.Held, of node: SimulatedNode, position: Int) -> LogCell {
     let entry: Entry = held.entry
-    var cell: LogCell = LogCell(held.isSelfApproved ? .selfApproved : .leaderApproved)
+    var cell = LogCell(held.isSelfApproved ? .selfApproved : .leaderApproved)
     if held.isCommitted {
       cell.state = .committed
     } else if let reference = reference(at: entry.index, position: position), !reference.isSameEntry(as: entry) {

@@ -25,8 +25,11 @@ public struct MessageHistory: Hashable, Sendable {
 
     init(_ item: InFlightMessage) {
       let message: Message = item.message
-      (kind, hub, term) = (message.kind, message.kind.isResponse ? message.to : item.sender, message.term)
-      (index, delay) = (message.index, item.delay)
+      kind = message.kind
+      hub = message.kind.isResponse ? message.to : item.sender
+      term = message.term
+      index = message.index
+      delay = item.delay
     }
   }
 

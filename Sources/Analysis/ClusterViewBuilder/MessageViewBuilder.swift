@@ -20,10 +20,15 @@ struct MessageViewBuilder {
     var entries: [Entry]
 
     init(_ message: Message) {
-      (kind, term, reject, entries) = (message.kind, message.term, message.reject, message.entries)
+      kind = message.kind
+      term = message.term
+      reject = message.reject
+      entries = message.entries
       index = message.kind == .snapshot ? message.snapshot?.index ?? 0 : message.index
-      (commit, fastCommit) = (message.commit, message.fastCommit)
-      (hasHint, isForRead) = (message.rejectHint != 0, !message.context.isEmpty)
+      commit = message.commit
+      fastCommit = message.fastCommit
+      hasHint = message.rejectHint != 0
+      isForRead = !message.context.isEmpty
       isCopy = message.isCopy
     }
   }
@@ -107,7 +112,7 @@ struct MessageViewBuilder {
   }
 
   private func content(of message: Gist) -> MessageView.Content {
-    var content: MessageView.Content = MessageView.Content(kind: message.kind, verb: Self.verb(of: message), purpose: message.kind.purpose)
+    var content = MessageView.Content(kind: message.kind, verb: Self.verb(of: message), purpose: message.kind.purpose)
     let entries: [Entry] = message.entries
     switch message.kind {
     case .propose: content.value = values.label(entries)
@@ -129,7 +134,8 @@ struct MessageViewBuilder {
     case .vote, .preVote, .voteResponse, .preVoteResponse: content.detail = "term \(message.term)"
     default: break
     }
-    (content.isRefusal, content.hasEntries) = (message.reject, !entries.isEmpty)
+    content.isRefusal = message.reject
+    content.hasEntries = !entries.isEmpty
     content.word = Self.word(of: message, value: content.value) ?? content.verb
     content.isCopy = message.isCopy
     content.entryCount = entries.count

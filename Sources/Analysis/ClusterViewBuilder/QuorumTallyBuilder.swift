@@ -68,7 +68,7 @@ struct QuorumTallyBuilder {
     }
     return groups.map { first, last, count in
       let range = first...last
-      var tally: VoteTally = VoteTally(title: "index \(range.lowerBound)" + (range.count == 1 ? "" : "-\(last)"), purpose: .replication)
+      var tally = VoteTally(title: "index \(range.lowerBound)" + (range.count == 1 ? "" : "-\(last)"), purpose: .replication)
       tally.indexes = range
       tally.counter = leader
       let label: String = (range.count == 1 ? "" : "…") + (replica.log.entry(at: last).map(values.label) ?? "")
@@ -144,7 +144,7 @@ struct QuorumTallyBuilder {
   private func preVote(at node: SimulatedNode) -> VoteTally? {
     guard node.raft?.role == .preCandidate, let replica = node.raft?.replica else { return nil }
     let count: QuorumCount = replica.count { replica.campaignVote(of: $0) }
-    var tally: VoteTally = VoteTally(title: "pre-vote", purpose: .election)
+    var tally = VoteTally(title: "pre-vote", purpose: .election)
     tally.options = [VoteTally.Option(label: nodeName(node.id), marks: marks(count, at: node.id) { $0.kind == .preVoteResponse })]
     tally.options[0].node = node.id
     tally.thresholds = count.thresholds("pre-vote", "pre-votes", to: "campaign")
@@ -155,7 +155,7 @@ struct QuorumTallyBuilder {
     // No vote is recorded while the candidate is still persisting its own.
     let candidate: Replica? = election.isRunning ? cluster.running(election.candidate)?.replica : nil
     guard let count = election.count ?? candidate.map({ replica in replica.count { replica.campaignVote(of: $0) } }) else { return nil }
-    var tally: VoteTally = VoteTally(title: "term \(election.term)", purpose: .election)
+    var tally = VoteTally(title: "term \(election.term)", purpose: .election)
     tally.options = [VoteTally.Option(label: nodeName(election.candidate), marks: marks(count, of: election))]
     tally.options[0].node = election.candidate
     tally.counter = election.candidate
@@ -167,13 +167,15 @@ struct QuorumTallyBuilder {
       tally.decidedIn = event
       return (event, tally)
     case .lost(let event, let reason):
-      (tally.outcome, tally.thresholds, tally.note) = (.failed("lost"), [], RecoveryReporter.words(for: reason))
+      tally.outcome = .failed("lost")
+      tally.thresholds = []
+      tally.note = RecoveryReporter.words(for: reason)
       return (event, tally)
     }
   }
 
   private func tally(of request: ReadRequest, _ count: QuorumCount, marks: [NodeID: VoteTally.Mark]) -> VoteTally {
-    var tally: VoteTally = VoteTally(title: "read", purpose: .other)
+    var tally = VoteTally(title: "read", purpose: .other)
     tally.options = [VoteTally.Option(label: values.label(request.key), marks: marks)]
     tally.options[0].node = cluster.leader
     tally.thresholds = count.thresholds("ack", "acks", to: "confirm the read")

@@ -14,7 +14,8 @@ public struct RecentHistory: Sendable {
   public mutating func history(of run: Run) -> MessageHistory {
     let known: [(events: ClosedRange<Int>, history: MessageHistory)] =
       (branch, nodeCount) == (run.branch, run.cluster.nodes.count) ? stretches : []
-    (branch, nodeCount) = (run.branch, run.cluster.nodes.count)
+    branch = run.branch
+    nodeCount = run.cluster.nodes.count
     stretches = run.cluster.activity.last(Run.eventsShownBefore).map { events in
       if let same = known.first(where: { $0.events == events }) { return same }
       var history = MessageHistory()

@@ -77,7 +77,7 @@ struct ReportTallyBuilder {
   private func tally(_ reports: [Report], at index: LogIndex, in election: Election, entries: [Entry] = [], chosen: ContentID? = nil)
     -> VoteTally
   {
-    var tally: VoteTally = VoteTally(title: "report \(index)", purpose: .election)
+    var tally = VoteTally(title: "report \(index)", purpose: .election)
     tally.indexes = index...index
     tally.counter = election.candidate
     // In a joint configuration, the number of votes that win is not known in advance.
@@ -94,7 +94,7 @@ struct ReportTallyBuilder {
           known.first { $0.index == index && $0.content == content }.map { EntryValue($0) } ?? cluster.values.value(of: content)
         return value.map { values.label($0.displayText) } ?? "a value"
       }
-      var option: VoteTally.Option = VoteTally.Option(label: label ?? "empty", marks: Dictionary(keepingFirst: marks))
+      var option = VoteTally.Option(label: label ?? "empty", marks: Dictionary(keepingFirst: marks))
       option.isAbsence = content == nil
       option.rivalRank = content.map { values.rivalRank(of: $0, at: index) } ?? 0
       option.hasLost = chosen != nil && content != chosen

@@ -26,13 +26,13 @@ extension Run {
     indexes: ClosedRange<LogIndex>?, history: MessageHistory, tallyCount: Int = .max, pictures: MessagePictures, fanCountMax: Int? = nil
   ) -> ClusterView {
     let cluster = cluster
-    let window: LogWindow = LogWindow(cluster, indexes: indexes)
+    let window = LogWindow(cluster, indexes: indexes)
     let members: MembershipView = membership
-    let values: ValueNames = ValueNames(history: history, cluster: cluster, window: window)
-    let logs: LogViewBuilder = LogViewBuilder(cluster: cluster, window: window, values: values)
+    let values = ValueNames(history: history, cluster: cluster, window: window)
+    let logs = LogViewBuilder(cluster: cluster, window: window, values: values)
     var messages = MessageViewBuilder(values: values, cluster: cluster)
 
-    var view: ClusterView = ClusterView()
+    var view = ClusterView()
     view.nodes = logs.nodes(members)
     let clients = cluster.clients(values)
     for position in view.nodes.indices { view.nodes[position].client = clients[view.nodes[position].id] }
@@ -76,7 +76,7 @@ extension Run {
 
   /// Returns the delivered and lost messages and the notable events, from event `first` up to the cursor.
   public func messageHistory(from first: Int) -> MessageHistory {
-    var history: MessageHistory = MessageHistory()
+    var history = MessageHistory()
     history.extend(from: first, in: self)
     return history
   }
@@ -96,7 +96,7 @@ extension Run {
   }
 
   func network(_ links: LinkView) -> NetworkView {
-    var network: NetworkView = NetworkView()
+    var network = NetworkView()
     if !links.cutLinks.isEmpty {
       let cut: Set<Link> = Set(links.cutLinks)
       network = NetworkView(nodes: nodeIDs) {

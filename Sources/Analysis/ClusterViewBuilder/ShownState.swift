@@ -5,7 +5,7 @@ import RaftSimulation
 
 /// Reads a given state from the logs and terms that the screen shows, so that it works for every source of events.
 package struct ShownState {
-  package private(set) var state: GivenState = GivenState()
+  package private(set) var state = GivenState()
   /// Why the state is incomplete, if it is.
   package private(set) var obstacle: String?
   /// How the state differs from what is shown, as a parenthesis. Empty if it does not.
@@ -45,7 +45,7 @@ package struct ShownState {
   }
 
   private mutating func log(of node: NodeView, columns: Range<Int>) -> GivenState.Log {
-    var log: GivenState.Log = GivenState.Log()
+    var log = GivenState.Log()
     for column in columns {
       var cell: LogCell = node.cells[column]
       if cell.state == .compacted || Self.isUnreportedCommit(cell) { cell = committedCell(at: column) ?? cell }

@@ -9,7 +9,7 @@ package struct SimulatedCalls: Sendable {
   /// A get or a put, and its key.
   private typealias Access = (kind: KeyOperation.Kind, key: String, value: String)
 
-  private var history: ClientHistoryView = ClientHistoryView()
+  private var history = ClientHistoryView()
   /// What each operation did to the store. A plain proposal does nothing, and neither does a read without a result.
   private var accesses: [Int: Access] = [:]
   /// The operations that await an answer, by request and by the number of the read.
@@ -57,7 +57,7 @@ package struct SimulatedCalls: Sendable {
       histories[Array(access.key.utf8), default: []].append(
         KeyOperation(number: number, kind: access.kind, value: ArraySlice(access.value.utf8), start: operation.start, end: operation.end))
     }
-    let check: HistoryCheck = HistoryCheck(histories.values.sorted { $0[0].number < $1[0].number })
+    let check = HistoryCheck(histories.values.sorted { $0[0].number < $1[0].number })
     for culprit in check.culprits { view.operations[culprit.number].isCulprit = true }
     view.verdict = HistoryCheck.verdict(
       culpritCount: check.culprits.count, skipReason: histories.isEmpty ? "needs a put or a read" : check.skipReason)

@@ -17,7 +17,7 @@ struct TallyViewBuilder {
   private var direct: DirectTallyBuilder { DirectTallyBuilder(cluster: cluster, values: values) }
 
   var tallies: [VoteTally] {
-    let builder: QuorumTallyBuilder = QuorumTallyBuilder(cluster: cluster, values: values, history: history)
+    let builder = QuorumTallyBuilder(cluster: cluster, values: values, history: history)
     let elections: [VoteTally] = builder.elections
     let fast = cluster.leader.map(votes) ?? []
     let acks = cluster.leader.map(builder.entries) ?? []
@@ -25,7 +25,7 @@ struct TallyViewBuilder {
     // Votes for a value that has lost its index matter less than the entry that took it.
     let atLeader: [VoteTally] = fast.filter { !$0.hasLoser } + builder.reads + acks + fast.filter { $0.hasLoser }
     let pending = direct.open + atLeader + atStaleLeaders(builder)
-    let reports: ReportTallyBuilder = ReportTallyBuilder(cluster: cluster, values: values)
+    let reports = ReportTallyBuilder(cluster: cluster, values: values)
     let recovered: (event: Int, isCommitted: Bool, tallies: [VoteTally]) = reports.decided
     // List the recovery tallies near the top until the new leader has committed the recovered values.
     guard recovered.isCommitted else {

@@ -49,7 +49,7 @@ public struct Configuration: Hashable, Sendable {
     let fields: [String: TOMLField] = try TOMLField.root(of: text, file: file).members(among: [
       "theme", "color", "ascii", "mouse", "names", "nodes", "seed", "keys",
     ])
-    var configuration: Configuration = Configuration()
+    var configuration = Configuration()
     configuration.file = file
     configuration.lines = fields.mapValues { $0.value.line }
     configuration.theme = try fields["theme"]?.string()

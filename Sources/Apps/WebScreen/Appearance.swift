@@ -7,7 +7,7 @@ import Themes
 /// The page's theme, and the colours that stand in for a terminal's default ones.
 struct Appearance {
   private(set) var name: String = BuiltInThemes.automaticName
-  private(set) var theme: Theme = Theme(name: "")
+  private(set) var theme = Theme(name: "")
   private(set) var ground: SVGExport.DefaultColors = .dark
   /// The theme that the user opened from a file, and the file's text.
   private(set) var own: (loaded: LoadedTheme, text: String)?

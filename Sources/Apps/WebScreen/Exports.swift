@@ -2,7 +2,7 @@
 
 /// The WebAssembly module's state. The module has one thread.
 private enum Instance {
-  nonisolated(unsafe) static var screen: WebScreen = WebScreen()
+  nonisolated(unsafe) static var screen = WebScreen()
   /// Holds the request while the page writes it, and then the response while the page reads it.
   nonisolated(unsafe) private(set) static var buffer: UnsafeMutableBufferPointer<UInt8> = .allocate(capacity: 0)
 

@@ -24,8 +24,12 @@ struct Place {
 
   init(of screen: ClusterScreen) {
     switch screen.origin {
-    case .lesson(let name)?: (kind, self.name) = (.lesson, name)
-    case .scenario(let name)?: (kind, self.name) = (.scenario, name)
+    case .lesson(let name)?:
+      kind = .lesson
+      self.name = name
+    case .scenario(let name)?:
+      kind = .scenario
+      self.name = name
     case nil: kind = screen.isReadOnly ? .trace : screen.showsWelcome ? .welcome : .run
     }
     title = screen.title ?? ""

@@ -26,11 +26,11 @@ extension Request {
 
   var mouse: MouseEvent? {
     let name: String = text(0)
-    let position: Point = Point(x: number(1, in: 0...Self.sizeMax.width), y: number(2, in: 0...Self.sizeMax.height))
+    let position = Point(x: number(1, in: 0...Self.sizeMax.width), y: number(2, in: 0...Self.sizeMax.height))
     return Self.mouseActions.first { $0.name == name }.map { MouseEvent($0.action, at: position) }
   }
 
-  private static let sizeMax: Size = Size(width: 500, height: 200)
+  private static let sizeMax = Size(width: 500, height: 200)
 
   var size: Size { Size(width: number(0, in: 1...Self.sizeMax.width), height: number(1, in: 1...Self.sizeMax.height)) }
 }

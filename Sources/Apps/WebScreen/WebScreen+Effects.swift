@@ -54,7 +54,7 @@ extension WebScreen {
     guard let last = Array(path.utf8).split(whereSeparator: { $0 == UInt8(ascii: "/") || $0 == UInt8(ascii: "\\") }).last else {
       return screen.report(problem: "expected a file name")
     }
-    let name: String = String(decoding: last, as: UTF8.self)
+    let name = String(decoding: last, as: UTF8.self)
     effects.append(.download(name: name, text: text))
     screen.report("Downloaded \(name)")
   }

@@ -188,7 +188,7 @@ extension WebScreen {
   }
 
   private mutating func openTrace(_ files: [UserUpload]) throws(PageProblem) {
-    var reader: TraceReader = TraceReader(files: files.map { $0.name })
+    var reader = TraceReader(files: files.map { $0.name })
     guard files.reduce(0, { $0 + $1.bytes.count }) <= Self.traceBytesMax else {
       throw PageProblem("\(reader.title): is larger than \(Self.traceBytesMax >> 20) MiB, so it needs the terminal program: fastraft open")
     }

@@ -12,7 +12,7 @@ extension WebScreen {
       work?.log = log
       if !lines.isEmpty { effects.append(.moreWork(lines)) }
     } else {
-      var log: WorkLog = WorkLog(settings: run.settings, known: screen.lessonEventCount)
+      var log = WorkLog(settings: run.settings, known: screen.lessonEventCount)
       effects.append(.newWork(log.firstLine + log.newLines(of: run)))
       work = (log, screen.replacementCount)
     }

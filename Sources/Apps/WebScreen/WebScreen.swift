@@ -10,8 +10,8 @@ import TextFormats
 /// rows, the effects for the page to perform, and when to call again. It reads no clock and performs no I/O.
 public struct WebScreen {
   var screen: ClusterScreen
-  var appearance: Appearance = Appearance()
-  var encoder: FrameEncoder = FrameEncoder()
+  var appearance = Appearance()
+  var encoder = FrameEncoder()
   var size: Size?
   var effects: [PageEffect] = []
   var grading: PageGrading?

@@ -37,7 +37,7 @@ struct ArgumentProblem {
     }
     let names: [String] = options.flatMap { $0.names ?? [] }.map(\.text).filter { $0.hasPrefix("--") } + ["--version"]
     for argument in arguments.prefix(while: { $0 != "--" }) where argument.hasPrefix("--") {
-      let name: String = String(argument.prefix { $0 != "=" })
+      let name = String(argument.prefix { $0 != "=" })
       guard !names.contains(name.lowercased()), let meant: String = Keyword.suggestion(for: name, in: names) else { continue }
       return "unknown option '\(name)'; did you mean '\(meant)'?"
     }

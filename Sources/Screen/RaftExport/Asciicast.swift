@@ -45,7 +45,7 @@ public struct Asciicast: Hashable, Sendable {
   }
 
   private static func line(of event: Event) -> String {
-    let digits: String = String(event.atMilliseconds % 1000)
+    let digits = String(event.atMilliseconds % 1000)
     let time: String = "\(event.atMilliseconds / 1000)." + String(repeating: "0", count: 3 - digits.count) + digits
     return switch event.kind {
     case .output(let text): JSONText.array([time, "\"o\"", JSONText.string(text)])

@@ -46,7 +46,8 @@ public struct JSONLinesExport: StepwiseExport {
       ("format", "fastraft-trace-run".json), ("version", "1"), ("nodes", names.jsonArray { $0.json }), ("events", "\(last)"),
     ])
     return (1..<last + 1).reduce(into: header + "\n") { (text: inout String, step: Int) in
-      let (line, place): (TraceEventLine, (file: String, line: Int)) = (run.line(of: step), run.location(of: step))
+      let line: TraceEventLine = run.line(of: step)
+      let place: (file: String, line: Int) = run.location(of: step)
       var members: [(String, String)] = [
         ("event", "\(step)"), ("time", run.time(of: step).jsonOrNull { "\($0)" }), ("file", place.file.json), ("line", "\(place.line)"),
         ("node", line.node.jsonOrNull { names[Int($0) - 1].json }), ("text", line.text.json),

@@ -19,7 +19,7 @@ public enum MermaidExport {
     let last: Int = min(events?.upperBound ?? .max, run.eventCount)
     var replay = RunReplay(run, from: events?.lowerBound ?? 1, names: names)
     var nodes: Set<NodeID> = Set(run.nodeIDs)
-    var writer: MermaidWriter = MermaidWriter(lastEvent: last)
+    var writer = MermaidWriter(lastEvent: last)
     while writer.truncation == nil && replay.run.cursor < last, let event = replay.next() {
       nodes.formUnion(replay.run.nodeIDs)
       writer.add(statements(for: event, nodes: replay.run.nodeIDs, names: names), event: event.record.number)
@@ -40,7 +40,7 @@ public enum MermaidExport {
           MermaidWriter.arrow(from: "N\(message.from)", to: "N\(message.to)", message.status, message.content.fullText))
       }
     }
-    var writer: MermaidWriter = MermaidWriter(lastEvent: last)
+    var writer = MermaidWriter(lastEvent: last)
     for event in statements.keys.sorted() where writer.truncation == nil { writer.add(statements[event] ?? [], event: event) }
     return writer.export(participants: run.nodeNames.enumerated().map { "N\($0.offset + 1) as \(MermaidText.escaped($0.element))" })
   }

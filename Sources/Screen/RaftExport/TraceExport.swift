@@ -173,12 +173,16 @@ public struct TraceExport: StepwiseExport {
 
   private mutating func addLog(of node: NodeID, _ replica: Replica, touched: LogIndex?) {
     guard var written = nodes.removeValue(forKey: node) else { return }
-    let (first, last): (LogIndex, LogIndex) = (replica.log.firstIndex, replica.log.lastIndex)
+    let first: LogIndex = replica.log.firstIndex
+    let last: LogIndex = replica.log.lastIndex
     let isNew: Bool = written.firstIndex != first
     if isNew && first > 1 { write(node, "snapshot", [("index", "\(first - 1)"), ("term", "\(replica.log.termOrZero(at: first - 1))")]) }
-    if isNew { (written.firstIndex, written.entries) = (first, []) }
+    if isNew {
+      written.firstIndex = first
+      written.entries = []
+    }
     // Search for the changed entries from the end of the log, because that is where a log almost always changes.
-    let count: Int = Int(last + 1 - first)
+    let count = Int(last + 1 - first)
     var kept: Int = min(written.entries.count, count, touched.map { max(Int($0) - Int(first), 0) } ?? .max)
     while kept > 0 && written.entries[kept - 1] != replica.log.entry(at: first + LogIndex(kept - 1)) { kept -= 1 }
     while kept < min(written.entries.count, count) && written.entries[kept] == replica.log.entry(at: first + LogIndex(kept)) { kept += 1 }

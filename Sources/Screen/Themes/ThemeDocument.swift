@@ -34,7 +34,7 @@ struct ThemeDocument {
       used.insert(name)
       return name == "default" ? .terminalDefault : palette[name] ?? .terminalDefault
     }
-    var theme: Theme = Theme(name: name, summary: summary)
+    var theme = Theme(name: name, summary: summary)
     for role in StyleRole.allCases {
       guard let entry: Entry = roles[role] ?? base.roles[role] else { continue }
       theme[role] = RoleStyle(

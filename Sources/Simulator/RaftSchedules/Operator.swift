@@ -140,7 +140,8 @@ extension Operator {
     }
     return able.max { one, other in
       guard let one = one.raft?.replica, let other = other.raft?.replica else { return false }
-      let (last, otherLast) = (one.log.lastPosition, other.log.lastPosition)
+      let last = one.log.lastPosition
+      let otherLast = other.log.lastPosition
       return (last.term, last.index, one.term) < (otherLast.term, otherLast.index, other.term)
     }?.id
   }

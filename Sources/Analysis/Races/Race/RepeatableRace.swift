@@ -129,7 +129,8 @@ public struct RepeatableRace: Sendable {
 
   /// Undoes the last event or step by replaying the race from a checkpoint.
   public mutating func stepBack() {
-    var (steps, target): ([(step: Step, playCount: Int)], Int) = (taken, race.playCount - 1)
+    var steps: [(step: Step, playCount: Int)] = taken
+    var target: Int = race.playCount - 1
     if race.playCount == lastStepPlayCount {
       guard let last = steps.popLast() else { return }
       pending.insert(last.step, at: 0)

@@ -54,7 +54,7 @@ extension Lane where Backend == Cluster {
 
   private mutating func proposeAtIdleLeader() {
     guard cluster.running(1).map({ $0.role == .leader && $0.replica.log.knownCommit == $0.replica.log.lastIndex }) == true else { return }
-    let request: RequestID = RequestID(client: 1, number: UInt64(cluster.eventCount))
+    let request = RequestID(client: 1, number: UInt64(cluster.eventCount))
     backend.proposeAgain(ApplicationCommand(request: request, operation: .record("load")).encoded, at: 1)
     meter.loadCount += 1
     meter.note(backend)

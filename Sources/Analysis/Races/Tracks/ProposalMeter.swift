@@ -53,7 +53,11 @@ struct ProposalMeter: Sendable {
   }
 
   /// Resets the message and byte counts.
-  mutating func forgetTraffic() { (messageCount, byteCount, loadCount) = (0, 0, 0) }
+  mutating func forgetTraffic() {
+    messageCount = 0
+    byteCount = 0
+    loadCount = 0
+  }
 
   private mutating func countSent(_ cluster: Cluster) {
     let network = cluster.network

@@ -10,7 +10,7 @@ extension Run {
   /// - Complexity: searches at most ``CauseFinder/eventCountMax`` earlier events for causes.
   public func explainWhy(event: Int, part: Int = 0) -> Why? {
     guard let record = record(of: event) else { return nil }
-    let analysis: EventAnalysis = EventAnalysis(run: self, record: record)
+    let analysis = EventAnalysis(run: self, record: record)
     guard part >= 0, var claims = analysis.lines.dropFirst(part).first.map(analysis.explaining) else { return nil }
     if case .violation = claims.subject {
       claims.remarks = Contrast(self, brokenAt: event).map { [.avoidable($0)] } ?? []
@@ -29,7 +29,7 @@ extension Run {
   /// Returns each line of an event with its explanation. Safety violations and earlier causes are left out.
   package func sentences(of event: Int) -> [(line: String, reason: String?)] {
     guard let record = record(of: event) else { return [] }
-    let analysis: EventAnalysis = EventAnalysis(run: self, record: record)
+    let analysis = EventAnalysis(run: self, record: record)
     return analysis.lines.dropLast(record.violations.count).map { claims in
       let wording: EventWording = wording(analysis.explaining(claims), in: record, isDetailed: true)
       let paragraph: String = wording.paragraph(of: wording.main)

@@ -48,7 +48,12 @@ public struct Why: Hashable, Sendable {
 extension Why {
   init(part: Int, _ wording: EventWording) {
     let line: EventWording.Line = wording.main
-    (event, self.part, node, headline, rule, arithmetic) = (wording.event, part, line.node, line.text, line.rule, line.arithmetic)
+    event = wording.event
+    self.part = part
+    node = line.node
+    headline = line.text
+    rule = line.rule
+    arithmetic = line.arithmetic
     paragraph = wording.paragraph(of: line)
     if paragraph.isEmpty { paragraph = line.sentence + "." }
     claims = wording.claims.all

@@ -16,7 +16,10 @@ struct Assumptions: Hashable, Sendable {
   var rules: [Rule]
   var disks: Disks
 
-  init(_ rules: Rule..., disks: Disks = .none) { (self.rules, self.disks) = (rules, disks) }
+  init(_ rules: Rule..., disks: Disks = .none) {
+    self.rules = rules
+    self.disks = disks
+  }
 
   /// The explanation of `fact` may include a general statement about Raft. Returns the conditions under which that statement is true.
   ///

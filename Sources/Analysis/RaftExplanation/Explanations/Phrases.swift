@@ -57,7 +57,7 @@ func commands(_ inputs: [Input], isExported: Bool = false) -> String {
   list(
     repetitions(in: inputs).map { input, count in
       if input == .tick(nil) && count > 1 { return "`tick \(count)`" }
-      let command: Command = Command(for: input)
+      let command = Command(for: input)
       return "`\(isExported ? command.exportedText : command.description)`" + (count == 1 ? "" : count == 2 ? " twice" : " \(count) times")
     })
 }

@@ -89,7 +89,7 @@ enum Quorum: Hashable, Sendable {
       }
     }
     let voters: [NodeID] = replica.tracker.config.voters.incoming.voters.ids
-    let none: Count = Count(quorum: self, half: .all, voters: voters, counted: [], needed: replica.fastCommitQuorum(voters: voters.count))
+    let none = Count(quorum: self, half: .all, voters: voters, counted: [], needed: replica.fastCommitQuorum(voters: voters.count))
     let chosen: Entry? = replica.log.entry(at: index)
     let counts: [Count] = (cluster.tally(at: index, of: receiver)?.candidates ?? []).compactMap { candidate in
       guard chosen == nil || chosen?.content == candidate.content else { return nil }

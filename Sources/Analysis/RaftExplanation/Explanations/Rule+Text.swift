@@ -6,7 +6,10 @@ extension Rule {
     let sources: String?
 
     init(_ name: String, _ title: String, _ sentence: String, _ sources: String? = nil) {
-      (self.name, self.title, self.sentence, self.sources) = (name, title, sentence, sources)
+      self.name = name
+      self.title = title
+      self.sentence = sentence
+      self.sources = sources
     }
   }
 

@@ -23,7 +23,7 @@ package struct ElectionForecast: Sendable {
   let hasEveryContingency: Bool
   /// For each open index, the positions of the tables that differ there from the first one.
   private var differingTables: [[Int]] = []
-  private var cache: ElectionCache = ElectionCache()
+  private var cache = ElectionCache()
 
   /// Creates a forecast in which no election has been held yet.
   ///

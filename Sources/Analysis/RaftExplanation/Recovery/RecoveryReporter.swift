@@ -76,7 +76,7 @@ package struct RecoveryReporter {
     var reports: [RecoveryReport.Report] = []
     for answer in lateGrants(in: election) {
       for entry in answer.entries where !reports.contains(where: { ($0.index, $0.voter) == (entry.index, answer.voter) }) {
-        let hint: HintReport = HintReport(voter: answer.voter, content: entry.content, term: entry.term, insertedBy: entry.insertedBy)
+        let hint = HintReport(voter: answer.voter, content: entry.content, term: entry.term, insertedBy: entry.insertedBy)
         reports.append(report(of: hint, at: entry.index, from: answer))
       }
     }

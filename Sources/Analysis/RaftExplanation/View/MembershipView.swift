@@ -35,7 +35,10 @@ public struct MembershipView: Hashable, Sendable {
     let leader: SimulatedNode? = cluster.leaderNode
     let source: SimulatedNode? = leader ?? cluster.nodes.max { $0.application.appliedIndex < $1.application.appliedIndex }
     let state: ConfState = source?.raft?.replica.tracker.config.confState ?? source?.confState ?? cluster.initialConfState
-    (voters, votersOutgoing, learners, learnersNext) = (state.voters, state.votersOutgoing, state.learners, state.learnersNext)
+    voters = state.voters
+    votersOutgoing = state.votersOutgoing
+    learners = state.learners
+    learnersNext = state.learnersNext
     autoLeave = state.autoLeave
     classicQuorum = QuorumSize.classic(voters: voters.count)
     fastQuorum = QuorumSize.fast(voters: voters.count)

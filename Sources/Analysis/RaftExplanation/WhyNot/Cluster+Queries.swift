@@ -111,7 +111,7 @@ extension Cluster {
     guard let replica = replica(of: leader) else { return false }
     let voters: [NodeID] = replica.tracker.voterNodes
     let able: Int = voters.count { voter in
-      let link: Link = Link(from: voter, to: leader)
+      let link = Link(from: voter, to: leader)
       return !(faults(of: voter) + faults(on: link, [.fastVote])).contains {
         [.down(voter), .stalledDisk(voter), .cut(link), .blocked(link, .fastVote), .lossy(link, percent: 100)].contains($0)
       }

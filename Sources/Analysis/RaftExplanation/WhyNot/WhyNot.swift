@@ -127,9 +127,15 @@ public struct WhyNot: Hashable, Sendable {
 extension WhyNot {
   init(_ findings: Findings, _ wording: Wording, in run: Run) {
     let search: SearchResult = findings.search
-    (subject, expected) = (findings.goal.subject, findings.goal.expected)
-    (hasHappened, isImpossible) = (findings.status == .happened, findings.status == .impossible)
-    (opening, ways, wait, remedy, isComplete) = (search.opening, search.ways, search.wait, search.remedy, search.isComplete)
+    subject = findings.goal.subject
+    expected = findings.goal.expected
+    hasHappened = findings.status == .happened
+    isImpossible = findings.status == .impossible
+    opening = search.opening
+    ways = search.ways
+    wait = search.wait
+    remedy = search.remedy
+    isComplete = search.isComplete
     rule = findings.rule
     headline = wording.sentences(findings.summary) + "."
     mainCauses = wording.sentenceList(findings.summary).dropFirst().map { $0 + "." }

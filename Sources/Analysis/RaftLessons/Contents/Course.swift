@@ -24,16 +24,25 @@ public struct Course: Sendable {
     package private(set) var pages: [Lesson.Page] = []
 
     public init(_ lesson: Lesson, name: String, file: String, text: String) {
-      (kind, self.name, self.file, self.text) = (.lesson, name, file, text)
-      (title, summary) = (lesson.title, lesson.teaches.isEmpty ? lesson.title : lesson.teaches)
+      kind = .lesson
+      self.name = name
+      self.file = file
+      self.text = text
+      title = lesson.title
+      summary = lesson.teaches.isEmpty ? lesson.title : lesson.teaches
       isExercise = lesson.pages.contains { $0.items.contains { if case .task = $0 { true } else { false } } }
       effort = lesson.readingTime
       pages = lesson.pages
     }
 
     public init(scenarioTitled title: String, name: String, file: String, text: String) {
-      (kind, self.name, self.file, self.text) = (.scenario, name, file, text)
-      (self.title, summary, isExercise) = (title, title, false)
+      kind = .scenario
+      self.name = name
+      self.file = file
+      self.text = text
+      self.title = title
+      summary = title
+      isExercise = false
     }
   }
 

@@ -66,7 +66,7 @@ extension Expectation {
   }
 
   private static func messages(_ expectation: Expectation, count: Int64, names: MessageNames) -> String {
-    let pattern: String = String(names.translating(command: "expect \(expectation)").droppingPrefix("expect messages \(count)"))
+    let pattern = String(names.translating(command: "expect \(expectation)").droppingPrefix("expect messages \(count)"))
     return "the number of messages in flight" + (pattern.isEmpty ? "" : " (\(SourceText.trimmed(pattern)))")
   }
 

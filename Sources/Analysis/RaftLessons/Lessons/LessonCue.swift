@@ -35,11 +35,11 @@ public struct LessonCue: Hashable, Sendable {
 
   /// Parses the arguments of a `point` line, such as `point S2`, `point S2 index 3` or `point messages MsgVote from 2`.
   static func point(_ text: String, line: Int) throws(CommandSyntaxError) -> LessonCue {
-    var reader: TokenReader = TokenReader(try Token.words(of: text))
+    var reader = TokenReader(try Token.words(of: text))
     _ = reader.take("at")
     let target: Target
     if reader.take("messages") || reader.take("message") {
-      var pattern: MessagePattern = MessagePattern()
+      var pattern = MessagePattern()
       try pattern.readParts(from: &reader)
       target = .messages(pattern)
     } else if reader.take("index") {

@@ -33,7 +33,8 @@ struct LessonNumbers {
     for node in cluster.nodes {
       nodeNames.insert("S\(node.id)")
       highestTerm = max(highestTerm, node.disk.hardState.term)
-      let (first, last) = (max(node.disk.firstIndex(), scanned[node.id, default: 0] + 1), node.disk.lastIndex())
+      let first = max(node.disk.firstIndex(), scanned[node.id, default: 0] + 1)
+      let last = node.disk.lastIndex()
       scanned[node.id] = min(node.disk.hardState.commit, last)
       let entries = first <= last ? (try? node.disk.entries(from: first, to: last + 1, sizeInBytesMax: .max)) ?? [] : []
       for entry in entries + (node.raft?.replica.slots.entries ?? node.disk.slots) {
@@ -67,7 +68,10 @@ struct LessonNumbers {
         if let problem { return problem }
       }
       if let problem = groupProblem(at: position, in: words, known) { return problem }
-      if word.endsSentence { (subject, values) = (nil, []) }
+      if word.endsSentence {
+        subject = nil
+        values = []
+      }
     }
     return nil
   }
@@ -99,7 +103,8 @@ struct LessonNumbers {
 enum LessonSum {
   /// Returns whether the word at `position` is part of a correct equation, such as `4 + 5 − 6 = 3`.
   static func holds(at position: Int, in words: [LessonWord]) -> Bool {
-    var (first, last) = (position, position)
+    var first = position
+    var last = position
     while first > 0, isPart(words[first - 1]) { first -= 1 }
     while last + 1 < words.count, isPart(words[last + 1]) { last += 1 }
     let sides = words[first...last].split { $0.text == "=" }

@@ -5,7 +5,7 @@ import TextFormats
 extension Lesson {
   /// - Parameter file: The name to use in errors.
   public static func parse(_ text: String, file: String) throws(ScenarioError) -> Lesson {
-    var parser: LessonParser = LessonParser()
+    var parser = LessonParser()
     do throws(CommandSyntaxError) {
       for line in SourceText.lines(of: text) { try parser.read(line) }
       return try parser.finish()
@@ -62,8 +62,8 @@ struct LessonParser {
     "solution": { parser, rest throws(CommandSyntaxError) in try parser.beginSolution(rest) },
   ]
 
-  private var lesson: Lesson = Lesson(title: "", teaches: "", settings: ClusterSettings(), pages: [])
-  private var commands: CommandReader = CommandReader()
+  private var lesson = Lesson(title: "", teaches: "", settings: ClusterSettings(), pages: [])
+  private var commands = CommandReader()
   /// Whether the previous line was paragraph text, so that another text line continues the same paragraph.
   private var isInParagraph: Bool = false
   /// The line of the `solution` whose `end` has not been read yet.
@@ -151,7 +151,7 @@ extension LessonParser {
   private mutating func spans(of text: String, allowsBareBraces: Bool) throws(CommandSyntaxError) -> [Lesson.Span] {
     var spans: [Lesson.Span] = []
     var plain: String = ""
-    var rest: Scalars = Scalars(text.unicodeScalars)
+    var rest = Scalars(text.unicodeScalars)
     while let scalar: Unicode.Scalar = rest.popFirst() {
       let isBrace: Bool = scalar == "{" || scalar == "}"
       if isBrace && rest.first == scalar
@@ -182,7 +182,8 @@ extension LessonParser {
   /// Finds the delimiter that ends a query, skipping any occurrences inside quoted values.
   private static func firstUnquoted(_ delimiter: Unicode.Scalar, in text: Scalars) -> Int? {
     let closers: [Unicode.Scalar: Unicode.Scalar] = ["\"": "\"", "“": "”", "‘": "’"]
-    var (index, closer): (Int, Unicode.Scalar?) = (text.startIndex, nil)
+    var index: Int = text.startIndex
+    var closer: Unicode.Scalar? = nil
     while index < text.endIndex {
       if closer == nil && text[index] == delimiter { return index }
       closer = closer == nil ? closers[text[index]] : text[index] == closer ? nil : closer
@@ -292,7 +293,7 @@ extension LessonParser {
   private mutating func readGoal(_ text: String) throws(CommandSyntaxError) {
     let (expectation, warnings): (Expectation, [String]) = try Expectation.parse(text, usage: "goal EXPECTATION")
     for warning in warnings { warn(warning) }
-    let goal: LessonTask.Goal = LessonTask.Goal(line: lineNumber, expectation: expectation)
+    let goal = LessonTask.Goal(line: lineNumber, expectation: expectation)
     try editTask { $0.goals.append(goal) }
     if warnings.isEmpty { commands.checkValues(of: expectation, line: lineNumber) }
   }

@@ -31,7 +31,7 @@ struct ApplyOrderCheck {
 
   private let replay: Replay
   /// The indexes that some node applies. Any other may be a no-op, which nodes skip.
-  private var applied: IndexSet = IndexSet()
+  private var applied = IndexSet()
   /// Each rise of the highest commit index in the cluster.
   private var commits: [(index: Int, position: Int32)] = []
   private var printsSnapshotApplies: Bool = false

@@ -45,7 +45,7 @@ struct Elections: Sendable {
       }
       ledTerms.insert([Int(node), term])
       let log = Self.logWhenElected(node, at: line, term: term, replay)
-      let election: Election = Election(node: node, term: term, line: line, position: history.lines[line].position, log: log)
+      let election = Election(node: node, term: term, line: line, position: history.lines[line].position, log: log)
       if let other = self[term] {
         findings.add(.oneLeader, at: election.position, node: node) {
           "\(replay.subject(node)) \(isSend ? "sent an append" : "became leader") in term \(term), but \(replay.name(other.node)) is the "

@@ -81,7 +81,7 @@ struct FollowerCommitCheck {
     guard append.isAppend, let index = append.details.prevIndex, index > 0 else { return false }
     func fails(_ state: NodeState) -> Bool {
       guard index > state.log.snapshotIndex else { return false }
-      let expected: TraceEntry = TraceEntry(term: append.details.prevTerm == 0 ? nil : append.details.prevTerm)
+      let expected = TraceEntry(term: append.details.prevTerm == 0 ? nil : append.details.prevTerm)
       return replay.logs.log(state.log, lacks: expected, at: index)
     }
     return fails(replay[node][line]) && replay.holds(node, after: line, fails)

@@ -25,7 +25,7 @@ struct KnownEntries {
       firsts[index - 1] = (term, seen.adding(facts))
       return seen
     }
-    let position: EntryPosition = EntryPosition(term: Term(term), index: LogIndex(index))
+    let position = EntryPosition(term: Term(term), index: LogIndex(index))
     let seen: Facts = others[position] ?? Facts()
     if index == firsts.count + 1 { firsts.append((term, seen.adding(facts))) } else { others[position] = seen.adding(facts) }
     return seen

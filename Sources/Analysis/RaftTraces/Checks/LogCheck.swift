@@ -7,7 +7,7 @@ struct LogCheck {
 
   private let replay: Replay
   private let elections: Elections
-  private var known: KnownEntries = KnownEntries()
+  private var known = KnownEntries()
   /// For each node, the last trace line at which it added entries (`lastGrowth`), and the last one at which it sent a message or applied
   /// entries (`lastOutput`).
   private var lastGrowth: [Int]

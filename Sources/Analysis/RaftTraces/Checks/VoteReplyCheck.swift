@@ -102,7 +102,7 @@ struct VoteReplyCheck {
       let state: NodeState = replay.state(of: request.from, before: request.position)
       return state.role == .candidate && state.term == request.details.term ? actual : nil
     }
-    let stated: LogEnd = LogEnd(term: term, index: index)
+    let stated = LogEnd(term: term, index: index)
     return min(stated, actual ?? stated)
   }
 }

@@ -56,7 +56,8 @@ struct ClientCalls: Sendable {
 
   /// Pairs each `call` event with its `return` event. Returns false if a call is missing from the trace.
   private mutating func pair(_ replay: Replay) -> Bool {
-    var (open, isWhole): ([Symbol: [Int]], Bool) = ([:], true)
+    var open: [Symbol: [Int]] = [:]
+    var isWhole: Bool = true
     var answered: Set<Symbol> = []
     for position in replay.events.indices {
       switch replay.events[position].body {
@@ -78,7 +79,8 @@ struct ClientCalls: Sendable {
         if isGet && report.isNotOK && !report.hasError { calls[number].doubtfulReturn = (position, report.value ?? nil) }
         let isMiss = isGet && report.isKeyMissing
         guard !report.hasFailed || isMiss else { continue }
-        (calls[number].end, calls[number].result) = (position, isMiss ? .some(nil) : report.value)
+        calls[number].end = position
+        calls[number].result = isMiss ? .some(nil) : report.value
         answered.insert(report.id)
         open[report.id]?.removeAll { $0 == number }
         if open[report.id]?.isEmpty == true { open[report.id] = nil }
@@ -91,7 +93,8 @@ struct ClientCalls: Sendable {
 
   private mutating func check(_ replay: Replay, certainty: Finding.Certainty, remark: String = "", _ findings: inout Findings) {
     let symbols: SymbolTable = replay.events.source.symbols
-    var (histories, unknown): ([Int32: [KeyOperation]], Set<Int32>) = ([:], [])
+    var histories: [Int32: [KeyOperation]] = [:]
+    var unknown: Set<Int32> = []
     var kinds: [Symbol?: KeyOperation.Kind] = [:]
     for (number, call) in calls.enumerated() {
       let key: Int32 = call.report.key?.number ?? -1
@@ -106,7 +109,7 @@ struct ClientCalls: Sendable {
       histories[key, default: []].append(
         KeyOperation(number: number, kind: kind, value: value.map(symbols.bytes) ?? [], start: call.start, end: call.end))
     }
-    let check: HistoryCheck = HistoryCheck(histories.keys.sorted().compactMap { unknown.contains($0) ? nil : histories[$0] })
+    let check = HistoryCheck(histories.keys.sorted().compactMap { unknown.contains($0) ? nil : histories[$0] })
     let earliest: [KeyOperation] = check.culprits
     let unchecked: Int = unknown.count { histories[$0] != nil }
     if unchecked > 0 { skipReason = "keys with an operation other than get, put and append, or a write without a value: \(unchecked)" }
@@ -143,7 +146,7 @@ struct ClientCalls: Sendable {
 
   /// Returns the operations for display, using event numbers as times. The caller adds markers for crashes, restarts and elections.
   func view(_ replay: Replay) -> ClientHistoryView {
-    var view: ClientHistoryView = ClientHistoryView()
+    var view = ClientHistoryView()
     view.verdict =
       calls.isEmpty ? "The run has no call events." : HistoryCheck.verdict(culpritCount: culprits.count, skipReason: skipReason)
     for (number, call) in calls.enumerated() {

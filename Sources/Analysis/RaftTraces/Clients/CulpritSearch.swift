@@ -11,7 +11,7 @@ struct CulpritSearch {
   ///
   /// - Parameter time: The time at which the history first stops being linearizable, if it is already known.
   static func culprits(in operations: [KeyOperation], time: Int? = nil) -> [KeyOperation] {
-    var search: CulpritSearch = CulpritSearch()
+    var search = CulpritSearch()
     return search.shrink(operations, time: time)
   }
 
@@ -22,11 +22,13 @@ struct CulpritSearch {
     var kept: [KeyOperation] = all.filter { $0.kind == .get ? $0.end ?? .max <= time : $0.start <= time }
     var size: Int = max(kept.count / 2, 1)
     while budget > 0 {
-      var (start, hasShrunk): (Int, Bool) = (0, false)
+      var start: Int = 0
+      var hasShrunk: Bool = false
       while start < kept.count && budget > 0 {
         let smaller: [KeyOperation] = removing(start..<min(start + size, kept.count), from: kept)
         if smaller.count < kept.count && KeySearch.verdict(of: smaller, budget: &budget) == .violated {
-          (kept, hasShrunk) = (smaller, true)
+          kept = smaller
+          hasShrunk = true
         } else {
           start += size
         }

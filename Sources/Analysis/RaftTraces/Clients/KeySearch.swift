@@ -17,7 +17,7 @@ struct KeySearch {
   private struct State: Hashable {
     var value: Value
     /// The slots of the pending operations that have already taken effect.
-    var done: SlotSet = SlotSet()
+    var done = SlotSet()
   }
 
   /// An operation that has been called, and may not have taken effect yet.
@@ -55,8 +55,8 @@ struct KeySearch {
   private let operations: [KeyOperation]
   private var results: [ArraySlice<UInt8>] = []
   private var pending: [Pending] = []
-  private var usedSlots: SlotSet = SlotSet()
-  private var states: States = States()
+  private var usedSlots = SlotSet()
+  private var states = States()
   /// The states in which the operation that is returning has taken effect.
   private var completed: [State] = []
 
@@ -75,18 +75,18 @@ struct KeySearch {
     budget -= operations.count
     let plain: [ClientOperation] = operations.map { (operation: KeyOperation) -> ClientOperation in
       // Map each byte to one Unicode scalar, so that two strings are equal only if their bytes are.
-      let text: String = String(String.UnicodeScalarView(operation.value.map { Unicode.Scalar($0) }))
+      let text = String(String.UnicodeScalarView(operation.value.map { Unicode.Scalar($0) }))
       let action: ClientOperation.Action = operation.kind == .put ? .write(text) : .read(text)
       return ClientOperation(key: "", action: action, invoked: operation.start, answered: operation.end)
     }
-    let empty: ClientOperation = ClientOperation(key: "", action: .write(""), invoked: -2, answered: -1)
+    let empty = ClientOperation(key: "", action: .write(""), invoked: -2, answered: -1)
     let verdict: LinearizabilityVerdict = Linearizability.verdict(of: [empty] + plain, stepsMax: 1000 + 50 * operations.count)
     return verdict == .undecided ? sweep(operations, budget: &budget) : (verdict, nil)
   }
 
   /// Checks the operations in time order. Returns the verdict and, for a violation, the time at which the history stops being linearizable.
   static func sweep(_ operations: [KeyOperation], budget: inout Int) -> (verdict: LinearizabilityVerdict, time: Int?) {
-    var search: KeySearch = KeySearch(operations)
+    var search = KeySearch(operations)
     return search.run(budget: &budget)
   }
 
@@ -160,7 +160,8 @@ struct KeySearch {
   /// Returns false if there are too many states.
   private mutating func complete(_ target: Int, budget: inout Int) -> Bool {
     completed.removeAll(keepingCapacity: true)
-    var (visited, cost): (Int, Int) = (0, 0)
+    var visited: Int = 0
+    var cost: Int = 0
     while visited < states.all.count {
       var state: State = states.all[visited]
       (visited, cost) = (visited + 1, cost + 1 + pending.count / 4)
@@ -202,7 +203,8 @@ struct KeySearch {
 
   /// Compares part of a text with another in lexicographic order. The result is negative if the part comes first, and 0 if they are equal.
   private static func compare(_ text: ArraySlice<UInt8>, from offset: Int, count: Int = .max, with other: ArraySlice<UInt8>) -> Int {
-    let (start, length): (Int, Int) = (text.startIndex + offset, min(text.count - offset, count))
+    let start: Int = text.startIndex + offset
+    let length: Int = min(text.count - offset, count)
     for position in 0..<min(length, other.count) where text[start + position] != other[other.startIndex + position] {
       return Int(text[start + position]) - Int(other[other.startIndex + position])
     }

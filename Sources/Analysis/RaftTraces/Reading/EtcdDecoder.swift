@@ -27,7 +27,7 @@ struct EtcdDecoder: Sendable {
     }
     let before: Known = nodes[node] ?? Known()
 
-    var now: Known = Known(lastIndex: try record.number(.log))
+    var now = Known(lastIndex: try record.number(.log))
     now.state = StateReport(
       role: try EventDecoder.role(record), term: try hard.number(.term), vote: symbols.intern(.vote, of: hard),
       commit: try hard.number(.commit))
@@ -56,15 +56,22 @@ struct EtcdDecoder: Sendable {
   private static func report(_ message: Fields, _ symbols: inout SymbolTable) throws(LineError) -> SendReport {
     let type: Symbol = try message.require(.type, symbols.intern(.type, of: message))
     let isAccepted: Bool? = message.flag(.reject).map { !$0 }
-    let (index, logTerm): (Int?, Int?) = (try message.number(.index), try message.number(.logTerm))
-    var details: SendReport.Details = SendReport.Details(term: try message.number(.term), isIDContent: true)
+    let index: Int? = try message.number(.index)
+    let logTerm: Int? = try message.number(.logTerm)
+    var details = SendReport.Details(term: try message.number(.term), isIDContent: true)
     switch symbols[type] {
     case "MsgApp":
-      (details.prevIndex, details.prevTerm) = (index, logTerm)
-      (details.entryCount, details.commit) = (try message.number(.entries), try message.number(.commit))
+      details.prevIndex = index
+      details.prevTerm = logTerm
+      details.entryCount = try message.number(.entries)
+      details.commit = try message.number(.commit)
     case "MsgHeartbeat": details.commit = try message.number(.commit)
-    case "MsgAppResp": (details.success, details.acknowledgesNothing) = (isAccepted, index ?? 0 == 0)
-    case "MsgVote", "MsgPreVote": (details.lastIndex, details.lastTerm) = (index, logTerm)
+    case "MsgAppResp":
+      details.success = isAccepted
+      details.acknowledgesNothing = index ?? 0 == 0
+    case "MsgVote", "MsgPreVote":
+      details.lastIndex = index
+      details.lastTerm = logTerm
     case "MsgVoteResp", "MsgPreVoteResp": details.granted = isAccepted
     default: break
     }

@@ -21,7 +21,8 @@ enum EventDecoder {
     private static func areOneTypoApart(_ first: [UInt8], _ second: [UInt8]) -> Bool {
       let head: Int = zip(first, second).prefix { $0 == $1 }.count
       let tail: Int = zip(first[head...].reversed(), second[head...].reversed()).prefix { $0 == $1 }.count
-      let (left, right): (ArraySlice<UInt8>, ArraySlice<UInt8>) = (first[head...].dropLast(tail), second[head...].dropLast(tail))
+      let left: ArraySlice<UInt8> = first[head...].dropLast(tail)
+      let right: ArraySlice<UInt8> = second[head...].dropLast(tail)
       return max(left.count, right.count) <= 1 || (left.count == 2 && left.elementsEqual(right.reversed()))
     }
 
@@ -68,7 +69,7 @@ enum EventDecoder {
       let word: String = fields.scanner.string(try fields.require(.event, fields[.event]))
       throw LineError("unknown event \(SourceText.excerpt(word)); did you mean \"\(Name.similar(to: word)?.word ?? "note")\"?")
     }
-    var event: ParsedEvent = ParsedEvent(body: try body(name, fields, &symbols), node: symbols.intern(.node, of: fields))
+    var event = ParsedEvent(body: try body(name, fields, &symbols), node: symbols.intern(.node, of: fields))
     if name != .call && name != .return && name != .reset && name != .note { _ = try fields.require(.node, event.node) }
     event.time = microseconds(fields, .time, unit: 1000)
     // An incarnation identifies one lifetime of a node, from start to crash. If the trace gives it as text, use the text's symbol number.
@@ -100,8 +101,9 @@ enum EventDecoder {
       var entries: [TraceEntry] = []
       for span in try fields.list(.entries) {
         guard span.kind == .object else { throw LineError("each entry must be an object with \"term\" and an optional \"value\"") }
-        let entry: Fields = Fields(fields.scanner, at: span.start)
-        let (value, contentID): (Symbol?, Symbol?) = (self.value(entry, &symbols), symbols.intern(.contentID, of: entry))
+        let entry = Fields(fields.scanner, at: span.start)
+        let value: Symbol? = self.value(entry, &symbols)
+        let contentID: Symbol? = symbols.intern(.contentID, of: entry)
         entries.append(TraceEntry(term: try entry.number(.term), value: value, contentID: contentID))
       }
       _ = try fields.require(.entries, fields.raw(.entries))
@@ -153,7 +155,8 @@ enum EventDecoder {
   static func role(_ fields: Fields) throws(LineError) -> TraceRole? {
     guard let span = roleSpan(fields), span.start < span.end else { return nil }
     if let role = roles[span, in: fields.scanner] { return role }
-    let (word, letters): (String, [UInt8]) = (fields.scanner.string(span), fields.scanner.text(span).letters)
+    let word: String = fields.scanner.string(span)
+    let letters: [UInt8] = fields.scanner.text(span).letters
     if letters.includes("precandidate") { return .preCandidate }
     let named: [TraceRole] = TraceRole.allCases.filter { letters.includes($0.name) }
     if named.count == 1 && !letters.includes("not") && !letters.includes("non") { return named[0] }
@@ -166,14 +169,17 @@ enum EventDecoder {
   /// Decodes the optional fields of a `send` event. A traced program may add fields of its own, so a number with an unexpected type is
   /// ignored.
   private static func details(_ fields: Fields, _ symbols: inout SymbolTable) throws(LineError) -> SendReport.Details {
-    var details: SendReport.Details = SendReport.Details()
+    var details = SendReport.Details()
     // Treat term 0 as unknown: no message is sent in it, and Go prints 0 for an unset field.
     details.term = (try? fields.number(.term)).flatMap { $0 == 0 ? nil : $0 }
-    (details.prevIndex, details.prevTerm) = (try? fields.number(.prevIndex), try? fields.number(.prevTerm))
-    (details.lastIndex, details.lastTerm) = (try? fields.number(.lastIndex), try? fields.number(.lastTerm))
+    details.prevIndex = try? fields.number(.prevIndex)
+    details.prevTerm = try? fields.number(.prevTerm)
+    details.lastIndex = try? fields.number(.lastIndex)
+    details.lastTerm = try? fields.number(.lastTerm)
     details.commit = try? fields.number(.commit)
     if fields.raw(.entries) != nil { details.entryCount = (try? fields.number(.entries)) ?? (try? fields.list(.entries))?.count }
-    (details.granted, details.success) = (fields.flag(.granted), fields.flag(.success))
+    details.granted = fields.flag(.granted)
+    details.success = fields.flag(.success)
     if details.granted == nil && fields[.granted] != nil { throw LineError("\"granted\" must be true or false") }
     if details.success == nil && fields[.success] != nil { throw LineError("\"success\" must be true or false") }
     details.replyTo = symbols.intern(.replyTo, of: fields)

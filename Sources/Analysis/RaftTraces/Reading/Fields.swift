@@ -44,7 +44,8 @@ struct WordTable<Value: Sendable>: Sendable {
 
   /// Returns the FNV-1a hash of the lowercased bytes, skipping hyphens, underscores and spaces.
   private static func hash(_ bytes: UnsafeRawBufferPointer) -> UInt64 {
-    var (hash, position): (UInt64, Int) = (0xCBF2_9CE4_8422_2325, 0)
+    var hash: UInt64 = 0xCBF2_9CE4_8422_2325
+    var position: Int = 0
     while position < bytes.count {
       let byte: UInt8 = bytes[position]
       if byte != 0x2D && byte != 0x5F && byte != 0x20 { hash = (hash ^ UInt64(byte | 0x20)) &* 0x100_0000_01B3 }
@@ -72,7 +73,8 @@ struct Fields {
   private var spans: [UInt64] = Array(repeating: 0, count: Fields.count)
 
   init(_ scanner: JSONScanner, at start: Int) {
-    (self.scanner, self.start) = (scanner, start)
+    self.scanner = scanner
+    self.start = start
     do throws(LineError) {
       end = try scanner.scan(at: start) { key, value in
         guard let key, let (field, isSynonym) = Field.table[key, in: scanner] else { return }

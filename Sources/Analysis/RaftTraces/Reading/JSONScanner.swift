@@ -6,7 +6,9 @@ struct LineError: Error {
   let isIndexBelowOne: Bool
 
   init(_ cause: String, isGarbled: Bool = false, isIndexBelowOne: Bool = false) {
-    (self.cause, self.isGarbled, self.isIndexBelowOne) = (cause, isGarbled, isIndexBelowOne)
+    self.cause = cause
+    self.isGarbled = isGarbled
+    self.isIndexBelowOne = isIndexBelowOne
   }
 }
 
@@ -92,14 +94,15 @@ struct JSONScanner {
   }
 
   private func value(at position: inout Int, depth: Int) throws(LineError) -> JSONSpan {
-    let (start, first): (Int, UInt8) = (position, self[position])
+    let start: Int = position
+    let first: UInt8 = self[position]
     if first == UInt8(ascii: "\"") { return try string(at: &position) }
     if first == UInt8(ascii: "{") || first == UInt8(ascii: "[") {
       position = try scan(at: start, depth: depth + 1) { _, _ in }
       return JSONSpan(kind: first == UInt8(ascii: "{") ? .object : .array, start: start, end: position)
     }
     while Self.isWordByte(self[position]) { position += 1 }
-    var span: JSONSpan = JSONSpan(kind: .number, start: start, end: position)
+    var span = JSONSpan(kind: .number, start: start, end: position)
     if first &- 0x30 < 10 || first == UInt8(ascii: "-") { return span }
     switch String(decoding: slice(start, position), as: UTF8.self) {
     case "null": span.kind = .null
@@ -117,7 +120,7 @@ struct JSONScanner {
   }
 
   func string(at position: inout Int) throws(LineError) -> JSONSpan {
-    var span: JSONSpan = JSONSpan(kind: .string, start: position + 1, end: position + 1)
+    var span = JSONSpan(kind: .string, start: position + 1, end: position + 1)
     while span.end < bytes.count && bytes[span.end] != 0x22 {
       if bytes[span.end] == 0x5C { (span.hasEscapes, span.end) = (true, span.end + 1) }
       span.end += 1
@@ -137,13 +140,14 @@ extension JSONScanner {
   /// Parses an integer, which may be written as `5`, `5.0` or `"5"`.
   func integer(_ span: JSONSpan) -> Int64? {
     guard span.kind == .number || span.kind == .string else { return nil }
-    var (value, position): (Int64, Int) = (0, span.start)
+    var value: Int64 = 0
+    var position: Int = span.start
     while position < span.end && position - span.start < 18 && bytes[position] &- 0x30 < 10 {
       value = value * 10 + Int64(bytes[position] - 0x30)
       position += 1
     }
     if position == span.end { return position > span.start ? value : nil }
-    let text: String = String(decoding: slice(span.start, span.end), as: UTF8.self)
+    let text = String(decoding: slice(span.start, span.end), as: UTF8.self)
     return Int64(text) ?? Double(text).flatMap { Int64(exactly: $0) }
   }
 
@@ -194,7 +198,8 @@ extension JSONScanner {
   private func unescaped(_ span: JSONSpan) -> [UInt8] {
     guard span.hasEscapes else { return Array(slice(span.start, span.end)) }
     let controls: [Unicode.Scalar: UInt8] = ["n": 0x0A, "r": 0x0D, "t": 0x09, "b": 0x08, "f": 0x0C]
-    var (result, position): ([UInt8], Int) = ([], span.start)
+    var result: [UInt8] = []
+    var position: Int = span.start
     while position < span.end {
       // Consecutive \u escapes are decoded together, because two of them may form a surrogate pair.
       var units: [UInt16] = []

@@ -44,7 +44,9 @@ struct LineSplitter: Sendable {
 
   private mutating func count(_ lineBreak: UInt8) {
     if lineBreak == 0x0A {
-      (number, countedReturns, hasLineFeeds) = (number + 1 - countedReturns, 0, true)
+      number = number + 1 - countedReturns
+      countedReturns = 0
+      hasLineFeeds = true
     } else if !hasLineFeeds || pending.last == UInt8(ascii: "}") {
       // In a file with line feeds, any other carriage return comes from a progress bar, and editors don't count it.
       (number, countedReturns) = (number + 1, countedReturns + 1)

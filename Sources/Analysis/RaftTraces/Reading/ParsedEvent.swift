@@ -29,7 +29,7 @@ struct ParsedEvent: Sendable {
 
   var body: Body
   var node: Symbol?
-  var line: SourceLine = SourceLine()
+  var line = SourceLine()
   /// The event's timestamp in microseconds, if it has one.
   var time: Int64? {
     get { rawTime == .min ? nil : rawTime }
@@ -38,7 +38,10 @@ struct ParsedEvent: Sendable {
   @Compact var incarnation: Int? = nil
   private var rawTime: Int64 = .min
 
-  init(body: Body, node: Symbol? = nil) { (self.body, self.node) = (body, node) }
+  init(body: Body, node: Symbol? = nil) {
+    self.body = body
+    self.node = node
+  }
 }
 
 /// The file and line number of a trace line, and the location of its text in ``ParsedTrace``.
@@ -122,7 +125,10 @@ final class SendReport: Sendable {
   let details: Details
 
   init(id: Symbol?, to: Symbol, type: Symbol?, details: Details) {
-    (self.id, self.to, self.type, self.details) = (id, to, type, details)
+    self.id = id
+    self.to = to
+    self.type = type
+    self.details = details
   }
 }
 

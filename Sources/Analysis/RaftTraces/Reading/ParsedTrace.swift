@@ -6,7 +6,7 @@ struct ParsedTrace: Sendable {
 
   let files: [String]
   var events: PagedArray<ParsedEvent> = PagedArray()
-  var symbols: SymbolTable = SymbolTable()
+  var symbols = SymbolTable()
   /// The notes that a test framework printed, by their index in `events`.
   var testLines: [Int32: TestLine] = [:]
   private var chunks: [[UInt8]] = [[]]
@@ -18,7 +18,8 @@ struct ParsedTrace: Sendable {
       chunks.append([])
       chunks[chunks.count - 1].reserveCapacity(Self.chunkBytes)
     }
-    let (chunk, start): (Int, Int) = (chunks.count - 1, chunks[chunks.count - 1].count)
+    let chunk: Int = chunks.count - 1
+    let start: Int = chunks[chunks.count - 1].count
     chunks[chunk].append(contentsOf: text)
     return SourceLine(file: Int32(file), number: Int32(number), chunk: Int32(chunk), start: Int32(start), end: Int32(start + text.count))
   }

@@ -98,7 +98,8 @@ struct PrintingMistakes: Sendable {
     guard counts[EventDecoder.Name.state.rawValue].valid <= Self.sampleCount else { return }
     let scanner: JSONScanner = fields.scanner
     for case (let key?, let value) in scanner.children(of: JSONSpan(kind: .object, start: fields.start, end: fields.end)) {
-      let (letters, isNumber): ([UInt8], Bool) = (scanner.text(key).letters, value.kind == .number)
+      let letters: [UInt8] = scanner.text(key).letters
+      let isNumber: Bool = value.kind == .number
       guard !["last", "prev", "log", "snap", "old", "time"].contains(where: letters.includes) else { continue }
       var meant: Field?
       if isNumber && letters.includes("term") { meant = .term }

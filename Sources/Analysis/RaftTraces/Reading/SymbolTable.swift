@@ -13,7 +13,7 @@ struct SymbolTable: Sendable {
   mutating func intern(_ text: UnsafeRawBufferPointer) -> Symbol {
     let slot: Int = slot(for: text)
     if slots[slot] >= 0 { return Symbol(number: slots[slot]) }
-    let symbol: Symbol = Symbol(number: Int32(ends.count - 1))
+    let symbol = Symbol(number: Int32(ends.count - 1))
     bytes.append(contentsOf: text)
     ends.append(Int32(bytes.count))
     slots[slot] = symbol.number

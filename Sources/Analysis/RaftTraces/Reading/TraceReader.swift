@@ -20,13 +20,13 @@ public struct TraceReader: Sendable {
   private(set) var source: ParsedTrace
   private var splitters: [LineSplitter]
   private var records: [OutputRecords]
-  private(set) var mistakes: PrintingMistakes = PrintingMistakes()
+  private(set) var mistakes = PrintingMistakes()
   private(set) var resetPerNode = ResetPerNode()
   /// The error for the first event that is in another encoding than the start of its file.
   private(set) var encodingProblem: String?
   private var byteCount: Int = 0
-  private var etcd: EtcdDecoder = EtcdDecoder()
-  private var line: SourceLine = SourceLine()
+  private var etcd = EtcdDecoder()
+  private var line = SourceLine()
   /// Whether the current line is the last in its file and has no trailing newline.
   private var isUnterminated: Bool = false
 
@@ -43,7 +43,7 @@ public struct TraceReader: Sendable {
   public mutating func read(_ bytes: [UInt8], file: Int = 0) throws(TraceError) {
     byteCount += bytes.count
     guard byteCount <= TraceLimits.totalBytes else { throw tooLarge("\(TraceLimits.totalBytes >> 20) MiB", file: file) }
-    var splitter: LineSplitter = LineSplitter()
+    var splitter = LineSplitter()
     swap(&splitter, &splitters[file])
     splitter.split(bytes) { take($0, file: file, number: $1) }
     splitters[file] = splitter
@@ -53,7 +53,8 @@ public struct TraceReader: Sendable {
 
   /// Reads a file's last line if it has no line break. Call it once, when no more bytes can arrive.
   public mutating func finish(file: Int = 0) {
-    let (rest, number): ([UInt8], Int) = (splitters[file].pending, splitters[file].number)
+    let rest: [UInt8] = splitters[file].pending
+    let number: Int = splitters[file].number
     splitters[file] = LineSplitter()
     isUnterminated = true
     rest.withUnsafeBytes { take($0, file: file, number: number) }
@@ -67,7 +68,7 @@ public struct TraceReader: Sendable {
   }
 
   private mutating func take(_ bytes: UnsafeRawBufferPointer, file: Int, number: Int, isUnwrapped: Bool = false) {
-    let scanner: JSONScanner = JSONScanner(bytes: bytes)
+    let scanner = JSONScanner(bytes: bytes)
     let first: Int = scanner.skippingSpace(0)
     guard first < bytes.count, source.events.count <= TraceLimits.events else { return }
     let marked: Int? = Self.eventStart(in: scanner, from: 0)
@@ -79,7 +80,7 @@ public struct TraceReader: Sendable {
     }
     guard bytes.count <= TraceLimits.lineBytes else {
       line = source.store(scanner.slice(0, 200), file: file, number: number)
-      let error: LineError = LineError("the line is longer than the limit of \(TraceLimits.lineBytes >> 20) MiB", isGarbled: true)
+      let error = LineError("the line is longer than the limit of \(TraceLimits.lineBytes >> 20) MiB", isGarbled: true)
       return report(error, (marked ?? (bare == first ? first : nil)).map { Fields(scanner, at: $0) })
     }
     let fields: Fields? = bare.map { Fields(scanner, at: $0) }
@@ -159,10 +160,11 @@ public struct TraceReader: Sendable {
   }
 
   private mutating func takeEvents(_ scanner: JSONScanner, startingAt first: Int?) {
-    var (next, errorCount): (Int?, Int) = (first, 0)
+    var next: Int? = first
+    var errorCount: Int = 0
     // Limit the number of errors per line, because each failed attempt to parse an event may scan the whole line.
     while let start = next, errorCount < 8 {
-      let fields: Fields = Fields(scanner, at: start)
+      let fields = Fields(scanner, at: start)
       decode(fields)
       if fields.error != nil { errorCount += 1 }
       let end: Int = max(fields.end, start + 1)
@@ -213,7 +215,8 @@ public struct TraceReader: Sendable {
     }
     do throws(LineError) {
       let event: ParsedEvent = try EventDecoder.event(fields, &source.symbols)
-      let (files, line): ([String], SourceLine) = (source.files, line)
+      let files: [String] = source.files
+      let line: SourceLine = line
       mistakes.inspect(event, EventDecoder.name(in: fields) ?? .note, fields) { "\(files[Int(line.file)]):\(line.number)" }
       add(event)
     } catch { report(error, fields) }

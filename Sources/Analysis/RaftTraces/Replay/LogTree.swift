@@ -27,7 +27,7 @@ struct LogTree: Sendable {
 
   private var links: PagedArray<Link> = PagedArray([Link(index: 0, entry: TraceEntry(term: 0), parent: 0, jump: 0)])
 
-  static let emptyLog: NodeLog = NodeLog(tip: 0, hasKnownEnd: true)
+  static let emptyLog = NodeLog(tip: 0, hasKnownEnd: true)
 
   func index(of cell: Cell) -> Int { links[Int(cell)].index }
   func entry(of cell: Cell) -> TraceEntry { links[Int(cell)].entry }
@@ -82,13 +82,18 @@ struct LogTree: Sendable {
     var entries: ArraySlice<TraceEntry> = entries.dropFirst(first - from)
     var tip: Cell = cell(at: first - 1, in: log) ?? (first == 1 ? 0 : addRoot(at: first - 1, TraceEntry()))
     for cell in cells(from: first, to: first + entries.count - 1, in: log) {
-      let (old, new): (TraceEntry, TraceEntry) = (entry(of: cell), entries[entries.startIndex])
+      let old: TraceEntry = entry(of: cell)
+      let new: TraceEntry = entries[entries.startIndex]
       guard links[Int(cell)].parent == tip, old.term == new.term, new.value == nil || old.value == new.value else { break }
-      (tip, entries) = (cell, entries.dropFirst())
+      tip = cell
+      entries = entries.dropFirst()
     }
     let changed: Int = index(of: tip) + 1
     for entry in entries { tip = add(entry, after: tip) }
-    defer { (log.tip, log.hasKnownEnd) = (tip, true) }
+    defer {
+      log.tip = tip
+      log.hasKnownEnd = true
+    }
     return tip == log.tip && log.hasKnownEnd ? nil : changed
   }
 
@@ -107,7 +112,7 @@ struct LogTree: Sendable {
   }
 
   private mutating func addRoot(at index: Int, _ entry: TraceEntry) -> Cell {
-    let cell: Cell = Cell(links.count)
+    let cell = Cell(links.count)
     links.append(Link(index: index, entry: entry, parent: cell, jump: cell))
     return cell
   }

@@ -50,7 +50,7 @@ struct MessageTable: Sendable {
   init() {}
 
   init(events: RunEvents, nodes: [Symbol: Node]) {
-    var classifier: MessageClassifier = MessageClassifier()
+    var classifier = MessageClassifier()
     for event in events { if case .send(let send) = event.body { classifier.learn(send.type, events.source.symbols) } }
     namesAppendReplies = classifier.namedReplies.contains(.append)
     numbers = Array(repeating: -1, count: events.count)
@@ -63,7 +63,7 @@ struct MessageTable: Sendable {
       case .send(let send):
         guard let to = nodes[send.to] else { continue }
         let (kind, isNamed): (MessageKind?, Bool) = classifier.classify(send)
-        var message: TraceMessage = TraceMessage(report: send, position: Int32(position), from: node, to: to, kind: kind, isNamed: isNamed)
+        var message = TraceMessage(report: send, position: Int32(position), from: node, to: to, kind: kind, isNamed: isNamed)
         numbers[position] = Int32(messages.count)
         if let key = send.id.map({ Self.key($0, to) }) {
           let twin: (number: Int32, count: Int32)? = latest[key]

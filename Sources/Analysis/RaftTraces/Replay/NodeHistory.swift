@@ -11,7 +11,7 @@ struct NodeState: Sendable {
   @Compact var term: Int? = nil
   @Compact var commit: Int? = nil
   @Compact var applied: Int? = nil
-  var log: NodeLog = NodeLog()
+  var log = NodeLog()
   var role: TraceRole?
   var vote: Vote?
   var isDown: Bool = false
@@ -48,23 +48,23 @@ struct NodeLine: Sendable {
 struct Reported: OptionSet, Sendable {
   let rawValue: UInt16
 
-  static let role: Reported = Reported(rawValue: 1 << 0)
-  static let term: Reported = Reported(rawValue: 1 << 1)
-  static let vote: Reported = Reported(rawValue: 1 << 2)
-  static let commit: Reported = Reported(rawValue: 1 << 3)
-  static let log: Reported = Reported(rawValue: 1 << 4)
-  static let entryTerms: Reported = Reported(rawValue: 1 << 5)
-  static let snapshot: Reported = Reported(rawValue: 1 << 6)
-  static let send: Reported = Reported(rawValue: 1 << 7)
-  static let receive: Reported = Reported(rawValue: 1 << 8)
-  static let appliedValues: Reported = Reported(rawValue: 1 << 9)
-  static let restart: Reported = Reported(rawValue: 1 << 10)
-  static let slot: Reported = Reported(rawValue: 1 << 11)
-  static let config: Reported = Reported(rawValue: 1 << 12)
-  static let learner: Reported = Reported(rawValue: 1 << 13)
-  static let preCandidate: Reported = Reported(rawValue: 1 << 14)
+  static let role = Reported(rawValue: 1 << 0)
+  static let term = Reported(rawValue: 1 << 1)
+  static let vote = Reported(rawValue: 1 << 2)
+  static let commit = Reported(rawValue: 1 << 3)
+  static let log = Reported(rawValue: 1 << 4)
+  static let entryTerms = Reported(rawValue: 1 << 5)
+  static let snapshot = Reported(rawValue: 1 << 6)
+  static let send = Reported(rawValue: 1 << 7)
+  static let receive = Reported(rawValue: 1 << 8)
+  static let appliedValues = Reported(rawValue: 1 << 9)
+  static let restart = Reported(rawValue: 1 << 10)
+  static let slot = Reported(rawValue: 1 << 11)
+  static let config = Reported(rawValue: 1 << 12)
+  static let learner = Reported(rawValue: 1 << 13)
+  static let preCandidate = Reported(rawValue: 1 << 14)
   /// Set if a damaged line may have contained an event, so that the reported events may be incomplete.
-  static let gap: Reported = Reported(rawValue: 1 << 15)
+  static let gap = Reported(rawValue: 1 << 15)
 }
 
 /// The events of one node, each with the node's state after it.
@@ -95,7 +95,10 @@ struct NodeHistory: Sendable {
   /// The stretches in which the node prints its log entry by entry. Each counts as one change.
   private var batches: [Range<Int>] = []
 
-  init(name: String, reported: Reported) { (self.name, self.reported) = (name, reported) }
+  init(name: String, reported: Reported) {
+    self.name = name
+    self.reported = reported
+  }
 
   subscript(line: Int) -> NodeState { lines[line].state }
 
@@ -128,7 +131,8 @@ struct NodeHistory: Sendable {
     var start: Int = 1
     for line in 1...lines.count {
       if line < lines.count {
-        let (now, before): (NodeState, NodeState) = (self[line], self[line - 1])
+        let now: NodeState = self[line]
+        let before: NodeState = self[line - 1]
         let isSame: Bool = now.term == before.term && now.commit == before.commit && now.role == before.role && now.vote == before.vote
         if lines[line].kind == .log || (lines[line].kind == .state && isSame) { continue }
       }
@@ -142,7 +146,11 @@ struct NodeHistory: Sendable {
   /// In the trace format, a step ends at the node's next send or apply event. If no such event follows soon, or if the traced program
   /// prints state changes after its sends, the step may end at any line before the first evidence of a new step.
   func window(from first: Int, isInOrder: Bool, isComplete: Bool) -> Window {
-    var (receives, replies, terms, changes, hasOutput): (Int, Int, Int, Int, Bool) = (0, 0, 0, 0, false)
+    var receives: Int = 0
+    var replies: Int = 0
+    var terms: Int = 0
+    var changes: Int = 0
+    var hasOutput: Bool = false
     // Counts how many of these events have occurred, in order: a log change, a commit, and a second log change. One step cannot contain
     // all three, so the second log change starts a new step.
     var phase: Int = 0
@@ -191,7 +199,8 @@ extension RandomAccessCollection where Index == Int {
   /// Returns the index of the first element that satisfies `isAfter`, using binary search. All elements that satisfy the predicate must
   /// come after all those that don't.
   func partitionPoint(where isAfter: (Element) -> Bool) -> Int {
-    var (low, high): (Int, Int) = (startIndex, endIndex)
+    var low: Int = startIndex
+    var high: Int = endIndex
     while low < high {
       let middle: Int = (low + high) / 2
       if isAfter(self[middle]) { high = middle } else { low = middle + 1 }

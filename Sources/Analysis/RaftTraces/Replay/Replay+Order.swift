@@ -9,7 +9,8 @@ extension Replay {
     var countsReplies: Bool = node.reported.contains(.receive) && !isFast
     var hasReplied: Bool = false
     for line in node.lines.indices {
-      let (state, position): (NodeState, Int32) = (node[line], node.lines[line].position)
+      let state: NodeState = node[line]
+      let position: Int32 = node.lines[line].position
       switch node.lines[line].kind {
       case .receive:
         hasReplied = false
@@ -45,7 +46,8 @@ extension Replay {
   /// message was sent.
   private func isAhead(_ message: TraceMessage, of line: Int, _ node: NodeHistory) -> Bool {
     guard message.kind != .preVote && message.kind != .preVoteResponse else { return false }
-    let (state, details): (NodeState, SendReport.Details) = (node[line], message.details)
+    let state: NodeState = node[line]
+    let details: SendReport.Details = message.details
     if let term = details.term, term > state.term ?? term { return changes(node, after: line) { $0.term == term } }
     guard details.term == nil || details.term == state.term else { return false }
     if message.kind == .voteResponse && details.granted == true && state.vote != .node(message.to) {

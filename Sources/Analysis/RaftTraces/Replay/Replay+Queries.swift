@@ -5,7 +5,7 @@ extension Replay {
   func forEachLine(_ visit: (Node, Int) -> Void) {
     var next: [Int] = nodes.map { _ in 1 }
     for position in nodeAtPosition.indices where nodeAtPosition[position] >= 0 {
-      let node: Int = Int(nodeAtPosition[position])
+      let node = Int(nodeAtPosition[position])
       while next[node] < nodes[node].lines.count && nodes[node].lines[next[node]].position <= position {
         visit(Node(node), next[node])
         next[node] += 1

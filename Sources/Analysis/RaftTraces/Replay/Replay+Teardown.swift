@@ -23,7 +23,8 @@ extension Replay {
     guard hasVerdict || allNodes.allSatisfy({ state(of: $0, before: Int32(end)).isDown || self[$0].lines.count == 1 }) else {
       return Int32(end)
     }
-    var (gap, crashed): (Int, Set<Symbol>) = (0, [])
+    var gap: Int = 0
+    var crashed: Set<Symbol> = []
     for position in (0..<end).reversed() {
       let event: ParsedEvent = events[position]
       guard let node = event.node else { continue }
@@ -35,7 +36,8 @@ extension Replay {
         if !crashed.isEmpty && milliseconds(from: Int32(position), to: Int32(end)) ?? 0 > 500 { return Int32(end) }
         if crashed.isEmpty && gap > 0 && allNodes.contains(where: { !state(of: $0, before: Int32(end)).isDown }) { return Int32(end) }
         crashed.insert(node)
-        (end, gap) = (position, 0)
+        end = position
+        gap = 0
       default:
         gap += 1
         let isTimed: Bool = event.time != nil
@@ -72,7 +74,8 @@ extension Replay {
   /// Computes ``NodeHistory/unheardLines``.
   func unheardLines(of node: Node) -> [Range<Int>] {
     let history: NodeHistory = self[node]
-    var (ranges, start): ([Range<Int>], Int) = ([], 1)
+    var ranges: [Range<Int>] = []
+    var start: Int = 1
     guard history.reported.contains([.send, .restart]) else { return [] }
     for line in history.lines.indices {
       if history.lines[line].kind == .restart {

@@ -8,7 +8,7 @@ struct Replay: Sendable {
   private(set) var nodes: [NodeHistory]
   /// For each position, the node whose event is there, or -1. Every check walks the run, and this saves it a lookup per event.
   let nodeAtPosition: [Node]
-  private(set) var logs: LogTree = LogTree()
+  private(set) var logs = LogTree()
   private(set) var memberships: [Membership<Node>] = []
   /// The event kinds and fields that appear in the trace of at least one node.
   private(set) var reported: Reported
@@ -34,13 +34,15 @@ struct Replay: Sendable {
 
   init(_ events: RunEvents, isComplete: Bool) throws(TraceError) {
     let roster: Roster = try Roster(events)
-    (self.events, self.isComplete, numbers) = (events, isComplete, roster.numbers)
+    self.events = events
+    self.isComplete = isComplete
+    numbers = roster.numbers
     complaint = Complaint(events)
     nodeAtPosition = events.map { $0.node.flatMap { roster.numbers[$0] } ?? -1 }
     messages = MessageTable(events: events, nodes: roster.numbers)
     reported = roster.reported.reduce([]) { $0.union($1) }
     nodes = roster.names.indices.map { (node: Int) -> NodeHistory in
-      var history: NodeHistory = NodeHistory(name: roster.names[node], reported: roster.reported[node])
+      var history = NodeHistory(name: roster.names[node], reported: roster.reported[node])
       history.lines.reserveCapacity(roster.eventCounts[node] + 16)
       history.lines.append(
         NodeLine(state: NodeState(log: roster.startsEmpty[node] ? LogTree.emptyLog : NodeLog()), position: -1, kind: .start))
@@ -53,7 +55,7 @@ struct Replay: Sendable {
       case .note, .reset, .call, .return: break
       case .gap(let loss): addGap(loss, at: position, node: node(of: event))
       default:
-        let node: Int = Int(nodeAtPosition[position])
+        let node = Int(nodeAtPosition[position])
         guard node >= 0 else { continue }
         guard admit(event, at: position, node: node, &incarnations[node]) else {
           if case .log = event.body { nodes[node].changesLogWhenDown = true }
@@ -116,11 +118,14 @@ struct Replay: Sendable {
   }
 
   private mutating func apply(_ body: ParsedEvent.Body, at position: Int, node: Int) {
-    var line: NodeLine = NodeLine(state: nodes[node].lines[nodes[node].lines.count - 1].state, position: Int32(position), kind: .other)
+    var line = NodeLine(state: nodes[node].lines[nodes[node].lines.count - 1].state, position: Int32(position), kind: .other)
     switch body {
     case .state(let report):
       line.kind = .state
-      if let term = report.term, let old = line.state.term, term != old { (line.state.role, line.state.vote) = (nil, nil) }
+      if let term = report.term, let old = line.state.term, term != old {
+        line.state.role = nil
+        line.state.vote = nil
+      }
       line.state.term = report.term ?? line.state.term
       line.state.role = report.role ?? line.state.role
       line.state.commit = report.commit ?? line.state.commit
@@ -143,9 +148,15 @@ struct Replay: Sendable {
       let voters: [Node] = Set(membership.voters.compactMap { numbers[$0] }).sorted()
       line.state.membership = voters.isEmpty ? nil : Int32(memberships.count)
       memberships.append(Membership(voters: voters, outgoing: Set(membership.outgoing.compactMap { numbers[$0] }).sorted()))
-    case .apply(let index, _): (line.kind, line.state.applied) = (.apply, index)
-    case .applySnapshot(let index): (line.kind, line.state.applied) = (.apply, index)
-    case .crash: (line.kind, line.state.isDown) = (.crash, true)
+    case .apply(let index, _):
+      line.kind = .apply
+      line.state.applied = index
+    case .applySnapshot(let index):
+      line.kind = .apply
+      line.state.applied = index
+    case .crash:
+      line.kind = .crash
+      line.state.isDown = true
     case .restart: (line.kind, line.state) = (.restart, NodeState(incarnation: line.state.incarnation + 1))
     case .call, .return, .note, .reset, .gap: return
     }

@@ -17,11 +17,15 @@ struct RequestMatcher {
     guard history.reported.contains([.send, .receive]), !replay.isFast else { return [] }
     let isSequential: Bool = answersAtOnce(node, replay)
     var queues: [Queue] = Array(repeating: Queue(), count: 2 * replay.nodes.count)
-    var (named, guessed): ([(reply: Int32, request: Int32)], [(reply: Int32, request: Int32)]) = ([], [])
-    var (lastUnknown, isBalanced, open): (Int, Bool, [Symbol: Int32]) = (0, true, [:])
+    var named: [(reply: Int32, request: Int32)] = []
+    var guessed: [(reply: Int32, request: Int32)] = []
+    var lastUnknown: Int = 0
+    var isBalanced: Bool = true
+    var open: [Symbol: Int32] = [:]
     let hasNames: Bool = replay.messages.messages.contains { $0.details.replyTo != nil }
     for line in history.lines.indices {
-      let (kind, position): (NodeLine.Kind, Int32) = (history.lines[line].kind, history.lines[line].position)
+      let kind: NodeLine.Kind = history.lines[line].kind
+      let position: Int32 = history.lines[line].position
       if kind == .restart || kind == .gap { (queues, open) = (queues.map { _ in Queue() }, [:]) }
       guard kind == .receive || history.lines[line].isReply else { continue }
       guard let message = replay.messages.message(at: position), message.kind != nil else {
@@ -90,7 +94,8 @@ struct RequestMatcher {
     guard let one = replay.message(node, at: first), let other = replay.message(node, at: second), one.kind == other.kind else {
       return false
     }
-    let (left, right): (SendReport.Details, SendReport.Details) = (one.details, other.details)
+    let left: SendReport.Details = one.details
+    let right: SendReport.Details = other.details
     return left.term == right.term && left.prevIndex == right.prevIndex && left.entryCount == right.entryCount
       && left.lastIndex == right.lastIndex
   }

@@ -22,7 +22,8 @@ struct Roster {
   init(_ events: RunEvents) throws(TraceError) {
     let symbols: SymbolTable = events.source.symbols
     var surveys: [Symbol: Survey] = [:]
-    var (named, votes): (Set<Symbol>, Set<Symbol>) = ([], [])
+    var named: Set<Symbol> = []
+    var votes: Set<Symbol> = []
     for position in events.indices {
       let event: ParsedEvent = events[position]
       guard let node = event.node else { continue }
@@ -52,7 +53,8 @@ struct Roster {
     }
     // Sort by length first, so that node 10 follows node 9.
     let sorted: [Symbol] = named.sorted { left, right in
-      let (first, second): (ArraySlice<UInt8>, ArraySlice<UInt8>) = (symbols.bytes(of: left), symbols.bytes(of: right))
+      let first: ArraySlice<UInt8> = symbols.bytes(of: left)
+      let second: ArraySlice<UInt8> = symbols.bytes(of: right)
       return first.count != second.count ? first.count < second.count : first.lexicographicallyPrecedes(second)
     }
     let lacksBeginning: Bool = Self.lacksBeginning(events)

@@ -98,7 +98,9 @@ struct ClusterSplitter {
     case .apply(let index, _): known.applied = index
     case .restart:
       bootsWithRestart = bootsWithRestart || (highestTerm == 0 && known.applied == 0)
-      (known.hasRestarted, known.isDown, known.applied) = (true, false, 0)
+      known.hasRestarted = true
+      known.isDown = false
+      known.applied = 0
     default: known.isDown = true
     }
     known.incarnation = event.incarnation ?? known.incarnation
@@ -148,8 +150,9 @@ struct ClusterSplitter {
   }
 
   private func survey(from first: Int, isTriggerBack: Bool) -> Survey {
-    var survey: Survey = Survey()
-    var (seen, restarted): (Set<Symbol>, Set<Symbol>) = ([], [])
+    var survey = Survey()
+    var seen: Set<Symbol> = []
+    var restarted: Set<Symbol> = []
     for position in first..<min(first + Self.reach, order.count) {
       let event: ParsedEvent = event(position)
       guard let node = event.node else { continue }

@@ -33,7 +33,9 @@ enum FileLayout {
     init(_ segment: Segment, name: String, _ source: ParsedTrace) {
       let bytes: [UInt8] = Array(name.utf8)
       let number: Int = bytes.reversed().prefix { $0 &- 0x30 < 10 }.count
-      (self.segment, stem, digits) = (segment, bytes.filter { $0 >= 0x41 && $0 != 0x5F }, bytes.filter { $0 &- 0x30 < 10 })
+      self.segment = segment
+      stem = bytes.filter { $0 >= 0x41 && $0 != 0x5F }
+      digits = bytes.filter { $0 &- 0x30 < 10 }
       hasSuffix = number > 0 && number < bytes.count && ".-_".utf8.contains(bytes[bytes.count - number - 1])
       let head: [ParsedEvent] = segment.order.prefix(1000).map { source.events[Int($0)] }
       let first: ParsedEvent? = head.first { $0.term != nil }
@@ -56,7 +58,8 @@ enum FileLayout {
     }
     func errors(_ order: [Part]) -> Int { zip(order, order.dropFirst()).count { $1.age.lexicographicallyPrecedes($0.age) } }
     // The file without a number is the newest if the numbers are dates.
-    let (falling, dated): ([Part], [Part]) = (rising.reversed(), rising.dropFirst() + [rising[0]])
+    let falling: [Part] = rising.reversed()
+    let dated: [Part] = rising.dropFirst() + [rising[0]]
     let orders: [[Part]] = rising[1].digits.count - rising[0].digits.count > 5 ? [dated, falling] : [falling, dated, rising]
     return orders.min { errors($0) < errors($1) } ?? parts
   }
@@ -64,7 +67,8 @@ enum FileLayout {
   /// If all of one node's events come before all of the next node's, although they cannot have happened in that order, returns the events
   /// of each node.
   static func blocksByNode(_ order: [Int32], _ source: ParsedTrace) -> [[Int32]]? {
-    var (starts, nodes): ([Int], [Symbol]) = ([], [])
+    var starts: [Int] = []
+    var nodes: [Symbol] = []
     for position in order.indices {
       let event: ParsedEvent = source.events[Int(order[position])]
       if case .note = event.body { continue }
@@ -84,7 +88,9 @@ enum FileLayout {
   }
 
   private static func isOutOfOrder(_ blocks: [[Int32]], _ source: ParsedTrace) -> Bool {
-    var (received, time, hasCommit): (Set<[Symbol]>, Int64, Bool) = ([], .min, false)
+    var received: Set<[Symbol]> = []
+    var time: Int64 = .min
+    var hasCommit: Bool = false
     for block in blocks {
       let events: LazyMapSequence<[Int32], ParsedEvent> = block.lazy.map { source.events[Int($0)] }
       if let first = events.compactMap({ $0.time }).first, first < time { return true }

@@ -32,7 +32,10 @@ struct LateLines {
   private func lines(in segment: Segment, _ source: ParsedTrace) -> Set<Int32> {
     let head: ArraySlice<Int32> = segment.order.prefix(Self.reach)
     guard head.contains(where: { source.events[Int($0)].term == 0 }) else { return [] }
-    var (late, highestTerm, highestIndex, applied): (Set<Int32>, Int, Int, [Symbol: Int]) = ([], 0, 0, applied)
+    var late: Set<Int32> = []
+    var highestTerm: Int = 0
+    var highestIndex: Int = 0
+    var applied: [Symbol: Int] = applied
     for index in head {
       let event: ParsedEvent = source.events[Int(index)]
       guard let node = event.node else { continue }

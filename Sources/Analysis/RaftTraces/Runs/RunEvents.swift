@@ -74,7 +74,8 @@ extension RunEvents {
       notes.append("The file is grouped by node, so its events were put in order as if each node had a file of its own.")
     }
     if let part = parts.first(where: { file($0.order.first) != file($0.order.last) }) {
-      let (oldest, newest): (String, String) = (source.files[file(part.order.first)], source.files[file(part.order.last)])
+      let oldest: String = source.files[file(part.order.first)]
+      let newest: String = source.files[file(part.order.last)]
       notes.append("The files seem to be rotated, so they were joined, from \(oldest) to \(newest).")
     }
     let late: [Int32] = parts.flatMap { $0.lateLines }
@@ -107,7 +108,9 @@ extension RunEvents {
     for position in parts.lazy.flatMap({ $0.order }) {
       if case .send(let send) = source.events[Int(position)].body, let id = send.id { unsent.insert(key(id, send.to)) }
     }
-    var (order, next, times): ([Int32], [Int], [Int64]) = ([], parts.map { _ in 0 }, parts.map { _ in .min })
+    var order: [Int32] = []
+    var next: [Int] = parts.map { _ in 0 }
+    var times: [Int64] = parts.map { _ in .min }
     while true {
       var best: (rank: (isBlocked: Int, time: Int64, progress: Int64), part: Int)?
       for part in parts.indices where next[part] < parts[part].order.count {

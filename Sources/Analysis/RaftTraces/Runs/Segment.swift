@@ -36,8 +36,10 @@ struct Segment {
 
   /// Returns a segment of the same test with other events.
   func replacing(order indexes: some Sequence<Int32>, _ source: ParsedTrace) -> Segment {
-    var segment: Segment = Segment(indexes, title: title, source)
-    (segment.result, segment.isParallel, segment.lateLines) = (result, isParallel, lateLines)
+    var segment = Segment(indexes, title: title, source)
+    segment.result = result
+    segment.isParallel = isParallel
+    segment.lateLines = lateLines
     return segment
   }
 }

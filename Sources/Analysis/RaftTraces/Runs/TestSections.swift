@@ -7,8 +7,10 @@ enum TestSections {
 
   /// Splits the events at each `reset` and each top-level test. The output of parallel tests goes to the test that Go names.
   static func split(_ stream: [Int32], _ source: ParsedTrace) -> [Segment] {
-    var (sections, current): ([Segment], Int) = ([Segment()], 0)
-    var (byName, running): ([Symbol: Int], [Int]) = ([:], [])
+    var sections: [Segment] = [Segment()]
+    var current: Int = 0
+    var byName: [Symbol: Int] = [:]
+    var running: [Int] = []
     func begin(_ title: Symbol?) {
       sections.append(Segment(title: title))
       current = sections.count - 1
@@ -66,7 +68,8 @@ enum TestSections {
 
   /// Gives each segment the result of its test, and the test's name if it has none yet.
   static func assignResults(_ segments: inout [Segment], _ source: ParsedTrace) {
-    var (hasFailure, byName): (Bool, [Symbol: Int]) = (false, [:])
+    var hasFailure: Bool = false
+    var byName: [Symbol: Int] = [:]
     let clusters: [Int] = segments.indices.filter { segments[$0].hasEvents }
     let reasons: [(error: Int32?, message: Int32?)] = segments.map { Self.reasons(in: $0, source) }
     for own in segments.indices {

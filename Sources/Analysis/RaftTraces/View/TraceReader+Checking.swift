@@ -12,7 +12,7 @@ extension TraceReader {
 
   /// Whether the beginning of a file has a trace event, valid or not, or is compressed, as only traces usually are.
   public static func isTrace(_ bytes: [UInt8]) -> Bool {
-    var reader: TraceReader = TraceReader(files: [""])
+    var reader = TraceReader(files: [""])
     do throws(TraceError) { try reader.read(Array(bytes.prefix(TraceLimits.lineBytes))) } catch { return true }
     reader.finish()
     return reader.eventCount + reader.damagedCount > 0 || reader.encodingProblem != nil

@@ -10,7 +10,8 @@ public struct TraceReport {
 
   public var lines: [String] {
     guard runs.count > 1 else { return runs.flatMap { Self.lines(of: $0) } }
-    var (lines, coverage): ([String], [String]) = ([], [])
+    var lines: [String] = []
+    var coverage: [String] = []
     for (number, run) in runs.enumerated() {
       lines += ["Run \(number + 1): " + Self.summary(of: run)] + Self.findingLines(of: run)
       // Print the list of checks only when it changes, because the runs in a file usually report the same kinds of event.

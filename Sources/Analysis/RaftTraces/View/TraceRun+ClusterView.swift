@@ -34,25 +34,26 @@ extension TraceRun {
 
   /// Returns a view of the nodes and their logs after event number `step`, without messages and votes.
   public func logView(at step: Int, indexes: ClosedRange<LogIndex>) -> ClusterView {
-    let (states, names): ([NodeState], [String]) = (states(at: step), nodeNames)
+    let states: [NodeState] = states(at: step)
+    let names: [String] = nodeNames
     let range: ClosedRange<Int> = Int(indexes.lowerBound)...Int(indexes.upperBound)
     let leader: NodeState? = latestLeader(states)
     let committed: Int = states.compactMap { $0.commit }.max() ?? 0
-    var view: ClusterView = ClusterView()
+    var view = ClusterView()
     view.isComplete = false
     view.lastIndex = lastIndex(at: step)
     view.term = Term(states.filter { !$0.isDown }.compactMap { $0.term }.max() ?? 0)
     view.fastTrack = replay.isFast ? .open : .unsupported
     view.violatedProperty = violatedRule(at: step)?.rawValue
     view.columns = range.map { (index: Int) -> LogColumn in
-      var column: LogColumn = LogColumn(index: LogIndex(index))
+      var column = LogColumn(index: LogIndex(index))
       // A trace does not say on which track Fast Raft committed an entry.
       if index <= committed && !replay.isFast { column.track = .classic }
       return column
     }
     view.nodes = replay.allNodes.map { (node: Node) -> NodeView in
       let state: NodeState = states[Int(node)]
-      var row: NodeView = NodeView(id: Self.id(node), name: names[Int(node)], role: role(state, leader), term: Term(state.term ?? 0))
+      var row = NodeView(id: Self.id(node), name: names[Int(node)], role: role(state, leader), term: Term(state.term ?? 0))
       row.isTermKnown = state.term != nil
       row.commitIndex = LogIndex(max(state.commit ?? 0, state.log.snapshotIndex))
       if state.log.hasKnownEnd { row.logEnd = LogIndex(state.log.tip.map(replay.logs.index) ?? state.log.snapshotIndex) }
@@ -81,7 +82,8 @@ extension TraceRun {
 
   /// Returns the log indexes whose display may change at event number `step`, or nil if none does.
   public func changedIndexes(at step: Int) -> ClosedRange<LogIndex>? {
-    let (last, previous): (LogIndex, LogIndex) = (lastIndex(at: step), lastIndex(at: step - 1))
+    let last: LogIndex = lastIndex(at: step)
+    let previous: LogIndex = lastIndex(at: step - 1)
     var starts: [Int] = findings.filter { $0.step == step || $0.step == step - 1 }.compactMap { $0.index }
     if last > previous { starts.append(Int(previous) + 1) }
     for (new, old) in zip(states(at: step), states(at: step - 1)) {
@@ -127,7 +129,7 @@ extension TraceRun {
   private func cell(_ node: Node, line: Int, index: Int, step: Int, leader: NodeState?) -> LogCell {
     let current: NodeLine = replay[node].lines[line]
     let log: NodeLog = current.state.log
-    var cell: LogCell = LogCell(.empty)
+    var cell = LogCell(.empty)
     if index <= log.snapshotIndex {
       cell.state = .compacted
     } else if index <= log.tip.map(replay.logs.index) ?? 0 {
@@ -136,7 +138,9 @@ extension TraceRun {
       let reference: TraceEntry? = commit?.entry ?? leader.flatMap { $0.isDown ? nil : replay.logs.entry(at: index, in: $0.log) }
       let isConflict: Bool = reference?.differs(from: entry, comparingTerms: !replay.isFast) ?? false
       cell.state = index <= current.state.commit ?? 0 ? .committed : isConflict ? .conflict : .leaderApproved
-      (cell.value, cell.term, cell.isKnown) = (entry.value.map(value) ?? "?", entry.term.map { Term($0) }, entry.term != nil)
+      cell.value = entry.value.map(value) ?? "?"
+      cell.term = entry.term.map { Term($0) }
+      cell.isKnown = entry.term != nil
       let wasCommitted = line > 0 && index <= replay[node][line - 1].commit ?? 0
       if cell.state == .committed && !wasCommitted { cell.committedIn = Int(current.position) + 1 }
     } else if let held = slot(of: node, at: index, line: line) {
@@ -181,7 +185,7 @@ extension TraceRun {
       tallies.append(tally)
     }
     guard let term = states.compactMap({ $0.term }).max() else { return tallies }
-    var tally: VoteTally = VoteTally(title: "term \(term)", purpose: .election)
+    var tally = VoteTally(title: "term \(term)", purpose: .election)
     let winner: Node? = elections[term].flatMap { $0.position < step ? $0.node : nil }
     for candidate in replay.allNodes where states.contains(where: { $0.term == term && $0.vote == .node(candidate) }) {
       var option: VoteTally.Option = VoteTally.Option(

@@ -16,7 +16,7 @@ extension TraceRun {
   /// The nodes' names in ID order, abbreviated in a way that keeps them distinct.
   public var nodeNames: [String] {
     let names: [String] = replay.nodes.map { $0.name.isEmpty ? "\"\"" : TraceReport.oneLine($0.name) }
-    let labels: ValueLabels = ValueLabels(names, length: 12)
+    let labels = ValueLabels(names, length: 12)
     return names.map { labels[$0] }
   }
 
@@ -35,7 +35,11 @@ extension TraceRun {
     var (text, tone): (String, Headline.Tone) = words(for: event, step: step)
     switch event.body {
     case .note, .reset, .gap, .call, .return: break
-    default: if nodeLine(of: step) == nil { (text, tone) = (text + " (ignored: from an earlier incarnation of the node)", .neutral) }
+    default:
+      if nodeLine(of: step) == nil {
+        text = text + " (ignored: from an earlier incarnation of the node)"
+        tone = .neutral
+      }
     }
     if findings.contains(where: { $0.step == step && $0.certainty == .violation }) { tone = .violation }
     return TraceEventLine(step: step, node: replay.node(of: event).map(Self.id), text: TraceReport.oneLine(text), tone: tone)
@@ -45,7 +49,7 @@ extension TraceRun {
   func name(of send: SendReport) -> String { send.type.map { TraceReport.oneLine(Replay.shortened(replay.text($0), to: 32)) } ?? "message" }
 
   private func words(for event: ParsedEvent, step: Int) -> (String, Headline.Tone) {
-    let position: Int32 = Int32(step - 1)
+    let position = Int32(step - 1)
     switch event.body {
     case .state(let report): return words(for: report, step: step)
     case .log(let from, let entries):
@@ -82,7 +86,8 @@ extension TraceRun {
   /// Describes a `state` event. Only the fields that changed are mentioned, because many programs print every field in each such event.
   private func words(for report: StateReport, step: Int) -> (String, Headline.Tone) {
     guard let (node, line) = nodeLine(of: step) else { return ("reports its state", .neutral) }
-    let (state, before): (NodeState, NodeState) = (replay[node][line], replay[node][line - 1])
+    let state: NodeState = replay[node][line]
+    let before: NodeState = replay[node][line - 1]
     var parts: [String] = []
     if let role = state.role, role != before.role || state.term != before.term {
       parts.append("is \(role == .leader ? "the" : "a") \(role.name)" + (state.term.map { " in term \($0)" } ?? ""))
@@ -122,7 +127,7 @@ extension TraceRun {
       case .fastProposal, .fastVote: .fastTrack
       default: .other
       }
-    var content: MessageView.Content = MessageView.Content(kind: message.kind ?? .propose, verb: name(of: message.report), purpose: purpose)
+    var content = MessageView.Content(kind: message.kind ?? .propose, verb: name(of: message.report), purpose: purpose)
     content.isForeign = true
     if message.kind?.isResponse == true, let isYes = purpose == .election ? details.granted : details.success {
       content.value = isYes ? "yes" : "no"

@@ -22,7 +22,7 @@ extension TraceRun {
   /// The event at which the test failed: the line that says so, or the last event before the test shut its cluster down.
   var failureStep: Int? {
     guard let index = replay.events.result.failure else { return nil }
-    let end: Int = Int(replay.end)
+    let end = Int(replay.end)
     return end < stepCount && replay.events.order[end] == index ? end + 1 : end
   }
 

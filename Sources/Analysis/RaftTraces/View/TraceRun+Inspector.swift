@@ -19,7 +19,7 @@ extension TraceRun {
     }
     let text: ArraySlice<UInt8> = replay.events.source.text(of: replay.events[step - 1].line)
     let fields: [InspectorView.Row] = text.withUnsafeBytes { (bytes: UnsafeRawBufferPointer) -> [InspectorView.Row] in
-      let scanner: JSONScanner = JSONScanner(bytes: bytes)
+      let scanner = JSONScanner(bytes: bytes)
       let start: Int = TraceReader.eventStart(in: scanner, from: 0) ?? scanner.skippingSpace(0)
       guard scanner[start] == UInt8(ascii: "{"), Fields(scanner, at: start).error == nil else { return [] }
       let record: JSONSpan =

@@ -47,7 +47,8 @@ extension TraceRun {
       if let earlier = latestOnLink.updateValue(views.count, forKey: [message.from, message.to]), views[earlier].status == .inFlight,
         all[views[earlier].number - 1].receivedAt == nil, replay.isComplete
       {
-        (views[earlier].status, views[earlier].endedIn) = (.lost, view.sentIn)
+        views[earlier].status = .lost
+        views[earlier].endedIn = view.sentIn
       }
       views.append(view)
     }

@@ -20,7 +20,7 @@ public struct TraceRun: Sendable {
 
   init(_ events: RunEvents, isComplete: Bool) throws(TraceError) {
     let replay: Replay = try Replay(events, isComplete: isComplete)
-    var found: Findings = Findings(replay)
+    var found = Findings(replay)
     let checks = RuleChecks(replay, &found)
     self.replay = replay
     elections = checks.elections
@@ -32,7 +32,7 @@ public struct TraceRun: Sendable {
     mainFinding = Diagnosis(replay: replay, elections: elections, commits: commits, found: found).mainFinding
     findings = found.sorted(including: mainFinding)
     milestones = Self.milestones(replay, elections, findings)
-    let misreadings: Misreadings = Misreadings(replay: replay)
+    let misreadings = Misreadings(replay: replay)
     let explanation = findings.first { $0.certainty == .violation }.flatMap(misreadings.explanation)
     misreading = misreadings.mismatchedNames ?? misreadings.misnamedRoles ?? explanation
   }
@@ -87,7 +87,7 @@ extension TraceReader {
 
   /// Reads and checks a trace that is already in memory.
   public static func runs(in text: String, file: String = "trace") throws(TraceError) -> [TraceRun] {
-    var reader: TraceReader = TraceReader(files: [file])
+    var reader = TraceReader(files: [file])
     try reader.read(Array(text.utf8))
     reader.finish()
     return try reader.runs()

@@ -22,7 +22,8 @@ final class HTTPExchange {
   init(_ method: String, _ address: HostAddress, _ path: String, body: String = "", headers: [String] = [], timeout: Duration) {
     let head: [String] = ["\(method) \(path) HTTP/1.1", "Host: \(address.text)", "Content-Length: \(body.utf8.count)"] + headers
     request = Array((head + ["", body]).joined(separator: "\r\n").utf8)
-    (places, deadline) = (address.places[...], .now + timeout)
+    places = address.places[...]
+    deadline = .now + timeout
   }
 
   deinit { socket?.disconnect() }

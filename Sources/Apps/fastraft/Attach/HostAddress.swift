@@ -29,7 +29,8 @@ struct HostAddress {
   }
 
   private static func places(of host: String, port: UInt16) throws -> [Place] {
-    var (wanted, found) = (addrinfo(), UnsafeMutablePointer<addrinfo>?.none)
+    var wanted = addrinfo()
+    var found = UnsafeMutablePointer<addrinfo>?.none
     wanted.ai_socktype = StreamSocket.kind
     let status = getaddrinfo(host, "\(port)", &wanted, &found)
     guard status == 0 else { throw Failure.unusable("\(host): \(String(cString: gai_strerror(status)))") }

@@ -31,7 +31,10 @@ struct NodeConnection {
   private var state = State.waiting(until: 0)
   private var attemptCount = 0
 
-  init(to address: HostAddress, through relay: (program: String, options: [String])?) { (self.address, self.relay) = (address, relay) }
+  init(to address: HostAddress, through relay: (program: String, options: [String])?) {
+    self.address = address
+    self.relay = relay
+  }
 
   mutating func poll(at now: UInt64) -> Event {
     switch state {

@@ -14,7 +14,7 @@ struct PlainObserver {
   func watch(_ feed: consuming LiveFeed) throws {
     var feed: LiveFeed = feed
     var run: Run = try feed.begin()
-    var history: LiveHistory = LiveHistory(byteCountMax: Self.historyByteCountMax)
+    var history = LiveHistory(byteCountMax: Self.historyByteCountMax)
     var printedCount: Int = 0
     var discardedCount: Int = 0
     while true {

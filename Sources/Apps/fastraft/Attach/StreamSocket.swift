@@ -78,7 +78,8 @@ struct StreamSocket {
     get throws {
       var state = pollfd(fd: descriptor, events: Int16(POLLOUT), revents: 0)
       guard poll(&state, 1, 0) > 0 else { return false }
-      var (error, size) = (Int32(0), socklen_t(MemoryLayout<Int32>.size))
+      var error = Int32(0)
+      var size = socklen_t(MemoryLayout<Int32>.size)
       getsockopt(descriptor, SOL_SOCKET, SO_ERROR, &error, &size)
       if error != 0 { throw Failure.unusable(Self.reason(error)) }
       return true
@@ -90,7 +91,8 @@ struct StreamSocket {
 
   /// Reads up to `countMax` available bytes.
   func receive(countMax: Int) -> Outcome {
-    var (count, error) = (0, Int32(0))
+    var count = 0
+    var error = Int32(0)
     let descriptor = descriptor
     let bytes = [UInt8](unsafeUninitializedCapacity: countMax) { buffer, filled in
       count = recv(descriptor, buffer.baseAddress, buffer.count, 0)

@@ -55,7 +55,11 @@ struct ChaosClients {
   /// A logical clock that ticks when a request starts or ends. All requests run on one thread, so it reflects their real-time order.
   private var clock: Int = 0
 
-  init(count: Int, nodes: [HostAddress], seed: UInt64) { (concurrencyMax, self.nodes, randomness) = (count, nodes, Randomness(seed: seed)) }
+  init(count: Int, nodes: [HostAddress], seed: UInt64) {
+    concurrencyMax = count
+    self.nodes = nodes
+    randomness = Randomness(seed: seed)
+  }
 
   var isIdle: Bool { pending.isEmpty }
 
@@ -71,7 +75,7 @@ struct ChaosClients {
     guard pending.count < concurrencyMax else { return }
     requestCount += 1
     clock += 1
-    let draw: Int = Int(randomness.draw(.target, ordinal: UInt64(requestCount), below: UInt64(4 * nodes.count)))
+    let draw = Int(randomness.draw(.target, ordinal: UInt64(requestCount), below: UInt64(4 * nodes.count)))
     let isWrite: Bool = draw / 2 % 2 == 0
     if !isWrite && readsToSkip > 0 {
       readsToSkip -= 1
@@ -118,7 +122,7 @@ struct ChaosClients {
 
   /// Returns the read at another node that follows an acknowledged request, if there is one.
   private mutating func followUp(after request: Request) -> Request? {
-    let draw: Int = Int(randomness.draw(.target, subject: 3, ordinal: UInt64(request.number), below: UInt64(2 * (nodes.count - 1))))
+    let draw = Int(randomness.draw(.target, subject: 3, ordinal: UInt64(request.number), below: UInt64(2 * (nodes.count - 1))))
     guard request.operation.action.isWrite, draw % 2 == 0 else { return nil }
     clock += 1
     readsToSkip += 1
@@ -132,7 +136,9 @@ struct ChaosClients {
     clock += 1
     switch (operation.action, outcome) {
     case (.write, .answered(200, _)), (.read, .answered(404, _)): operation.answered = clock
-    case (.read, .answered(200, let value)): (operation.action, operation.answered) = (.read(value), clock)
+    case (.read, .answered(200, let value)):
+      operation.action = .read(value)
+      operation.answered = clock
     case (.write, _): break
     case (.read, _): return
     }

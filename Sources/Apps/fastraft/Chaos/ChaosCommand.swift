@@ -124,7 +124,8 @@ struct ChaosCommand: ParsableCommand {
   }
 
   private func checkLinearizability(of clients: ChaosClients) throws {
-    let (file, path): (ClientHistoryFile, String) = (ClientHistoryFile(clients.history, marks: clients.marks), "\(data)/clients.log")
+    let file = ClientHistoryFile(clients.history, marks: clients.marks)
+    let path: String = "\(data)/clients.log"
     try TextFile.writeNew(path, file.text)
     var undecidedCount: Int = 0
     for (key, history) in clients.history.sorted(by: { $0.key < $1.key }) {

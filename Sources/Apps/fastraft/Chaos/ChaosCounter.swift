@@ -41,7 +41,8 @@ struct ChaosCounter {
         } else if startsWrites {
           client.write = increment(after: outcome, etag: exchange.etag)
         }
-        (client.exchange, client.resumesAt) = (nil, .now + Self.pause)
+        client.exchange = nil
+        client.resumesAt = .now + Self.pause
       } else if .now >= client.resumesAt {
         requestCount += 1
         client.exchange = HTTPExchange(

@@ -17,7 +17,8 @@ extension ChaosRun {
     var last: Status?
     try work(
       until: { [self] in
-        let (earlier, now): (Status?, Status?) = (last, status(at: Int(node) - 1))
+        let earlier: Status? = last
+        let now: Status? = status(at: Int(node) - 1)
         last = now
         guard let earlier, let now else { return false }
         return earlier.leader > 0 && now.term == earlier.term && now.commitIndex > earlier.commitIndex
@@ -32,7 +33,8 @@ extension ChaosRun {
   private mutating func startFromOtherDirectory(
     _ node: NodeID, filledBy fill: (_ path: String) throws -> Void, printing phrases: [String], after cause: String
   ) throws {
-    let (path, aside): (String, String) = ("\(directory)/\(node)", "\(directory)/\(node).aside")
+    let path: String = "\(directory)/\(node)"
+    let aside: String = "\(directory)/\(node).aside"
     try FileManager.default.moveItem(atPath: path, toPath: aside)
     try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: false)
     try fill(path)
@@ -46,7 +48,8 @@ extension ChaosRun {
     let needsSnapshot: Bool = files["log"]?.contains("snapshot file 1 ".utf8) == true && files["log.previous"] == nil
     let takesSnapshot: Bool = needsSnapshot && faultCounts[.missingFile, default: 0] % 2 == 1
     let missing: [String] = takesSnapshot ? files.keys.filter { $0.hasSuffix(".frsnap") } : ["log"]
-    let (path, aside): (String, String) = ("\(directory)/\(node)/", "\(directory)/\(node).aside-")
+    let path: String = "\(directory)/\(node)/"
+    let aside: String = "\(directory)/\(node).aside-"
     for name in missing { try FileManager.default.moveItem(atPath: path + name, toPath: aside + name) }
     try expectExit(of: node, printing: ["is missing"], after: "a missing file")
     if try dataFiles(of: node) != files.filter({ !missing.contains($0.key) }) {
@@ -67,7 +70,7 @@ extension ChaosRun {
   }
 
   mutating func startWithDamagedLog(_ node: NodeID, round: Int) throws {
-    let log: URL = URL(filePath: "\(directory)/\(node)/log")
+    let log = URL(filePath: "\(directory)/\(node)/log")
     let intact: Data = try Data(contentsOf: log)
     // Flip a bit between the first line and the last record. Stay well before the last record, because recovery may truncate a damaged
     // last record instead of reporting an error.
@@ -90,7 +93,7 @@ extension ChaosRun {
     try faultSender.send(.node(node, .restart))
     try work(
       until: {
-        let output: String = String(decoding: (SystemFile.bytes(of: path, countMax: .max) ?? []).dropFirst(known), as: UTF8.self)
+        let output = String(decoding: (SystemFile.bytes(of: path, countMax: .max) ?? []).dropFirst(known), as: UTF8.self)
         return output.split(separator: "\n").contains { line in line.hasPrefix("Error: ") && phrases.contains { line.contains($0) } }
       }, orFail: "node \(node) did not exit after starting with \(cause)")
     try? faultSender.send(.node(node, .crash))
@@ -100,7 +103,7 @@ extension ChaosRun {
 
   mutating func addUnreachableMember(besides dead: NodeID) throws {
     let position: Int = Int(dead) % addresses.count
-    let exchange: HTTPExchange = HTTPExchange("PUT", addresses[position], unreachableMember, body: unusedAddress, timeout: .seconds(20))
+    let exchange = HTTPExchange("PUT", addresses[position], unreachableMember, body: unusedAddress, timeout: .seconds(20))
     // `poll()` is what opens the connection and, once connected, sends the request, so call it right away.
     var outcome: HTTPExchange.Outcome? = exchange.poll()
     try work(
@@ -114,7 +117,8 @@ extension ChaosRun {
   }
 
   mutating func removeUnreachableMember() throws {
-    let (address, path): (HostAddress, String) = (addresses[0], unreachableMember)
+    let address: HostAddress = addresses[0]
+    let path: String = unreachableMember
     try work(
       until: {
         guard case .answered(let status, _) = HTTPExchange("DELETE", address, path, timeout: .seconds(6)).wait() else { return false }

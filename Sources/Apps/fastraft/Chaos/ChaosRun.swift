@@ -33,11 +33,12 @@ struct ChaosRun {
 
   /// Injects each kind of fault in turn until `duration` has passed. Most faults target the leader.
   mutating func run(for duration: Duration) throws {
-    let (end, nodes): (ContinuousClock.Instant, [NodeID]) = (.now + duration, Array(1...NodeID(addresses.count)))
+    let end: ContinuousClock.Instant = .now + duration
+    let nodes: [NodeID] = Array(1...NodeID(addresses.count))
     var round: Int = 0
     while ContinuousClock.now < end {
       let fault: ChaosFault = ChaosFault.allCases[round % ChaosFault.allCases.count]
-      let draw: Int = Int(Randomness(seed: seed).draw(.target, subject: 1, ordinal: UInt64(round), below: UInt64(3 * nodes.count)))
+      let draw = Int(Randomness(seed: seed).draw(.target, subject: 1, ordinal: UInt64(round), below: UInt64(3 * nodes.count)))
       try work()
       let leader: NodeID? = findLeader(asking: draw / 3)
       let targetsLeader: Bool = fault.targetsLeader || draw % 3 != 0

@@ -21,10 +21,13 @@ struct ClientHistoryFile {
       if client == idleFrom.count { idleFrom.append(0) }
       idleFrom[client] = operation.answered ?? operation.invoked
       let identity: [(String, String)] = [("id", "\(number + 1)"), ("client", "\(client + 1)")]
-      var (call, result): ([(String, String)], [(String, String)]) = ([("key", JSONText.string(operation.key))], [])
+      var call: [(String, String)] = [("key", JSONText.string(operation.key))]
+      var result: [(String, String)] = []
       switch operation.action {
       case .write(let value): call += [("op", "\"put\""), ("value", JSONText.string(value))]
-      case .read(let value): (call, result) = (call + [("op", "\"get\"")], [("value", value.map(JSONText.string) ?? "null")])
+      case .read(let value):
+        call = call + [("op", "\"get\"")]
+        result = [("value", value.map(JSONText.string) ?? "null")]
       }
       add("call", identity + call, at: operation.invoked)
       if let answered = operation.answered { add("return", identity + result, at: answered) }

@@ -20,7 +20,7 @@ extension OpenCommand {
     guard !runs.isEmpty else { throw input.noEvents }
     guard check || plain else { throw Failure.unusable("standard output is not a terminal; use --check or --plain for text output") }
     for warning in warnings { Output.error("fastraft: warning: \(warning)") }
-    let report: TraceReport = TraceReport(runs)
+    let report = TraceReport(runs)
     if json {
       try Output.document(report.json(problems: warnings) + "\n")
     } else {
@@ -67,15 +67,21 @@ extension OpenCommand {
     defer { for warning in warnings { Output.error("fastraft: warning: \(warning)") } }
 
     var loop = try ScreenLoop(model: model, setting: setting)
-    var (isStale, lastInput, nextCheck): (Bool, ContinuousClock.Instant, ContinuousClock.Instant) = (false, .now, .now)
+    var isStale: Bool = false
+    var lastInput: ContinuousClock.Instant = .now
+    var nextCheck: ContinuousClock.Instant = .now
     loop.feed = { model in
       do {
-        if try input.read(waits: false) { (isStale, lastInput) = (true, .now) }
+        if try input.read(waits: false) {
+          isStale = true
+          lastInput = .now
+        }
         let isQuiet: Bool = !input.hasOpenPipe && .now - lastInput >= Self.quietTime
         guard .now >= nextCheck, isStale || (isQuiet && !isComplete) else { return .same }
         // A check's result for one line can depend on later lines, so new input means rerunning all checks from the start. Delay the next
         // check so that checking takes at most 20% of the elapsed time.
-        let (start, known): (ContinuousClock.Instant, Int) = (.now, warnings.count)
+        let start: ContinuousClock.Instant = .now
+        let known: Int = warnings.count
         (runs, warnings) = try input.check(isComplete: isQuiet)
         (isStale, isComplete, nextCheck) = (false, isQuiet, .now + (.now - start) * 4)
         model.update(runs, isLive: !isQuiet)

@@ -30,8 +30,10 @@ struct RecordingFindings: Encodable {
         node: node.id.value, files: node.fileCount, inputs: node.inputCount, compared: node.comparedCount, from: node.times.lowerBound,
         to: node.times.upperBound, unknown: node.gaps, problems: node.problems)
     }
-    (arrived, arrivedAgain) = (report.matchedCount, report.repeatedCount)
-    (fromUnknown, neverSent) = (report.strangerCount, report.unsentCount)
+    arrived = report.matchedCount
+    arrivedAgain = report.repeatedCount
+    fromUnknown = report.strangerCount
+    neverSent = report.unsentCount
   }
 
   /// The findings as a single line of JSON, with sorted keys.

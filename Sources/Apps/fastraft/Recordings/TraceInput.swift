@@ -62,7 +62,8 @@ final class TraceInput {
       reader = TraceReader(files: sources.map(\.name))
       for file in sources.indices { sources[file].offset = Int(lseek(sources[file].descriptor, 0, SEEK_SET)) }
     }
-    var (hasChanged, rounds): (Bool, Int) = (false, 0)
+    var hasChanged: Bool = false
+    var rounds: Int = 0
     var atEnd: Set<Int> = []
     // Limit the reads, so that a pipe that always has data can't block drawing.
     while waits || !hasOpenPipe || rounds < 64 {

@@ -36,7 +36,8 @@ struct CompareReport {
     }
     for plan in NetworkPlan.all where rows.contains(where: { $0.plan == plan }) {
       let own: [TrackComparison] = rows.filter { $0.plan == plan }
-      let (single, summary): ([TrackComparison], [TrackComparison]) = (own.filter(isOneNode), own.filter { !isOneNode($0) })
+      let single: [TrackComparison] = own.filter(isOneNode)
+      let summary: [TrackComparison] = own.filter { !isOneNode($0) }
       try Output.line("\(plan.title): milliseconds, median/99th percentile; median delays to the commit and the answer")
       var table = [["proposer", "loss", "track", "leader", "proposer", "everywhere", "delays", "fast", "msgs", "bytes", "worst", "ratio"]]
       for row in summary {
@@ -120,7 +121,7 @@ struct CompareReport {
     for row in rows {
       for mode in modes {
         let value: Double = row[mode].millisecondsAtProposer?.median ?? 0
-        let bar: String = String(repeating: mode.barMark, count: max(1, Int((value / max(longest, 0.001) * width).rounded())))
+        let bar = String(repeating: mode.barMark, count: max(1, Int((value / max(longest, 0.001) * width).rounded())))
         table.append([
           mode == .classic ? "\(row.workload.name) \(loss(row))" : "", mode.rawValue, "\(bar) \(ReportFormat.number(value)) ms",
         ])

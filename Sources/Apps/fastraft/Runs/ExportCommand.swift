@@ -183,7 +183,7 @@ struct ExportCommand: ParsableCommand {
       run.seek(to: event)
       return try write(try export(run, title: lesson.lesson.title))
     }
-    var screen: ClusterScreen = ClusterScreen(lesson: lesson, themeName: "dark", themeNames: [], isMouseOn: false, keyMap: .standard)
+    var screen = ClusterScreen(lesson: lesson, themeName: "dark", themeNames: [], isMouseOn: false, keyMap: .standard)
     if let names = naming.names { screen.use(names) }
     if let stop { screen.show(stop: stop) } else { screen.show(event: event) }
     try write(try self.picture(of: screen, as: picture))
@@ -213,7 +213,8 @@ struct ExportCommand: ParsableCommand {
       let last: Int = at == nil && format != .html && format != .mermaid ? screen.eventCount : screen.cursor
       if let run = screen.traceRun { try write(format.export(run, title: file, from: from, to: last)) }
     case .screen(let format) where part != .race:
-      let (size, glyphs): (Size, GlyphSet) = (Size(width: width, height: height), setting.options.ascii ? .ascii : .unicode)
+      let size = Size(width: width, height: height)
+      let glyphs: GlyphSet = setting.options.ascii ? .ascii : .unicode
       if isAnimation { return try write(try picture(of: screen, as: format)) }
       let first = from.map { min($0, screen.cursor) }
       if format == .asciicast {
@@ -240,14 +241,14 @@ struct ExportCommand: ParsableCommand {
   }
 
   private func makeScreen(_ run: Run, title: String) -> ClusterScreen {
-    var screen: ClusterScreen = ClusterScreen(run: run, scenarioTitle: title)
+    var screen = ClusterScreen(run: run, scenarioTitle: title)
     if let names = naming.names { screen.use(names) }
     return screen
   }
 
   private func picture(of screen: ClusterScreen, as format: PictureFormat) throws -> ExportedText {
     let setting: ScreenSetting = try ScreenSetting(look.displayOptions())
-    let size: Size = Size(width: width, height: height)
+    let size = Size(width: width, height: height)
     let glyphs: GlyphSet = setting.options.ascii ? .ascii : .unicode
     if isAnimation, let from {
       return ScreenFilm(screen, size: size, glyphs: glyphs, theme: setting.theme).animation(

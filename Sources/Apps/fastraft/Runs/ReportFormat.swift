@@ -11,7 +11,7 @@ enum ReportFormat {
   }
 
   static func hundredths(_ value: Double) -> String {
-    let count: Int = Int((value * 100).rounded())
+    let count = Int((value * 100).rounded())
     return "\(count / 100).\(count % 100 / 10)\(count % 10)"
   }
 

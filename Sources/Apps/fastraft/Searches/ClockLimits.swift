@@ -26,8 +26,11 @@ struct ClockLimits: ParsableArguments {
   func bounds(_ limits: ExploreLimits) -> OnwardBounds {
     var bounds = OnwardBounds()
     bounds.stepsMax = limits.steps ?? OnwardBounds.Setting.steps.range.upperBound
-    (bounds.termsMax, bounds.proposalsMax, bounds.crashesMax) = (limits.terms - 1, limits.userIndexes - 1, limits.crashes)
-    (bounds.readsMax, bounds.ticksMax) = (limits.reads ? 1 : 0, ticks)
+    bounds.termsMax = limits.terms - 1
+    bounds.proposalsMax = limits.userIndexes - 1
+    bounds.crashesMax = limits.crashes
+    bounds.readsMax = limits.reads ? 1 : 0
+    bounds.ticksMax = ticks
     return bounds
   }
 
@@ -35,9 +38,12 @@ struct ClockLimits: ParsableArguments {
   func start(_ limits: ExploreLimits, mutants: [Mutant]) throws -> Run {
     var settings = ClusterSettings(nodeCount: limits.bounds.nodeCount, seed: 1, fastPath: !limits.classic)
     settings.options = limits.optional.options
-    (settings.preVote, settings.checkQuorum) = (preVote, checkQuorum)
+    settings.preVote = preVote
+    settings.checkQuorum = checkQuorum
     if limits.optional.recommended { settings.adoptRecommended() }
-    (settings.electionTicks, settings.hasSlowDisks, settings.mutants) = (2, limits.slowDisks, mutants)
+    settings.electionTicks = 2
+    settings.hasSlowDisks = limits.slowDisks
+    settings.mutants = mutants
     var run = Run(settings: settings)
     run.apply(.campaign(1))
     _ = try? run.perform(.settle())

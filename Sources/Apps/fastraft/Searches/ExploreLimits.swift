@@ -76,8 +76,12 @@ struct ExploreLimits: ParsableArguments {
   /// Returns the option that a search needs in order to expose the mutant, or an empty string if no option helps. The option is followed by
   /// a comma and a space, as in `--reads, `, so that it can be inserted into an error message.
   func needed(by mutant: Mutant) -> String {
-    var (changing, slow, reading) = (bounds, bounds, bounds)
-    (changing.change, slow.hasSlowDisks, reading.hasReads) = (.promote, true, true)
+    var changing = bounds
+    var slow = bounds
+    var reading = bounds
+    changing.change = .promote
+    slow.hasSlowDisks = true
+    reading.hasReads = true
     if mutant.missingSearchFeature(bounds: changing) == nil { return "--joining, " }
     if mutant.missingSearchFeature(bounds: slow) == nil { return "--slow-disks, " }
     return mutant.missingSearchFeature(bounds: reading) == nil ? "--reads, " : ""

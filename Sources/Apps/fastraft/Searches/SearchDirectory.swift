@@ -34,7 +34,8 @@ struct SearchDirectory: SearchFiles {
   }
 
   func write(_ name: String, _ bytes: [UInt8]) throws {
-    let (file, directory) = (try create(name + ".new"), open(path, O_RDONLY | O_CLOEXEC))
+    let file = try create(name + ".new")
+    let directory = open(path, O_RDONLY | O_CLOEXEC)
     defer { for descriptor in [file, directory] { close(descriptor) } }
     guard SystemFile.write(bytes, to: file), fsync(file) == 0, rename("\(path)/\(name).new", "\(path)/\(name)") == 0 else {
       throw failure(name)

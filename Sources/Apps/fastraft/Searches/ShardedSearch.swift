@@ -16,7 +16,8 @@ struct ShardedSearch<Counterexample: Sendable> {
   /// - Parameter title: Identifies the search. It must include every setting that affects which states are reached.
   init(in path: String, title: String, options: SearchOptions, shard: (ShardContext) -> any SearchShard<Counterexample>) throws {
     let directory = try SearchDirectory(path)
-    (self.options, self.directory) = (options, directory)
+    self.options = options
+    self.directory = directory
     // With `--time 0` this process only reports progress. It takes no locks, so that it can run alongside the workers.
     for part in options.shards where options.time != 0 { try directory.lock(part) }
     shards = options.shards.map {

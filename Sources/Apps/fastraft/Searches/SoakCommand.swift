@@ -108,7 +108,10 @@ struct Soak: ParsableCommand {
     let count = shard.seedCount(of: seeds)
     let state = SoakState(seedCount: count, secondsMax: time, isQuiet: quiet)
     let mutants = `break`.compactMap(Mutant.named)
-    let (first, events, nodes, fastPath) = (from, events, nodes, !classic)
+    let first = from
+    let events = events
+    let nodes = nodes
+    let fastPath = !classic
     let ignoredCheckers = passOver
     let options: OptionalSettings = optional.options
     let isRecommended: Bool = optional.recommended

@@ -25,7 +25,8 @@ package struct ClientHistoryDrawing: Sendable {
     bars = view.operations.filter { $0.isCulprit || !onlyCulprits }.map { operation in
       Bar(operation: operation, label: (operation.isCulprit ? "!! " : "") + operation.text.cut(toColumns: Self.labelLength, ellipsis: "…"))
     }
-    let (first, last): (Int, Int) = (bars.first?.operation.start ?? 0, bars.map { $0.operation.end ?? $0.operation.start }.max() ?? 0)
+    let first: Int = bars.first?.operation.start ?? 0
+    let last: Int = bars.map { $0.operation.end ?? $0.operation.start }.max() ?? 0
     var notes: [SequenceNote] = view.marks
     if onlyCulprits { notes = notes.filter { first...last ~= $0.event }.suffix(6) }
     placeInTime(notes)
@@ -39,7 +40,8 @@ package struct ClientHistoryDrawing: Sendable {
       moments.append((bar.operation.start, 0, number))
       if let end = bar.operation.end { moments.append((end, 2, number)) }
     }
-    var (column, freeForMark): (Int, Int) = (0, 0)
+    var column: Int = 0
+    var freeForMark: Int = 0
     for moment in moments.sorted(by: <) {
       if moment.kind == 0 {
         bars[moment.number].columns = column..<column + bars[moment.number].label.columns + 4
@@ -59,7 +61,8 @@ package struct ClientHistoryDrawing: Sendable {
   private mutating func placeInRows() {
     var ends: [String: [Int]] = [:]
     for number in bars.indices {
-      let (client, columns): (String, Range<Int>) = (bars[number].operation.client, bars[number].columns)
+      let client: String = bars[number].operation.client
+      let columns: Range<Int> = bars[number].columns
       let row: Int = ends[client, default: []].firstIndex { $0 <= columns.lowerBound } ?? ends[client]?.count ?? 0
       if row == ends[client]?.count ?? 0 { ends[client, default: []].append(0) }
       ends[client]?[row] = columns.upperBound
@@ -90,7 +93,7 @@ package struct ClientHistoryDrawing: Sendable {
     let window: Range<Int> = first..<first + max(width - gutter, 1)
     let visible: [Int: [Bar]] = Dictionary(grouping: bars.filter { $0.columns.overlaps(window) }, by: { $0.row })
     let shownMarks: [(column: Int, note: SequenceNote)] = marks.filter { window.contains($0.column) }
-    var header: StyledText = StyledText()
+    var header = StyledText()
     for (column, note) in shownMarks {
       let sign: String = note.kind == .crash ? "×" : note.kind == .restart ? "↑" : "★"
       header = header.padded(toColumns: gutter + column - first) + glyphs.show(StyledText("\(sign) \(note.text)", Self.role(of: note)))
@@ -133,7 +136,7 @@ extension ClientHistoryView {
   /// Renders a sentence that says whether the history is linearizable, followed by a chart. The chart shows only the operations that can't
   /// be linearized, or every operation if none is at fault. Long charts wrap.
   package func lines(width: Int, _ glyphs: GlyphSet) -> [StyledText] {
-    let drawing: ClientHistoryDrawing = ClientHistoryDrawing(self, onlyCulprits: operations.contains { $0.isCulprit })
+    let drawing = ClientHistoryDrawing(self, onlyCulprits: operations.contains { $0.isCulprit })
     let starts: [Int] = Array(stride(from: 0, to: drawing.width, by: max(width - drawing.gutter, 1)))
     let note: [StyledText] = starts.count > 8 ? [StyledText("Only the end of the history is drawn.", .dim)] : []
     return [glyphs.show(StyledText(verdict, .text, .bold))] + note

@@ -34,7 +34,8 @@ package struct SequenceDrawing {
     let nodes: [NodeID]
 
     init(_ view: ClusterView, width: Int) {
-      let (count, label): (Int, Int) = (max(view.nodes.count, 1), max(view.nodes.count > 7 ? 36 : 38, width / 2 - 4))
+      let count: Int = max(view.nodes.count, 1)
+      let label: Int = max(view.nodes.count > 7 ? 36 : 38, width / 2 - 4)
       gutter = (width - 8 - label) / count >= 5 ? 8 : 3
       spacing = min(max((width - gutter - label) / count, 3), width >= 120 ? 16 : 10)
       // In a very large cluster, omit the lifelines that don't fit. Message labels still name those nodes.
@@ -79,7 +80,7 @@ package struct SequenceDrawing {
   @discardableResult
   package func draw(in room: Rect, on canvas: inout PictureCanvas) -> [SequenceLine] {
     guard room.height > 1 else { return [] }
-    let lanes: Lanes = Lanes(view, width: room.width)
+    let lanes = Lanes(view, width: room.width)
     // If the node names are too wide, drop their common prefix, so that `server-3` becomes `3`.
     let common: Int = view.nodes.contains { $0.name.columns >= lanes.spacing } ? view.commonNamePrefixCount : 0
     for node in view.nodes {
@@ -147,7 +148,7 @@ package struct SequenceDrawing {
     canvas.hit(row, .message((group.messages.first { $0.status.isPending } ?? group.messages[0]).number))
 
     guard let hub = lanes.column(of: group.hub) else { return }
-    let style: Style = Style(group.content.role)
+    let style = Style(group.content.role)
     let ends: [(column: Int, message: MessageView)] = group.messages.compactMap { message in
       lanes.column(of: group.peer(of: message)).map { ($0, message) }
     }

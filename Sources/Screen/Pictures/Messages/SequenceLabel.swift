@@ -19,7 +19,7 @@ struct SequenceLabel {
     let kind: String = nameOfKind(content.kind)
     let prefersNames: Bool = prefersNames && isTechnical && !content.isForeign
     let number: String = isSingle && isTechnical ? "#\(group.messages[0].number) " : ""
-    let style: Style = Style(content.role)
+    let style = Style(content.role)
     var head: StyledText = StyledText(number, .dim) + StyledText(group.route(in: view) + " ", content.role)
     // A reply's message type doesn't show whether the request was accepted or rejected, so add the verb after the type name.
     head.append(
@@ -27,9 +27,9 @@ struct SequenceLabel {
       style)
     if !content.value.isEmpty { head.append(" " + content.value, content.role, .bold) }
     if group.messages[0].isResumed { head.append(" (resumed)", .text) }
-    let detail: StyledText = StyledText(content.detail.isEmpty ? "" : ", " + content.detail, style)
-    let status: StyledText = StyledText(status(of: group, among: [.lost, .blocked, .waited, .held, .inFlight, .unknown]), .text)
-    let name: StyledText = StyledText(prefersNames || content.isForeign || !isTechnical ? "" : "  " + kind, .dim)
+    let detail = StyledText(content.detail.isEmpty ? "" : ", " + content.detail, style)
+    let status = StyledText(status(of: group, among: [.lost, .blocked, .waited, .held, .inFlight, .unknown]), .text)
+    let name = StyledText(prefersNames || content.isForeign || !isTechnical ? "" : "  " + kind, .dim)
     func fitting(_ form: StyledText) -> StyledText? {
       let shown: StyledText = glyphs.show(form)
       return shown.columns <= width ? shown : nil

@@ -1,7 +1,7 @@
 import TerminalUI
 
 extension Rect {
-  package static let empty: Rect = Rect(x: 0, y: 0, width: 0, height: 0)
+  package static let empty = Rect(x: 0, y: 0, width: 0, height: 0)
 
   /// Removes rows from the top and returns them.
   package mutating func takeTop(_ count: Int) -> Rect {

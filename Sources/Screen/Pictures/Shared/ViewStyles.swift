@@ -6,7 +6,7 @@ import TerminalUI
 
 extension Style {
   /// The style of the bars around an element that a lesson refers to.
-  package static let pointer: Style = Style(.title, .bold)
+  package static let pointer = Style(.title, .bold)
   /// Without colour, only self-approved entries are filled.
   static func block(_ role: StyleRole) -> Style { Style(role, [.reverse, .plainWithoutColor]) }
 
@@ -112,7 +112,7 @@ extension StyledText {
   /// Truncates the text to `width`, adding an ellipsis if anything was removed.
   package func cut(toColumns width: Int, _ glyphs: GlyphSet) -> StyledText {
     if columns <= width { return self }
-    var result: StyledText = StyledText()
+    var result = StyledText()
     for span in spans {
       let room: Int = width - result.columns - glyphs.ellipsis.columns
       if span.text.columns > room {
@@ -126,7 +126,7 @@ extension StyledText {
 
   /// Joins the parts in order, skipping any that would make the result wider than `width`.
   package static func joining(_ parts: [StyledText], separator: String = "  ", within width: Int, _ glyphs: GlyphSet) -> StyledText {
-    var result: StyledText = StyledText()
+    var result = StyledText()
     for part in parts.map(glyphs.show) {
       let longer: StyledText = result.isEmpty ? part : result + StyledText(separator) + part
       if longer.columns <= width { result = longer }

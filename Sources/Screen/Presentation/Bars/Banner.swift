@@ -8,7 +8,7 @@ struct Banner {
 
   func draw(in rect: Rect, on canvas: inout Canvas) {
     guard !rect.isEmpty else { return }
-    let style: Style = Style(role, [.bold, .reverse])
+    let style = Style(role, [.bold, .reverse])
     canvas.buffer.fill(rect, style)
     let whole = StyledText(canvas.glyphs.show(text), style).wrapped(toColumns: rect.width - 2)
     var lines = Array(whole.prefix(rect.height))

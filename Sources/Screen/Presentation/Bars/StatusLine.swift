@@ -55,7 +55,8 @@ struct StatusLine {
         items.remove(at: last)
       }
     }
-    var (left, right): (Int, Int) = (1, max(items.filter { $0.isRight }.reduce(rect.width - 1 + gap) { $0 - $1.text.columns - gap }, 0))
+    var left: Int = 1
+    var right: Int = max(items.filter { $0.isRight }.reduce(rect.width - 1 + gap) { $0 - $1.text.columns - gap }, 0)
     for item in items {
       let column: Int = item.isRight ? right : left
       canvas.write(item.text, row: 0, column: column, in: rect)

@@ -20,7 +20,10 @@ struct CachedViewModel: Sendable {
     /// Changes when a simulation grows.
     private let run: RunPosition?
 
-    init(_ source: any EventSource) { (bookmark, run) = (source.bookmark, source.run?.position) }
+    init(_ source: any EventSource) {
+      bookmark = source.bookmark
+      run = source.run?.position
+    }
   }
 
   let key: Key

@@ -71,7 +71,7 @@ struct RenderContext: Sendable {
 
   let source: any EventSource
   let keys: KeyMap
-  var course: Course = Course()
+  var course = Course()
   @Boxed var ui: UIState
   private let viewModel: CachedViewModel?
   /// The news of the step that led to the current event, if the screen knows that step.

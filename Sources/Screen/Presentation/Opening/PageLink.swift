@@ -15,7 +15,7 @@ public enum PageLink: Hashable, Sendable {
     // A link at the end of a sentence often takes the punctuation with it.
     while let last = bytes.last, "/.,;)>".utf8.contains(last) { bytes.removeLast() }
     if bytes.isEmpty { return nil }
-    let text: String = String(decoding: bytes, as: UTF8.self)
+    let text = String(decoding: bytes, as: UTF8.self)
     if Keyword.folded(text).utf8.starts(with: Self.lessonPrefix.utf8) {
       self = .lesson(String(decoding: bytes.dropFirst(Self.lessonPrefix.utf8.count), as: UTF8.self))
     } else {

@@ -17,7 +17,8 @@ struct MembersOverlay: ChoiceList {
   var cursor = ListCursor()
 
   init(_ context: RenderContext) {
-    let (node, ids) = (context.ui.selectedNode, context.source.nodeIDs)
+    let node = context.ui.selectedNode
+    let ids = context.source.nodeIDs
     // The lowest unused node ID, or nil if the cluster already has the maximum number of nodes.
     let next = (1...NodeID(ClusterSettings.nodeCountMax)).first { !ids.contains($0) }
     choices = [(.transfer(.id(node), nil), "transfer leadership to S\(node)")]

@@ -163,8 +163,10 @@ struct MessagesPane: PaneContent {
   }
 
   func draw(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    var drawing: SequenceDrawing = SequenceDrawing(context)
-    (drawing.mode, drawing.selected, drawing.allowsSpacers) = (mode, context.ui.isFocused ? selected : nil, !isDense)
+    var drawing = SequenceDrawing(context)
+    drawing.mode = mode
+    drawing.selected = context.ui.isFocused ? selected : nil
+    drawing.allowsSpacers = !isDense
     canvas.hit(rect, .pane(.messages))
     canvas.paint { drawing.drawPane(in: rect, isFocused: context.ui.isFocused, on: &$0) }
   }

@@ -6,7 +6,7 @@ import RaftSession
 /// The command palette: it completes a line, and gives it to a ``ScreenVerb`` or to the simulation.
 struct Palette: Sendable {
   var themeNames: [String] = []
-  var course: Course = Course()
+  var course = Course()
 
   /// The completions of a partial line, best first.
   func completions(of text: String, in source: any EventSource) -> [Completion] {

@@ -9,7 +9,7 @@ struct Preferences: Sendable {
   var isMouseOn: Bool
   /// The naming scheme for message types, or nil if the user hasn't chosen one.
   var messageNames: MessageNames?
-  var course: Course = Course()
+  var course = Course()
   /// The address of the web page that shows the screen, or nil in a terminal.
   var pageAddress: String?
   var isHosted: Bool = false

@@ -21,7 +21,10 @@ final class SimulationSource: EventSource {
   /// The recent messages, if the screen already has them.
   private let history: MessageHistory?
 
-  init(_ run: Run, history: MessageHistory? = nil) { (simulation, self.history) = (run, history) }
+  init(_ run: Run, history: MessageHistory? = nil) {
+    simulation = run
+    self.history = history
+  }
 
   var traits: SourceTraits { Self.traits }
   var run: Run? { simulation }

@@ -33,7 +33,9 @@ final class TraceSource: EventSource {
 
   /// - Parameter bookmark: If nil, the source opens at the event that most needs attention.
   init(_ runs: [TraceRun], file: String, isLive: Bool, at bookmark: Bookmark? = nil) {
-    (self.runs, self.file, self.isLive) = (runs, file, isLive)
+    self.runs = runs
+    self.file = file
+    self.isLive = isLive
     let failed = TraceRun.firstTroubled(in: runs)
     let number = min(max(bookmark?.branch ?? failed ?? .max, 0), runs.count - 1)
     let event = min(max(bookmark?.event ?? runs[number].openingStep, 0), runs[number].stepCount)

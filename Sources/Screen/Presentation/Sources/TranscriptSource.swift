@@ -40,7 +40,8 @@ final class TranscriptSource: EventSource {
   }
 
   private init(name: String, steps: [TranscriptStep], event: Int) {
-    (self.name, self.steps) = (name, steps)
+    self.name = name
+    self.steps = steps
     // There is nothing to show before the first directive.
     bookmark = Bookmark(branch: 0, event: min(max(event, 1), steps.count))
   }

@@ -15,7 +15,7 @@ public struct LiveState: Sendable {
   /// Each connected server's latest report on whether it proposes on the fast or the classic track.
   package var trackReports: [NodeID: TrackReport] = [:]
   /// The retention policy, which discards old events to limit the size of the run. Only that of the first report counts.
-  package var retention: LiveHistory = LiveHistory()
+  package var retention = LiveHistory()
 
   public init(lagMilliseconds: Int, missingInputCount: UInt64, acceptsFaults: Bool = false) {
     self.lagMilliseconds = lagMilliseconds

@@ -13,7 +13,8 @@ struct Pace: Sendable {
     fileprivate let hasMotion: Bool
 
     init(from start: UInt64, to end: UInt64, messages: [InFlightMessage], tickMicroseconds: UInt64) {
-      var (rate, hasMotion): (Double, Bool) = (Double(tickMicroseconds) / Pace.tickMilliseconds, false)
+      var rate: Double = Double(tickMicroseconds) / Pace.tickMilliseconds
+      var hasMotion: Bool = false
       for message in messages where !message.isHeld && message.dueAt > max(start, message.sentAt) {
         rate = min(
           rate, Double(message.dueAt - message.sentAt) / (message.isHeartbeat ? Pace.heartbeatMilliseconds : Pace.delayMilliseconds))
@@ -40,17 +41,22 @@ struct Pace: Sendable {
   /// The real time for which the picture still stands still, in milliseconds.
   private(set) var hold: Double
 
-  init(at time: UInt64, holding hold: Double = 0) { (self.time, self.hold) = (time, hold) }
+  init(at time: UInt64, holding hold: Double = 0) {
+    self.time = time
+    self.hold = hold
+  }
 
   /// Uses up real time, but no more than it takes to reach the next event.
   ///
   /// - Returns: Whether the next event is due.
   mutating func spend(_ milliseconds: inout Double, on stretch: Stretch) -> Bool {
     let held: Double = min(hold, milliseconds)
-    (hold, milliseconds) = (hold - held, milliseconds - held)
+    hold = hold - held
+    milliseconds = milliseconds - held
     guard hold <= 0 else { return false }
     if milliseconds >= stretch.milliseconds {
-      (time, milliseconds) = (stretch.end, milliseconds - stretch.milliseconds)
+      time = stretch.end
+      milliseconds = milliseconds - stretch.milliseconds
       return true
     }
     time = min(stretch.start + UInt64((milliseconds * stretch.microsecondsPerMillisecond).rounded(.up)), stretch.end)

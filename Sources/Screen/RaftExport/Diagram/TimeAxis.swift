@@ -38,14 +38,18 @@ public struct TimeAxis: Hashable, Sendable {
     var anchor: Point?
     var lastLabelled: Int = -100
     for time in times.sorted() {
-      var point: Point = Point(time: time, y: Self.top)
+      var point = Point(time: time, y: Self.top)
       if let last = points.last, let anchor {
         let bottom: Int = labelBottoms.max() ?? 0
         if (time - last.time) / delay >= 6 {
-          (point.y, point.followsBreak) = (max(last.y + Self.breakHeight, bottom), true)
+          point.y = max(last.y + Self.breakHeight, bottom)
+          point.followsBreak = true
         } else {
           point.y = anchor.y + Int(Double(time - anchor.time) / Double(delay) * Double(Self.delayHeight))
-          if point.y < bottom - Self.driftMax { (point.y, point.followsBreak) = (bottom, true) }
+          if point.y < bottom - Self.driftMax {
+            point.y = bottom
+            point.followsBreak = true
+          }
         }
       }
       if anchor == nil || point.followsBreak { anchor = point }

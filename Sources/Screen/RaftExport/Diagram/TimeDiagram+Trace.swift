@@ -14,7 +14,7 @@ extension TimeDiagram {
     let view: ClusterView = run.view(at: last, indexes: 1...1, messagesFrom: times == nil ? last + 1 : first)
     let events: Range<Int> = first..<first + (times?.count ?? 0)
     let rows: [SequenceRow] = view.sequence.filter { events.contains($0.firstEvent) }.sorted { $0.firstEvent < $1.firstEvent }
-    let source: DiagramSource = DiagramSource(view: view, rows: rows, firstEvent: first, times: times ?? [])
+    let source = DiagramSource(view: view, rows: rows, firstEvent: first, times: times ?? [])
     self.init(source, axis: TimeDiagram.axis(for: [source], origin: 0), names: .etcd)
   }
 }
@@ -23,7 +23,8 @@ extension TraceRun {
   /// The times of the steps, relative to the first one. Nil if the trace has no timestamps or they ever decrease.
   func elapsedTimes(of steps: Range<Int>) -> [UInt64]? {
     guard let origin = steps.lazy.compactMap(time).first else { return nil }
-    var (times, latest): ([UInt64], Int64) = ([], origin)
+    var times: [UInt64] = []
+    var latest: Int64 = origin
     for step in steps {
       let now: Int64 = time(of: step) ?? latest
       guard now >= latest else { return nil }

@@ -85,7 +85,7 @@ public struct TimeDiagram: Hashable, Sendable {
 
   /// Lays out the messages that were sent from event `first` up to the cursor.
   public init(_ run: Run, from first: Int, names: MessageNames) {
-    let source: DiagramSource = DiagramSource(run, from: first)
+    let source = DiagramSource(run, from: first)
     self.init(source, axis: Self.axis(for: [source], origin: 0), names: names)
   }
 
@@ -108,15 +108,18 @@ public struct TimeDiagram: Hashable, Sendable {
     for row in source.rows {
       let y: Int = axis.y(at: source.time(of: row.firstEvent))
       let textY: Int = max(y, labels.last.map { $0.textY + TimeAxis.lineHeight } ?? 0)
-      var label: Label = Label(y: y, textY: textY, ink: .text, text: "", event: row.firstEvent)
+      var label = Label(y: y, textY: textY, ink: .text, text: "", event: row.firstEvent)
       switch row {
       case .note(let note):
-        (label.ink, label.text) = (note.kind.look.ink, note.text)
+        label.ink = note.kind.look.ink
+        label.text = note.text
         if let x = note.node.flatMap({ columns[$0] }) { (label.mark, label.markX) = (note.kind.look.mark, x) }
       case .messages(let group):
-        (label.ink, label.text) = (group.content.ink, group.content.fullText)
+        label.ink = group.content.ink
+        label.text = group.content.fullText
         if !group.content.isForeign { label.kind = names.name(of: group.content.kind) }
-        (label.delay, label.route) = (group.knownDelay.map { "delay \($0)" } ?? "", group.route(in: source.view))
+        label.delay = group.knownDelay.map { "delay \($0)" } ?? ""
+        label.route = group.route(in: source.view)
         label.lastEvent = group.messages.map { $0.sentIn }.max() ?? 0
         addArrows(of: group, source, columns)
       }

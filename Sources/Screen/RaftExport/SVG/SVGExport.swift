@@ -20,7 +20,7 @@ public enum SVGExport {
   }
 
   public static func text(of buffer: CellBuffer, theme: Theme, ground: DefaultColors, title: String) -> String {
-    let frame: SVGFrame = SVGFrame(buffer, theme: theme, ground: ground)
+    let frame = SVGFrame(buffer, theme: theme, ground: ground)
     return document(frame.backgrounds + frame.foregrounds, cells: buffer.size, ground: ground, title: title)
   }
 

@@ -24,9 +24,10 @@ struct SVGFrame {
       var spans: [Span] = []
       for (column, cell) in buffer.row(row).enumerated() where !cell.isContinuation {
         let style: ResolvedStyle = theme.resolve(cell.style, at: .trueColor)
-        var (color, fill): (RGB, RGB?) = (style.foreground.trueColor ?? ground.foreground, style.background.trueColor)
+        var color: RGB = style.foreground.trueColor ?? ground.foreground
+        var fill: RGB? = style.background.trueColor
         if style.attributes.contains(.reverse) { (color, fill) = (fill ?? ground.background, color) }
-        let width: Int = Int(cell.width)
+        let width = Int(cell.width)
         if let last = fills.last, last.color == fill, last.column + last.width == column {
           fills[fills.count - 1].width += width
         } else if let fill {

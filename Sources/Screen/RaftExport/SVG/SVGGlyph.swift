@@ -3,10 +3,10 @@ enum SVGGlyph: Hashable {
   /// The edges of a terminal cell that a box-drawing line connects to the cell's centre.
   struct Edges: OptionSet, Hashable {
     let rawValue: Int
-    static let left: Edges = Edges(rawValue: 1)
-    static let right: Edges = Edges(rawValue: 2)
-    static let up: Edges = Edges(rawValue: 4)
-    static let down: Edges = Edges(rawValue: 8)
+    static let left = Edges(rawValue: 1)
+    static let right = Edges(rawValue: 2)
+    static let up = Edges(rawValue: 4)
+    static let down = Edges(rawValue: 8)
     static let across: Edges = [.left, .right]
     static let upright: Edges = [.up, .down]
   }
@@ -70,9 +70,11 @@ enum SVGGlyph: Hashable {
   }
 
   private func path(x: Int, y: Int, width: Int) -> String {
-    let (right, bottom): (Int, Int) = (x + width, y + Self.cellHeight)
+    let right: Int = x + width
+    let bottom: Int = y + Self.cellHeight
     // Offset by half a pixel, so that a line of odd width stays sharp.
-    let (centerX, centerY): (Double, Double) = (Double(x) + 4.5, Double(y) + 8.5)
+    let centerX: Double = Double(x) + 4.5
+    let centerY: Double = Double(y) + 8.5
     switch self {
     case .line(.across, _, _): return "M\(x) \(centerY)H\(right)"
     case .line(.upright, _, _): return "M\(centerX) \(y)V\(bottom)"

@@ -56,9 +56,11 @@ package struct TimeDiagramSVG {
     if arrow.status == .lost {
       return elements + [line("M\(arrow.x2 - 4) \(arrow.y2 - 4)l8 8m0 -8l-8 8", .conflict, " stroke-width=\"2\"")]
     }
-    let (width, height): (Double, Double) = (Double(arrow.x2 - arrow.x1), Double(arrow.y2 - arrow.y1))
+    let width = Double(arrow.x2 - arrow.x1)
+    let height = Double(arrow.y2 - arrow.y1)
     let length: Double = max((width * width + height * height).squareRoot(), 1)
-    let (cosine, sine): (Double, Double) = ((width / length * 100).rounded() / 100, (height / length * 100).rounded() / 100)
+    let cosine: Double = (width / length * 100).rounded() / 100
+    let sine: Double = (height / length * 100).rounded() / 100
     let fill: String = arrow.status == .received ? color : ground.background.svgColor
     elements.append(
       "<path d=\"M0 0l-9 -3.5v7z\" transform=\"matrix(\(cosine) \(sine) \(-sine) \(cosine) \(arrow.x2) \(arrow.y2))\""

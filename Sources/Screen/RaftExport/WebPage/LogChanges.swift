@@ -23,16 +23,22 @@ struct LogChanges {
     let waitingWrites: [Message]
 
     init(_ node: SimulatedNode) {
-      (isAlive, isUnknown, waitingWrites) = (node.isAlive, node.isUnknown, node.waitingWrites)
+      isAlive = node.isAlive
+      isUnknown = node.isUnknown
+      waitingWrites = node.waitingWrites
       knownCommit = max(node.raft?.knownCommit ?? node.disk.hardState.commit, node.application.appliedIndex)
       guard let replica: Replica = node.raft?.replica else {
         let disk: MemoryStorage = node.disk
-        (leaderTerm, compacted, last) = (nil, disk.firstIndex() - 1, disk.lastIndex())
+        leaderTerm = nil
+        compacted = disk.firstIndex() - 1
+        last = disk.lastIndex()
         lastTerm = (try? disk.term(at: last)) ?? 0
         slots = disk.slots.map { Slot(index: $0.index, content: $0.content) }
         return
       }
-      (leaderTerm, compacted, last) = (replica.role == .leader ? replica.term : nil, replica.log.firstIndex - 1, replica.log.lastIndex)
+      leaderTerm = replica.role == .leader ? replica.term : nil
+      compacted = replica.log.firstIndex - 1
+      last = replica.log.lastIndex
       lastTerm = replica.log.termOrZero(at: last)
       slots = replica.slots.entries.map { Slot(index: $0.index, content: $0.content) }
     }
@@ -72,7 +78,9 @@ struct LogChanges {
       if old.leaderTerm != new.leaderTerm { include(between: cluster.violations.isEmpty ? lastCommitted : 0, .max) }
     }
     if !cluster.violations.isEmpty { include(between: run.indexLast - min(run.indexLast, Self.violationIndexCount), .max) }
-    (nodes, lastCommitted, faultCount) = (current, cluster.commits.lastIndex, faults)
+    nodes = current
+    lastCommitted = cluster.commits.lastIndex
+    faultCount = faults
     defer { changed = nil }
     let oldest: LogIndex = current.filter { $0.last > 0 || !run.settings.isRecorded }.map { max($0.compacted, 1) }.min() ?? .max
     firstIndex = min(firstIndex, oldest)

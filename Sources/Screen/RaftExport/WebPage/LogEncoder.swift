@@ -30,7 +30,7 @@ struct LogEncoder {
     isClassic = view.fastTrack == .unsupported
     for (offset, column) in view.columns.enumerated() {
       let latest: Version? = versions[column.index]?.last
-      let version: Version = Version(event: event, column: column, cells: view.nodes.map { position(of: $0.cells[offset]) })
+      let version = Version(event: event, column: column, cells: view.nodes.map { position(of: $0.cells[offset]) })
       if latest?.column != column || latest?.cells != version.cells { versions[column.index, default: []].append(version) }
     }
   }
@@ -40,7 +40,7 @@ struct LogEncoder {
   /// `cells`.
   var members: [(String, String)] {
     // Abbreviate all values at once, so that each value keeps the same label throughout the run.
-    let labels: ValueLabels = ValueLabels(cells.map { $0.value }, length: Self.valueLength)
+    let labels = ValueLabels(cells.map { $0.value }, length: Self.valueLength)
     let first: LogIndex = versions.keys.min() ?? 1
     let logs: [String] = (first...(versions.keys.max() ?? first)).map { versions[$0, default: []].jsonArray(Self.json(of:)) }
     return [

@@ -13,7 +13,10 @@ struct PageWriter {
   private var events: [String] = []
 
   /// - Parameter base: The index after which the page's logs begin.
-  init(names: MessageNames, base: LogIndex = 0) { (logs, views) = (LogEncoder(base: base), ViewEncoder(names: names)) }
+  init(names: MessageNames, base: LogIndex = 0) {
+    logs = LogEncoder(base: base)
+    views = ViewEncoder(names: names)
+  }
 
   /// - Parameters:
   ///   - details: Further members of the event's object.

@@ -20,8 +20,8 @@ package struct RunPageExport: StepwiseExport {
   private let start: Int
   private var run: Run
   private var writer: PageWriter
-  private var logChanges: LogChanges = LogChanges()
-  private var history: MessageHistory = MessageHistory()
+  private var logChanges = LogChanges()
+  private var history = MessageHistory()
   private var lastShown: Int = 0
   /// The sequence diagram rows of the last view, cached for reuse while the cluster is idle. Nil if that view had messages other than
   /// heartbeats in flight, or an undecided fast-track vote.

@@ -3,9 +3,9 @@ import TextFormats
 
 /// A template for an exported web page. All pages share the outer HTML, the style sheet, the painter of the web page and pictures.js.
 package struct WebPage: Sendable {
-  package static let run: WebPage = WebPage("run-page")
-  package static let lesson: WebPage = WebPage("lesson-page")
-  package static let race: WebPage = WebPage("race-page")
+  package static let run = WebPage("run-page")
+  package static let lesson = WebPage("lesson-page")
+  package static let race = WebPage("race-page")
 
   private let fixedParts: [String: String]
 

@@ -28,7 +28,7 @@ public enum WebPageExport {
     let times: [UInt64]? = run.elapsedTimes(of: first + 1..<last + 1)
     let top: LogIndex = max((first...last).map(run.lastIndex).max() ?? 0, 1)
     let base: LogIndex = top - min(top, traceIndexCountMax)
-    var writer: PageWriter = PageWriter(names: .etcd, base: base)
+    var writer = PageWriter(names: .etcd, base: base)
     for current in first...last {
       if let changed = current == first ? 1...top : run.changedIndexes(at: current), changed.overlaps(base + 1...top) {
         writer.logs.add(run.logView(at: current, indexes: changed.clamped(to: base + 1...top)), event: current - first)
@@ -44,7 +44,7 @@ public enum WebPageExport {
     }
     // The diagram numbers events from the start of the run, whereas the page numbers them from the first exported event. The numbers agree
     // only if the export begins at the start of the run, so the diagram is drawn only in that case.
-    let diagram: TimeDiagram = TimeDiagram(run, from: 1, to: last, times: first == 0 ? times : nil)
+    let diagram = TimeDiagram(run, from: 1, to: last, times: first == 0 ? times : nil)
     let range: String = last - first < run.stepCount ? " (events \(first) to \(last) of \(run.stepCount))" : ""
     return WebPage.run.text(title: title + range, data: JSONText.object(writer.members(diagram: diagram) + [("start", "\(step - first)")]))
   }

@@ -35,7 +35,7 @@ public struct Cell: Hashable, Sendable {
   }
 
   /// A space in the default style.
-  public static let blank: Cell = Cell(scalar: " ", style: .text)
+  public static let blank = Cell(scalar: " ", style: .text)
 
   /// The character to display. The second cell of a wide character holds a space that is never drawn.
   public var character: Character {

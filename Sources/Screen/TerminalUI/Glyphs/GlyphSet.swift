@@ -77,7 +77,8 @@ public struct GlyphSet: Hashable, Sendable {
 
   /// Replaces subscript digits with ASCII, so that `x₁₂` becomes `x:12`.
   private static func replacingSubscripts(_ text: String) -> String {
-    var (result, wasLow) = ("", false)
+    var result = ""
+    var wasLow = false
     for scalar in text.unicodeScalars {
       let isLow = (0x2080...0x2089).contains(scalar.value)
       result += isLow ? "\(wasLow ? "" : ":")\(scalar.value - 0x2080)" : String(scalar)

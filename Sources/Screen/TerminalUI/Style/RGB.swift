@@ -24,7 +24,9 @@ public struct RGB: Hashable, Sendable {
 
   /// Returns the squared distance to `other`, weighted by the eye's sensitivity to each component.
   func distance(to other: RGB) -> Int {
-    let (dr, dg, db) = (Int(red) - Int(other.red), Int(green) - Int(other.green), Int(blue) - Int(other.blue))
+    let dr = Int(red) - Int(other.red)
+    let dg = Int(green) - Int(other.green)
+    let db = Int(blue) - Int(other.blue)
     return 3 * dr * dr + 4 * dg * dg + 2 * db * db
   }
 }

@@ -11,7 +11,8 @@ extension StyledText {
     var result = StyledText()
     var isInside = false
     for span in spans {
-      var (rest, value) = (span.text.unicodeScalars[...], span.style)
+      var rest = span.text.unicodeScalars[...]
+      var value = span.style
       value.role = .value
       while let mark = rest.firstIndex(of: isInside ? "’" : "‘") {
         let end = isInside ? rest.index(after: mark) : mark

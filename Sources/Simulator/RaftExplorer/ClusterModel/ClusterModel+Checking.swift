@@ -22,7 +22,8 @@ extension ClusterModel {
   private mutating func checkRejections(_ column: Int, _ state: SystemState) {
     for effect in table.rejectionEffects[Int(state.nodes[column])].effects {
       let content: ContentID = Content.value(effect.value, index: effect.index, nodeCount: bounds.nodeCount)
-      let (proposed, committed): (UInt32, UInt32) = (Content.code(content, nodeCount: bounds.nodeCount), state.committed[effect.index])
+      let proposed: UInt32 = Content.code(content, nodeCount: bounds.nodeCount)
+      let committed: UInt32 = state.committed[effect.index]
       if committed != 0 && effect.isCommitted == (proposed == committed) { continue }
       reportViolation(
         .trueRejection,
@@ -146,7 +147,8 @@ extension ClusterModel {
     guard properties.contains(.trueAcknowledgement), message.to != message.from, state.logs[Int(message.term.value)] > 0 else { return }
     let logs = (sent: state.logs[Int(message.term.value)] - 1, held: summary(state, Int(message.from) - 1).durableLog)
     if logs.sent == logs.held { return }
-    let (sent, held) = (table.log(logs.sent), table.log(logs.held))
+    let sent = table.log(logs.sent)
+    let held = table.log(logs.held)
     var index = max(sent.first, held.first)
     while index <= Int(message.index) {
       if held.entry(at: index)?.term != sent.entry(at: index)?.term || held.entry(at: index)?.content != sent.entry(at: index)?.content
@@ -164,7 +166,8 @@ extension ClusterModel {
   /// If a node restarts and leads the same term again, checks that it still has the entries that it sent before the restart.
   mutating func checkLogAcrossRestarts(_ column: Int, _ summary: NodeSummary, _ state: SystemState) {
     guard bounds.hasSlowDisks, properties.contains(.oneLeader), state.logs[summary.term] > 0 else { return }
-    let (sent, held) = (table.log(state.logs[summary.term] - 1), table.log(summary.log))
+    let sent = table.log(state.logs[summary.term] - 1)
+    let held = table.log(summary.log)
     var index = max(sent.first, held.first)
     while index <= sent.last {
       defer { index += 1 }

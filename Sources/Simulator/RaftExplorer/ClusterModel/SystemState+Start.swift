@@ -69,7 +69,8 @@ extension SystemState {
     let leader = model.table[self.nodes[0]]
     ledTerms = 1 << 1
     logs[1] = leader.log + 1
-    (commits[1], fasts[1]) = (1, 1)
+    commits[1] = 1
+    fasts[1] = 1
     committedTerms[1] = 1
     committed[1] = nodes[0].replica.log.entry(at: 1).map { Content.code(of: $0, nodeCount: ids.count) } ?? 0
     Steps.normalize(&self, model)

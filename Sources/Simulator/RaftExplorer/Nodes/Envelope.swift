@@ -12,7 +12,12 @@ struct Envelope: Sendable {
   let sharedCommit: LogIndex
 
   init(_ message: Message) {
-    (kind, reject, from, to, term, index) = (message.kind, message.reject, message.from, message.to, message.term, message.index)
+    kind = message.kind
+    reject = message.reject
+    from = message.from
+    to = message.to
+    term = message.term
+    index = message.index
     sharedCommit = message.commitPosition?.index ?? 0
   }
 }

@@ -32,7 +32,8 @@ package struct NodeState: Sendable {
   /// The persisted log entries.
   var diskEntries: [Entry] {
     let storage = raft.storage
-    let (first, last) = (storage.firstIndex(), storage.lastIndex())
+    let first = storage.firstIndex()
+    let last = storage.lastIndex()
     guard last >= first else { return [] }
     return (try? storage.entries(from: first, to: last + 1, sizeInBytesMax: .max)) ?? []
   }

@@ -52,8 +52,9 @@ struct RejectionEffects: Sendable {
   ///   as unknown.
   private static func conclusion(from rejection: Message, about entry: Entry, config: Config, broken: BrokenRules) -> Bool? {
     var config: Config = config
-    (config.id, config.applied) = (rejection.to, 0)
-    let storage: MemoryStorage = MemoryStorage(snapshot: Snapshot(confState: ConfState(voters: [rejection.from])), hardState: HardState())
+    config.id = rejection.to
+    config.applied = 0
+    let storage = MemoryStorage(snapshot: Snapshot(confState: ConfState(voters: [rejection.from])), hardState: HardState())
     do {
       var proposer: RawNode<MemoryStorage> = try RawNode(config: config, storage: storage, broken: broken)
       proposer.replica.proposer.add(entry)

@@ -24,7 +24,9 @@ extension ExplorationReport.Counterexample {
   private func nearbyScenario(bounds: ExplorationBounds, mutants: [Mutant], title: String) -> Scenario? {
     guard let replay = ScheduleReplay(schedule, breaking: violation.property, bounds: bounds, mutants: mutants) else { return nil }
     var near = OnwardBounds()
-    (near.stepsMax, near.crashesMax, near.readsMax) = (16, 0, violation.property == .linearizable ? 1 : 0)
+    near.stepsMax = 16
+    near.crashesMax = 0
+    near.readsMax = violation.property == .linearizable ? 1 : 0
     for count in schedule.indices.suffix(3).reversed() {
       var writer = ScenarioWriter(replay: replay, schedule: Array(schedule[...count]), bounds: bounds, mutants: mutants)
       _ = writer.write()

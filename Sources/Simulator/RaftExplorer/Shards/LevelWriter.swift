@@ -8,7 +8,8 @@ struct LevelWriter {
   private var hashes: ShardFile
 
   init(depth: Int, place: ShardContext) {
-    (self.depth, self.place) = (depth, place)
+    self.depth = depth
+    self.place = place
     (states, hashes) = Self.emptyPiece(0, depth, place)
   }
 

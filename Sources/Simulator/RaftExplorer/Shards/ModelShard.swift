@@ -10,7 +10,8 @@ struct ModelShard<Model: SearchModel>: SearchShard {
   private var visited = StateHashes()
 
   init(_ model: Model, stepsMax: Int, place: ShardContext) {
-    (self.place, self.stepsMax) = (place, stepsMax)
+    self.place = place
+    self.stepsMax = stepsMax
     walker = PathReplayer(model)
   }
 

@@ -52,7 +52,8 @@ struct PathReplayer<Model: SearchModel>: Sendable {
   private mutating func take(_ choice: UInt32) -> Model.State? {
     let (position, ending) = choice.quotientAndRemainder(dividingBy: Self.variantsMax)
     guard let state = states.last, let first = actions[path.count - 1].dropFirst(Int(position)).first else { return nil }
-    var (action, next) = (first, model.next(after: first, from: state))
+    var action = first
+    var next = model.next(after: first, from: state)
     for _ in 0..<ending {
       guard let other = model.nextVariant(of: first) else { return nil }
       (action, next) = (other, model.next(after: other, from: state))

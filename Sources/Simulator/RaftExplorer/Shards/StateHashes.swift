@@ -20,7 +20,8 @@ struct StateHashes: Sendable {
   mutating func insert(_ hash: StateHash) -> Bool {
     if count * 4 >= keys.count * 3 { grow() }
     guard let place = freeBucket(for: hash) else { return false }
-    (keys[place], budgetUsed[place]) = (hash.key, hash.budgetUsed)
+    keys[place] = hash.key
+    budgetUsed[place] = hash.budgetUsed
     count += 1
     return true
   }

@@ -80,7 +80,8 @@ extension Expander {
     model.listActions(in: state, into: &actions)
     let (triedCount, breaking) = model.tryAll(actions, from: state) { next, action, successor, model in
       expansion.counts.recordChange(model.kind(of: action))
-      let (fingerprint, budgetUsed) = (model.fingerprint(of: next), model.budgetUsed(in: next))
+      let fingerprint = model.fingerprint(of: next)
+      let budgetUsed = model.budgetUsed(in: next)
       if visited.covers(fingerprint, budgetUsed: budgetUsed) { return }
       candidates.append(
         Candidate(

@@ -36,7 +36,7 @@ extension Expectation {
 
   /// Parses an expectation that stands on its own, such as a lesson's goal.
   package static func parse(_ text: String, usage: String) throws(CommandSyntaxError) -> (expectation: Expectation, warnings: [String]) {
-    var reader: TokenReader = TokenReader(try Token.words(of: text), usage: usage)
+    var reader = TokenReader(try Token.words(of: text), usage: usage)
     let expectation: Expectation = try read(from: &reader)
     try reader.end()
     return (expectation, reader.warnings)
@@ -81,7 +81,8 @@ extension Expectation {
     if reader.take("up") { return .alive(try reader.node(), true) }
     if reader.take("down") { return .alive(try reader.node(), false) }
     if reader.take("slot") {
-      let (node, index): (NodeSelector, LogIndex) = (try reader.node(), try reader.index())
+      let node: NodeSelector = try reader.node()
+      let index: LogIndex = try reader.index()
       reader.unwrapLogBlock()
       return .slot(node, index, try reader.textOrNone("a value or none"))
     }

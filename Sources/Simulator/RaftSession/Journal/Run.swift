@@ -186,7 +186,10 @@ extension Run {
   }
 
   /// Stops mirroring a live cluster. The main branch then behaves like any other branch.
-  package mutating func stopFollowing() { (isLive, live) = (false, nil) }
+  package mutating func stopFollowing() {
+    isLive = false
+    live = nil
+  }
 
   private var mainEnd: Cluster {
     var other = self

@@ -35,7 +35,7 @@ public struct Start: Sendable {
 
   /// Runs a scenario to its end, and then goes back to where it was saved, to the violation that it demonstrates, or to its start.
   public init(scenario: Scenario, file: String) {
-    var runner: ScenarioRunner = ScenarioRunner(scenario: scenario, file: file)
+    var runner = ScenarioRunner(scenario: scenario, file: file)
     let outcome = runner.runToEnd()
     run = runner.run
     output = runner.output

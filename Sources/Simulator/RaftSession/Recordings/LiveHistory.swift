@@ -55,7 +55,9 @@ package struct LiveHistory: Sendable {
   /// If `run` has reached the memory limit, replaces it with a single-branch run that holds only the newest events, renumbered from 1.
   package mutating func discardOldEvents(of run: inout Run) {
     guard isFull, let next: Run = successor else { return }
-    (run, byteCount, successor) = (next, successorByteCount, nil)
+    run = next
+    byteCount = successorByteCount
+    successor = nil
     startSuccessorIfDue(of: run)
   }
 
@@ -70,12 +72,13 @@ package struct LiveHistory: Sendable {
     // Include only running nodes and the members they know of. This leaves out nodes that were removed and have stopped.
     let members: [NodeID] = cluster.nodes.filter { $0.isAlive }.flatMap { [$0.id] + $0.confState.voters + $0.confState.learners }
     let nodes: [NodeID] = Set(members).filter { (1...ClusterSettings.nodeIDMax).contains($0) }.sorted()
-    var next: Run = Run(settings: cluster.settings.showing(nodes))
+    var next = Run(settings: cluster.settings.showing(nodes))
     for node in cluster.nodes {
       if let event = node.openingEvent { next.follow(RecordedStep(node: node.id, time: cluster.time, event: event)) }
     }
     for step in linkFaults { next.follow(step) }
-    (successor, successorByteCount) = (next, 0)
+    successor = next
+    successorByteCount = 0
   }
 }
 

@@ -48,7 +48,10 @@ package struct LiveSession: Sendable {
   package init(names: [String]) { sources = names.map { Source(name: $0) } }
 
   /// Records that the node with index `source` has accepted a connection.
-  package mutating func connect(_ source: Int, at now: UInt64) { (sources[source].connectedAt, sources[source].heardAt) = (now, now) }
+  package mutating func connect(_ source: Int, at now: UInt64) {
+    sources[source].connectedAt = now
+    sources[source].heardAt = now
+  }
 
   /// Returns whether the caller should keep waiting for ``run(at:)`` to return a run. `now` must be the time since the first connection
   /// attempt.
@@ -82,7 +85,8 @@ package struct LiveSession: Sendable {
     _ = try RecordedNodeTraits.settings(for: Array(all.values))
     kinds = all
     if merge == nil { merge = try RecordingMerge([recording]) } else { try merge?.add(recording) }
-    (sources[source].header, sources[source].node) = (nil, id)
+    sources[source].header = nil
+    sources[source].node = id
     if startedAt == nil { startedAt = now }
   }
 
@@ -91,7 +95,8 @@ package struct LiveSession: Sendable {
     if sources[source].header == nil, let node = sources[source].node {
       _ = merge?.changeStream(of: node) { $0.end(because: reason) }
     }
-    (sources[source].header, sources[source].connectedAt) = ([], nil)
+    sources[source].header = []
+    sources[source].connectedAt = nil
   }
 
   /// Returns an empty run with the live cluster's settings, or nil if the settings are not known yet.

@@ -10,7 +10,8 @@ struct RecordedNodeTraits: Sendable {
   private let nodes: [NodeID]
 
   init(_ header: RecordingHeader) {
-    (config, hashesPayloads) = (header.config, header.hashesPayloads)
+    config = header.config
+    hashesPayloads = header.hashesPayloads
     let members = header.node.replica.tracker.confState
     nodes = [config.id] + members.voters + members.learners + members.votersOutgoing
   }
@@ -20,7 +21,8 @@ struct RecordedNodeTraits: Sendable {
   /// - Throws: If there are too many nodes, if an ID is out of range, or if only some of the recordings contain payloads.
   static func settings(for kinds: [RecordedNodeTraits]) throws(RecordedSession.Problem) -> ClusterSettings {
     let nodes = Set(kinds.flatMap { $0.nodes }).sorted()
-    let (countMax, idMax): (Int, NodeID) = (ClusterSettings.nodeCountMax, ClusterSettings.nodeIDMax)
+    let countMax: Int = ClusterSettings.nodeCountMax
+    let idMax: NodeID = ClusterSettings.nodeIDMax
     if let other = nodes.last(where: { $0 == 0 || $0 > idMax }) {
       throw .init(description: "node \(other) cannot be shown: the screen supports IDs 1 to \(idMax); fastraft open --check accepts any ID")
     }

@@ -47,7 +47,7 @@ struct LogBlocks {
   /// Returns whether `typed` describes this log. As on the screen, gaps may be left blank, and a term may be omitted if it equals the
   /// previous entry's term.
   func matches(_ typed: String) -> Bool {
-    var scanner: Scanner = Scanner(rest: Scanner.withoutSeparators(typed)[...])
+    var scanner = Scanner(rest: Scanner.withoutSeparators(typed)[...])
     while isCompacted && scanner.take("--") {}
     var previousTerm: Term?
     for block in blocks {
@@ -83,7 +83,7 @@ struct LogBlocks {
     mutating func take(_ choices: String...) -> Bool { take(oneOf: choices) }
 
     mutating func takeValue(of entry: Entry) -> Bool {
-      let value: EntryValue = EntryValue(entry)
+      let value = EntryValue(entry)
       // The screen shows an empty value as `""`, but the tokenizer has removed those quotes, so match an empty string.
       return take(oneOf: value == .noop ? ["no-op", "noop", value.tag] : [value.tag, value == .text("") ? "" : value.cellTag])
     }

@@ -61,7 +61,7 @@ package enum PrintedForms {
   private static func withoutSlotTerms(_ log: String) -> String {
     ScalarScanner.replacing(in: log) { scanner in
       guard scanner.take("(") else { return nil }
-      var slot: ScalarScanner = ScalarScanner(scanner.take { $0 != ")" })
+      var slot = ScalarScanner(scanner.take { $0 != ")" })
       return scanner.take(")") && slot.takeLastNumber(after: " t") ? "(\(slot.rest))" : nil
     }
   }
@@ -75,7 +75,7 @@ package enum PrintedForms {
 
   /// Normalizes a log for comparison by replacing subscripts with digits and removing the spaces between entries.
   package static func plainLog(_ text: String) -> String {
-    var result: String.UnicodeScalarView = String.UnicodeScalarView()
+    var result = String.UnicodeScalarView()
     var isInCell: Bool = false
     for scalar in text.unicodeScalars where isInCell || !SourceText.isSpace(scalar) {
       if "[(".unicodeScalars.contains(scalar) { isInCell = true } else if "])".unicodeScalars.contains(scalar) { isInCell = false }

@@ -19,18 +19,18 @@ package struct CommandReader {
     let sizeBefore: Size
   }
 
-  package private(set) var settings: ClusterSettings = ClusterSettings()
+  package private(set) var settings = ClusterSettings()
   package private(set) var settingsLine: Int?
   /// The tokens of the `cluster` line, followed by those of any settings written on separate lines.
   private var settingWords: [Token] = [Token("cluster")]
   private var hasClusterLine: Bool = false
   private var givenLines: [GivenState.Part: Int] = [:]
   private var lineWarnings: [FileWarning] = []
-  private var values: ExpectedValues = ExpectedValues()
+  private var values = ExpectedValues()
   private var blocks: [Block] = []
   /// The steps read so far inside `repeat` blocks that are still open.
   private var pending: [Scenario.Step] = []
-  private var size: Size = Size()
+  private var size = Size()
 
   /// The block that the last line ended: the line of its `repeat`, and the commands in each of its rounds.
   private(set) var closedBlock: (line: Int, roundCount: Int, commandCount: Int)?
@@ -54,14 +54,14 @@ package struct CommandReader {
     return [FileWarning(line: warning.parts.compactMap { givenLines[$0] }.min() ?? 1, message: warning.message)]
   }
 
-  package static let lateGiven: CommandSyntaxError = CommandSyntaxError("given comes too late", expected: "it before the first command")
-  package static let unclosedBlock: CommandSyntaxError = CommandSyntaxError("repeat without end", expected: "end after the last command")
+  package static let lateGiven = CommandSyntaxError("given comes too late", expected: "it before the first command")
+  package static let unclosedBlock = CommandSyntaxError("repeat without end", expected: "end after the last command")
 
   /// Parses one line and returns the steps that it completes. Steps inside a `repeat` block are not returned until the block's `end`.
   package mutating func read(_ line: String, number: Int) throws(CommandSyntaxError) -> [Scenario.Step] {
     closedBlock = nil
     let words: [Token] = try Command.words(of: line)
-    var reader: TokenReader = TokenReader(words, usage: "repeat COUNT … end")
+    var reader = TokenReader(words, usage: "repeat COUNT … end")
     if reader.take("cluster") {
       if hasClusterLine { throw CommandSyntaxError("a second cluster line", expected: "only one") }
       hasClusterLine = true
@@ -102,7 +102,8 @@ package struct CommandReader {
     if size.commands > 0 { throw CommandSyntaxError("the cluster line comes too late", expected: "it before the first command") }
     settingWords += words
     let given: GivenState = settings.given
-    (settings, settingsLine) = (try ScenarioSettings.parse(settingWords), line)
+    settings = try ScenarioSettings.parse(settingWords)
+    settingsLine = line
     settings.given = given
   }
 
@@ -126,7 +127,8 @@ package struct CommandReader {
   private mutating func closeBlock() throws(CommandSyntaxError) {
     guard let block: Block = blocks.popLast() else { throw CommandSyntaxError("end without repeat", expected: "repeat COUNT before it") }
     closedBlock = (block.line, block.count, pending.count - block.firstStep)
-    let (before, copies): (Size, Int64) = (block.sizeBefore, Int64(block.count - 1))
+    let before: Size = block.sizeBefore
+    let copies = Int64(block.count - 1)
     try grow(
       by: Size(
         commands: (size.commands - before.commands) * copies, valueBytes: (size.valueBytes - before.valueBytes) * copies,

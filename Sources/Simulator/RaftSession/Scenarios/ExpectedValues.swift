@@ -31,7 +31,7 @@ struct ExpectedValues {
       let forms: [String] =
         [letters]
         + ["", "t"].map { (termPrefix: String) -> String in
-          var scanner: ScalarScanner = ScalarScanner(letters)
+          var scanner = ScalarScanner(letters)
           scanner.takeLast("ok")
           scanner.takeLastNumber(after: termPrefix)
           return scanner.rest
@@ -43,9 +43,9 @@ struct ExpectedValues {
     }
   }
 
-  private var entries: Known = Known()
-  private var keys: Known = Known()
-  private var storedValues: Known = Known()
+  private var entries = Known()
+  private var keys = Known()
+  private var storedValues = Known()
   private var expectations: [(line: Int, expectation: Expectation)] = []
 
   init() { entries.add("no-op") }
@@ -108,7 +108,7 @@ struct ExpectedValues {
 
   /// Returns whether `tag` is a membership change in its long or short form, such as `+S6,-S2` or `+6-2`.
   private static func isMembershipChange(_ tag: String) -> Bool {
-    var scanner: ScalarScanner = ScalarScanner(tag)
+    var scanner = ScalarScanner(tag)
     repeat {
       guard scanner.take(oneOf: "-+lu") != nil else { return false }
       _ = scanner.take("S")

@@ -15,7 +15,7 @@ struct GivenLogReader {
   private static let marks: String = "[](){}✓✔≠,"
 
   private var pieces: ArraySlice<Piece>
-  private var log: GivenState.Log = GivenState.Log()
+  private var log = GivenState.Log()
   /// Whether terms are attached to the values, as in `[x1]`. The first entry decides.
   private var isCompact: Bool = false
   /// The first index that brackets mark as uncommitted.
@@ -25,7 +25,7 @@ struct GivenLogReader {
     if tokens.isEmpty { throw CommandSyntaxError("incomplete line", expected: example) }
     if tokens.count == 1 && ["none", "empty"].contains(tokens[0].keyword) { return GivenState.Log() }
     let words: [Token] = tokens.count == 1 && tokens[0].isQuoted ? try Token.words(of: tokens[0].text) : tokens
-    var reader: GivenLogReader = GivenLogReader(pieces: words.flatMap { pieces(of: $0) }[...])
+    var reader = GivenLogReader(pieces: words.flatMap { pieces(of: $0) }[...])
     let correction = reader.numbersAsTerms
     do throws(CommandSyntaxError) {
       while !reader.pieces.isEmpty { try reader.readEntry() }
@@ -58,7 +58,7 @@ struct GivenLogReader {
 
   private static func pieces(of token: Token) -> [Piece] {
     if token.isQuoted { return [.word(token.text, isQuoted: true)] }
-    var scanner: ScalarScanner = ScalarScanner(token.text)
+    var scanner = ScalarScanner(token.text)
     var pieces: [Piece] = []
     while !scanner.isAtEnd {
       if let mark: Unicode.Scalar = scanner.take(oneOf: marks) {
@@ -68,7 +68,7 @@ struct GivenLogReader {
         continue
       }
       let word: String = scanner.take { !marks.unicodeScalars.contains($0) }
-      var inner: ScalarScanner = ScalarScanner(word)
+      var inner = ScalarScanner(word)
       if inner.take("‘") && inner.takeLast("’") {
         pieces.append(.word(inner.rest, isQuoted: true))
       } else if word != "!=" && word != "!!" {
@@ -80,7 +80,7 @@ struct GivenLogReader {
 
   /// The digits of a word such as `t12`.
   private static func term(in word: String) -> String? {
-    var scanner: ScalarScanner = ScalarScanner(word)
+    var scanner = ScalarScanner(word)
     guard scanner.take(oneOf: "tT") != nil, let digits: String = scanner.takeDigits(), scanner.isAtEnd else { return nil }
     return digits
   }
@@ -106,7 +106,9 @@ struct GivenLogReader {
     var digits: String? = takeTerm()
     if word == nil && digits == nil { throw unexpected(Self.example) }
     if opening != nil, digits == nil, index == 1 && opening == "[" || isCompact, let (text, term) = word.flatMap({ Self.split($0.text) }) {
-      (word, digits, isCompact) = ((text == "." ? "no-op" : text, false), term, true)
+      word = (text == "." ? "no-op" : text, false)
+      digits = term
+      isCompact = true
     }
     if let word, word.text.utf8.count > InputLimits.valueBytes {
       throw CommandSyntaxError("the value at index \(index) is too long", expected: "at most \(InputLimits.valueBytes) bytes")
@@ -167,7 +169,7 @@ struct GivenLogReader {
     let scalars: [Unicode.Scalar] = Array(PrintedForms.plainLog(word).unicodeScalars)
     let count: Int = min(scalars.reversed().prefix(while: ScalarScanner.isDigit).count, scalars.count - 1)
     guard count > 0 else { return nil }
-    var value: ScalarScanner = ScalarScanner(SourceText.string(scalars.dropLast(count)))
+    var value = ScalarScanner(SourceText.string(scalars.dropLast(count)))
     value.takeLast(":")
     return (value.rest, SourceText.string(scalars.suffix(count)))
   }

@@ -60,7 +60,8 @@ extension GivenState {
   }
 
   private func checkTerms(of node: NodeID) throws(Flaw) {
-    let (log, name): (Log, String) = (log(of: node), nodeName(node))
+    let log: Log = log(of: node)
+    let name: String = nodeName(node)
     if let offset: Int = log.entries.indices.dropFirst().first(where: { log.entries[$0].term < log.entries[$0 - 1].term }) {
       throw Flaw(
         "terms never decrease in a log, but \(name) has term \(log.entries[offset].term) at index \(offset + 1)",
@@ -74,8 +75,10 @@ extension GivenState {
   }
 
   private func checkMatching(_ one: NodeID, _ other: NodeID) throws(Flaw) {
-    let (left, right): ([Item], [Item]) = (log(of: one).entries, log(of: other).entries)
-    let (names, parts): (String, [Part]) = ("\(nodeName(one)) and \(nodeName(other))", [.log(one), .log(other)])
+    let left: [Item] = log(of: one).entries
+    let right: [Item] = log(of: other).entries
+    let names: String = "\(nodeName(one)) and \(nodeName(other))"
+    let parts: [Part] = [.log(one), .log(other)]
     for offset in 0..<min(left.count, right.count) where left[offset].term == right[offset].term {
       let problem: String = "log matching is broken: \(names) both have term \(left[offset].term) at index \(offset + 1)"
       if left[offset].value != right[offset].value {
@@ -98,7 +101,8 @@ extension GivenState {
 
   private func checkVote(of node: NodeID, voters: [NodeID]) throws(Flaw) {
     guard let candidate: NodeID = votes[node], candidate != noNode else { return }
-    let (term, name): (Term, String) = (term(of: node), nodeName(candidate))
+    let term: Term = term(of: node)
+    let name: String = nodeName(candidate)
     let vote: String = "\(nodeName(node)) has voted for \(name) in term \(term)"
     if term == 0 { throw Flaw("\(vote), which has no election", expected: "term 1 or higher", [.vote(node), .term(node)]) }
     if !voters.contains(candidate) { throw Flaw("\(vote), but a learner is never a candidate", expected: "a voter", [.vote(node)]) }
@@ -130,7 +134,8 @@ extension GivenState {
   }
 
   private func checkCommits(of node: NodeID, classic: [Item], nodes: [NodeID], voters: [NodeID], isFast: Bool) throws(Flaw) {
-    let (quorum, fastQuorum): (Int, Int) = (QuorumSize.classic(voters: voters.count), QuorumSize.fast(voters: voters.count))
+    let quorum: Int = QuorumSize.classic(voters: voters.count)
+    let fastQuorum: Int = QuorumSize.fast(voters: voters.count)
     for (offset, entry) in log(of: node).entries.prefix(log(of: node).committedCount).enumerated() {
       func differs(_ log: Log) -> Bool {
         offset < log.entries.count && (log.entries[offset].value != entry.value || (!isFast && log.entries[offset].term != entry.term))

@@ -5,7 +5,7 @@ import TextFormats
 extension GivenState {
   /// Reads the words after `given`, and returns the part of the state that they set.
   mutating func read(_ words: [Token]) throws(CommandSyntaxError) -> Part {
-    var reader: TokenReader = TokenReader(words, usage: "given log NODE ENTRIES, given term NODE TERM or given vote NODE NODE")
+    var reader = TokenReader(words, usage: "given log NODE ENTRIES, given term NODE TERM or given vote NODE NODE")
     if reader.take("log") {
       let node: NodeID = try reader.nodeID()
       logs[node] = try GivenLogReader.log(of: Array(words.suffix(reader.remainingWords.count)))
@@ -69,7 +69,7 @@ extension ClusterSettings {
     let lines: [String] = header.unicodeScalars.split(separator: "\n").map { String($0) }
     guard let first: String = lines.first, var settings: ClusterSettings = try? ScenarioSettings.parse(first) else { return nil }
     for line in lines.dropFirst() {
-      var scanner: ScalarScanner = ScalarScanner(line)
+      var scanner = ScalarScanner(line)
       guard scanner.take("given "), (try? settings.given.edit(scanner.rest)) != nil else { return nil }
     }
     guard (try? settings.given.check(in: settings)) != nil else { return nil }

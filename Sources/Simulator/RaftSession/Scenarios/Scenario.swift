@@ -33,7 +33,7 @@ extension Scenario {
   /// - Parameter file: The file name to show in error messages.
   public static func parse(_ text: String, file: String) throws(ScenarioError) -> Scenario {
     let lines: [String] = SourceText.lines(of: text)
-    var reader: CommandReader = CommandReader()
+    var reader = CommandReader()
     var steps: [Step] = []
     var scriptLines = ScriptLines()
     for (number, line) in zip(1..., lines) {

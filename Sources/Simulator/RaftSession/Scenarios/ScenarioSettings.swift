@@ -101,7 +101,7 @@ package enum ScenarioSettings {
     let hasList = words.contains { word in ["round", "recorded", "sites"].contains { word.keyword?.contains(text: $0) == true } }
     if !hasList { reader.joinThousands() }
     reader.split(at: "=,;:")
-    var settings: ClusterSettings = ClusterSettings()
+    var settings = ClusterSettings()
     var seen: Set<String> = []
     while let word: String = reader.remainingWords.first {
       guard let option: ClusterOption = all.first(where: { reader.take($0.name) }) else {
@@ -150,7 +150,8 @@ package enum ScenarioSettings {
     if settings.readsByLease && !settings.checkQuorum {
       throw CommandSyntaxError("lease-reads without checkquorum", expected: "checkquorum too, because the lease depends on it")
     }
-    let (inflight, message): (Int, UInt64) = (settings.limits.inflightBytesMax, settings.messageBytesMax)
+    let inflight: Int = settings.limits.inflightBytesMax
+    let message: UInt64 = settings.messageBytesMax
     if inflight != 0 && UInt64(inflight) < message {
       throw CommandSyntaxError(
         "inflight-bytes=\(inflight) is less than message=\(message)", expected: "inflight-bytes=0, or at least \(message)")

@@ -81,7 +81,8 @@ public enum MessageNames: String, CaseIterable, Sendable {
     var kinds: [String: MessageKind] = [:]
     func add(_ key: String, _ kind: MessageKind) { if kinds[key] == nil { kinds[key] = kind } }
     for kind in MessageKind.networkKinds {
-      let (code, rpc): (String, String) = (etcd.name(of: kind), paper.name(of: kind))
+      let code: String = etcd.name(of: kind)
+      let rpc: String = paper.name(of: kind)
       let replies: [String] = ["Response", "Resp"].map { rpc.replacing(text: "Reply", with: $0) }
       for name in [code, String(code.dropFirst(3)), rpc] + replies { add(Keyword.key(name), kind) }
     }

@@ -110,7 +110,7 @@ extension Token {
 
   private static func unescaped(_ text: Scalars) throws(CommandSyntaxError) -> String {
     var rest: Scalars = text
-    var result: String.UnicodeScalarView = String.UnicodeScalarView()
+    var result = String.UnicodeScalarView()
     while let scalar: Unicode.Scalar = rest.popFirst() {
       if scalar != "\\" {
         result.append(scalar)

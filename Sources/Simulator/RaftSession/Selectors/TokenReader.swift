@@ -157,7 +157,7 @@ extension TokenReader {
 
   /// Parses a log entry as the screen draws it: a value and an optional term, either in brackets or followed by a check mark.
   private static func logEntry(in block: String) -> (value: String, hasTerm: Bool)? {
-    var scanner: ScalarScanner = ScalarScanner(block)
+    var scanner = ScalarScanner(block)
     if scanner.takeLast("✓") {
       scanner.takeLast(" ")
     } else {

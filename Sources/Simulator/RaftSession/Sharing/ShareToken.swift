@@ -88,7 +88,8 @@ public struct ShareToken: Hashable, Sendable {
         if error == .notAToken { error = .otherFormat }
         continue
       }
-      (error, attemptsLeft) = (.damaged, attemptsLeft - 1)
+      error = .damaged
+      attemptsLeft = attemptsLeft - 1
       let body: ArraySlice<UInt8> = letters[(version.endIndex + 1)...].prefix { $0 != UInt8(ascii: ".") }
       for end in [body.endIndex] + gaps.filter({ body.prefix(characterCountMax).indices.contains($0) }) {
         guard let bytes: [UInt8] = Base64URL.bytes(of: String(decoding: body[..<end], as: UTF8.self)), bytes.count > 4 else { continue }

@@ -55,7 +55,7 @@ package struct WorkLog {
     latency: Latency(randomness: Randomness(seed: 0), baseMicroseconds: 0, jitterMicroseconds: 0))
 
   private static func line(for input: Input) -> String {
-    var writer: JournalWriter = JournalWriter()
+    var writer = JournalWriter()
     writer.writeOut(input, emptyNetwork)
     return Base64URL.text(of: writer.bytes) + "\n"
   }
@@ -77,7 +77,7 @@ package struct WorkLog {
 
   private static func replay(_ words: [String], on run: inout Run) -> Bool {
     if words.count == 1 {
-      var reader: JournalReader = JournalReader(Base64URL.bytes(of: words[0]) ?? [])
+      var reader = JournalReader(Base64URL.bytes(of: words[0]) ?? [])
       guard let input: Input = reader.next(run)?.input else { return false }
       run.apply(input)
       return true

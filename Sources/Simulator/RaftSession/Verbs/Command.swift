@@ -81,7 +81,7 @@ extension Command {
     let words: [Token] = try Token.commandWords(of: line)
     guard words.count == 1, let verb: Verb = words[0].keyword.flatMap(Verbs.named), messages.contains(where: { $0.name == verb.name })
     else { return words }
-    var scanner: ScalarScanner = ScalarScanner(line)
+    var scanner = ScalarScanner(line)
     _ = scanner.take { $0 != "#" }
     guard scanner.take("#"), let digits: String = scanner.takeDigits() else { return words }
     return words + (try Token.words(of: digits + scanner.take { $0 != "`" }))
@@ -107,10 +107,11 @@ extension Command {
       error.isUnknownCommand = true
       throw error
     }
-    var reader: TokenReader = TokenReader(arguments, usage: verb.usage)
+    var reader = TokenReader(arguments, usage: verb.usage)
     var command: Command = try verb.parse(&reader)
     try reader.end()
-    (command.warnings, command.valueByteCount) = (reader.warnings, reader.valueByteCount)
+    command.warnings = reader.warnings
+    command.valueByteCount = reader.valueByteCount
     return command
   }
 

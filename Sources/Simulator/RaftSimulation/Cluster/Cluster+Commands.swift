@@ -14,7 +14,8 @@ extension Cluster {
   mutating func transfer(to id: NodeID, from asked: NodeID? = nil) {
     guard let (leader, position) = self.asked(asked) else { return }
     draft.add(.transferAsked(from: leader, to: id))
-    let (former, count) = (successor(at: position), draft.facts.count)
+    let former = successor(at: position)
+    let count = draft.facts.count
     attempt(at: position) { node throws(RaftError) in node.transferLeader(to: id) }
     noteReplaced(successor: former, at: position, factCount: count)
     if draft.facts.count == count { recordRejection(at: position) { $0.transferRejectionReason(to: id) } }
@@ -77,7 +78,8 @@ extension Cluster {
     for change in changes where change.kind != .remove && self.position(of: change.node) == nil { join(change.node) }
     // Inserting new nodes may have changed the leader's position in the array.
     let place = self.position(of: leader) ?? position
-    let (count, bytes) = (draft.facts.count, UInt64(confChange.encoded().data.count))
+    let count = draft.facts.count
+    let bytes = UInt64(confChange.encoded().data.count)
     attempt(at: place, proposing: bytes) { node throws(RaftError) in try node.proposeConfChange(confChange) }
     if draft.facts.count == count { noteForwarding(of: .propose, at: place) }
     // Report the change as redundant only if the leader accepted it. A rejected change is never appended to the log.
@@ -92,7 +94,8 @@ extension Cluster {
     // Only the leader can tell whether a change is redundant. A follower's configuration may be stale, and the follower forwards the
     // proposal to the leader anyway.
     guard settings.recordsDecisions, let replica = inspect(position, { $0.replica }), replica.role == .leader else { return false }
-    let (config, log) = (replica.tracker.config, replica.log)
+    let config = replica.tracker.config
+    let log = replica.log
     let isUnderWay =
       log.applied < log.lastIndex && (log.applied + 1...log.lastIndex).contains { log.entry(at: $0)?.kind.isConfChange == true }
     guard !config.voters.isJoint, !isUnderWay else { return false }

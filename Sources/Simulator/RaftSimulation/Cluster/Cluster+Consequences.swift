@@ -59,7 +59,8 @@ extension Cluster {
       if let progress = before.progress { draft.add(.unneeded(id, .refusal(index: message.index, by: message.from, progress: progress))) }
     case .voteResponse, .preVoteResponse: draft.add(.unneeded(id, .answer(role: before.summary.role, term: before.summary.term)))
     case .appendResponse where !leadsOn, .heartbeatResponse where !leadsOn:
-      let (role, term) = (before.summary.role, before.summary.term)
+      let role = before.summary.role
+      let term = before.summary.term
       draft.add(.unneeded(id, .acknowledgement(role: role, term: term, hasLed: elections.hasLed(id, term))))
     case .append, .snapshot: draft.add(.unneeded(id, .entries(commit: inspect(position) { $0.replica.log.committed } ?? 0)))
     case .timeoutNow: denyCampaign(at: position)
@@ -89,7 +90,8 @@ extension Cluster {
 
   /// Records why a node did not start an election.
   mutating func denyCampaign(at position: Int) {
-    let (id, leader) = (nodes[position].id, leader)
+    let id = nodes[position].id
+    let leader = leader
     let leaderReplica = leader.flatMap { self.position(of: $0) }.flatMap { place in inspect(place) { $0.replica } }
     recordRejection(at: position) { replica in
       let rejection = replica.campaignRejectionReason()

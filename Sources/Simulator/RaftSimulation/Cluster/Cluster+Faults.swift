@@ -26,7 +26,8 @@ extension Cluster {
     let isLying = nodes[position].isDiskLying
     nodes[position].isDiskLying = false
     if isLying, let kept = nodes[position].savedDisk, !kept.keepsPromises(of: nodes[position].copyOfDisk) {
-      let (event, former) = (nodes[position].firstLieEvent ?? eventCount, nodes[position].copyOfDisk)
+      let event = nodes[position].firstLieEvent ?? eventCount
+      let former = nodes[position].copyOfDisk
       nodes[position].installDisk(kept)
       note(DiskFault(node: nodes[position].id, kind: .lied, event: event, before: former, after: kept))
     }

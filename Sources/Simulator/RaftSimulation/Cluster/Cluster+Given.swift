@@ -23,8 +23,8 @@ private struct GivenProposals {
 
   /// No simulated client has the ID 0, and no running node has incarnation 0, so later proposals get other IDs.
   private mutating func add(_ value: EntryValue, at offset: Int, holder: NodeID) -> Entry {
-    let request: RequestID = RequestID(client: noNode, number: UInt64(all.count + 1))
-    var entry: Entry = Entry(index: LogIndex(offset + 1))
+    let request = RequestID(client: noNode, number: UInt64(all.count + 1))
+    var entry = Entry(index: LogIndex(offset + 1))
     if isFast { entry.content = ContentID(node: holder, incarnation: 0, sequence: request.number) }
     switch value {
     case .noop: break
@@ -40,13 +40,14 @@ private struct GivenProposals {
 extension Cluster {
   /// Writes the given state to the nodes' disks, and reports it to the checkers as if the nodes had written it. The nodes must be down.
   mutating func installGivenState() {
-    let (given, voters): (GivenState, [NodeID]) = (settings.given, initialConfState.voters)
+    let given: GivenState = settings.given
+    let voters: [NodeID] = initialConfState.voters
     let classic: [GivenState.Item] = given.classicPrefix(voters: voters)
-    var proposals: GivenProposals = GivenProposals(isFast: settings.fastPath)
+    var proposals = GivenProposals(isFast: settings.fastPath)
     for position in nodes.indices {
       let id: NodeID = nodes[position].id
       let log: GivenState.Log = given.log(of: id)
-      var write: StorageWrite = StorageWrite()
+      var write = StorageWrite()
       for (offset, item) in log.entries.enumerated() {
         write.entries.append(proposals.entry(item.value, at: offset, term: item.term, holder: id, isSelfApproved: false))
       }
@@ -60,7 +61,7 @@ extension Cluster {
       let commit: Int = zip(log.entries, classic).prefix(log.committedCount).count { $0.term == $1.term }
       write.hardState = HardState(term: given.term(of: id), vote: given.vote(of: id, voters: voters), commit: LogIndex(commit))
       // A node remembers a fast commit only through its applied index (rule R15).
-      var application: Application = Application()
+      var application = Application()
       for (offset, entry) in write.entries.prefix(settings.fastPath ? log.committedCount : commit).enumerated() {
         _ = application.apply(entry)
         let isFast: Bool = settings.fastPath && (offset >= classic.count || log.entries[offset].isFast)

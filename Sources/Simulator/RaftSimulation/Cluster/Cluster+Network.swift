@@ -21,7 +21,8 @@ extension Cluster {
     draft.add(.delivered(item))
     cause = Cause(delivering: item)
     let before = arrival(of: item.message, at: position)
-    let (former, count) = (item.message.kind == .transferLeader ? successor(at: position) : nil, draft.facts.count)
+    let former = item.message.kind == .transferLeader ? successor(at: position) : nil
+    let count = draft.facts.count
     attempt(at: position, with: item) { node throws(RaftError) in try node.step(item.message) }
     noteReplaced(successor: former, at: position, factCount: count)
     if let before { noteConsequence(of: item.message, before, at: position) }

@@ -74,7 +74,8 @@ extension Cluster {
   /// because its index is above the commit index.
   private mutating func noteNothingCompacted(_ index: LogIndex, at position: Int) {
     let name: String = nodeName(nodes[position].id)
-    let (applied, commit) = (nodes[position].application.appliedIndex, nodes[position].disk.hardState.commit)
+    let applied = nodes[position].application.appliedIndex
+    let commit = nodes[position].disk.hardState.commit
     guard index >= nodes[position].disk.firstIndex(), applied > commit else {
       return noteImpossible("\(name) has nothing to compact up to index \(index)")
     }

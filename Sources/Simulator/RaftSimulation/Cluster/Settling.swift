@@ -66,7 +66,9 @@ package struct Settling: Sendable {
     }
     ticks += 1
     totalTicks += 1
-    (deliveries, idleDeliveries, inFlightMax) = (0, 0, 0)
+    deliveries = 0
+    idleDeliveries = 0
+    inFlightMax = 0
     if ticks > Self.timeoutsWithoutProgressMax * cluster.settings.electionTicks { return .end(.stuck(ticks: ticks - 1)) }
     if totalTicks > Self.timeoutsMax * cluster.settings.electionTicks { return .end(.stuck(ticks: totalTicks - 1)) }
     return .apply(.tick(nil))

@@ -95,11 +95,15 @@ extension SimulatedNode {
     raft?.storage.appliedConfState = node.replica.tracker.confState
     diskWhileDown = MemoryStorage()
     var state = continuesRecording ? recorded ?? RecordedState() : RecordedState()
-    (state.isKnown, state.hasDisk, state.isFollowing, state.config) = (true, true, true, node.replica.config)
+    state.isKnown = true
+    state.hasDisk = true
+    state.isFollowing = true
+    state.config = node.replica.config
     recorded = state
     if continuesRecording { return }
     startCount += 1
-    (waitingWrites, waitingApplies) = ([], [])
+    waitingWrites = []
+    waitingApplies = []
     application = Application(unknownAt: node.replica.log.lastHandedOut)
     confState = node.replica.tracker.confState
     observed = ObservedState()
@@ -136,7 +140,8 @@ extension SimulatedNode {
 
   func config(settings: ClusterSettings, seed: UInt64) -> Config {
     if var config = recorded?.config {
-      (config.applied, config.seed) = (application.appliedIndex, seed)
+      config.applied = application.appliedIndex
+      config.seed = seed
       for own in ownSettings { own.apply(to: &config) }
       return config
     }

@@ -27,8 +27,11 @@ extension CountedIndex {
   /// Captures the state of `index` at the leader. Returns nil if the node is no longer the leader.
   init?(_ index: LogIndex, at leader: Replica) {
     guard leader.role == .leader else { return nil }
-    (self.leader, self.index) = (leader.id, index)
-    let (last, knownCommit, reason) = (leader.log.lastIndex, leader.log.knownCommit, leader.fastTrackClosedReason)
+    self.leader = leader.id
+    self.index = index
+    let last = leader.log.lastIndex
+    let knownCommit = leader.log.knownCommit
+    let reason = leader.fastTrackClosedReason
     if index <= last {
       placed = leader.log.entry(at: index)?.content ?? ContentID.none
       if index > knownCommit + 1 { blocker = .uncommitted(knownCommit + 1) }

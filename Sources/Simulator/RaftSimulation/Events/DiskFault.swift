@@ -29,8 +29,11 @@ public struct DiskFault: Hashable, Sendable {
   public var doubtfulTerms: ClosedRange<Term>?
 
   init(node: NodeID, kind: Kind, event: Int, before: SavedDisk, after: SavedDisk) {
-    (self.node, self.kind, self.event) = (node, kind, event)
-    (lastBefore, last) = (before.storage.lastIndex(), after.storage.lastIndex())
+    self.node = node
+    self.kind = kind
+    self.event = event
+    lastBefore = before.storage.lastIndex()
+    last = after.storage.lastIndex()
     lostSlots = before.storage.slots.filter { slot in
       let log = after.storage
       let isInLog =
@@ -38,7 +41,8 @@ public struct DiskFault: Hashable, Sendable {
         && log.entry(at: slot.index)?.content == slot.content
       return !isInLog && !after.storage.slots.contains { $0.index == slot.index && $0.content == slot.content }
     }
-    let (vote, now) = (before.storage.hardState, after.storage.hardState)
+    let vote = before.storage.hardState
+    let now = after.storage.hardState
     doubtfulTerms = Self.doubtfulTerms(from: now, to: vote)
     lostVote = vote.vote != nil && (vote.term != now.term || vote.vote != now.vote) ? vote : nil
   }

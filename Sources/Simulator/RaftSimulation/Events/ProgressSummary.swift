@@ -11,6 +11,9 @@ public struct ProgressSummary: Hashable, Sendable {
   public var isPaused: Bool
 
   init(_ progress: PeerProgress) {
-    (match, next, state, isPaused) = (progress.match, progress.next, progress.state, progress.isPaused)
+    match = progress.match
+    next = progress.next
+    state = progress.state
+    isPaused = progress.isPaused
   }
 }

@@ -18,7 +18,8 @@ package struct RecentActivity: Hashable, Sendable {
 
   /// Returns the stretches that hold the last `count` events, oldest first.
   package func last(_ count: Int) -> [ClosedRange<Int>] {
-    var (found, left): ([ClosedRange<Int>], Int) = ([], count)
+    var found: [ClosedRange<Int>] = []
+    var left: Int = count
     for stretch in stretches.reversed() where left > 0 {
       found.insert(max(stretch.lowerBound, stretch.upperBound - left + 1)...stretch.upperBound, at: 0)
       left -= stretch.count

@@ -33,7 +33,8 @@ public struct Latency: Hashable, Sendable {
 
   private func baseMicroseconds(on link: Link) -> UInt64 {
     if let own = own[link] { return own }
-    let (row, column) = (Int(link.from) - 1, Int(link.to) - 1)
+    let row = Int(link.from) - 1
+    let column = Int(link.to) - 1
     guard matrix.indices.contains(row), matrix[row].indices.contains(column) else { return baseMicroseconds }
     return matrix[row][column]
   }

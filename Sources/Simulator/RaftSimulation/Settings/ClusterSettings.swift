@@ -72,7 +72,7 @@ public struct ClusterSettings: Hashable, Sendable {
   /// The IDs of the initial voters of a recorded cluster, in ascending order. Empty if they are 1 to `nodeCount`.
   package var recordedIDs: [NodeID] = []
   /// The logs, terms and votes before the first event. It must have passed `GivenState.check(in:)`.
-  package var given: GivenState = GivenState()
+  package var given = GivenState()
 
   /// Whether nodes record each protocol step as a `Decision`, from which event explanations are generated. Soak tests turn this off.
   public var recordsDecisions = true

@@ -95,7 +95,8 @@ extension GivenState {
   /// The longest prefix of a log that can have been committed on the classic track. A majority holds its last entry, and so does every
   /// log that ends in a later term, which rules out Figure 8 of the Raft paper.
   package func classicPrefix(voters: [NodeID]) -> [Item] {
-    let (voting, all): ([Log], [Log]) = (voters.map { log(of: $0) }, Array(logs.values))
+    let voting: [Log] = voters.map { log(of: $0) }
+    let all: [Log] = Array(logs.values)
     var longest: [Item] = []
     for log in voting {
       let last: Int? = log.entries.indices.last { offset in

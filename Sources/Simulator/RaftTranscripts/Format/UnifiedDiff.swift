@@ -12,7 +12,8 @@ struct UnifiedDiff {
   private let steps: [Step]
 
   init(from old: String, to new: String) {
-    let (old, new) = (old.lines, new.lines)
+    let old = old.lines
+    let new = new.lines
     let prefix = zip(old, new).prefix { $0.hasSameBytes(as: $1) }.count
     let suffix = zip(old.dropFirst(prefix).reversed(), new.dropFirst(prefix).reversed()).prefix { $0.hasSameBytes(as: $1) }.count
     let changed = Self.steps(Array(old[prefix..<(old.count - suffix)]), Array(new[prefix..<(new.count - suffix)]))
@@ -26,7 +27,8 @@ struct UnifiedDiff {
     var removals = difference.removals.map { $0.offset }[...]
     var insertions = difference.insertions.map { $0.offset }[...]
     var steps: [Step] = []
-    var (row, column) = (0, 0)
+    var row = 0
+    var column = 0
     while row < old.count || column < new.count {
       if removals.first == row {
         removals.removeFirst()
@@ -47,7 +49,8 @@ struct UnifiedDiff {
   /// Formats the hunks, numbering lines from `firstLine`. Returns an empty string if the texts are equal.
   func hunks(firstLine: Int) -> String {
     var text = ""
-    var (old, new) = (firstLine, firstLine)
+    var old = firstLine
+    var new = firstLine
     var position = 0
     while let change = steps[position...].firstIndex(where: { $0.isChange }) {
       let start = max(position, change - Self.contextLines)
@@ -66,14 +69,16 @@ struct UnifiedDiff {
   /// The diff as side-by-side rows.
   var rows: [AlignedRow] {
     var rows: [AlignedRow] = []
-    var (removed, added): ([String], [String]) = ([], [])
+    var removed: [String] = []
+    var added: [String] = []
     for step in steps {
       switch step {
       case .removed(let line): removed.append(line)
       case .added(let line): added.append(line)
       case .same(let line):
         rows += Self.paired(removed, added) + [AlignedRow(expected: line, actual: line)]
-        (removed, added) = ([], [])
+        removed = []
+        added = []
       }
     }
     return rows + Self.paired(removed, added)

@@ -112,7 +112,7 @@ struct ClusterPair: Sendable {
 
   /// Makes the leader propose every 5 to 20 ms from now on.
   mutating func keepLeaderBusy() {
-    let interval: UInt64 = UInt64(5_000 + draw(below: 15_000))
+    let interval = UInt64(5_000 + draw(below: 15_000))
     classic.loadInterval = interval
     fast.loadInterval = interval
     wait(milliseconds: draw(below: 100))

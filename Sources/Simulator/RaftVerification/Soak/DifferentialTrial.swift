@@ -54,7 +54,7 @@ public struct DifferentialTrial: Sendable {
 
   /// Returns the text of a scenario file that reproduces the fast-track cluster's run.
   public func scenarioText(title: String) -> String {
-    var run: Run = Run(settings: fast.cluster.settings)
+    var run = Run(settings: fast.cluster.settings)
     for input in fast.inputs { run.apply(input) }
     return run.journalText(title: title)
   }

@@ -50,11 +50,13 @@ enum Contrast: Hashable, Sendable {
 
   private static func divergence(_ broken: Run, _ safe: Run, impossible: Int?) -> Divergence? {
     for event in 1...broken.eventCount {
-      let (own, other): (EventRecord?, EventRecord?) = (broken.record(of: event), event == impossible ? nil : safe.record(of: event))
+      let own: EventRecord? = broken.record(of: event)
+      let other: EventRecord? = event == impossible ? nil : safe.record(of: event)
       if own?.facts == other?.facts && own?.context.sent == other?.context.sent { continue }
       // The same fact is worded differently when a rule is disabled. To make the texts comparable, render the events of both runs with the
       // settings of the `broken` run.
-      let (here, there): ([String], [String]) = (texts(own, broken), texts(other, broken))
+      let here: [String] = texts(own, broken)
+      let there: [String] = texts(other, broken)
       let divergence: Divergence = Divergence(
         event: event, here: here.first { !there.contains($0) }, there: zip(there, texts(other, safe)).first { !here.contains($0.0) }?.1)
       if divergence.here != nil || divergence.there != nil { return divergence }
@@ -65,7 +67,7 @@ enum Contrast: Hashable, Sendable {
   /// Runs the commands, skipping any that fail, and returns the run and the number of the first failed command. Returns nil if the run
   /// violates safety.
   static func safeRun(_ commands: [Command], _ settings: ClusterSettings) -> (run: Run, impossible: Int?)? {
-    var run: Run = Run(settings: settings)
+    var run = Run(settings: settings)
     let impossible: [Int] = commands.indices.filter { (try? run.perform(commands[$0])) == nil }
     return run.cluster.violations.isEmpty ? (run, impossible.first.map { $0 + 1 }) : nil
   }

@@ -198,7 +198,7 @@ struct EventAnalysis {
     guard let leader = cluster.actingLeader else { return cluster.leader == nil ? [.noLeader] : [] }
     if let closure = cluster.running(leader)?.fastStatus.closedReason { return [.fastTrack(leader: leader, closure: closure)] }
     if cluster.progress(of: proposer, at: leader) == nil { return [.notMember(node: proposer, viewer: leader)] }
-    let goal: Goal = Goal(subject: .commit(index: index, content: content))
+    let goal = Goal(subject: .commit(index: index, content: content))
     return goal.outcome(from: cluster, to: Playout(cluster).end).map { [.wouldEnd(goal: goal, outcome: $0)] } ?? []
   }
 

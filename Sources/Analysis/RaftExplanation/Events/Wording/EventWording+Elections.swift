@@ -67,7 +67,8 @@ extension EventWording {
   func voteGranted(
     _ node: NodeID, _ candidate: NodeID, _ term: Term, _ preVote: Bool, _ last: EntryPosition, _ own: EntryPosition, _ hints: Int
   ) -> Line {
-    let (name, who): (String, String) = (nodeName(node), nodeName(candidate))
+    let name: String = nodeName(node)
+    let who: String = nodeName(candidate)
     let rest: String =
       hints > 0
       ? " and reports \(counted(hints, "entry", "entries")) after index \(last.index)"
@@ -113,7 +114,8 @@ extension EventWording {
   }
 
   func pollCounted(_ node: NodeID, _ voter: NodeID, _ granted: Bool, _ preVote: Bool, _ count: QuorumCount) -> Line {
-    let (name, isJoint): (String, Bool) = (nodeName(node), count.outgoing != nil)
+    let name: String = nodeName(node)
+    let isJoint: Bool = count.outgoing != nil
     let answer: String = granted ? preVote ? "pre-vote" : "vote" : preVote ? "pre-vote refusal" : "refusal"
     // Only a voter's first reply is counted, so check whether the tally includes this reply before choosing the verb.
     let isInTally: Bool = (granted ? count.agreeing : count.opposing).contains(voter)

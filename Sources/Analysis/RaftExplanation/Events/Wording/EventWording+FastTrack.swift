@@ -8,7 +8,8 @@ extension EventWording {
   func nonVoting(_ node: NodeID) -> String { "\(nodeName(node)) is not a voter in its own configuration, and a leader counts only voters." }
 
   func fastProposed(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ attempt: Int) -> Line {
-    var (value, receivers): (String, String) = (explainer.quoted(content), "")
+    var value: String = explainer.quoted(content)
+    var receivers: String = ""
     // With a safety rule disabled, two values may share a content ID, so take the value from the client's request.
     for case .requested(_, let asked) in facts where attempt == 1 && !settings.mutants.isEmpty { value = asked.phrase }
     for case .proposalSent(_, _, let only) in claims.details { receivers = " to " + (only.map { "\(nodeName($0)) only" } ?? everyone) }
@@ -59,7 +60,8 @@ extension EventWording {
   }
 
   func slotTaken(_ node: NodeID, _ index: LogIndex, _ held: ContentID, _ proposed: ContentID) -> Line {
-    let (value, votes): (String, Bool) = (explainer.quoted(held), isVoted && isVoter)
+    let value: String = explainer.quoted(held)
+    let votes: Bool = isVoted && isVoter
     let text: String =
       held == proposed
       ? "has already self-approved \(value) at index \(index)\(votes ? " and repeats its vote" : "")"
@@ -112,18 +114,25 @@ extension EventWording {
     var progress: String = share > toCommit ? " (\(share) votes, \(toCommit) needed)" : " (\(share) of the \(toCommit) needed)"
     // The leader counts for whichever value it chooses, even if it voted for another.
     if share + voters - votes + 1 < toCommit { progress = ", but too many have voted otherwise for it to commit on the fast track" }
-    var (blocker, isClosed): (String?, Bool) = (nil, false)
+    var blocker: String? = nil
+    var isClosed: Bool = false
     for claim in claims.details {
       switch claim {
       case .blocked: blocker = sentence(claim)
       case .afterwards(.fastTrack(_, let closure)):
-        (needs, math, rule, progress, isClosed) = (sentence(claim) + ".", [], closure?.rule, "; the fast track is closed", true)
+        needs = sentence(claim) + "."
+        math = []
+        rule = closure?.rule
+        progress = "; the fast track is closed"
+        isClosed = true
       case .placed(_, _, content) where !isClosed:
         (needs, math, rule) = (
           sentence(claim) + ", and a fast commit needs \(counted(toCommit, "matching vote")).", Array(math.suffix(1)), .r5
         )
       case .placed(_, _, let placed) where placed != content:
-        (needs, math, rule) = (sentence(claim) + ", so this vote is too late.", [], nil)
+        needs = sentence(claim) + ", so this vote is too late."
+        math = []
+        rule = nil
         if !isClosed { progress = ", but has chosen another value" }
       default: break
       }
@@ -196,7 +205,9 @@ extension EventWording {
   func committedFast(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ holders: [NodeID], votes: Int, quorum: Int, voters: Int)
     -> Line
   {
-    let (name, value, classic): (String, String, Int) = (nodeName(node), explainer.quoted(content), QuorumSize.classic(voters: voters))
+    let name: String = nodeName(node)
+    let value: String = explainer.quoted(content)
+    let classic: Int = QuorumSize.classic(voters: voters)
     let count: String =
       votes == holders.count
       ? "it has \(votes) of \(voters) votes" : "\(holders.count) of \(voters) voters have it, including \(name) itself"
@@ -225,7 +236,8 @@ extension EventWording {
   func recovered(_ node: NodeID, _ index: LogIndex, _ content: ContentID, _ reports: [HintReport], _ grants: [NodeID], _ byMajority: Bool)
     -> Line
   {
-    let (value, majority): (String, Int) = (explainer.quoted(content), QuorumSize.reports(grants: grants.count))
+    let value: String = explainer.quoted(content)
+    let majority: Int = QuorumSize.reports(grants: grants.count)
     let supporters: [NodeID] = reports.filter { $0.content == content }.map { $0.voter }
     let isUnanimous: Bool = grants.count > 1 && supporters.count == grants.count
     let voters: String =

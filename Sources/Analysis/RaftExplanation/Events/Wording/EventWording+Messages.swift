@@ -11,7 +11,8 @@ extension EventWording {
       return line(item.message.to, text).because(purpose(of: item))
     }
     var line: Line = self.line(for: last)
-    (line.text, line.rule) = ("\(text); \(Self.change(from, to))", nil)
+    line.text = "\(text); \(Self.change(from, to))"
+    line.rule = nil
     return line
   }
 
@@ -29,7 +30,8 @@ extension EventWording {
   /// Explains why the message was sent. The receiver's reaction is described on separate lines.
   private func purpose(of item: InFlightMessage) -> String {
     let message: Message = item.message
-    let (from, to): (String, String) = (nodeName(message.from), nodeName(message.to))
+    let from: String = nodeName(message.from)
+    let to: String = nodeName(message.to)
     for case .decision(message.to, .messageIgnored(message.kind, _, _)) in facts { return "" }
     return switch message.kind {
     case _ where message.isCopy: "\(from) sent this copy because \(to) is a proposer that asked to count for itself."
@@ -56,7 +58,8 @@ extension EventWording {
   }
 
   func lost(_ item: InFlightMessage, _ text: String) -> Line {
-    let (sender, receiver): (String, String) = (nodeName(item.sender), nodeName(item.message.to))
+    let sender: String = nodeName(item.sender)
+    let receiver: String = nodeName(item.message.to)
     let isReported: Bool =
       item.message.kind == .snapshot && facts.contains(.snapshotReported(item.sender, to: item.message.to, succeeded: false))
     let report: String =
@@ -93,7 +96,8 @@ extension EventWording {
   func ignored(_ node: NodeID, _ reason: IgnoreReason) -> Line {
     switch reason {
     case .answer(let role, let term):
-      let (voter, parts): (String, Int) = (message.map { nodeName($0.from) } ?? "the voter", Int(message?.hintPartCount ?? 0))
+      let voter: String = message.map { nodeName($0.from) } ?? "the voter"
+      let parts = Int(message?.hintPartCount ?? 0)
       let isPreVote: Bool = message?.kind == .preVoteResponse
       if role == .candidate && !isPreVote && parts > 1 {
         let text: String =

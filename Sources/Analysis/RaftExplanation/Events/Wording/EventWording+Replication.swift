@@ -55,7 +55,8 @@ extension EventWording {
   }
 
   func appended(_ node: NodeID, _ position: EntryPosition, _ content: ContentID, _ cause: AppendCause) -> Line {
-    let (value, place): (String, String) = (explainer.quoted(content, at: position), logPosition(position))
+    let value: String = explainer.quoted(content, at: position)
+    let place: String = logPosition(position)
     return switch cause {
     case .noop:
       line(node, "appends its no-op at \(place)", .leaderApproved, .r3)
@@ -82,7 +83,8 @@ extension EventWording {
       replaced.isEmpty
       ? "an earlier entry conflicts with the log of \(who)"
       : "\(who), has \(replaced.count == 1 ? "a different entry" : "different entries") \(place)"
-    let (first, last): (Term, Term) = (positions.first?.term ?? 0, positions.last?.term ?? 0)
+    let first: Term = positions.first?.term ?? 0
+    let last: Term = positions.last?.term ?? 0
     let entries: String = valuesAt(zip(positions, contents).map { ($0.index, explainer.quoted($1, at: $0)) })
     let text: String = "discards \(entries) (\(first == last ? "term \(first)" : "terms \(first) to \(last)")): \(cause)"
     return line(node, text, .fault, .logMatching)
@@ -133,7 +135,8 @@ extension EventWording {
   }
 
   func progressed(_ leader: NodeID, _ follower: NodeID, _ from: ProgressSummary, _ to: ProgressSummary) -> Line {
-    let (name, who): (String, String) = (nodeName(leader), nodeName(follower))
+    let name: String = nodeName(leader)
+    let who: String = nodeName(follower)
     let mode: String =
       switch to.state {
       case .probe: "\(name) probes \(who)'s log: it sends one append at a time until one is accepted."

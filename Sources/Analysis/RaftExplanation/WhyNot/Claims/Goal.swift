@@ -36,7 +36,7 @@ struct Goal: Hashable, Sendable {
   /// Returns how the "why not" question was resolved between the `start` and `end` states. Nil if it is still unresolved in `end`.
   func outcome(from start: Cluster, to end: Cluster) -> GoalOutcome? {
     guard isDecided(in: end), let result = result(in: end) else { return nil }
-    var outcome: GoalOutcome = GoalOutcome(result: result, replaced: isReplaced(in: end) ? expected.map(EntryValue.init) : nil)
+    var outcome = GoalOutcome(result: result, replaced: isReplaced(in: end) ? expected.map(EntryValue.init) : nil)
     if case .commit(let index, _) = subject, let term = start.actingLeader.flatMap(start.running)?.term {
       outcome.replacesLeader = end.commits[index].map { $0.entry.term > term } == true
     }

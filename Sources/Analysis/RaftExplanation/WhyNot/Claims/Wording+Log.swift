@@ -43,7 +43,8 @@ extension Wording {
   }
 
   static func place(of proposal: PendingProposal) -> String {
-    let (node, index): (String, LogIndex) = (nodeName(proposal.node), proposal.entry.index)
+    let node: String = nodeName(proposal.node)
+    let index: LogIndex = proposal.entry.index
     return switch proposal.place {
     case .leaderLog: "is at index \(index) in the leader's log"
     case .message: "has been forwarded by \(node)"

@@ -18,9 +18,9 @@ struct CommitQuestion: Question {
   }
 
   private func investigateLeader() -> Findings {
-    let goal: Goal = Goal(subject: .commit(index: index, content: content), expected: content == nil ? expected : nil)
+    let goal = Goal(subject: .commit(index: index, content: content), expected: content == nil ? expected : nil)
     if let record = cluster.commits[index] { return committed(record, Goal(subject: goal.subject)) }
-    var findings: Findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)])
+    var findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)])
     guard let leader = cluster.actingLeader, let replica = cluster.replica(of: leader) else {
       // A deposed leader can still commit with acknowledgements that were sent before its term ended.
       findings.search = goal.ways(in: cluster, isBroad: false, candidates: steps)
@@ -94,7 +94,7 @@ struct CommitQuestion: Question {
     guard goal.isDecided(in: cluster) else {
       return Findings(goal: goal, status: .impossible, summary: [.notYet(subject: goal.subject), claim], rule: .r4)
     }
-    var findings: Findings = Findings(goal: goal, status: .happened, summary: [claim], rule: record.track == .fast ? .r5 : .r6)
+    var findings = Findings(goal: goal, status: .happened, summary: [claim], rule: record.track == .fast ? .r5 : .r6)
     // A given state was committed by no rule.
     if record.event == 0 { findings.rule = nil }
     if let erasure = facts(.commitErased(index: index, faults: cluster.faults(erasingCommit: index))).first {
@@ -177,13 +177,14 @@ struct CommitQuestion: Question {
     findings.summary.append(claim)
     findings.needs = [.nothingAt(leader: leader, index: index)]
     findings.rule = nil
-    let count: Int = Int(min(index - last, LogIndex(Self.proposalCountMax)))
+    let count = Int(min(index - last, LogIndex(Self.proposalCountMax)))
     guard findings.search.wait != nil,
       let remedy = Remedy.acting(
         Array(repeating: .propose(node: leader, value: Self.newValue), count: count), in: cluster, goal: findings.goal),
       case .commits(_, .text(Self.newValue), _) = remedy.outcome.result
     else { return }
-    (findings.search.wait, findings.search.remedy) = (nil, remedy)
+    findings.search.wait = nil
+    findings.search.remedy = remedy
   }
 
   /// Adds the state of the fast vote at the index to the findings, or the reason why the fast track is closed.

@@ -17,7 +17,7 @@ struct ElectQuestion: Question {
 
   private func investigateNode() -> Findings {
     guard let node = cluster.node(id) else { return Findings(goal: goal, status: .impossible, summary: [.noSuchNode(node: id)]) }
-    var findings: Findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)], rule: .r1)
+    var findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)], rule: .r1)
     guard let replica = node.raft?.replica else {
       findings.summary += facts(.unrecorded(node: id), .fault(fault: .down(id)))
       findings.rule = nil
@@ -245,7 +245,7 @@ extension ElectQuestion {
     var best: SearchResult = leastHarmful(goal.ways(in: cluster, after: opening, candidates: ballotSteps))
     // Work out how many times the node must campaign to reach a term in which no node has voted yet.
     let highest: UInt64 = cluster.nodes.map { $0.currentHardState.term.value }.max() ?? 0
-    let fresh: Int = Int(min(max(highest + 1 - (cluster.running(id)?.term.value ?? 0), 2), 9))
+    let fresh = Int(min(max(highest + 1 - (cluster.running(id)?.term.value ?? 0), 2), 9))
     func attempt(_ approaches: [Approach]) {
       guard cluster.isQuorumAlive && !cluster.isTooBusyToSearch else { return }
       for approach in approaches where best.ways.isEmpty || best.severity > 0 && approach.maySaveEntries {

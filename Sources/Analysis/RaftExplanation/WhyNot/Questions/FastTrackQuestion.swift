@@ -6,13 +6,13 @@ struct FastTrackQuestion: Question {
   let cluster: Cluster
 
   func investigate() -> Findings {
-    let goal: Goal = Goal(subject: .fastTrack)
+    let goal = Goal(subject: .fastTrack)
     guard cluster.settings.fastPath else { return Findings(goal: goal, status: .impossible, summary: [.fastPathOff], rule: .r17) }
     guard let leader = cluster.actingLeader, let raft = cluster.running(leader) else {
       return leaderless(Findings(goal: goal, summary: [.notYet(subject: .fastTrack)] + facts(.fastProposalsOff)))
     }
     let closure: FastTrackClosedReason? = raft.fastStatus.closedReason
-    var findings: Findings = Findings(goal: goal, summary: [.fastTrack(leader: leader, closure: closure)], rule: closure?.rule)
+    var findings = Findings(goal: goal, summary: [.fastTrack(leader: leader, closure: closure)], rule: closure?.rule)
     guard let closure else {
       findings.status = .happened
       addMissingFastQuorum(at: leader, raft.replica, to: &findings)

@@ -13,7 +13,7 @@ struct LagQuestion: Question {
     guard let node = cluster.node(id) else {
       return Findings(goal: goal, status: .impossible, summary: [.noSuchNode(node: id)])
     }
-    var findings: Findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)])
+    var findings = Findings(goal: goal, summary: [.notYet(subject: goal.subject)])
     findings.summary += facts(.unrecorded(node: id), .fault(fault: .down(id)))
     let change: [Claim] = pendingChange(at: cluster.referenceNode) { entry, _ in entry.changesMembership(of: id) }
     guard let leader = cluster.actingLeader, let leading = cluster.node(leader) else {

@@ -38,7 +38,7 @@ struct Findings {
 extension Question {
   func answer(in run: Run) -> WhyNot {
     var findings: Findings = investigate()
-    let explainer: Explainer = Explainer(cluster)
+    let explainer = Explainer(cluster)
     if findings.status == .pending && findings.search.isStuck && !cluster.isTooBusyToSearch { addRemedy(to: &findings) }
     if findings.status == .pending && findings.search.isStuck { addSnapshotDeadlock(to: &findings) }
     if findings.status == .pending { findings.search.tryWaiting(for: findings.goal, in: cluster) }

@@ -8,7 +8,7 @@ struct ReadQuestion: Question {
   let number: Int
 
   func investigate() -> Findings {
-    let goal: Goal = Goal(subject: .read(number))
+    let goal = Goal(subject: .read(number))
     let rule: Rule = cluster.settings.readMethod.rule
     if let answer = cluster.readAnswers.last(where: { $0.request.number == number }) {
       return Findings(goal: goal, status: .happened, summary: [.readAnswered(answer: answer)], rule: rule)
@@ -16,7 +16,7 @@ struct ReadQuestion: Question {
     guard let read = cluster.pendingRead(number), let node = cluster.node(read.node) else {
       return Findings(goal: goal, status: .impossible, summary: facts(.readLost(read: number), .noSuchRead(read: number)))
     }
-    var findings: Findings = Findings(goal: goal, summary: summary(of: read), rule: rule)
+    var findings = Findings(goal: goal, summary: summary(of: read), rule: rule)
     findings.add(facts(.fault(fault: .armedCrash(node.id))), to: node.id)
     if read.index != nil {
       findings.search = goal.search(in: cluster) { steps(in: $0, to: node.id, [.append, .heartbeat, .snapshot]) }

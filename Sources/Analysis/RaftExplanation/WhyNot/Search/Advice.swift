@@ -66,7 +66,8 @@ extension WhyNot.Advice {
       if groups.last?.areSteps == isStep { groups[groups.count - 1].inputs.append(input) } else { groups.append(([input], isStep)) }
     }
     guard !groups.isEmpty, let result = goal.outcome(from: start.cluster, to: run.cluster) else { return nil }
-    var (commands, spelled): ([String], [Input]) = ([], [])
+    var commands: [String] = []
+    var spelled: [Input] = []
     for group in groups {
       if group.areSteps && group.inputs.count >= Self.stepCountMin {
         commands += Self.spell(spelled) + ["step \(group.inputs.count)"]

@@ -57,7 +57,7 @@ struct CandidateSteps {
   /// included only if its nth write changes the value that `effect` returns.
   private func writeSteps(_ effect: (Cluster) -> [UInt64]) -> [WhyNot.Step] {
     cluster.nodes.filter { $0.isWriting }.flatMap { node -> [WhyNot.Step] in
-      let link: Link = Link(from: node.id, to: receiver)
+      let link = Link(from: node.id, to: receiver)
       if node.id != receiver, cluster.network.isCut(link) { return [] }
       var before: [UInt64] = effect(cluster)
       return (1...node.waitingWrites.count).compactMap { count in

@@ -31,12 +31,12 @@ struct DeliverySearch {
     isComplete = !start.isTooBusyToSearch
     guard isComplete else { return [] }
     let budget: Int = steps.first?.includesCascade == true ? Self.ballotEventCountMax : Self.deliveryCountMax
-    var plain: MinimalSets = MinimalSets(from: start, steps: steps, costMax: budget, goal: goal.isReached)
+    var plain = MinimalSets(from: start, steps: steps, costMax: budget, goal: goal.isReached)
     let found: [[WhyNot.Step]] = steps.isEmpty ? [] : plain.find(sizes: 1...steps.count)
     isComplete = !plain.hasGivenUp
     if !found.isEmpty || !isBroad { return found }
     let all: [WhyNot.Step] = CandidateSteps.followed(in: start, to: destination)
-    var followed: MinimalSets = MinimalSets(from: start, steps: all, costMax: Self.followedEventCountMax, goal: goal.isReached)
+    var followed = MinimalSets(from: start, steps: all, costMax: Self.followedEventCountMax, goal: goal.isReached)
     let single: [[WhyNot.Step]] = followed.find(sizes: 1...1)
     let direct: [[WhyNot.Step]] = single.filter { $0.allSatisfy(isDirect) }
     if !single.isEmpty { return direct.isEmpty ? single : direct }

@@ -16,7 +16,10 @@ struct MinimalSets {
   var hasGivenUp: Bool { cost >= costMax }
 
   init(from start: Cluster, steps: [WhyNot.Step], costMax: Int, goal: @escaping (Cluster) -> Bool) {
-    (self.start, self.steps, self.costMax, self.goal) = (start, steps, costMax, goal)
+    self.start = start
+    self.steps = steps
+    self.costMax = costMax
+    self.goal = goal
   }
 
   /// All sets of one size are tried before any larger one, so every result is minimal even if the budget runs out.
@@ -49,7 +52,8 @@ struct MinimalSets {
   /// are then tried, because the earlier message may help only after the later message has deposed a leader.
   private func positions(after chosen: [Int], size: Int) -> [Int] {
     if size == 2 && steps[0].includesCascade { return steps.indices.filter { !chosen.contains($0) } }
-    let (first, last) = ((chosen.last ?? -1) + 1, steps.count - (size - chosen.count))
+    let first = (chosen.last ?? -1) + 1
+    let last = steps.count - (size - chosen.count)
     return first <= last ? Array(first...last) : []
   }
 

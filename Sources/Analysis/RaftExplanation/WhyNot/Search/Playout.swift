@@ -142,7 +142,8 @@ struct FastProbe {
     var attempt: (LogIndex, ContentID)?
     for case .decision(proposer, .fastProposed(let index, let content, 1)) in opening { attempt = (index, content) }
     guard let (index, content) = attempt, let before = cluster.replica(of: leader) else {
-      (voters, hindrance) = (canWrite && cluster.isVoter(leader, at: leader) ? [leader] : [], .classicTrack)
+      voters = canWrite && cluster.isVoter(leader, at: leader) ? [leader] : []
+      hindrance = .classicTrack
       return
     }
     let leading: SimulatedNode? = playout.end.node(leader)

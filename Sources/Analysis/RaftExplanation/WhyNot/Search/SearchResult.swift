@@ -49,7 +49,7 @@ extension Goal {
     -> SearchResult
   {
     let start: Cluster = cluster.applying(opening)
-    var search: DeliverySearch = DeliverySearch(start: start, steps: candidates(start), goal: self, isBroad: isBroad)
+    var search = DeliverySearch(start: start, steps: candidates(start), goal: self, isBroad: isBroad)
     let sets: [[WhyNot.Step]] = isReached(in: start) ? [[]] : search.run()
     let ways: [WhyNot.Solution] = sets.compactMap { steps in
       var end: Cluster = start

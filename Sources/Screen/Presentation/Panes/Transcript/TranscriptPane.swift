@@ -42,7 +42,10 @@ struct TranscriptPane: PaneContent {
   }
 
   private mutating func follow(_ context: RenderContext) {
-    if event != context.cursor { (event, firstLine) = (context.cursor, nil) }
+    if event != context.cursor {
+      event = context.cursor
+      firstLine = nil
+    }
   }
 
   /// The position is clamped to the end of the output when the next frame is laid out.

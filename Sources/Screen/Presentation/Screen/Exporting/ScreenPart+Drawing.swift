@@ -21,12 +21,13 @@ extension ScreenPart {
       case .clients: clients.count
       case .votes, .race: size.height
       }
-    var canvas: Canvas = Canvas(size: Size(width: size.width, height: height), glyphs: context.ui.glyphs, keys: context.keys)
+    var canvas = Canvas(size: Size(width: size.width, height: height), glyphs: context.ui.glyphs, keys: context.keys)
     switch self {
     case .votes: for (row, line) in VotesPane.lines(context, size: size).enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
     case .messages:
-      var drawing: SequenceDrawing = SequenceDrawing(context)
-      (drawing.allowsSpacers, drawing.dimsOldRows) = (false, false)
+      var drawing = SequenceDrawing(context)
+      drawing.allowsSpacers = false
+      drawing.dimsOldRows = false
       canvas.paint { drawing.draw(in: $0.bounds, on: &$0) }
     case .clients: for (row, line) in clients.enumerated() { canvas.write(line, row: row, in: canvas.bounds) }
     case .cluster, .logs:

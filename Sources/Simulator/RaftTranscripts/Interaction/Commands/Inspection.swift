@@ -29,7 +29,8 @@ extension InteractionEnvironment {
 
   func showLog(_ position: Int) throws(DirectiveFailure) {
     let disk = nodes[position].raft.storage.memory
-    let (first, last) = (disk.firstIndex(), disk.lastIndex())
+    let first = disk.firstIndex()
+    let last = disk.lastIndex()
     if last < first { return output.write("log is empty: first index=\(first), last index=\(last)") }
     let entries = try reportingErrors { () throws(StorageError) in try disk.entries(from: first, to: last + 1, sizeInBytesMax: .max) }
     output.write(entries.describe())
