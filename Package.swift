@@ -307,6 +307,7 @@ if let level = Context.environment["FASTRAFT_OPTIMIZED"], ["simulator", "1"].con
   let isThorough = level == "1"
   var names = ["HistoryChecker", "Raft", "RaftSchedules", "RaftSimulation", "TerminalUI", "TextFormats"]
   if isThorough { names += ["ClusterView", "Races", "RaftExplorer", "RaftVerification"] }
+  // A debug build compiles file by file, so it could not specialize a generic function of another file.
   let wholeModule = ["-whole-module-optimization", "-disable-batch-mode", "-no-emit-module-separately-wmo", "-num-threads", "2"]
   let preconditionMessages = ["-assert-config", "Debug"]
   let flags = [isThorough ? "-O" : "-Osize"] + preconditionMessages + wholeModule

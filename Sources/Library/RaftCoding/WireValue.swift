@@ -49,7 +49,7 @@ extension WireValue {
 
   /// Like ``init(decoding:limits:)``, for bytes that are not in an array.
   package init(decodingBuffer bytes: UnsafeRawBufferPointer, limits: CodingLimits = CodingLimits()) throws(CodingError) {
-    var reader: WireReader = WireReader(bytes, limits: limits)
+    var reader = WireReader(bytes, limits: limits)
     let version: UInt64 = try reader.number()
     if version != CodingFormat.version { throw .unknownVersion(version) }
     let kind: UInt64 = try reader.number()

@@ -112,7 +112,7 @@ final class LogDirectory: @unchecked Sendable {
 
   private func makeSuccessor(for index: LogIndex, isSplit: Bool) -> SuccessorLog {
     let firstLine: [UInt8] = LogFormat.firstLine(of: node, version: isSplit ? 3 : version)
-    let next: SuccessorLog = SuccessorLog(index: index, isSplit: isSplit, path: "\(path)/log.next", firstLine: firstLine, calls: calls)
+    let next = SuccessorLog(index: index, isSplit: isSplit, path: "\(path)/log.next", firstLine: firstLine, calls: calls)
     successor = next
     return next
   }
@@ -198,7 +198,7 @@ final class LogDirectory: @unchecked Sendable {
   ) throws(SystemError) -> LogFile {
     var isComplete: Bool = false
     defer { if !isComplete { unlink("\(path)/log.new") } }
-    let file: LogFile = try LogFile("\(path)/log.new", isNew: true, calls: calls)
+    let file = try LogFile("\(path)/log.new", isNew: true, calls: calls)
     try file.append(firstLine)
     try file.append(image: records)
     if !records.isEmpty { try file.endImage() }

@@ -16,7 +16,7 @@ final class LogFile {
   /// The number of bytes at the end of the file to keep in the page cache. They are kept because the next append writes to the last page.
   private static let cachedTailByteCount: Int = 64 << 10
   private static let discardStepByteCount: Int = 8 << 20
-  private static let discardQueue: DispatchQueue = DispatchQueue(label: "raft.storage.discard")
+  private static let discardQueue = DispatchQueue(label: "raft.storage.discard")
 
   var path: String
   private let descriptor: Int32

@@ -24,7 +24,7 @@ enum LogFormat {
   static func record(_ record: LogRecord, at offset: Int, synced: Int) -> [UInt8] {
     var bytes: [UInt8] = record.encoded(afterZeros: headerByteCount)
     bytes.withUnsafeMutableBytes { buffer in
-      let payload: UnsafeRawBufferPointer = UnsafeRawBufferPointer(rebasing: buffer[headerByteCount...])
+      let payload = UnsafeRawBufferPointer(rebasing: buffer[headerByteCount...])
       let sum: UInt32 = checksum(offset: offset, count: payload.count, synced: synced, payload)
       buffer.storeBytes(of: UInt64(payload.count).littleEndian, toByteOffset: 0, as: UInt64.self)
       buffer.storeBytes(of: UInt64(synced).littleEndian, toByteOffset: 8, as: UInt64.self)

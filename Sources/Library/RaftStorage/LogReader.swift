@@ -20,7 +20,7 @@ struct LogReader {
     self.file = file
     let line: [UInt8] = Array(bytes.prefix(100).prefix { $0 != UInt8(ascii: "\n") })
     let lastWord: ArraySlice<UInt8> = line.split(separator: UInt8(ascii: " ")).last ?? []
-    guard let owner: NodeID = NodeID(String(decoding: lastWord, as: UTF8.self)), owner != noNode,
+    guard let owner = NodeID(String(decoding: lastWord, as: UTF8.self)), owner != noNode,
       let version: Int = LogFormat.versions.first(where: { bytes.starts(with: LogFormat.firstLine(of: owner, version: $0)) })
     else { throw .unknownFormat(file: file, firstLine: quotedText(line)) }
     if owner != node { throw .otherNode(file: file, found: owner, expected: node) }
@@ -74,7 +74,7 @@ struct LogReader {
     let restCount: Int = sector - offset % sector
     if isZero(from: offset, count: min(restCount, LogFormat.headerByteCount)) {
       // A record may begin with a zero byte. If its length is still right, it has lost nothing in this sector.
-      let length: UInt64 = UInt64(littleEndian: file.loadUnaligned(fromByteOffset: offset, as: UInt64.self))
+      let length = UInt64(littleEndian: file.loadUnaligned(fromByteOffset: offset, as: UInt64.self))
       if length != UInt64(clamping: next - offset - LogFormat.headerByteCount) || length == 0 { return true }
     }
     return stride(from: offset + restCount, to: next, by: sector).contains { isZero(from: $0, count: sector) }
@@ -85,7 +85,7 @@ struct LogReader {
   /// the whole log.
   private func mayBeFirstAppend(_ file: UnsafeRawBufferPointer) -> Bool {
     guard offset + 16 <= file.count else { return true }
-    let synced: UInt64 = UInt64(littleEndian: file.loadUnaligned(fromByteOffset: offset + 8, as: UInt64.self))
+    let synced = UInt64(littleEndian: file.loadUnaligned(fromByteOffset: offset + 8, as: UInt64.self))
     return synced == UInt64(offset) || synced == 0
   }
 }

@@ -33,9 +33,9 @@ struct PreviousLog {
   func records(node: NodeID, byteCount: Int) throws -> [LogRecord] {
     func damage(_ reason: String) -> LogFileError { .damaged(file: path, offset: 0, reason: reason) }
     guard access(path, F_OK) == 0 || errno != ENOENT else { throw damage("the first part of the log is missing") }
-    let file: LogFile = try LogFile(reading: path)
+    let file = try LogFile(reading: path)
     guard file.byteCount == byteCount else { throw damage("the file has \(file.byteCount) bytes instead of \(byteCount)") }
-    var reader: LogReader = try LogReader(file.read(at: 0, count: byteCount), file: path, node: node)
+    var reader = try LogReader(file.read(at: 0, count: byteCount), file: path, node: node)
     let records: [LogRecord] = try reader.remainingRecords()
     // This file was fully synced before the log was split into two files, so it cannot end in a torn write.
     guard reader.offset == byteCount else { throw LogFileError.damaged(file: path, offset: reader.offset, reason: "its checksum is wrong") }

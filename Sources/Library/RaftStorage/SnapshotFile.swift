@@ -28,8 +28,8 @@ package struct SnapshotFile: Hashable, Sendable {
     let words: [String] = data.dropFirst(Self.referencePrefix.count).prefix(64).split(separator: UInt8(ascii: " ")).map {
       String(decoding: $0, as: UTF8.self)
     }
-    guard words.count == 3, let index: LogIndex = LogIndex(words[0]), let byteCount: Int = Int(words[1]), byteCount > 0,
-      let checksum: UInt32 = UInt32(words[2])
+    guard words.count == 3, let index = LogIndex(words[0]), let byteCount = Int(words[1]), byteCount > 0,
+      let checksum = UInt32(words[2])
     else { return nil }
     self.init(index: index, byteCount: byteCount, checksum: checksum)
   }

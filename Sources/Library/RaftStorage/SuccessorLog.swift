@@ -41,7 +41,7 @@ final class SuccessorLog: @unchecked Sendable {
   /// ``finish(adding:)`` copies the rest. Runs on the background thread.
   func write(image: () throws -> [LogRecord]) throws {
     defer { if !state.withLock({ $0.isReady }) { abandon() } }
-    let file: LogFile = try LogFile(path, isNew: true, calls: calls)
+    let file = try LogFile(path, isNew: true, calls: calls)
     try file.append(firstLine)
     try file.append(image: try image())
     for _ in 0..<Self.roundCountMax {

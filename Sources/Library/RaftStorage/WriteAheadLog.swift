@@ -58,7 +58,7 @@ public struct WriteAheadLog: DurableStorage {
 
   private init(examining directory: LogDirectory, node: NodeID) throws {
     self.directory = directory
-    var reader: LogReader = try LogReader(directory.contents(), file: directory.filePath, node: node)
+    var reader = try LogReader(directory.contents(), file: directory.filePath, node: node)
     var records: [LogRecord] = try reader.remainingRecords()
     let split: (position: Int, previousByteCount: Int)? = LogRecord.pendingSplit(in: records)
     if let split {

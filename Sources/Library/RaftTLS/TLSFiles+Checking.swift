@@ -39,12 +39,12 @@
     }
 
     private func shakeHands() throws -> HandshakeErrors {
-      let client: EmbeddedChannel = EmbeddedChannel()
-      let server: EmbeddedChannel = EmbeddedChannel()
+      let client = EmbeddedChannel()
+      let server = EmbeddedChannel()
       try protect(client, isServer: false)
       try protect(server, isServer: true)
       for channel in [server, client] { channel.pipeline.fireChannelActive() }
-      var errors: HandshakeErrors = HandshakeErrors()
+      var errors = HandshakeErrors()
       // The second round carries the client's certificate and the server's verdict on it.
       for _ in 1...3 {
         try Self.carry(from: client, to: server, firstError: &errors.ofServer)

@@ -122,7 +122,7 @@ extension Subprogram {
   public static func run(
     _ path: String, _ arguments: [String], environment: [String: String] = [:], readsErrors: Bool = false
   ) throws(StartError) -> Result {
-    let failure: StartError = StartError(description: "\(path) cannot be run; expected an executable file")
+    let failure = StartError(description: "\(path) cannot be run; expected an executable file")
     var ends: [Int32] = [0, 0]
     guard pipe(&ends) == 0 else { throw failure }
     defer { close(ends[0]) }
@@ -135,7 +135,7 @@ extension Subprogram {
     close(ends[1])
     close(null)
     guard let process else { throw failure }
-    let output: String = String(decoding: SystemFile.bytes(from: ends[0]) ?? [], as: UTF8.self)
+    let output = String(decoding: SystemFile.bytes(from: ends[0]) ?? [], as: UTF8.self)
     switch process.waitUntilExit() {
     // These statuses mean that the program could not start, for example because an interpreter or shared library is missing.
     case .status(126), .status(127): throw failure

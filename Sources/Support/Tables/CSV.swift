@@ -18,9 +18,9 @@ package enum CSV {
     package var filledCount: Int { cells.count { !$0.isEmpty } }
   }
 
-  private static let quote: UInt8 = UInt8(ascii: "\"")
-  private static let space: UInt8 = UInt8(ascii: " ")
-  private static let lineFeed: UInt8 = UInt8(ascii: "\n")
+  private static let quote = UInt8(ascii: "\"")
+  private static let space = UInt8(ascii: " ")
+  private static let lineFeed = UInt8(ascii: "\n")
   /// A spreadsheet shows a longer number with an exponent.
   private static let plainDigitCountMax: Int = 11
 

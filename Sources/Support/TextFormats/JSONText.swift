@@ -11,7 +11,7 @@ public enum JSONText {
       case "\r": json += "\\r"
       case "\t": json += "\\t"
       case _ where scalar.isUnsafeToPrint:
-        let digits: String = String(scalar.value, radix: 16)
+        let digits = String(scalar.value, radix: 16)
         json += "\\u" + String(repeating: "0", count: 4 - digits.count) + digits
       default: json.unicodeScalars.append(scalar)
       }

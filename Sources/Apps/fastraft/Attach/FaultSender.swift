@@ -45,7 +45,7 @@ struct FaultSender {
 
   /// Sends a fault command to one server and returns the nodes at which it was applied. If `fault` is nil, only checks the token.
   private func ask(_ port: HostAddress, _ fault: FaultCommand?) throws -> [NodeID] {
-    let exchange: HTTPExchange = HTTPExchange(
+    let exchange = HTTPExchange(
       fault == nil ? "GET" : "POST", port, "/orders", body: fault?.description ?? "", headers: ["Authorization: Bearer \(token)"],
       timeout: .seconds(5))
     switch exchange.wait() {

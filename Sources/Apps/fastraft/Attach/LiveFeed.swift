@@ -110,7 +110,7 @@ struct LiveFeed {
   private var isOwnClusterStarting: Bool { now < Self.startTimeout && ownCluster?.isRunning == true }
 
   var state: LiveState {
-    var state: LiveState = LiveState(
+    var state = LiveState(
       lagMilliseconds: Int(session.lag(at: now) / 1000), missingInputCount: session.missingInputCount, acceptsFaults: acceptsFaults)
     state.trackReports = session.trackReports
     return state

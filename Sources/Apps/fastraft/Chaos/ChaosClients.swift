@@ -84,7 +84,7 @@ struct ChaosClients {
     var number: Int = requestCount / Self.requestsPerKey + draw % 2
     while pending.count(where: { $0.operation.key == Self.key(number) }) >= Self.concurrencyPerKeyMax { number += 1 }
     let value: String = "\(Self.valuePrefixes[requestCount % Self.valuePrefixes.count])v\(requestCount)"
-    let operation: ClientOperation = ClientOperation(
+    let operation = ClientOperation(
       key: Self.key(number), action: isWrite ? .write(value) : .read(nil), invoked: clock, answered: nil)
     pending.append(
       Request(operation: operation, number: requestCount, node: draw / 4, exchange: send(operation, requestCount, to: draw / 4)))

@@ -70,14 +70,14 @@ struct ChaosCommand: ParsableCommand {
     // Keep the log short, so that nodes that were down need snapshots. Force the fast track and direct commits, because on a single
     // machine the nodes would find that they do not pay.
     let options: [String] = ["--nodes", "\(nodes)", "--port", "\(port)", "--data=\(data)", "--allow-faults", "--log-bytes", "16384"]
-    let cluster: ServedCluster = try ServedCluster(program: program, options: options + [classic ? "--classic" : "--fast"])
+    let cluster = try ServedCluster(program: program, options: options + [classic ? "--classic" : "--fast"])
     defer { cluster.end() }
     _ = try cluster.addresses()
     guard let faultSender: FaultSender = try cluster.faultSender() else {
       throw Failure.unusable("\(program) does not accept fault commands; expected a build of the same version")
     }
     let addresses: [HostAddress] = try (1...nodes).map { try HostAddress("127.0.0.1:\(port + 100 + $0)") }
-    var chaos: ChaosRun = ChaosRun(
+    var chaos = ChaosRun(
       addresses: addresses, unusedAddress: "127.0.0.1:\(port + nodes + 1)", directory: data, faultSender: faultSender,
       requestsPerSecond: rate,
       seed: seed, clients: ChaosClients(count: 64, nodes: addresses, seed: seed), counter: ChaosCounter(nodes: addresses))
@@ -149,7 +149,7 @@ struct ChaosCommand: ParsableCommand {
 
   /// Replays and checks the nodes' recordings. Every restart leaves a gap in a recording, so gaps are counted but are not errors.
   private func checkRecordings(_ recordings: [Recording]) throws {
-    let report: MergeReport = try MergeReport(checking: recordings)
+    let report = try MergeReport(checking: recordings)
     if let problem: String = report.problems.first { throw Failure.failed("\(problem); see fastraft open \(data) --check") }
     if let violation = try RecordedSession(recordings).run.cluster.violations.first {
       throw Failure.failed("event \(violation.event) breaks \(violation.checker): \(violation.explanation); see fastraft open \(data)")

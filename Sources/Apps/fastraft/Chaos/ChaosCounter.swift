@@ -57,7 +57,7 @@ struct ChaosCounter {
     requestCount += 1
     let id: String = "Idempotency-Key: increment-\(requestCount)"
     if case .answered(404, _) = read { return Write(value: 1, headers: [id, "If-None-Match: *"]) }
-    guard case .answered(200, let text) = read, let value: Int = Int(text), let etag else { return nil }
+    guard case .answered(200, let text) = read, let value = Int(text), let etag else { return nil }
     return Write(value: value + 1, headers: [id, "If-Match: \(etag)"])
   }
 

@@ -71,11 +71,11 @@ extension ChaosRun {
 
   mutating func startWithDamagedLog(_ node: NodeID, round: Int) throws {
     let log = URL(filePath: "\(directory)/\(node)/log")
-    let intact: Data = try Data(contentsOf: log)
+    let intact = try Data(contentsOf: log)
     // Flip a bit between the first line and the last record. Stay well before the last record, because recovery may truncate a damaged
     // last record instead of reporting an error.
     let start: Int = intact.prefix { $0 != UInt8(ascii: "\n") }.count + 1
-    let bit: Int = Int(
+    let bit = Int(
       Randomness(seed: seed).draw(.target, subject: 2, ordinal: UInt64(round), below: UInt64((intact.count - start) / 3 * 8)))
     var damaged: Data = intact
     damaged[start + bit / 8] ^= 1 << (bit % 8)

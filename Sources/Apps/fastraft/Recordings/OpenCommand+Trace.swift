@@ -13,7 +13,7 @@ extension OpenCommand {
   private static let quietTime: Duration = .seconds(1)
 
   func openTrace(_ files: [String]) throws {
-    let input: TraceInput = try TraceInput(files)
+    let input = try TraceInput(files)
     guard check || plain || isatty(STDOUT_FILENO) == 0 else { return try show(input, readsStandardInput: files.contains("-")) }
     try input.read(waits: true)
     let (runs, warnings): ([TraceRun], [String]) = try input.check(isComplete: true)
@@ -43,7 +43,7 @@ extension OpenCommand {
   }
 
   private func show(_ input: TraceInput, readsStandardInput: Bool) throws {
-    let setting: ScreenSetting = try ScreenSetting(look)
+    let setting = try ScreenSetting(look)
     var (runs, warnings, isComplete): ([TraceRun], [String], Bool) = try waitForEvents(input)
     if readsStandardInput {
       // Keys must be read from the terminal, not from the piped input.

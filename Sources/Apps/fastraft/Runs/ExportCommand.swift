@@ -205,7 +205,7 @@ struct ExportCommand: ParsableCommand {
 
   /// Exports a trace, by default at the run and the event that `fastraft open` would show first.
   private func exportTrace(_ runs: [TraceRun]) throws {
-    let setting: ScreenSetting = try ScreenSetting(look.displayOptions())
+    let setting = try ScreenSetting(look.displayOptions())
     var screen = ClusterScreen(trace: runs, title: file)
     screen.seek(to: try lastEvent(default: screen.cursor, count: screen.eventCount))
     switch format {
@@ -247,7 +247,7 @@ struct ExportCommand: ParsableCommand {
   }
 
   private func picture(of screen: ClusterScreen, as format: PictureFormat) throws -> ExportedText {
-    let setting: ScreenSetting = try ScreenSetting(look.displayOptions())
+    let setting = try ScreenSetting(look.displayOptions())
     let size = Size(width: width, height: height)
     let glyphs: GlyphSet = setting.options.ascii ? .ascii : .unicode
     if isAnimation, let from {

@@ -62,7 +62,7 @@ struct ScreenOptions: ParsableArguments {
 
   /// Returns the settings for a new cluster. Options that were not given are taken from the configuration file.
   func settings(_ configuration: Configuration) throws -> ClusterSettings {
-    var settings: ClusterSettings = ClusterSettings(
+    var settings = ClusterSettings(
       nodeCount: nodes ?? configuration.nodes ?? 5, seed: seed ?? configuration.seed.map(UInt64.init) ?? 1, fastPath: !classic)
     if tuned { settings.options = .tuned }
     settings.options[.direct] = direct

@@ -7,7 +7,7 @@ final class NewRecordingFile: Sendable {
   struct Outcome {
     var ring: RecordingRing?
     /// The buffer for subsequent records, which continues the checksum chain from the header.
-    var frames: RecordFrames = RecordFrames()
+    var frames = RecordFrames()
     var headerByteCount: Int = 0
     /// The reason that the file could not be started, or nil on success.
     var problem: String?
@@ -35,8 +35,8 @@ final class NewRecordingFile: Sendable {
   }
 
   private static func write(_ header: RecordingHeader, ring: RecordingRing?, directory: String, bytesMax: Int) -> Outcome {
-    var outcome: Outcome = Outcome(ring: ring)
-    var writer: RecordWriter = RecordWriter(hashesPayloads: header.hashesPayloads)
+    var outcome = Outcome(ring: ring)
+    var writer = RecordWriter(hashesPayloads: header.hashesPayloads)
     RecordingHeader.write(header, to: &writer)
     outcome.frames.append(writer.bytes)
     outcome.headerByteCount = outcome.frames.bytes.count

@@ -24,7 +24,7 @@ struct RecordingFileWriter {
   private var fileHeaderByteCount = 0
   /// The file whose header is being written. Records wait in `backlog` until the header is complete.
   private var next: NewRecordingFile?
-  private var backlog: RecordBatch = RecordBatch()
+  private var backlog = RecordBatch()
   /// If the node's state was too large to record, this is the log's first index at that time. Otherwise it is nil. Only compaction can
   /// shrink the state, so recording isn't retried until the first index changes.
   private var oversizedFrom: LogIndex?

@@ -37,7 +37,7 @@
     private static let waitingByteCountMax: Int = 1 << 20
 
     private let descriptor: Int32
-    private let queue: DispatchQueue = DispatchQueue(label: "raft.output")
+    private let queue = DispatchQueue(label: "raft.output")
     private let state: Mutex<State> = Mutex(State())
 
     init(descriptor: Int32) { self.descriptor = descriptor }
@@ -75,7 +75,7 @@
     }
 
     private func flush() {
-      let done: DispatchSemaphore = DispatchSemaphore(value: 0)
+      let done = DispatchSemaphore(value: 0)
       queue.async { done.signal() }
       _ = done.wait(timeout: .now() + .seconds(1))
     }

@@ -2,7 +2,7 @@
   /// Runs blocking work for clients on a limited number of threads. Dispatch has about 255 threads for the whole process, and the disk and
   /// the timers need some of them however many clients there are.
   actor WorkerPool {
-    static let shared: WorkerPool = WorkerPool()
+    static let shared = WorkerPool()
 
     private var freeCount: Int = 16
     private var waiters: ArraySlice<CheckedContinuation<Void, Never>> = []

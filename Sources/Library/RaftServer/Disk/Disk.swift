@@ -13,7 +13,7 @@
       fileprivate init(_ storage: Store) { (lastIndex, byteCount, isBroken) = (storage.lastIndex(), storage.byteCount, storage.isBroken) }
     }
 
-    private let worker: Worker = Worker("disk")
+    private let worker = Worker("disk")
     private let storage: Mutex<Store>
     private let latest: Mutex<Summary>
 
@@ -36,7 +36,7 @@
     private func access<Value: Sendable>(_ body: @Sendable (inout Store) throws -> Value) throws -> Value {
       try storage.withLock { storage in
         defer {
-          let summary: Summary = Summary(storage)
+          let summary = Summary(storage)
           latest.withLock { $0 = summary }
         }
         return try body(&storage)

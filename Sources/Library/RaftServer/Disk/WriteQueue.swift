@@ -17,7 +17,7 @@
     private(set) var rejection: StorageError?
     /// The tick at which the write of the first batch started, or nil if no write is in progress.
     private var startedAt: Int?
-    private var backoff: Backoff = Backoff(1...4)
+    private var backoff = Backoff(1...4)
 
     /// Whether a write that must be synced is queued or in progress.
     var isBusy: Bool { batches.contains { $0.mustSync } }

@@ -8,7 +8,7 @@
     init(_ eventLoop: any EventLoop) { self.eventLoop = eventLoop }
 
     func enqueue(_ job: consuming ExecutorJob) {
-      let job: UnownedJob = UnownedJob(job)
+      let job = UnownedJob(job)
       eventLoop.execute { job.runSynchronously(on: self.asUnownedTaskExecutor()) }
     }
   }

@@ -22,7 +22,7 @@
     /// Registers a connection. If the connection limit has been reached, evicts the connection that has been idle longest, or throws if all
     /// connections are busy.
     func admit(_ channel: any Channel) throws {
-      let id: ObjectIdentifier = ObjectIdentifier(channel)
+      let id = ObjectIdentifier(channel)
       let evicted: (any Channel)? = try connections.withLock { connections in
         if isClosing { throw ServerError.notRunning }
         var evicted: (any Channel)?

@@ -28,7 +28,7 @@
     private var lastWrite: EventLoopFuture<Void>?
     private var timer: IdleTimer?
     private var executor: EventLoopTaskExecutor?
-    private var date: HTTPDate = HTTPDate()
+    private var date = HTTPDate()
 
     init(
       options: HTTPListener.Options, origins: OriginPolicy, connections: HTTPConnections,
@@ -139,7 +139,7 @@
     private func handle(_ head: HTTPRequestHead, _ context: ChannelHandlerContext) {
       timer?.pause()
       connections.mark(context.channel, isBusy: true)
-      let request: HTTPListener.Request = HTTPListener.Request(
+      let request = HTTPListener.Request(
         method: head.method.rawValue, path: Self.path(in: head.uri), body: body, authorization: head.headers.first(name: "authorization"),
         headers: Dictionary(head.headers.map { ($0.name.lowercased(), $0.value) }) { "\($0), \($1)" })
       body = []
@@ -178,7 +178,7 @@
         defer { withExtendedLifetime(permit) {} }
         do {
           try source.forEachChunk { chunk in
-            let buffer: ByteBuffer = ByteBuffer(bytes: chunk)
+            let buffer = ByteBuffer(bytes: chunk)
             try eventLoop.flatSubmit { bound.value.sendChunk(buffer, on: eventLoop) }.wait()
           }
           eventLoop.execute { bound.value.endResponse(keepsAlive: keepsAlive && !bound.value.isInputClosed) }
@@ -218,8 +218,8 @@
     /// Writes the status line and headers, and the body unless it is streamed. Returns whether the response has a body.
     private func sendHead(of response: HTTPListener.Response, isHead: Bool, connection: String?) -> Bool {
       guard let context else { return false }
-      let status: HTTPResponseStatus = HTTPResponseStatus(statusCode: response.status)
-      var headers: HTTPHeaders = HTTPHeaders(response.headers.sorted { $0.key < $1.key }.map { ($0.key, $0.value) })
+      let status = HTTPResponseStatus(statusCode: response.status)
+      var headers = HTTPHeaders(response.headers.sorted { $0.key < $1.key }.map { ($0.key, $0.value) })
       if status.mayHaveResponseBody {
         headers.replaceOrAdd(name: "content-length", value: "\(response.stream?.byteCount ?? response.body.count)")
       }

@@ -112,7 +112,7 @@
     ///   - security: encrypts connections and requires a client certificate.
     ///   - respond: handles a request. It is called concurrently.
     public init(address: String, security: (any ConnectionSecurity)? = nil, respond: @escaping @Sendable (Request) async -> Response) {
-      var options: Options = Options()
+      var options = Options()
       options.security = security
       self.init(address: address, options: options, respond: respond)
     }
@@ -126,10 +126,10 @@
     ///
     /// - Throws: ``ServerError`` for an unusable address, or the system's error if it cannot be bound.
     public func run() async throws {
-      let target: NetworkAddress = try NetworkAddress(address)
+      let target = try NetworkAddress(address)
       if options.security == nil { try target.requireLoopback() }
-      let connections: HTTPConnections = HTTPConnections(countMax: options.connectionsMax)
-      let origins: OriginPolicy = OriginPolicy(allowedHosts: options.allowedHosts + [target.host])
+      let connections = HTTPConnections(countMax: options.connectionsMax)
+      let origins = OriginPolicy(allowedHosts: options.allowedHosts + [target.host])
       let listener: any Channel = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
         .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
         .childChannelOption(.allowRemoteHalfClosure, value: true)

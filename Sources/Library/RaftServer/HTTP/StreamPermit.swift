@@ -13,7 +13,7 @@
 
     static func take() -> StreamPermit? {
       let isFree: Bool = count.add(1, ordering: .relaxed).newValue <= countMax
-      let permit: StreamPermit = StreamPermit()
+      let permit = StreamPermit()
       return isFree ? permit : nil
     }
   }

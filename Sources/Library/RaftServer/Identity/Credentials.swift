@@ -20,7 +20,7 @@
       static let wordCount: Int = 6
 
       var identity: Identity
-      var watermark: Watermark = Watermark()
+      var watermark = Watermark()
     }
 
     /// Facts about the sender. Peers below level 2 send none.
@@ -28,10 +28,10 @@
       let rawValue: UInt64
 
       /// The sender has promised nothing in this run. See ``ProvisionalRuns``.
-      static let provisionalRun: Flags = Flags(rawValue: 1)
-      static let fastTrack: Flags = Flags(rawValue: 2)
+      static let provisionalRun = Flags(rawValue: 1)
+      static let fastTrack = Flags(rawValue: 2)
       /// The sender's cluster was restored from a backup, and has chosen its generation. See ``GenerationEntry``.
-      static let hasGeneration: Flags = Flags(rawValue: 4)
+      static let hasGeneration = Flags(rawValue: 4)
       /// The sender knows that it has been removed from its cluster. Release 0.4 neither sets nor reads this flag.
       static let removed = Flags(rawValue: 8)
       /// The sender is the leader, so a majority has accepted its address.

@@ -57,7 +57,7 @@
       // The peer shows the latest reason to its operator, so keep giving the real one while this node stops.
       if let refusal: StartupError = failure as? StartupError { throw refusal }
       if phase == .ended || failure != nil { throw ServerError.notRunning }
-      guard let credentials: Credentials = Credentials(text) else { throw PeerRejection("node \(peer) sent malformed credentials") }
+      guard let credentials = Credentials(text) else { throw PeerRejection("node \(peer) sent malformed credentials") }
       try checkTrack(of: peer, credentials)
       try checkRestore(of: peer, credentials)
       // Check the peer's identity first, so that a peer with the wrong data directory cannot stop this node by reporting a false data loss.

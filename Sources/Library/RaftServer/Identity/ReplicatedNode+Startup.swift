@@ -22,7 +22,7 @@
           "node \(config.raft.id) has run with state machine version \(identity.stateMachineVersion) and cannot go back to "
             + "\(config.stateMachineVersion)")
       }
-      let start: Watermark = Watermark(term: try storage.initialState().hardState.term.value, index: storage.lastIndex())
+      let start = Watermark(term: try storage.initialState().hardState.term.value, index: storage.lastIndex())
       identity.beginRun(at: start, stateMachineVersion: config.stateMachineVersion)
       return identity
     }

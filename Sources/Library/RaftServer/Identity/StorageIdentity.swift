@@ -83,7 +83,7 @@
 
     /// Updates the sender's stored ``Watermark`` if `message` implies a higher one. Returns whether the watermark changed.
     mutating func observe(_ message: Message) -> Bool {
-      guard let proven: Watermark = Watermark(provenBy: message), let known: Watermark = peers[message.from]?.watermark, known < proven
+      guard let proven = Watermark(provenBy: message), let known: Watermark = peers[message.from]?.watermark, known < proven
       else {
         return false
       }
@@ -107,15 +107,15 @@
       var words: [UInt64] = [storageID, runNumber, UInt64(stateMachineVersion), UInt64(runs.count), UInt64(storedPeers.count)]
       for run in runs { words += [run.id, run.start.term, run.start.index] }
       for (peer, memory) in storedPeers.sorted(by: { $0.key < $1.key }) { words += [peer.value] + memory.words }
-      var buffer: ByteBuffer = ByteBuffer(integer: UInt8(isRestored ? 2 : 1))
+      var buffer = ByteBuffer(integer: UInt8(isRestored ? 2 : 1))
       for word in words { buffer.writeInteger(word) }
       buffer.writeString(evidenceOfLoss ?? "")
       return Array(buffer.readableBytesView)
     }
 
     init(decoding bytes: [UInt8]) throws {
-      var buffer: ByteBuffer = ByteBuffer(bytes: bytes)
-      let unreadable: StartupError = StartupError("the log's metadata has an unknown format; it may have been written by a later release")
+      var buffer = ByteBuffer(bytes: bytes)
+      let unreadable = StartupError("the log's metadata has an unknown format; it may have been written by a later release")
       func read(_ count: Int) throws -> [UInt64] {
         try (0..<count).map { _ in
           guard let word: UInt64 = buffer.readInteger() else { throw unreadable }

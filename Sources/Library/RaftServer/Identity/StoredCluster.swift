@@ -19,7 +19,7 @@
     public init?(_ storage: some ServerStorage) throws {
       if storage.lastIndex() == 0 { return nil }
       let latest: Snapshot = try storage.snapshot()
-      let files: SnapshotStore = SnapshotStore(directory: storage.snapshotDirectory)
+      let files = SnapshotStore(directory: storage.snapshotDirectory)
       try self.init(
         storage, cluster: latest.isEmpty ? ClusterInfo() : ClusterInfo(snapshotHeaderIn: files.reader(of: latest)),
         identity: storage.metadata.isEmpty ? StorageIdentity() : StorageIdentity(decoding: storage.metadata))

@@ -17,7 +17,7 @@
     /// proposed for a membership other than `members`.
     static func version(in data: [UInt8], members: ConfState) -> UInt16? {
       let digits: ArraySlice<UInt8> = data.dropFirst().prefix { $0 != UInt8(ascii: " ") }
-      guard let version: UInt16 = UInt16(String(decoding: digits, as: UTF8.self)) else { return nil }
+      guard let version = UInt16(String(decoding: digits, as: UTF8.self)) else { return nil }
       return data == self.data(version: version, members: members) ? version : nil
     }
   }

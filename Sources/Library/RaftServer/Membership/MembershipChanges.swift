@@ -30,7 +30,7 @@
     mutating func add(_ steps: [MembershipStep], _ request: RequestID, _ waiter: Waiter, deadline: Int) {
       var addresses: [NodeID: String] = [:]
       for step in steps { addresses[step.change.node] = step.address }
-      let note: MembershipNote = MembershipNote(request: request, cluster: ClusterInfo(addresses))
+      let note = MembershipNote(request: request, cluster: ClusterInfo(addresses))
       changes[request.number] = Change(
         change: ConfChangeV2(changes: steps.map(\.change), context: note.encoded), waiter: waiter, deadline: deadline)
     }

@@ -59,7 +59,7 @@
     private let electionTicks: Int
     private var requests: [Request] = []
     /// Keeps a late retry from applying a change that was refused, or that the caller has since reverted.
-    private var history: MembershipHistory = MembershipHistory()
+    private var history = MembershipHistory()
     /// The tick of each member's latest heartbeat response.
     private(set) var lastHeard: [NodeID: Int] = [:]
     /// The commit index at each recent tick, oldest first.
@@ -71,7 +71,7 @@
     var isEmpty: Bool { requests.isEmpty }
 
     mutating func submit(_ change: ConfChangeV2, from origin: NodeID, at tick: Int) {
-      let note: MembershipNote = MembershipNote(decoding: change.context)
+      let note = MembershipNote(decoding: change.context)
       let isKnown: Bool = history[note.request].isDecided || requests.contains { $0.note.request == note.request }
       guard !isKnown, requests.count < Self.requestCountMax else { return }
       history[note.request].addedNodes = change.changes.filter { $0.kind != .removeNode }.map(\.node)
@@ -236,7 +236,7 @@
     }
 
     private static func addingLearners(_ nodes: [NodeID], for request: Request) -> ConfChangeV2 {
-      var cluster: ClusterInfo = ClusterInfo(request.note.cluster.addresses.filter { nodes.contains($0.key) })
+      var cluster = ClusterInfo(request.note.cluster.addresses.filter { nodes.contains($0.key) })
       // Promote the learners automatically only if the requested change has a single step. Promoting them separately from the other steps
       // would break the change's atomicity.
       if request.change.changes.count == 1 { cluster.awaitingPromotion = Set(nodes) }

@@ -31,9 +31,9 @@
     /// Extracts the refusal from a read response. Returns nil for an ordinary read response, which carries only a request ID.
     static func unwrap(_ message: Message) -> (request: RequestID, refusal: MembershipRefusal)? {
       guard message.kind == .readIndexResponse, let data: [UInt8] = message.entries.first?.data, data.count > RequestID.byteCount,
-        let request: RequestID = RequestID(prefixOf: data)
+        let request = RequestID(prefixOf: data)
       else { return nil }
-      let text: String = String(decoding: data[(RequestID.byteCount + 1)...], as: UTF8.self)
+      let text = String(decoding: data[(RequestID.byteCount + 1)...], as: UTF8.self)
       return (request, MembershipRefusal(reason: Reason(code: data[RequestID.byteCount]), description: text))
     }
   }

@@ -55,7 +55,7 @@
       guard leader == config.raft.id, !gate.isEmpty || !state.cluster.awaitingPromotion.isEmpty else { return }
       var match: [NodeID: LogIndex] = [:]
       node.withProgress { match[$0] = $1.match }
-      let view: MembershipGate.View = MembershipGate.View(
+      let view = MembershipGate.View(
         leader: leader, members: state.members, cluster: state.cluster, match: match, membershipIndex: state.membershipIndex,
         refusals: refusals.reasons, roundTripTicks: peerDelays.mapValues(\.roundTripTicks),
         isTransferring: node.basicStatus.leadTransferee != nil)
@@ -110,7 +110,7 @@
     func applyConfChange(_ entry: Entry) {
       do {
         guard let change: AnyConfChange = try entry.confChange() else { return }
-        let note: MembershipNote = MembershipNote(decoding: change.asV2.context)
+        let note = MembershipNote(decoding: change.asV2.context)
         let (former, formerMembers): (ClusterInfo, [NodeID]) = (state.cluster, state.members.all)
         state.changeMembers(to: try node.applyConfChange(change), by: change.asV2, note.cluster, at: entry.index)
         let removed: [NodeID] = formerMembers.filter { !state.members.names($0) }

@@ -49,7 +49,7 @@
         String(decoding: $0, as: UTF8.self)
       }
       guard (words.count == 6 && words[1] == "1") || (words.count == 7 && words[1] == "2"), words[0] == "fastraft",
-        let from: NodeID = NodeID(words[3]), let to: NodeID = NodeID(words[4]), from != noNode, !from.isLocalThread,
+        let from = NodeID(words[3]), let to = NodeID(words[4]), from != noNode, !from.isLocalThread,
         (try? NetworkAddress(words[5])) != nil
       else { return nil }
       self.init(cluster: words[2], from: from, to: to, address: words[5], credentials: words.count == 7 ? words[6] : nil)

@@ -16,7 +16,7 @@
     public init(_ text: String) throws(ServerError) {
       // Addresses are embedded in handshakes and in `ClusterInfo`, which use spaces and commas as delimiters.
       guard text.utf8.allSatisfy({ (0x21...0x7E).contains($0) && $0 != UInt8(ascii: ",") }),
-        let colon: String.Index = text.lastIndex(of: ":"), let port: UInt16 = UInt16(text[text.index(after: colon)...])
+        let colon: String.Index = text.lastIndex(of: ":"), let port = UInt16(text[text.index(after: colon)...])
       else { throw .invalidAddress(text) }
       var host: Substring = text[..<colon]
       if host.hasPrefix("[") && host.hasSuffix("]") {

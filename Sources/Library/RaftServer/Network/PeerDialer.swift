@@ -30,7 +30,7 @@
       let onReply: ((Reply) -> Void)? = self.onReply
       self.onReply = nil
       do {
-        if let onReply, let handshake: Handshake = Handshake(decoding: bytes), let credentials: String = handshake.credentials {
+        if let onReply, let handshake = Handshake(decoding: bytes), let credentials: String = handshake.credentials {
           if handshake.from != peer { throw PeerRejection("expected node \(peer), found node \(handshake.from)") }
           try shared.check(handshake, on: context.channel)
           try shared.verifier?.accept(credentials, of: peer)

@@ -125,7 +125,7 @@
     func connect() {
       guard case .waiting = state else { return }
       let address: String = addresses.beginAttempt()
-      guard let target: NetworkAddress = try? NetworkAddress(address) else { return }
+      guard let target = try? NetworkAddress(address) else { return }
       state = .connecting
       retry?.cancel()
       let isLegacy: Bool = isNextAttemptLegacy || shared.verifier == nil

@@ -71,7 +71,7 @@
     func errorCaught(context: ChannelHandlerContext, error: any Error) { close(context, because: error) }
 
     private func answerHandshake(_ bytes: [UInt8], on channel: any Channel) throws {
-      guard let handshake: Handshake = Handshake(decoding: bytes), handshake.credentials == nil || shared.verifier != nil else {
+      guard let handshake = Handshake(decoding: bytes), handshake.credentials == nil || shared.verifier != nil else {
         throw PeerRejection(Handshake.unknownVersionReply)
       }
       peer = handshake.from

@@ -15,18 +15,18 @@
     static let acknowledgementLimit: Duration = .seconds(5)
     #if os(Linux)
       /// TCP_USER_TIMEOUT, in milliseconds.
-      static let timeoutOption: NIOBSDSocket.Option = NIOBSDSocket.Option(rawValue: 18)
+      static let timeoutOption = NIOBSDSocket.Option(rawValue: 18)
       private static let timeoutUnit: Duration = .milliseconds(1)
       /// TCP_KEEPIDLE.
-      static let keepAliveIdleOption: NIOBSDSocket.Option = NIOBSDSocket.Option(rawValue: 4)
+      static let keepAliveIdleOption = NIOBSDSocket.Option(rawValue: 4)
     #else
       /// TCP_RXT_CONNDROPTIME, in seconds.
-      static let timeoutOption: NIOBSDSocket.Option = NIOBSDSocket.Option(rawValue: 0x80)
+      static let timeoutOption = NIOBSDSocket.Option(rawValue: 0x80)
       private static let timeoutUnit: Duration = .seconds(1)
       /// TCP_KEEPALIVE.
-      static let keepAliveIdleOption: NIOBSDSocket.Option = NIOBSDSocket.Option(rawValue: 0x10)
+      static let keepAliveIdleOption = NIOBSDSocket.Option(rawValue: 0x10)
     #endif
-    static let keepAliveIntervalOption: NIOBSDSocket.Option = NIOBSDSocket.Option(rawValue: TCP_KEEPINTVL)
+    static let keepAliveIntervalOption = NIOBSDSocket.Option(rawValue: TCP_KEEPINTVL)
     static let keepAliveSeconds: SocketOptionValue = 2
 
     /// The value of ``timeoutOption`` for a limit.

@@ -81,7 +81,7 @@
       incoming[ObjectIdentifier(channel)] = channel
       channel.closeFuture.whenComplete { _ in self.incoming[ObjectIdentifier(channel)] = nil }
       try shared.options.security?.protect(channel, isServer: true)
-      let receiver: PeerReceiver = PeerReceiver(shared: shared, admit: admit, onOpen: { self.register($0, on: channel) }, deliver: deliver)
+      let receiver = PeerReceiver(shared: shared, admit: admit, onOpen: { self.register($0, on: channel) }, deliver: deliver)
       try channel.pipeline.syncOperations.addHandler(ByteToMessageHandler(FrameDecoder(byteCountMax: shared.options.frameByteCountMax)))
       try channel.pipeline.syncOperations.addHandler(receiver)
     }
@@ -209,7 +209,7 @@
     func probe(_ address: String, for node: NodeID) async -> ProbeResult? {
       // Version 1 of the handshake has no reply, and would replace the peer's real connection.
       let hasVerifier: Bool? = try? await eventLoop.submit { self.shared.verifier != nil }.get()
-      guard hasVerifier == true, let target: NetworkAddress = try? NetworkAddress(address) else { return nil }
+      guard hasVerifier == true, let target = try? NetworkAddress(address) else { return nil }
       let result: EventLoopFuture<ProbeResult?> = eventLoop.flatSubmit { [self] in
         ClientBootstrap(group: eventLoop).resolver(shared.lookUp(target, on: eventLoop)).connectTimeout(TimeAmount(shared.limits.connect))
           .connect(host: target.host, port: target.port)

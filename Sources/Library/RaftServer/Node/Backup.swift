@@ -31,7 +31,7 @@
     public init(decoding bytes: [UInt8]) throws {
       let line: ArraySlice<UInt8> = bytes.prefix(100).prefix { $0 != UInt8(ascii: "\n") }
       let words: [String] = line.split { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: ",") }.map { String(decoding: $0, as: UTF8.self) }
-      guard words.count == 7, words.starts(with: ["fastraft", "backup", "1"]), let version: UInt16 = UInt16(words[4]) else {
+      guard words.count == 7, words.starts(with: ["fastraft", "backup", "1"]), let version = UInt16(words[4]) else {
         throw Unusable(description: "expected \"fastraft backup 1, …\", found \(quotedText(Array(line)))")
       }
       (self.version, snapshot) = (version, Array(bytes.dropFirst(line.count + 1)))
@@ -55,7 +55,7 @@
     public init<Machine: StateMachine>(salvaging storage: some Storage, stateMachine: Machine, includingSelfApproved: Bool) throws {
       if storage.lastIndex() == 0 { throw Unusable(description: "the log is empty") }
       let latest: Snapshot = try storage.snapshot()
-      let files: SnapshotStore = SnapshotStore(directory: (storage as? any ServerStorage)?.snapshotDirectory)
+      let files = SnapshotStore(directory: (storage as? any ServerStorage)?.snapshotDirectory)
       var state: ReplicatedState<Machine> =
         try latest.isEmpty ? ReplicatedState(stateMachine) : ReplicatedState(restoring: latest, from: files)
       var entries: [Entry] = []
@@ -65,7 +65,7 @@
       if includingSelfApproved { entries += try Self.slotsFollowingLog(in: storage) }
       // Track the membership with a temporary Raft node, because an upgrade of the state machine version takes effect only if the
       // membership has not changed since the upgrade was proposed.
-      let start: Snapshot = Snapshot(confState: latest.confState, index: latest.index, term: latest.term)
+      let start = Snapshot(confState: latest.confState, index: latest.index, term: latest.term)
       var scratch: RawNode<MemoryStorage> = try RawNode(
         config: Config(id: 1), storage: MemoryStorage(snapshot: start, hardState: HardState()))
       for entry in entries {
@@ -129,13 +129,13 @@
       if members.isEmpty { throw Unusable(description: "a new cluster needs at least one member") }
       for address in members.values { _ = try NetworkAddress(address) }
       // The extra byte keeps out nodes that were restored by a release without generations.
-      var cluster: ClusterInfo = ClusterInfo(members, founders: ClusterInfo.founders(members, salt: firstLine + [1]))
+      var cluster = ClusterInfo(members, founders: ClusterInfo.founders(members, salt: firstLine + [1]))
       (cluster.stateMachineVersion, cluster.generation) = (version, 0)
       let data: [UInt8] = try SnapshotStore(directory: storage.snapshotDirectory).save(
         ByteSource(snapshot).prefixed(with: cluster.snapshotHeader), at: 1, inlineByteCountMax: SnapshotStore.inlineByteCountMax)
-      let first: Snapshot = Snapshot(data: data, confState: ConfState(voters: members.keys.sorted()), index: 1, term: 1)
+      let first = Snapshot(data: data, confState: ConfState(voters: members.keys.sorted()), index: 1, term: 1)
       try storage.write(StorageWrite(hardState: HardState(term: 1, commit: 1), snapshot: first), mustSync: true)
-      var identity: StorageIdentity = StorageIdentity()
+      var identity = StorageIdentity()
       identity.isRestored = true
       try storage.saveMetadata(identity.encoded, mustSync: true)
     }
@@ -156,7 +156,7 @@
     public nonisolated func backupSource() async throws -> ByteSource {
       let (version, source): (UInt16, ByteSource) = try await captureBackup()
       return try await WorkerPool.shared.run {
-        var sum: UInt32 = UInt32(version)
+        var sum = UInt32(version)
         try source.write { piece in sum = piece.withUnsafeBytes { [sum] in CheckSum.sum(of: $0, after: sum) } }
         return source.prefixed(with: Backup.firstLine(version: version, checksum: sum))
       }

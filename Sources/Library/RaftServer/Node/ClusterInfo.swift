@@ -39,10 +39,10 @@
         guard words.count == 2 else { continue }
         switch words[0] {
         case "0": founders = words[1]
-        case "promote": if let node: NodeID = NodeID(words[1]) { awaitingPromotion.insert(node) }
+        case "promote": if let node = NodeID(words[1]) { awaitingPromotion.insert(node) }
         case "version": stateMachineVersion = UInt16(words[1]) ?? 0
         case "generation": generation = UInt64(words[1])
-        default: if let node: NodeID = NodeID(words[0]) { addresses[node] = words[1] }
+        default: if let node = NodeID(words[0]) { addresses[node] = words[1] }
         }
       }
     }
@@ -50,16 +50,16 @@
     /// Reads a ``snapshotHeader``.
     init(snapshotHeaderIn reader: ByteReader) throws {
       guard reader.remainingCount >= 4 else { throw RaftError.malformedMessage("a snapshot of \(reader.remainingCount) bytes") }
-      let count: Int = Int(try reader.read(4).withUnsafeBytes { UInt32(littleEndian: $0.loadUnaligned(as: UInt32.self)) })
+      let count = Int(try reader.read(4).withUnsafeBytes { UInt32(littleEndian: $0.loadUnaligned(as: UInt32.self)) })
       guard reader.remainingCount >= count else { throw RaftError.malformedMessage("the snapshot is truncated in its list of addresses") }
       self.init(decoding: try reader.read(count))
     }
 
     /// Hashes the founding members of a new cluster into 16 hexadecimal digits, the value of ``founders``.
     static func founders(_ members: [NodeID: String], salt: [UInt8] = []) -> String {
-      var encoder: StateEncoder = StateEncoder()
+      var encoder = StateEncoder()
       encoder.encode(ClusterInfo(members).encoded + salt)
-      let digits: String = String(encoder.fingerprint.high, radix: 16)
+      let digits = String(encoder.fingerprint.high, radix: 16)
       return String(repeating: "0", count: 16 - digits.count) + digits
     }
 

@@ -43,7 +43,7 @@
     }
 
     func message(from sender: NodeID, to receiver: NodeID) -> Message {
-      var message: Message = Message(kind: .readIndexResponse, to: receiver, from: sender)
+      var message = Message(kind: .readIndexResponse, to: receiver, from: sender)
       switch self {
       case .runConfirmed(let id): (message.context, message.index) = ([4], id)
       case .removed(let index, let request): (message.context, message.index) = ([5] + request.bytes, index)

@@ -21,7 +21,7 @@
     /// The request number of each proposal on the fast track, and the term in which it was made.
     private var fast: [ContentID: (number: UInt64, term: Term)] = [:]
     /// Tracks the proposals that this node appended as the leader.
-    private var tracker: ProposalTracker = ProposalTracker()
+    private var tracker = ProposalTracker()
     /// The request number of each tracked proposal, keyed by the number that `tracker` assigned to it.
     private var tracked: [UInt64: UInt64] = [:]
     private var inFlightCount: Int = 0

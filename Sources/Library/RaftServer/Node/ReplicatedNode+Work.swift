@@ -96,7 +96,7 @@
         }
       }
       for read in ready.readStates {
-        if let request: RequestID = RequestID(prefixOf: read.requestContext), request.session == session {
+        if let request = RequestID(prefixOf: read.requestContext), request.session == session {
           reads.confirm(request.number, read.index)
         }
       }
@@ -119,7 +119,7 @@
         proposals.abandon(before: entry.term, at: now + config.raft.electionTicks)
       }
       if entry.kind != .normal { return applyConfChange(entry) }
-      if let request: RequestID = RequestID(prefixOf: entry.data) {
+      if let request = RequestID(prefixOf: entry.data) {
         let answer: Machine.Answer = state.apply(entry)
         guard request.session == session else { return }
         measureLatency(ofApplied: request.number)

@@ -33,21 +33,21 @@
     let hasIdentity: Bool
     let disk: Disk<Store>
     let snapshots: SnapshotStore
-    let snapshotWorker: Worker = Worker("snapshot")
-    let transferWorker: Worker = Worker("transfer")
+    let snapshotWorker = Worker("snapshot")
+    let transferWorker = Worker("transfer")
 
     /// The Raft node. Its storage is an in-memory copy of the log, which includes writes that are not yet on disk.
     var node: RawNode<MemoryStorage>
-    var writes: WriteQueue = WriteQueue()
+    var writes = WriteQueue()
     var state: ReplicatedState<Machine>
     var proposals: Proposals<Machine.Answer> = Proposals()
     /// Proposals from other nodes, held while writes are throttled or the leader is changing. Raft would silently drop them during a leader
     /// change.
-    var heldProposals: HeldMessages = HeldMessages()
+    var heldProposals = HeldMessages()
     /// Incoming messages that are delayed until a disk write completes. See ``delayUntilWritten(_:)``.
-    var delayedMessages: HeldMessages = HeldMessages()
-    var reads: Reads = Reads()
-    var changes: MembershipChanges = MembershipChanges()
+    var delayedMessages = HeldMessages()
+    var reads = Reads()
+    var changes = MembershipChanges()
     var gate: MembershipGate
     var elections: ElectionBackoff
     var peerDelays: [NodeID: PeerDelays] = [:]
@@ -55,16 +55,16 @@
     var unansweredPingCount: Int = 0
     var lastSyncDuration: Duration = .zero
     var schedule: SnapshotSchedule
-    var throttle: WriteThrottle = WriteThrottle()
-    var transfers: SnapshotTransfers = SnapshotTransfers()
-    var chooser: TrackChooser = TrackChooser()
+    var throttle = WriteThrottle()
+    var transfers = SnapshotTransfers()
+    var chooser = TrackChooser()
     var latencySamples: [LatencySample] = []
-    var leaderDistance: LeaderDistance = LeaderDistance()
+    var leaderDistance = LeaderDistance()
     var roundTripSample: RoundTripSample?
     var metrics: NodeMetrics
     let syncTimer: Metrics.Timer
     var identity: StorageIdentity
-    var runs: ProvisionalRuns = ProvisionalRuns()
+    var runs = ProvisionalRuns()
     var refusals: PeerRefusals
     /// The peers that remember this node with another directory, but are not voters of its cluster.
     var outsideWitnesses: Set<NodeID> = []
@@ -135,7 +135,7 @@
       let latest: Snapshot = try storage.snapshot()
       // The log may still hold entries that the snapshot includes. Mark them as applied, so that they are not applied again.
       config.raft.applied = latest.index
-      let snapshots: SnapshotStore = SnapshotStore(directory: storage.snapshotDirectory)
+      let snapshots = SnapshotStore(directory: storage.snapshotDirectory)
       let state: ReplicatedState<Machine> =
         try latest.isEmpty ? ReplicatedState(stateMachine) : ReplicatedState(restoring: latest, from: snapshots)
       try config.requireSupport(for: state.cluster.stateMachineVersion)

@@ -6,10 +6,10 @@
     private(set) var machine: Machine
     private(set) var appliedIndex: LogIndex = 0
     /// The membership as of `appliedIndex`, which is the one that a snapshot must carry.
-    private(set) var members: ConfState = ConfState()
+    private(set) var members = ConfState()
     /// The index of the last membership change. If the state was restored from a snapshot since that change, this is the snapshot's index.
     private(set) var membershipIndex: LogIndex = 0
-    private(set) var cluster: ClusterInfo = ClusterInfo()
+    private(set) var cluster = ClusterInfo()
 
     init(_ machine: Machine) { self.machine = machine }
 

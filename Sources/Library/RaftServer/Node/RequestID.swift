@@ -3,7 +3,7 @@
   /// each time the server starts.
   struct RequestID: Hashable {
     static let byteCount: Int = 16
-    static let unset: RequestID = RequestID(session: 0, number: 0)
+    static let unset = RequestID(session: 0, number: 0)
 
     var session: UInt64
     var number: UInt64

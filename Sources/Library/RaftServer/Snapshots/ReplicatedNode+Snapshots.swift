@@ -14,7 +14,7 @@
       (schedule.isRequested, schedule.runningMembers) = (false, state.members)
       announceSnapshot()
       let source: ByteSource = state.captureSnapshot()
-      let draft: Snapshot = Snapshot(confState: state.members, index: state.appliedIndex)
+      let draft = Snapshot(confState: state.members, index: state.appliedIndex)
       logger.info("taking a snapshot", metadata: ["raft.index": "\(draft.index)"])
       startJob { server in
         do { try await server.save(draft, from: source) } catch {

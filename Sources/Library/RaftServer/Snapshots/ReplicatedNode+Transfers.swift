@@ -147,7 +147,7 @@
       if let directory: String = snapshots.directory, (try? await transferWorker.run { try file.verify(in: directory) }) != nil {
         return file.reference
       }
-      var download: SnapshotDownload = SnapshotDownload(
+      var download = SnapshotDownload(
         byteCount: file.byteCount, retryTicks: config.raft.electionTicks, hasFixedChunks: peerLevels[peer, default: 0] < 2)
       let writer: SnapshotFileWriter? = try await transferWorker.run { [directory = snapshots.directory] in
         try directory.map { try SnapshotFileWriter(index: file.index, directory: $0) }

@@ -17,7 +17,7 @@
     var isRequested: Bool = false
     /// The members in the snapshot that is being taken, or nil if none is.
     var runningMembers: ConfState?
-    var backoff: Backoff = Backoff(20...600)
+    var backoff = Backoff(20...600)
     private let thresholdBytes: Int
     private var dueByteCount: Int = 0
     /// The tick at which this node began to wait for its turn to take a snapshot, or nil if no snapshot is due.

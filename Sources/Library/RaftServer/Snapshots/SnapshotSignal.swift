@@ -19,11 +19,11 @@
 
     init?(_ message: Message) {
       guard message.kind == .readIndexResponse, let tag: UInt8 = message.context.first else { return nil }
-      let offset: Int = Int(clamping: message.index)
+      let offset = Int(clamping: message.index)
       switch (tag, SnapshotFile(reference: Array(message.context.dropFirst()))) {
       case (1, _): self = .busy
       case (2, let file?) where offset < file.byteCount:
-        let count: Int = Int(clamping: message.commit)
+        let count = Int(clamping: message.commit)
         self = .fetch(file, offset: offset, count: (1...Self.chunkByteCount).contains(count) ? count : Self.chunkByteCount)
       case (3, let file?): self = .chunk(file, offset: offset, bytes: message.entries.first?.data ?? [])
       default: return nil
@@ -31,7 +31,7 @@
     }
 
     func message(from sender: NodeID, to receiver: NodeID) -> Message {
-      var message: Message = Message(kind: .readIndexResponse, to: receiver, from: sender)
+      var message = Message(kind: .readIndexResponse, to: receiver, from: sender)
       switch self {
       case .busy: message.context = [1]
       case .fetch(let file, let offset, let count):

@@ -42,7 +42,7 @@
       let isFast: Bool = chooser.choose(waitingCount: waitingCount, byteCount: payloads.reduce(0) { $0 + $1.count }, at: now)
       if node.fastProposalsSuspended == isFast { node.fastProposalsSuspended = !isFast }
       let receipts: [ProposalReceipt] = try node.propose(batch: payloads)
-      guard let request: RequestID = RequestID(prefixOf: payloads[0]) else { return receipts }
+      guard let request = RequestID(prefixOf: payloads[0]) else { return receipts }
       startRoundTrip(of: request)
       if chooser.wantsSample {
         let wentFast: Bool = if case .fast = receipts[0] { true } else { false }

@@ -85,7 +85,7 @@
     }
 
     private static func text(_ samples: [Duration]) -> String {
-      let tenths: Int = Int((median(samples) ?? .zero) / .microseconds(100) + 0.5)
+      let tenths = Int((median(samples) ?? .zero) / .microseconds(100) + 0.5)
       return "\(tenths / 10).\(tenths % 10) ms"
     }
   }

@@ -4,7 +4,7 @@ package enum Keyword {
   package static func folded(_ word: String) -> String {
     // Parsers call this for every keyword that they try, and almost all words need no change.
     if word.utf8.allSatisfy(isFolded) { return word }
-    var result: String.UnicodeScalarView = String.UnicodeScalarView()
+    var result = String.UnicodeScalarView()
     for scalar in word.unicodeScalars where !SourceText.isInvisible(scalar) {
       switch scalar {
       case "A"..."Z": result.append(Unicode.Scalar(UInt8(scalar.value + 32)))

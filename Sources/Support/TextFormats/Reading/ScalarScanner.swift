@@ -58,7 +58,7 @@ public struct ScalarScanner {
 
   /// Calls `match` at each position of `text`. If it returns a string, that string replaces the scalars that it consumed.
   public static func replacing(in text: String, _ match: (inout ScalarScanner) -> String?) -> String {
-    var scanner: ScalarScanner = ScalarScanner(text)
+    var scanner = ScalarScanner(text)
     var result: String = ""
     while let first: Unicode.Scalar = scanner.scalars.first {
       var attempt: ScalarScanner = scanner

@@ -11,17 +11,17 @@ package enum SourceText {
 
   /// Decodes UTF-8 or UTF-16, with or without a byte order mark.
   package static func decode(_ bytes: [UInt8]) throws(DecodingError) -> String {
-    let binary: DecodingError = DecodingError(line: nil, problem: "not a text file")
+    let binary = DecodingError(line: nil, problem: "not a text file")
     if let isBigEndian: Bool = utf16ByteOrder(of: bytes) {
       let units: [UInt16] = stride(from: 0, to: bytes.count - 1, by: 2).map { (offset: Int) -> UInt16 in
         let unit: UInt16 = UInt16(bytes[offset]) | UInt16(bytes[offset + 1]) << 8
         return isBigEndian ? unit.byteSwapped : unit
       }
-      guard bytes.count % 2 == 0, !units.contains(0), let text: String = String(validating: units, as: UTF16.self) else { throw binary }
+      guard bytes.count % 2 == 0, !units.contains(0), let text = String(validating: units, as: UTF16.self) else { throw binary }
       return withoutByteOrderMark(text)
     }
     if bytes.contains(0) { throw binary }
-    if let text: String = String(validating: bytes, as: UTF8.self) { return withoutByteOrderMark(text) }
+    if let text = String(validating: bytes, as: UTF8.self) { return withoutByteOrderMark(text) }
     // A legacy encoding cannot be identified reliably, so report the line instead of guessing.
     let validCount: Int = zip(bytes, String(decoding: bytes, as: UTF8.self).utf8).prefix { $0 == $1 }.count
     let line: Int = lines(of: String(decoding: bytes[..<validCount], as: UTF8.self)).count
@@ -60,11 +60,16 @@ package enum SourceText {
     var start: Int = 0
     while let end: Int = bytes[start...].firstIndex(where: { $0 == 0x0A || $0 == 0x0D }) {
       lines.append(String(decoding: bytes[start..<end], as: UTF8.self))
-      // Treat CR CR LF as one line break. It results from converting a file to CRLF twice.
-      start = end + (bytes[end...].starts(with: [0x0D, 0x0D, 0x0A]) ? 3 : bytes[end...].starts(with: [0x0D, 0x0A]) ? 2 : 1)
+      start = end + lineBreakLength(atStartOf: bytes[end...])
     }
     lines.append(String(decoding: bytes[start...], as: UTF8.self))
     return lines
+  }
+
+  private static func lineBreakLength(atStartOf bytes: ArraySlice<UInt8>) -> Int {
+    // CR CR LF results from converting a file to CRLF twice.
+    if bytes.starts(with: "\r\r\n".utf8) { return 3 }
+    return bytes.starts(with: "\r\n".utf8) ? 2 : 1
   }
 
   /// Returns whether the scalar is an uncommon line break: vertical tab, form feed, next line, line separator or paragraph separator.

@@ -17,14 +17,14 @@ package struct TOMLParser {
   }
 
   private static func parse(lines: [String]) throws(TOMLError) -> TOMLValue {
-    var parser: TOMLParser = TOMLParser(rest: ArraySlice(lines.joined(separator: "\n").unicodeScalars))
+    var parser = TOMLParser(rest: ArraySlice(lines.joined(separator: "\n").unicodeScalars))
     return try parser.document()
   }
 
   private init(rest: ArraySlice<Unicode.Scalar>) { self.rest = rest }
 
   private mutating func document() throws(TOMLError) -> TOMLValue {
-    var root: TOMLValue = TOMLValue(content: .table([:]), line: 1, origin: .header)
+    var root = TOMLValue(content: .table([:]), line: 1, origin: .header)
     var section: [String] = []
     while true {
       skipBlankLines()
@@ -78,7 +78,7 @@ package struct TOMLParser {
       return TOMLValue(content: .array(elements), line: start)
     }
     if take("{") {
-      var table: TOMLValue = TOMLValue(content: .table([:]), line: start)
+      var table = TOMLValue(content: .table([:]), line: start)
       var isFirst: Bool = true
       while try hasItem(before: "}", isFirst: isFirst) {
         let (key, value): ([String], TOMLValue) = try pair(depth: depth)
@@ -89,7 +89,7 @@ package struct TOMLParser {
     }
     let word: String = SourceText.trimmed(take { !",]}#\n".unicodeScalars.contains($0) })
     if word.isEmpty { throw unexpected(rest.first == "#" ? "a value (a colour needs quotes)" : "a value") }
-    guard let content: TOMLValue.Content = TOMLValue.Content(literal: word) else {
+    guard let content = TOMLValue.Content(literal: word) else {
       let isDigits: Bool = word.utf8.allSatisfy { (0x30...0x39).contains($0) }
       let hint: String = !isDigits ? "text needs quotes" : word.first == "0" ? "remove the leading zero" : "the number is too large"
       throw TOMLError(line: line, problem: "\(SourceText.excerpt(word)) is not a valid value; \(hint)")
@@ -120,7 +120,7 @@ extension TOMLParser {
     default: return nil
     }
     rest.removeFirst()
-    var text: String.UnicodeScalarView = String.UnicodeScalarView()
+    var text = String.UnicodeScalarView()
     while let scalar: Unicode.Scalar = rest.popFirst(), scalar != "\n" {
       if closers.contains(scalar) { return String(text) }
       text.append(scalar == "\\" && closers.contains("\"") ? try escape() : scalar)
@@ -135,7 +135,7 @@ extension TOMLParser {
     let start: Int = line
     rest.removeFirst(3)
     if take("\n") { line += 1 }
-    var text: String.UnicodeScalarView = String.UnicodeScalarView()
+    var text = String.UnicodeScalarView()
     while let scalar: Unicode.Scalar = rest.popFirst() {
       if scalar == quote && rest.starts(with: [quote, quote]) {
         rest.removeFirst(2)
@@ -162,7 +162,7 @@ extension TOMLParser {
     let count: Int = letter == "u" ? 4 : letter == "U" ? 8 : 0
     let digits: ArraySlice<Unicode.Scalar> = rest.prefix(count)
     guard digits.count == count, digits.allSatisfy({ $0.properties.isASCIIHexDigit }),
-      let code: UInt32 = UInt32(String(String.UnicodeScalarView(digits)), radix: 16), let scalar: Unicode.Scalar = Unicode.Scalar(code)
+      let code = UInt32(String(String.UnicodeScalarView(digits)), radix: 16), let scalar = Unicode.Scalar(code)
     else { throw TOMLError(line: line, problem: "invalid escape; write a backslash as \\\\") }
     rest.removeFirst(count)
     return scalar
@@ -201,7 +201,7 @@ extension TOMLParser {
   }
 
   private func unexpected(_ expected: String) -> TOMLError {
-    let found: String = String(String.UnicodeScalarView(rest.prefix(61).prefix { $0 != "\n" }))
+    let found = String(String.UnicodeScalarView(rest.prefix(61).prefix { $0 != "\n" }))
     return TOMLError(line: line, problem: "expected \(expected)" + (found.isEmpty ? "" : ", found \(SourceText.excerpt(found))"))
   }
 

@@ -3,13 +3,13 @@ extension TOMLValue.Content {
   init?(literal: String) {
     guard literal.utf8.allSatisfy({ $0 < 0x80 }) else { return nil }
     let word: String = literal.lowercased()
-    if let flag: Bool = Bool(word) {
+    if let flag = Bool(word) {
       self = .boolean(flag)
     } else if Self.isDateOrTime(word) {
       self = .date(literal)
     } else if let number: Int64 = Self.integer(word) {
       self = .integer(number)
-    } else if Self.isFloat(word), let number: Double = Double(word.filter { $0 != "_" }) {
+    } else if Self.isFloat(word), let number = Double(word.filter { $0 != "_" }) {
       self = .float(number)
     } else {
       return nil

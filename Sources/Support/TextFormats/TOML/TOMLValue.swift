@@ -83,7 +83,7 @@ extension TOMLValue {
   /// Handles a table header: `[key]` defines a table, and `[[key]]` appends a table to a list.
   mutating func defineTable(at key: [String], isList: Bool, line: Int) throws(TOMLError) {
     let name: String = key[key.count - 1]
-    let empty: TOMLValue = TOMLValue(content: .table([:]), line: line, origin: .header)
+    let empty = TOMLValue(content: .table([:]), line: line, origin: .header)
     try withTable(at: key.dropLast(), as: .implicit, line: line) { (parent) throws(TOMLError) in
       try parent.withMembers { (members) throws(TOMLError) in
         guard var existing: TOMLValue = members.removeValue(forKey: name) else {
