@@ -17,10 +17,16 @@ package struct DiagramSource {
 extension DiagramSource {
   /// Covers the events from `first` up to the cursor.
   package init(_ run: Run, from first: Int) {
-    let first: Int = max(first, 1)
+    self.init(run, continuing: DiagramEvents(from: first))
+  }
+
+  init(_ run: Run, continuing start: DiagramEvents) {
+    var events = start
+    events.read(run)
+    let first = events.first
     firstEvent = first
-    view = run.clusterView(indexes: 1...1, history: run.messageHistory(from: first), pictures: .sequence)
-    times = first <= run.cursor ? run.records(first...run.cursor).map { $0.time } : []
+    view = run.clusterView(indexes: 1...1, history: events.history, pictures: .sequence)
+    times = events.times
     let rows: [SequenceRow] = view.sequence.compactMap { (row: SequenceRow) -> SequenceRow? in
       guard let group = row.group else { return row }
       return group.messages.allSatisfy { $0.isRoutine } ? nil : group.filter { $0.sentIn >= first }.map(SequenceRow.messages)

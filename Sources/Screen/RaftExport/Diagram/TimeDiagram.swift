@@ -133,7 +133,7 @@ public struct TimeDiagram: Hashable, Sendable {
     for message in group.messages {
       guard let from = columns[message.from], let to = columns[message.to] else { continue }
       let y: Int = axis.y(at: source.time(of: message.sentIn))
-      var arrow: Arrow = Arrow(
+      var arrow = Arrow(
         x1: from, y1: y, x2: from + (to - from) * 3 / 5, y2: y + TimeAxis.delayHeight * 3 / 5, ink: message.content.ink,
         status: message.status, sentIn: message.sentIn, endedIn: message.endedIn)
       if message.status == .received, let event = message.endedIn { (arrow.x2, arrow.y2) = (to, axis.y(at: source.time(of: event))) }

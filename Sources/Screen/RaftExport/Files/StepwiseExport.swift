@@ -2,7 +2,7 @@
 package protocol StepwiseExport: Sendable {
   /// This many steps take a few tens of milliseconds.
   static var stepsPerPiece: Int { get }
-  /// A step is an event or a slide.
+  /// A step is a slide, or one or more events.
   var stepCount: Int { get }
   mutating func writeStep()
   /// Call it after the last step.

@@ -34,7 +34,7 @@ struct SVGFrame {
           fills.append((column, width, fill))
         }
         guard cell.character != " " || style.attributes.contains(.underline) else { continue }
-        let span: Span = Span(
+        let span = Span(
           column: column, width: width, text: String(cell.character), shape: SVGGlyph(cell.character), color: color,
           attributes: style.attributes)
         Self.append(span, to: &spans)

@@ -22,6 +22,7 @@ package struct RunPageExport: StepwiseExport {
   private var writer: PageWriter
   private var logChanges = LogChanges()
   private var history = MessageHistory()
+  private var diagramEvents = DiagramEvents(from: 1)
   private var lastShown: Int = 0
   /// The sequence diagram rows of the last view, cached for reuse while the cluster is idle. Nil if that view had messages other than
   /// heartbeats in flight, or an undecided fast-track vote.
@@ -41,11 +42,14 @@ package struct RunPageExport: StepwiseExport {
 
   package mutating func writeStep() {
     let record = run.stepForward()
+    diagramEvents.read(run)
     add(record, isRequired: run.isAtHead || record.number == start)
   }
 
   package func finish() -> ExportedText {
-    let members = writer.members(diagram: TimeDiagram(run, from: 1, names: run.messageNames))
+    let source = DiagramSource(run, continuing: diagramEvents)
+    let axis = TimeDiagram.axis(for: [source], origin: 0)
+    let members = writer.members(diagram: TimeDiagram(source, axis: axis, names: run.messageNames))
     return ExportedText(WebPage.run.text(title: title, data: JSONText.object(members + [("start", "\(start)")])))
   }
 

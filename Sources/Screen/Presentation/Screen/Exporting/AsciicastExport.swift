@@ -23,6 +23,7 @@ struct AsciicastExport: StepwiseExport {
     event = events.lowerBound
     source = film.screen.session.source
     recording = ScreenRecording(size: film.size, theme: film.theme, title: film.title)
+    cache.backgroundRace = film.screen.cache.backgroundRace
   }
 
   var stepCount: Int { min(events.count, Self.eventCountMax + 1) }

@@ -14,7 +14,7 @@ struct RacePageJob: Job {
 
   mutating func advance() -> [ScreenAction]? {
     guard script.backlog > 0 else {
-      return [.export(.save(path: path, text: RacePageExport.text(of: script.race, title: title, names: names)))]
+      return RacePageWriter(script.race, title: title, names: names).start(savingTo: path)
     }
     script.work()
     return nil

@@ -44,7 +44,8 @@ extension ClusterScreen {
   /// Answers ``ScreenEffect/film(_:)``. The finished file comes back as ``ScreenEffect/save(path:text:)``.
   public mutating func export(_ request: FilmRequest, size: Size, glyphs: GlyphSet, theme: Theme) {
     // A lesson or a talk would draw its own pages instead of the events.
-    let plain = ClusterScreen(session.source, session.preferences, title: title)
+    var plain = ClusterScreen(session.source, session.preferences, title: title)
+    plain.cache.backgroundRace = cache.backgroundRace
     let film = ScreenFilm(plain, size: size, glyphs: glyphs, theme: theme)
     switch request.format {
     case .animation: perform(AnimationExport(film, of: request.events, part: nil).start(savingTo: request.path))
