@@ -58,10 +58,7 @@ struct FastTallyBuilder {
     tally.options = candidates.map { candidate in
       let isChosen = candidate.content == chosen?.content
       var marks: [NodeID: VoteTally.Mark] = Dictionary(keepingFirst: voters.map { ($0, mark(of: $0, for: candidate)) })
-      // A later vote for the chosen value still counts, for as long as it can lead to a fast commit.
-      if !isChosen || isSplit {
-        for voter in candidate.afterChoice where voter != leader.id { marks[voter] = .late }
-      }
+      if !isChosen { markLateVotes(for: candidate, in: &marks) }
       if marks[leader.id] == .own, let ownVote, ownVote != candidate.content { marks[leader.id] = .holding }
       var option = VoteTally.Option(label: values.label(explainer.value(of: candidate.entry).displayText), marks: marks)
       option.rivalRank = values.rivalRank(of: candidate.content, at: record.index)
@@ -99,6 +96,12 @@ struct FastTallyBuilder {
       ]
     }
     if isOpen && !hasFastQuorum { tally.obstacle = obstacle(to: record, isSplit: isSplit) }
+    // A later vote for the chosen value still counts, for as long as it can lead to a fast commit.
+    if tally.isSpent, let winner = candidates.first(where: { $0.content == chosen?.content }) {
+      for position in tally.options.indices where tally.options[position].isChosen {
+        markLateVotes(for: winner, in: &tally.options[position].marks)
+      }
+    }
     if isOpen && !hasFastQuorum && tally.obstacle == nil {
       let count: Int =
         (decided == nil ? record.candidates.first : record.candidates.first { $0.content == decided })?.voters.count ?? 0
@@ -111,6 +114,10 @@ struct FastTallyBuilder {
       tally.awaitedIndex = next
     }
     return tally
+  }
+
+  private func markLateVotes(for candidate: Candidate, in marks: inout [NodeID: VoteTally.Mark]) {
+    for voter in candidate.afterChoice where voter != leader.id { marks[voter] = .late }
   }
 
   /// Says why the chosen value won, in words that follow its name. Nil if the votes did not decide it.

@@ -30,6 +30,9 @@ struct ResultBuilder {
     let path = cluster.requestHistory.wait(ofRequestAt: position, in: cluster)
     var start = request.time
     for step in path.steps {
+      // Until the request's own first messages have arrived, it cannot be waiting for a timer.
+      let isEarlyTimer = step.message == nil && step.time < request.time + cluster.settings.latencyMicroseconds
+      if isEarlyTimer && request.isFastProposal && !result.isCommittedByTimer { continue }
       result.steps.append(RequestResult.Step(step.message?.purpose, microseconds: max(step.time, start) - start))
       start = max(step.time, start)
     }
@@ -41,7 +44,7 @@ struct ResultBuilder {
   /// Why a committed value did not simply take the fast track, longest first. Empty if it did, or if nothing offered it.
   var detour: [String] {
     if let lostIndex {
-      guard request.keptBy != nil else { return lostIndex.wordings }
+      guard request.keptBy != nil else { return joined(lostIndex.wordings, outage?.last) }
       // An election takes far longer than a retry.
       return lostIndex.wordings.map { $0 + ", and waited for an election" } + ["it waited for an election"]
     }
@@ -80,7 +83,7 @@ struct ResultBuilder {
       switch end {
       case .restart(let node): "\(nodeName(node)) restarted"
       case .diskResumed(let node): "\(nodeName(node))'s disk resumed"
-      case .networkRepair: "the network healed"
+      case .networkRepair: "a link was repaired"
       }
     return ["it waited for a quorum until \(repair)", "it waited until \(repair)"]
   }

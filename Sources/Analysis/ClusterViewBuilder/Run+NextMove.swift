@@ -21,7 +21,9 @@ extension Run {
       return .deliver
     }
     let isClientWaiting = view.nodes.contains { $0.client?.state == .waiting && $0.isRunning }
-    if isClientWaiting && view.leader != nil && view.network.sides.isEmpty && cluster.isQuorumAlive { return .waitForTimer }
+    if isClientWaiting && view.leader != nil && view.network.sides.isEmpty && cluster.isQuorumAlive {
+      return view.messages.contains { $0.status == .inFlight } ? .deliver : .waitForTimer
+    }
     guard let node = cluster.running(selected) else { return .restart }
     let mayCampaign = node.role != .leader && node.replica.campaignRejectionReason() == nil
     if view.leader == nil && mayCampaign && cluster.mayWin(selected) { return .campaign }

@@ -14,7 +14,7 @@ extension LoadedTheme {
   /// - Parameter file: The file name to use in errors. Its base name is also the theme's default name.
   package init(parsing text: String, file: String) throws(UserFileError) {
     let last: String = file.split(separator: "/").last.map { String($0) } ?? file
-    let own: ThemeDocument = try ThemeDocument(parsing: text, file: file, name: last.hasSuffix(".toml") ? String(last.dropLast(5)) : last)
+    let own = try ThemeDocument(parsing: text, file: file, name: last.hasSuffix(".toml") ? String(last.dropLast(5)) : last)
     let base: String = own.inherits ?? "mono"
     self = try own.resolved(over: try ThemeDocument(parsing: BuiltInThemes.text(of: base) ?? "", file: "\(base).toml", name: base))
   }

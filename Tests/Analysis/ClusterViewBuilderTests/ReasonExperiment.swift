@@ -52,7 +52,7 @@ struct ReasonExperiment {
 
   /// Whether the request stays where it is while no clock ticks. Nil unless the reason names a timer.
   var isTimerNeeded: Bool? {
-    guard reason.contains(/waits for S\d's (next heartbeat|timer)/) else { return nil }
+    guard reason.contains(/waits for S\d's (heartbeat round|timer)/) else { return nil }
     // A message on a slow link arrives after the timer.
     let late = cluster.network.messages.filter { $0.isHeartbeat || $0.dueAt >= cluster.nextTickAt }
     return ticksToWait(after: late.map { .drop($0.number) }, atMost: 0) == .max

@@ -100,7 +100,7 @@ import Testing
 
   /// The votes that were sent with a proposal of the fan's value, and share a wire's link and fate.
   private func ownVotes(of fan: BoardReader.DrawnFan, among existing: [Existing]) -> [Existing] {
-    let values = fan.label.split(whereSeparator: " ,…".contains).map(String.init)
+    let values = fan.label.split(whereSeparator: " ,…+".contains).map(String.init)
     let proposals = existing.filter {
       fan.wires.contains($0.wire) && (values.contains("entries") || values.contains(EntryValue($0.item.message.entries[0]).tag))
     }

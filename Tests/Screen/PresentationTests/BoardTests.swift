@@ -61,7 +61,7 @@ import Testing
 
   @Test func theWinnersProposalIsDrawnBeforeTheLosers() throws {
     let labels = try fans(driver(after: "p\n}}}}24P}}")).map(\.label)
-    #expect(labels.contains("propose y +vote"))
+    #expect(labels.contains("propose y+vote"))
   }
 
   @Test func aRaceDrawsOnlyItsLastRequest() {
@@ -74,7 +74,7 @@ import Testing
     let votes = try #require(fans.first { $0.label.hasPrefix("vote") })
     #expect(votes.answers.count == 2)
     for (voter, value) in votes.answers {
-      #expect(fans.first { $0.remarks[voter]?.hasPrefix("1st") == true }?.label == "propose \(value) +vote")
+      #expect(fans.first { $0.remarks[voter]?.hasPrefix("1st") == true }?.label == "propose \(value)+vote")
     }
   }
 

@@ -34,7 +34,8 @@ import Testing
     #expect(driver.shows("FAST by 10 ms"))
     #expect(driver.keyBar.contains("Z back  } next delay  w when it wins  Space play  z propose  E view  l step  U finish"))
     driver.type("?")
-    #expect(driver.shows("Help · a race") && driver.shows("z           Propose a value") && driver.shows("d           Rerun the race"))
+    #expect(
+      driver.shows("Help · a race") && driver.shows("z           Propose the next value") && driver.shows("d           Rerun the race"))
     driver.press(.escape)
     #expect(driver.shows("FAST by 10 ms"), "closing the help returns to the race")
     driver.type("Z")
@@ -58,7 +59,7 @@ import Testing
     let driver = try ScreenDriver()
     let main = driver.keyBar
     for (key, hint) in [
-      ("c", "Enter cut or reconnect  Space one way only"), ("w", "Enter go to cause"), ("W", "Tab next topic"),
+      ("c", "Enter cut or reconnect  Space one way only"), ("w", "Enter last cause"), ("W", "Tab next topic"),
       ("R", "Enter try other voters"),
       ("B", "= compare"), ("T", "Enter select"), ("M", "Enter run"), ("O", "Enter open"), ("I", "j k select"),
       (":", "Tab complete"), ("p", "Enter propose"), ("/", "Enter search"), ("F", "q back"), ("?", "Enter run"),

@@ -39,7 +39,9 @@ struct LogsReader {
   /// The node that counts, and the row that says so.
   var counter: (id: NodeID, y: Int)? {
     let y = (nodes.last?.place.y ?? 0) + 2
-    return String(rows[y]).firstMatch(of: /S(\d) (?:needs|chooses after|chose from|recovered from)/).flatMap { NodeID($0.1) }.map {
+    return String(rows[y]).firstMatch(of: /S(\d) (?:needs|chooses after|chose (?:\S+ )?from|must keep|keeps with|recovered from)/).flatMap {
+      NodeID($0.1)
+    }.map {
       ($0, y)
     }
   }

@@ -19,6 +19,17 @@ import Testing
     #expect(driver.application.run.stateDigest() == expected.stateDigest())
   }
 
+  @Test func aLoadInAnOpenedScenarioShowsProgress() throws {
+    let text = "campaign 1\nsettle\nload 300\n"
+    try driver.application.open(scenario: text, from: "a.fastraft")
+    #expect(driver.words().contains("Opening a.fastraft"))
+    driver.wait(30)
+    driver.type("G")
+    var expected = ScenarioRunner(scenario: try Scenario.parse(text, file: "a"), file: "a")
+    expected.runToEnd()
+    #expect(driver.application.run.stateDigest() == expected.run.stateDigest())
+  }
+
   @Test func aLongRunIsSavedAndOpened() throws {
     driver.command("load 500")
     driver.wait(30)

@@ -29,7 +29,13 @@ import Testing
         try #require(check.errors.isEmpty, "seed \(seed), \(typed.debugDescription)\n\(buffer.picture())")
       }
     }
-    #expect(seen == ["(", "[", "✓", "was", "vote", "ack", "rep", "commit"])
+    #expect(seen == ["(", "[", "✓", "was", "vote", "ack", "rep", "commit", "badge"])
+  }
+
+  @Test func aLeaderThatChoosesAgainstItsOwnVoteCountsOnce() {
+    let driver = ScreenDriver.opening(seed: 41072)
+    driver.type("}l4p\n1p\nK}}}}}}K}4t}3lp\n}}}|\n35P}CCP}")
+    #expect(driver.picture(80, 24).contains(/S4 chose u from +3 votes/))
   }
 
   private struct Check {
@@ -47,6 +53,16 @@ import Testing
         for (node, row) in zip(cluster.nodes, reader.nodes) { checkEntry(of: node, column, y: row.place.y) }
         checkTally(column)
       }
+      for row in reader.nodes { checkCount(under: row.id, y: row.place.y + 1) }
+    }
+
+    private mutating func checkCount(under id: NodeID, y: Int) {
+      guard let badge = String(reader.rows[y]).firstMatch(of: /(\S+): (\d) of 3 acks/) else { return }
+      seen.insert("badge")
+      guard let node = cluster.node(id), let raft = node.raft else { return errors.append("S\(id) counts while it is down") }
+      let open = reader.columns.first { entry(of: node, at: $0.index)?.sign == "[" }?.index ?? 0
+      if entry(of: node, at: open)?.value != String(badge.1) { errors.append("S\(id) does not wait for \(badge.1)") }
+      if voters("ack", at: open, of: raft).count != Int(badge.2) { errors.append("S\(id) does not have \(badge.0)") }
     }
 
     private func commitIndex(of node: SimulatedNode) -> LogIndex {
@@ -80,8 +96,11 @@ import Testing
       let counted = reader.nodes(marked: "●", in: column)
       // In the last column, "2 reports" begins one cell early.
       let wider = LogsReader.Column(index: column.index, span: column.span.lowerBound - 1..<column.span.upperBound)
-      let demand = reader.counter.flatMap {
-        reader.text(in: wider, y: $0.y).prefixMatch(of: /(\d)(vote|ack|rep)/)
+      let demand = reader.counter.flatMap { counter in
+        // The reports that a candidate needs are stated once, for every index that has a row of marks.
+        let line = String(reader.rows[counter.y]).filter { $0 != " " }
+        let isShared = line.contains("keep") && "●○ø".contains { !reader.nodes(marked: $0, in: column).isEmpty }
+        return (isShared ? line : reader.text(in: wider, y: counter.y)).firstMatch(of: /(\d)(vote|ack|rep)/)
       }
       guard let counter = reader.counter, let demand, let raft = cluster.running(counter.id) else {
         if !counted.isEmpty { errors.append("index \(column.index) has marks, but no tally") }
@@ -91,7 +110,7 @@ import Testing
       }
       let noun = String(demand.2)
       let words = reader.rows[1...counter.y + 2].indices.map { reader.text(in: column, y: $0) }
-      let hasChosen = String(reader.rows[counter.y]).contains("chose from")
+      let hasChosen = String(reader.rows[counter.y]).contains(" chose ")
       let isOutOfReach = hasChosen || words.contains { $0.hasPrefix("nofast") }
       let voteQuorum = isOutOfReach ? 3 : 4
       if isOutOfReach && canCommitFast(column.index, at: raft) { errors.append("index \(column.index) can commit fast") }
@@ -102,7 +121,8 @@ import Testing
       }
       let expected = voters(noun, at: column.index, of: raft)
       let arrived = noun == "vote" && column.index > raft.knownCommit ? counted + reader.nodes(marked: "◌", in: column) : counted
-      if arrived.sorted() != expected.sorted() { errors.append("index \(column.index) has \(noun)s of \(expected)") }
+      // The core lists a leader twice if it chose against its own vote.
+      if arrived.sorted() != Set(expected).sorted() { errors.append("index \(column.index) has \(noun)s of \(expected)") }
       checkMarksInFlight(noun, column, to: counter.id)
 
       // The last column may use the rest of the line.

@@ -141,7 +141,8 @@ extension LifeSteps {
       guard event.isOnOwnSide(node) else { return }
       if let failed = contestedTerm, failed < term { addOnce(.election, "nobody has won term \(failed), so another election is needed") }
       if isPreVote { return add(.election, node, "asks for pre-votes", "ask for pre-votes") }
-      contestedTerm = term
+      // A node that has missed an election may campaign for a term that is already won.
+      contestedTerm = term > event.cluster.leaderTermLast ? term : nil
       add(.election, node, "campaigns for term \(term)", "compete for term \(term)")
     case .decision(let node, .roleChanged(.follower, let term, _)):
       guard let former = event.record.context.summary(of: node), former.role == .leader else { return }

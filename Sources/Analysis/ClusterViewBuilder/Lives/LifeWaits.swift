@@ -41,13 +41,17 @@ struct LifeWaits: Sendable {
   }
 
   func listed(under steps: [RequestLife.Step]) -> [RequestLife.Wait] {
-    waits.map { wait in
-      var listed = wait
+    var start: UInt64 = 0
+    var listed: [RequestLife.Wait] = []
+    for var wait in waits {
       // A step of several nodes is dated by the last of them, when the first replies are already in flight.
       let event = wait.isTravel ? wait.events.upperBound - 1 : wait.events.lowerBound
-      listed.step = steps.lastIndex { $0.event <= event } ?? 0
-      return listed
+      let middle = start + wait.microseconds / 2
+      wait.step = steps.lastIndex { $0.event <= event && $0.microseconds <= middle } ?? 0
+      listed.append(wait)
+      start += wait.microseconds
     }
+    return listed
   }
 
   private mutating func add(_ wait: RequestLife.Wait, lastStepEvent: Int) {

@@ -71,7 +71,8 @@ struct CommitNews {
     var sentences: [String] = []
     let request = cluster.request(of: commit)
     let savesOne = commit.track == .fast && !commit.isDirect && delays(of: commit) == 2 && request?.node != commit.committedBy
-    if savesOne && !hasTimer(commit) { sentences.append("Classic Raft needs 3.") }
+    let couldForward = request.map { cluster.isConnected($0.node, commit.committedBy) } ?? true
+    if savesOne && couldForward && !hasTimer(commit) { sentences.append("Classic Raft needs 3.") }
     if let count = commit.count, count.outgoing == nil {
       sentences.append(commit.isDirect ? count.directCountSentence(on: commit.track) : Self.holders(count.incoming, on: commit.track))
     }

@@ -45,7 +45,8 @@ struct LogNews {
     }
     return Group.groups(of: found) { $0.index == $1.index && $0.new == $1.new }.map { group in
       let subject = Subject(group.values.map { $0.node })
-      let old = Group.groups(of: group.values.map { Occurrence(event: 0, value: $0.old) }, areAlike: ==).map { $0.first }
+      let byNode = group.values.sorted { $0.node < $1.node }
+      let old = Group.groups(of: byNode.map { Occurrence(event: 0, value: $0.old) }, areAlike: ==).map { $0.first }
       let sentence = "\(subject.says("replace")) \(old.newsNames) with \(group.first.new?.newsName ?? "the leader's entry")."
       var item = NewsItem(.replacement, event: group.lastEvent, .fault, sentence, about: subject)
       item.indexes = [group.first.index]

@@ -56,6 +56,9 @@ struct ValueNews {
       let sentence = "\(retry.value.newsName) did not win index \(retry.from), so \(nodeName(retry.node)) \(remedy)."
       var item = NewsItem(.retry, event: group.lastEvent, .fastTrack, sentence, about: Subject([retry.node]))
       item.indexes = [retry.from]
+      // After the news of its commit, the retry would seem to be another one.
+      let request = step.cluster.requestHistory.records.last { $0.node == retry.node && $0.value == retry.value }
+      if request?.commit != nil { item.standing = .outdated }
       return item
     }
   }

@@ -51,7 +51,8 @@ package struct BackgroundRace: Sendable {
   }
 
   package mutating func finishIfShort(_ run: Run) {
-    if isComplete { return }
+    // The count up to the cursor is at hand, and usually settles it.
+    if isComplete || run.cluster.requests.count > Self.instantRequestCountMax { return }
     let requestCount = run.milestones.count { $0.kind == .request }
     if requestCount <= Self.instantRequestCountMax { finish(run) }
   }

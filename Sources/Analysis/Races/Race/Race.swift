@@ -102,8 +102,11 @@ extension Race {
   /// Whether both clusters are idle, so that only clock ticks remain.
   public var isAtRest: Bool { fastLane.isIdle && classicLane.isIdle }
 
-  /// Whether both clusters are idle, or have had their time to become so.
-  var isOver: Bool { isAtRest || nextDue > lastActionTime + UInt64(Self.settlingTimeoutsMax) * fast.settings.electionTimeoutMicroseconds }
+  /// Whether both clusters are idle, and more time would answer no client.
+  var isFinished: Bool { isAtRest && !fastLane.awaitsElection && !classicLane.awaitsElection }
+
+  /// Whether both clusters have finished, or have had their time to.
+  var isOver: Bool { isFinished || nextDue > lastActionTime + UInt64(Self.settlingTimeoutsMax) * fast.settings.electionTimeoutMicroseconds }
 
   /// Advances both clusters to the same time and runs a command in both.
   ///

@@ -29,6 +29,9 @@ struct RaceLane: Sendable {
     var sawProposerDown: Bool = false
   }
 
+  /// With pre-vote, a node that is cut off from the leader waits in vain.
+  private static let electionTimeoutsMax: Int = 10
+
   private var lane: Lane<Run>
   /// The proposals, oldest first.
   private(set) var submissions: [Submission] = []
@@ -71,6 +74,17 @@ struct RaceLane: Sendable {
   var isIdle: Bool {
     cluster.isNetworkQuiet && (cluster.isSettled || !cluster.isQuorumAlive)
       && !unanswered.contains { needsRetry(submissions[$0]) }
+  }
+
+  /// Whether a client waits at a node that cannot reach the leader, but whose timeout may still bring another.
+  var awaitsElection: Bool {
+    guard let leader = cluster.leader else { return false }
+    let patience = Self.electionTimeoutsMax * cluster.settings.electionTicks
+    return unanswered.contains { position in
+      let submission = submissions[position]
+      guard submission.ticksSinceAttempt < patience, let node = cluster.node(submission.node) else { return false }
+      return !cluster.isConnected(node.id, leader) && cluster.reachesQuorum(node)
+    }
   }
 
   /// Applies the next retry, delivery, message loss or tick.
@@ -134,7 +148,7 @@ struct RaceLane: Sendable {
     if let attempt = submit(input) {
       openingTraffic = openingTraffic ?? trafficBefore
       let node: NodeID = lane.proposals[attempt].request.client
-      let submission: Submission = Submission(
+      let submission = Submission(
         action: action, input: input, node: node, firstTerm: cluster.leaderTermLast, attempts: [attempt],
         attemptTerm: cluster.leader(of: node)?.term)
       unanswered.append(submissions.count)
@@ -302,6 +316,8 @@ extension RaceLane {
 
   private func wait(of submission: Submission, _ result: ProposalResult, hasTimer: Bool) -> RaceWait? {
     if submission.sawProposerDown { return .restart }
+    let wasRepaired = hasTimer && record(ofAttempt: submission.attempts[0])?.outageEnd != nil
+    if wasRepaired && !needsLeader(submission, result) { return .quorum }
     if submission.sawElection || needsLeader(submission, result) {
       let isCutOff: Bool =
         cluster.leader.flatMap(cluster.running).map {
@@ -309,7 +325,6 @@ extension RaceLane {
         } == true
       return isCutOff && !result.isAnswered ? .link : .election
     }
-    if hasTimer && record(ofAttempt: submission.attempts[0])?.outageEnd != nil { return .quorum }
     if submission.attempts.count > 1 { return .retry }
     // Backing off and waiting for votes are inherent costs of the fast track. Don't report them as a `RaceWait`, because that would exclude
     // the proposal from the race's score.

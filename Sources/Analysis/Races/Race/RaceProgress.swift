@@ -1,4 +1,5 @@
 import RaftSimulation
+import TextFormats
 
 /// The progress of a proposal in one of the two clusters of a race.
 public struct RaceProgress: Hashable, Sendable {
@@ -42,7 +43,7 @@ public enum RaceWait: Hashable, Sendable {
   var text: String {
     switch self {
     case .election: "an election"
-    case .quorum: "a quorum"
+    case .quorum: "a repair"
     case .retry: "a retry"
     case .link: "a link to the new leader"
     case .restart: "the proposer to restart"
@@ -63,6 +64,6 @@ public struct RaceTraffic: Hashable, Sendable {
   public var text: String {
     let kilobytes = (byteCount + 50) / 100
     let size = byteCount < 1000 ? "\(byteCount) bytes" : "\(kilobytes / 10).\(kilobytes % 10) KB"
-    return "\(messageCount) messages, \(size)" + (lostCount > 0 ? ", \(lostCount) lost" : "")
+    return "\(counted(messageCount, "message")), \(size)" + (lostCount > 0 ? ", \(lostCount) lost" : "")
   }
 }

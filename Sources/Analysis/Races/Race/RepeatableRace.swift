@@ -78,7 +78,7 @@ public struct RepeatableRace: Sendable {
   /// The node of the first of the original run's proposals that is still to be repeated.
   public var nextProposer: NodeID? { pending.lazy.compactMap { $0.original?.proposer }.first }
   /// Whether all steps have been taken and both clusters are idle.
-  public var isFinished: Bool { pending.isEmpty && race.isAtRest }
+  public var isFinished: Bool { pending.isEmpty && race.isFinished }
   /// The simulated time of whatever ``playForward()`` does next, in microseconds.
   public var nextDue: UInt64 { isStepDue ? race.time : race.nextDue }
 
@@ -178,7 +178,9 @@ public struct RepeatableRace: Sendable {
     let count = min(backlog, Self.stepsPerSlice)
     for _ in 0..<count { skipToNextStep() }
     backlog -= count
-    if backlog == 0 && settlesAfterBacklog { race.settle() }
+    guard backlog == 0 && settlesAfterBacklog else { return }
+    race.settle()
+    while pending.isEmpty && !race.isOver { race.playForward() }
   }
 
   package mutating func abandonJump() { backlog = 0 }
@@ -285,7 +287,7 @@ extension RepeatableRace {
       let added = RacePosition.AddedStep(position: place, gap: step.gap, followedIdle: step.followedIdle, command: step.command)
       position.addedSteps.append(added)
     }
-    if backlog == 0 && !race.isAtRest { position.eventCount = race.playCount - lastStepPlayCount }
+    if backlog == 0 && !race.isFinished { position.eventCount = race.playCount - lastStepPlayCount }
     return position
   }
 }

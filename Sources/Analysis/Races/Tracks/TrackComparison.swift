@@ -73,7 +73,7 @@ public struct DegradedComparison: Hashable, Sendable {
     self.nodeCount = nodeCount
     self.downCount = downCount
     self.window = window
-    let plan: NetworkPlan = NetworkPlan(
+    let plan = NetworkPlan(
       name: "even", title: "even", microseconds: NetworkPlan.even(nodeCount, 10_000), jitterMicroseconds: 2_000, tickMicroseconds: 100_000)
     var figures: [TrackMode: TrackFigures] = [:]
     for mode in modes {

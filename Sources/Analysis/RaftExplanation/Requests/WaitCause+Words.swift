@@ -29,12 +29,14 @@ extension WaitCause {
       guard hasSuccessor else { return ["too many voters have left the term of the leader \(name)", "voters have left \(name)'s term"] }
       return ["\(name) is a stale leader, without a majority", "\(name) is a stale leader"]
     case .catchUp(let nodes): return ["\(nodeNames(nodes)) must catch up first"]
-    case .heartbeat(let leader): return ["it waits for \(nodeName(leader))'s next heartbeat round", "it waits for a heartbeat"]
+    case .heartbeat(let leader): return ["it waits for \(nodeName(leader))'s heartbeat round", "it waits for a heartbeat round"]
     case .otherTraffic: return ["it waits for other messages or writes", "it waits for other traffic"]
     case .resend(let node): return ["it waits for \(nodeName(node))'s timer to send it again", "it waits to be sent again"]
     case .moreVotes(let leader, let hasHeldMessages):
       let wait = "\(nodeName(leader)) waits for more votes"
       return [wait + (hasHeldMessages ? ", while messages are held" : ", or for its timer"), wait]
+    case .transfer(let leader, let target):
+      return ["\(nodeName(leader)) is transferring leadership to \(nodeName(target))", "it waits for a transfer"]
     case .noOp(let leader): return ["it waits for \(nodeName(leader))'s no-op to commit", "it waits for a no-op"]
     case .contestedIndex(let index): return ["it waits for the outcome at index \(index)"]
     case .earlierIndex(let index): return ["it waits for index \(index) to be decided", "it waits for index \(index)"]

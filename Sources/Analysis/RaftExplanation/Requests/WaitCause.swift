@@ -29,6 +29,8 @@ package enum WaitCause: Hashable, Sendable {
   /// The client's node sends the request again when its timer fires.
   case resend(NodeID)
   case moreVotes(leader: NodeID, hasHeldMessages: Bool)
+  /// A leader chooses no value while it transfers leadership.
+  case transfer(from: NodeID, to: NodeID)
   /// An entry of an earlier term commits only with one of the leader's own.
   case noOp(leader: NodeID)
   case earlierIndex(LogIndex)

@@ -82,6 +82,8 @@ extension WaitFinder {
     guard request.node != leader, cluster.isVoter(request.node, at: leader), cluster.running(request.node) != nil else { return nil }
     let faults = quorumBlockers(of: leader, (.append, .appendResponse))
     guard !faults.isEmpty, quorumBlockers(of: request.node, (.vote, .voteResponse)).isEmpty else { return nil }
+    // Heartbeats keep a leader in office, even if its appends are blocked.
+    if quorumBlockers(of: leader, (.heartbeat, .heartbeatResponse)).isEmpty { return nil }
     return .successor(of: leader, isCutOff: !isOnOwnSide(leader))
   }
 

@@ -68,6 +68,7 @@ package struct WaitFinder {
     if !writers.isEmpty { return .disks(writers) }
     if let index = undecidedIndex(at: leader) {
       if let cause = missingMajority(at: leader) { return cause }
+      if let target = cluster.replica(of: leader)?.transferee, target != noNode { return .transfer(from: leader, to: target) }
       if index > lastIndex + 1 { return .earlierIndex(lastIndex + 1) }
       return .moreVotes(leader: leader, hasHeldMessages: current.contains { $0.isHeld })
     }

@@ -150,7 +150,7 @@ struct ClientCalls: Sendable {
     view.verdict =
       calls.isEmpty ? "The run has no call events." : HistoryCheck.verdict(culpritCount: culprits.count, skipReason: skipReason)
     for (number, call) in calls.enumerated() {
-      var operation: ClientHistoryView.Operation = ClientHistoryView.Operation(
+      var operation = ClientHistoryView.Operation(
         client: call.report.client.map(replay.text) ?? "?", text: Self.text(of: call, replay), start: call.start + 1,
         end: call.end.map { $0 + 1 })
       operation.isCulprit = culprits.contains(number)

@@ -29,7 +29,7 @@ struct MessageClassifier {
     let word: [UInt8] = symbols.bytes(of: type).prefix(200).map { $0 | 0x20 }.filter { (0x61...0x7A).contains($0) }
     func contains(_ part: String) -> Bool { word.indices.contains { word[$0...].starts(with: part.utf8) } }
     let hasSuffix: Bool = ["res", "rep", "ok", "ack"].contains { word.suffix($0.utf8.count).elementsEqual($0.utf8) }
-    let name: Name = Name(
+    let name = Name(
       family: Self.families.first { contains($0.word) }?.kind, isReply: hasSuffix || Self.replyWords.contains(where: contains))
     names[type] = name
     if let family = name.family, name.isReply { namedReplies.insert(family) }

@@ -33,7 +33,7 @@ struct Replay: Sendable {
   }
 
   init(_ events: RunEvents, isComplete: Bool) throws(TraceError) {
-    let roster: Roster = try Roster(events)
+    let roster = try Roster(events)
     self.events = events
     self.isComplete = isComplete
     numbers = roster.numbers

@@ -188,7 +188,7 @@ extension TraceRun {
     var tally = VoteTally(title: "term \(term)", purpose: .election)
     let winner: Node? = elections[term].flatMap { $0.position < step ? $0.node : nil }
     for candidate in replay.allNodes where states.contains(where: { $0.term == term && $0.vote == .node(candidate) }) {
-      var option: VoteTally.Option = VoteTally.Option(
+      var option = VoteTally.Option(
         label: view.name(of: Self.id(candidate)), marks: marks(candidate) { $0.term == term && $0.vote == .node(candidate) })
       option.node = Self.id(candidate)
       option.hasLost = winner != nil && winner != candidate

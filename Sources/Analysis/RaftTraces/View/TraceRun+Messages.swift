@@ -30,7 +30,7 @@ extension TraceRun {
     for number in numbers where all[number].from != all[number].to {
       let message: TraceMessage = all[number]
       let line: Int = replay[message.from].line(at: Int(message.position))
-      var view: MessageView = MessageView(
+      var view = MessageView(
         number: number + 1, from: Self.id(message.from), to: Self.id(message.to), content: content(of: message))
       // Draw consecutive sends by one node as a single broadcast.
       view.sentIn = bursts[message.from].flatMap { $0.line == line - 1 ? $0.step : nil } ?? Int(message.position) + 1

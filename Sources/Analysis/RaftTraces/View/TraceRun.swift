@@ -19,7 +19,7 @@ public struct TraceRun: Sendable {
   let misreading: String?
 
   init(_ events: RunEvents, isComplete: Bool) throws(TraceError) {
-    let replay: Replay = try Replay(events, isComplete: isComplete)
+    let replay = try Replay(events, isComplete: isComplete)
     var found = Findings(replay)
     let checks = RuleChecks(replay, &found)
     self.replay = replay

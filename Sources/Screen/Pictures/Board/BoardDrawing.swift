@@ -97,11 +97,12 @@ package struct BoardDrawing {
     let layout = BoardLayout(view, look, contents, in: room)
     let length = (layout.logs?.entries ?? EntrySize(view, look, contents, boardWidth: room.width)).valueLength
     let values = BoardValues(view, length: length, glyphs: canvas.glyphs)
-    let nodes = NodeColumn(
-      badges: NodeBadges(view: view, look: look, contents: contents, values: values, glyphs: canvas.glyphs), layout: layout)
     let logs = layout.logs.map { LogsDrawing(view, look, layout.rows, $0, values) }
     let counters = (subject?.nodes ?? []) + [look.selectedNode].compactMap { $0 }
     let tallies = logs.map { TalliesDrawing($0, layout, preferring: contents.hasTallies && view.nodes.count > 1 ? counters : nil) }
+    var badges = NodeBadges(view: view, look: look, contents: contents, values: values, glyphs: canvas.glyphs)
+    badges.counts = tallies?.undrawnCounts ?? [:]
+    let nodes = NodeColumn(badges: badges, layout: layout)
     let partition = PartitionDrawing(view: view, layout: layout)
 
     var line = NoteLine(layout, sharesHeader: tallies?.isInHeader == true)

@@ -28,6 +28,7 @@ struct BoardWaves {
       let isOnPage = look.traits.keepsOutcomes && commit > look.stepStart && !waves.contains { $0.fans.contains { $0.has(.inFlight) } }
       return isOnPage || subject?.requests.contains(request.position) == true
     }
+    if !look.hasText { priorities.isMoot = { $0.isMoot(in: view) } }
     priorities.stepStart = look.stepStart
     priorities.isPlaying = look.isPlaying
     priorities.showsBookkeeping = look.traits.showsBookkeeping || look.selectedMessage != nil || !view.isComplete

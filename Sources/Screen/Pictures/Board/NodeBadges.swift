@@ -19,6 +19,8 @@ struct NodeBadges {
   let contents: BoardContents
   let values: BoardValues
   let glyphs: GlyphSet
+  /// The counts that the tallies leave out.
+  var counts: [NodeID: [StyledText]] = [:]
 
   private static let timerWidth: Int = 9
   /// Leaves room for a waiting client.
@@ -42,6 +44,7 @@ struct NodeBadges {
     for fault in faults(of: node).map({ StyledText($0, .fault) }) {
       badges.append(Badge(forms: [fault], isEssential: true, inPlaceOfRole: node.role == .follower ? fault : nil))
     }
+    if let count = counts[node.id] { badges.append(Badge(forms: count)) }
     badges += latencies(to: node)
     let timer = showsTimer(of: node) ? timer(of: node) : nil
     // Without a leader, the timers say who goes next.

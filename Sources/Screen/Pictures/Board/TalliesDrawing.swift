@@ -36,6 +36,26 @@ struct TalliesDrawing {
   var hasLateMarks: Bool { tallies?.byIndex.values.contains { $0.has(.late) } == true }
   var isInHeader: Bool { tallies != nil && demandLine ?? .max < layout.rows.header.maxY }
 
+  /// The oldest open count of each leader whose tally is not drawn: one of two leaders, or one whose choice is still shown.
+  var undrawnCounts: [NodeID: [StyledText]] {
+    guard let tallies, logs.look.traits.choosesDetails else { return [:] }
+    let showsChoice = tallies.byIndex.values.contains { $0.isSpent }
+    var counts: [NodeID: [StyledText]] = [:]
+    for node in logs.view.nodes where node.role == .leader || node.role == .staleLeader {
+      if node.id != tallies.counter || showsChoice { counts[node.id] = oldestCount(of: node) }
+    }
+    return counts
+  }
+
+  private func oldestCount(of leader: NodeView) -> [StyledText]? {
+    let open = logs.view.indexTallies(of: logs.indexes, since: .max, preferring: [leader.id], keepsChoices: false)
+    guard let open, open.counter == leader.id else { return nil }
+    guard let index = open.byIndex.keys.min(), let tally = open.byIndex[index] else { return nil }
+    let entry = logs.cell(of: leader, at: index).value
+    let forms = TallyMeter(tally: tally).summaries { logs.values[tally.purpose == .replication ? entry : $0.label] }
+    return forms.map { StyledText($0, .leader) }
+  }
+
   /// - Parameter legendEnd: The screen column after the legend.
   func draw(after legendEnd: Int, on canvas: inout PictureCanvas) {
     drawOpening(after: legendEnd, on: &canvas)
@@ -106,14 +126,16 @@ struct TalliesDrawing {
     return rows.count
   }
 
-  /// "2 reports" is a little wider than a narrow column, and may overhang a neighbour that has no tally.
+  /// "2 reports" is a little wider than a narrow column. It holds for every index, so it is written once and may overhang.
   private func drawDemand(of tally: VoteTally, column: Int, y: Int, on canvas: inout PictureCanvas) {
-    let demands = TallyMeter(tally: tally).demands.map { StyledText($0) }
+    let meter = TallyMeter(tally: tally)
+    if meter.collectsReports && logs.indexes[column] != tallies?.byIndex.keys.min() { return }
+    let demands = meter.demands.map { StyledText($0) }
     var wide = logs.frame.place(column, y: y)
     let overhang = demands[0].columns - wide.width
     wide.width += overhang
     wide.x = min(wide.x, logs.frame.area.maxX - wide.width)
-    let isAlone = tallies?.byIndex.count == 1
+    let isAlone = tallies?.byIndex.count == 1 || meter.collectsReports
     guard isAlone && (1...Self.overhangMax).contains(overhang) else { return write(demands, column: column, y: y, on: &canvas) }
     canvas.write(firstOf: demands, in: wide)
   }

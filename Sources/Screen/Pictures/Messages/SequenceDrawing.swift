@@ -95,7 +95,7 @@ package struct SequenceDrawing {
     let needed: Int = selected == nil && highlights.isEmpty ? room.height : .max
     let lines: [SequenceLine] = SequenceLines(view, mode: mode, unfolding: selected, movingCountMax: needed)
       .visible(height: room.height - 1, selected: selected, highlights: highlights, allowsSpacers: allowsSpacers)
-    let future: SequenceLine = SequenceLine(
+    let future = SequenceLine(
       content: .spacer, downNodes: view.nodes.filter { !$0.isRunning }.map { $0.id }, sides: view.network.sides.map { $0.nodes })
     for row in 0..<room.height - 1 { draw(row < lines.count ? lines[row] : future, lanes, in: room.row(row + 1), on: &canvas) }
     return lines
@@ -142,7 +142,7 @@ package struct SequenceDrawing {
   private func draw(_ group: MessageGroup, isSingle: Bool, _ lanes: Lanes, walls: [Int], in row: Rect, on canvas: inout PictureCanvas) {
     if let delay = group.knownDelay { canvas.write(StyledText(lanes.gutter >= 8 ? "delay \(delay)" : "\(delay)", .dim), row: 0, in: row) }
     let label: Rect = row.columns(lanes.labelColumn)
-    let words: SequenceLabel = SequenceLabel(
+    let words = SequenceLabel(
       view: view, nameOfKind: nameOfKind, prefersNames: prefersNames, isTechnical: isTechnical, glyphs: canvas.glyphs)
     canvas.write(words.text(group, isSingle: isSingle, width: label.width), row: 0, in: label)
     canvas.hit(row, .message((group.messages.first { $0.status.isPending } ?? group.messages[0]).number))

@@ -41,7 +41,7 @@ package enum Legend {
         LegendEntry("+vote", "The proposer's own vote goes to the leader beside its proposal."),
         LegendEntry("+✓", "A second append follows on the same wires, with the commit index."),
         LegendEntry("✓ at 3", sign: "✓ at", "An append that carries only the commit index."),
-        LegendEntry("▶ late", "The message was sent with an earlier wave."),
+        LegendEntry("▶ slow", "The message was sent with an earlier wave."),
         LegendEntry("reports", sign: " report", "Voters report their entries. The winner must keep a value that has this many."),
         LegendEntry("x ●●○", sign: " has ", "A tally: the sum of the marks beside the entries of that index."),
         LegendEntry("no fast", "The fast quorum is out of reach.", Style(.warning)),

@@ -17,10 +17,14 @@ struct TallyMeter {
     countsReports && tally.outcome != .open ? tally.options.first { !$0.hasLost && !$0.isAbsence } : nil
   }
   private var countsReports: Bool { tally.purpose == .election && tally.indexes != nil }
+  var collectsReports: Bool { countsReports && !tally.isSpent }
 
   /// Without a fast quorum in reach, the votes serve only to choose a value.
   private var needed: Int? {
-    if tally.isSpent { return tally.options.filter { !$0.isAbsence }.reduce(0) { $0 + $1.count } }
+    if tally.isSpent {
+      let marks = tally.options.filter { !$0.isAbsence }.flatMap { $0.marks.values }
+      return marks.count { $0 == .counted || $0 == .own }
+    }
     let votes = tally.obstacle == nil ? tally.fastQuorum : tally.classicQuorum
     return votes ?? tally.reportQuorum ?? tally.thresholds.last?.needed
   }
@@ -39,7 +43,9 @@ struct TallyMeter {
   /// The words before the demand.
   func openings(of counter: String) -> [String] {
     let needs = counter + " needs"
-    if tally.isSpent { return [counter + (countsReports ? " recovered from" : " chose from"), counter + " took"] }
+    if collectsReports { return [counter + " must keep any with", counter + " keeps with", counter + " keeps"] }
+    if countsReports { return [counter + " recovered from", counter + " took"] }
+    if tally.isSpent, let chosen { return ["\(counter) chose \(chosen.label) from", counter + " chose from", counter + " took"] }
     let isForChoice = tally.purpose == .fastTrack && tally.outcome == .open && tally.obstacle != nil
     return isForChoice ? [counter + " chooses after", needs] : [needs]
   }
@@ -56,7 +62,6 @@ struct TallyMeter {
 
   /// What the marks alone do not tell.
   func verdicts(isAboveDemand: Bool) -> [StyledText] {
-    if countsReports && !tally.isSpent { return ["to force recovery", "to force"].map { StyledText($0, .dim) } }
     if countsReports { return recoveries.map { StyledText($0, .candidate, .bold) } }
     guard tally.outcome == .open else { return [] }
     var forms: [String] = []
@@ -65,7 +70,7 @@ struct TallyMeter {
     } else if tally.purpose == .fastTrack && tally.fastQuorum == nil {
       forms = ["track closed", "closed"]
     } else if tally.obstacle != nil || tally.isSpent {
-      forms = (chosen.map { ["chose \($0.label), acks next", "chose \($0.label)"] } ?? []) + Self.noFastQuorum
+      forms = Self.noFastQuorum
     } else if isJoint, let position = tally.thresholds.firstIndex(where: { !$0.isReached }) {
       let count = "\(tally.thresholds[position].count) " + (position == 0 ? "new" : "old")
       forms = ["only " + count, count]
@@ -84,6 +89,13 @@ struct TallyMeter {
   func count(of option: VoteTally.Option) -> String {
     if isJoint { return tally.thresholds.map { "\($0.count) of \($0.needed)" }.joined(separator: ", ") }
     return needed.map { "\(option.count) of \($0)" } ?? "\(option.count)"
+  }
+
+  /// Such as `x: 1 of 3 acks`, for the value that is ahead.
+  func summaries(naming name: (VoteTally.Option) -> String) -> [String] {
+    guard let option = chosen ?? tally.options.max(by: { $0.count < $1.count }) else { return [] }
+    let progress = "\(count(of: option)) \(noun)s"
+    return ["\(name(option)): \(progress)", progress]
   }
 
   func role(of option: VoteTally.Option) -> StyleRole {

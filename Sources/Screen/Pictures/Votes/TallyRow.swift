@@ -26,12 +26,15 @@ struct TallyRow {
     role = TallyMeter(tally: tally).role(of: option)
     for node in logs.view.nodes {
       switch option.marks[node.id] {
-      case .counted?, .own?, .holding?: marks.append((node.id, .counted))
+      case .counted?: marks.append((node.id, .counted))
+      // A leader that chose against its own vote counts once: with that vote for the choice, and with its entry for a commit.
+      case .own?: if tally.isSpent || !tally.has(.holding) { marks.append((node.id, .counted)) }
+      case .holding?: if !tally.isSpent { marks.append((node.id, .counted)) }
       case .inFlight?: marks.append((node.id, .inFlight))
       case .late?: marks.append((node.id, .late))
       case .unreachable?:
-        // A crashed node has no ack to send.
-        if !node.isRunning && tally.purpose == .replication { continue }
+        let hasAppend = node.isRunning && !logs.cell(of: node, at: index).isSelfApproved
+        if tally.purpose == .replication && !hasAppend { continue }
         let hasVoted = tally.options.contains { $0.marks[node.id] == .counted || $0.marks[node.id] == .late }
         if !hasVoted && logs.values[logs.cell(of: node, at: index).value] == name { marks.append((node.id, .unreachable)) }
       case .missing?, .refused?, nil: break

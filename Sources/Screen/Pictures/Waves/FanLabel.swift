@@ -27,7 +27,9 @@ struct FanLabel {
     }
 
     let room = style.isNarrow ? max(WaveStyle.titleWidth, kind.columns) : .max
-    let riders = fan.riders.first?.content.kind == .fastVote ? [" +vote"] : [" +" + style.glyphs.tick, "+" + style.glyphs.tick]
+    // Without the space, a narrow label stays apart from the next one.
+    let ownVote = style.isNarrow ? "+vote" : " +vote"
+    let riders = fan.riders.first?.content.kind == .fastVote ? [ownVote] : [" +" + style.glyphs.tick, "+" + style.glyphs.tick]
     var rider = fan.riders.isEmpty ? "" : riders.first { subject.columns + $0.columns <= room }
     let isOnlyKind = style.namesOnlyKinds && content.purpose != .election && !content.isForeign
     if isOnlyKind && content.purpose != .other {

@@ -106,8 +106,9 @@ final class FanShape {
   }
 
   private func order(of wire: Fan.Wire) -> [StyledText] {
-    if wire.arrivalRank == 1 { return [StyledText("1st", role, .bold)] }
-    return fan.isLate && wire.arrivalRank == nil ? [StyledText("late", .dim)] : []
+    let wasTaken = wire.notes.contains { $0.kind == .earlierRival }
+    if wire.arrivalRank == 1 && !wasTaken { return [StyledText("1st", role, .bold)] }
+    return fan.isLate && wire.arrivalRank == nil ? [StyledText("slow", .dim)] : []
   }
 
   /// - Parameters:

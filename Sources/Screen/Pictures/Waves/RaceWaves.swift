@@ -17,6 +17,7 @@ struct RaceWaves {
       var wave = all[position]
       let number = request?.number(of: wave)
       if let request { wave.fans = Self.fans(of: request, in: wave, ownEvents: &ownEvents) }
+      if hidesOthers { wave.notesBefore.removeAll { [.earlierRival, .commit, .answer].contains($0.kind) } }
       var columns: [WaveColumn] = []
       var freeWidth = style.width
       for candidate in WaveColumn.columns(of: wave, at: position) {

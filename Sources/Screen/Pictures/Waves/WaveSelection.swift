@@ -9,6 +9,8 @@ struct WaveSelection {
     /// Whether the headline or a lesson refers to a message.
     let isSubject: (MessageView) -> Bool
     var selectedMessage: Int?
+    /// Whether a fan in flight will come too late to matter.
+    var isMoot: (Fan) -> Bool = { _ in false }
     /// The request that the headline is about.
     var request: RequestDelays?
     var isPlaying: Bool = false
@@ -51,7 +53,7 @@ struct WaveSelection {
     let unfinished = pending.filter { $0.fan?.isBookkeeping == false && $0.fan?.has(.inFlight) == true }
     let moving = unfinished.filter { $0.fan?.isOvertaken(in: waves) == false }
     let news = moving.filter { $0.fan?.isCommitIndex == false }
-    let justSent = news.filter { $0.fan?.first.sentIn ?? 0 > priorities.stepStart }
+    let justSent = news.filter { $0.fan?.first.sentIn ?? 0 > priorities.stepStart && $0.fan.map(priorities.isMoot) == false }
     // What follows a request's commit says less than the way there.
     add(justSent.filter { $0.fan?.first.content.value != priorities.request?.label }.sorted { $0.isOpening && !$1.isOpening })
     add(moving.filter { $0.fan?.isCommitIndex == true && $0.fan?.first.sentIn == priorities.request?.commitEvent })
@@ -192,6 +194,17 @@ extension Fan {
   /// Whether the fan has reached some nodes, and their replies have arrived without waiting for the others.
   func isOvertaken(in waves: [Wave]) -> Bool {
     has(.received) && waves.contains { wave in wave.fans.contains { $0.has(.received) && causes($0) } }
+  }
+
+  /// Whether the fan's votes can no longer decide their index.
+  func isMoot(in view: ClusterView) -> Bool {
+    let content = first.content
+    guard kind == .fastVote, has(.inFlight), !content.isCopy, view.isComplete else { return false }
+    // A refusal without an index asks for the value.
+    if content.isRefusal { return !content.detail.isEmpty }
+    guard let index = content.index else { return false }
+    let votes = view.tallies.first { $0.purpose == .fastTrack && $0.indexes == index...index }
+    return votes.map { $0.outcome != .open || $0.isSpent || $0.options.contains { $0.hasLost } } ?? false
   }
 
   fileprivate var hasArrived: Bool { wires.allSatisfy { $0.message.status == .received } }

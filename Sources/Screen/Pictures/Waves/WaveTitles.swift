@@ -48,7 +48,10 @@ struct WaveTitles {
   private static func serves(_ fan: Fan, _ request: RequestDelays) -> Bool {
     if request.waited(for: fan) { return true }
     let isElection = fan.first.content.purpose == .election
-    return !isElection && fan.first.sentIn >= request.event && !isAboutOtherValues(fan, than: request)
+    let content = fan.first.content
+    let appendsOtherValue = fan.kind == .append && content.entryCount == 1 && content.value != request.label && content.value != "no-op"
+    if isElection || appendsOtherValue { return false }
+    return fan.first.sentIn >= request.event && !isAboutOtherValues(fan, than: request)
   }
 
   static func isAboutOtherValues(_ fan: Fan, than request: RequestDelays) -> Bool {

@@ -72,19 +72,10 @@ struct WavesDrawing {
     }
   }
 
-  /// Whether a fan's votes can no longer decide their index.
-  private func isMoot(_ fan: Fan) -> Bool {
-    let content = fan.first.content
-    guard fan.kind == .fastVote, fan.has(.inFlight), !content.isCopy, view.isComplete, let index = content.index else { return false }
-    if content.isRefusal { return true }
-    let votes = view.tallies.first { $0.purpose == .fastTrack && $0.indexes == index...index }
-    return votes.map { $0.outcome != .open || $0.isSpent || $0.options.contains { $0.hasLost } } ?? false
-  }
-
   /// Whether a fan had arrived before the last step, or will change nothing. A text may be about any of them.
   private func isHistory(_ fan: Fan) -> Bool {
     guard look.stepStart != .max, !look.hasText, !look.isPlaying, !fan.has(.held) else { return false }
-    if isMoot(fan) { return true }
+    if fan.isMoot(in: view) { return true }
     let isUnderWay = fan.has(.inFlight) && !fan.isOvertaken(in: view.waves)
     return !isUnderWay && !fan.continues(after: look.stepStart) && toldRequest?.waited(for: fan) != true
   }

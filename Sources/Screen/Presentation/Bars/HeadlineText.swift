@@ -69,7 +69,7 @@ struct HeadlineText {
 
 extension HeadlineText {
   init(_ context: RenderContext) {
-    let start: Headline = Headline(
+    let start = Headline(
       .neutral, context.ui.title.map { $0.last?.isPunctuation == true ? $0 : $0 + "." } ?? "This is the start of the run.")
     headline = context.headline ?? start
     advice = context.ui.showsKeyHints ? Self.advice(context) : ""

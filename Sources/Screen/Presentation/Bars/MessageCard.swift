@@ -37,6 +37,10 @@ struct MessageCard {
     text.append(context.ui.names.name(of: message.content.kind) + "  ", .dim)
     if message.status != .inFlight { text.append(message.status.word + "  ", .warning) }
     let summary = [message.content.value, message.content.detail].filter { !$0.isEmpty }.joined(separator: ", ")
-    return text + StyledText(context.source.run?.details(ofMessage: message.number)?.text ?? summary)
+    text.append(context.source.run?.details(ofMessage: message.number)?.text ?? summary, .text)
+    // The board draws a proposal and its proposer's vote as one arrow.
+    let companions = view.messages.filter { $0.sentIn == message.sentIn && $0.from == message.from && $0.to == message.to }
+    let hasVote = message.content.kind == .fastProposal && companions.contains { $0.content.kind == .fastVote }
+    return hasVote ? text + StyledText("  without its vote", .dim) : text
   }
 }

@@ -30,8 +30,7 @@ struct RenderContext: Sendable {
     var layout: ScreenLayout?
     /// Whether the component being drawn has the focus.
     var isFocused = false
-    /// Whether presenter mode is on.
-    var isPresented = false
+    var viewer: ViewerTraits = .user
     /// False on a talk's slide and in an exported picture.
     var showsKeyHints: Bool = true
     /// Whether messages move between events.

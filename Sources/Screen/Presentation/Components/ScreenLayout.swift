@@ -15,10 +15,10 @@ struct ScreenLayout: Hashable, Sendable {
     /// Shows the only pane of a source that has just one, at any size.
     case single
 
-    init(_ size: Size, isPresenting: Bool) {
+    init(_ size: Size, prefersLargePictures: Bool) {
       if !size.holds(Size(width: 80, height: 24)) {
         self = .tiny
-      } else if isPresenting {
+      } else if prefersLargePictures {
         self = .stage
       } else if size.holds(Size(width: 160, height: 44)) {
         self = .wide

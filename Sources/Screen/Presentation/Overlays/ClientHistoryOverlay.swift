@@ -11,7 +11,7 @@ struct ClientHistoryOverlay: TextDialog {
       KeyHintSpec(.start, .end, label: "ends", help: "Go to the start or the end of the history.", place: .bar),
       KeyHintSpec(.choose, label: "all/highlighted", help: "Show all operations, or only those that cannot be linearized."),
     ] + KeyHintSpec.close(openedBy: .clientHistory)
-  static let openingKey: OpeningKey = OpeningKey(
+  static let openingKey = OpeningKey(
     [.character("U")], .clientHistory, .view, "clients", "Show the clients' operations on a timeline."
   ) {
     $0.refusal(of: .clientHistory) ?? screenActions($0)

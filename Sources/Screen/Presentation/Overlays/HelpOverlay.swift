@@ -59,13 +59,15 @@ struct HelpOverlay: SearchableList {
   var keyHints: [KeyHintSpec] {
     let enter =
       switch selection?.part {
-      case .actions?: "run"
+      case .actions?: selection?.opensPrompt == true ? "fill in" : "run"
       case .lessons?: "open"
       default: "close"
       }
     if let typing = filter.keyHints(enter: enter) { return typing }
     var keyHints = Self.allKeyHints
+    keyHints[1].label = enter
     if selection?.part != .actions { keyHints[1] = KeyHintSpec(.choose, label: enter, place: .help) }
+    if selection?.part == .glossary, let tab = keyHints.firstIndex(where: { $0.actions == [.nextPane] }) { keyHints[tab].label = "actions" }
     if !relatedTerms.isEmpty { keyHints.insert(KeyHintSpec(fixed: "1-9", label: "related term"), at: 1) }
     return dialog == nil ? keyHints : keyHints.filter { $0.actions != [.nextPane] }
   }

@@ -70,6 +70,12 @@ struct HelpRow: Sendable {
     }
   }
 
+  /// Whether Enter leaves a prompt to fill in.
+  var opensPrompt: Bool {
+    guard case .push(let dialog)? = screenActions.last else { return false }
+    return dialog.unwrapped(as: PromptOverlay.self) != nil
+  }
+
   /// The row as it applies to the nodes that a search mentions. Nil if it would act on another node.
   func applied(to nodes: [NodeID]) -> HelpRow? {
     if case .atSelection = kind { return nil }

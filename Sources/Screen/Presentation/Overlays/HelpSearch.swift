@@ -105,7 +105,7 @@ extension HelpSearch {
     "kill-leader": "crash down stop fail dead die fault failover",
     "restart": "up online bring back server follower",
     "propose": "write send client request commit entry",
-    "read": "query client",
+    "read": "query client value",
     "contend": "collide collision conflict compete contention concurrent simultaneous clash loser",
     "campaign": "election leader vote candidate",
     "fast-switch": "switch toggle slow mode commit",

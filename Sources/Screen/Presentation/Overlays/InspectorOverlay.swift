@@ -30,7 +30,9 @@ struct InspectorOverlay: ListDialog {
     guard let receiver = message.flatMap({ context.source.run?.details(ofMessage: $0)?.to }) else {
       return [.open(InspectorOverlay(node: context.ui.selectedNode))]
     }
-    return [.select(receiver), .open(InspectorOverlay(node: receiver))]
+    var inspector = InspectorOverlay(node: receiver)
+    inspector.ignoredSelection = context.ui.selectedNode
+    return [.open(inspector)]
   }
 
   private static let roomySize = Size(width: 72, height: 12)
@@ -40,6 +42,8 @@ struct InspectorOverlay: ListDialog {
   /// A message in flight to show with its receiver, in place of the selection.
   private let message: Int?
   private var node: NodeID?
+  /// A message's receiver is shown until the selection moves away from this node.
+  private var ignoredSelection: NodeID?
   /// The name of the selected field, which keeps the selection while other rows come and go.
   private var watched: String?
   private var now: Reading?
@@ -92,8 +96,10 @@ struct InspectorOverlay: ListDialog {
   private mutating func read(_ context: RenderContext) {
     let source = context.source
     let place = source.bookmark
+    if ignoredSelection != context.ui.selectedNode { ignoredSelection = nil }
     // A trace's selection moves to the node of each event, and the inspector must not.
-    let node = source.traits.isSimulated && message == nil ? context.ui.selectedNode : node ?? context.ui.selectedNode
+    let followsSelection = source.traits.isSimulated && message == nil && ignoredSelection == nil
+    let node = followsSelection ? context.ui.selectedNode : node ?? context.ui.selectedNode
     let last = now?.place == place ? earlier?.place : now?.place
     let lastEvent = last.flatMap { $0.branch == place.branch && $0.event < place.event ? $0.event : nil }
     let start = Bookmark(branch: place.branch, event: max(context.stepStart ?? lastEvent ?? place.event - 1, 0))
@@ -129,6 +135,7 @@ struct InspectorOverlay: ListDialog {
     let next = nodes[(position + steps + nodes.count) % nodes.count]
     var turned = self
     turned.node = next
+    turned.ignoredSelection = nil
     return [.select(next), .open(turned)]
   }
 

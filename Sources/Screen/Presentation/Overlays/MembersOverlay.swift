@@ -1,3 +1,4 @@
+import ClusterView
 import Raft
 import RaftSession
 import RaftSimulation
@@ -23,7 +24,8 @@ struct MembersOverlay: ChoiceList {
     let next = (1...NodeID(ClusterSettings.nodeCountMax)).first { !ids.contains($0) }
     choices = [(.transfer(.id(node), nil), "transfer leadership to S\(node)")]
     if let next { choices += [(.add(next, nil), "add S\(next) as a voter"), (.learner(next, nil), "add S\(next) as a learner")] }
-    choices += [(.add(node, nil), "make S\(node) a voter"), (.remove(node, nil), "remove S\(node) from the cluster")]
+    if context.cluster.voters?.contains(node) != true { choices.append((.add(node, nil), "make S\(node) a voter")) }
+    choices.append((.remove(node, nil), "remove S\(node) from the cluster"))
     if let next {
       let both = [MemberChange(kind: .add, node: next), MemberChange(kind: .remove, node: node)]
       choices += [

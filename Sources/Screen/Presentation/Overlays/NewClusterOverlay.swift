@@ -30,11 +30,13 @@ struct NewClusterOverlay: FormDialog {
       title: "Direct", choices: [("off", ""), ("on", "direct")], help: "With direct commits, a proposer counts the answers itself.",
       needsFastTrack: true),
     Field(
-      title: "Rules", choices: [("paper", ""), ("tuned", "tuned")], help: "The fast track as published, or as real nodes run it.",
+      title: "Rules", choices: [("paper", ""), ("tuned", "tuned"), ("recommended", "recommended")],
+      help: "Real nodes run recommended, which includes tuned and direct.",
       needsFastTrack: true),
   ]
   private static let nodesField: Int = 0
   private static let protocolField: Int = 1
+  private static let rulesField: Int = 3
   private static let titleColumns: Int = 11
 
   /// The position of the choice in each field.
@@ -46,6 +48,7 @@ struct NewClusterOverlay: FormDialog {
   init(like settings: ClusterSettings) {
     let switches = [!settings.fastPath, settings.options[.direct], settings.options.isTuned]
     chosen = [min(max(settings.nodeCount, 1), ClusterSettings.nodeCountMax) - 1] + switches.map { $0 ? 1 : 0 }
+    if settings.options.isRecommended { chosen[Self.rulesField] = Self.fields[Self.rulesField].choices.count - 1 }
   }
 
   /// The positions of the fields that apply to the chosen protocol. They come first.

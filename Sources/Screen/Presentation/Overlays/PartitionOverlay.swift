@@ -13,7 +13,7 @@ struct PartitionOverlay: NodePrompt {
     KeyHintSpec(fixed: "|", label: "next side"),
     KeyHintSpec(fixed: "Esc", label: "cancel"),
   ]
-  static let openingKey: OpeningKey = OpeningKey(
+  static let openingKey = OpeningKey(
     [.character("|")], .partition, .network, "partition",
     HelpText("Partition the network", "Press Enter to put the leader in a minority, or type node numbers to choose the sides.")
   ) { context, run in opening(for: run, selectedNode: context.ui.selectedNode) }

@@ -20,7 +20,7 @@ struct RecoveryOverlay: TextDialog {
   ) { context, run in
     if let refusal = context.refusal(of: .recovery) { return refusal }
     // A lesson or a talk must not give away what comes later.
-    let mayLookAhead = !context.ui.isInExercise && context.ui.stage == nil && !context.ui.isPresented
+    let mayLookAhead = !context.ui.isInExercise && context.ui.stage == nil && context.ui.viewer.looksAhead
     if mayLookAhead, let later = run.comingRecovery {
       return [
         .pause, .seek(later.cursor), .inform("Went to the recovery in event \(later.cursor)."), .open(RecoveryOverlay(latestIn: later)),

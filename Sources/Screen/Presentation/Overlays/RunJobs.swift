@@ -21,12 +21,12 @@ struct OpenJob: Job {
   let name: String = "opening"
   @Boxed var runner: ScenarioRunner
 
-  var progressText: String { "Opening \(runner.file): \(runner.run.cursor) events" }
+  var progressText: String { "Opening \(runner.file): \(runner.eventCount) events" }
 
   mutating func advance() -> [ScreenAction]? {
-    let end = runner.run.cursor + LongCommand.eventsPerPiece
-    while runner.run.cursor < end {
-      if runner.advance() != nil { return [.finishOpening(_runner)] }
+    let end = runner.eventCount + LongCommand.eventsPerPiece
+    while runner.eventCount < end {
+      if runner.advanceByPiece() != nil { return [.finishOpening(_runner)] }
     }
     return nil
   }

@@ -10,7 +10,7 @@ struct StagingOverlay: NodePrompt {
     KeyHintSpec(fixed: "Enter", label: "go"), KeyHintSpec(fixed: "1-9", label: "add or remove a node"),
     KeyHintSpec(fixed: "Esc", label: "cancel"),
   ]
-  static let openingKey: OpeningKey = OpeningKey(
+  static let openingKey = OpeningKey(
     [.character("&")], .campaignWith, .cluster, "elect with", .about { "Hold an election at \($0), with only the voters that you choose" }
   ) { context, run in
     let candidate = context.ui.selectedNode
@@ -47,6 +47,7 @@ struct StagingOverlay: NodePrompt {
       line.append(link: box, to: .node(other))
       line.cells.append(StyledText(" "))
     }
+    if editor.chosen.isEmpty { line.cells.append(StyledText("[none]", NodeEditor.chosenStyle)) }
     return line
   }
 }

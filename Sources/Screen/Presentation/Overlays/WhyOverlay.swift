@@ -13,7 +13,7 @@ struct WhyOverlay: ListDialog {
   static let place = "the explanation"
   static let allKeyHints =
     [
-      KeyHintSpec.rows("lines", place: .frame), KeyHintSpec(.choose, label: "go to cause"),
+      KeyHintSpec.rows("lines", place: .frame), KeyHintSpec(.choose, label: "last cause"),
       KeyHintSpec(fixed: "1-9", label: "cause by number", place: .frame),
     ] + KeyHintSpec.view(openedBy: .why)
   static let openingKey = OpeningKey(

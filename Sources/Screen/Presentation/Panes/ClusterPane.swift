@@ -59,7 +59,7 @@ extension ClusterLook {
   fileprivate init(_ ui: RenderContext.UIState) {
     self.init(selectedNode: ui.selectedNode, highlights: ui.highlights, stage: ui.stage)
     isPlaying = ui.isPlaying
-    if ui.isPresented { keepsChoices = true }
+    if ui.viewer.keepsChoices { keepsChoices = true }
     stepStart = ui.changesStart
     lastIndex = ui.scrolledIndex
     if ui.marksMessage { selectedMessage = ui.selectedMessage }

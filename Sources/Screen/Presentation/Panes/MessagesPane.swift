@@ -176,7 +176,7 @@ extension SequenceDrawing {
   init(_ context: RenderContext) {
     self.init(view: context.cluster, enlargeKey: context.keys.name(of: .enlarge), nameOfKind: context.ui.names.name(of:))
     prefersNames = context.ui.prefersNames
-    isTechnical = !context.ui.isPresented
+    isTechnical = context.ui.viewer.showsMessageDetails
     time = context.ui.time
     highlights = context.ui.highlights
   }

@@ -128,7 +128,7 @@ struct ResultsPane: PaneContent {
       canvas.hit(rect, .pane(.results))
       return canvas.place(scene.picture, in: rect)
     }
-    if view.results.isEmpty && context.ui.isPresented { return }
+    if view.results.isEmpty && !context.ui.viewer.showsSuggestions { return }
     let room = Self.room(in: rect, context)
     let drawing = ResultsDrawing(view.results, size: room.size, glyphs: canvas.glyphs)
     let legend = view.results.isEmpty ? [] : drawing.legend
@@ -183,7 +183,7 @@ struct ResultsPane: PaneContent {
     drawTitle(drawing.title, [], in: rect, on: &canvas, context)
     var room = Self.room(in: rect, context)
     var texts = Self.footer(of: drawing.sentences, in: room.size)
-    if !context.ui.isPresented, summary.slowest != nil, let last = texts.popLast() {
+    if context.ui.viewer.showsSuggestions, summary.slowest != nil, let last = texts.popLast() {
       let place = context.ui.isFocused ? "" : " in this pane"
       let hint = StyledText("\(context.keys.name(of: .choose))\(place) follows the slowest", .dim)
       texts.append(StyledText.joining([last, hint], within: room.width, canvas.glyphs))

@@ -55,10 +55,10 @@ extension ClusterScreen {
   private mutating func frameInput(size: Size, glyphs: GlyphSet) -> FrameInput {
     let shown = isCovered ? session : session.beforeMotion
     let source = shown.source
-    let isPresenting = shown.presenter.isOn
+    let prefersLargePictures = shown.presenter.viewer.prefersLargePictures
     let indexes = shownIndexes(
       width: panes.focus.pane == .logs ? size.width : ScreenLayout.logsWidthMax(in: size), lastIndex: source.lastIndex)
-    let isOverview = allowsOverview && ScreenLayout.Kind(size, isPresenting: isPresenting) == .compact
+    let isOverview = allowsOverview && ScreenLayout.Kind(size, prefersLargePictures: prefersLargePictures) == .compact
     let viewModel = cache.updateViewModel(
       of: source, names: shown.names, followed: shown.followed, indexes: indexes, overviewWidth: isOverview ? size.width : nil)
     var context = context(of: shown, viewModel)

@@ -37,6 +37,8 @@ extension ClusterScreen {
     if case .mouse(let event) = key, case .release = event.action { return handle(event) }
     session.playback.motion = nil
     input.refusal = nil
+    // A long error covers the line above its own, so it lasts only until the next key.
+    if key.isTyped && stack.isEmpty && session.notice?.kind == .problem { session.notice = nil }
     if !isCovered, let actions = panes.leaveWelcome(by: key, in: session) { return perform(actions) }
     switch key {
     case .mouse(let event): handle(event)
@@ -83,6 +85,8 @@ extension ClusterScreen {
     if stack[top].takesCounts && input.number.append(key) { return [] }
     let action = meant ?? keyMap.action(for: key, among: stack[top].keyHints)
     guard let press = takePress(of: key, as: action) else { return [] }
+    let runsFromHelp = key == .enter && stack[top].unwrapped(as: HelpOverlay.self) != nil
+    if runsFromHelp { panes.focus.showsWelcome = false }
     let context = context()
     if let actions = stack[top].handle(press, context) { return actions }
     if action == .help { return [ActionList(self).help()] }

@@ -66,7 +66,8 @@ extension ClusterScreen {
   private var surroundings: Playback.Surroundings {
     let turnsPages = reader != nil && session.playback.autoplay.isRunning
     return Playback.Surroundings(
-      keys: keyMap, hasOverlay: turnsPages ? hasDialogOrView : isCovered, hasLesson: reader != nil, showsCountdown: session.presenter.isOn)
+      keys: keyMap, hasOverlay: turnsPages ? hasDialogOrView : isCovered, hasLesson: reader != nil,
+      showsCountdown: session.presenter.viewer.showsPressedKeys)
   }
 
   private mutating func finishWork(at position: Int) {

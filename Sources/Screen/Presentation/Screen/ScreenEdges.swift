@@ -48,7 +48,7 @@ struct ScreenEdges {
       return canvas.drawKeyBar(hints, last: help, in: layout.hints)
     }
     if screen.talk?.showsKeys(in: shown) == false { return }
-    if shown.presenter.isOn {
+    if shown.presenter.viewer.showsPressedKeys {
       shown.presenter.draw(in: layout.hints, on: &canvas, shown.playback.autoplay)
     } else if let letter = screen.input.pendingLetter {
       canvas.drawKeyBar(letter.keyHints, in: layout.hints)

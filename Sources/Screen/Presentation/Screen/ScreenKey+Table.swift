@@ -204,7 +204,7 @@ extension ScreenKey {
     .once { $0.dispatch(ActionList($0).help()) },
     KeyBinding(
       [.character("q"), .escape], .leave, .program, "quit",
-      HelpText("Close the current view", "On the main screen, quit (except with Esc). Asks first if there are unsaved changes.")
+      HelpText("Close the current view", "If none is open, quit (except with Esc). Asks first if there are unsaved changes.")
     )
     .performing { $0.perform($0.panes.leave(by: $1.key, isStillClosing: $0.input.keyFromDialog != nil, in: $0.session)) },
     KeyBinding([.character("Q"), .control("c")], .quit, .program, "quit", "Quit without asking.")

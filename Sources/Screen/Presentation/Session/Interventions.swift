@@ -29,17 +29,26 @@ struct Interventions {
     return whileRunning(.open(prompt), "is down and cannot serve a read")
   }
 
-  /// Starts an election at the selected node.
-  var campaign: [ScreenAction] { whileRunning(.apply(.campaign(selectedNode)), "is down and cannot start an election") }
+  /// The selected node or, if it is down and the user has named none, the first running follower.
+  var candidate: NodeID {
+    guard namedNodes.isEmpty && !isRunning(selectedNode) else { return selectedNode }
+    return run.runningFollowers.first ?? selectedNode
+  }
+
+  /// The selected node or, if it is running and the user has named none, the first that is down.
+  var nodeToRestart: NodeID {
+    guard namedNodes.isEmpty && isRunning(selectedNode) else { return selectedNode }
+    return run.nodeIDs.first { !isRunning($0) } ?? selectedNode
+  }
+
+  var campaign: [ScreenAction] {
+    [isRunning(candidate) ? .apply(.campaign(candidate)) : refusal(at: candidate, "is down and cannot start an election")]
+  }
 
   var crash: [ScreenAction] { whileRunning(.apply(.crash(selectedNode, .now)), "is already down") }
 
-  /// Restarts the selected node. If that one is running and exactly one node is down, restarts the crashed node instead, unless the user
-  /// has named a node.
   var restart: [ScreenAction] {
-    guard isRunning(selectedNode) else { return [.apply(.restart(selectedNode))] }
-    let down = run.nodeIDs.filter { !isRunning($0) }
-    if namedNodes.isEmpty && down.count == 1 { return [.apply(.restart(down[0]))] }
+    guard isRunning(nodeToRestart) else { return [.apply(.restart(nodeToRestart))] }
     return [.problem("\(nodeName(selectedNode)) is already running. Press \(keyText(of: .crash, at: selectedNode)) to crash it.")]
   }
 

@@ -32,6 +32,8 @@ struct Presenter: Hashable, Sendable {
   ]
   private static let hintSeparator: String = "  "
 
+  var viewer: ViewerTraits { isOn ? .audience : .user }
+
   static func greeting(in session: Session, hasTalk: Bool) -> ScreenAction {
     if hasTalk, let warning = session.script?.warnings.first { return .problem("Line \(warning.line): \(warning.message).") }
     // The web page has buttons for a talk, and its reader may have no keyboard.

@@ -66,7 +66,7 @@ struct Session: Sendable {
 
   /// An audience is not shown the commands behind the keys.
   var shownNotice: Notice? {
-    presenter.isOn && notice?.kind == .command ? standingNotice : notice ?? standingNotice
+    !presenter.viewer.echoesCommands && notice?.kind == .command ? standingNotice : notice ?? standingNotice
   }
 
   /// The session as it is drawn: while a step is animated, with the run as it was before the step.
@@ -119,7 +119,7 @@ struct Session: Sendable {
     context.ui.prefersNames = preferences.messageNames != nil
     context.ui.title = title
     context.ui.savedRunName = preferences.savedRunName
-    context.ui.isPresented = presenter.isOn
+    context.ui.viewer = presenter.viewer
     context.ui.isPlaying = playback.isRunning || playback.autoplay.isOn
     context.ui.isAnimated = playback.isAnimated
     context.ui.restProgress = playback.scene(at: source.bookmark)?.restProgress ?? 1

@@ -169,7 +169,7 @@ struct NodeRunner {
   ) -> Message {
     let entries = through > behind ? Array(log.entries[(behind + 1 - log.first)...(through - log.first)]) : []
     let isFast = raft.replica.config.enableFastPath
-    var message: Message = Message(
+    var message = Message(
       kind: .append, to: raft.replica.id, from: from, term: Term(term), logTerm: log.term(at: behind) ?? 0, index: LogIndex(behind),
       entries: entries, commit: LogIndex(commit), fastCommit: isFast ? LogIndex(fast) : 0, fastPath: isFast)
     message.acceptsVotesByID = raft.replica.config.votesByContentID

@@ -26,7 +26,7 @@ struct RejectionEffects: Sendable {
     // Index 1 holds the first leader's no-op, so nothing is proposed there.
     for index in stride(from: 2, through: min(Int(replica.log.lastIndex), ExplorationBounds.numberMax), by: 1) {
       for value in 0..<Self.valueCount {
-        let entry: Entry = Entry(
+        let entry = Entry(
           index: LogIndex(index), content: Content.value(value, index: index, nodeCount: nodeCount), data: Content.data(value, index))
         guard let rejection: Message = Self.rejection(of: entry, by: node.raft),
           let isCommitted: Bool = Self.conclusion(from: rejection, about: entry, config: replica.config, broken: broken)
@@ -38,7 +38,7 @@ struct RejectionEffects: Sendable {
 
   private static func rejection(of entry: Entry, by node: RawNode<MemoryStorage>) -> Message? {
     var node: RawNode<MemoryStorage> = node
-    var proposal: Message = Message(
+    var proposal = Message(
       kind: .fastProposal, to: node.replica.id, from: entry.content.node, index: entry.index, entries: [entry], fastPath: true)
     proposal.acceptsVotesByID = node.replica.config.votesByContentID
     try? node.step(proposal)

@@ -54,7 +54,7 @@ extension ShardFile {
   }
 
   mutating func next<Number: BinaryInteger>(_ type: Number.Type = Number.self) throws -> Number {
-    guard let value: UInt64 = try? Varint.read(from: bytes, at: &position, end: bytes.count), let number: Number = Number(exactly: value)
+    guard let value: UInt64 = try? Varint.read(from: bytes, at: &position, end: bytes.count), let number = Number(exactly: value)
     else { throw damaged }
     return number
   }

@@ -87,7 +87,7 @@ package struct MemberParameter: InputParameter {
   fileprivate let kind: MemberChange.Kind
 
   package var usage: String { "NODE" }
-  package var words: [WordKind] { [.node] }
+  package var words: [WordKind] { [kind == .add ? .nonvoter : .node] }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> NodeID { try reader.nodeID() }
   package func text(_ written: NodeID) -> String { "\(written)" }

@@ -62,6 +62,8 @@ package indirect enum WordKind: Hashable, Sendable {
   case clauses([Clause])
   case node
   case nodeOrAll
+  /// A node that is not a voter, or the next unused ID.
+  case nonvoter
   case value
   case key
   case message

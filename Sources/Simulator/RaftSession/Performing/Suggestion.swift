@@ -35,6 +35,7 @@ extension Run {
     switch kind {
     case .node: return nodeCandidates()
     case .nodeOrAll: return nodeCandidates() + [Suggestion(text: "all", help: "every node")]
+    case .nonvoter: return nonvoterCandidates()
     case .value: return [Suggestion(text: suggestedValue, help: "a value that is not used yet")]
     case .key: return cluster.nodes.first?.application.pairs.map { Suggestion(text: $0.key, help: "holds \($0.value)") } ?? []
     case .message: return messageCandidates(describe)
@@ -51,6 +52,13 @@ extension Run {
       Suggestion(text: "\(node.id)", help: node.isAlive ? node.raft?.replica.role.word ?? "" : "down")
     }
     return nodes + [Suggestion(text: "leader", help: cluster.leader.map(nodeName) ?? "there is no leader")]
+  }
+
+  private func nonvoterCandidates() -> [Suggestion] {
+    let voters = cluster.leader.flatMap(cluster.node)?.confState.voters ?? cluster.initialConfState.voters
+    let existing = cluster.nodes.filter { !voters.contains($0.id) }.map { Suggestion(text: "\($0.id)", help: "not a voter") }
+    let unused = (1...NodeID(ClusterSettings.nodeCountMax)).filter { cluster.node($0) == nil }
+    return existing + unused.prefix(1).map { Suggestion(text: "\($0)", help: "a new node") }
   }
 
   private func messageCandidates(_ describe: (Message) -> String) -> [Suggestion] {

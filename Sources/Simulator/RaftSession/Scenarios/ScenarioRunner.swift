@@ -14,6 +14,8 @@ public struct ScenarioRunner: Sendable {
 
   private let expectedViolations: Set<String>
   private var next = 0
+  /// The next step, if a part of it has been run.
+  private var unfinished: LongCommand?
   private var expectationCount = 0
   /// The number of events after each step that has been run.
   private var eventCounts: [Int] = []
@@ -61,6 +63,19 @@ public struct ScenarioRunner: Sendable {
     return (failure ?? run.reasonToStop(expectedViolations: expectedViolations)).map { fail(step, $0) }
   }
 
+  /// Like ``advance()``, but runs only a piece of a long step.
+  package mutating func advanceByPiece() -> ScenarioOutcome? {
+    guard outcome == nil, next < scenario.steps.count else { return advance() }
+    // A command that cannot start fails again in `advance`, which reports it.
+    if unfinished == nil { unfinished = try? LongCommand(scenario.steps[next].command, in: run) }
+    unfinished?.advance()
+    let hasMore = unfinished != nil && unfinished?.outcome == nil
+    return hasMore ? nil : advance()
+  }
+
+  /// Includes the events of a step that is under way.
+  package var eventCount: Int { unfinished?.run.cursor ?? run.cursor }
+
   /// Nil unless the scenario has passed.
   package var script: ScenarioScript? {
     guard case .passed? = outcome else { return nil }
@@ -78,13 +93,19 @@ public struct ScenarioRunner: Sendable {
 
   private mutating func perform(_ step: Scenario.Step) -> String? {
     do throws(CommandFailure) {
-      let result = try run.perform(step.command)
+      let result = try finish(step.command)
       if step.command.expectation != nil { expectationCount += 1 }
       if let note = result.note, result.eventCount == 0 { output.append("  \(note)") }
       return nil
     } catch {
       return error.message
     }
+  }
+
+  private mutating func finish(_ command: Command) throws(CommandFailure) -> PerformResult {
+    guard let work = unfinished.take(), let outcome = work.outcome else { return try run.perform(command) }
+    run = work.run
+    return try outcome.get()
   }
 
   /// Writes a description of each event from `first` through the cursor. Events are processed in batches, because event records that are no

@@ -232,7 +232,7 @@ extension ClusterOption {
     read: { _, settings throws(CommandSyntaxError) in settings.adoptRecommended() },
     text: { _ in nil })
 
-  fileprivate static let seed: ClusterOption = ClusterOption(
+  fileprivate static let seed = ClusterOption(
     name: "seed", usage: "seed=NUMBER", help: "The seed for all random choices. Default: \(ClusterSettings().seed).",
     read: { reader, settings throws(CommandSyntaxError) in
       guard let seed = reader.keyword.flatMap({ UInt64.parse(grouped: $0) }) else {
@@ -243,7 +243,7 @@ extension ClusterOption {
     },
     text: { "seed=\($0.seed)" })
 
-  fileprivate static let recordedIDs: ClusterOption = ClusterOption(
+  fileprivate static let recordedIDs = ClusterOption(
     name: "ids", usage: "ids=ID,…", help: "The IDs of recorded nodes, if they are not numbered from 1.",
     read: { reader, settings throws(CommandSyntaxError) in
       repeat { settings.recordedIDs.append(try reader.nodeID()) } while reader.keyword.flatMap({ UInt64($0) }) != nil
@@ -279,7 +279,7 @@ extension ClusterOption {
       return latencies.isEmpty ? nil : "round-trips=" + latencies.map { "\(2 * $0)" }.joined(separator: ",")
     })
 
-  fileprivate static let mutants: ClusterOption = ClusterOption(
+  fileprivate static let mutants = ClusterOption(
     name: "break", usage: "break=RULE,…", help: "Switches safety rules off, such as `M8`.",
     read: { reader, settings throws(CommandSyntaxError) in
       while let mutant: Mutant = reader.keyword.flatMap(Mutant.named) {

@@ -19,7 +19,7 @@ public enum NodeSelector: Hashable, Sendable, CustomStringConvertible {
     case "follower": self = .follower
     default:
       let prefix: String = ["server", "node", "s", "n"].first { keyword.hasPrefix($0) } ?? ""
-      guard let id: NodeID = NodeID(keyword.dropFirst(prefix.count)), (1...ClusterSettings.nodeIDMax).contains(id) else {
+      guard let id = NodeID(keyword.dropFirst(prefix.count)), (1...ClusterSettings.nodeIDMax).contains(id) else {
         return nil
       }
       self = .id(id)

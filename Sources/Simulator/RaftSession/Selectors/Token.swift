@@ -118,7 +118,7 @@ extension Token {
         result.append(escaped)
         rest.removeFirst()
       } else if rest.starts(with: "u{".unicodeScalars), let end: Int = rest.prefix(9).firstIndex(of: "}"),
-        let code: UInt32 = UInt32(string(rest[rest.startIndex + 2..<end]), radix: 16), let escaped: Unicode.Scalar = Unicode.Scalar(code)
+        let code = UInt32(string(rest[rest.startIndex + 2..<end]), radix: 16), let escaped = Unicode.Scalar(code)
       {
         result.append(escaped)
         rest = rest[(end + 1)...]

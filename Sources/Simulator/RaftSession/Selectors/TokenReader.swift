@@ -308,7 +308,7 @@ extension TokenReader {
     for offset in 0..<3 {
       guard let word: String = keyword(at: offset) else { return nil }
       text += word + " "
-      if let link: LinkSelector = LinkSelector(keyword: text) { return (link, offset + 1) }
+      if let link = LinkSelector(keyword: text) { return (link, offset + 1) }
     }
     return nil
   }

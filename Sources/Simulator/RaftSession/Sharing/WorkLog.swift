@@ -51,7 +51,7 @@ package struct WorkLog {
   }
 
   /// With an empty network, messages are written by number, so a line does not depend on the state before its input.
-  private static let emptyNetwork: Network = Network(
+  private static let emptyNetwork = Network(
     latency: Latency(randomness: Randomness(seed: 0), baseMicroseconds: 0, jitterMicroseconds: 0))
 
   private static func line(for input: Input) -> String {

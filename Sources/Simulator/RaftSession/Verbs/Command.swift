@@ -101,7 +101,7 @@ extension Command {
     guard let first: Token = words.first else { return nil }
     guard let (verb, arguments) = resolveVerb(in: words) else {
       let typed: String = first.keyword ?? first.text
-      var error: CommandSyntaxError = CommandSyntaxError(
+      var error = CommandSyntaxError(
         "unknown command \(SourceText.excerpt(first.text))", expected: "a command such as propose, crash or expect (see fastraft manual)",
         suggestion: Keyword.suggestion(for: typed, in: Verbs.all.map { $0.name } + ["cluster", "repeat", "given"].filter { $0 != typed }))
       error.isUnknownCommand = true

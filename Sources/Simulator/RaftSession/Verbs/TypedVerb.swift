@@ -64,7 +64,7 @@ extension TypedVerb {
       }
       return Command.Meaning(arguments: parameters.text(arguments), behavior: behavior, request: request?(arguments))
     }
-    let recording: Verb.Recording = Verb.Recording(
+    let recording = Verb.Recording(
       codes: codes, isSpontaneous: isSpontaneous, produces: { held($0) != nil },
       meaning: { input, run in held(input).map { meaning(parameters.words(for: $0, stableIn: run)) } },
       encode: { input, record in

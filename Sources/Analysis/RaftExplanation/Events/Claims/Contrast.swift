@@ -57,7 +57,7 @@ enum Contrast: Hashable, Sendable {
       // settings of the `broken` run.
       let here: [String] = texts(own, broken)
       let there: [String] = texts(other, broken)
-      let divergence: Divergence = Divergence(
+      let divergence = Divergence(
         event: event, here: here.first { !there.contains($0) }, there: zip(there, texts(other, safe)).first { !here.contains($0.0) }?.1)
       if divergence.here != nil || divergence.there != nil { return divergence }
     }

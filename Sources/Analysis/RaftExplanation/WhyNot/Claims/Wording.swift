@@ -41,6 +41,8 @@ struct Wording {
   /// Returns one phrase per claim. If a link is cut or slow in both directions, the two claims are merged into one phrase.
   private func phrases(_ claims: [Claim]) -> [Phrase] {
     claims.compactMap { claim in
+      // A restart brings a leader back as a follower, so it is no fix for a forwarded request.
+      if case .fault(.down(let node)) = claim, claims.contains(where: { Self.isForward($0, to: node) }) { return (node, "is down") }
       if case .fault(.slow(let link, let time, let usual)) = claim,
         claims.contains(.fault(fault: .slow(link.reversed, microseconds: time, usual: usual)))
       {
@@ -52,6 +54,11 @@ struct Wording {
       let fix: String = commands([.reconnect([link, link.reversed])])
       return link.from < link.to ? (nil, "the link between \(nodeNames([link.from, link.to])) is cut (fix: \(fix))") : nil
     }
+  }
+
+  private static func isForward(_ claim: Claim, to node: NodeID) -> Bool {
+    guard case .undeliverable(let item) = claim, item.message.to == node else { return false }
+    return item.message.kind == .propose || item.message.kind == .readIndex
   }
 
   func clause(_ claim: Claim) -> String { Self.clause(phrase(claim)) }

@@ -109,8 +109,8 @@ extension Question {
 
   /// Returns a claim about a message in flight. If the message can't be delivered, also returns a claim for each fault that blocks it.
   func claims(about item: InFlightMessage) -> [Claim] {
-    cluster.network.linkStatus(of: item) == .inFlight
-      ? [.inFlight(message: item)] : [.undeliverable(message: item)] + claims(cluster.faults(stopping: item))
+    if cluster.network.linkStatus(of: item) == .inFlight { return [.inFlight(message: item)] }
+    return [.undeliverable(message: item)] + claims(cluster.faults(stopping: item))
   }
 
   func pendingWrites(of id: NodeID) -> [Claim] {

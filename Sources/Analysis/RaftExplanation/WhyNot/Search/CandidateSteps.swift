@@ -61,7 +61,7 @@ struct CandidateSteps {
       if node.id != receiver, cluster.network.isCut(link) { return [] }
       var before: [UInt64] = effect(cluster)
       return (1...node.waitingWrites.count).compactMap { count in
-        let step: WhyNot.Step = WhyNot.Step(
+        let step = WhyNot.Step(
           link: link, answerTo: node.id == receiver ? nil : receiver, writeCount: count, write: count == 1 ? node.news(inWrite: 0) : nil)
         var next: Cluster = cluster
         guard next.complete(step) else { return nil }

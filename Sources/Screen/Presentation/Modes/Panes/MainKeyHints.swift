@@ -30,6 +30,12 @@ enum MainKeyHints {
     return first + main.filter { !offered.contains($0.actions[0]) }
   }
 
+  /// "stop" is as long as "play", so no hint moves.
+  static func offeringStop(_ hints: [KeyHintSpec], _ context: RenderContext) -> [KeyHintSpec] {
+    guard context.ui.isPlaying else { return hints }
+    return hints.map { $0.actions == [.playPause] ? KeyHintSpec(.playPause, label: "stop") : $0 }
+  }
+
   /// The footer while a message is selected on the board.
   static var besideMessageCard: [KeyHintSpec] {
     main.map { $0.actions == [.nextPane] ? KeyHintSpec(fixed: "Esc", label: "deselect") : $0 }

@@ -37,7 +37,7 @@ struct PanesFrame: ModeFrame {
 
   /// These go in the room that the notice leaves, so that the footer holds still.
   private func drawOccasionalKeys(on canvas: inout Canvas, _ context: RenderContext) {
-    let isFreePlay = !input.session.isReadOnly && !context.ui.isPresented && !input.focus.showsWelcome
+    let isFreePlay = !input.session.isReadOnly && context.ui.viewer.showsSuggestions && !input.focus.showsWelcome
     guard isFreePlay, !input.hasDialog, !plan.layout.lacksNews else { return }
     let noticeWidth = input.session.shownNotice.map { canvas.glyphs.show($0.text).columns } ?? 0
     canvas.writeHintsAtEnd(MainKeyHints.occasional(context), of: plan.layout.notice.columns(noticeWidth + 2))
@@ -50,7 +50,9 @@ struct PanesFrame: ModeFrame {
     let current = order.firstIndex(of: input.focus.pane) ?? 0
     let upcoming = Array(order[current...] + order[..<current])
     let hidden = upcoming.filter { layout[$0].isEmpty && $0 != input.focus.pane && $0 != .lesson }
-    canvas.drawTabs(hidden, on: layout.tabs)
+    // The key may go to a pane that is already shown.
+    let next = upcoming.dropFirst().prefix(1).filter { $0 == .messages && !hidden.contains($0) }
+    canvas.drawTabs(next + hidden, on: layout.tabs)
   }
 
   private var statusLine: StatusLine {

@@ -106,9 +106,9 @@ struct PanesMode: Sendable {
     focus.pane = .messages
   }
 
-  /// Dismisses the welcome. Returns nil if the key is not one of its choices.
+  /// Dismisses the welcome, except for a look at the help. Returns nil if the key is not one of its choices.
   mutating func leaveWelcome(by key: KeyEvent, in session: Session) -> [ScreenAction]? {
-    guard focus.showsWelcome, key.isTyped else { return nil }
+    guard focus.showsWelcome, key.isTyped, session.keys.action(for: key, in: focus.pane) != .help else { return nil }
     focus.showsWelcome = false
     if key == .enter, let path = session.preferences.savedRun { return [.ask(.open(path: path))] }
     return WelcomePanel.command(for: key, keys: session.keys).map { [.lines([$0])] }

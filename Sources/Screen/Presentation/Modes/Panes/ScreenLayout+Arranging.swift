@@ -12,7 +12,7 @@ extension ScreenLayout {
     let focus: Focus
     /// 0 if the source has no results.
     let requestCount: Int
-    let isPresenting: Bool
+    let prefersLargePictures: Bool
     let hasDockedDialog: Bool
     let viewCount: Int
     /// 0 if no view is shown.
@@ -33,7 +33,7 @@ extension ScreenLayout {
       nodeCount = view.nodes.count
       focus = input.focus
       requestCount = focus.hasResults ? view.requestCount : 0
-      isPresenting = input.session.presenter.isOn
+      prefersLargePictures = input.session.presenter.viewer.prefersLargePictures
       hasDockedDialog = input.hasDockedDialog
       viewCount = input.views.count
       let hasRoomForViews = focus.isOnViews || size.width >= 2 * OpenViews.widthMin
@@ -67,7 +67,7 @@ extension ScreenLayout {
 
   /// More than the logs get beside the board's messages.
   static func logsWidthMax(in size: Size) -> Int {
-    let hasInspector = size.width >= widthForInspector && Kind(size, isPresenting: false) == .wide
+    let hasInspector = size.width >= widthForInspector && Kind(size, prefersLargePictures: false) == .wide
     return (size.width - (hasInspector ? inspectorWidth : 0)) * 3 / 5
   }
 
@@ -87,7 +87,7 @@ extension ScreenLayout {
       self[pane] = free
       return
     }
-    kind = Kind(size, isPresenting: needs.isPresenting)
+    kind = Kind(size, prefersLargePictures: needs.prefersLargePictures)
     let isUpright = kind == .tiny && needs.canStackPanes && size.holds(Self.uprightSizeMin)
     if isUpright { kind = .stage }
     status = free.takeTop(1)
@@ -98,7 +98,7 @@ extension ScreenLayout {
       return
     }
     takeLastLines(from: &free)
-    if needs.isPresenting && !isUpright {
+    if needs.prefersLargePictures && !isUpright {
       banner = free.takeTop(size.height >= Self.heightForTallBanner ? Self.tallBannerRows : 1)
     }
     if needs.focus.showsWelcome {

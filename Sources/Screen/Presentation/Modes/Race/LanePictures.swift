@@ -17,6 +17,8 @@ struct LanePictures {
 
   /// The events before the proposal that may hold its rivals.
   private static let rivalEventCount: Int = 40
+  /// The events after the answer that may complete its waves. Later ones would push the request out of the history.
+  private static let sequelEventCount: Int = 100
   private static let eventCountMax: Int = 500
 
   static func lanes(of mode: RaceMode, latest: RaceRow?) -> [LanePictures] {
@@ -63,7 +65,10 @@ struct LanePictures {
   }
 
   private func view(indexes: ClosedRange<LogIndex>) -> ClusterView {
-    let history = run.messageHistory(from: max(start - Self.rivalEventCount, run.cursor - Self.eventCountMax))
+    let answer = run.requestCount > 0 ? run.cluster.requestHistory.records[requestPosition].answer : nil
+    let end = min(run.cursor, (answer?.event ?? run.cursor) + Self.sequelEventCount)
+    var history = MessageHistory()
+    history.extend(from: max(start - Self.rivalEventCount, end - Self.eventCountMax), through: end, in: run)
     return run.clusterView(indexes: indexes, history: history, tallyCount: 0, pictures: .board)
   }
 }

@@ -35,7 +35,7 @@ struct RaceDrawing {
     RaceOptionsLine(mode, proposer: ui.selectedNode).draw(in: free.takeTop(1), on: &canvas)
     if mode.sweeps != nil { return drawRace(in: free) }
     let headline = report.banner
-    if ui.isPresented && free.height >= Self.heightForBanner {
+    if ui.viewer.prefersLargePictures && free.height >= Self.heightForBanner {
       let text = report.comparison == nil || report.detail.isEmpty ? headline.text : "\(headline.text). \(report.detail)"
       Banner(text: text, role: headline.role).draw(in: free.takeTop(3), on: &canvas)
     } else {

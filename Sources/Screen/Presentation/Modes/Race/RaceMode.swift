@@ -34,7 +34,7 @@ struct RaceMode: Sendable {
     KeyHintSpec(.previousWave, label: "previous delay", help: "Go back one message delay.", place: .help),
     KeyHintSpec(.back, label: "step back", help: "Go back one event.", place: .help),
     KeyHintSpec(.playPause, label: "play", help: "Play or pause both clusters."),
-    KeyHintSpec(.propose, label: "propose", help: "Propose a value at the selected node in both clusters."),
+    KeyHintSpec(.propose, label: "propose", help: "Propose the next value at the selected node in both clusters."),
     KeyHintSpec(.enlarge, label: "view", help: "Show the boards or the logs, when there is no room for both."),
     KeyHintSpec(.forward, label: "step", help: "Step to the next event in either cluster."),
     KeyHintSpec(.nextMilestone, label: "finish", help: "Run until both clusters are idle."),
@@ -229,7 +229,12 @@ struct RaceMode: Sendable {
   }
 
   private mutating func handleInRace(_ press: KeyPress, in session: inout Session) -> [ScreenAction] {
-    let node = NodeSelector.id(press.nodes.first ?? session.selection.node)
+    let chosen = press.nodes.first ?? session.selection.node
+    let node = NodeSelector.id(chosen)
+    let keys = session.keys
+    func interventions() -> Interventions {
+      Interventions(run: race.fast, selectedNode: chosen, repeats: nil, keys: keys, namedNodes: press.nodes)
+    }
     let playCount: Int = race.playCount
     defer {
       if race.playCount != playCount || press.action == .start { pace = nil }
@@ -279,9 +284,9 @@ struct RaceMode: Sendable {
       perform(.propose(node, race.fast.suggestedValue), in: &session)
     case .contend: contend(at: press.nodes, in: &session)
     case .killLeader: perform(.crash([.leader], .now), in: &session)
-    case .restart: perform(.restart([node]), in: &session)
+    case .restart: perform(.restart([.id(interventions().nodeToRestart)]), in: &session)
     case .crash: perform(.crash([node], .now), in: &session)
-    case .campaign: perform(.campaign(node), in: &session)
+    case .campaign: perform(.campaign(.id(interventions().candidate)), in: &session)
     case .heal: perform(.heal(), in: &session)
     case .loseMore:
       script.change { $0.lossPermille = Self.next(after: $0.lossPermille, in: Self.losses) }

@@ -56,7 +56,10 @@ struct RaceResults {
     if let lead = RaceLead(row, unit: mode.unit) {
       return StyledText(lead.text, lead.track.map { Style($0.laneRole, .bold) } ?? Style(.dim))
     }
-    if row.fastProgress.isLost || row.classicProgress.isLost { return StyledText("no winner, because it was lost", .dim) }
+    if row.fastProgress.isLost != row.classicProgress.isLost {
+      return StyledText("only the \(row.fastProgress.isLost ? "fast" : "classic") lane lost it", .dim)
+    }
+    if row.fastProgress.isLost { return StyledText("no winner, because it was lost", .dim) }
     if let waitText = row.waitText { return StyledText("no winner, because " + waitText, .dim) }
     if row.fast.isAnswered { return StyledText("classic pending", .dim) }
     return StyledText(row.classic.isAnswered ? "fast pending" : "both pending", .dim)

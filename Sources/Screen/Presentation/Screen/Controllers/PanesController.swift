@@ -1,7 +1,7 @@
 import TerminalUI
 
 final class PanesController: ModeController {
-  func traits(of screen: ClusterScreen) -> ModeTraits { ModeTraits(prefersVectors: screen.session.presenter.isOn) }
+  func traits(of screen: ClusterScreen) -> ModeTraits { ModeTraits(prefersVectors: screen.session.presenter.viewer.prefersLargePictures) }
   func frame(_ input: FrameInput, of screen: inout ClusterScreen) -> CellBuffer? { screen.show(PanesFrame(input), input) }
 
   func controls(of screen: ClusterScreen, _ maker: ControlMaker) -> [Control] {

@@ -1,0 +1,62 @@
+import Testing
+
+@testable import Presentation
+
+@Suite("The views agree in classroom demos") struct ClassroomTests {
+  private func picture(seed: UInt64, _ keys: String) -> String {
+    let driver = ScreenDriver.opening(seed: seed)
+    driver.type(keys)
+    return driver.picture(120, 36)
+  }
+
+  @Test func blockedAppendsAreBlamedForAMissingAnswer() {
+    let picture = picture(seed: 7, ":block 1>all append\n2p\n:wait 500\n*")
+    #expect(picture.contains("messages with S2 are blocked"))
+    #expect(!picture.contains("has no majority"))
+  }
+
+  @Test func aRaceWaitsForTheElectionThatAnswersItsClient() {
+    #expect(picture(seed: 5, ":cut 1-2\n2p\n:wait 5000\nF").contains("waited for an election"))
+  }
+
+  @Test func aRaceDrawsALastRequestThatEndedEarly() {
+    let picture = picture(seed: 7, ":load 30 every 5\nF")
+    #expect(picture.ranges(of: /▶ .*answers/).count == 2, "\(picture)")
+    #expect(!picture.contains("with a wait for a timer"))
+  }
+
+  @Test func replacedValuesAreInTheOrderOfTheirNodes() {
+    #expect(picture(seed: 11, "245P}}").contains("S4 and S5 replace ‘y’ and ‘z’"))
+  }
+
+  @Test func aRestartIsNotOfferedForAForwardedRequest() {
+    let picture = picture(seed: 11, "K:read 3 k\nW")
+    #expect(picture.contains("MsgReadIndex"))
+    #expect(!picture.contains(":restart"))
+  }
+
+  @Test func classicRaftIsNotPromisedAcrossACut() {
+    let picture = picture(seed: 11, ":cut 1-2\np\n:wait 500\n")
+    #expect(picture.contains("on the fast track after 2 delays"))
+    #expect(!picture.contains("Classic Raft needs 3"))
+  }
+
+  @Test func aTransferIsBlamedWhileItHoldsUpAChoice() {
+    #expect(picture(seed: 23, "3x:transfer 3\n2p\n:wait 500\n").contains("S1 is transferring leadership to S3"))
+  }
+
+  @Test func aRaceBlamesThePartitionThatOutlastsAnElection() {
+    #expect(picture(seed: 23, ":partition 1 2\n2p\n:wait 9000\nC:settle\nFG").contains("waited for a repair"))
+  }
+
+  @Test func aLateCampaignDoesNotUndoAVictory() {
+    let start = ":propose 1 a to 2\nK:campaign 5 with 3 4\n:drop all\n:propose 5 b to none\n"
+    let picture = picture(seed: 23, start + "5x1X:campaign 1 with 2 3\n:follow b\n")
+    #expect(picture.contains("S1 campaigns for term 3"), "\(picture)")
+    #expect(!picture.contains("nobody has won"))
+  }
+
+  @Test func aRetryIsNotToldAfterItsCommit() {
+    #expect(!picture(seed: 7, "245P:settle\n").contains("retries it"))
+  }
+}
