@@ -76,11 +76,11 @@ struct RaceMode: Sendable {
     return [.pause, .endAutoplay, .clearNotice, .startRace]
   }
 
-  @Boxed private(set) var script: RepeatableRace
+  private(set) var script: RepeatableRace
   /// Kept between frames, because a race after a load has many rows.
-  @Boxed private(set) var report: RaceReport
+  private(set) var report: RaceReport
   /// Set while the charts are shown instead of the race.
-  @Boxed private(set) var sweeps: RaceSweeps?
+  private(set) var sweeps: RaceSweeps?
   /// The race before each wave that has been played since any other key changed it.
   private var beforeWaves: [RepeatableRace] = []
   /// Whether the result bars measure time or message delays.
