@@ -5,7 +5,7 @@ import TerminalUI
 /// The one value from which a mode lays out a frame.
 struct FrameInput {
   let size: Size
-  private(set) var session: Session
+  @Boxed private(set) var session: Session
   let focus: Focus
   let context: RenderContext
   let hasDialog: Bool

@@ -16,7 +16,7 @@ public struct ClusterScreen: Sendable {
   /// The open dialogs. The last one is on top and receives key presses.
   var stack: [AnyDialog] = []
   var input = InputState()
-  var cache = FrameCache()
+  @Boxed var cache = FrameCache()
   var progress = LessonProgress()
   /// Whether the progress has changed since it was last saved.
   var hasNewProgress: Bool = false

@@ -10,7 +10,7 @@ import RaftSimulation
 struct Session: Sendable {
   var content: ScreenContent
   /// The state of the live cluster, or nil if the run isn't following one.
-  var live: LiveCluster?
+  @Boxed var live: LiveCluster?
   let title: String?
   /// The lesson or scenario of the course that is open, if any.
   var origin: RunSource?
@@ -19,7 +19,7 @@ struct Session: Sendable {
   var isLesson: Bool = false
   var playback = Playback()
   var selection: Selection
-  var followed: FollowedRequest?
+  @Boxed var followed: FollowedRequest?
   var marks: [Character: Bookmark] = [:]
   var eventSearch = EventSearch()
   /// The branch whose matches the search remembers.

@@ -10,7 +10,7 @@ import TextFormats
 
 /// An open lesson. It fills the screen while its card has the focus, and waits behind the panes otherwise.
 struct LessonMode: Sendable {
-  var reader: LessonReader
+  @Boxed var reader: LessonReader
 
   /// - Parameter item: The lesson's entry in the course, if it has one.
   init(_ playback: LessonPlayback, _ item: Course.Item?, in session: inout Session) {

@@ -76,11 +76,11 @@ struct RaceMode: Sendable {
     return [.pause, .endAutoplay, .clearNotice, .startRace]
   }
 
-  private(set) var script: RepeatableRace
+  @Boxed private(set) var script: RepeatableRace
   /// Kept between frames, because a race after a load has many rows.
-  private(set) var report: RaceReport
+  @Boxed private(set) var report: RaceReport
   /// Set while the charts are shown instead of the race.
-  private(set) var sweeps: RaceSweeps?
+  @Boxed private(set) var sweeps: RaceSweeps?
   /// The race before each wave that has been played since any other key changed it.
   private var beforeWaves: [RepeatableRace] = []
   /// Whether the result bars measure time or message delays.

@@ -9,7 +9,7 @@ import TerminalUI
 /// A scenario in presenter mode. Its script is the start of the run's first branch, and anything else is a detour.
 struct TalkMode: Sendable {
   let script: ScenarioScript
-  var reader: LessonReader
+  @Boxed var reader: LessonReader
   /// The key bindings, in which nothing else uses the clicker's keys.
   let keys: KeyMap
   /// Kept between frames, because it reads every caption.
