@@ -26,6 +26,12 @@ import Testing
     }
   }
 
+  /// In one state a proposer retries without a leader. In the other, only a refusal can tell a candidate of its new configuration.
+  @Test(arguments: [UInt64(927), 944]) func rareFutures(seed: UInt64) throws {
+    var counts: [String: Int] = [:]
+    #expect(try check(UnsettledRun(seed: seed).run, seed: seed, &counts) == [])
+  }
+
   @Test(
     "The reader catches a false sentence",
     arguments: ["Every possible winner must keep ‘x’.", "Every possible winner would keep nothing there.", "No node can win."])

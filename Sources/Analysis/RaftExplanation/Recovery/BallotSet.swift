@@ -31,6 +31,18 @@ struct BallotSet: Sendable {
     return ballotSets
   }
 
+  /// The requests whose refusal would tell a candidate of another configuration, although no staged round has.
+  static func unstagedRefusals(among ballotSets: [BallotSet]) -> [Ballot] {
+    let cluster = ballotSets[0].state
+    guard cluster.settings.options[.shareCommit] else { return [] }
+    return cluster.nodes.compactMap { node in
+      let staysUninformed = ballotSets.allSatisfy { $0.state.node(node.id)?.confState == node.confState }
+      guard staysUninformed, cluster.isVoter(node.id, at: node.id), let change = node.uncommittedChange else { return nil }
+      let informant = cluster.nodes.first { $0.id != node.id && $0.knownCommit >= change && cluster.isVoter($0.id, at: node.id) }
+      return informant.map { Ballot(candidate: node.id, supporters: [$0.id]) }
+    }
+  }
+
   /// Finds a round between the node and one other that elects nobody, and after which the node has another configuration.
   private static func informing(_ node: SimulatedNode, after start: Script) -> Script? {
     guard let change = node.uncommittedChange else { return nil }

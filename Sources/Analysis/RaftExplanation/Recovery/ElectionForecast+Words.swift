@@ -27,7 +27,9 @@ extension ElectionForecast {
     }
     guard !rows.isEmpty else { return Answer(lead: isExhaustive ? "No node can win." : "No election could be won.", detail: caveat) }
     guard let position else {
-      let calm = isFastPath && indexes.isEmpty && hasEveryContingency ? "There is nothing to recover." : ""
+      // A proposer may still retry at a new index.
+      let isSettled = indexes.isEmpty && start.nodes.allSatisfy { $0.proposedEntries.isEmpty }
+      let calm = isFastPath && isSettled && hasEveryContingency ? "There is nothing to recover." : ""
       return Answer(lead: whoCanWin(in: tables[0]).asSentence + ".", detail: Self.joined(rest, calm))
     }
     return Answer(lead: conclusion(at: position), detail: rest)

@@ -40,6 +40,9 @@ package struct ElectionTable: Sendable {
     let all = BallotSet.all(in: ready)
     ballotSets = all.map { ($0, cache.likeness(in: $0.state)) }
     agenda = all.indices.flatMap { number in all[number].ballots.map { (number, $0) } }
+    for ballot in BallotSet.unstagedRefusals(among: all) {
+      giveUp(ballot, because: "a refusal may tell \(nodeName(ballot.candidate)) of a membership change")
+    }
   }
 
   var ballotCount: Int { agenda.count }
