@@ -46,7 +46,7 @@ import Testing
   }
 
   @Test func aRaceBlamesThePartitionThatOutlastsAnElection() {
-    #expect(picture(seed: 23, ":partition 1 2\n2p\n:wait 9000\nC:settle\nFG").contains("waited for a repair"))
+    #expect(picture(seed: 23, ":partition 1 2\n2p\n:wait 9000\nC:settle\nFG").contains(/waited for a repair|met an outage/))
   }
 
   @Test func aLateCampaignDoesNotUndoAVictory() {
@@ -54,6 +54,14 @@ import Testing
     let picture = picture(seed: 23, start + "5x1X:campaign 1 with 2 3\n:follow b\n")
     #expect(picture.contains("S1 campaigns for term 3"), "\(picture)")
     #expect(!picture.contains("nobody has won"))
+  }
+
+  @Test func aValueIsNotStrandedIfItsHolderCanWin() {
+    let start = ":propose 1 x to 2\nK:campaign 5 with 3 4\n:propose 5 y to none\n:drop all\n5x"
+    let driver = ScreenDriver.opening(seed: 37)
+    driver.type(":new seed=37 classic\n" + start)
+    driver.press(.escape)
+    #expect(driver.picture(120, 36).contains(/x S1 .* waiting/))
   }
 
   @Test func aRetryIsNotToldAfterItsCommit() {

@@ -54,6 +54,8 @@ struct CommitNews {
       let timer = path.map { timers(on: $0) } ?? ""
       return (cluster.settings.fastPath ? track(of: commit) : " at index \(commit.index)") + cost + timer
     }
+    // A lost index explains the wait, but not the track of the retry.
+    if cluster.request(of: commit)?.lostIndex != nil { return cost }
     return cost + (cluster.settings.fastPath && commit.track != .fast ? ", not fast" : "")
   }
 

@@ -117,7 +117,7 @@ struct ValueNews {
       return !write.isRead && write.directTrack == nil && write.commit?.event != answer.event
     }
     guard let group = Group(found) else { return nil }
-    let writes = group.values.map(request)
+    let writes = group.values.map(request).sorted { $0.node < $1.node }
     let subject = Subject(writes.map { $0.node })
     let sentence =
       "\(subject.says("answer")) \(subject.own("client")) for \(writes.map { $0.value }.newsNames)\(cost(ofAnswering: writes))."

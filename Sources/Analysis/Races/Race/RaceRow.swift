@@ -28,6 +28,8 @@ public struct RaceRow: Hashable, Sendable {
     if let wait = fastProgress.waitText, wait == classicProgress.waitText, fastProgress.isWaiting == classicProgress.isWaiting {
       return "both lanes \(fastProgress.isWaiting ? "are waiting" : "waited") for \(wait)"
     }
+    // Both lanes have the same faults, but a lane records a repair only for some ways of waiting.
+    if isAnswered && [fastProgress.wait, classicProgress.wait].contains(.quorum) { return "the request met an outage" }
     var parts: [String] = []
     for (name, progress) in [("fast", fastProgress), ("classic", classicProgress)] {
       guard let wait = progress.waitText else { continue }

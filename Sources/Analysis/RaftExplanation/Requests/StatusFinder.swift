@@ -72,7 +72,9 @@ package struct StatusFinder {
     let mayGiveUp = copies.proposal != nil && canProposersGiveUp
     if isLookedAfter && !mayGiveUp && !hasMembershipChange { return nil }
     let repairs = Self.repairs(of: cluster.faults)
-    let campaigns = copies.holders.map { repairs + [.campaign($0)] }
+    var campaigns = copies.holders.map { repairs + [.campaign($0)] }
+    // A repair may bring back a rival. A holder that has missed a term needs a second campaign.
+    if cluster.actingLeader == nil { campaigns += copies.holders.map { [.campaign($0), .campaign($0)] } }
     for inputs in [repairs, []] + campaigns where mayCommit(requestAt: position, after: inputs) { return nil }
     if isLookedAfter {
       let carriers = copies.proposal == nil ? copies.handovers + copies.messages.map { $0.message.to } : [request.node]

@@ -57,6 +57,9 @@ package struct WaitFinder {
     let lastIndex = cluster.node(leader)?.lastLogIndex ?? 0
     if request.index <= lastIndex, let cause = cause(ofMovingAt: leader, copies) { return cause }
     if copies.proposal != nil && request.index <= lastIndex { return cause(ofRetryingFrom: request.index) }
+    if let target = cluster.replica(of: leader)?.transferee, target != noNode, undecidedIndex(at: leader) != nil {
+      return missingMajority(at: leader) ?? .transfer(from: leader, to: target)
+    }
     let current = copies.messages.filter { item in !item.message.reject && item.message.entries.contains { $0.index > lastIndex } }
     let proposals = current.filter { $0.message.kind == .fastProposal }
     let votes = current.filter { $0.message.kind == .fastVote && $0.message.to == leader }
@@ -68,7 +71,6 @@ package struct WaitFinder {
     if !writers.isEmpty { return .disks(writers) }
     if let index = undecidedIndex(at: leader) {
       if let cause = missingMajority(at: leader) { return cause }
-      if let target = cluster.replica(of: leader)?.transferee, target != noNode { return .transfer(from: leader, to: target) }
       if index > lastIndex + 1 { return .earlierIndex(lastIndex + 1) }
       return .moreVotes(leader: leader, hasHeldMessages: current.contains { $0.isHeld })
     }
