@@ -16,13 +16,14 @@ struct Panes: Hashable, Sendable {
   /// What a pane's drawing depends on: its own state, and some of the context's changeable values.
   func dependencies(of pane: Pane) -> (state: Panes, aspects: RenderContext.Aspects) {
     switch pane {
-    case .logs, .lesson: (Panes(logs: logs), .node)
+    case .logs, .lesson: (Panes(logs: logs), [.node, .step])
     case .messages: (Panes(messages: messages), .all)
     case .events: (Panes(events: events), [])
     case .results: (Panes(results: results), [])
     case .transcript: (Panes(transcript: transcript), [])
     case .cluster: (Panes(), .all)
-    case .votes, .stores: (Panes(), [])
+    case .votes: (Panes(), .step)
+    case .stores: (Panes(), [])
     }
   }
 

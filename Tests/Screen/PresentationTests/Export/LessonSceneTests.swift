@@ -9,7 +9,9 @@ import Testing
 @testable import Presentation
 
 @Suite struct LessonSceneTests {
-  @Test("An exported lesson has the scenes of the web page", arguments: Sample.take(3, of: Course.builtInLessons.map(\.name)))
+  @Test(
+    "An exported lesson has the scenes of the web page",
+    arguments: Set(Sample.take(3, of: Course.builtInLessons.map(\.name)) + ["contention-and-fall-back"]).sorted())
   func equalsTheStage(name: String) throws {
     let driver = ScreenDriver.opening()
     driver.application.isHosted = true
@@ -21,7 +23,9 @@ import Testing
       _ = driver.picture(120, 40)
       let run = driver.application.run
       let view = run.clusterView(indexes: LogsPane.stageWindow(lastIndex: run.indexLast, highlights: stops[position].highlights))
-      let exported = try #require(driver.application.reader).scenes(of: view, in: run).map(\.json)
+      let pictures = try #require(driver.application.reader).scenes(of: view, in: run)
+      let exhibit = stops[position].exhibit.flatMap { LessonPageEncoder.scenes(of: $0, in: run) }
+      let exported = (exhibit ?? pictures).map(\.json)
       #expect(exported.sorted() == driver.application.hostedParts.pictures.map(\.picture.json).sorted(), "page \(position + 1)")
     }
   }

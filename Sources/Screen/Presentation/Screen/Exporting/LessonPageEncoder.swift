@@ -1,6 +1,7 @@
 import ClusterView
 import ClusterViewBuilder
 import Pictures
+import Races
 import Raft
 import RaftExplanation
 import RaftExport
@@ -34,7 +35,8 @@ struct LessonPageEncoder {
   mutating func page(at position: Int, paragraphs: [String], exhibit: [ScenePicture]? = nil) -> String {
     _ = reader.navigate(.page(position), in: &run, isAnimated: false)
     let stop = reader.stop
-    let frames = exhibit.map { [json(of: (run.cluster.time, $0))] } ?? frames()
+    let scenes = exhibit ?? stop.exhibit.flatMap { Self.scenes(of: $0, in: run) }
+    let frames = scenes.map { [json(of: (run.cluster.time, $0))] } ?? frames()
     var members = [
       ("title", stop.title.json), ("paragraphs", paragraphs.jsonArray { $0.json }), ("reveals", stop.isReveal ? "true" : "false"),
       ("frames", JSONText.array(frames)),
@@ -44,6 +46,14 @@ struct LessonPageEncoder {
       members.append(("question", JSONText.object([("text", question.text.json), ("options", options)])))
     }
     return JSONText.object(members)
+  }
+
+  /// Nil if the painter cannot draw the exhibit, so that the page keeps its pictures.
+  static func scenes(of exhibit: Exhibit, in run: Run) -> [ScenePicture]? {
+    var context = ClusterScreen(run: run).context()
+    context.backgroundRace.finish(run)
+    let scenes = ExhibitPicture(exhibit, of: run, context).scenes(context)
+    return scenes.isEmpty ? nil : scenes
   }
 
   /// The page's movement, as the JSON arrays `[time, pictures]`. The last is the page at rest.

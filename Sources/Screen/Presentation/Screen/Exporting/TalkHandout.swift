@@ -21,10 +21,6 @@ package struct TalkHandout: Sendable {
     var paragraphs: [String] { stop.paragraphs.map { $0.text } + [sentence].compactMap { $0 } }
   }
 
-  private static let exhibitSize = Size(width: 80, height: 24)
-  /// A forecast lists every quorum.
-  private static let forecastHeight: Int = 400
-
   private var screen: ClusterScreen
   let reader: LessonReader
   private var backgroundRace = BackgroundRace()
@@ -59,19 +55,8 @@ package struct TalkHandout: Sendable {
     context.backgroundRace = backgroundRace
     let picture = ExhibitPicture(exhibit, of: run, context)
     let sentence = picture.banner.map { $0.text + (exhibit.isRace ? ". " : " ") + picture.detail }
-    let rows = draw(picture, asScene: false, context).buffer.picture().split(separator: "\n")
-    let scenes = draw(picture, asScene: true, context).hosted.pictures.map { $0.picture }
-    return Slide(stop: stop, sentence: sentence, table: rows.joined(separator: "\n"), scenes: scenes)
+    let rows = picture.canvas(asScene: false, context).buffer.picture().split(separator: "\n")
+    return Slide(stop: stop, sentence: sentence, table: rows.joined(separator: "\n"), scenes: picture.scenes(context))
   }
 
-  private func draw(_ picture: ExhibitPicture, asScene: Bool, _ context: RenderContext) -> Canvas {
-    var context = context
-    context.ui.paintsVectors = asScene
-    context.ui.showsKeyHints = false
-    let size = Size(width: Self.exhibitSize.width, height: picture.exhibit == .forecast ? Self.forecastHeight : Self.exhibitSize.height)
-    var canvas = Canvas(size: size, glyphs: .unicode, keys: screen.keyMap)
-    canvas.showsKeyHints = false
-    picture.drawAlone(on: &canvas, context)
-    return canvas
-  }
 }
