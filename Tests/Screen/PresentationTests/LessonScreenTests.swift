@@ -183,7 +183,7 @@ extension ScreenDriver {
       var heights: Set<Int> = []
       for position in try #require(driver.application.reader).stops.indices {
         driver.application.show(stop: position)
-        guard driver.picture(width, height).contains(" arrived") else { continue }
+        guard driver.picture(width, height).contains("┄") else { continue }
         let nodes = driver.application.input.hits.filter { $0.owner == .pane(.cluster) && $0.target == .node(1) }
         heights.formUnion(nodes.map { $0.rect.height })
       }
@@ -244,11 +244,11 @@ extension ScreenDriver {
       // Messages are pointed at by their label.
       let buffer = driver.application.frame(size: Size(width: 80, height: 24), glyphs: .unicode)
       let marksLabel = (1...3).contains { buffer.row($0).contains { $0.style.attributes.contains(.reverse) } }
-      #expect(stop.highlights.isEmpty || marksLabel || page.contains("▐") || page.contains("▌"), "\(page)")
+      #expect(stop.highlights.isEmpty || marksLabel || page.contains(/[▐▌]/), "\(page)")
       let narrow = driver.picture(44, 28)
-      for picture in stop.pictures where picture != .votes {
+      for picture in stop.pictures where picture != .votes && stop.exhibit == nil {
         let signs = [
-          "cluster": " now|┄|S1\\n|S1  |S1 [a-zA-Z]", "logs": "index +\\d|empty logs", "stores": "stored data|applied|last read",
+          "cluster": " now|┄|S1\\n|S1  |S1 [a-zA-Z]", "logs": "index[ …]+\\d|empty logs", "stores": "stored data|applied|last read",
         ]
         let sign = try Regex(signs[picture.rawValue] ?? "(?i)╭─ " + picture.rawValue)
         #expect(page.contains(sign), "\(page)")

@@ -55,7 +55,8 @@ struct ScreenReader {
     var (left, right) = (x, x)
     while buffer[left - 1, y].style == style { left -= 1 }
     while right + 1 < buffer.size.width && buffer[right + 1, y].style == style { right += 1 }
-    let text = String(rows[y][left...right].filter { !" ●○".contains($0) })
+    // A crashed node's fold has the style of the entry beside it.
+    let text = String(rows[y][left...right].filter { !" ●○".contains($0) }).replacing(/^[\[(][…≠][\])]/, with: "")
     return Block(text: text.hasPrefix("was") || text.hasPrefix("✗") ? "" : text, style: style)
   }
 

@@ -44,6 +44,8 @@ struct NoteLine {
     let before = line.columns(0, count: first - 1)
     let after = line.columns(last + 3)
     let isInFooter = after.maxX < canvas.bounds.maxX
-    return isInFooter && after.width > before.width ? after : before
+    guard isInFooter else { return before }
+    let between = zip(taken, taken.dropFirst()).map { left, right in line.columns(0, count: right - 1).columns(left + 3) }
+    return ([before, after] + between).max { $0.width < $1.width } ?? before
   }
 }

@@ -64,6 +64,8 @@ struct TalliesDrawing {
       var verdicts = track(at: index)
       if let tally = tallies?.byIndex[index] {
         usedCount = draw(tally, column: column, on: &canvas)
+        let hasMarksOnBothSides = column > 0 && tallies?.byIndex[index - 1] != nil
+        if hasMarksOnBothSides { logs.repeatPointer(atTitleOf: column, on: &canvas) }
         // The index may be committed without the knowledge of the node that counts.
         if tally.outcome == .open || tally.purpose == .election {
           verdicts = TallyMeter(tally: tally).verdicts(isAboveDemand: usedCount >= valueLines.count && !isInHeader)

@@ -44,6 +44,13 @@ struct LogsDrawing {
     return overwriters.lazy.compactMap { $0.removedEntry(at: index, after: look.stepStart) }.first.map(trace) ?? []
   }
 
+  /// For a column whose entries have no room for a pointer beside them.
+  func repeatPointer(atTitleOf column: Int, on canvas: inout PictureCanvas) {
+    guard view.nodes.contains(where: { look.highlights.contains(.cell($0.id, indexes[column])) }) else { return }
+    let place = frame.place(column, y: rows.header.maxY - 1)
+    canvas.point(at: place.x..<place.maxX, in: canvas.bounds.row(place.y))
+  }
+
   private func drawTitles(on canvas: inout PictureCanvas) {
     let y = rows.header.maxY - 1
     let folded = indexes[0] - 1
@@ -149,7 +156,8 @@ struct LogsDrawing {
       let forms = [entry.isSelfApproved ? "(\(sign))" : "[\(sign)]", sign]
       return canvas.write(firstOf: forms.map { StyledText($0, node.isRunning ? role : .crashed) }, in: place)
     }
-    if !indexes.contains(where: { cell(of: node, at: $0).hasEntry }) { place.width = frame.area.maxX - place.x }
+    let isRowFree = indexes.allSatisfy { !cell(of: node, at: $0).hasEntry && node.removedEntry(at: $0, after: look.stepStart) == nil }
+    if isRowFree { place.width = frame.area.maxX - place.x }
     let long = end == 0 ? "empty" : "ends at \(end)"
     canvas.write(firstOf: [long + (conflicts ? " ≠" : ""), "≤\(end)", "gap", "…"].map { StyledText($0, .warning) }, in: place)
   }
