@@ -42,6 +42,11 @@ import Testing
     #expect(driver.picture(100, 30).contains(hint))
   }
 
+  @Test(arguments: ["90k", "91k"]) func aLargeCountWrapsAroundTheTopics(keys: String) {
+    driver.type("p\nW" + keys)
+    #expect(driver.shows("Tab next topic"))
+  }
+
   @Test func anEmptyChoiceOfNodesSaysSo() {
     driver.type("&")
     #expect(driver.shows("[none]"))

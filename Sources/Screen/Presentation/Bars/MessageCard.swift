@@ -13,7 +13,7 @@ struct MessageCard {
   private static let list = KeyHintSpec(.enlarge, label: "list")
   private static let keys: [KeyHintSpec] = [
     KeyHintSpec(.deliver, label: "deliver"), KeyHintSpec(.drop, label: "drop"), KeyHintSpec(.hold, label: "hold"),
-    KeyHintSpec(.duplicate, label: "copy"), KeyHintSpec.rows("select"), KeyHintSpec(.inspect, label: "fields"), list,
+    KeyHintSpec(.duplicate, label: "duplicate"), KeyHintSpec.rows("select"), KeyHintSpec(.inspect, label: "fields"), list,
   ]
 
   func draw(in rect: Rect, on canvas: inout Canvas) {

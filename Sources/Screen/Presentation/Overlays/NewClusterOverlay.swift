@@ -63,7 +63,7 @@ struct NewClusterOverlay: FormDialog {
 
   mutating func moveColumn(by steps: Int, _ context: RenderContext) {
     let count = Self.fields[cursor.selected].choices.count
-    chosen[cursor.selected] = (chosen[cursor.selected] + count + steps) % count
+    chosen[cursor.selected] = (chosen[cursor.selected] + count + steps % count) % count
   }
 
   mutating func pick(column: Int, _ context: RenderContext) -> [ScreenAction] {

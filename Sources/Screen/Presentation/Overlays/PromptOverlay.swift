@@ -52,6 +52,8 @@ struct PromptOverlay: PromptDialog {
 
   /// The rows that the menu leaves to the usage, the hints and the status line.
   private static let rowsBesideMenu: Int = 3
+  /// Completing reads the whole line at each key, which would freeze the screen while a terminal types out a long paste.
+  private static let completedLengthMax: Int = 1024
 
   init(_ kind: Kind, suggestion: String = "", text: String = "") {
     self.kind = kind
@@ -118,14 +120,16 @@ struct PromptOverlay: PromptDialog {
     return syntax?.path(editor.text)
   }
 
+  private var updatesMenu: Bool { menu.selection == nil && editor.length <= Self.completedLengthMax }
+
   /// The folder whose names the menu lacks.
   var wantedFolder: String? {
-    guard menu.selection == nil, let folder = typedPath.map(FolderListing.folder) else { return nil }
+    guard updatesMenu, let folder = typedPath.map(FolderListing.folder) else { return nil }
     return folder == listing?.folder ? nil : folder
   }
 
   mutating func follow(_ context: RenderContext) {
-    guard menu.selection == nil else { return }
+    guard updatesMenu else { return }
     let text = editor.text
     var completions = syntax?.completions(text, context.source) ?? []
     if case .fileName = kind, text.isEmpty { completions.append((suggestion, "the suggested name")) }
@@ -145,9 +149,9 @@ struct PromptOverlay: PromptDialog {
   /// Returns false if the key is left to the editor.
   private mutating func handleInMenu(_ key: KeyEvent) -> Bool {
     let hasSelection = menu.selection != nil
-    let before = editor.text
     switch key {
     case .tab, .backTab:
+      let before = editor.text
       menu.cycle(isForward: key == .tab)
       showSelection(isChoosing: false)
       // There is nothing to cycle through, so the next Tab completes the next word.

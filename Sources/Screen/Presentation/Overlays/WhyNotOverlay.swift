@@ -89,7 +89,7 @@ struct WhyNotOverlay: ListDialog {
   }
 
   mutating func move(by steps: Int, _ context: RenderContext) -> [ScreenAction] {
-    select((cursor.selected + subjects.count + steps) % subjects.count, context)
+    select((cursor.selected + subjects.count + steps % subjects.count) % subjects.count, context)
   }
 
   mutating func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {

@@ -61,7 +61,10 @@ struct WhyOverlay: ListDialog {
   private var why: Why? { whys.dropFirst(cursor.selected).first }
 
   var keyHints: [KeyHintSpec] {
-    guard why?.causes.isEmpty != false else { return Self.allKeyHints }
+    if let cause = why?.causes.last {
+      // That cause may be out of view.
+      return Self.allKeyHints.map { $0.actions == [.choose] ? KeyHintSpec(.choose, label: "to event \(cause.event)") : $0 }
+    }
     return Self.allKeyHints.filter { $0.fixedKeys != "1-9" }.map {
       $0.actions == [.choose] ? KeyHintSpec(.choose, label: $0.label, place: .help) : $0
     }

@@ -27,7 +27,7 @@ extension ScreenKey {
     KeyBinding(
       [.character("}")], .nextWave, .time, "next delay",
       HelpText(
-        "Play one message delay: deliver the whole wave of messages in flight", "If there is none, wait for the next timer that matters.")
+        "Play one message delay: deliver the next wave of messages", "If there is none, wait for the next timer that matters.")
     )
     .onlyInSimulations.stepping(isWave: true) { $0.playWaves($1) },
     KeyBinding([.character("{")], .previousWave, .time, "previous delay", "Go back one message delay, or one wave of messages.")
@@ -58,7 +58,7 @@ extension ScreenKey {
       .inSession { [$0.playback.changeSpeed(by: -1)] },
     KeyBinding([.character("]")], .faster, .time, "faster", "Play faster.")
       .inSession { [$0.playback.changeSpeed(by: 1)] },
-    KeyBinding([.character("u")], .undo, .time, "undo", HelpText("Undo your last action", "You can redo it."))
+    KeyBinding([.character("u")], .undo, .time, "undo", HelpText("Undo your last action in this run", "You can redo it."))
       .navigatingSimulation { $0.undo() },
     KeyBinding([.control("r")], .redo, .time, "redo", "Redo the action you undid.")
       .navigatingSimulation { $0.redo() },

@@ -40,7 +40,8 @@ struct Presenter: Hashable, Sendable {
     if hasTalk && session.preferences.isHosted { return .clearNotice }
     if session.isReadOnly { return .inform("Presenter mode.") }
     if session.isLesson { return .inform("Presenter mode. Page Down and Page Up turn the pages.") }
-    return .inform("Presenter mode. Page Down and Page Up \(hasTalk ? "turn the slides" : "step by message delay").")
+    if hasTalk { return .inform("Presenter mode. Page Down and Page Up turn the slides. \(session.keys.name(of: .leave)) quits.") }
+    return .inform("Presenter mode. Page Down and Page Up step by message delay.")
   }
 
   /// Records a key before it is dispatched.

@@ -29,6 +29,7 @@ public struct LineEditor: Hashable, Sendable {
   }
 
   public var text: String { String(characters) }
+  package var length: Int { characters.count }
 
   /// The text before the cursor, which is the input to completion.
   public var textBeforeCursor: String { String(characters[..<cursor]) }
