@@ -24,7 +24,10 @@ public struct News: Hashable, Sendable {
     let rest = items.dropFirst().filter { $0.standing != .outdated }
     // A no-op matters only as the lead. A new election always does, or its votes would seem to belong to the last one.
     let others = rest.filter { ($0.kind.isMoment && $0.kind != .leadersCommit) || $0.kind == .campaign }
-    headline.moments = others.map { $0.sentence }
+    headline.moments = others.map { item in
+      let ledToCommit = item.kind == .election && lead.kind == .commit && item.event < lead.event
+      return ledToCommit ? "Before that, " + item.sentence : item.sentence
+    }
     let hasRoomForProgress = headline.moments.isEmpty && (lead.reasons.isEmpty || !lead.kind.isMoment)
     if hasRoomForProgress, let next = rest.first { headline.explanations.append(next.sentence) }
     return headline

@@ -76,7 +76,7 @@ struct ResultBuilder {
 
   private var lostIndex: FallBack? { request.lostIndex }
 
-  /// Says what ended the outage that the request sat out, longest first.
+  /// Says what ended the outage that the request sat out, longest first. The wait may have gone on until a timer fired.
   private var outage: [String]? {
     guard let end = request.outageEnd, request.satOutAnOutage else { return nil }
     let repair =
@@ -85,7 +85,7 @@ struct ResultBuilder {
       case .diskResumed(let node): "\(nodeName(node))'s disk resumed"
       case .networkRepair: "a link was repaired"
       }
-    return ["it waited for a quorum until \(repair)", "it waited until \(repair)"]
+    return ["it had no quorum until \(repair)", "no quorum until \(repair)"]
   }
 
   private func reasons(for status: RequestStatus) -> [String] {

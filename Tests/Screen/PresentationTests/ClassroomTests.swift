@@ -67,4 +67,33 @@ import Testing
   @Test func aRetryIsNotToldAfterItsCommit() {
     #expect(!picture(seed: 7, "245P:settle\n").contains("retries it"))
   }
+
+  @Test func aLongStepDoesNotSeemToOverwriteItsCommit() {
+    let picture = picture(seed: 53, "P}K:settle\n")
+    #expect(picture.contains("S2 commits ‘x’ and ‘y’. Before that, S2 is elected"), "\(picture)")
+    #expect(!picture.contains("replace ‘y’"))
+  }
+
+  @Test func recoveryShowsAValueThatEveryLogHad() {
+    #expect(picture(seed: 53, "P}K:settle\nR").contains("S2 kept ‘x’ at index 2"))
+  }
+
+  @Test func aRaceGivesTheRunsOwnWaitIfThatDiffers() {
+    #expect(picture(seed: 53, ":slow 3\n3p\n1p\n:settle\nF").contains(/Your run differed: retried, .* 704 ms/))
+  }
+
+  @Test func aLeaderAwaitsNoVotesDuringATransfer() {
+    let picture = picture(seed: 37, "2p\n:transfer 3\n}W")
+    #expect(picture.contains("S1 is transferring leadership"))
+    #expect(!picture.contains("it waits for 3"))
+  }
+
+  @Test func goingToAMessageKeepsItSelected() {
+    let driver = ScreenDriver.opening(seed: 1)
+    driver.press(.tab)
+    driver.type("k\n\n")
+    let picture = driver.picture(120, 36)
+    #expect(picture.contains("event 21/34"), "\(picture)")
+    #expect(picture.contains("Enter go to it"))
+  }
 }

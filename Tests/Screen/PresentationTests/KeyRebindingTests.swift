@@ -59,7 +59,7 @@ import Testing
     let driver = try ScreenDriver()
     let main = driver.keyBar
     for (key, hint) in [
-      ("c", "Enter cut or reconnect  Space one way only"), ("w", "Enter to event"), ("W", "Tab next topic"),
+      ("c", "Enter cut or reconnect  Space one way only"), ("w", "Enter to cause"), ("W", "Tab next topic"),
       ("R", "Enter try other voters"),
       ("B", "= compare"), ("T", "Enter select"), ("M", "Enter run"), ("O", "Enter open"), ("I", "j k select"),
       (":", "Tab complete"), ("p", "Enter propose"), ("/", "Enter search"), ("F", "q back"), ("?", "Enter run"),

@@ -35,7 +35,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("?/slow S3", "Enter fill in"), (" ", "Space stop"), (":add \t", ":add 6"), ("p\n\t", "without its vote"), (":load\n\n", "Esc close"),
+    ("?/slow S3", "Enter fill in"), (" ", "Space stop"), (":add \t", ":add 6"), ("p\n\t", "its vote goes separately"),
+    (":load\n\n", "Esc close"), (":slow\n3\n", "slow +100 ms"),
   ])
   func theHintFitsTheMoment(keys: String, hint: String) {
     for key in keys { if key == "\t" { driver.press(.tab) } else { driver.type(String(key)) } }

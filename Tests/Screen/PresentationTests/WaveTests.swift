@@ -204,7 +204,7 @@ import Testing
     #expect(!same.shows("Your run differed"))
     let different = ScreenDriver.opening()
     different.type("p\n6}FDL")
-    #expect(different.shows("Your run differed: FAST, committed after 2 delays, answered after 3."))
+    #expect(different.shows("Your run differed: FAST, committed after 2 delays, answered after 3, "))
     let hidden = ScreenDriver.opening()
     hidden.type("p\n6}1p\n6}1p\n6}1p\n6}FDLLLL")
     #expect(hidden.picture(80, 24).contains("your run differed"))

@@ -23,7 +23,7 @@ struct LifeWaits: Sendable {
 
   /// Charges the time until an event to what the request was waiting for before it.
   mutating func pass(to record: EventRecord, waitingFor cause: WaitCause?, lastStepEvent: Int) {
-    if let cause, record.time > time {
+    if let cause = cause.map(continuingCatchUp), record.time > time {
       let isTravel = if case .messages = cause { true } else { false }
       let events = record.number - 1...record.number
       let wait = RequestLife.Wait(step: 0, events: events, microseconds: record.time - time, cause: words(for: cause), isTravel: isTravel)
@@ -38,6 +38,13 @@ struct LifeWaits: Sendable {
     }
     time = record.time
     for development in record.developments { note(development) }
+  }
+
+  /// A catch-up lasts until its last append arrives.
+  private func continuingCatchUp(_ cause: WaitCause) -> WaitCause {
+    guard case .messages(.append, let receivers, _, false) = cause else { return cause }
+    let catchUp = WaitCause.catchUp(receivers)
+    return waits.last?.cause == catchUp.fact ? catchUp : cause
   }
 
   func listed(under steps: [RequestLife.Step]) -> [RequestLife.Wait] {

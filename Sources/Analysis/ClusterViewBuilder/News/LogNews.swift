@@ -33,6 +33,7 @@ struct LogNews {
       if cut.isSameValues { sentence = "\(subject.says("rewrite")) \(cut.values.newsNames) with the term in \(leader)'s log." }
       var item = NewsItem(.truncation, event: group.lastEvent, .fault, sentence, about: subject)
       item.indexes = group.values.map { $0.from }
+      if !cut.isSameValues && areCommitted(cut.values, after: cut.from) { item.standing = .outdated }
       if subject.isOne { item.reasons = ["It truncates its log at index \(cut.from), and takes the leader's entries."] }
       return item
     }
@@ -51,8 +52,15 @@ struct LogNews {
       var item = NewsItem(.replacement, event: group.lastEvent, .fault, sentence, about: subject)
       item.indexes = [group.first.index]
       item.reasons = ["At index \(group.first.index), the leader's entry overrides a self-approved one."]
+      if areCommitted(old, after: group.first.index) { item.standing = .outdated }
       return item
     }
+  }
+
+  /// Beside the commit of a value, its earlier removal would read as the loss of a committed entry.
+  private func areCommitted(_ values: [EntryValue], after index: LogIndex) -> Bool {
+    let later = stride(from: index + 1, through: step.cluster.commits.lastIndex, by: 1).lazy.compactMap { step.cluster.commits[$0] }
+    return values.allSatisfy { value in value != .noop && later.contains { $0.value == value && $0.event > step.start } }
   }
 
   private var snapshots: [NewsItem] {

@@ -93,7 +93,8 @@ package struct WaitComparison: Sendable {
 extension RaceRow {
   var isAnswered: Bool { fast.isAnswered && classic.isAnswered }
 
-  fileprivate var isInterrupted: Bool {
+  /// Whether the comparison sets the request apart.
+  package var isInterrupted: Bool {
     [fastProgress.wait, classicProgress.wait].contains { [.election, .restart, .quorum].contains($0) }
   }
 }

@@ -116,7 +116,7 @@ package struct RecoveryReporter {
 
   package static func words(for reason: Election.LossReason) -> String {
     switch reason {
-    case .higherTerm(let term): "it saw term \(term)"
+    case .higherTerm(let term): "it had no majority when it saw term \(term)"
     case .otherLeader(let leader): "\(nodeName(leader)) was elected instead"
     case .refused: "too many voters refused"
     case .campaignedAgain: "it started another campaign"

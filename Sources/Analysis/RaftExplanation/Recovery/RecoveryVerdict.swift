@@ -29,7 +29,10 @@ package struct RecoveryVerdict: Sendable {
     let reported = election.answers.filter { election.grants.contains($0.voter) }.flatMap { $0.entries }
     isJoint = report.isJoint
     successor = before.latestLeader.flatMap { $0.term > election.term ? $0.node : nil }
-    let open = OpenIndex.indexes(in: before).union(reported.map { $0.index })
+    // The results call a value recovered even if every log had it.
+    let uncommitted = before.node(report.candidate)?.logEntries(from: before.commits.lastIndex + 1) ?? []
+    let inherited = uncommitted.filter { $0.isClientsValue }
+    let open = OpenIndex.indexes(in: before).union((reported + inherited).map { $0.index })
     indexes = OpenIndex.describe(Array(open.sorted().prefix(OpenIndex.countMax)), in: [before], reported: reported)[0]
     outcome = ElectionOutcome(of: election, at: indexes, before: before, victory: state)
     if indexes.indices.contains(where: { !valuesLeft(at: $0).isEmpty }) { alternatives = ElectionForecast(of: before) }

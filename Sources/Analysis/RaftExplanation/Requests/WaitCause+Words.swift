@@ -7,6 +7,8 @@ extension WaitCause {
     switch self {
     case .successor(let leader, let isCutOff): nodeName(leader) + (isCutOff ? " is cut off from the majority" : " has no majority")
     case .resend: "it is not on its way to the leader"
+    // The fault may be older than this wait.
+    case .obstructed(let obstruction) where obstruction.need == .answer: "it waits because " + wordings[0]
     default: wordings[0]
     }
   }
@@ -42,7 +44,7 @@ extension WaitCause {
     case .earlierIndex(let index): return ["it waits for index \(index) to be decided", "it waits for index \(index)"]
     case .rival(let index, let value, let proposer, let isKnown):
       let loss = "index \(index) went to \(FallBack.label(value))"
-      let next = isKnown ? "has not sent it again" : "does not know that yet"
+      let next = isKnown ? "has not retried" : "does not know that yet"
       return ["\(loss), and \(nodeName(proposer)) \(next)", loss]
     case .handover(let node): return ["\(nodeName(node)) holds it until a leader can take it", "\(nodeName(node)) holds it"]
     case .stranded(let holders, let leader):
@@ -58,7 +60,7 @@ extension WaitCause {
     case .givingUp(let node):
       return ["\(nodeName(node)) will let go of it before a leader takes it", "\(nodeName(node)) will let go of it"]
     case .notMember(let node):
-      return ["\(nodeName(node)) is not a member, so it will never be told", "\(nodeName(node)) is not a member"]
+      return ["\(nodeName(node)) is not a member, so it is not told", "\(nodeName(node)) is not a member"]
     case .laterTerm(let node, let leader):
       return ["\(nodeName(node)) is in a later term than the leader \(nodeName(leader))", "\(nodeName(node)) is in a later term"]
     }
@@ -85,7 +87,8 @@ extension Obstruction {
       case .delivery: "it cannot reach the leader"
       case .answer: "its client cannot be answered"
       }
-    return faults.isEmpty ? [consequence] : ["\(consequence): \(causes)", causes]
+    if faults.isEmpty { return [consequence] }
+    return need == .answer ? [causes] : ["\(consequence): \(causes)", causes]
   }
 
   /// One clause for each kind of fault.

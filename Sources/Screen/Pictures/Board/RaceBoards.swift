@@ -75,7 +75,7 @@ package struct RaceBoards {
       drawing.drawBackground(on: &canvas)
       drawing.draw(at: time, on: &canvas)
       if drawing.placed.isEmpty && waves[position].count > 0 {
-        canvas.write(StyledText("← its messages came earlier", .dim), row: 0, in: area.intersection(drawing.rows.header))
+        canvas.write(StyledText("← its messages are further left", .dim), row: 0, in: area.intersection(drawing.rows.header))
       }
     }
   }

@@ -102,6 +102,8 @@ extension HeadlineText {
     let keys = context.keys
     let name = view.name(of: node)
     switch move {
+    // The key explains the lead, and not the sentence that the hint would follow.
+    case .explain where context.headline?.moments.isEmpty == false: return ""
     case .explain: return "Press \(keys.name(of: .why)) to see why."
     case .showReports: return "Press \(keys.name(of: .recovery)) to see what the voters reported."
     case .showForecast: return "Press \(keys.name(of: .recovery)) to see what each quorum would keep."

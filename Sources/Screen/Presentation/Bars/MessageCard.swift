@@ -41,6 +41,6 @@ struct MessageCard {
     // The board draws a proposal and its proposer's vote as one arrow.
     let companions = view.messages.filter { $0.sentIn == message.sentIn && $0.from == message.from && $0.to == message.to }
     let hasVote = message.content.kind == .fastProposal && companions.contains { $0.content.kind == .fastVote }
-    return hasVote ? text + StyledText("  without its vote", .dim) : text
+    return hasVote ? text + StyledText("  its vote goes separately", .dim) : text
   }
 }

@@ -3,8 +3,10 @@ import TerminalUI
 
 // The lines between the panes, and the notices for those that do not fit.
 extension Canvas {
+  /// The line above the results also holds their legend.
+  static let tabCountAboveResults: Int = 3
   /// The most columns that the tabs take from the line above the results.
-  static let tabsWidth: Int = " Tab: Messages Votes Events Logs ──".count
+  static let tabsWidth: Int = " Tab: Cluster Messages Results ──".count
 
   /// Draws a line across the top of a pane without a frame, with as many headings on it as fit.
   ///
@@ -17,16 +19,16 @@ extension Canvas {
     write(" " + title + StyledText(rest.isEmpty ? "" : "  ") + rest + " ", row: 0, column: 1, in: rect)
   }
 
-  /// Draws the names of the hidden panes as tabs on the visible pane's border.
-  mutating func drawTabs(_ hidden: [Pane], on frame: Rect) {
+  /// Draws the next panes that Tab visits on the visible pane's border.
+  mutating func drawTabs(_ panes: [Pane], on frame: Rect) {
     guard showsKeyHints else { return }
 
     let key: String = " \(keys.name(of: .nextPane)):"
-    var column: Int = frame.width - 3 - hidden.reduce(key.columns) { $0 + $1.title.count + 1 }
+    var column: Int = frame.width - 3 - panes.reduce(key.columns) { $0 + $1.title.count + 1 }
     write(StyledText(key, .dim), row: 0, column: column, in: frame)
     hit(frame.row(0).columns(column, count: key.columns), .action(.nextPane))
     column += key.columns
-    for pane in hidden {
+    for pane in panes {
       write(StyledText(" \(pane.title) ", .tab), row: 0, column: column, in: frame)
       hit(frame.row(0).columns(column, count: pane.title.count + 1), .pane(pane))
       column += pane.title.count + 1

@@ -59,7 +59,7 @@ struct ConfirmLeaveOverlay: TextDialog {
 
   func content(in room: Size, _ context: RenderContext) -> DialogContent {
     DialogContent(
-      title: "Leave?", body: lines.map { .row($0) },
+      title: opening == nil || lesson != nil ? "Leave?" : "Leave this run?", body: lines.map { .row($0) },
       buttons: [(.stay, "Cancel"), (.gallery, "Contents"), (.saveFirst, "Save first"), (.quitAnyway, "Leave"), (.choose, "Leave")])
   }
 }

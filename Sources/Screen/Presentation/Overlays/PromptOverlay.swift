@@ -226,9 +226,14 @@ struct PromptOverlay: PromptDialog {
   }
 
   private func run(_ line: String) -> [ScreenAction] {
-    let verb = line.utf8.split(separator: UInt8(ascii: " ")).first.map { String(decoding: $0, as: UTF8.self).lowercased() }
-    guard verb == "save" || verb == "export" else { return [.line(line)] }
-    return [.clearNotice, .line(line), .keepForRetry(AnyDialog(self))]
+    let words = line.utf8.split(separator: UInt8(ascii: " "))
+    let verb = words.first.map { String(decoding: $0, as: UTF8.self).lowercased() }
+    let lacksArguments = words.count == 1 && syntax?.usage(line) != nil && syntax?.isComplete(line) == false
+    guard verb == "save" || verb == "export" || lacksArguments else { return [.line(line)] }
+
+    var prompt = self
+    if lacksArguments { prompt.choose(line) }
+    return [.clearNotice, .line(line), .keepForRetry(AnyDialog(prompt))]
   }
 
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {

@@ -61,9 +61,9 @@ struct WhyOverlay: ListDialog {
   private var why: Why? { whys.dropFirst(cursor.selected).first }
 
   var keyHints: [KeyHintSpec] {
-    if let cause = why?.causes.last {
+    if let why, !why.causes.isEmpty {
       // That cause may be out of view.
-      return Self.allKeyHints.map { $0.actions == [.choose] ? KeyHintSpec(.choose, label: "to event \(cause.event)") : $0 }
+      return Self.allKeyHints.map { $0.actions == [.choose] ? KeyHintSpec(.choose, label: "to cause \(why.causes.count)") : $0 }
     }
     return Self.allKeyHints.filter { $0.fixedKeys != "1-9" }.map {
       $0.actions == [.choose] ? KeyHintSpec(.choose, label: $0.label, place: .help) : $0

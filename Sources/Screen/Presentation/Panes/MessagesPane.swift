@@ -30,15 +30,22 @@ struct MessagesPane: PaneContent {
   private var next: SequenceItem?
   /// The message to select once the chosen one has been dropped or delivered.
   private var successor: MessageNumber?
+  /// The event of the past message that the user went to. The message stays selected there.
+  private var visitedEvent: Int?
   private var mode: SequenceLines.Mode = .grouped
   private var isDense: Bool = false
   private var heldMessages: [MessageNumber] = []
+  /// Nil unless the run is simulated.
+  private var pendingMessages: [MessageNumber]?
 
   private var selected: SequenceItem? { chosen ?? next }
   var selectedMessage: MessageNumber? { if case .message(let number)? = selected { number } else { nil } }
 
   var keyHints: [KeyHintSpec] {
     var keyHints: [KeyHintSpec] = Self.allKeyHints
+    if let selectedMessage, pendingMessages?.contains(selectedMessage) == false {
+      keyHints[0].label = "go to it"
+    }
     let isHeld = heldMessages.contains { $0 == selectedMessage }
     if isHeld, let position = keyHints.firstIndex(where: { $0.actions == [.hold] }) { keyHints[position].label = "release" }
     guard let position = keyHints.firstIndex(where: { $0.actions == [.changeLook] }) else { return keyHints }
@@ -50,9 +57,11 @@ struct MessagesPane: PaneContent {
 
   mutating func revalidateSelection(_ run: Run) {
     let pending: [MessageNumber] = run.messagesInFlight.map { $0.number }
+    pendingMessages = pending
     heldMessages = run.messagesInFlight.filter { $0.isHeld }.map { $0.number }
     let neighbour = successor.take().flatMap { pending.contains($0) ? $0 : nil }
-    if case .message(let number)? = chosen, pending.contains(number) {
+    if visitedEvent != run.cursor { visitedEvent = nil }
+    if case .message(let number)? = chosen, pending.contains(number) || visitedEvent != nil {
       // A message stays selected while it is in flight.
     } else if let neighbour {
       chosen = .message(neighbour)
@@ -74,6 +83,7 @@ struct MessagesPane: PaneContent {
       let leavesOrderOfDelivery = press.action == .drop || (press.action == .deliver && selected != next)
       chosen = selected
       successor = leavesOrderOfDelivery ? neighbour(in: context.cluster) : nil
+      visitedEvent = press.action == .deliver ? message(in: context.cluster)?.endedIn : nil
       return press.action.map { screenActions($0, count: steps, context) }
     case .cause: return selectCause(context)
     case .changeLook: mode = mode == .grouped ? .unfolded : mode == .unfolded ? .queue : .grouped

@@ -9,7 +9,7 @@ enum WelcomePanel {
     "fastraft shows how a Raft cluster elects a leader, commits values and recovers from failures, one message at a time."
   private static let choices: [(key: Character, command: String, text: String)] = [
     ("r", "lesson raft-in-ten-minutes", "Learn Raft in ten minutes"),
-    ("s", "open fast-raft-in-ten-minutes", "See what Fast Raft changes, in ten minutes"),
+    ("s", "open fast-raft-in-ten-minutes", "See what Fast Raft changes, in slides"),
     ("a", "tour", "Watch a 60-second tour"),
     ("b", "lesson why-consensus", "Start the lessons of the full course"),
   ]

@@ -30,7 +30,7 @@ enum NewClusterCommand {
       // There is nothing to keep, so spare the picture the restarts and a second election.
       settings.options[.direct] = isOn
       let reselection = ScreenAction.select(session.selection.node, isChosen: false)
-      return [.startCluster(settings), reselection, .inform("Direct commits are \(state) at every node.")]
+      return [.startCluster(settings), reselection, .inform("Direct commits are \(state) at every node. This is a new run.")]
     }
     return session.inSimulation { simulation in
       simulation.perform("direct \(state)") { run in

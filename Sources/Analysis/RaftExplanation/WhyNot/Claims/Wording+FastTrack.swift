@@ -4,13 +4,12 @@ import TextFormats
 
 extension Wording {
   func undecided(_ leader: NodeID, _ index: LogIndex, _ voted: [NodeID], _ needed: Int) -> Phrase {
-    (
-      leader,
-      "has not chosen a value for index \(index) yet"
-        + (needed == 0 ? ". It is eager, so it does not wait for votes" : "")
-        + (voted.count < needed
-          ? ": it waits for \(counted(needed, "fast vote")) and has \(voted.isEmpty ? "none" : "\(voted.count)")" : "")
-    )
+    let fact = "has not chosen a value for index \(index) yet"
+    if needed == 0 { return (leader, fact + ". It is eager, so it does not wait for votes") }
+    guard voted.count < needed else { return (leader, fact) }
+
+    let wait = "\(fact): it waits for \(counted(needed, "fast vote"))"
+    return (leader, wait + (voted.isEmpty ? " and has none" : " or its timer, and has \(voted.count)"))
   }
 
   func wouldForward(_ node: NodeID, _ hasStaleSlots: Bool) -> Phrase {

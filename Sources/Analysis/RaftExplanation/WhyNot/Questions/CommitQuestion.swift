@@ -149,7 +149,10 @@ struct CommitQuestion: Question {
     let voters: [NodeID] = replica.tracker.voterNodes
     let voted: [NodeID] = (cluster.tally(at: index, of: leader)?.candidates.flatMap { $0.voters } ?? []).sorted()
     findings.summary += missingPayload(at: leader)
-    findings.needs.append(.undecided(leader: leader, index: index, voted: voted, needed: cluster.votesToChoose(at: index, of: replica)))
+    // During a transfer, no number of votes makes the leader choose.
+    if transfer.isEmpty {
+      findings.needs.append(.undecided(leader: leader, index: index, voted: voted, needed: cluster.votesToChoose(at: index, of: replica)))
+    }
     addRows(for: voters, .fastVotes(index: index), at: leader, to: &findings)
     // A node stores only the first proposal that it receives.
     for voter in voters where !voted.contains(voter) && cluster.node(voter)?.entry(at: index) == nil {

@@ -48,11 +48,9 @@ struct PanesFrame: ModeFrame {
     guard !layout.tabs.isEmpty else { return }
     let order = input.focus.order(in: input.session)
     let current = order.firstIndex(of: input.focus.pane) ?? 0
-    let upcoming = Array(order[current...] + order[..<current])
-    let hidden = upcoming.filter { layout[$0].isEmpty && $0 != input.focus.pane && $0 != .lesson }
-    // The key may go to a pane that is already shown.
-    let next = upcoming.dropFirst().prefix(1).filter { $0 == .messages && !hidden.contains($0) }
-    canvas.drawTabs(next + hidden, on: layout.tabs)
+    let upcoming = order.dropFirst(current + 1) + order.prefix(current)
+    let count = layout.tabs == layout[.results].row(0) ? Canvas.tabCountAboveResults : upcoming.count
+    canvas.drawTabs(Array(upcoming.prefix(count)), on: layout.tabs)
   }
 
   private var statusLine: StatusLine {

@@ -38,7 +38,8 @@ struct RaceResults {
     let origin = mode.race.fast.settings.siteName(of: row.request.client) ?? nodeName(row.request.client)
     let winner = StyledText("  from \(origin): ", .dim) + verdict(on: row)
     guard let original = differingOriginal(of: row) else { return [winner] }
-    return [winner, StyledText("  Your run differed: \(original.outcome.rawValue), \(original.counts[0]).", .warning)]
+    let time = original.isAnswered ? ", " + original.timeText : ""
+    return [winner, StyledText("  Your run differed: \(original.outcome.rawValue), \(original.counts[0])\(time).", .warning)]
   }
 
   /// The result in the user's run if, as far as it has come, it contradicts the race's.
@@ -49,7 +50,16 @@ struct RaceResults {
     guard let fast = mode.race.result(of: row, on: .fast), fast.committedAfter != nil else { return nil }
     guard fast.isAnswered else { return original.committedAfter == fast.committedAfter ? nil : original }
     if original.outcome != fast.outcome || original.committedAfter != fast.committedAfter { return original }
-    return original.isAnswered && original.answeredAfter != fast.answeredAfter ? original : nil
+    guard original.isAnswered else { return nil }
+    return original.answeredAfter != fast.answeredAfter || differsInTime(original, from: row) ? original : nil
+  }
+
+  /// Stepping holds a timer back while messages are in flight, and a race does not.
+  private func differsInTime(_ original: RequestResult, from row: RaceRow) -> Bool {
+    guard mode.script.options == RaceOptions(for: mode.script.origin.settings) else { return false }
+    let own = original.steps.reduce(0) { $0 + $1.microseconds }
+    let raced = row.fastProgress.microseconds
+    return max(own, raced) - min(own, raced) > row.jitterMicroseconds * UInt64(original.steps.count)
   }
 
   private func verdict(on row: RaceRow) -> StyledText {
@@ -60,9 +70,9 @@ struct RaceResults {
       return StyledText("only the \(row.fastProgress.isLost ? "fast" : "classic") lane lost it", .dim)
     }
     if row.fastProgress.isLost { return StyledText("no winner, because it was lost", .dim) }
-    if let waitText = row.waitText { return StyledText("no winner, because " + waitText, .dim) }
-    if row.fast.isAnswered { return StyledText("classic pending", .dim) }
-    return StyledText(row.classic.isAnswered ? "fast pending" : "both pending", .dim)
+    if let waitText = row.waitText { return StyledText((row.isInterrupted ? "no winner, because " : "") + waitText, .dim) }
+    if row.fast.isAnswered { return StyledText("classic has not answered", .dim) }
+    return StyledText(row.classic.isAnswered ? "fast has not answered" : "neither has answered", .dim)
   }
 }
 
