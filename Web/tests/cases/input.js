@@ -49,8 +49,8 @@ export const cases = {
     await tab.touch(hint);
     const [event, eventCount] = await tab.position();
     assert.equal(event, 1);
-    const timeline = await tab.run(() => document.querySelector("#text > :nth-last-child(3)").getBoundingClientRect().y);
-    await tab.drag({ x: 900, y: timeline + 5 }, { x: 1279, y: 300 });
+    const timeline = await tab.locate("x committed");
+    await tab.drag({ x: 900, y: timeline.y }, { x: 1279, y: 300 });
     assert.deepEqual(await tab.position(), [eventCount, eventCount]);
     await tab.click("Keys");
     const before = await tab.text();

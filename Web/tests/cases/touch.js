@@ -7,16 +7,21 @@ const awkwardButtons = (tab) => tab.run(() => [...document.querySelectorAll("#ba
   return width > 0 && (Math.min(width, height) < 32 || right > innerWidth || bottom > innerHeight || button.scrollWidth > width + 1);
 }).map((button) => button.textContent));
 
+/** A narrow screen leaves out the number of events. */
+const currentEvent = async (tab) => Number((await tab.rows())[0].match(/event (\d+)/)?.[1]);
+
 async function driveCluster(tab) {
-  const [start] = await tab.position();
-  await tab.click("Propose", "Propose", "Step", "Step", "Back");
-  assert.deepEqual(await tab.position(), [start + 2, start + 3]);
+  const start = await currentEvent(tab);
+  await tab.click("Propose", "Propose", "Step", "Step");
+  assert.equal(await currentEvent(tab) - start, 3);
+  await tab.click("Back");
+  assert.equal(await currentEvent(tab) - start, 2);
   await tab.click("Crash leader", "Restart", "Partition");
   assert.deepEqual(await awkwardButtons(tab), []);
   await tab.click("2", "3", "Split");
   await tab.shows(":partition 2 3 | 1 4 5");
   await tab.click("Heal", "Play");
-  await until(async () => (await tab.position())[0] > start + 10);
+  await until(async () => await currentEvent(tab) > start + 10);
   await tab.click("Pause");
   assert.deepEqual(await awkwardButtons(tab), []);
 }
