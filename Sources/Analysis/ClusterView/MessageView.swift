@@ -91,6 +91,8 @@ public struct MessageView: Hashable, Sendable {
   package var isBookkeeping: Bool = false
   /// The simulated times of sending and of the scheduled arrival, in microseconds. Nil if the source has no times.
   public var flight: ClosedRange<UInt64>?
+  /// Whether that takes longer than on an ordinary link.
+  package var isSlow: Bool = false
   /// Whether the message had to wait for its receiver to restart or its link to heal.
   public var isResumed: Bool = false
 

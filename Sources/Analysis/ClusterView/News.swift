@@ -24,9 +24,12 @@ public struct News: Hashable, Sendable {
     let rest = items.dropFirst().filter { $0.standing != .outdated }
     // A no-op matters only as the lead. A new election always does, or its votes would seem to belong to the last one.
     let others = rest.filter { ($0.kind.isMoment && $0.kind != .leadersCommit) || $0.kind == .campaign }
-    headline.moments = others.map { item in
-      let ledToCommit = item.kind == .election && lead.kind == .commit && item.event < lead.event
-      return ledToCommit ? "Before that, " + item.sentence : item.sentence
+    for (previous, item) in zip([lead] + others, others) {
+      // In the order of their ranks, an election and what surrounds it could be read backwards.
+      let followsCommit = item.kind == .election && previous.kind == .commit
+      let followsElection = item.kind == .answer && previous.kind == .election
+      let isReversed = (followsCommit || followsElection) && item.event < previous.event
+      headline.moments.append(isReversed ? "Before that, " + item.sentence : item.sentence)
     }
     let hasRoomForProgress = headline.moments.isEmpty && (lead.reasons.isEmpty || !lead.kind.isMoment)
     if hasRoomForProgress, let next = rest.first { headline.explanations.append(next.sentence) }

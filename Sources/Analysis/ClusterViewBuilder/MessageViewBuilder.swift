@@ -40,6 +40,7 @@ struct MessageViewBuilder {
   private let values: ValueNames
   private let commits: CommitHistory
   private let hasSlowDisks: Bool
+  private let ordinaryMicrosecondsMax: UInt64
   private let knownCommits: [(node: NodeID, index: LogIndex)]
   /// The latest gists and their labels. The messages of a broadcast, and the replies to it, share one.
   private var gists: [Gist] = []
@@ -49,6 +50,7 @@ struct MessageViewBuilder {
     self.values = values
     commits = cluster.commits
     hasSlowDisks = cluster.settings.hasSlowDisks
+    ordinaryMicrosecondsMax = cluster.settings.latencyMicroseconds + cluster.settings.jitterMicroseconds
     knownCommits = cluster.nodes.map { ($0.id, $0.knownCommit) }
   }
 
@@ -77,6 +79,7 @@ struct MessageViewBuilder {
     view.isRoutine = item.isHeartbeat
     view.isBookkeeping = acknowledgesCommit(item.message, before: .max) || repeatsCommit(item.message)
     view.flight = item.sentAt...max(item.sentAt, item.dueAt)
+    view.isSlow = item.dueAt > item.sentAt + ordinaryMicrosecondsMax
     view.status =
       switch status {
       case .inFlight: .inFlight

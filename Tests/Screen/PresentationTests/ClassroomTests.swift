@@ -96,4 +96,13 @@ import Testing
     #expect(picture.contains("event 21/34"), "\(picture)")
     #expect(picture.contains("Enter go to it"))
   }
+
+  @Test func onlyALongFlightIsCalledSlow() {
+    #expect(picture(seed: 1, ":slow 3\n:load 5\n").contains("▶ slow"))
+    #expect(!picture(seed: 67, "p\n}2x:settle\n2X:settle\nF").contains("slow"))
+  }
+
+  @Test func theStatusLineFollowsASwitchToDirectCommits() {
+    #expect(picture(seed: 1, "p\n}}}:direct\n").contains("paper's rules +direct"))
+  }
 }

@@ -44,7 +44,7 @@ extension WaitCause {
     case .earlierIndex(let index): return ["it waits for index \(index) to be decided", "it waits for index \(index)"]
     case .rival(let index, let value, let proposer, let isKnown):
       let loss = "index \(index) went to \(FallBack.label(value))"
-      let next = isKnown ? "has not retried" : "does not know that yet"
+      let next = isKnown ? "has not retried" : "has not heard of that commit"
       return ["\(loss), and \(nodeName(proposer)) \(next)", loss]
     case .handover(let node): return ["\(nodeName(node)) holds it until a leader can take it", "\(nodeName(node)) holds it"]
     case .stranded(let holders, let leader):

@@ -108,7 +108,8 @@ final class FanShape {
   private func order(of wire: Fan.Wire) -> [StyledText] {
     let wasTaken = wire.notes.contains { $0.kind == .earlierRival }
     if wire.arrivalRank == 1 && !wasTaken { return [StyledText("1st", role, .bold)] }
-    return fan.isLate && wire.arrivalRank == nil ? [StyledText("slow", .dim)] : []
+    let hasFallenBehind = fan.isLate && wire.message.isSlow
+    return hasFallenBehind && wire.arrivalRank == nil ? [StyledText("slow", .dim)] : []
   }
 
   /// - Parameters:

@@ -3,8 +3,9 @@ import TerminalUI
 
 // The lines between the panes, and the notices for those that do not fit.
 extension Canvas {
-  /// The line above the results also holds their legend.
-  static let tabCountAboveResults: Int = 3
+  /// A narrow border, or one with a legend, has room for only these.
+  static let tabCountMin: Int = 3
+  static let widthForAllTabs: Int = 80
   /// The most columns that the tabs take from the line above the results.
   static let tabsWidth: Int = " Tab: Cluster Messages Results ──".count
 

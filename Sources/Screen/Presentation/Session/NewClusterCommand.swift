@@ -1,3 +1,4 @@
+import ClusterViewBuilder
 import Raft
 import RaftExplanation
 import RaftSession
@@ -48,6 +49,13 @@ enum NewClusterCommand {
 }
 
 extension Run {
+  /// The ways to name the cluster's mode, which `:direct` may have changed since the start.
+  var modeNames: [String] {
+    var current = settings
+    if hasDirectCommits(!current.options[.direct]) { current.options[.direct].toggle() }
+    return current.modeNames
+  }
+
   /// Whether every node has direct commits in this state, both now and after its next restart.
   fileprivate func hasDirectCommits(_ isOn: Bool) -> Bool {
     cluster.nodes.allSatisfy { node in

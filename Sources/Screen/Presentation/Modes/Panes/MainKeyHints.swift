@@ -65,7 +65,10 @@ enum MainKeyHints {
     let steps = [KeyHintSpec(.forward, label: "step"), KeyHintSpec(.back, label: "back"), play]
     guard context.source.traits.isSimulated else { return own + steps }
     let first = context.ui.isPlaying ? play : KeyHintSpec(.nextWave, label: "next delay")
-    return footer(after: [first] + own + steps.filter { $0.actions != first.actions }, in: .cluster)
+    let hints = footer(after: [first] + own + steps.filter { $0.actions != first.actions }, in: .cluster)
+    // The focus may be past the messages.
+    let usesTab = own.contains { $0.actions.contains(.nextPane) }
+    return usesTab ? hints : hints.filter { $0.actions != [.nextPane] }
   }
 
   /// The buttons that move through time.

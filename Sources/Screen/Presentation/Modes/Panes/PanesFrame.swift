@@ -49,7 +49,8 @@ struct PanesFrame: ModeFrame {
     let order = input.focus.order(in: input.session)
     let current = order.firstIndex(of: input.focus.pane) ?? 0
     let upcoming = order.dropFirst(current + 1) + order.prefix(current)
-    let count = layout.tabs == layout[.results].row(0) ? Canvas.tabCountAboveResults : upcoming.count
+    let isRoomy = layout.tabs != layout[.results].row(0) && layout.tabs.width >= Canvas.widthForAllTabs
+    let count = isRoomy ? upcoming.count : Canvas.tabCountMin
     canvas.drawTabs(Array(upcoming.prefix(count)), on: layout.tabs)
   }
 
@@ -60,7 +61,7 @@ struct PanesFrame: ModeFrame {
     return StatusLine(
       view: context.cluster, event: context.cursor, eventCount: context.source.eventCount,
       mode: session.playback.status(idle: session.liveText), isLive: session.isLive, count: input.count,
-      seed: seed, rules: session.trace.map { [$0.origin] } ?? context.source.run?.settings.modeNames ?? [],
+      seed: seed, rules: session.trace.map { [$0.origin] } ?? context.source.run?.modeNames ?? [],
       followed: session.followed?.life.name)
   }
 }
