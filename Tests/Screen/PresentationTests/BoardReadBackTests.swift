@@ -9,11 +9,11 @@ import Testing
 @Suite("The board's messages can be read back") struct BoardReadBackTests {
   private static let sizes = [Size(width: 80, height: 24), Size(width: 120, height: 36), Size(width: 180, height: 50)]
   private static let statesPerRun = 10
-  private static let seedWithCrowdedNoteLine: UInt64 = 92019
+  private static let seedsWithCrowdedNoteLine: [UInt64] = [66, 92019]
 
   @Test("every drawn message exists, and every other one in the network is counted") func randomStates() throws {
     var fates: Set<String> = []
-    for seed in Array(Seeds.range(usual: 200, sample: 18)) + [Self.seedWithCrowdedNoteLine] {
+    for seed in Array(Seeds.range(usual: 200, sample: 18)) + Self.seedsWithCrowdedNoteLine {
       let nodeCount = 1 + Int(seed % 9)
       let track = ["fast", "classic", "direct", "fast prevote"][Int(seed % 4)]
       var run = Run(settings: try ScenarioSettings.parse("cluster nodes=\(nodeCount) seed=\(seed) \(track)"))

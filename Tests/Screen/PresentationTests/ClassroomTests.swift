@@ -97,6 +97,12 @@ import Testing
     #expect(picture.contains("Enter go to it"))
   }
 
+  @Test func aNewLeadersNoOpIsNoCatchUp() {
+    let picture = picture(seed: 71, ":partition 1,2\n2p\n5}4p\n:settle\n")
+    #expect(picture.contains("S4 is elected"), "\(picture)")
+    #expect(!picture.contains("catch up on"))
+  }
+
   @Test func onlyALongFlightIsCalledSlow() {
     #expect(picture(seed: 1, ":slow 3\n:load 5\n").contains("▶ slow"))
     #expect(!picture(seed: 67, "p\n}2x:settle\n2X:settle\nF").contains("slow"))

@@ -123,6 +123,17 @@ import Testing
     #expect(driver.application.cursor == vote - 1)
   }
 
+  @Test func aViewKeepsEnterAndEscAfterItsDigit() {
+    let driver = ScreenDriver.opening()
+    driver.type("w3\n")
+    #expect(driver.application.cursor == 2)
+
+    let other = ScreenDriver.opening()
+    other.press(.character("w"), .character("3"), .escape)
+    #expect(other.application.cursor == 6)
+    #expect(other.application.topOverlayName == nil)
+  }
+
   @Test func anAnswerNamesNoNode() throws {
     let driver = ScreenDriver.opening()
     driver.command("lesson leader-election")

@@ -45,7 +45,7 @@ struct NoteLine {
     let after = line.columns(last + 3)
     let isInFooter = after.maxX < canvas.bounds.maxX
     guard isInFooter else { return before }
-    let between = zip(taken, taken.dropFirst()).map { left, right in line.columns(0, count: right - 1).columns(left + 3) }
+    let between = zip(taken, taken.dropFirst()).map { left, right in line.columns(0, count: right - 2).columns(left + 3) }
     return ([before, after] + between).max { $0.width < $1.width } ?? before
   }
 }

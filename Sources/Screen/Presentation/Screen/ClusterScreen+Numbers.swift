@@ -35,8 +35,11 @@ extension ClusterScreen {
   /// Takes back a view's use of the digits if the key needs them as a number, and otherwise forgets them.
   mutating func resolveUsedDigits(before key: KeyEvent) {
     guard input.number.use != nil, KeyPress(key: key).digit == nil else { return }
+    let isOfferedByView = isViewFocused && (key == .enter || key == .escape)
     if input.number.isAnswer {
       if keyMap.action(for: key, in: .cluster)?.takesNodes != true { input.number.value = nil }
+    } else if isOfferedByView {
+      input.number.value = nil
     } else if completesNumber(key) || key == .backspace {
       returnToNumberStart()
     } else if key != .escape {

@@ -21,6 +21,10 @@ struct LaggingFollowers: Sendable {
         if item.message.kind == .append && !item.message.entries.isEmpty { add(item.message.to, behind: item.sender, in: cluster) }
       case .restarted(let node, _), .joined(let node): if let leader = cluster.leader { add(node, behind: leader, in: cluster) }
       case .decision(let node, .appendRejected(let leader, _, _, _)): add(node, behind: leader, in: cluster)
+      case .decision(let node, .roleChanged(.leader, _, _)):
+        // Nobody has missed what the new leader appends.
+        let last = record.context.summary(of: node)?.last ?? 0
+        for position in followers.indices { followers[position].target = min(followers[position].target, last) }
       case .decision(let node, .appendAccepted(let leader, _, let last, _)):
         guard let gained = accept(through: last, at: node, from: leader, record, cluster) else { continue }
         found.append(.caughtUp(node, gained))
