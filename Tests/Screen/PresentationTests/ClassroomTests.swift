@@ -100,7 +100,7 @@ import Testing
   @Test func aNewLeadersNoOpIsNoCatchUp() {
     let picture = picture(seed: 71, ":partition 1,2\n2p\n5}4p\n:settle\n")
     #expect(picture.contains("S4 is elected"), "\(picture)")
-    #expect(!picture.contains("catch up on"))
+    #expect(!picture.contains(" up on "))
   }
 
   @Test func onlyALongFlightIsCalledSlow() {
