@@ -27,7 +27,7 @@ public enum JSONText {
 
   /// Escapes every `<` in JSON text, so that it cannot close an HTML `script` element or start a comment inside one.
   public static func embeddedInScript(_ json: String) -> String {
-    let parts = Array(json.utf8).split(separator: UInt8(ascii: "<"), omittingEmptySubsequences: false)
+    let parts: [Substring.UTF8View] = json[...].utf8.split(separator: UInt8(ascii: "<"), omittingEmptySubsequences: false)
     return parts.map { String(decoding: $0, as: UTF8.self) }.joined(separator: "\\u003c")
   }
 }

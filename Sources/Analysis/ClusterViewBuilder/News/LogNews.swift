@@ -82,9 +82,9 @@ struct LogNews {
       let sentence = "\(subject.says("catch", one: "catches")) up on \(counted(indexes.count, "entry", "entries"))."
       var item = NewsItem(.catchUp, event: group.lastEvent, .replication, sentence, about: subject)
       item.indexes = [indexes.lowerBound, indexes.upperBound]
-      item.reasons = [
-        "\(subject.own("log").asSentence) lacked the leader's \(indexes.count == 1 ? "entry" : "entries") at \(indexRange(indexes.lowerBound, indexes.upperBound))."
-      ]
+      let entries = indexes.count == 1 ? "entry" : "entries"
+      let place = indexRange(indexes.lowerBound, indexes.upperBound)
+      item.reasons = ["\(subject.own("log").asSentence) lacked the leader's \(entries) at \(place)."]
       return item
     }
   }

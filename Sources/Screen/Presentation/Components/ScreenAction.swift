@@ -100,7 +100,7 @@ indirect enum ScreenAction: Sendable {
   case showMatch(EventSearch, isForward: Bool)
   /// Open an overlay.
   case push(AnyDialog)
-  /// Reopen this prompt if its file cannot be written.
+  /// Reopen this prompt if its command fails or its file cannot be written.
   case keepForRetry(AnyDialog)
   /// Close the topmost dialog, or else the view that has the keys.
   case close

@@ -54,7 +54,7 @@ struct RaceResults {
     return original.answeredAfter != fast.answeredAfter || differsInTime(original, from: row) ? original : nil
   }
 
-  /// Stepping holds a timer back while messages are in flight, and a race does not.
+  /// The same delays can take a different time, if a timer was on the way.
   private func differsInTime(_ original: RequestResult, from row: RaceRow) -> Bool {
     guard mode.script.options == RaceOptions(for: mode.script.origin.settings) else { return false }
     let own = original.steps.reduce(0) { $0 + $1.microseconds }
