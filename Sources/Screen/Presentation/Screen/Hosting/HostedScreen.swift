@@ -36,10 +36,11 @@ package struct HostedScreen {
     return timeline.marks.map { (event: $0.event, ink: $0.kind.role, label: $0.label ?? "") }
   }
 
-  /// The link to the lesson's page or the talk's slide, if that is all there is on the screen.
+  /// The link to the lesson's page or the talk's slide, unless the user has left it. No link keeps a dialog or a view.
   var pageLink: String? {
     guard screen.traits.showsRun else { return nil }
-    guard screen.isOnSlide, let slide else { return screen.lesson?.link(in: screen.session) }
+    let isOnScript: Bool = screen.talk?.isOnDetour(at: screen.session.bookmark) == false
+    guard isOnScript, let slide else { return screen.lesson?.link(in: screen.session) }
     guard let address = screen.pageAddress, case .scenario(let name)? = screen.origin else { return nil }
     return "\(address)#\(name)/\(slide + 1)"
   }
