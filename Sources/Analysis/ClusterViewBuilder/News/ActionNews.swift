@@ -73,8 +73,10 @@ struct ActionNews {
 
   /// The last change of the network's shape. An earlier one no longer holds.
   private var network: NewsItem? {
-    guard let change = step.milestones.last(where: { $0.development == .linksCut || $0.development == .networkHealed }) else { return nil }
-    if change.development == .networkHealed { return NewsItem(.network, event: change.event, .neutral, "The network is healed.") }
+    guard let change = step.milestones.last(where: { $0.development == .linksCut || $0.development == .networkHealed }) else {
+      return restoredLinks
+    }
+    if change.development == .networkHealed { return healing(at: change.event) }
     let sides = step.run.network(step.run.linkView).sides
     if sides.isEmpty { return step.run.lines(of: change.event).first.map { NewsItem(.network, line: $0) } }
     let shape = sides.map { $0.nodes.map(nodeName).joined(separator: " ") }.joined(separator: " | ")
@@ -87,6 +89,15 @@ struct ActionNews {
     }
     return item
   }
+
+  /// Healing is no milestone if the links were only slow, lossy or blocked.
+  private var restoredLinks: NewsItem? {
+    guard let record = step.records.last else { return nil }
+    let hasHealed = record.facts.contains(.linksRestored) || record.facts.contains(.allKindsUnblocked)
+    return hasHealed ? healing(at: record.number) : nil
+  }
+
+  private func healing(at event: Int) -> NewsItem { NewsItem(.network, event: event, .neutral, "The network is healed.") }
 
   private var commands: [NewsItem] {
     step.milestones { if case .acted = $0 { true } else { nil } }.compactMap { action in

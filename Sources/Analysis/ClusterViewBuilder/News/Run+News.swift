@@ -23,7 +23,7 @@ extension Run {
 extension StepFacts {
   var moments: [NewsItem] {
     // Most events have no moment, and a search reads them all.
-    if milestones.isEmpty && records.allSatisfy({ $0.answeredRequests.isEmpty }) { return [] }
+    if milestones.isEmpty && records.allSatisfy({ $0.answeredRequests.isEmpty && $0.input != .heal }) { return [] }
     return ActionNews(step: self).items + ValueNews(step: self).items + LeaderNews(step: self).items + LogNews(step: self).items
   }
 }

@@ -59,10 +59,13 @@ package struct RaceReport: Sendable {
       tone = .won(track)
     }
     if rows.count > 1 { headline += " for ‘\(row.tag)’" }
-    guard let fast = row.fastProgress.answeredAfter, let classic = row.classicProgress.answeredAfter else { return }
-    detail = "Answered after \(counted(fast, "delay")) " + (fast == classic ? "in both" : "against \(classic)")
-    if let fastCommit = row.fastProgress.committedAfter, let classicCommit = row.classicProgress.committedAfter {
-      detail += ", and committed after \(fastCommit) against \(classicCommit)"
+    // The winner's figures come first, because the headline names it.
+    let first = lead.track == .classic ? row.classicProgress : row.fastProgress
+    let second = lead.track == .classic ? row.fastProgress : row.classicProgress
+    guard let answer = first.answeredAfter, let otherAnswer = second.answeredAfter else { return }
+    detail = "Answered after \(counted(answer, "delay")) " + (answer == otherAnswer ? "in both" : "against \(otherAnswer)")
+    if let commit = first.committedAfter, let otherCommit = second.committedAfter {
+      detail += ", and committed after \(commit) against \(otherCommit)"
     }
     detail += "."
   }
