@@ -215,7 +215,9 @@ struct PromptOverlay: PromptDialog {
 
   private func actions(_ context: RenderContext) -> [ScreenAction] {
     switch kind {
-    case .propose(let node): return [.apply(.propose(node: node, value: answer))]
+    case .propose(let node):
+      guard case .put(let pair) = GivenState.value(shownAs: answer) else { return [.apply(.propose(node: node, value: answer))] }
+      return [.apply(.put(node: node, key: pair.key, value: pair.value))]
     case .read(let node): return [.apply(.read(node: node, key: answer))]
     case .nodes(let action): return [.atNodes(action, NodeNumber.nodes(mentionedIn: answer, among: context.source.nodeIDs))]
     case .studentName: return [.handIn(student: answer)]
@@ -249,6 +251,7 @@ struct PromptOverlay: PromptDialog {
 
   private func linesAbove(in room: Size) -> [DialogLine] {
     if let problem { return [DialogLine(cells: [StyledText(problem, .warning)], margin: 1)] }
+    if case .read = kind { return [.row(StyledText(" To write a key, propose a value such as k=1.", .explanation))] }
     let usage = syntax?.usage(editor.text).map { StyledText(" Usage: " + $0, .explanation) }
     if menu.completions.isEmpty { return usage.map { [.row($0)] } ?? [] }
     var hints = [KeyHintSpec(fixed: "Tab", label: "complete")]
