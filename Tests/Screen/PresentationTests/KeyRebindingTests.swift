@@ -32,7 +32,7 @@ import Testing
     #expect(driver.shows(":propose 2 x"))
     driver.type("U")
     #expect(driver.shows("FAST by 10 ms"))
-    #expect(driver.keyBar.contains("Z back  } next delay  w when it wins  Space play  z propose  E view  l step  U finish"))
+    #expect(driver.keyBar.contains("Z back  } next  w when it wins  Space play  z propose next  E view  l step  U finish"))
     driver.type("?")
     #expect(
       driver.shows("Help · a race") && driver.shows("z           Propose the next value") && driver.shows("d           Rerun the race"))

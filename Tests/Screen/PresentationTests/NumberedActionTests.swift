@@ -116,7 +116,7 @@ import Testing
     driver.type("2")
     let vote = driver.application.cursor
     #expect(vote < present)
-    #expect(driver.picture(80, 24).contains("still act on event \(present)"))
+    #expect(driver.picture(80, 24).contains("l at event \(present)"))
     driver.press(.backspace)
     #expect(driver.application.cursor == present)
     driver.press(.character("2"), .escape, .character("h"))

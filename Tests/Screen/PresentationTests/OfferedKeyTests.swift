@@ -36,7 +36,8 @@ import Testing
 
   @Test(arguments: [
     ("?/slow S3", "Enter fill in"), (" ", "Space stop"), (":add \t", ":add 6"), ("p\n\t", "its vote goes separately"),
-    (":load\n\n", "Esc close"), (":slow\n3\n", "slow +100 ms"),
+    (":load\n\n", "Esc close"), (":slow\n3\n", "slow +100 ms"), (":slow 3\nC", "The network is healed."),
+    (":loss 1 2 20\nC", "The network is healed."), ("w", "(the run is at "),
   ])
   func theHintFitsTheMoment(keys: String, hint: String) {
     for key in keys { if key == "\t" { driver.press(.tab) } else { driver.type(String(key)) } }
@@ -46,6 +47,61 @@ import Testing
   @Test(arguments: ["90k", "91k"]) func aLargeCountWrapsAroundTheTopics(keys: String) {
     driver.type("p\nW" + keys)
     #expect(driver.shows("Tab next topic"))
+  }
+
+  @Test func slidesShowTheirKeysToAReaderButNotToAnAudience() {
+    driver.application.welcome()
+    driver.type("sl")
+    #expect(driver.shows("v explore  q quit"))
+    driver.type("v")
+    #expect(driver.shows("p propose"))
+    driver.type("v")
+    #expect(driver.shows("2 of 24"))
+    #expect(!driver.shows("v explore  q quit"))
+  }
+
+  @Test func aViewDoesNotChangeASlidesLink() {
+    driver.application.pageAddress = "page.html"
+    driver.application.welcome()
+    driver.type("slwy")
+    #expect(driver.effects().last == .copy("page.html#fast-raft-in-ten-minutes/2"))
+  }
+
+  @Test func messagesOfferDeliveryOnlyWithASelection() {
+    driver.press(.tab)
+    #expect(!driver.shows("Enter deliver"))
+    driver.type("p\n")
+    #expect(driver.shows("Enter deliver"))
+  }
+
+  @Test(arguments: [("k=1", "it returned ‘1’"), ("k=", "has no value"), ("k=1=2", "has no value")])
+  func aReadFindsWhatLooksLikeAWrite(value: String, result: String) {
+    driver.type("p\(value)\n}}}o\n}}}}")
+    #expect(driver.shows(result))
+  }
+
+  @Test func theNextDelayAfterAPageTurnsIt() {
+    driver.type(":lesson why-consensus 2\n}")
+    #expect(driver.shows("3 of 7"))
+  }
+
+  @Test func aRaceGivesItsWinnersDelaysFirst() {
+    driver.type("FlLn")
+    #expect(driver.shows("Classic Raft wins"))
+    #expect(driver.shows("Answered after 4 delays against 3"))
+  }
+
+  @Test func anElectionIsNotOfferedDuringOne() {
+    driver.type("K")
+    #expect(driver.shows("t elect"))
+    driver.type("t")
+    #expect(!driver.shows("t elect"))
+  }
+
+  @Test func aPausedTourSaysSoAfterEsc() {
+    driver.type(":tour\n ")
+    driver.press(.escape)
+    #expect(driver.shows("Space continues"))
   }
 
   @Test func anEmptyChoiceOfNodesSaysSo() {

@@ -107,6 +107,10 @@ extension LessonReader {
     if isUnbound, let revealedQuestion, Self.option(press, revealedQuestion, context) != nil {
       return [.inform("You have already answered. Press \(context.keys.name(of: .choose)) to continue.")]
     }
+    // The next delay belongs to the next page, and must not pass for the reader's experiment.
+    let awaitsNextPage = phase(at: run.bookmark) == .resting && !offersActions && !isLastPage
+    let asksForNextDelay = press.action == nil && context.keys.action(for: press.key, in: .lesson) == .nextWave
+    if awaitsNextPage && asksForNextDelay { return [.read(.nextPage)] }
     return turnPages(press.action, at: run.bookmark, isPlaying: context.ui.isPlaying)
   }
 

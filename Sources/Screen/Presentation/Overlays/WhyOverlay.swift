@@ -106,7 +106,9 @@ struct WhyOverlay: ListDialog {
       lines.append(.item(text, target: KeyName.key(number).map { .key($0) }))
     }
     if let citation = why.citation { lines += [.blank, .reason(StyledText(citation, .explanation))] }
-    return DialogContent(title: "Why, event \(why.event)", body: lines)
+    // The keys step from the run's event, not from the explained one.
+    let place = why.event == context.cursor ? "" : " (the run is at \(context.cursor))"
+    return DialogContent(title: "Why, event \(why.event)" + place, body: lines)
   }
 
   private func heading(_ position: Int, _ context: RenderContext) -> StyledText {

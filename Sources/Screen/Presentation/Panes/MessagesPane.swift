@@ -46,6 +46,9 @@ struct MessagesPane: PaneContent {
     if let selectedMessage, pendingMessages?.contains(selectedMessage) == false {
       keyHints[0].label = "go to it"
     }
+    if pendingMessages != nil && selected == nil {
+      for position in Self.messageKeyHints.indices where !keyHints[position].actions.contains(.rowDown) { keyHints[position].place = .help }
+    }
     let isHeld = heldMessages.contains { $0 == selectedMessage }
     if isHeld, let position = keyHints.firstIndex(where: { $0.actions == [.hold] }) { keyHints[position].label = "release" }
     guard let position = keyHints.firstIndex(where: { $0.actions == [.changeLook] }) else { return keyHints }

@@ -27,7 +27,9 @@ extension ScreenVerb {
         })
     }
     .inSimulations,
-    switching("direct", help: HelpText("Restart every node with direct commits on or off", "A proposer then counts the answers itself.")) {
+    switching(
+      "direct", help: HelpText("Turn direct commits on or off, restarting nodes if needed", "A proposer then counts the answers itself.")
+    ) {
       $0.perform(NewClusterCommand.switchDirectCommits($1, in: &$0.session))
     }.inSimulations,
     naming("explain WORD", help: "Explain a glossary term or a rule, such as joint configuration or R10.") {

@@ -52,10 +52,11 @@ struct TypedNumber: Sendable {
   /// What the next key does, once a view has used the digits to go to `place`.
   func keyHints(at place: Bookmark, _ keys: KeyMap) -> [KeyHintSpec]? {
     guard let value, let start, start.place != place else { return nil }
-    let examples = [Action.crash, .forward].map { "\(value)\(keys.name(of: $0))" }.joined(separator: ", ")
+    let names = [Action.crash, .forward].map { keys.name(of: $0) }
+    let examples = names.map { "\(value)\($0)" }.joined(separator: ", ")
     return [
       KeyHintSpec(fixed: "Esc", label: "stay here"), KeyHintSpec(fixed: "Backspace", label: "go back"),
-      KeyHintSpec(fixed: examples, label: "still act on event \(start.place.event)"),
+      KeyHintSpec(fixed: names.joined(separator: ", "), label: "now mean \(examples) at event \(start.place.event)"),
     ]
   }
 

@@ -48,7 +48,9 @@ enum MainKeyHints {
     var hints: [KeyHintSpec] = []
     if view.network != NetworkView() { hints.append(KeyHintSpec(.heal, label: "heal")) }
     if view.nodes.contains(where: { $0.role == .crashed }) { hints.append(KeyHintSpec(.restart, label: "restart")) }
-    if view.leader == nil { hints.append(KeyHintSpec(.campaign, label: "elect")) }
+    // A second candidate would only disturb an election that is under way.
+    let isElecting = run.messagesInFlight.contains { $0.message.kind == .vote || $0.message.kind == .voteResponse }
+    if view.leader == nil && !isElecting { hints.append(KeyHintSpec(.campaign, label: "elect")) }
     if run.branches.count > 1 { hints.append(KeyHintSpec(.branches, label: "branches")) }
     // Once there is a result, the next question is how classic Raft would have done.
     let canRace = view.fastTrack != .unsupported && !run.settings.isRecorded

@@ -144,6 +144,8 @@ struct PanesMode: Sendable {
     }
     if !views.isEmpty { return [.clearNotice, .focus(session.source.traits.panes[0])] }
     if key == .escape && focus.pane == .messages && !session.isLesson { return [.clearNotice, .focus(.cluster)] }
+    // Only the notice tells a paused lesson from one that has stopped playing.
+    if key == .escape && session.isLesson && session.playback.autoplay.isOn { return [.focus(.lesson)] }
     if key == .escape { return session.isLesson ? [.clearNotice, .focus(.lesson)] : [.clearNotice] }
     guard session.unsavedCount > 0 || session.isLesson else { return [.ask(.quit)] }
     let lesson = session.isLesson ? session.title : nil

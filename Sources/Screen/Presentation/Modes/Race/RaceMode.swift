@@ -29,12 +29,12 @@ struct RaceMode: Sendable {
     ] + raceKeyHints.filter { sharedActions.contains($0.actions[0]) }
   private static let raceKeyHints: [KeyHintSpec] = [
     KeyHintSpec(.leave, label: "back", help: "Leave the race and return to your run, which is unchanged."),
-    KeyHintSpec(.nextWave, label: "next delay", help: "Play one message delay in both clusters."),
+    KeyHintSpec(.nextWave, label: "next", help: "Play one message delay in both clusters."),
     KeyHintSpec(.sweep, label: "when it wins", help: "Chart both tracks' mean wait by load, by message loss and by proposer."),
     KeyHintSpec(.previousWave, label: "previous delay", help: "Go back one message delay.", place: .help),
     KeyHintSpec(.back, label: "step back", help: "Go back one event.", place: .help),
     KeyHintSpec(.playPause, label: "play", help: "Play or pause both clusters."),
-    KeyHintSpec(.propose, label: "propose", help: "Propose the next value at the selected node in both clusters."),
+    KeyHintSpec(.propose, label: "propose next", help: "Propose the next value at the selected node in both clusters."),
     KeyHintSpec(.enlarge, label: "view", help: "Show the boards or the logs, when there is no room for both."),
     KeyHintSpec(.forward, label: "step", help: "Step to the next event in either cluster."),
     KeyHintSpec(.nextMilestone, label: "finish", help: "Run until both clusters are idle."),

@@ -41,9 +41,13 @@ struct SlideFrame: ModeFrame {
     input.exhibit?.place(in: exhibitRect, of: &plan, scroll: &reader.exhibitScroll, context)
   }
 
+  /// Someone who has merely opened a talk needs its keys. A speaker's audience does not.
+  private var showsKeys: Bool { input.session.presenter.endsWithTalk && input.context.ui.showsKeyHints && !input.hasDialog }
+
   func draw(on canvas: inout Canvas, _ context: RenderContext) {
     let layout = plan.layout
     header?.draw(in: layout.status, scroll: reader.scroll, on: &canvas)
+    if showsKeys { header?.drawKeys(in: layout.status, on: &canvas) }
     if let exhibit = input.exhibit { return draw(exhibit, on: &canvas, context) }
     canvas.drawNews(layout, context)
     canvas.drawNoticeLine(of: input.session, layout, context)

@@ -12,9 +12,16 @@ struct SlideHeader {
   private static let heightShare: Int = 4
   /// The rows that a caption leaves to the pictures and the headline.
   private static let rowsBelowMin: Int = 21
+  private static let readerHints: [KeyHintSpec] = [
+    KeyHintSpec(.previousPage, label: "back"), KeyHintSpec(.nextPage, label: "next"), KeyHintSpec(.present, label: "explore"),
+    KeyHintSpec(.leave, label: "quit"),
+  ]
+  private static let hintSeparator: String = "  "
+  private static let hintMargin: Int = 3
 
   private let lines: [StyledText]
   private let number: String
+  private let numberWidthMax: Int
   private let largeHeading: [String]?
   /// The rows of the large heading and its margin.
   private let largeRowCount: Int
@@ -26,6 +33,7 @@ struct SlideHeader {
     let caption = SlideCaption(talk.reader.stop)
     lines = measure.lines(of: caption)
     number = "\(talk.reader.position + 1) of \(count)"
+    numberWidthMax = "\(count) of \(count)".columns
     let usual = min(measure.textRowCount, size.height / Self.heightShare, size.height - Self.rowsBelowMin - 1)
     textRowCount = scrolls ? usual : max(usual, lines.count - 1)
     let mayBeLarge = allowsLargeText && measure.glyphs.hasHalfBlocks && size.holds(Self.largeSizeMin)
@@ -54,6 +62,17 @@ struct SlideHeader {
     let text = lines.dropFirst()
     for (row, line) in text.dropFirst(scroll.firstLine).prefix(room.height).enumerated() { canvas.write(line, row: row, in: room) }
     canvas.drawMore(first: scroll.firstLine, count: text.count, beside: room.columns(0, count: room.width - 1))
+  }
+
+  /// Lists the keys between the heading and the number, if there is room.
+  func drawKeys(in rect: Rect, on canvas: inout Canvas) {
+    let hints: [String] = Self.readerHints.compactMap { canvas.keys.hint(for: $0, among: Self.readerHints)?.text }
+    let text = canvas.glyphs.show(StyledText(hints.joined(separator: Self.hintSeparator), .dim))
+    let top = rect.inset(columns: 1, rows: 0).row(0)
+    let column = top.width - numberWidthMax - Self.hintMargin - text.columns
+    let headingWidth = lines.first?.columns ?? 0
+    guard column >= headingWidth + Self.hintMargin else { return }
+    canvas.write(text, row: 0, in: top.columns(column, count: text.columns))
   }
 }
 

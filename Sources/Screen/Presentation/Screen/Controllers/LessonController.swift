@@ -36,7 +36,9 @@ final class LessonController: ModeController {
     HelpSection(title: "In this lesson", keyHints: screen.reader?.keyHints(at: screen.session.bookmark) ?? [])
   }
 
-  func footer(of screen: ClusterScreen, _ context: RenderContext) -> [KeyHintSpec] { screen.reader?.footerHints ?? [] }
+  func footer(of screen: ClusterScreen, _ context: RenderContext) -> [KeyHintSpec] {
+    (screen.reader?.footerHints ?? []) + [KeyHintSpec(fixed: ":new", label: "free play"), KeyHintSpec(.leave, label: "quit")]
+  }
 
   func controls(of screen: ClusterScreen, _ maker: ControlMaker) -> [Control] {
     let session = screen.session
