@@ -27,10 +27,12 @@ package struct TextSeries: Sendable {
   }
 
   private static func pieces(of text: String) -> [Piece] {
-    let bytes = Array(text.utf8)
-    let starts = bytes.indices.filter { $0 == 0 || bytes[$0] == UInt8(ascii: "{") }
-    let ends = starts.dropFirst() + [bytes.count]
-    return zip(starts, ends).map { Array(bytes[$0..<$1]) }
+    var pieces: [Piece] = []
+    for byte in text.utf8 {
+      if byte == UInt8(ascii: "{") || pieces.isEmpty { pieces.append([]) }
+      pieces[pieces.count - 1].append(byte)
+    }
+    return pieces
   }
 
   private static func steps(to pieces: [Piece], from base: [Piece]) -> [String] {
