@@ -14,7 +14,8 @@ struct WhyOverlay: ListDialog {
   static let allKeyHints =
     [
       KeyHintSpec.rows("lines", place: .frame), KeyHintSpec(.choose, label: "last cause"),
-      KeyHintSpec(fixed: "1-9", label: "cause by number", place: .frame),
+      KeyHintSpec(.changeLook, label: "another cause", help: "Select the next cause.", place: .frame),
+      KeyHintSpec(fixed: "1-9", label: "cause by number; a digit also starts a number, as in 3x", place: .help),
     ] + KeyHintSpec.view(openedBy: .why)
   static let openingKey = OpeningKey(
     [.character("w")], .why, .view, "why", "Explain this event: its cause, the rule that applied and the values that were compared."
@@ -29,6 +30,8 @@ struct WhyOverlay: ListDialog {
   }
 
   private var whys: [Why] = []
+  /// The number of the cause that the user has selected, which stays in view.
+  private var chosenCause: Int?
   /// The place in the run at which the explanation was made.
   private var followed: Bookmark
   let shape: DialogShape = .view(.explanation, height: 13)
@@ -47,6 +50,7 @@ struct WhyOverlay: ListDialog {
   /// Selects the event's most important line.
   private mutating func explain(_ event: Int, of run: Run) {
     whys = run.lines(of: event).compactMap { run.explainWhy(event: $0.event, part: $0.part) }
+    chosenCause = nil
     let mainLine = run.mainLine(of: event)?.part
     cursor = ListCursor(selected: whys.firstIndex { $0.part == mainLine } ?? max(whys.count - 1, 0))
   }
@@ -60,13 +64,21 @@ struct WhyOverlay: ListDialog {
 
   private var why: Why? { whys.dropFirst(cursor.selected).first }
 
+  private var causeCount: Int { why?.causes.count ?? 0 }
+
+  /// The number of the cause that Enter goes to.
+  private var selectedCause: Int { min(chosenCause ?? causeCount, causeCount) }
+
   var keyHints: [KeyHintSpec] {
-    if let why, !why.causes.isEmpty {
+    Self.allKeyHints.map { hint in
+      var hint = hint
+      switch hint.actions.first {
+      case .choose where causeCount == 0, .changeLook where causeCount < 2: hint.place = .help
       // That cause may be out of view.
-      return Self.allKeyHints.map { $0.actions == [.choose] ? KeyHintSpec(.choose, label: "to cause \(why.causes.count)") : $0 }
-    }
-    return Self.allKeyHints.filter { $0.fixedKeys != "1-9" }.map {
-      $0.actions == [.choose] ? KeyHintSpec(.choose, label: $0.label, place: .help) : $0
+      case .choose: hint.label = "to cause \(selectedCause)"
+      default: break
+      }
+      return hint
     }
   }
 
@@ -74,10 +86,16 @@ struct WhyOverlay: ListDialog {
   func isChosenByClick(_ row: Int) -> Bool { false }
 
   mutating func choose(_ context: RenderContext) -> [ScreenAction] {
-    jump(toCause: why?.causes.count ?? 0, context) ?? [.inform("No earlier event caused this one.")]
+    jump(toCause: selectedCause, context) ?? [.inform("No earlier event caused this one.")]
   }
 
   mutating func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    if press.action == .changeLook {
+      guard causeCount > 1 else { return [.inform("There is no other cause.")] }
+      chosenCause = selectedCause % causeCount + 1
+      return []
+    }
+    if press.action != .choose { chosenCause = nil }
     if cursor.turnPage(press.action) { return [] }
     cursor.offset = 0
     return press.digit.flatMap { jump(toCause: $0, context) }
@@ -94,21 +112,26 @@ struct WhyOverlay: ListDialog {
 
   func content(in room: Size, _ context: RenderContext) -> DialogContent {
     guard let why else { return DialogContent(title: "Why", body: [.paragraph(StyledText(Self.startText(context.keys)))]) }
-    var lines = whys.indices.map { DialogLine.item(heading($0, context)).choosing($0, selected: cursor.selected) }
+    let selectedLine = chosenCause == nil ? cursor.selected : nil
+    var lines = whys.indices.map { DialogLine.item(heading($0, context)).choosing($0, selected: selectedLine) }
     lines += [.blank, .reason(StyledText(context.namingAsPictures(why.paragraph)))]
     lines += why.arithmetic.map { .item(StyledText("    ") + StyledText($0, .match)) }
     if !why.causes.isEmpty { lines += [.blank, .paragraph(StyledText("caused by", .dim))] }
     for (position, cause) in why.causes.enumerated() {
       let number = "\(position + 1)"
+      let isChosen = position + 1 == chosenCause
+      let pointer = isChosen ? "\(context.ui.glyphs.pointer)" : " "
       let text =
-        StyledText("  \(number) ", .text, .bold) + StyledText("event \(cause.event)  ", .dim)
+        StyledText("\(pointer) \(number) ", .text, .bold) + StyledText("event \(cause.event)  ", .dim)
         + StyledText(context.namingAsPictures(cause.text))
-      lines.append(.item(text, target: KeyName.key(number).map { .key($0) }))
+      var line = DialogLine.item(text, target: KeyName.key(number).map { .key($0) })
+      line.isSelected = isChosen
+      lines.append(line)
     }
     if let citation = why.citation { lines += [.blank, .reason(StyledText(citation, .explanation))] }
     // The keys step from the run's event, not from the explained one.
     let place = why.event == context.cursor ? "" : " (the run is at \(context.cursor))"
-    return DialogContent(title: "Why, event \(why.event)" + place, body: lines)
+    return DialogContent(title: "Why, event \(why.event)" + place, body: lines, scrolling: chosenCause == nil ? .text : .table)
   }
 
   private func heading(_ position: Int, _ context: RenderContext) -> StyledText {
