@@ -29,9 +29,13 @@ extension ClusterScreen {
 
   /// Turns presenter mode on or off.
   public mutating func present(_ isOn: Bool) {
-    session.presenter = Presenter(isOn: isOn)
+    // A reader goes back and forth between the slides and their run. The web page has buttons for that.
+    let isToggled = isOn != session.presenter.isOn
+    let isReading = session.presenter.endsWithTalk && isToggled && session.script != nil && !isHosted
+    session.presenter = Presenter(isOn: isOn, endsWithTalk: isReading)
     panes.focus.showsWelcome = false
     if talk == nil || !isOn { restartTalk() }
+    if isReading && talk?.isOnDetour(at: session.bookmark) == true { returnToScript() }
     dispatch(isOn ? Presenter.greeting(in: session, hasTalk: talk != nil) : .clearNotice)
   }
 

@@ -20,7 +20,7 @@ struct Presenter: Hashable, Sendable {
     "Toggle presenter mode, which shows a large cluster, the results, one sentence and the keys you press.")
 
   var isOn = false
-  /// Whether opening a talk turned the mode on, rather than the user.
+  /// Whether opening a talk turned the mode on, rather than the user. It stays set while they explore the talk's run.
   var endsWithTalk: Bool = false
   /// The most recent keys, oldest first.
   private(set) var keys: [ShownKey] = []

@@ -9,7 +9,9 @@ import TerminalUI
 /// Chooses the keys that the main screen offers in the cluster's current state: in the footer, and as buttons on a touch screen.
 enum MainKeyHints {
   static func wayBack(in session: Session) -> [KeyHintSpec] {
-    session.isLesson ? [KeyHintSpec(fixed: "Esc", label: "lesson")] : []
+    if session.isLesson { return [KeyHintSpec(fixed: "Esc", label: "lesson")] }
+    let exploresTalk = session.presenter.endsWithTalk && !session.presenter.isOn && session.script != nil
+    return exploresTalk ? [KeyHintSpec(.present, label: "slides")] : []
   }
 
   private static let occasionalCountMax: Int = 4
