@@ -37,7 +37,7 @@ import Testing
   @Test(arguments: [
     ("?/slow S3", "Enter fill in"), (" ", "Space stop"), (":add \t", ":add 6"), ("p\n\t", "its vote goes separately"),
     (":load\n\n", "Esc close"), (":slow\n3\n", "slow +100 ms"), (":slow 3\nC", "The network is healed."),
-    (":loss 1 2 20\nC", "The network is healed."), ("w", "(the run is at "),
+    (":loss 1 2 20\nC", "The network is healed."), ("w", "(the run is at "), ("4xu", "S1 is elected leader"),
   ])
   func theHintFitsTheMoment(keys: String, hint: String) {
     for key in keys { if key == "\t" { driver.press(.tab) } else { driver.type(String(key)) } }
@@ -54,9 +54,10 @@ import Testing
     driver.type("sl")
     #expect(driver.shows("v explore  q quit"))
     driver.type("v")
-    #expect(driver.shows("p propose"))
-    driver.type("v")
-    #expect(driver.shows("2 of 24"))
+    #expect(driver.shows("v slides"))
+    driver.type("Kv")
+    #expect(driver.shows("q quit    2 of 24"))
+    driver.application.presentFromStart()
     #expect(!driver.shows("v explore  q quit"))
   }
 
@@ -96,6 +97,25 @@ import Testing
     #expect(driver.shows("t elect"))
     driver.type("t")
     #expect(!driver.shows("t elect"))
+  }
+
+  @Test(arguments: ["l", "9l", "hll", "L", " "]) func onlyRedoBringsBackAnUndoneAction(keys: String) {
+    driver.type("p\n4xu")
+    let start = driver.application.cursor
+    driver.type(keys)
+    for _ in 0..<30 { _ = driver.application.elapse(milliseconds: 100) }
+    #expect(driver.application.cursor > start)
+    #expect(driver.downNodes == [])
+    driver.press(.control("r"))
+    #expect(driver.downNodes == [4])
+  }
+
+  @Test func aCauseIsChosenWithoutANumber() throws {
+    driver.type("p\n}}waaa")
+    let match = try #require(driver.picture(80, 24).firstMatch(of: /▸ 3 event (\d+)/))
+    let event = try #require(Int(match.1))
+    driver.type("\nl")
+    #expect(driver.application.cursor == event + 1)
   }
 
   @Test func aPausedTourSaysSoAfterEsc() {

@@ -32,6 +32,12 @@ struct StagingOverlay: NodePrompt {
     editor = NodeEditor(nodes: run.cluster.nodes.map { $0.id }.filter { $0 != node })
   }
 
+  var keyHints: [KeyHintSpec] {
+    var keyHints = Self.allKeyHints
+    if value != nil { keyHints[0].label = "deliver now, drop the rest" }
+    return keyHints
+  }
+
   func submit(_ context: RenderContext) -> [ScreenAction] {
     guard let value else { return [.holdElection([Ballot(candidate: node, supporters: editor.chosen).command])] }
     return [.line("\(Command.propose(.id(node), value)) " + NodeList.text("to", editor.chosen.map { .id($0) }))]

@@ -59,7 +59,7 @@ extension ScreenKey {
     KeyBinding([.character("]")], .faster, .time, "faster", "Play faster.")
       .inSession { [$0.playback.changeSpeed(by: 1)] },
     KeyBinding([.character("u")], .undo, .time, "undo", HelpText("Undo your last action in this run", "You can redo it."))
-      .navigatingSimulation { $0.undo() },
+      .onlyInSimulations.navigating { session, _ in session.undo() },
     KeyBinding([.control("r")], .redo, .time, "redo", "Redo the action you undid.")
       .navigatingSimulation { $0.redo() },
     KeyBinding([.character("m")], .mark, .time, "mark", "Mark this event with a letter, so that you can jump back to it.")

@@ -97,8 +97,19 @@ extension Session {
     return actions
   }
 
+  /// Takes back the last action, and tells what came of the one before it.
+  mutating func undo() -> [ScreenAction] {
+    let start = bookmark
+    let actions = inSimulation { $0.undo() }
+    guard let run, bookmark != start else { return actions }
+    let previous = run.actions.last { $0.event <= run.cursor }
+    playback.news.tell(since: previous.map { $0.event - 1 } ?? 0, in: run)
+    return actions
+  }
+
   /// Goes to a later milestone. A simulation runs on past its last event to reach it.
   mutating func goForward(milestones count: Int) -> [ScreenAction] {
+    content.simulation?.leaveUndoneAction()
     var remaining = min(count, Self.milestoneCountMax.forward)
     var target = cursor
     while remaining > 0, let event = source.milestone(after: target) {

@@ -34,6 +34,7 @@ extension Session {
     let keyMap = preferences.keyMap
     if isFollowing, let actions = live?.togglePause(keyMap) { return actions }
     let feedback = playback.togglePlaying(keys)
+    if playback.play.isPlaying { content.simulation?.leaveUndoneAction() }
     return playback.autoplay.isRunning ? [.resumeAutoplay, feedback] : [feedback]
   }
 

@@ -21,6 +21,11 @@ extension Simulation {
     return [feedback] + ScreenAction.stopping(at: run.violation(after: start))
   }
 
+  /// Lets time go on without the action that undo has just taken away. Redo still finds it on its branch.
+  mutating func leaveUndoneAction() {
+    if !run.isAtHead && isBeforeUndoneAction { run.fork() }
+  }
+
   /// Whether replaying the next event would bring back what undo has just taken away.
   private var isBeforeUndoneAction: Bool {
     let next = history.entry(containing: run.cursor + 1, in: run)
