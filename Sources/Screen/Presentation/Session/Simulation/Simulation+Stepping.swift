@@ -13,7 +13,7 @@ extension Simulation {
     var feedback: [ScreenAction] = []
     for _ in 0..<min(times, Self.stepCountMax) {
       if run.isAtLiveHead { return Self.waitingForCluster }
-      leaveUndoneAction()
+      if isBeforeUndoneAction { leaveUndoneAction() }
       let isNew = run.isAtHead
       let record = run.stepForward()
       if let violation = record.violations.first { return ScreenAction.stopping(at: violation) }

@@ -11,6 +11,7 @@ extension Simulation {
     if run.isAtLiveHead { return Self.waitingForCluster }
     let start = run.cursor
     guard run.isAtHead || isBeforeUndoneAction else {
+      leaveUndoneAction()
       let end = Waves(around: run, looksAhead: true).ends.first { $0 > start } ?? run.eventCount
       run.seek(to: end)
       return [.clearNotice] + ScreenAction.stopping(at: run.violation(after: start))
@@ -23,13 +24,20 @@ extension Simulation {
 
   /// Lets time go on without the action that undo has just taken away. Redo still finds it on its branch.
   mutating func leaveUndoneAction() {
-    if !run.isAtHead && isBeforeUndoneAction { run.fork() }
+    let cursor = run.cursor
+    guard let start = undoneActionStart, start >= cursor else { return }
+    run.seek(to: start)
+    run.fork()
+    run.seek(to: cursor)
   }
 
   /// Whether replaying the next event would bring back what undo has just taken away.
-  private var isBeforeUndoneAction: Bool {
-    let next = history.entry(containing: run.cursor + 1, in: run)
-    return next.start == run.cursor && next.end == undone.last
+  var isBeforeUndoneAction: Bool { undoneActionStart == run.cursor }
+
+  /// The event before the action that was undone last, if that is on this branch.
+  private var undoneActionStart: Int? {
+    guard let end = undone.last, end.branch == run.branch else { return nil }
+    return history.entry(containing: end.event, in: run).start
   }
 
   mutating func goBackOneWave() -> [ScreenAction] {
