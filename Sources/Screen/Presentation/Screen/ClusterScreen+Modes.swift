@@ -1,5 +1,6 @@
 import RaftLessons
 import RaftSession
+import TerminalUI
 
 // Going from one mode to another, and from page to page.
 extension ClusterScreen {
@@ -21,6 +22,17 @@ extension ClusterScreen {
     if isShown && lesson == nil { panes.focus.pane = .cluster }
   }
 
+  /// The key that leads from the panes back to the mode that the user came from.
+  var wayBack: [KeyHintSpec] { lesson?.wayBack ?? session.presenter.wayBack(in: session) }
+
+  /// Offers Esc or the quit key to what is open, from the front to the back.
+  mutating func leave(by key: KeyEvent) {
+    let isStillClosing = input.keyFromDialog != nil
+    if let actions = panes.closeFront(in: session) { return perform(actions) }
+    if let actions = lesson?.leave(by: key, isStillClosing: isStillClosing, in: session) { return perform(actions) }
+    perform(panes.leave(by: key, isStillClosing: isStillClosing, in: session))
+  }
+
   /// Shows the introduction until the first key press.
   public mutating func welcome() {
     panes.focus.showsWelcome = true
@@ -29,13 +41,11 @@ extension ClusterScreen {
 
   /// Turns presenter mode on or off.
   public mutating func present(_ isOn: Bool) {
-    // A reader goes back and forth between the slides and their run. The web page has buttons for that.
-    let isToggled = isOn != session.presenter.isOn
-    let isReading = session.presenter.endsWithTalk && isToggled && session.script != nil && !isHosted
-    session.presenter = Presenter(isOn: isOn, endsWithTalk: isReading)
+    // The web page has buttons for going between the slides and their run.
+    let resumesTalk = session.presenter.turn(on: isOn, hasSlides: session.script != nil && !isHosted)
     panes.focus.showsWelcome = false
     if talk == nil || !isOn { restartTalk() }
-    if isReading && talk?.isOnDetour(at: session.bookmark) == true { returnToScript() }
+    if resumesTalk && talk?.isOnDetour(at: session.bookmark) == true { returnToScript() }
     dispatch(isOn ? Presenter.greeting(in: session, hasTalk: talk != nil) : .clearNotice)
   }
 

@@ -206,7 +206,7 @@ extension ScreenKey {
       [.character("q"), .escape], .leave, .program, "quit",
       HelpText("Close the current view", "If none is open, quit (except with Esc). Asks first if there are unsaved changes.")
     )
-    .performing { $0.perform($0.panes.leave(by: $1.key, isStillClosing: $0.input.keyFromDialog != nil, in: $0.session)) },
+    .performing { $0.leave(by: $1.key) },
     KeyBinding([.character("Q"), .control("c")], .quit, .program, "quit", "Quit without asking.")
       .once { $0.effects.append(.quit) },
   ]

@@ -34,6 +34,19 @@ struct Presenter: Hashable, Sendable {
 
   var viewer: ViewerTraits { isOn ? .audience : .user }
 
+  /// Turns the mode on or off. Returns whether a talk's reader is going between its slides and its run.
+  mutating func turn(on isOn: Bool, hasSlides: Bool) -> Bool {
+    let isToggled = isOn != self.isOn
+    self = Presenter(isOn: isOn, endsWithTalk: endsWithTalk && isToggled && hasSlides)
+    return endsWithTalk
+  }
+
+  /// The key that leads back from a talk's run.
+  func wayBack(in session: Session) -> [KeyHintSpec] {
+    let exploresTalk = endsWithTalk && !isOn && session.script != nil
+    return exploresTalk ? [KeyHintSpec(.present, label: "slides")] : []
+  }
+
   static func greeting(in session: Session, hasTalk: Bool) -> ScreenAction {
     if hasTalk, let warning = session.script?.warnings.first { return .problem("Line \(warning.line): \(warning.message).") }
     // The web page has buttons for a talk, and its reader may have no keyboard.

@@ -73,6 +73,18 @@ struct LessonMode: Sendable {
     return [.focus(.lesson)] + session.withRun { reader.attempt?.perform(action, in: &$0, keys) }
   }
 
+  /// The key that leads back from the panes.
+  var wayBack: [KeyHintSpec] { [KeyHintSpec(fixed: "Esc", label: "lesson")] }
+
+  /// Esc returns to the page. The other key asks before it quits.
+  func leave(by key: KeyEvent, isStillClosing: Bool, in session: Session) -> [ScreenAction] {
+    guard key == .escape else {
+      return [.open(ConfirmLeaveOverlay(opening: nil, unsavedCount: 0, lesson: session.title, ignoresQuitKey: isStillClosing))]
+    }
+    // Only the notice tells a paused lesson from one that has stopped playing.
+    return session.playback.autoplay.isOn ? [.focus(.lesson)] : [.clearNotice, .focus(.lesson)]
+  }
+
   /// Has the exercise judge what the reader has done since `before`.
   mutating func review(since before: Run, in session: inout Session) -> [ScreenAction] {
     let keys = session.keys

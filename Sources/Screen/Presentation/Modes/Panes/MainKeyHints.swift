@@ -8,12 +8,6 @@ import TerminalUI
 
 /// Chooses the keys that the main screen offers in the cluster's current state: in the footer, and as buttons on a touch screen.
 enum MainKeyHints {
-  static func wayBack(in session: Session) -> [KeyHintSpec] {
-    if session.isLesson { return [KeyHintSpec(fixed: "Esc", label: "lesson")] }
-    let exploresTalk = session.presenter.endsWithTalk && !session.presenter.isOn && session.script != nil
-    return exploresTalk ? [KeyHintSpec(.present, label: "slides")] : []
-  }
-
   private static let occasionalCountMax: Int = 4
 
   /// They keep their places, whatever happens in the run.
@@ -51,7 +45,7 @@ enum MainKeyHints {
     if view.network != NetworkView() { hints.append(KeyHintSpec(.heal, label: "heal")) }
     if view.nodes.contains(where: { $0.role == .crashed }) { hints.append(KeyHintSpec(.restart, label: "restart")) }
     // A second candidate would only disturb an election that is under way.
-    let isElecting = run.messagesInFlight.contains { $0.message.kind == .vote || $0.message.kind == .voteResponse }
+    let isElecting = run.messagesInFlight.contains { [.preVote, .preVoteResponse, .vote, .voteResponse].contains($0.message.kind) }
     if view.leader == nil && !isElecting { hints.append(KeyHintSpec(.campaign, label: "elect")) }
     if run.branches.count > 1 { hints.append(KeyHintSpec(.branches, label: "branches")) }
     // Once there is a result, the next question is how classic Raft would have done.

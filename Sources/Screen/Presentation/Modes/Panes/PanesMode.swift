@@ -134,22 +134,22 @@ struct PanesMode: Sendable {
     return contents.click(target, in: pane, context)
   }
 
-  /// Closes the enlarged messages, or else quits. Esc never quits, and unsaved changes or a lesson need a confirmation.
-  ///
-  /// - Parameter isStillClosing: Whether the user has kept pressing the key since it closed a dialog, which is no decision to quit.
-  mutating func leave(by key: KeyEvent, isStillClosing: Bool, in session: Session) -> [ScreenAction] {
+  /// Closes the enlarged messages, or leaves a pane that has taken the keys from a view. Returns nil if there is neither.
+  mutating func closeFront(in session: Session) -> [ScreenAction]? {
     if focus.enlargesMessages {
       focus.toggleEnlargedMessages()
       return []
     }
-    if !views.isEmpty { return [.clearNotice, .focus(session.source.traits.panes[0])] }
-    if key == .escape && focus.pane == .messages && !session.isLesson { return [.clearNotice, .focus(.cluster)] }
-    // Only the notice tells a paused lesson from one that has stopped playing.
-    if key == .escape && session.isLesson && session.playback.autoplay.isOn { return [.focus(.lesson)] }
-    if key == .escape { return session.isLesson ? [.clearNotice, .focus(.lesson)] : [.clearNotice] }
-    guard session.unsavedCount > 0 || session.isLesson else { return [.ask(.quit)] }
-    let lesson = session.isLesson ? session.title : nil
-    return [.open(ConfirmLeaveOverlay(opening: nil, unsavedCount: session.unsavedCount, lesson: lesson, ignoresQuitKey: isStillClosing))]
+    return views.isEmpty ? nil : [.clearNotice, .focus(session.source.traits.panes[0])]
+  }
+
+  /// Quits, with a confirmation if there are unsaved changes. Esc never quits.
+  ///
+  /// - Parameter isStillClosing: Whether the user has kept pressing the key since it closed a dialog, which is no decision to quit.
+  func leave(by key: KeyEvent, isStillClosing: Bool, in session: Session) -> [ScreenAction] {
+    if key == .escape { return focus.pane == .messages ? [.clearNotice, .focus(.cluster)] : [.clearNotice] }
+    guard session.unsavedCount > 0 else { return [.ask(.quit)] }
+    return [.open(ConfirmLeaveOverlay(opening: nil, unsavedCount: session.unsavedCount, lesson: nil, ignoresQuitKey: isStillClosing))]
   }
 
   /// Answers a key that is bound to nothing in the focused pane.

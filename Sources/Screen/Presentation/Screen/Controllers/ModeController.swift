@@ -76,7 +76,7 @@ extension ModeController {
   func footer(of screen: ClusterScreen, _ context: RenderContext) -> [KeyHintSpec] {
     if context.ui.layout?.hasMessageCard == true { return MainKeyHints.offeringStop(MainKeyHints.besideMessageCard, context) }
     let wayBack = screen.panes.views.front.map { [KeyHintSpec(fixed: "Esc", label: $0.kind.place)] }
-    let own = (wayBack ?? MainKeyHints.wayBack(in: screen.session)) + screen.panes.keyHints
+    let own = (wayBack ?? screen.wayBack) + screen.panes.keyHints
     return MainKeyHints.offeringStop(MainKeyHints.footer(after: own, in: screen.panes.focus.pane), context)
   }
 

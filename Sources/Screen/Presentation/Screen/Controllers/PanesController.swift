@@ -10,6 +10,6 @@ final class PanesController: ModeController {
     maker.primary = .forward
     if let footer = session.source.traits.footer { return maker.controls(for: footer.filter { !$0.actions.contains(.leave) }) }
     let time = MainKeyHints.time(isPlaying: session.playback.isRunning)
-    return maker.controls(for: MainKeyHints.wayBack(in: session) + time + MainKeyHints.interventions(in: session))
+    return maker.controls(for: screen.wayBack + time + MainKeyHints.interventions(in: session))
   }
 }
