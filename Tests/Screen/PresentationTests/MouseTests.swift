@@ -7,7 +7,7 @@ import TerminalUI
 import Testing
 
 /// A screen driver with a mouse. Clicks target text in the last frame.
-private struct Pointer {
+struct Pointer {
   let driver: ScreenDriver
   var size = Size(width: 120, height: 36)
 

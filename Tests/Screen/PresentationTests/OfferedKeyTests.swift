@@ -99,7 +99,7 @@ import Testing
     #expect(!driver.shows("t elect"))
   }
 
-  @Test(arguments: ["l", "9l", "hll", "L", " "]) func onlyRedoBringsBackAnUndoneAction(keys: String) {
+  @Test(arguments: ["l", "9l", "hll", "L", " ", "hLL", "h ", "h}}"]) func onlyRedoBringsBackAnUndoneAction(keys: String) {
     driver.type("p\n4xu")
     let start = driver.application.cursor
     driver.type(keys)
@@ -116,6 +116,35 @@ import Testing
     let event = try #require(Int(match.1))
     driver.type("\nl")
     #expect(driver.application.cursor == event + 1)
+  }
+
+  @Test func aClickOnACauseStartsNoNumber() throws {
+    driver.type("p\n}}waaa")
+    let match = try #require(driver.picture(80, 24).firstMatch(of: /▸ 3 event (\d+)/))
+    let event = try #require(Int(match.1))
+    Pointer(driver: driver).click("▸ 3 event")
+    driver.type("l")
+    #expect(driver.application.cursor == event + 1)
+  }
+
+  @Test func aSlidesKeysCanBeClicked() {
+    driver.application.welcome()
+    driver.type("sl")
+    Pointer(driver: driver).click("v explore")
+    #expect(driver.shows("v slides"))
+  }
+
+  @Test func noElectionIsOfferedDuringAPreVote() {
+    driver.type(":new prevote\nK")
+    #expect(driver.shows("t elect"))
+    driver.type("t")
+    #expect(driver.application.run.messagesInFlight.contains { $0.message.kind == .preVote })
+    #expect(!driver.shows("t elect"))
+  }
+
+  @Test func theCountOfUndrawnMessagesStandsApart() {
+    driver.type("p\n}}w")
+    #expect(driver.picture(80, 24).contains(/4 more {2,}log index/))
   }
 
   @Test func aPausedTourSaysSoAfterEsc() {

@@ -31,7 +31,16 @@ struct NoteLine {
       text = canvas.glyphs.show(first).cut(toColumns: free.width - reserved, canvas.glyphs)
     }
     canvas.buffer.write(text, row: 0, in: free)
-    canvas.write(firstOf: counts, in: free.columns(text.isEmpty ? 0 : text.columns + 2))
+    let fillsLine = !free.isEmpty && counts.last?.columns == free.width
+    let rest = free.columns(text.isEmpty ? 0 : text.columns + 2)
+    canvas.write(firstOf: counts, in: fillsLine ? nudged(rest, on: canvas) : rest)
+  }
+
+  /// Moves a place left into blank cells, so that its text does not read as part of the label after it.
+  private func nudged(_ rect: Rect, on canvas: PictureCanvas) -> Rect {
+    let margin = (rect.x - 3)..<rect.x
+    let isBlank = margin.allSatisfy { $0 >= canvas.bounds.x && canvas.buffer[$0, rect.y].character == " " }
+    return isBlank ? Rect(x: rect.x - 1, y: rect.y, width: rect.width, height: 1) : rect
   }
 
   private static let fragmentWidthMin: Int = "VIOLATED…".count

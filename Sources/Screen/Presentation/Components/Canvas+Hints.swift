@@ -19,7 +19,7 @@ extension Canvas {
     hit(hints(keyHints), separator: separator, at: origin)
   }
 
-  private mutating func hit(_ hints: [KeyActionHint], separator: String, at origin: Point) {
+  mutating func hit(_ hints: [KeyActionHint], separator: String, at origin: Point) {
     var column = origin.x
     for hint in hints {
       let width = glyphs.show(hint.text).columns

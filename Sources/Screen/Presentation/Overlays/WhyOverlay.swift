@@ -89,6 +89,13 @@ struct WhyOverlay: ListDialog {
     jump(toCause: selectedCause, context) ?? [.inform("No earlier event caused this one.")]
   }
 
+  /// The causes' rows follow those of the event's lines.
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
+    chosenCause = nil
+    guard case .choice(let row) = target, row >= whys.count else { return clickRow(target, context) }
+    return jump(toCause: row - whys.count + 1, context) ?? []
+  }
+
   mutating func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     if press.action == .changeLook {
       guard causeCount > 1 else { return [.inform("There is no other cause.")] }
@@ -124,7 +131,7 @@ struct WhyOverlay: ListDialog {
       let text =
         StyledText("\(pointer) \(number) ", .text, .bold) + StyledText("event \(cause.event)  ", .dim)
         + StyledText(context.namingAsPictures(cause.text))
-      var line = DialogLine.item(text, target: KeyName.key(number).map { .key($0) })
+      var line = DialogLine.item(text, target: .choice(whys.count + position))
       line.isSelected = isChosen
       lines.append(line)
     }

@@ -64,15 +64,21 @@ struct SlideHeader {
     canvas.drawMore(first: scroll.firstLine, count: text.count, beside: room.columns(0, count: room.width - 1))
   }
 
-  /// Lists the keys between the heading and the number, if there is room.
+  /// Lists the keys between the heading and the number. The ways out are the last to give way to a long heading.
   func drawKeys(in rect: Rect, on canvas: inout Canvas) {
-    let hints: [String] = Self.readerHints.compactMap { canvas.keys.hint(for: $0, among: Self.readerHints)?.text }
-    let text = canvas.glyphs.show(StyledText(hints.joined(separator: Self.hintSeparator), .dim))
+    let hints = Self.readerHints.compactMap { canvas.keys.hint(for: $0, among: Self.readerHints) }
     let top = rect.inset(columns: 1, rows: 0).row(0)
-    let column = top.width - numberWidthMax - Self.hintMargin - text.columns
     let headingWidth = lines.first?.columns ?? 0
-    guard column >= headingWidth + Self.hintMargin else { return }
-    canvas.write(text, row: 0, in: top.columns(column, count: text.columns))
+    for first in hints.indices {
+      let shown = Array(hints[first...])
+      let text = canvas.glyphs.show(StyledText(shown.map { $0.text }.joined(separator: Self.hintSeparator), .dim))
+      let column = top.width - numberWidthMax - Self.hintMargin - text.columns
+      guard column >= headingWidth + Self.hintMargin else { continue }
+      let place = top.columns(column, count: text.columns)
+      canvas.write(text, row: 0, in: place)
+      canvas.hit(shown, separator: Self.hintSeparator, at: place.origin)
+      return
+    }
   }
 }
 
