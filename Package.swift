@@ -26,14 +26,14 @@ let package = Package(
     .package(url: "https://github.com/apple/swift-nio-ssl", from: "2.34.0"),
     .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.8.0"),
   ],
-  targets: apps + screen + analysis + simulator + libraries + support + tools + testTargets,
+  targets: apps + screen + teaching + importers + views + verification + simulator + libraries + support + tools + testTargets,
   swiftLanguageModes: [.v6]
 )
 
 // MARK: - Targets
 
 /// `Raft` and the two modules that run it in a simulated cluster.
-var session: [Target.Dependency] { ["Raft", "RaftSession", "RaftSimulation"] }
+var cluster: [Target.Dependency] { ["Raft", "Runs", "Simulation"] }
 
 var apps: [Target] {
   [
@@ -44,15 +44,13 @@ var apps: [Target] {
     Layer.apps.module("UserFiles", ["Platform", "TerminalUI", "TextFormats", "Themes"]),
     Layer.apps.module(
       "WebScreen",
-      session + [
-        "Pictures", "Presentation", "RaftExport", "RaftLessons", "RaftRecording", "RaftTraces", "TerminalUI", "TextFormats", "Themes",
-      ]),
+      cluster + ["Exports", "Lessons", "Pictures", "Presentation", "RaftRecording", "TerminalUI", "TextFormats", "Themes", "Traces"]),
     .executableTarget(
       name: "fastraft",
-      dependencies: session + [
-        "CBuildOrigin", "ClusterView", "ClusterViewBuilder", "LatencyTables", "NcursesTerminal", "Pictures", "Platform", "Presentation",
-        "Races", "RaftExplanation", "RaftExplorer", "RaftExport", "RaftLessons", "RaftRecording", "RaftSearch", "RaftTraces",
-        "RaftTranscripts", "RaftVerification", "TerminalUI", "UserFiles", argumentParser,
+      dependencies: cluster + [
+        "CBuildOrigin", "ClusterView", "ClusterViewBuilder", "Explanations", "Exploration", "Exports", "LatencyTables", "Lessons",
+        "Narration", "NcursesTerminal", "Pictures", "Platform", "Presentation", "Races", "RaftRecording", "StateSearch", "TerminalUI",
+        "Traces", "Transcripts", "Trials", "UserFiles", argumentParser,
       ],
       path: "Sources/Apps/fastraft", swiftSettings: explicitImports),
   ]
@@ -63,15 +61,15 @@ var screen: [Target] {
     Layer.screen.module("Pictures", ["ClusterView", "Raft", "TerminalUI", "TextFormats"]),
     Layer.screen.module(
       "Presentation",
-      session + [
-        "ClusterView", "ClusterViewBuilder", "Pictures", "Races", "RaftExplanation", "RaftExport", "RaftLessons", "RaftRecording",
-        "RaftSearch", "RaftTraces", "RaftTranscripts", "TerminalUI", "TextFormats",
+      cluster + [
+        "ClusterView", "ClusterViewBuilder", "Explanations", "Exports", "Lessons", "Narration", "Pictures", "Races", "RaftRecording",
+        "StateSearch", "TerminalUI", "TextFormats", "Traces", "Transcripts",
       ]),
     Layer.screen.module(
-      "RaftExport",
-      session + [
-        "BuiltInFiles", "ClusterView", "ClusterViewBuilder", "Pictures", "Races", "RaftExplanation", "RaftTraces", "TerminalUI",
-        "TextFormats",
+      "Exports",
+      cluster + [
+        "BuiltInFiles", "ClusterView", "ClusterViewBuilder", "Explanations", "Narration", "Pictures", "Races", "TerminalUI", "TextFormats",
+        "Traces",
       ],
       exclude: [
         "lesson-page.html", "lesson-page.js", "page.css", "page.html", "pictures.js", "race-page.html", "race-page.js", "run-page.html",
@@ -83,28 +81,44 @@ var screen: [Target] {
   ]
 }
 
-var analysis: [Target] {
+var teaching: [Target] {
   [
-    Layer.analysis.module("ClusterView", ["Raft"]),
-    Layer.analysis.module("ClusterViewBuilder", session + ["ClusterView", "RaftExplanation", "RaftTraces", "TextFormats"]),
-    Layer.analysis.module("LatencyTables", ["RaftSimulation", "Tables", "TextFormats"]),
-    Layer.analysis.module("Races", session + ["LatencyTables", "RaftCoding", "TextFormats"]),
-    Layer.analysis.module("RaftExplanation", session + ["TextFormats"]),
-    Layer.analysis.module(
-      "RaftLessons", session + ["BuiltInFiles", "ClusterView", "ClusterViewBuilder", "RaftExplanation", "Tables", "TextFormats"]),
-    Layer.analysis.module("RaftTraces", ["ClusterView", "HistoryChecker", "Raft", "TextFormats"]),
+    Layer.teaching.module(
+      "Lessons", cluster + ["BuiltInFiles", "ClusterView", "ClusterViewBuilder", "Explanations", "Narration", "Tables", "TextFormats"]),
+    Layer.teaching.module("Races", cluster + ["LatencyTables", "RaftCoding", "TextFormats"]),
+  ]
+}
+
+var importers: [Target] {
+  [
+    Layer.importers.module("LatencyTables", ["Simulation", "Tables", "TextFormats"]),
+    Layer.importers.module("Traces", ["ClusterView", "HistoryChecker", "Raft", "TextFormats"]),
+  ]
+}
+
+var views: [Target] {
+  [
+    Layer.views.module("ClusterView", ["Raft"]),
+    Layer.views.module("ClusterViewBuilder", cluster + ["ClusterView", "Explanations", "HistoryChecker", "TextFormats"]),
+    Layer.views.module("Explanations", cluster + ["TextFormats"]),
+    Layer.views.module("Narration", cluster + ["ClusterView", "ClusterViewBuilder", "Explanations", "TextFormats"]),
+  ]
+}
+
+var verification: [Target] {
+  [
+    Layer.verification.module("Exploration", cluster + ["StateSearch"]),
+    Layer.verification.module("RandomSchedules", ["Raft", "Simulation", "TextFormats"]),
+    Layer.verification.module("StateSearch", cluster + ["TextFormats"]),
+    Layer.verification.module("Transcripts", ["Raft"]),
+    Layer.verification.module("Trials", cluster + ["BuiltInFiles", "Exploration", "RandomSchedules", "StateSearch", "TextFormats"]),
   ]
 }
 
 var simulator: [Target] {
   [
-    Layer.simulator.module("RaftExplorer", session + ["RaftSearch"]),
-    Layer.simulator.module("RaftSchedules", ["Raft", "RaftSimulation", "TextFormats"]),
-    Layer.simulator.module("RaftSearch", session + ["TextFormats"]),
-    Layer.simulator.module("RaftSession", ["BuiltInFiles", "Raft", "RaftRecording", "RaftSimulation", "TextFormats"]),
-    Layer.simulator.module("RaftSimulation", ["HistoryChecker", "Raft", "TextFormats"]),
-    Layer.simulator.module("RaftTranscripts", ["Raft"]),
-    Layer.simulator.module("RaftVerification", session + ["BuiltInFiles", "RaftExplorer", "RaftSchedules", "RaftSearch", "TextFormats"]),
+    Layer.simulator.module("Runs", ["BuiltInFiles", "Raft", "RaftRecording", "Simulation", "TextFormats"]),
+    Layer.simulator.module("Simulation", ["HistoryChecker", "Raft", "TextFormats"]),
   ]
 }
 
@@ -134,7 +148,7 @@ var support: [Target] {
   [
     Layer.support.cModule("CBuiltInFiles"),
     Layer.support.module("BuiltInFiles", ["CBuiltInFiles"]),
-    Layer.support.module("HistoryChecker", []),
+    Layer.support.module("HistoryChecker", ["TextFormats"]),
     Layer.support.module("Platform", []),
     Layer.support.module("Tables", ["TextFormats"]),
     Layer.support.module("TextFormats", []),
@@ -150,16 +164,12 @@ var tools: [Target] {
     tool(
       "fastraft-bench", at: "Benchmarks/Sources/fastraft-bench",
       [
-        "CAllocationCounter", "CPseudoTerminal", "NcursesTerminal", "Platform", "Presentation", "Races", "RaftCoding", "RaftTraces",
+        "CAllocationCounter", "CPseudoTerminal", "NcursesTerminal", "Platform", "Presentation", "Races", "RaftCoding", "Traces",
         "UserFiles", argumentParser,
       ]),
     tool(
       "fuzz-inputs", at: "Tools/Fuzzing",
-      [
-        "LatencyTables", "Platform", "Races", "RaftCoding", "RaftExport", "RaftLessons", "RaftTraces", "RaftTranscripts",
-        "RaftVerification",
-        "UserFiles",
-      ],
+      ["Exports", "LatencyTables", "Lessons", "Platform", "Races", "RaftCoding", "Traces", "Transcripts", "Trials", "UserFiles"],
       exclude: ["Corpus", "fuzz"]),
     tool("native-page", at: "Tools/NativePage", ["Platform", "WebScreen"]),
     tool("screen-monkey", at: "Tools/ScreenMonkey", ["NcursesTerminal", "Presentation"]),
@@ -171,34 +181,35 @@ var testTargets: [Target] {
   [
     .target(name: "StoredFields", path: "Tests/StoredFields", swiftSettings: strict),
     .target(
-      name: "TestSupport", dependencies: ["Platform", "Raft", "RaftSchedules", "RaftSimulation", "TextFormats"], path: "Tests/TestSupport",
+      name: "TestSupport", dependencies: ["Platform", "Raft", "RandomSchedules", "Simulation", "TextFormats"], path: "Tests/TestSupport",
       swiftSettings: strict),
-    Layer.analysis.tests("ClusterViewTests", ["ClusterView"]),
+    Layer.views.tests("ClusterViewTests", ["ClusterView"]),
     Layer.apps.tests("FastraftTests", ["fastraft", "fuzz-inputs", "screen-monkey", "terminal-probe", "TestSupport"]),
-    Layer.analysis.tests("ClusterViewBuilderTests", ["ClusterViewBuilder", "TestSupport"]),
-    Layer.analysis.tests("LatencyTablesTests", ["LatencyTables", "RaftSession"]),
-    Layer.analysis.tests("RacesTests", ["Races", "RaftExplanation", "TestSupport"]),
+    Layer.views.tests("ClusterViewBuilderTests", ["ClusterViewBuilder", "TestSupport"]),
+    Layer.importers.tests("LatencyTablesTests", ["LatencyTables", "Runs"]),
+    Layer.teaching.tests("RacesTests", ["Explanations", "Races", "TestSupport"]),
+    Layer.views.tests("NarrationTests", ["Narration", "TestSupport"]),
     Layer.apps.tests("NcursesTerminalTests", ["NcursesTerminal", "UserFiles"]),
     Layer.screen.tests("PresentationTests", ["Presentation", "TestSupport", "UserFiles"], exclude: ["Screens"]),
     Layer.library.tests("RaftCodingTests", ["Raft", "RaftCoding"], exclude: ["Golden"]),
-    Layer.analysis.tests("RaftExplanationTests", ["ClusterViewBuilder", "RaftExplanation", "TestSupport"]),
-    Layer.screen.tests("RaftExportTests", ["RaftExport", "TestSupport"]),
-    Layer.analysis.tests("RaftLessonsTests", ["RaftLessons", "TestSupport"]),
+    Layer.views.tests("ExplanationsTests", ["Explanations", "Narration", "TestSupport"]),
+    Layer.screen.tests("ExportsTests", ["Exports", "TestSupport"]),
+    Layer.teaching.tests("LessonsTests", ["Lessons", "TestSupport"]),
     Layer.library.tests(
       "RaftObservationTests",
       [
         "RaftObservation", logging, product("InMemoryLogging", of: "swift-log", traits: ["Program", "Observation"]),
         product("MetricsTestKit", of: "swift-metrics", traits: ["Program", "Observation"]),
       ]),
-    Layer.library.tests("RaftRecordingTests", ["RaftRecording", "RaftSchedules", "RaftSession"]),
+    Layer.library.tests("RaftRecordingTests", ["RaftRecording", "RandomSchedules", "Runs"]),
     Layer.simulator.tests(
-      "RaftSessionTests", ["ClusterViewBuilder", "RaftExplanation", "RaftSession", "TestSupport"], exclude: ["Transcripts"]),
-    Layer.simulator.tests("RaftSimulationTests", ["RaftExplanation", "RaftSimulation", "RaftVerification", "TestSupport"]),
+      "RunsTests", ["Explanations", "Narration", "Runs", "TestSupport"], exclude: ["Transcripts"]),
+    Layer.simulator.tests("SimulationTests", ["Explanations", "Simulation", "TestSupport", "Trials"]),
     Layer.library.tests("RaftStorageTests", ["Platform", "RaftStorage", "RaftTesting", "TestSupport"]),
     Layer.library.tests("RaftTests", ["Raft", "RaftTesting", "StoredFields"]),
-    Layer.analysis.tests("RaftTracesTests", ["RaftTraces", "TestSupport"], exclude: ["Cases"]),
-    Layer.simulator.tests("RaftTranscriptsTests", ["RaftTranscripts", "TestSupport"], exclude: ["Transcripts"]),
-    Layer.simulator.tests("RaftVerificationTests", ["RaftVerification", "StoredFields", "TestSupport"]),
+    Layer.importers.tests("TracesTests", ["TestSupport", "Traces"], exclude: ["Cases"]),
+    Layer.verification.tests("TranscriptsTests", ["TestSupport", "Transcripts"], exclude: ["Transcripts"]),
+    Layer.verification.tests("TrialsTests", ["StoredFields", "TestSupport", "Trials"]),
     .testTarget(name: "RepositoryTests", dependencies: ["BuiltInFiles", "Raft", "TestSupport"], swiftSettings: strict),
     Layer.screen.tests("TerminalUITests", ["TerminalUI"]),
     Layer.support.tests("TextFormatsTests", ["TextFormats"]),
@@ -212,7 +223,10 @@ var testTargets: [Target] {
 enum Layer: String {
   case apps = "Apps"
   case screen = "Screen"
-  case analysis = "Analysis"
+  case teaching = "Teaching"
+  case importers = "Importers"
+  case views = "Views"
+  case verification = "Verification"
   case simulator = "Simulator"
   case library = "Library"
   case support = "Support"
@@ -305,8 +319,8 @@ for target in package.targets {
 // An unoptimized simulator is too slow to use, and a release build takes too long. So a debug build optimizes a few modules.
 if let level = Context.environment["FASTRAFT_OPTIMIZED"], ["simulator", "1"].contains(level) {
   let isThorough = level == "1"
-  var names = ["HistoryChecker", "Raft", "RaftSchedules", "RaftSimulation", "TerminalUI", "TextFormats"]
-  if isThorough { names += ["ClusterView", "Races", "RaftExplorer", "RaftVerification"] }
+  var names = ["HistoryChecker", "Raft", "RandomSchedules", "Simulation", "TerminalUI", "TextFormats"]
+  if isThorough { names += ["ClusterView", "Exploration", "Races", "Trials"] }
   // A debug build compiles file by file, so it could not specialize a generic function of another file.
   let wholeModule = ["-whole-module-optimization", "-disable-batch-mode", "-no-emit-module-separately-wmo", "-num-threads", "2"]
   let preconditionMessages = ["-assert-config", "Debug"]

@@ -7,8 +7,8 @@ import Testing
   func allAreListed() throws {
     let places = [
       ("Sources/Course/Scenarios", ".fastraft"), ("Sources/Course/Lessons", ".lesson"), ("themes", ".toml"),
-      ("Sources/Screen/RaftExport/WebPage", ".html"), ("Sources/Screen/RaftExport/WebPage", ".css"),
-      ("Sources/Screen/RaftExport/WebPage", ".js"), ("Web/src/painter", ".js"),
+      ("Sources/Screen/Exports/WebPage", ".html"), ("Sources/Screen/Exports/WebPage", ".css"),
+      ("Sources/Screen/Exports/WebPage", ".js"), ("Web/src/painter", ".js"),
     ]
     let paths = try places.flatMap { try SourceTree.files(below: $0, suffix: $1) }
     for path in paths + ["Specification/FastRaft.tla", "Specification/FastRaftTrace.tla"] {

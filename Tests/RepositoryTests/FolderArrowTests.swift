@@ -10,7 +10,7 @@ import Testing
   /// Checks that dependencies between folders are detected at all. `foldersHaveNoCycles` cannot require this, because many modules have
   /// only one folder.
   @Test func realDependenciesAreFound() throws {
-    let simulation = SourceModule(layer: "Simulator", name: "RaftSimulation")
+    let simulation = SourceModule(layer: "Simulator", name: "Simulation")
     #expect(try FolderArrows(module: simulation).arrows["Cluster"]?.contains("Network") == true)
   }
 

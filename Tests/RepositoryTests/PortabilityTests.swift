@@ -66,10 +66,10 @@ struct PortabilityTests {
     let found = try SourceTree.files(below: "Sources", suffix: ".swift").filter { try SourceTree.text($0).contains("hasFeature(Embedded)") }
     #expect(
       found.sorted() == [
-        "Sources/Analysis/Races/Tracks/TrackFigures.swift",
+        "Sources/Teaching/Races/Tracks/TrackFigures.swift",
         "Sources/Library/Raft/API/RawNode.swift", "Sources/Library/Raft/Log/StorageError.swift",
         "Sources/Library/Raft/Model/EmbeddedSupport.swift",
-        "Sources/Simulator/RaftSearch/Search/InParallel.swift",
+        "Sources/Verification/StateSearch/Search/InParallel.swift",
       ])
   }
 

@@ -4,7 +4,7 @@ import TestSupport
 /// A module's folder in `Sources`.
 struct SourceModule: Hashable {
   /// From the top down.
-  static let layers = ["Apps", "Screen", "Analysis", "Simulator", "Library", "Support"]
+  static let layers = ["Apps", "Screen", "Teaching", "Importers", "Views", "Verification", "Simulator", "Library", "Support"]
 
   let layer: String
   let name: String

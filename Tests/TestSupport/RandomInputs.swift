@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Generates inputs with frequent elections, contention and message loss, so that short runs cover many cases. The result is deterministic
 /// for a given seed.

@@ -1,9 +1,9 @@
-import RaftSchedules
-import RaftSimulation
+import RandomSchedules
+import Simulation
 
 extension RandomSchedule {
   /// A finished schedule with faults, whose seed also chooses the track and the optional settings.
-  static func withAnySettings(seed: UInt64) -> RandomSchedule {
+  package static func withAnySettings(seed: UInt64) -> RandomSchedule {
     var options: OptionalSettings = []
     // Multiplying by an odd number spreads consecutive seeds over the combinations of settings.
     let bits = (seed &* 0x9E37_79B9_7F4A_7C15) >> 40

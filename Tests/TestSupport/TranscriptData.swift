@@ -41,7 +41,7 @@ package enum TranscriptData {
   package static let exampleTrace: String? = etcdFile("traces/example.ndjson").flatMap { try? String(contentsOf: $0, encoding: .utf8) }
 
   /// This project's own transcripts.
-  package static let own = SourceTree.root.appendingPathComponent("Tests/Simulator/RaftTranscriptsTests/Transcripts")
+  package static let own = SourceTree.root.appendingPathComponent("Tests/Verification/TranscriptsTests/Transcripts")
 
   /// Returns the sorted relative paths of all transcripts under a directory.
   package static func files(in directory: URL?) -> [String] {

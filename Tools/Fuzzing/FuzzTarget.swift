@@ -1,18 +1,18 @@
 import ClusterViewBuilder
+import Explanations
+import Exports
 import LatencyTables
+import Lessons
 import Platform
 import Races
 import Raft
 import RaftCoding
-import RaftExplanation
-import RaftExport
-import RaftLessons
 import RaftRecording
-import RaftSession
-import RaftSimulation
-import RaftTraces
-import RaftTranscripts
-import RaftVerification
+import Runs
+import Simulation
+import Traces
+import Transcripts
+import Trials
 import UserFiles
 
 /// A parser of untrusted input. For any bytes, it must either return a value or throw an error.

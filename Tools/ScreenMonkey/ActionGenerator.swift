@@ -1,5 +1,5 @@
 import NcursesTerminal
-import RaftSession
+import Runs
 import TerminalUI
 
 /// Generates random actions. It never inspects the screen, so a seed always yields the same actions, even when some of them are skipped to

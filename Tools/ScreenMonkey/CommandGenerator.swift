@@ -1,5 +1,5 @@
-import RaftLessons
-import RaftSession
+import Lessons
+import Runs
 
 /// Generates command palette input: mostly well-formed commands whose nodes and numbers may be invalid, plus some nonsense.
 enum CommandGenerator {

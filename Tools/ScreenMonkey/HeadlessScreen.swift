@@ -1,7 +1,7 @@
 import NcursesTerminal
 import Presentation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// Drives a screen model without a terminal, simulating both success and failure for the side effects that it requests.

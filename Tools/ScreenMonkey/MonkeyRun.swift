@@ -1,11 +1,11 @@
+import Exports
 import Foundation
 import Presentation
-import RaftExport
-import RaftSession
-import RaftSimulation
-import RaftTraces
-import RaftTranscripts
+import Runs
+import Simulation
 import TerminalUI
+import Traces
+import Transcripts
 
 /// Prints a line without buffering, because the next action may crash the program.
 func printUnbuffered(_ line: String) { FileHandle.standardOutput.write(Data((line + "\n").utf8)) }

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Foundation
 import Presentation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// `fastraft-bench debugger`: measures following a request and finding a field's change in a long run.

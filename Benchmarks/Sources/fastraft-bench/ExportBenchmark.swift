@@ -1,10 +1,10 @@
 import ArgumentParser
+import Exports
 import Foundation
+import Lessons
 import Presentation
-import RaftExport
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// `fastraft-bench export`: measures how the time to export a web page grows with the length of the run.

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Foundation
 import Presentation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// `fastraft-bench forecast`: measures the time from `R` to the finished table of elections.

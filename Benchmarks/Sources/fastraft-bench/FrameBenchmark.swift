@@ -2,8 +2,8 @@ import ArgumentParser
 import Foundation
 import NcursesTerminal
 import Presentation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import UserFiles
 

@@ -1,8 +1,8 @@
 import Foundation
 import NcursesTerminal
 import Presentation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import UserFiles
 

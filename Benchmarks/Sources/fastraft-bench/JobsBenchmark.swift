@@ -1,8 +1,8 @@
 import ArgumentParser
 import Foundation
 import Presentation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// `fastraft-bench jobs`: measures the keys whose work grows with the run.

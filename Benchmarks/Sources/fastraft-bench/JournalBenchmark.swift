@@ -1,5 +1,5 @@
 import ArgumentParser
-import RaftSimulation
+import Simulation
 
 /// `fastraft-bench journal`: measures the cost of seeking within a long run.
 struct JournalBenchmark: ParsableCommand {

@@ -1,7 +1,7 @@
 import CAllocationCounter
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// A long simulated run in which to measure seeks.
 struct JournalCase {

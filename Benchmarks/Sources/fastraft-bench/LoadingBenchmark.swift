@@ -1,10 +1,10 @@
 import ArgumentParser
 import Foundation
+import Lessons
 import Presentation
 import Races
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// `fastraft-bench loading`: measures how the time to open a file grows with its size.

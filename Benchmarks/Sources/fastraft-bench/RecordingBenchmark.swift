@@ -1,7 +1,7 @@
 import ArgumentParser
 import Presentation
 import RaftRecording
-import RaftSession
+import Runs
 import TerminalUI
 
 /// `fastraft-bench recordings`: measures how long it takes to open and seek within long recordings.

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Foundation
 import Presentation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// `fastraft-bench what-if`: measures skipping an action and shrinking a run.
 struct RevisionBenchmark: ParsableCommand {

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Foundation
 import Platform
-import RaftTraces
+import Traces
 
 /// `fastraft-bench trace`: measures the time and memory needed to read and check a trace.
 struct TraceBenchmark: ParsableCommand {

@@ -1,5 +1,5 @@
 /// A signal that requests termination.
-public enum ExitSignal: Int32, Hashable, Sendable {
+package enum ExitSignal: Int32, Hashable, Sendable {
   /// SIGHUP: the terminal was closed.
   case hangup = 1
   /// SIGINT: the user pressed Ctrl-C.
@@ -10,5 +10,5 @@ public enum ExitSignal: Int32, Hashable, Sendable {
   case terminate = 15
 
   /// The conventional shell exit status for the signal: 129, 130, 131 or 143.
-  public var exitStatus: Int32 { 128 + rawValue }
+  package var exitStatus: Int32 { 128 + rawValue }
 }

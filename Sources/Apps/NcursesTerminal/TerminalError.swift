@@ -1,5 +1,5 @@
 /// An error opening the terminal. It is thrown before anything is drawn.
-public enum TerminalError: Error, Hashable, Sendable, CustomStringConvertible {
+package enum TerminalError: Error, Hashable, Sendable, CustomStringConvertible {
   /// Standard input is a file or a pipe.
   case inputIsNotATerminal
   /// Standard output is a file or a pipe.
@@ -13,7 +13,7 @@ public enum TerminalError: Error, Hashable, Sendable, CustomStringConvertible {
   /// Initializing the terminal failed.
   case cannotBeSetUp(String)
 
-  public var description: String {
+  package var description: String {
     switch self {
     case .inputIsNotATerminal: "standard input is not a terminal; the interactive screen needs a terminal to read keys"
     case .outputIsNotATerminal: "standard output is not a terminal; the interactive screen needs a terminal to draw on"
@@ -27,7 +27,7 @@ public enum TerminalError: Error, Hashable, Sendable, CustomStringConvertible {
   }
 
   /// The process exit status, which is 2 for every terminal error.
-  public var exitStatus: Int32 { 2 }
+  package var exitStatus: Int32 { 2 }
 
   /// Sanitizes the value of `TERM`, so that it can't inject line breaks or escape sequences into the message.
   private static func shown(_ name: String) -> String {

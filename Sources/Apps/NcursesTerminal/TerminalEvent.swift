@@ -1,7 +1,7 @@
 import TerminalUI
 
 /// The result of waiting for input.
-public enum TerminalEvent: Hashable, Sendable {
+package enum TerminalEvent: Hashable, Sendable {
   /// A key press, mouse event or resize.
   case key(KeyEvent)
   /// The terminal reported its background colour, however long after the query.

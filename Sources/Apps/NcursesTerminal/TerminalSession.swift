@@ -7,12 +7,12 @@ import TerminalUI
 /// Open it before starting other threads, use it only on the thread that opened it, and close it before exiting. The terminal is restored
 /// even after an error, SIGINT, SIGTERM, SIGHUP, Ctrl-Z, `exit` or a crash. Standard error is buffered while the session is open and
 /// written when it closes.
-public final class TerminalSession {
+package final class TerminalSession {
   /// The glyph set that the terminal and locale support.
-  public let glyphs: GlyphSet
-  public let depth: ColorDepth
+  package let glyphs: GlyphSet
+  package let depth: ColorDepth
   /// Whether mouse reporting is enabled. It is off by default so that the user can select text.
-  public private(set) var isMouseOn = false
+  package private(set) var isMouseOn = false
   private var painter: Painter
   private var input: TerminalInput
   /// Events that `hasWaitingInput` read ahead.
@@ -28,7 +28,7 @@ public final class TerminalSession {
   ///   - environment: Looks up an environment variable. Used for `TERM`, `COLORTERM` and `NO_COLOR`.
   ///   - wantsASCII: Forces ASCII output regardless of the locale.
   /// - Throws: ``TerminalError`` if there is no usable terminal. Nothing has been drawn in that case.
-  public init(
+  package init(
     theme: Theme, color: ColorChoice = .auto, wantsASCII: Bool = false, environment: (String) -> String?
   ) throws(TerminalError) {
     guard terminal_is_tty(0) else { throw .inputIsNotATerminal }
@@ -66,7 +66,7 @@ public final class TerminalSession {
     return signalPipe
   }
 
-  public var size: Size { Self.screenSize() }
+  package var size: Size { Self.screenSize() }
 
   static func screenSize() -> Size {
     var rows: Int32 = 0
@@ -76,22 +76,22 @@ public final class TerminalSession {
   }
 
   /// Displays a buffer, sending only the changes since the last frame.
-  public func paint(_ buffer: CellBuffer) {
+  package func paint(_ buffer: CellBuffer) {
     guard isOpen else { return }
     painter.paint(buffer, screen: size)
   }
 
   /// Forces a full repaint on the next frame. Use this when another process has written to the terminal.
-  public func redraw() {
+  package func redraw() {
     painter.forget()
     terminal_redraw()
   }
 
   /// Changes the theme, starting with the next frame.
-  public func setTheme(_ theme: Theme) { painter.theme = theme }
+  package func setTheme(_ theme: Theme) { painter.theme = theme }
 
   /// Enables or disables mouse reporting.
-  public func setMouse(_ isOn: Bool) {
+  package func setMouse(_ isOn: Bool) {
     isMouseOn = isOn
     terminal_mouse(isOn)
   }
@@ -99,14 +99,14 @@ public final class TerminalSession {
   /// Copies text to the clipboard with OSC 52. Terminals that don't support it ignore it silently.
   ///
   /// - Parameter base64: The Base64-encoded UTF-8 text.
-  public func copy(base64: String) {
+  package func copy(base64: String) {
     guard isOpen else { return }
     terminal_query("\u{1B}]52;c;\(base64)\u{1B}\\")
   }
 
   /// Queries the background colour and then the device attributes. All terminals answer the second query, so if its response arrives first,
   /// the terminal doesn't support the colour query.
-  public func queryBackground() {
+  package func queryBackground() {
     hasAsked = true
     input.expectReports()
     terminal_query("\u{1B}]11;?\u{1B}\\\u{1B}[c")
@@ -116,7 +116,7 @@ public final class TerminalSession {
   /// preserved.
   ///
   /// - Returns: Whether the query has been answered or is known to be unsupported.
-  public func waitForBackground(milliseconds: Int) -> Bool {
+  package func waitForBackground(milliseconds: Int) -> Bool {
     if input.reports.isComplete { return true }
     guard terminal_wait(signalPipe, Int32(clamping: milliseconds)) == terminal_wait_input else { return false }
     input.read()
@@ -124,10 +124,10 @@ public final class TerminalSession {
   }
 
   /// The brightness of the background, if the terminal has reported its colour.
-  public var background: Brightness? { input.reports.background.map(Brightness.init(of:)) }
+  package var background: Brightness? { input.reports.background.map(Brightness.init(of:)) }
 
   /// Whether input is pending. Drawing only when this is false lets the UI keep up with fast typing.
-  public var hasWaitingInput: Bool {
+  package var hasWaitingInput: Bool {
     if let key = nextKey() { waiting.append(key) }
     return !waiting.isEmpty
   }
@@ -143,7 +143,7 @@ public final class TerminalSession {
 
   /// Blocks until the next event, without polling. With a timeout, ``TerminalEvent/timeout`` may be returned early, so callers must measure
   /// elapsed time themselves.
-  public func nextEvent(timeoutMilliseconds: Int? = nil) -> TerminalEvent {
+  package func nextEvent(timeoutMilliseconds: Int? = nil) -> TerminalEvent {
     while true {
       if let signal = ExitSignal(rawValue: exit_signal_received()) { return .ended(signal) }
       if !waiting.isEmpty { return .key(updatingState(waiting.removeFirst())) }
@@ -192,10 +192,10 @@ public final class TerminalSession {
   }
 
   /// Sets an extra line to print if the program crashes. An empty string prints nothing.
-  public func setCrashMessage(_ text: String) { crash_guard_set_message(text.isEmpty ? "" : text + "\n") }
+  package func setCrashMessage(_ text: String) { crash_guard_set_message(text.isEmpty ? "" : text + "\n") }
 
   /// Restores the terminal and writes the buffered standard error. Idempotent.
-  public func close() {
+  package func close() {
     guard isOpen else { return }
     isOpen = false
     // Consume any outstanding query response, which would otherwise appear at the shell prompt.

@@ -3,41 +3,41 @@ import TextFormats
 import Themes
 
 /// The user's settings and key bindings, from `$XDG_CONFIG_HOME/fastraft/config.toml`. A property is nil if the file does not set it.
-public struct Configuration: Hashable, Sendable {
-  public struct Binding: Hashable, Sendable {
-    public var action: String
-    public var keys: [String]
+package struct Configuration: Hashable, Sendable {
+  package struct Binding: Hashable, Sendable {
+    package var action: String
+    package var keys: [String]
 
-    public init(action: String, keys: [String]) {
+    package init(action: String, keys: [String]) {
       self.action = action
       self.keys = keys
     }
   }
 
-  public var file: String = ""
-  public var theme: String?
+  package var file: String = ""
+  package var theme: String?
   /// The default for the `--color` option.
-  public var color: String?
-  public var ascii: Bool?
-  public var mouse: Bool?
+  package var color: String?
+  package var ascii: Bool?
+  package var mouse: Bool?
   /// The default for the `--names` option, which selects the Raft paper's or etcd/raft's message names.
-  public var names: String?
-  public var nodes: Int?
-  public var seed: Int?
+  package var names: String?
+  package var nodes: Int?
+  package var seed: Int?
   /// The user's key bindings, in file order.
-  public var bindings: [Binding] = []
+  package var bindings: [Binding] = []
   /// The line number of each setting, keyed by its dotted TOML key, for error messages.
   private var lines: [String: Int] = [:]
 
-  public init() {}
+  package init() {}
 
   /// Returns the path of the configuration file, or nil if neither `XDG_CONFIG_HOME` nor `HOME` is set.
-  public static func path(environment: (String) -> String?) -> String? {
+  package static func path(environment: (String) -> String?) -> String? {
     UserPath.configurationDirectory(environment: environment).map { $0 + "/config.toml" }
   }
 
   /// Loads the user's configuration file. Returns an empty configuration if the file doesn't exist.
-  public static func load(environment: (String) -> String?) throws(UserFileError) -> Configuration {
+  package static func load(environment: (String) -> String?) throws(UserFileError) -> Configuration {
     guard let path: String = path(environment: environment), FileManager.default.fileExists(atPath: path) else { return Configuration() }
     return try read(UserFile.text(of: path, expected: "a configuration in TOML"), file: path)
   }
@@ -69,5 +69,5 @@ public struct Configuration: Hashable, Sendable {
   }
 
   /// Creates an error that points to the line of a setting. Callers use it to report values that this module can't validate.
-  public func error(of key: String, _ problem: String) -> UserFileError { UserFileError(file: file, line: lines[key], problem: problem) }
+  package func error(of key: String, _ problem: String) -> UserFileError { UserFileError(file: file, line: lines[key], problem: problem) }
 }

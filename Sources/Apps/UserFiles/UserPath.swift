@@ -1,10 +1,10 @@
 import Platform
 
 /// Expands the paths that users type.
-public enum UserPath {
+package enum UserPath {
   /// Expands a leading `~` or `~user` as a shell does, using `HOME` or else the password database. The result never starts with `~`, so
   /// expanding it again is harmless.
-  public static func expanded(_ path: String, environment: (String) -> String?) -> String {
+  package static func expanded(_ path: String, environment: (String) -> String?) -> String {
     guard path.hasPrefix("~") else { return path }
     let name = path.dropFirst().prefix { $0 != "/" }
     let rest = path.dropFirst(name.count + 1)
@@ -13,7 +13,7 @@ public enum UserPath {
   }
 
   /// The sorted names in a folder as it was typed, with a slash after each folder's. Empty if it cannot be read.
-  public static func names(in folder: String, environment: (String) -> String?) -> [String] {
+  package static func names(in folder: String, environment: (String) -> String?) -> [String] {
     let path = folder.isEmpty ? "." : expanded(folder, environment: environment)
     let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
     return names.sorted().map { name in

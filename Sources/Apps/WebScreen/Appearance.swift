@@ -1,5 +1,5 @@
+import Exports
 import Presentation
-import RaftExport
 import TerminalUI
 import TextFormats
 import Themes

@@ -1,5 +1,5 @@
+import Lessons
 import Presentation
-import RaftLessons
 import TextFormats
 
 /// Grades one hand-in per request, so that the page can show its progress.

@@ -1,5 +1,5 @@
 import Presentation
-import RaftSession
+import Runs
 import TextFormats
 
 /// What is on the screen, and where the user is in it. Together with a ``WorkLog``, it restores the screen after a reload.

@@ -1,10 +1,10 @@
+import Lessons
 import Presentation
-import RaftLessons
 import RaftRecording
-import RaftSession
-import RaftTraces
+import Runs
 import TextFormats
 import Themes
+import Traces
 
 /// An error that the page shows in full.
 struct PageProblem: Error {

@@ -1,6 +1,6 @@
+import Lessons
 import Presentation
-import RaftLessons
-import RaftSession
+import Runs
 import TextFormats
 
 /// The first argument of a `homework` request. The page sends all but the first two to a second instance of the module, which has no

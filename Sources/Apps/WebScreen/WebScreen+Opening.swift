@@ -1,11 +1,11 @@
+import Lessons
 import Presentation
-import RaftLessons
-import RaftSession
-import RaftSimulation
-import RaftTraces
+import Runs
+import Simulation
 import TerminalUI
 import TextFormats
 import Themes
+import Traces
 
 /// Something that replaces what is on the screen.
 enum Opening {

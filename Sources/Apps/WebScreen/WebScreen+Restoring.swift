@@ -1,7 +1,7 @@
+import Lessons
 import Presentation
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension WebScreen {
   /// Tells the page what has been added to the run, so that a reload or a trap loses nothing.

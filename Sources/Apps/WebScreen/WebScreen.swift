@@ -1,14 +1,14 @@
+import Exports
+import Lessons
 import Presentation
-import RaftExport
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import TextFormats
 
 /// Connects the screen to the web page, as the event loop connects it to a terminal. It takes a ``Request`` and returns JSON: the changed
 /// rows, the effects for the page to perform, and when to call again. It reads no clock and performs no I/O.
-public struct WebScreen {
+package struct WebScreen {
   var screen: ClusterScreen
   var appearance = Appearance()
   var encoder = FrameEncoder()
@@ -21,7 +21,7 @@ public struct WebScreen {
   /// The record of the current run, and how many runs came before that one. Nil until the page has been told about the run.
   var work: (log: WorkLog, replacementCount: Int)?
 
-  public init() {
+  package init() {
     screen = ClusterScreen(
       run: Self.newCluster, themeName: appearance.name, themeNames: appearance.names, isMouseOn: true, keyMap: .page)
     screen.pageAddress = "fastraft.html"
@@ -33,7 +33,7 @@ public struct WebScreen {
   static var newCluster: Run { Start(newCluster: ClusterSettings(nodeCount: 5, seed: 1, fastPath: true)).run }
 
   /// Handles a request, and returns the response as UTF-8.
-  public mutating func respond(to bytes: [UInt8]) -> [UInt8] {
+  package mutating func respond(to bytes: [UInt8]) -> [UInt8] {
     guard let request = Request(bytes) else { return Array(JSONText.object([("error", JSONText.string("malformed request"))]).utf8) }
     let hasMoved: Bool = screen.elapse(milliseconds: request.milliseconds)
     do { try perform(request) } catch { effects.append(.problem(error.text)) }

@@ -1,5 +1,5 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Adds the names of the built-in scenarios to ArgumentParser's completion scripts. `fastraft NAME` opens a scenario through the default
 /// subcommand, and ArgumentParser doesn't generate completions for the arguments of a default subcommand.

@@ -1,11 +1,11 @@
 import ArgumentParser
+import Explanations
+import Lessons
 import Pictures
 import Platform
 import Presentation
-import RaftExplanation
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// `fastraft manual`: the man page, generated from the same tables as the help, the keys, the commands and the legend.
 struct ManualCommand: ParsableCommand {

@@ -1,10 +1,10 @@
 import ArgumentParser
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Runs
+import Simulation
 import TextFormats
+import Trials
 
 /// `fastraft run`: runs scenarios without a screen and checks their expectations.
 struct RunScenario: ParsableCommand {

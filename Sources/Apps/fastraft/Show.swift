@@ -3,8 +3,8 @@ import LatencyTables
 import NcursesTerminal
 import Platform
 import Presentation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import UserFiles
 

@@ -1,7 +1,7 @@
 import ArgumentParser
+import Lessons
 import Presentation
-import RaftLessons
-import RaftSession
+import Runs
 import TextFormats
 
 /// The root command for a command line that names a subcommand.

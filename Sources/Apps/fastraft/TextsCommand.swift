@@ -1,9 +1,9 @@
 import ArgumentParser
+import Explanations
+import Lessons
 import Platform
 import Presentation
-import RaftExplanation
-import RaftLessons
-import RaftSession
+import Runs
 
 /// `fastraft texts`: prints or checks the program's user-facing text.
 struct TextsCommand: ParsableCommand {

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// Reads a table that has a row and a column for each site.

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 import Tables
 import TextFormats
 
@@ -14,13 +14,13 @@ extension RoundTripTable {
   private static let labelLengthMax: Int = 200
 
   /// Splits a list such as `Paris, "Washington, DC", Tokyo`.
-  public static func names(inList list: String) -> [String] {
+  package static func names(inList list: String) -> [String] {
     let separator = UInt8(ascii: list.contains(text: ",") ? "," : ";")
     return CSV.rows(of: [list], separator: separator).flatMap { $0.cells }.filter { !$0.isEmpty }
   }
 
   /// Returns the network between the named sites, or between all sites if `names` is nil.
-  public func network(of names: [String]?) throws(Problem) -> TableReading {
+  package func network(of names: [String]?) throws(Problem) -> TableReading {
     let chosen = try choices(names ?? siteNames)
     var links: [LinkReading] = []
     var latencies = [[UInt64]](repeating: chosen.map { _ in 0 }, count: chosen.count)

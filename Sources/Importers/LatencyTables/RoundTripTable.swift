@@ -2,17 +2,17 @@ import Tables
 import TextFormats
 
 /// The round trips between named sites, read from a matrix, from lines of pairs or from JSON.
-public struct RoundTripTable: Sendable {
-  public struct Problem: Error, Hashable, Sendable {
-    public let message: String
-    public let line: Int?
+package struct RoundTripTable: Sendable {
+  package struct Problem: Error, Hashable, Sendable {
+    package let message: String
+    package let line: Int?
 
     init(_ message: String, line: Int? = nil) {
       self.message = message
       self.line = line
     }
 
-    public func text(in file: String) -> String { file + (line.map { ":\($0)" } ?? "") + ": " + message }
+    package func text(in file: String) -> String { file + (line.map { ":\($0)" } ?? "") + ": " + message }
   }
 
   /// The rows and columns that spreadsheets add, which are not sites.
@@ -30,14 +30,14 @@ public struct RoundTripTable: Sendable {
   private let decimalMarks: Set<Unicode.Scalar>
 
   /// - Parameter sites: The sites that the user chose, if any. They decide between several columns of names.
-  public init(bytes: [UInt8], sites: [String]? = nil) throws(Problem) {
+  package init(bytes: [UInt8], sites: [String]? = nil) throws(Problem) {
     if let form = ForeignForm.name(ofBytes: bytes) { throw Self.problem(unreadForm: form) }
     if bytes.count > InputLimits.fileBytes { throw Problem("is larger than \(InputLimits.fileBytes >> 20) MiB; \(Self.expectedForm)") }
     guard let decoded = TableText(bytes) else { throw Problem("not a text file; \(Self.expectedForm)") }
     try self.init(decoded.text, sites: sites)
   }
 
-  public init(_ text: String, sites chosen: [String]? = nil) throws(Problem) {
+  package init(_ text: String, sites chosen: [String]? = nil) throws(Problem) {
     let lines = SourceText.lines(of: text)
     let all = try Self.measurements(in: lines, wanted: Set((chosen ?? []).map { SiteName($0).looseKey }))
     let latencies = Self.unifyingNames(in: all.filter { $0.source.quantity.subject != .other })
@@ -96,7 +96,7 @@ public struct RoundTripTable: Sendable {
     }
   }
 
-  public var siteNames: [String] { sites.map { $0.text } }
+  package var siteNames: [String] { sites.map { $0.text } }
 
   func link(between one: SiteName, and other: SiteName) throws(Problem) -> LinkReading {
     let directions = [trips(from: one, to: other), trips(from: other, to: one)]

@@ -1,16 +1,16 @@
 import TextFormats
 
 /// A network, and how it was read from a file.
-public struct TableReading: Sendable {
+package struct TableReading: Sendable {
   /// If all round trips are outside this range, the unit is probably not the one that was read.
   private static let usualMicroseconds: ClosedRange<Double> = 1000...1_000_000
 
-  public let network: SiteNetwork
+  package let network: SiteNetwork
   /// In the order of the file.
-  public let sources: [TableSource]
+  package let sources: [TableSource]
   /// The most samples that one direction of a link has.
-  public let sampleCount: Int
-  public private(set) var warnings: [RoundTripTable.Problem]
+  package let sampleCount: Int
+  package private(set) var warnings: [RoundTripTable.Problem]
 
   init(network: SiteNetwork, links: [LinkReading]) throws(RoundTripTable.Problem) {
     self.network = network
@@ -35,7 +35,7 @@ public struct TableReading: Sendable {
   }
 
   /// Says which table, column and unit were read.
-  public var summary: String {
+  package var summary: String {
     let medians = sampleCount > 1 ? " Each is the median of up to \(sampleCount) samples." : ""
     return "Read \(sources.map { $0.text }.joined(separator: "; and ")).\(medians)"
   }

@@ -1,18 +1,18 @@
 import TextFormats
 
 /// Where in a file some round trips were found, and how they were read.
-public struct TableSource: Hashable, Sendable {
+package struct TableSource: Hashable, Sendable {
   /// The line of the table's header, or else of its first row.
-  public let line: Int
-  public let title: String?
+  package let line: Int
+  package let title: String?
   /// The column's heading, or the keys in JSON. It is nil for a matrix, and for a table without a header.
-  public let column: String?
+  package let column: String?
   var quantity: Quantity
 
-  public var unit: String { (quantity.unit ?? .milliseconds).name }
-  public var isUnitAssumed: Bool { quantity.unit == nil }
+  package var unit: String { (quantity.unit ?? .milliseconds).name }
+  package var isUnitAssumed: Bool { quantity.unit == nil }
   /// Whether the table has one-way delays, which were doubled.
-  public var isOneWay: Bool { quantity.path == .oneWay }
+  package var isOneWay: Bool { quantity.path == .oneWay }
 
   /// Such as `the column "rtt" of the table at line 3`.
   var place: String {

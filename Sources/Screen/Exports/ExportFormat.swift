@@ -1,15 +1,15 @@
-import RaftSession
-import RaftTraces
+import Runs
+import Traces
 
 /// A file format in which a whole run can be exported. The raw value is the format's name in `fastraft export` and `:export`.
-public enum ExportFormat: String, CaseIterable, Sendable {
+package enum ExportFormat: String, CaseIterable, Sendable {
   case jsonl
   case shiviz
   case mermaid
   case html
   case trace
 
-  public var help: String {
+  package var help: String {
     switch self {
     case .jsonl: "one JSON object per event"
     case .shiviz: "a log for ShiViz, which draws the happened-before order"
@@ -20,7 +20,7 @@ public enum ExportFormat: String, CaseIterable, Sendable {
   }
 
   /// - Parameter title: The document's title. Formats without a title ignore it.
-  public func export(_ run: Run, title: String? = nil, names: MessageNames = .etcd) -> ExportedText {
+  package func export(_ run: Run, title: String? = nil, names: MessageNames = .etcd) -> ExportedText {
     switch self {
     case .jsonl: ExportedText(JSONLinesExport.text(of: run, names: names))
     case .shiviz: ExportedText(ShiVizExport.text(of: run, names: names))
@@ -32,7 +32,7 @@ public enum ExportFormat: String, CaseIterable, Sendable {
 
   /// Exports a trace from another Raft implementation, up to `step`. Formats with a size limit cover the last of those events, unless
   /// `first` is given.
-  public func export(_ run: TraceRun, title: String, from first: Int? = nil, to step: Int) -> ExportedText {
+  package func export(_ run: TraceRun, title: String, from first: Int? = nil, to step: Int) -> ExportedText {
     switch self {
     case .jsonl: ExportedText(JSONLinesExport.text(of: run, to: step))
     case .shiviz: ExportedText(ShiVizExport.text(of: run, to: step))

@@ -1,9 +1,9 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
-import RaftTraces
+import Runs
+import Simulation
 import TextFormats
+import Traces
 
 /// Writes a run as JSON Lines: a header, then one object for each event of the current branch.
 ///
@@ -13,7 +13,7 @@ import TextFormats
 /// ```
 ///
 /// Times are in microseconds. An element of `lines` has a `rule` field only if it cites a protocol rule.
-public struct JSONLinesExport: StepwiseExport {
+package struct JSONLinesExport: StepwiseExport {
   package static let stepsPerPiece: Int = 500
 
   private var replay: RunReplay
@@ -21,7 +21,7 @@ public struct JSONLinesExport: StepwiseExport {
 
   package init(_ run: Run, names: MessageNames) { replay = RunReplay(run, names: names) }
 
-  public static func text(of run: Run, names: MessageNames = .etcd) -> String { JSONLinesExport(run, names: names).writeAll().text }
+  package static func text(of run: Run, names: MessageNames = .etcd) -> String { JSONLinesExport(run, names: names).writeAll().text }
 
   package var stepCount: Int { replay.run.eventCount }
 

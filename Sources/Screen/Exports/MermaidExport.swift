@@ -1,21 +1,21 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
-import RaftTraces
+import Runs
+import Simulation
 import TextFormats
+import Traces
 
 /// Writes a run as a Mermaid sequence diagram.
 ///
 /// Delivered messages are drawn as arrows, lost messages as arrows that end in a cross, and significant events as notes. Heartbeats are
 /// left out.
-public enum MermaidExport {
+package enum MermaidExport {
   /// How many of a trace's last events are drawn by default.
   private static let traceEventCount: Int = 400
 
   /// - Parameter events: The events to draw, or nil for all. Events beyond Mermaid's size limit are left out.
-  public static func export(_ run: Run, events: ClosedRange<Int>? = nil, names: MessageNames = .etcd) -> ExportedText {
+  package static func export(_ run: Run, events: ClosedRange<Int>? = nil, names: MessageNames = .etcd) -> ExportedText {
     let last: Int = min(events?.upperBound ?? .max, run.eventCount)
     var replay = RunReplay(run, from: events?.lowerBound ?? 1, names: names)
     var nodes: Set<NodeID> = Set(run.nodeIDs)

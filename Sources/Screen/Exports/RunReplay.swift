@@ -1,6 +1,6 @@
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Explanations
+import Runs
+import Simulation
 
 /// Replays the events of a run's current branch in order.
 struct RunReplay {

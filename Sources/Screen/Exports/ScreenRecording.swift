@@ -1,21 +1,21 @@
 import TerminalUI
 
 /// Turns frames into a recording for asciinema. Only rows that changed are written.
-public struct ScreenRecording: Sendable {
-  public private(set) var cast: Asciicast
+package struct ScreenRecording: Sendable {
+  package private(set) var cast: Asciicast
 
   private let theme: Theme
   private let depth: ColorDepth
   private var last: CellBuffer?
 
-  public init(size: Size, theme: Theme, depth: ColorDepth = .trueColor, title: String) {
+  package init(size: Size, theme: Theme, depth: ColorDepth = .trueColor, title: String) {
     cast = Asciicast(width: size.width, height: size.height, title: title)
     self.theme = theme
     self.depth = depth
   }
 
   /// Adds a frame, optionally with a marker that players can jump to.
-  public mutating func add(_ frame: CellBuffer, atMilliseconds time: Int, marker: String? = nil) {
+  package mutating func add(_ frame: CellBuffer, atMilliseconds time: Int, marker: String? = nil) {
     let changes: String = text(of: frame)
     if !changes.isEmpty { cast.add(Asciicast.Event(atMilliseconds: time, .output(changes))) }
     if let marker { cast.add(Asciicast.Event(atMilliseconds: time, .marker(marker))) }

@@ -1,9 +1,9 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
-import RaftTraces
+import Runs
+import Simulation
 import TextFormats
+import Traces
 
 /// Writes a run as a log that can be uploaded to ShiViz. Two lines of settings are followed by two lines per event:
 ///
@@ -13,7 +13,7 @@ import TextFormats
 /// ```
 ///
 /// The second line has the host and its vector clock. Events that belong to no node, such as cutting a link, are on the host `network`.
-public struct ShiVizExport: StepwiseExport {
+package struct ShiVizExport: StepwiseExport {
   package static let stepsPerPiece: Int = 500
 
   private var replay: RunReplay
@@ -21,7 +21,7 @@ public struct ShiVizExport: StepwiseExport {
 
   package init(_ run: Run, names: MessageNames) { replay = RunReplay(run, names: names) }
 
-  public static func text(of run: Run, names: MessageNames = .etcd) -> String { ShiVizExport(run, names: names).writeAll().text }
+  package static func text(of run: Run, names: MessageNames = .etcd) -> String { ShiVizExport(run, names: names).writeAll().text }
 
   package var stepCount: Int { replay.run.eventCount }
 

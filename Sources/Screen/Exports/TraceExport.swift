@@ -1,13 +1,13 @@
+import Explanations
 import HistoryChecker
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
-import RaftTraces
+import Runs
+import Simulation
 import TextFormats
+import Traces
 
 /// Writes a simulated run in the event format that `fastraft open` reads.
-public struct TraceExport: StepwiseExport {
+package struct TraceExport: StepwiseExport {
   /// The state of a running node as it was last written to the trace.
   private struct Written {
     var startCount: Int
@@ -41,7 +41,7 @@ public struct TraceExport: StepwiseExport {
     if !run.settings.given.isEmpty { addGivenPast(of: start) }
   }
 
-  public static func text(of run: Run, names: MessageNames = .etcd) -> String { TraceExport(run, names: names).writeAll().text }
+  package static func text(of run: Run, names: MessageNames = .etcd) -> String { TraceExport(run, names: names).writeAll().text }
 
   package var stepCount: Int { run.eventCount }
 

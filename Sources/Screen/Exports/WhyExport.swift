@@ -1,8 +1,8 @@
 import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// Exports explanations as JSON Lines.
@@ -13,9 +13,9 @@ import TextFormats
 /// An answer to "why not" has the keys `hasHappened`, `headline`, `needs` (each with `what`, `nodes`, `needed` and `text`), `obstacles`,
 /// `opening`, `ways` (each with `steps` and `outcome`), `commands` (the advice), `isComplete`, `ticks`, `claims`, `rule` and `citation`. A
 /// claim has `kind`, `text` and fields that depend on its kind. Fields that do not apply are null.
-public enum WhyExport {
+package enum WhyExport {
   /// Returns the answer as one JSON object per line.
-  public static func json(of answer: WhyAnswer) -> String {
+  package static func json(of answer: WhyAnswer) -> String {
     switch answer {
     case .reasons(let whys): whys.map { json(of: $0) + "\n" }.joined()
     case .missing(let answer): json(of: answer) + "\n"

@@ -2,14 +2,14 @@ import BuiltInFiles
 import TextFormats
 
 /// The themes that are embedded in the program.
-public enum BuiltInThemes {
+package enum BuiltInThemes {
   /// The theme name that selects the dark or the light theme to match the background.
-  public static let automaticName: String = "auto"
+  package static let automaticName: String = "auto"
   /// The theme to use when the background is dark or unknown.
-  public static let defaultName: String = "dark"
-  public static let lightName: String = "light"
+  package static let defaultName: String = "dark"
+  package static let lightName: String = "light"
   /// In alphabetical order.
-  public static let names: [String] = ["colorblind", "dark", "high-contrast", "light", "mono"]
+  package static let names: [String] = ["colorblind", "dark", "high-contrast", "light", "mono"]
 
   /// Loads a theme by its exact name.
   ///

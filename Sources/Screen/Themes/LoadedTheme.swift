@@ -1,11 +1,11 @@
 import TerminalUI
 
 /// A theme, together with warnings about likely mistakes in its file.
-public struct LoadedTheme: Sendable {
-  public let theme: Theme
+package struct LoadedTheme: Sendable {
+  package let theme: Theme
   /// The name of the built-in theme that it inherits from.
-  public let base: String
-  public let warnings: [UserFileError]
+  package let base: String
+  package let warnings: [UserFileError]
 }
 
 extension LoadedTheme {

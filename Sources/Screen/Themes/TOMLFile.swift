@@ -1,12 +1,12 @@
 import TextFormats
 
 /// An error or a warning about a theme or the configuration.
-public struct UserFileError: Error, Hashable, Sendable, CustomStringConvertible {
+package struct UserFileError: Error, Hashable, Sendable, CustomStringConvertible {
   /// The file that has the problem, or nil if no file was read.
-  public var file: String?
+  package var file: String?
   /// The one-based line number, or nil if the problem is not on a particular line.
-  public var line: Int?
-  public var problem: String
+  package var line: Int?
+  package var problem: String
 
   package init(file: String? = nil, line: Int? = nil, problem: String) {
     self.file = file
@@ -14,7 +14,7 @@ public struct UserFileError: Error, Hashable, Sendable, CustomStringConvertible 
     self.problem = problem
   }
 
-  public var description: String {
+  package var description: String {
     [file, line.map { String($0) }].compactMap { $0 }.map { $0 + ":" }.joined() + (file == nil ? "" : " ") + problem
   }
 }

@@ -1,9 +1,9 @@
 import CBuiltInFiles
 
 /// The scenarios, lessons, themes and templates that are compiled into the program. They are listed in `built_in_files.c`.
-public enum BuiltInFile {
+package enum BuiltInFile {
   /// The names of all files, without their directories.
-  public static let names: [String] = {
+  package static let names: [String] = {
     var names: [String] = []
     while let file = fastraft_built_in_file_at(names.count) { names.append(String(cString: file.pointee.name)) }
     return names
@@ -12,7 +12,7 @@ public enum BuiltInFile {
   /// Returns the contents of a file, such as `dark.toml`.
   ///
   /// - Precondition: The name is one of ``names``.
-  public static func text(_ name: String) -> String {
+  package static func text(_ name: String) -> String {
     guard let file = names.firstIndex(of: name).flatMap(fastraft_built_in_file_at) else {
       preconditionFailure("\(name) is not listed in built_in_files.c")
     }

@@ -344,31 +344,31 @@ BEGIN("table.js")
 #embed "../../../Web/src/painter/table.js"
 END
 BEGIN("lesson-page.html")
-#embed "../../Screen/RaftExport/WebPage/lesson-page.html"
+#embed "../../Screen/Exports/WebPage/lesson-page.html"
 END
 BEGIN("lesson-page.js")
-#embed "../../Screen/RaftExport/WebPage/lesson-page.js"
+#embed "../../Screen/Exports/WebPage/lesson-page.js"
 END
 BEGIN("page.css")
-#embed "../../Screen/RaftExport/WebPage/page.css"
+#embed "../../Screen/Exports/WebPage/page.css"
 END
 BEGIN("page.html")
-#embed "../../Screen/RaftExport/WebPage/page.html"
+#embed "../../Screen/Exports/WebPage/page.html"
 END
 BEGIN("pictures.js")
-#embed "../../Screen/RaftExport/WebPage/pictures.js"
+#embed "../../Screen/Exports/WebPage/pictures.js"
 END
 BEGIN("race-page.html")
-#embed "../../Screen/RaftExport/WebPage/race-page.html"
+#embed "../../Screen/Exports/WebPage/race-page.html"
 END
 BEGIN("race-page.js")
-#embed "../../Screen/RaftExport/WebPage/race-page.js"
+#embed "../../Screen/Exports/WebPage/race-page.js"
 END
 BEGIN("run-page.html")
-#embed "../../Screen/RaftExport/WebPage/run-page.html"
+#embed "../../Screen/Exports/WebPage/run-page.html"
 END
 BEGIN("run-page.js")
-#embed "../../Screen/RaftExport/WebPage/run-page.js"
+#embed "../../Screen/Exports/WebPage/run-page.js"
 END
 BEGIN("colorblind.toml")
 #embed "../../../themes/colorblind.toml"

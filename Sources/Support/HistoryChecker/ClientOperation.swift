@@ -1,20 +1,20 @@
 /// A read or write of one key, with its invocation and response times.
-public struct ClientOperation: Hashable, Sendable {
-  public enum Action: Hashable, Sendable {
+package struct ClientOperation: Hashable, Sendable {
+  package enum Action: Hashable, Sendable {
     case write(String)
     /// The value returned, or nil if the key did not exist.
     case read(String?)
   }
 
-  public var key: String
-  public var action: Action
+  package var key: String
+  package var action: Action
   /// The number of the event in which the client invoked the operation.
-  public var invoked: Int
+  package var invoked: Int
   /// The event in which the client received the response. If nil, the operation may have taken effect at any time after its invocation, or
   /// never.
-  public var answered: Int?
+  package var answered: Int?
 
-  public init(key: String, action: Action, invoked: Int, answered: Int?) {
+  package init(key: String, action: Action, invoked: Int, answered: Int?) {
     self.key = key
     self.action = action
     self.invoked = invoked
@@ -23,7 +23,7 @@ public struct ClientOperation: Hashable, Sendable {
 }
 
 extension ClientOperation.Action {
-  public var isWrite: Bool {
+  package var isWrite: Bool {
     if case .write = self { return true }
     return false
   }

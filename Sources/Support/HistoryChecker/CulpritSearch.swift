@@ -1,5 +1,3 @@
-import HistoryChecker
-
 /// Shrinks a history that is not linearizable until no operation can be removed, or until its work budget is used up.
 ///
 /// A write is never removed while a remaining get may have read its value, because that get would then look like a violation. With this

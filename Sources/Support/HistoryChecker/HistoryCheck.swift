@@ -1,5 +1,3 @@
-import HistoryChecker
-
 /// Checks the histories of several keys for linearizability, and finds the operations of the earliest violation.
 package struct HistoryCheck {
   /// The smallest set of operations that cannot be linearized. Empty if no violation was found.

@@ -6,11 +6,11 @@ package struct KeyOperation: Sendable {
 
   /// The operation's index in the run's list of client calls.
   package let number: Int
-  let kind: Kind
-  let value: ArraySlice<UInt8>
-  let start: Int
+  package let kind: Kind
+  package let value: ArraySlice<UInt8>
+  package let start: Int
   /// The time at which the operation returned. Nil if it never did, in which case it may take effect at any later time, or never.
-  let end: Int?
+  package let end: Int?
 
   package init(number: Int, kind: Kind, value: ArraySlice<UInt8>, start: Int, end: Int?) {
     self.number = number

@@ -1,4 +1,4 @@
-import HistoryChecker
+import TextFormats
 
 /// Decides whether the operations on one key are linearizable.
 ///

@@ -2,12 +2,12 @@
 ///
 /// Each key is checked separately, because linearizability is a local property (Herlihy and Wing, 1990). Writes return no value, so only a
 /// completed read can make a history non-linearizable. The check therefore runs only when a read completes.
-public enum Linearizability {
+package enum Linearizability {
   /// The number of search steps after which the check gives up. A linearizable history typically needs about one step per operation.
-  public static let stepsMax = 200_000
+  package static let stepsMax = 200_000
 
   /// Checks whether a history of client operations is linearizable, one key at a time.
-  public static func verdict(of operations: [ClientOperation], stepsMax: Int = stepsMax) -> LinearizabilityVerdict {
+  package static func verdict(of operations: [ClientOperation], stepsMax: Int = stepsMax) -> LinearizabilityVerdict {
     var isUndecided = false
     for key in Set(operations.map { $0.key }).sorted() {
       var search = LinearizabilitySearch(relevant(operations.filter { $0.key == key }))

@@ -1,5 +1,5 @@
 /// The result of a linearizability check.
-public enum LinearizabilityVerdict: Hashable, Sendable {
+package enum LinearizabilityVerdict: Hashable, Sendable {
   /// The operations have a sequential order that is consistent with real time and with the result of every read.
   case linearizable
   /// No sequential order of the operations is consistent with both real time and the results of the reads.

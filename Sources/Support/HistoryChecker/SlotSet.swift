@@ -1,3 +1,5 @@
+import TextFormats
+
 /// A set of small numbers that needs no allocation for those below 64.
 struct SlotSet: Hashable {
   private var low: UInt64 = 0

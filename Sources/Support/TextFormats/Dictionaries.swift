@@ -1,6 +1,6 @@
 extension Sequence where Element: Hashable {
   /// Returns how often each element occurs.
-  public func counts() -> [Element: Int] {
+  package func counts() -> [Element: Int] {
     var counts: [Element: Int] = [:]
     for element in self { counts[element, default: 0] += 1 }
     return counts
@@ -9,7 +9,7 @@ extension Sequence where Element: Hashable {
 
 extension Dictionary {
   /// Creates a dictionary with the first value of each key. Embedded Swift lacks `init(_:uniquingKeysWith:)`.
-  public init(keepingFirst pairs: some Sequence<(Key, Value)>) {
+  package init(keepingFirst pairs: some Sequence<(Key, Value)>) {
     self.init(minimumCapacity: pairs.underestimatedCount)
     for (key, value) in pairs where index(forKey: key) == nil { self[key] = value }
   }

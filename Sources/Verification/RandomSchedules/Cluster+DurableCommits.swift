@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Cluster {
   var membersByNode: [(node: NodeID, members: ConfState)] { nodes.indices.map { (nodes[$0].id, nodes[$0].confState) } }

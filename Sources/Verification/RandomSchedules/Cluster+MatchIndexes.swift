@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Cluster {
   /// Compares the match indexes of every leader, deposed or not, with its followers' disks.

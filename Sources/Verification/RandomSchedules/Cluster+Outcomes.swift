@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Cluster {
   /// Checks the outcomes that proposers reported in an event against the commit history (rules L1, E3, E4). Under rule E3, a proposer can

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 extension ClusterSettings {
   /// Creates random settings for a schedule. Depending on the seed, each setting either keeps its default or is changed. The changes

@@ -1,12 +1,12 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Counts the interesting situations that random schedules reach, so that they cannot pass vacuously.
-public struct Coverage: Hashable, Sendable {
+package struct Coverage: Hashable, Sendable {
   private var counts = Array(repeating: 0, count: Sometimes.allCases.count)
   private var outcomes = Array(repeating: 0, count: GuardOutcome.allCases.count)
   /// The number of distinct `GuardOutcome` cases seen so far.
-  public private(set) var outcomesMet = 0
+  package private(set) var outcomesMet = 0
 
   private var decidedByVotes: Set<LogIndex> = []
   private var transferTarget: NodeID = noNode
@@ -16,22 +16,22 @@ public struct Coverage: Hashable, Sendable {
   /// The event in which each node last restarted.
   private var restarts: [NodeID: Int] = [:]
 
-  public init() {}
+  package init() {}
 
   /// The number of times that the schedules reached this situation.
-  public subscript(property: Sometimes) -> Int {
+  package subscript(property: Sometimes) -> Int {
     get { counts[property.rawValue] }
     set { counts[property.rawValue] = newValue }
   }
 
   /// The number of times the guard outcome occurred.
-  public subscript(outcome: GuardOutcome) -> Int { outcomes[outcome.rawValue] }
+  package subscript(outcome: GuardOutcome) -> Int { outcomes[outcome.rawValue] }
 
   /// Returns the situations that occurred fewer than `count` times, in declaration order.
-  public func missing(below count: Int = 1) -> [Sometimes] { Sometimes.allCases.filter { self[$0] < count } }
+  package func missing(below count: Int = 1) -> [Sometimes] { Sometimes.allCases.filter { self[$0] < count } }
 
   /// Adds another schedule's counts.
-  public mutating func add(_ other: Coverage) {
+  package mutating func add(_ other: Coverage) {
     for property in Sometimes.allCases { self[property] += other[property] }
     for outcome in GuardOutcome.allCases { note(outcome, other[outcome]) }
   }
@@ -188,5 +188,5 @@ extension Coverage {
 }
 
 extension Coverage: CustomStringConvertible {
-  public var description: String { Sometimes.allCases.map { "\($0.name) \(self[$0])" }.joined(separator: ", ") }
+  package var description: String { Sometimes.allCases.map { "\($0.name) \(self[$0])" }.joined(separator: ", ") }
 }

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// Identifies each random choice that a schedule makes while generating an event. To make a choice, the schedule calls the random number
 /// generator with ``DrawPurpose/target`` and a `subject` argument derived from the case's raw value.

@@ -1,9 +1,9 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The result of one of the Raft core's protocol checks, such as granting or refusing a vote. This is the most important coverage measure
 /// for random schedules, because a missing check can only be detected in a run where it would have made a difference.
-public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
+package enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   // Elections.
   case voteGranted
   case preVoteGranted
@@ -88,7 +88,7 @@ public enum GuardOutcome: Int, Hashable, Sendable, CaseIterable {
   case readPostponed
 
   /// A short description of the outcome, for coverage reports.
-  public var name: String {
+  package var name: String {
     switch self {
     case .voteGranted: "votes granted"
     case .preVoteGranted: "pre-votes granted"

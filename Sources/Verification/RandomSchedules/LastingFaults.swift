@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The few kinds of fault that one schedule uses heavily. Those of a ``Swarm`` are brief and spread over all nodes, so they seldom keep one
 /// disk or one leader behind for several elections.

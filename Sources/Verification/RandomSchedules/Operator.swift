@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Simulates a human operator who helps the cluster recover once fault injection has ended. This type contains every manual intervention
 /// that the protocol needs in order to make progress.

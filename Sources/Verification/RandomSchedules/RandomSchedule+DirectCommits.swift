@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Attacks direct commits (rule E6). A follower commits a write on as little evidence as it accepts, while the leader hears none of it.
 /// Then a client reads elsewhere, or the nodes that lack the write elect a leader.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Tests quorum intersection with a sequence of inputs called a duel. First, a minimal quorum commits a value. Then a second minimal quorum
 /// elects a node that lacks the value, using voters that also lack it where possible. In the correct protocol, the two quorums share a node

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension RandomSchedule {
   /// Picks the next random input.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension RandomSchedule {
   /// Rates per 1000 steps. An election with slow disks takes about 40 steps.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Tries to make a timed lease serve a stale read: renews the lease, cuts the leader off, elects a rival as early as the other nodes allow,
 /// writes at the rival and reads at the old leader. Independent random faults almost never do all that within one lease.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Gives each node its own value for each of the cluster's optional settings, and changes it at restarts, as upgrades and downgrades do.
 extension RandomSchedule {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Tests moves (rule E10). A proposal loses its index, and it and its moved entry each reach only some nodes. Up to two elections follow.
 extension RandomSchedule {

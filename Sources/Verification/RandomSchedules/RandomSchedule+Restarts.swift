@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Crash and restart patterns. A crashed node loses its unpersisted state, but other nodes still receive and answer the messages that it
 /// sent before the crash.

@@ -1,17 +1,17 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Runs a cluster under a seeded random schedule of deliveries, ticks, proposals and faults. At the end all faults are removed, and the
 /// cluster must settle and commit new proposals.
-public struct RandomSchedule: Sendable {
-  public private(set) var cluster: Cluster
+package struct RandomSchedule: Sendable {
+  package private(set) var cluster: Cluster
   /// The inputs applied so far, in order.
-  public private(set) var inputs: [Input] = []
-  public internal(set) var coverage = Coverage()
+  package private(set) var inputs: [Input] = []
+  package internal(set) var coverage = Coverage()
   /// The failure that ended the schedule, if any.
-  public private(set) var failure: ScheduleFailure?
+  package private(set) var failure: ScheduleFailure?
   /// The kinds and rates of faults to inject, as determined by the seed.
-  public let swarm: Swarm
+  package let swarm: Swarm
 
   package let randomness: Randomness
   var valueCount = 0
@@ -44,7 +44,7 @@ public struct RandomSchedule: Sendable {
   ///   - ignoredCheckers: The names of checkers whose violations do not end the schedule.
   ///   - bootstrap: How the initial members are added. See ``ClusterSettings/bootstrap``.
   ///   - allowsLastingFaults: Whether one seed in five uses a few kinds of fault heavily and for long, instead of many kinds briefly.
-  public init(
+  package init(
     seed: UInt64, nodeCount: Int? = nil, fastPath: Bool = true, options: OptionalSettings = [], isRecommended: Bool = false,
     mutants: [Mutant] = [], bootstrap: Bool = false, ignoredCheckers: [String] = [], allowsLastingFaults: Bool = false
   ) {
@@ -72,7 +72,7 @@ public struct RandomSchedule: Sendable {
   /// Runs `eventCount` random events, then removes all faults and lets the cluster settle. Stops at the first failure.
   ///
   /// With `mixesSettings`, nodes differ in every optional setting of the cluster. Otherwise they differ at most in direct commits.
-  public mutating func run(eventCount: Int, mixesSettings: Bool = false) {
+  package mutating func run(eventCount: Int, mixesSettings: Bool = false) {
     var end: Int = eventCount
     isMixingSettings = mixesSettings
     if mixesSettings {

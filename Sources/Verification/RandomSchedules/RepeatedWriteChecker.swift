@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Checks that no write commits twice, unless the network duplicated it as a classic proposal. It compares payloads, so it does not rely
 /// on content IDs.

@@ -1,8 +1,8 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Why a random schedule failed.
-public enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
+package enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
   /// A safety property was violated.
   case violation(Violation)
   /// The cluster did not settle after all faults were removed.
@@ -28,7 +28,7 @@ public enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
   /// A write was committed again at this index, although the network had not duplicated it as a classic proposal (rules E4, E10).
   case repeated(value: String, index: LogIndex)
 
-  public var description: String {
+  package var description: String {
     switch self {
     case .violation(let violation): "\(violation) (event \(violation.event))"
     case .stuck(let ticks): "the cluster has not settled \(ticks) ticks after the last fault"

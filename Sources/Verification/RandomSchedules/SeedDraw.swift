@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// Identifies each random choice that is made once per seed or once per phase of a schedule. Passed as the subject of
 /// ``DrawPurpose/swarm``.

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// Identifies each cluster setting that a random schedule chooses. The random number for a setting is drawn from ``SeedDraw/settings``,
 /// with the setting's raw value as the `ordinal` argument.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Checks that a leader chooses the value for each proposed index within the time that rule L3 allows. The general liveness check cannot
 /// detect a missed deadline, because a cluster that decides late still makes progress.

@@ -1,8 +1,8 @@
-import RaftSimulation
+import Simulation
 
 /// A situation that random schedules should reach at least sometimes. The safety checkers assert what must always hold, and counting these
 /// situations shows that the schedules reached states in which a check could have failed.
-public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
+package enum Sometimes: Int, Hashable, Sendable, CaseIterable {
   // Commits.
   /// An index was committed by a fast quorum of votes (rule R5).
   case fastCommit
@@ -110,7 +110,7 @@ public enum Sometimes: Int, Hashable, Sendable, CaseIterable {
   case duplicateRequest
 
   /// A short description of the situation, for coverage reports.
-  public var name: String {
+  package var name: String {
     switch self {
     case .fastCommit: "fast commits"
     case .classicCommit: "classic commits"

@@ -1,83 +1,83 @@
-import RaftSimulation
+import Simulation
 
 /// The mix of faults and actions in a random schedule. Rates are per 1000 events unless noted. Each seed enables a different subset,
 /// because a schedule that uses every fault at once rarely explores any of them deeply (Groce et al., Swarm Testing, 2012).
-public struct Swarm: Hashable, Sendable {
+package struct Swarm: Hashable, Sendable {
   /// The rate of message loss.
-  public var drop: UInt64
+  package var drop: UInt64
   /// The rate of message duplication.
-  public var duplicate: UInt64
+  package var duplicate: UInt64
   /// How many deliveries per 1000 pick a random message instead of the next one.
-  public var reorder: UInt64
+  package var reorder: UInt64
   /// The rate of one-way link cuts.
-  public var cut: UInt64
+  package var cut: UInt64
   /// The rate of partitions into two groups.
-  public var partition: UInt64
+  package var partition: UInt64
   /// The rate at which all links are healed.
-  public var heal: UInt64
+  package var heal: UInt64
   /// The rate of crashes, either between inputs or at a write.
-  public var crash: UInt64
+  package var crash: UInt64
   /// The rate at which crashed nodes restart.
-  public var restart: UInt64
+  package var restart: UInt64
   /// The rate of proposals.
-  public var propose: UInt64
+  package var propose: UInt64
   /// The rate of concurrent, competing proposals.
-  public var contend: UInt64
+  package var contend: UInt64
   /// The rate of reads.
-  public var read: UInt64
+  package var read: UInt64
   /// The rate at which a node is made to start an election before its election timeout expires.
-  public var campaign: UInt64
+  package var campaign: UInt64
   /// The rate of leadership transfers.
-  public var transfer: UInt64
+  package var transfer: UInt64
   /// The rate of snapshots and log compactions.
-  public var compact: UInt64
+  package var compact: UInt64
   /// The rate at which all nodes are ticked together.
-  public var tick: UInt64
+  package var tick: UInt64
   /// The rate at which a single node is ticked, which causes clock skew.
-  public var skew: UInt64
+  package var skew: UInt64
   /// The rate at which new fast proposals are suspended or re-enabled.
-  public var fast: UInt64
+  package var fast: UInt64
 
   /// The chance, out of 1000, that all messages of one kind are delayed for a whole phase (a fixed number of consecutive events). Such a
   /// delay lets fast votes arrive long before the append for the same index, which exercises the differences between the two tracks.
   /// Messages are not delayed in fault-free phases.
-  public var stall: UInt64
+  package var stall: UInt64
   /// The chance, out of 1000, that a phase (a fixed number of consecutive events) has in-order delivery and no faults. Such phases let the
   /// cluster build up state for later faults to disturb.
-  public var calm: UInt64
+  package var calm: UInt64
 
   /// The chance, out of 1000, that a fast commit is immediately followed by a leader crash or partition and a new election, before other
   /// nodes learn of the commit.
-  public var electionAfterFastCommit: UInt64
+  package var electionAfterFastCommit: UInt64
 
   /// The rate of reads right after an election. A new leader may not yet know which entries the previous leader committed, and only a read
   /// can expose this.
-  public var readAfterElection: UInt64
+  package var readAfterElection: UInt64
 
   /// The rate at which writes to slow disks complete.
-  public var persist: UInt64
+  package var persist: UInt64
   /// The chance, out of 1000, that the node with the slowest disk is skipped when the schedule picks a write to complete.
-  public var laggard: UInt64
+  package var laggard: UInt64
   /// The rate at which a node's state machine is paused or resumed. Used only with slow disks.
-  public var lag: UInt64
+  package var lag: UInt64
   /// The rate at which messages are held, possibly across elections, crashes and restarts. Held messages are released at the same rate.
-  public var hold: UInt64
+  package var hold: UInt64
   /// The rate at which a node campaigns, crashes, restarts and campaigns again while responses to its first campaign are in flight.
-  public var campaignAcrossRestart: UInt64
+  package var campaignAcrossRestart: UInt64
   /// The rate at which a node is elected, accepts proposals while isolated and is then replaced.
-  public var isolatedLeader: UInt64
+  package var isolatedLeader: UInt64
   /// The chance, out of 1000, that a node crashes immediately after it sends a vote, a vote request or an acknowledgement.
-  public var crashAfterPromise: UInt64
+  package var crashAfterPromise: UInt64
   /// The rate of quorum intersection tests. In each test, a minimal quorum commits a value. The schedule then tries to elect a new leader
   /// with a second minimal quorum, usually choosing the least up-to-date node as the candidate.
-  public var duel: UInt64
+  package var duel: UInt64
   /// The chance, out of 1000, that a quorum intersection test (see ``duel``) immediately follows an event with a previously unseen
   /// ``GuardOutcome``. This steers the schedule toward rare states.
-  public var duelAfterRareState: UInt64
+  package var duelAfterRareState: UInt64
   /// The rate at which a single node is added, promoted, demoted or removed.
-  public var member: UInt64
+  package var member: UInt64
   /// The rate of configuration changes that affect several members at once.
-  public var reconfigure: UInt64
+  package var reconfigure: UInt64
 
   /// Identifies the random number drawn for each rate. Add new cases at the end so that existing seeds keep their values.
   private enum DrawKey: UInt64 {
@@ -89,7 +89,7 @@ public struct Swarm: Hashable, Sendable {
   }
 
   /// Chooses at random which faults and actions are enabled, and at what rates.
-  public init(randomness: Randomness) {
+  package init(randomness: Randomness) {
     /// Returns a rate from 1 to `most` for half of all seeds, and 0 for the other half. A rate of 0 disables the fault or action.
     func sometimes(_ key: DrawKey, _ most: UInt64) -> UInt64 {
       let ordinal = key.rawValue

@@ -1,5 +1,5 @@
 /// What a transcript tests. etcd/raft has three kinds, each with its own commands.
-public enum TranscriptKind: Hashable, Sendable, CaseIterable {
+package enum TranscriptKind: Hashable, Sendable, CaseIterable {
   /// Committed indexes and vote results of majority and joint quorums.
   case quorum
   /// Configuration changes in isolation.
@@ -8,7 +8,7 @@ public enum TranscriptKind: Hashable, Sendable, CaseIterable {
   case interaction
 
   /// The commands that this kind supports.
-  public var commands: [String] {
+  package var commands: [String] {
     switch self {
     case .quorum: ["committed", "vote"]
     case .confChange: ["enter-joint", "leave-joint", "simple"]
@@ -17,7 +17,7 @@ public enum TranscriptKind: Hashable, Sendable, CaseIterable {
   }
 
   /// Finds the kind that supports a command.
-  public init?(command: String) {
+  package init?(command: String) {
     guard let kind = Self.allCases.first(where: { $0.commands.contains(command) }) else { return nil }
     self = kind
   }
@@ -26,7 +26,7 @@ public enum TranscriptKind: Hashable, Sendable, CaseIterable {
 extension TranscriptFile {
   /// The transcript's kind, determined by its first recognized command. Defaults to `interaction`, which prints `unknown command` for each
   /// unrecognized directive.
-  public var kind: TranscriptKind {
+  package var kind: TranscriptKind {
     for directive in directives {
       if let kind = TranscriptKind(command: directive.command) { return kind }
     }

@@ -1,16 +1,16 @@
-public enum TranscriptRunner {
+package enum TranscriptRunner {
   /// Parses and runs a transcript.
   ///
   /// - Parameter name: The file name, for error messages.
   /// - Throws: ``TranscriptError`` if the file is malformed.
-  public static func run(_ text: String, name: String) throws(TranscriptError) -> TranscriptReport {
+  package static func run(_ text: String, name: String) throws(TranscriptError) -> TranscriptReport {
     try run(try TranscriptFile(parsing: text, name: name))
   }
 
   /// Runs a parsed transcript.
   ///
   /// - Throws: ``TranscriptError`` if a directive is malformed.
-  public static func run(_ file: TranscriptFile) throws(TranscriptError) -> TranscriptReport {
+  package static func run(_ file: TranscriptFile) throws(TranscriptError) -> TranscriptReport {
     switch file.kind {
     case .quorum: try run(file, with: QuorumInterpreter())
     case .confChange: try run(file, with: ConfChangeInterpreter())

@@ -1,5 +1,5 @@
 /// Formats a time with two or three digits, rounded down: `0.75 ms`, `47 ms` or `1.1 s`.
-public func durationText(_ microseconds: UInt64) -> String {
+package func durationText(_ microseconds: UInt64) -> String {
   let millisecond: UInt64 = 1000
   let second: UInt64 = 1_000_000
   if microseconds >= 100 * second { return "\(microseconds / second) s" }

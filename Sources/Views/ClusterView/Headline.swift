@@ -1,6 +1,6 @@
 /// What the screen says about a step: an opening sentence, and others that it shows as far as they fit.
-public struct Headline: Hashable, Sendable {
-  public enum Tone: Hashable, Sendable {
+package struct Headline: Hashable, Sendable {
+  package enum Tone: Hashable, Sendable {
     case neutral, fastTrack, replication, election, commit, fault, violation
   }
 
@@ -10,20 +10,20 @@ public struct Headline: Hashable, Sendable {
     let cause: String
   }
 
-  public var tone: Tone
+  package var tone: Tone
   /// The short opening sentence.
-  public var lead: String
+  package var lead: String
   /// The parts of the opening sentence, if it gives a cause.
   private var clauses: Clauses?
   /// The sentences that follow from the opening one.
-  public var explanations: [String] = []
+  package var explanations: [String] = []
   /// The step's other moments. They come last, but an explanation gives way to them.
-  public var moments: [String] = []
+  package var moments: [String] = []
   /// Whether the first explanation must be shown, even if it has to be cut.
-  public let needsExplanation: Bool
+  package let needsExplanation: Bool
 
   /// A headline whose first explanation completes its lead.
-  public init(_ tone: Tone, _ lead: String, _ explanations: String...) {
+  package init(_ tone: Tone, _ lead: String, _ explanations: String...) {
     self.tone = tone
     self.lead = lead
     self.explanations = explanations
@@ -46,5 +46,5 @@ public struct Headline: Hashable, Sendable {
   }
 
   /// Everything after the opening sentence. May be empty.
-  public var detail: String { (explanations + moments).joined(separator: " ") }
+  package var detail: String { (explanations + moments).joined(separator: " ") }
 }

@@ -1,19 +1,19 @@
 import Raft
 
 /// The messages on one direction of a link, which the picture of the cluster draws as one token.
-public struct MessageToken: Hashable, Sendable {
+package struct MessageToken: Hashable, Sendable {
   /// The message that the token shows.
-  public var message: MessageView
+  package var message: MessageView
   /// The number of other messages on the link, not counting heartbeats.
-  public var otherCount: Int = 0
+  package var otherCount: Int = 0
 
   /// The text that follows the token's word if there are other messages, such as ` and 1 more`.
-  public var countText: String { otherCount > 0 ? " and \(otherCount) more" : "" }
+  package var countText: String { otherCount > 0 ? " and \(otherCount) more" : "" }
 }
 
 extension ClusterView {
   /// One token for each link that carries a message or has just lost one, oldest first.
-  public var tokens: [MessageToken] {
+  package var tokens: [MessageToken] {
     var tokens: [MessageToken] = []
     var positions: [NodeLink: Int] = [:]
     for message in messages + lostMessages where message.from != message.to {
@@ -44,11 +44,11 @@ extension MessageView {
 }
 
 /// One direction of the link between two nodes.
-public struct NodeLink: Hashable, Sendable {
-  public var from: NodeID
-  public var to: NodeID
+package struct NodeLink: Hashable, Sendable {
+  package var from: NodeID
+  package var to: NodeID
 
-  public init(from: NodeID, to: NodeID) {
+  package init(from: NodeID, to: NodeID) {
     self.from = from
     self.to = to
   }

@@ -1,8 +1,10 @@
 import Raft
 
 /// A message and its delivery status.
-public struct MessageView: Hashable, Sendable {
-  public enum Status: Hashable, Sendable {
+@usableFromInline
+package struct MessageView: Hashable, Sendable {
+  @usableFromInline
+  package enum Status: Hashable, Sendable {
     case inFlight
     case held
     /// The message is still in the network but cannot arrive, because its link is cut or its receiver is down.
@@ -14,35 +16,36 @@ public struct MessageView: Hashable, Sendable {
     /// The message comes from an imported trace that doesn't say whether it arrived.
     case unknown
 
-    @inlinable public var isPending: Bool { self == .inFlight || self == .held || self == .blocked }
+    @inlinable package var isPending: Bool { self == .inFlight || self == .held || self == .blocked }
   }
 
   /// What a message is for, which decides its colour.
-  public enum Purpose: Hashable, Sendable {
+  package enum Purpose: Hashable, Sendable {
     case fastTrack, replication, election, other
   }
 
   /// The summary of a message. Messages with equal summaries can share a row.
-  public struct Content: Hashable, Sendable {
-    public var kind: MessageKind
+  @usableFromInline
+  package struct Content: Hashable, Sendable {
+    package var kind: MessageKind
     /// The message type in plain words, such as `append` or `vote yes`.
-    public var verb: String
+    package var verb: String
     /// The values that the message carries, abbreviated.
-    public var value: String = ""
+    package var value: String = ""
     /// The log index or term that the message refers to, such as `index 2`.
-    public var detail: String = ""
-    public var purpose: Purpose
+    package var detail: String = ""
+    package var purpose: Purpose
     /// Whether `verb` is the message name from an imported trace. If so, `kind` is only an approximation and is not shown.
-    public var isForeign: Bool = false
+    package var isForeign: Bool = false
     /// The number of other values that were proposed earlier for the same log index.
-    public var rivalRank: Int = 0
+    package var rivalRank: Int = 0
     /// The one word that stands for the message where there is little room, such as `x` or `ack`.
-    public var word: String
-    public var isRefusal: Bool = false
+    package var word: String
+    package var isRefusal: Bool = false
     /// Whether this is a copy of an acknowledgement or a vote, for a proposer that counts for itself.
-    public var isCopy: Bool = false
+    package var isCopy: Bool = false
     /// Whether `value` names entries. An append without entries only announces the commit index.
-    public var hasEntries: Bool = false
+    package var hasEntries: Bool = false
     package var entryCount: Int = 0
     /// For a vote with a few entries, the vote that each would be alone.
     package var singleVotes: [Content] = []
@@ -55,7 +58,7 @@ public struct MessageView: Hashable, Sendable {
 
     package var fanLabel: Fan.Label { sharedLabel ?? Fan.Label(verb, value.isEmpty ? detail : value) }
 
-    public init(kind: MessageKind, verb: String, purpose: Purpose) {
+    package init(kind: MessageKind, verb: String, purpose: Purpose) {
       self.kind = kind
       self.verb = verb
       word = verb
@@ -63,40 +66,40 @@ public struct MessageView: Hashable, Sendable {
     }
 
     /// The verb followed by the value, such as `append x`.
-    public var summary: String { value.isEmpty ? verb : "\(verb) \(value)" }
+    package var summary: String { value.isEmpty ? verb : "\(verb) \(value)" }
   }
 
-  public var number: Int
-  public var from: NodeID
-  public var to: NodeID
+  package var number: Int
+  package var from: NodeID
+  package var to: NodeID
   @usableFromInline var shared: SharedContent
-  @inlinable public var content: Content {
+  @inlinable package var content: Content {
     _read { yield shared.content }
     set { shared = SharedContent(newValue) }
   }
   /// The length of the chain of messages that ends with this one, such as 1 for a heartbeat and 2 for the reply. It only groups messages.
-  public var delay: Int = 1
+  package var delay: Int = 1
   /// The number that is shown for the message. If a client was waiting for it, the number counts from the request, as the results do.
-  public var shownDelay: Int?
-  public var status: Status = .inFlight
+  package var shownDelay: Int?
+  package var status: Status = .inFlight
   /// Whether the message is blocked because its receiver is down.
-  public var isReceiverDown: Bool = false
+  package var isReceiverDown: Bool = false
   /// The number of the event in which the message was sent.
-  public var sentIn: Int = 0
+  package var sentIn: Int = 0
   /// The number of the event in which the message was received or lost, if any.
-  public var endedIn: Int?
+  package var endedIn: Int?
   /// Whether this is a heartbeat, or a reply that had no effect on its receiver. Such messages are shown only while they are in flight.
-  public var isRoutine: Bool = false
+  package var isRoutine: Bool = false
   /// Whether the message only confirms what is already committed.
   package var isBookkeeping: Bool = false
   /// The simulated times of sending and of the scheduled arrival, in microseconds. Nil if the source has no times.
-  public var flight: ClosedRange<UInt64>?
+  package var flight: ClosedRange<UInt64>?
   /// Whether that takes longer than on an ordinary link.
   package var isSlow: Bool = false
   /// Whether the message had to wait for its receiver to restart or its link to heal.
-  public var isResumed: Bool = false
+  package var isResumed: Bool = false
 
-  public init(number: Int, from: NodeID, to: NodeID, content: Content) {
+  package init(number: Int, from: NodeID, to: NodeID, content: Content) {
     self.number = number
     self.from = from
     self.to = to
@@ -104,7 +107,7 @@ public struct MessageView: Hashable, Sendable {
   }
 
   /// Creates a message that shares its content with another one.
-  public init(number: Int, from: NodeID, to: NodeID, contentOf other: MessageView) {
+  package init(number: Int, from: NodeID, to: NodeID, contentOf other: MessageView) {
     self.number = number
     self.from = from
     self.to = to
@@ -112,7 +115,7 @@ public struct MessageView: Hashable, Sendable {
   }
 
   /// The fraction of the way that the message has travelled at a simulated time. An overdue message waits at the end.
-  public func progress(at time: UInt64) -> Double {
+  package func progress(at time: UInt64) -> Double {
     guard let flight else { return 0.5 }
     if time >= flight.upperBound { return 1 }
     return time <= flight.lowerBound ? 0 : Double(time - flight.lowerBound) / Double(flight.upperBound - flight.lowerBound)

@@ -1,12 +1,12 @@
 import Raft
 
 /// What happened between two moments of a run, most important first. It depends only on those two moments, so it is never out of date.
-public struct News: Hashable, Sendable {
+package struct News: Hashable, Sendable {
   /// Never empty: a step in which nothing happened has a quiet item.
-  public let items: [NewsItem]
+  package let items: [NewsItem]
 
   /// - Parameter items: Within a kind, they keep their order.
-  public init(_ items: [NewsItem]) {
+  package init(_ items: [NewsItem]) {
     precondition(!items.isEmpty, "a quiet step says that it is quiet")
     let order = items.indices.sorted { one, other in
       (items[one].tier, items[one].kind.rawValue, one) < (items[other].tier, items[other].kind.rawValue, other)
@@ -14,10 +14,10 @@ public struct News: Hashable, Sendable {
     self.items = order.map { items[$0] }
   }
 
-  public var lead: NewsItem { items[0] }
-  public var isQuiet: Bool { lead.kind == .quiet }
+  package var lead: NewsItem { items[0] }
+  package var isQuiet: Bool { lead.kind == .quiet }
 
-  public var headline: Headline {
+  package var headline: Headline {
     var headline = Headline(lead)
     // Nothing may crowd out what the violation is.
     if lead.kind == .violation { return headline }
@@ -38,9 +38,9 @@ public struct News: Hashable, Sendable {
 }
 
 /// One piece of news. It merges the facts of one kind, whichever events of the step carried them.
-public struct NewsItem: Hashable, Sendable {
+package struct NewsItem: Hashable, Sendable {
   /// Most important first.
-  public enum Kind: Int, Hashable, Sendable {
+  package enum Kind: Int, Hashable, Sendable {
     case violation
     // What the user or a client did.
     case crash, restart, network, command, request
@@ -61,8 +61,8 @@ public struct NewsItem: Hashable, Sendable {
     case quiet
 
     /// Whether the story would be incomplete without it.
-    public var isMoment: Bool { rawValue <= Kind.answer.rawValue }
-    public var isAction: Bool { (Kind.crash.rawValue...Kind.request.rawValue).contains(rawValue) }
+    package var isMoment: Bool { rawValue <= Kind.answer.rawValue }
+    package var isAction: Bool { (Kind.crash.rawValue...Kind.request.rawValue).contains(rawValue) }
   }
 
   /// How the item relates to the end of its step.
@@ -74,23 +74,23 @@ public struct NewsItem: Hashable, Sendable {
     case outdated
   }
 
-  public let kind: Kind
+  package let kind: Kind
   package var standing: Standing = .current
   /// The last event behind the item.
-  public let event: Int
-  public let tone: Headline.Tone
-  public let sentence: String
+  package let event: Int
+  package let tone: Headline.Tone
+  package let sentence: String
   private(set) var clauses: Headline.Clauses?
   /// The sentences that explain it, most important first.
-  public var reasons: [String] = []
+  package var reasons: [String] = []
   /// The nodes that the sentence is about.
-  public var nodes: [NodeID] = []
-  public var indexes: [LogIndex] = []
+  package var nodes: [NodeID] = []
+  package var indexes: [LogIndex] = []
   /// The positions of the requests whose outcome it tells, as in the results.
-  public var requests: [Int] = []
-  public var term: Term?
+  package var requests: [Int] = []
+  package var term: Term?
 
-  public init(_ kind: Kind, event: Int, _ tone: Headline.Tone, _ sentence: String) {
+  package init(_ kind: Kind, event: Int, _ tone: Headline.Tone, _ sentence: String) {
     self.kind = kind
     self.event = event
     self.tone = tone

@@ -1,5 +1,5 @@
 /// What the user could usefully do next in a simulation. The screen names the key.
-public enum NextMove: Hashable, Sendable {
+package enum NextMove: Hashable, Sendable {
   case explain, showReports, showForecast
   case stepForward, completeWrite, deliver, waitForTimer
   case restart, campaign, propose

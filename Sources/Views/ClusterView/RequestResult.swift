@@ -1,7 +1,7 @@
 /// What has become of one client request: a row of the results.
-public struct RequestResult: Hashable, Sendable {
+package struct RequestResult: Hashable, Sendable {
   /// The raw value is the word on the screen. It tells the whole trip, so a value that lost an index is `retried` however it committed.
-  public enum Outcome: String, Hashable, Sendable, CaseIterable {
+  package enum Outcome: String, Hashable, Sendable, CaseIterable {
     case fast = "FAST"
     /// The client's node counted the votes or acknowledgements itself.
     case direct
@@ -20,51 +20,51 @@ public struct RequestResult: Hashable, Sendable {
   }
 
   /// A message delay, or a wait for a timer.
-  public struct Step: Hashable, Sendable {
+  package struct Step: Hashable, Sendable {
     /// Nil for a timer.
-    public var purpose: MessageView.Purpose?
+    package var purpose: MessageView.Purpose?
     /// How long the step took.
-    public var microseconds: UInt64
+    package var microseconds: UInt64
 
-    public init(_ purpose: MessageView.Purpose?, microseconds: UInt64) {
+    package init(_ purpose: MessageView.Purpose?, microseconds: UInt64) {
       self.purpose = purpose
       self.microseconds = microseconds
     }
 
-    public var isTimer: Bool { purpose == nil }
+    package var isTimer: Bool { purpose == nil }
   }
 
   /// The value, or `read k`.
-  public var label: String
+  package var label: String
   /// Where the request was made: the node's name or, in a race, the lane's.
-  public var place: String
-  public var outcome: Outcome = .waiting
+  package var place: String
+  package var outcome: Outcome = .waiting
   /// Whether the value is neither committed nor known to be lost, but no node will see it through.
-  public var isStranded: Bool = false
+  package var isStranded: Bool = false
   /// What the client has waited for, until its answer or until now.
-  public var steps: [Step] = []
+  package var steps: [Step] = []
   /// The number of message delays until the commit. Nil for a read, and until the value is committed.
-  public var committedAfter: Int?
+  package var committedAfter: Int?
   /// Whether a timer after that many delays led to the commit.
   package var isCommittedByTimer: Bool = false
-  public var isAnswered: Bool = false
+  package var isAnswered: Bool = false
   /// The ways to give the reason for the outcome, longest first.
-  public var reasons: [String] = []
+  package var reasons: [String] = []
   /// How long the client has waited, until its answer or until now. Empty for a lost request.
-  public var timeText: String = ""
+  package var timeText: String = ""
 
-  public init(label: String, place: String) {
+  package init(label: String, place: String) {
     self.label = label
     self.place = place
   }
 
   /// The outcome as the screen names it.
-  public var word: String { isStranded ? "stranded" : outcome.rawValue }
-  public var delayCount: Int { steps.count { !$0.isTimer } }
-  public var answeredAfter: Int? { isAnswered ? delayCount : nil }
+  package var word: String { isStranded ? "stranded" : outcome.rawValue }
+  package var delayCount: Int { steps.count { !$0.isTimer } }
+  package var answeredAfter: Int? { isAnswered ? delayCount : nil }
 
   /// The ways to name both counts, longest first.
-  public var counts: [String] {
+  package var counts: [String] {
     let hasWaited = steps.contains { $0.isTimer }
     let timer = hasWaited ? " and a timer" : ""
     switch (committedAfter, answeredAfter) {
@@ -82,7 +82,7 @@ public struct RequestResult: Hashable, Sendable {
   }
 
   /// The whole row as a line of text.
-  public var text: String {
+  package var text: String {
     let time = timeText.isEmpty ? "" : " (\(timeText))"
     return "\(label) at \(place): \(word), \(counts[0]); \(reasons.first ?? "")\(time)"
   }
@@ -91,18 +91,18 @@ public struct RequestResult: Hashable, Sendable {
 }
 
 /// The client of a node, with its current request.
-public struct ClientView: Hashable, Sendable {
-  public enum State: Hashable, Sendable {
+package struct ClientView: Hashable, Sendable {
+  package enum State: Hashable, Sendable {
     case waiting, answered, lost
   }
 
   /// The value, or `read k`.
-  public var label: String
-  public var state: State
+  package var label: String
+  package var state: State
   /// The older writes that still wait at the same node.
   package var earlierLabels: [String] = []
 
-  public init(label: String, state: State) {
+  package init(label: String, state: State) {
     self.label = label
     self.state = state
   }

@@ -1,23 +1,23 @@
 /// What has become of all the requests, by outcome.
-public struct ResultSummary: Hashable, Sendable {
-  public struct OutcomeGroup: Hashable, Sendable {
-    public let outcome: RequestResult.Outcome
-    public let count: Int
+package struct ResultSummary: Hashable, Sendable {
+  package struct OutcomeGroup: Hashable, Sendable {
+    package let outcome: RequestResult.Outcome
+    package let count: Int
     /// How long each answered request waited, in microseconds and in ascending order.
-    public let waits: [UInt64]
+    package let waits: [UInt64]
     /// Whether the requests were made at the leader. They save the trip to it on either track, so they are a group of their own.
-    public let isAtLeader: Bool
+    package let isAtLeader: Bool
     /// What the same requests wait in classic Raft, in ascending order. Empty if that is not known.
-    public var classicWaits: [UInt64] = []
+    package var classicWaits: [UInt64] = []
 
-    public init(outcome: RequestResult.Outcome, count: Int, waits: [UInt64], isAtLeader: Bool = false) {
+    package init(outcome: RequestResult.Outcome, count: Int, waits: [UInt64], isAtLeader: Bool = false) {
       self.outcome = outcome
       self.count = count
       self.waits = waits
       self.isAtLeader = isAtLeader
     }
 
-    public var name: String {
+    package var name: String {
       if isAtLeader { return "at leader" }
       // A summary does not look ahead, so it cannot tell the waiting values from the stranded ones.
       return outcome == .waiting ? "undecided" : outcome.rawValue
@@ -25,14 +25,14 @@ public struct ResultSummary: Hashable, Sendable {
   }
 
   /// The answered request that waited longest.
-  public struct Slowest: Hashable, Sendable {
+  package struct Slowest: Hashable, Sendable {
     /// Its place among the requests, counted from 0.
-    public let position: Int
-    public let microseconds: UInt64
+    package let position: Int
+    package let microseconds: UInt64
     /// From the request to its answer.
-    public let events: ClosedRange<Int>
+    package let events: ClosedRange<Int>
 
-    public init(position: Int, microseconds: UInt64, events: ClosedRange<Int>) {
+    package init(position: Int, microseconds: UInt64, events: ClosedRange<Int>) {
       self.position = position
       self.microseconds = microseconds
       self.events = events
@@ -40,31 +40,31 @@ public struct ResultSummary: Hashable, Sendable {
   }
 
   /// The outcomes that occur.
-  public let groups: [OutcomeGroup]
-  public let slowest: Slowest?
-  public let requestCount: Int
+  package let groups: [OutcomeGroup]
+  package let slowest: Slowest?
+  package let requestCount: Int
   /// The median wait of the answered requests, in microseconds.
-  public let medianWait: UInt64?
+  package let medianWait: UInt64?
   /// The sentences that compare the requests with classic Raft, or say how far that has come.
-  public var comparison: [String] = []
+  package var comparison: [String] = []
 
-  public init(groups: [OutcomeGroup], slowest: Slowest?, medianWait: UInt64?) {
+  package init(groups: [OutcomeGroup], slowest: Slowest?, medianWait: UInt64?) {
     self.groups = groups.filter { $0.count > 0 }
     self.slowest = slowest
     requestCount = groups.reduce(0) { $0 + $1.count }
     self.medianWait = medianWait
   }
 
-  public var meanWait: UInt64? { Self.mean(of: groups.flatMap { $0.waits }) }
+  package var meanWait: UInt64? { Self.mean(of: groups.flatMap { $0.waits }) }
 
-  public static func mean(of waits: [UInt64]) -> UInt64? { waits.isEmpty ? nil : waits.reduce(0, +) / UInt64(waits.count) }
+  package static func mean(of waits: [UInt64]) -> UInt64? { waits.isEmpty ? nil : waits.reduce(0, +) / UInt64(waits.count) }
 
-  public static func median(ofSorted waits: [UInt64]) -> UInt64? { waits.isEmpty ? nil : waits[(waits.count - 1) / 2] }
+  package static func median(ofSorted waits: [UInt64]) -> UInt64? { waits.isEmpty ? nil : waits[(waits.count - 1) / 2] }
 
-  public func count(of outcome: RequestResult.Outcome) -> Int { groups.reduce(0) { $0 + ($1.outcome == outcome ? $1.count : 0) } }
+  package func count(of outcome: RequestResult.Outcome) -> Int { groups.reduce(0) { $0 + ($1.outcome == outcome ? $1.count : 0) } }
 
   /// Formats a share of the requests. Rounding never turns some into none, or most into all.
-  public func shareText(_ count: Int) -> String {
+  package func shareText(_ count: Int) -> String {
     let percent = (200 * count + requestCount) / max(2 * requestCount, 1)
     if percent == 0 && count > 0 { return "<1%" }
     return percent == 100 && count < requestCount ? ">99%" : "\(percent)%"

@@ -1,7 +1,7 @@
 extension SequenceRow {
   /// Gives the messages that waited for a restart or a healed link a second row, below that event. A row is drawn at the time of sending,
   /// so otherwise their arrival would be drawn while their receiver was still down or cut off.
-  public static func separatingLateArrivals(in rows: [SequenceRow]) -> [SequenceRow] {
+  package static func separatingLateArrivals(in rows: [SequenceRow]) -> [SequenceRow] {
     guard rows.contains(where: { $0.note?.endsFault == true }) else { return rows }
     var result: [SequenceRow] = []
     for row in rows {

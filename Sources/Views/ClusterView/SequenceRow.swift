@@ -1,35 +1,35 @@
 import Raft
 
 /// One row of a sequence diagram.
-public enum SequenceRow: Hashable, Sendable {
+package enum SequenceRow: Hashable, Sendable {
   case messages(MessageGroup)
   case note(SequenceNote)
 
-  public var group: MessageGroup? { if case .messages(let group) = self { group } else { nil } }
-  public var note: SequenceNote? { if case .note(let note) = self { note } else { nil } }
-  public var isPending: Bool { group?.messages.contains { $0.status.isPending } ?? false }
+  package var group: MessageGroup? { if case .messages(let group) = self { group } else { nil } }
+  package var note: SequenceNote? { if case .note(let note) = self { note } else { nil } }
+  package var isPending: Bool { group?.messages.contains { $0.status.isPending } ?? false }
 }
 
 /// A row of the sequence diagram that isn't a message, such as a client request, a commit, a crash or a partition.
-public struct SequenceNote: Hashable, Sendable {
-  public enum Kind: Hashable, Sendable {
+package struct SequenceNote: Hashable, Sendable {
+  package enum Kind: Hashable, Sendable {
     case request, timeout, elected, decision, commit, crash, restart, cut, heal, violation, other
 
     /// Whether this kind of event starts a new causal chain of messages.
-    public var isOpening: Bool { self == .request || self == .timeout }
+    package var isOpening: Bool { self == .request || self == .timeout }
     /// Whether this kind of event is caused by a message, rather than by a client, a timer or a fault.
     var isConsequence: Bool { self == .elected || self == .decision || self == .commit }
   }
 
-  public var kind: Kind
-  public var event: Int
+  package var kind: Kind
+  package var event: Int
   /// The node at which the event happened, or nil for a network event such as a partition.
-  public var node: NodeID?
-  public var text: String
+  package var node: NodeID?
+  package var text: String
   /// The links that were cut or healed.
-  public var links: [NodeLink] = []
+  package var links: [NodeLink] = []
 
-  public init(_ kind: Kind, event: Int, node: NodeID?, text: String) {
+  package init(_ kind: Kind, event: Int, node: NodeID?, text: String) {
     self.kind = kind
     self.event = event
     self.node = node
@@ -38,29 +38,29 @@ public struct SequenceNote: Hashable, Sendable {
 }
 
 /// The messages of one ``Fan`` that have the same content.
-public struct MessageGroup: Hashable, Sendable {
+package struct MessageGroup: Hashable, Sendable {
   /// The messages in the order in which they were sent. Never empty, and has at most one message per peer.
-  public private(set) var messages: [MessageView]
+  package private(set) var messages: [MessageView]
 
   /// The size of a broadcast in a cluster of five.
   static let usualCount: Int = 4
 
-  public init(_ message: MessageView) { messages = [message] }
+  package init(_ message: MessageView) { messages = [message] }
 
-  public var content: MessageView.Content { messages[0].content }
-  public var delay: Int { messages[0].delay }
+  package var content: MessageView.Content { messages[0].content }
+  package var delay: Int { messages[0].delay }
   /// The delay to show. A client may have waited for only one message of a broadcast.
-  public var knownDelay: Int? { messages.lazy.compactMap { $0.shownDelay }.max() }
+  package var knownDelay: Int? { messages.lazy.compactMap { $0.shownDelay }.max() }
   /// Whether the messages are replies, and so share a receiver rather than a sender.
-  public var isReply: Bool { messages[0].content.kind.isResponse }
+  package var isReply: Bool { messages[0].content.kind.isResponse }
   /// The node that all the messages have in common: the sender of a broadcast, or the receiver of replies.
-  public var hub: NodeID { messages[0].hub }
+  package var hub: NodeID { messages[0].hub }
 
   /// Returns the receiver of a broadcast message, or the sender of a reply.
-  public func peer(of message: MessageView) -> NodeID { isReply ? message.from : message.to }
+  package func peer(of message: MessageView) -> NodeID { isReply ? message.from : message.to }
 
   /// Returns a group with only the messages that satisfy the predicate, or nil if none does.
-  public func filter(_ isIncluded: (MessageView) -> Bool) -> MessageGroup? {
+  package func filter(_ isIncluded: (MessageView) -> Bool) -> MessageGroup? {
     var group: MessageGroup = self
     group.messages = messages.filter(isIncluded)
     return group.messages.isEmpty ? nil : group
@@ -73,7 +73,7 @@ public struct MessageGroup: Hashable, Sendable {
   }
 
   /// Formats the senders and receivers, such as `S2→all` or `S4,S5→S3`.
-  public func route(in view: ClusterView) -> String {
+  package func route(in view: ClusterView) -> String {
     let peers: [NodeID] = messages.map(peer).sorted()
     let text: String = peers.count > 1 && peers.count == view.nodes.count - 1 ? "all" : view.list(peers)
     return isReply ? "\(text)→\(view.name(of: hub))" : "\(view.name(of: hub))→\(text)"
@@ -92,7 +92,7 @@ public struct MessageGroup: Hashable, Sendable {
 
 extension ClusterView {
   /// Formats node IDs as `S2,S3`. Four or more consecutive IDs become a range, such as `S2-S5`.
-  public func list(_ ids: [NodeID]) -> String {
+  package func list(_ ids: [NodeID]) -> String {
     var runs: [ClosedRange<NodeID>] = []
     for id in ids {
       if let last = runs.last, last.upperBound.advanced(by: 1) == id {
@@ -121,7 +121,7 @@ extension SequenceRow {
 
   /// Builds the rows of the sequence diagram. Messages are sorted in the order they were sent, grouped into rows, and interleaved with the
   /// notes. A group of routine messages, such as heartbeats, is omitted once it is no longer pending.
-  public static func rows(messages: [MessageView], notes: [SequenceNote]) -> [SequenceRow] {
+  package static func rows(messages: [MessageView], notes: [SequenceNote]) -> [SequenceRow] {
     var rows: [SequenceRow] = []
     var outlines: [Outline] = []
     rows.reserveCapacity(messages.count / 2)

@@ -1,11 +1,11 @@
 /// The data for a run's timeline: its length, the cursor, and its most important milestones.
-public struct TimelineView: Hashable, Sendable {
-  public enum Kind: Hashable, Sendable {
+package struct TimelineView: Hashable, Sendable {
+  package enum Kind: Hashable, Sendable {
     case violation, election, fault, heal, fastCommit, classicCommit, membership, snapshot, decision
     case replacement, directCommit, request, loss, setback, repair
 
     /// The milestone's priority. If several milestones fall in the same column of the timeline, the most important one is shown.
-    public var importance: Int {
+    package var importance: Int {
       switch self {
       case .violation: 4
       case .election, .fault, .heal, .loss: 3
@@ -16,31 +16,31 @@ public struct TimelineView: Hashable, Sendable {
     }
   }
 
-  public struct Marker: Hashable, Sendable {
-    public var event: Int
-    public var kind: Kind
+  package struct Marker: Hashable, Sendable {
+    package var event: Int
+    package var kind: Kind
     /// A short label, such as `S1 elected`. Only the most important markers have one.
-    public var label: String?
+    package var label: String?
 
-    public init(event: Int, kind: Kind) {
+    package init(event: Int, kind: Kind) {
       self.event = event
       self.kind = kind
     }
   }
 
-  public var eventCount: Int
-  public var cursor: Int
+  package var eventCount: Int
+  package var cursor: Int
   /// The name of the current branch, if there is more than one.
-  public var branch: String?
+  package var branch: String?
   /// The milestone markers, sorted by decreasing importance and then by distance from the cursor.
-  public private(set) var marks: [Marker]
+  package private(set) var marks: [Marker]
 
   private static let labelCount: Int = 24
 
   /// Creates a timeline from a run's milestones.
   ///
   /// - Parameter resolution: The number of positions on the timeline. Each position keeps only its most important milestone.
-  public init(eventCount: Int, cursor: Int, milestones: [Marker], resolution: Int, label: (Marker) -> String) {
+  package init(eventCount: Int, cursor: Int, milestones: [Marker], resolution: Int, label: (Marker) -> String) {
     var places: [Marker?] = Array(repeating: nil, count: max(resolution, 1))
     for mark in milestones {
       let place: Int = eventCount == 0 ? 0 : min(mark.event * (places.count - 1) / eventCount, places.count - 1)
@@ -56,7 +56,7 @@ public struct TimelineView: Hashable, Sendable {
   }
 
   /// The events up to `last`, grouped by their position on the timeline.
-  public static func eventsByPlace(eventCount: Int, resolution: Int, through last: Int) -> [ClosedRange<Int>] {
+  package static func eventsByPlace(eventCount: Int, resolution: Int, through last: Int) -> [ClosedRange<Int>] {
     let gapCount = resolution - 1
     guard gapCount > 0, eventCount > 0 else { return [0...last] }
     func firstEvent(at place: Int) -> Int { (place * eventCount + gapCount - 1) / gapCount }
@@ -68,5 +68,5 @@ public struct TimelineView: Hashable, Sendable {
   }
 
   /// The position of an event on a timeline with `count` positions.
-  public func place(of event: Int, among count: Int) -> Int { eventCount == 0 ? 0 : min(event * (count - 1) / eventCount, count - 1) }
+  package func place(of event: Int, among count: Int) -> Int { eventCount == 0 ? 0 : min(event * (count - 1) / eventCount, count - 1) }
 }

@@ -1,5 +1,5 @@
 /// Shortens values for display so that different values never get the same label.
-public struct ValueLabels: Sendable {
+package struct ValueLabels: Sendable {
   private var labels: [String: String] = [:]
 
   /// The number of leading characters that are compared. Values that differ only beyond this get numbered labels.
@@ -8,7 +8,7 @@ public struct ValueLabels: Sendable {
   /// Computes a label for each value.
   ///
   /// - Parameter length: The preferred label length in characters. Labels grow beyond it when needed to tell values apart.
-  public init(_ values: [String], length: Int) {
+  package init(_ values: [String], length: Int) {
     guard values.contains(where: { $0.utf8.count > length }) else { return }
     let distinct: [String] = Set(values).sorted()
     let texts: [String] = distinct.map { $0.utf8.count <= Self.comparedCount ? $0 : String($0.prefix(Self.comparedCount)) }
@@ -27,13 +27,13 @@ public struct ValueLabels: Sendable {
   }
 
   /// Keeps both ends of a value, because similar values mostly differ at one of them.
-  public static func label(of value: String, length: Int) -> String {
+  package static func label(of value: String, length: Int) -> String {
     let length = max(length, 4)
     guard value.utf8.count > length, !value.dropFirst(length).isEmpty else { return value }
     return String(value.prefix(length / 2)) + "…" + String(value.suffix((length - 1) / 2))
   }
 
-  public subscript(value: String) -> String { labels.isEmpty ? value : labels[value] ?? value }
+  package subscript(value: String) -> String { labels.isEmpty ? value : labels[value] ?? value }
 
   /// Returns where a text first differs from all the others. In sorted order, one of its two neighbours shares the longest prefix with it.
   private static func firstDifference(at position: Int, in texts: [String]) -> Int {

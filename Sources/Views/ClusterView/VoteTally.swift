@@ -2,9 +2,9 @@ import Raft
 
 /// A count of progress towards a quorum. Tallies are used for fast-track votes, log replication, elections (both the votes and the entries
 /// reported for recovery) and read confirmation.
-public struct VoteTally: Hashable, Sendable {
+package struct VoteTally: Hashable, Sendable {
   /// The state of one voter's vote.
-  public enum Mark: Hashable, Sendable {
+  package enum Mark: Hashable, Sendable {
     case counted
     /// The vote of the node that counts, for which no message is sent.
     case own
@@ -21,42 +21,42 @@ public struct VoteTally: Hashable, Sendable {
   }
 
   /// One value or candidate with its votes.
-  public struct Option: Hashable, Sendable {
-    public var label: String
+  package struct Option: Hashable, Sendable {
+    package var label: String
     /// The state of each voter's vote. Non-voters have no entry.
-    public var marks: [NodeID: Mark]
+    package var marks: [NodeID: Mark]
     /// The number of other values that were proposed earlier for the same log index.
-    public var rivalRank: Int = 0
+    package var rivalRank: Int = 0
     /// Whether this value or candidate lost to another one.
-    public var hasLost: Bool = false
+    package var hasLost: Bool = false
     /// Whether the leader has put this value in its log.
-    public var isChosen: Bool = false
+    package var isChosen: Bool = false
     /// The node that the votes are for: a candidate, or a leader that confirms a read.
     package var node: NodeID?
     /// Whether the option stands for the voters that reported no entry.
     package var isAbsence: Bool = false
 
-    public init(label: String, marks: [NodeID: Mark]) {
+    package init(label: String, marks: [NodeID: Mark]) {
       self.label = label
       self.marks = marks
     }
 
-    public var count: Int { marks.values.count { $0 == .counted || $0 == .own || $0 == .holding } }
+    package var count: Int { marks.values.count { $0 == .counted || $0 == .own || $0 == .holding } }
   }
 
-  public struct Threshold: Hashable, Sendable {
-    public var count: Int
-    public var needed: Int
+  package struct Threshold: Hashable, Sendable {
+    package var count: Int
+    package var needed: Int
     /// What is counted, such as `equal vote`.
-    public var unit: String
-    public var units: String
+    package var unit: String
+    package var units: String
     /// What the threshold allows, such as `commit fast`.
-    public var effect: String
-    public var isReached: Bool
+    package var effect: String
+    package var isReached: Bool
     /// Whether the number would mislead without its unit, as for one half of a joint quorum.
-    public var needsUnit: Bool = false
+    package var needsUnit: Bool = false
 
-    public init(_ count: Int, of needed: Int, _ unit: String, plural: String? = nil, to effect: String, isReached: Bool) {
+    package init(_ count: Int, of needed: Int, _ unit: String, plural: String? = nil, to effect: String, isReached: Bool) {
       self.count = count
       self.needed = needed
       self.unit = unit
@@ -66,18 +66,18 @@ public struct VoteTally: Hashable, Sendable {
     }
 
     /// A phrase that cannot be mistaken for a count, such as `needs 4 equal votes to commit fast`.
-    public var text: String {
+    package var text: String {
       isReached ? "enough \(units) to \(effect)" : "needs \(needed) \(needed == 1 ? unit : units) to \(effect)"
     }
 
     /// The label of a bar or a line, such as `4 needed to commit fast`. It avoids `4 of 4`, because `4 of 5` counts the voters.
-    public var label: String {
+    package var label: String {
       let amount = needsUnit ? "\(needed) \(needed == 1 ? unit : units)" : "\(needed)"
       return "\(amount) needed to \(effect)"
     }
   }
 
-  public enum Outcome: Hashable, Sendable {
+  package enum Outcome: Hashable, Sendable {
     case open
     /// A quorum was reached. The string names the result: `FAST`, `classic`, `direct`, `elected`, `kept` or `confirmed`.
     case reached(String)
@@ -85,19 +85,19 @@ public struct VoteTally: Hashable, Sendable {
   }
 
   /// The subject of the tally, such as `index 2`, `term 3` or `read`.
-  public var title: String
-  public var purpose: MessageView.Purpose
-  public var options: [Option] = []
-  public var thresholds: [Threshold] = []
-  public var outcome: Outcome = .open
+  package var title: String
+  package var purpose: MessageView.Purpose
+  package var options: [Option] = []
+  package var thresholds: [Threshold] = []
+  package var outcome: Outcome = .open
   /// An explanation of the numbers, such as why an entry has enough copies but is not committed.
-  public var note: String?
+  package var note: String?
   /// The ways to say why the chosen value won over its rivals, longest first.
-  public var reasons: [String] = []
+  package var reasons: [String] = []
   /// Why there can be, or was, no fast commit, in a few words.
-  public var obstacle: String?
+  package var obstacle: String?
   /// The proposer that keeps this tally for a direct commit. Nil if a leader or a candidate keeps it.
-  public var proposer: NodeID?
+  package var proposer: NodeID?
   /// The log indexes that the tally is about.
   package var indexes: ClosedRange<LogIndex>?
   /// The number of equal votes that commit fast, even if no value can get them any more. Nil if votes do not decide the index.
@@ -113,7 +113,7 @@ public struct VoteTally: Hashable, Sendable {
   /// The number of equal reports from which a new leader must keep a value.
   package var reportQuorum: Int?
 
-  public init(title: String, purpose: MessageView.Purpose) {
+  package init(title: String, purpose: MessageView.Purpose) {
     self.title = title
     self.purpose = purpose
   }
@@ -126,7 +126,7 @@ public struct VoteTally: Hashable, Sendable {
   package func has(_ mark: Mark) -> Bool { options.contains { $0.marks.values.contains(mark) } }
 
   /// What stands in place of an option's count once it has won or lost, such as `chosen` or `2 late`. Nil if the count still matters.
-  public func standing(of option: Option) -> String? {
+  package func standing(of option: Option) -> String? {
     if option.isChosen { return options.count > 1 ? "chosen" : nil }
     let lateCount = option.marks.values.count { $0 == .late }
     if lateCount > 0 { return "\(lateCount) late" }

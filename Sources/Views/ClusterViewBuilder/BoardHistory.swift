@@ -1,11 +1,11 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// What the board needs of past events, beyond the messages of the sequence diagram.
-struct BoardHistory: Hashable, Sendable {
+package struct BoardHistory: Hashable, Sendable {
   private struct Item: Hashable, Sendable {
     var note: BoardNote
     /// The value that ends the note's text.
@@ -17,12 +17,12 @@ struct BoardHistory: Hashable, Sendable {
   private var items: [Item] = []
   private(set) var logs = LogChanges()
   /// The delivered heartbeats that had an effect.
-  private(set) var heartbeats: [MessageHistory.EndedMessage] = []
+  package private(set) var heartbeats: [MessageHistory.EndedMessage] = []
 
   /// The requests that were committed or answered, oldest first.
   var requests: [Int] { items.compactMap { $0.request } }
 
-  func notes(_ values: ValueNames) -> [BoardNote] {
+  package func notes(_ values: ValueNames) -> [BoardNote] {
     items.map { item in
       var note = item.note
       if let content = item.content { note.value = values.label(of: content) ?? "it" }
@@ -171,5 +171,12 @@ extension MessageHistory {
       if bringsValue { missing -= 1 }
     }
     return 0
+  }
+}
+
+extension EventRecord {
+  package var deliveredMessage: InFlightMessage? {
+    for case .delivered(let item) in facts { return item }
+    return nil
   }
 }

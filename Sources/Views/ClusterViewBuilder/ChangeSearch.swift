@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Looks for the nearest event that changes a node's field. It works in slices, on a copy of the run.
 package struct ChangeSearch: Sendable {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension ClusterSettings {
   /// The nearest of the three modes, with the settings that differ from it. Longest first.

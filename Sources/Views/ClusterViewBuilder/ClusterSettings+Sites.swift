@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension ClusterSettings {
   /// The name of a node's site. A node that joins later has none.

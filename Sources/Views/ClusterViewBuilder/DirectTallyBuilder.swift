@@ -1,7 +1,7 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSimulation
+import Simulation
 
 /// Builds the tallies that proposers keep for direct commits (rule E6).
 struct DirectTallyBuilder {

@@ -1,7 +1,7 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSimulation
+import Simulation
 
 /// When the nodes recently learned of commits, and which values they removed.
 struct LogChanges: Hashable, Sendable {

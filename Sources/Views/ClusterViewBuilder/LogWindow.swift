@@ -1,10 +1,10 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// The entries that each node has in the range of indexes that is shown.
-struct LogWindow {
+package struct LogWindow {
   struct Held {
     let entry: Entry
     /// The entry's value, which is expensive to decode.
@@ -23,7 +23,7 @@ struct LogWindow {
   private(set) var selfApproved: [Entry] = []
 
   /// - Parameter wanted: The indexes to show, clamped to those that exist. Nil shows all of them.
-  init(_ cluster: Cluster, indexes wanted: ClosedRange<LogIndex>?) {
+  package init(_ cluster: Cluster, indexes wanted: ClosedRange<LogIndex>?) {
     let last: LogIndex = cluster.lastIndex
     guard last > 0 else {
       indexes = nil

@@ -1,14 +1,14 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// The data that a sequence diagram shows: delivered and lost messages, and notable events. Heartbeats are left out.
-public struct MessageHistory: Hashable, Sendable {
-  struct EndedMessage: Hashable, Sendable {
-    var item: InFlightMessage
+package struct MessageHistory: Hashable, Sendable {
+  package struct EndedMessage: Hashable, Sendable {
+    package var item: InFlightMessage
     var event: Int
     var wasReceived: Bool
     var changedNothing: Bool = false
@@ -50,12 +50,12 @@ public struct MessageHistory: Hashable, Sendable {
     }
   }
 
-  private(set) var messages: [EndedMessage] = []
+  package private(set) var messages: [EndedMessage] = []
   private(set) var notes: [Note] = []
   private(set) var votes = VoteHistory()
-  private(set) var board = BoardHistory()
+  package private(set) var board = BoardHistory()
 
-  public init() {}
+  package init() {}
 
   /// The part of the history that the tallies need.
   package var votesOnly: MessageHistory {
@@ -65,7 +65,7 @@ public struct MessageHistory: Hashable, Sendable {
   }
 
   /// Adds the events of a run from `first` through `last`, which defaults to the cursor.
-  public mutating func extend(from first: Int, through last: Int? = nil, in run: Run) {
+  package mutating func extend(from first: Int, through last: Int? = nil, in run: Run) {
     let last: Int = last ?? run.cursor
     guard max(first, 1) <= last else { return }
     var commits: [Int: [CommitRecord]] = [:]
@@ -95,7 +95,7 @@ public struct MessageHistory: Hashable, Sendable {
     board.append(later.board)
   }
 
-  func part(_ events: ClosedRange<Int>) -> MessageHistory {
+  package func part(_ events: ClosedRange<Int>) -> MessageHistory {
     var part: MessageHistory = self
     let start = messages.firstIndex { $0.event >= events.lowerBound } ?? messages.count
     let end = messages[start...].lastIndex { $0.event <= events.upperBound }.map { $0 + 1 } ?? start
@@ -106,11 +106,11 @@ public struct MessageHistory: Hashable, Sendable {
     return part
   }
 
-  mutating func keepMessages(_ numbers: Set<MessageNumber>) { messages.removeAll { !numbers.contains($0.item.number) } }
+  package mutating func keepMessages(_ numbers: Set<MessageNumber>) { messages.removeAll { !numbers.contains($0.item.number) } }
 
   /// Forgets all but the most recent messages, and the notes that precede them. An older message stays if it shares a row with one of
   /// those or with one in flight, because the row would otherwise name too few nodes.
-  public mutating func trim(toMessageCount count: Int, inFlight: [InFlightMessage] = []) {
+  package mutating func trim(toMessageCount count: Int, inFlight: [InFlightMessage] = []) {
     notes = notes.suffix(count)
     votes.trim()
     board.trim(to: count)

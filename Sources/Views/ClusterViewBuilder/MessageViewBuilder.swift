@@ -1,11 +1,11 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Builds the short labels of messages in the sequence diagram, such as `append x` or `ack`.
-struct MessageViewBuilder {
+package struct MessageViewBuilder {
   /// The parts of a message that its label depends on.
   private struct Gist: Equatable {
     let kind: MessageKind
@@ -46,7 +46,7 @@ struct MessageViewBuilder {
   private var gists: [Gist] = []
   private var labels: [MessageView] = []
 
-  init(values: ValueNames, cluster: Cluster) {
+  package init(values: ValueNames, cluster: Cluster) {
     self.values = values
     commits = cluster.commits
     hasSlowDisks = cluster.settings.hasSlowDisks
@@ -90,7 +90,7 @@ struct MessageViewBuilder {
     return view
   }
 
-  mutating func view(of ended: MessageHistory.EndedMessage) -> MessageView {
+  package mutating func view(of ended: MessageHistory.EndedMessage) -> MessageView {
     var view: MessageView = view(of: ended.item, status: .inFlight)
     view.status = ended.wasReceived ? .received : .lost
     view.isReceiverDown = ended.wasReceiverDown

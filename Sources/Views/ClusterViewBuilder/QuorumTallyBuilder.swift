@@ -1,7 +1,7 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// Builds the tallies of elections, reads and appends. The votes and thresholds come from the Raft core.

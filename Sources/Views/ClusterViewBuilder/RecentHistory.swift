@@ -1,17 +1,17 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Builds the history that the sequence diagram shows by default: the latest events other than ticks and heartbeats, however long ago they
 /// were. Keep one between frames, because old events have to be replayed from a checkpoint.
-public struct RecentHistory: Sendable {
+package struct RecentHistory: Sendable {
   private var branch: Branch.ID = 0
   /// Whether a cut splits the network depends on the number of nodes.
   private var nodeCount: Int = 0
   private var stretches: [(events: ClosedRange<Int>, history: MessageHistory)] = []
 
-  public init() {}
+  package init() {}
 
-  public mutating func history(of run: Run) -> MessageHistory {
+  package mutating func history(of run: Run) -> MessageHistory {
     let known: [(events: ClosedRange<Int>, history: MessageHistory)] =
       (branch, nodeCount) == (run.branch, run.cluster.nodes.count) ? stretches : []
     branch = run.branch

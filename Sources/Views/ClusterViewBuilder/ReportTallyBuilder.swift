@@ -1,7 +1,7 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// Builds tallies of the entries that voters report in an election. A new leader uses these reports to recover values beyond the end of its

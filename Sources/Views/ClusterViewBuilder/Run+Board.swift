@@ -1,12 +1,12 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Run {
   /// More messages than the widest board can draw.
-  static let boardMessageCountMax: Int = 300
+  package static let boardMessageCountMax: Int = 300
   /// How many of the newest requests, and of the last to be decided, can number the waves.
   private static let numberedRequestCount: Int = 4
 
@@ -50,7 +50,7 @@ extension Run {
 }
 
 extension Cluster {
-  func delays(ofRequestAt position: Int, _ values: ValueNames) -> RequestDelays {
+  package func delays(ofRequestAt position: Int, _ values: ValueNames) -> RequestDelays {
     let request = requestHistory.records[position]
     let label = request.label(values.label(request.value.displayText))
     var delays = RequestDelays(position: position, label: label, event: request.event)

@@ -1,8 +1,8 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Run {
   /// Builds the view model from which the panes draw the cluster at the cursor.
@@ -11,7 +11,7 @@ extension Run {
   ///   - indexes: The log indexes to show, clamped to those that exist. Nil shows all of them.
   ///   - history: The past messages and events for the sequence diagram. Nil shows the most recent events.
   ///   - tallyCount: The number of vote tallies that the caller will draw. Further tallies may be omitted or have only a title.
-  public func clusterView(indexes: ClosedRange<LogIndex>? = nil, history: MessageHistory? = nil, tallyCount: Int = .max) -> ClusterView {
+  package func clusterView(indexes: ClosedRange<LogIndex>? = nil, history: MessageHistory? = nil, tallyCount: Int = .max) -> ClusterView {
     var recent = RecentHistory()
     return clusterView(indexes: indexes, history: history ?? recent.history(of: self), tallyCount: tallyCount, pictures: .all)
   }
@@ -75,7 +75,7 @@ extension Run {
   }
 
   /// Returns the delivered and lost messages and the notable events, from event `first` up to the cursor.
-  public func messageHistory(from first: Int) -> MessageHistory {
+  package func messageHistory(from first: Int) -> MessageHistory {
     var history = MessageHistory()
     history.extend(from: first, in: self)
     return history

@@ -1,14 +1,14 @@
 import ClusterView
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Explanations
+import Runs
+import Simulation
 
 extension Run {
   /// The most significant line of an event.
-  public func mainLine(of event: Int) -> EventLine? { mainLine(among: lines(of: event), of: event) }
+  package func mainLine(of event: Int) -> EventLine? { mainLine(among: lines(of: event), of: event) }
 
   /// The same among the lines that tell something new.
-  func newsLine(of event: Int) -> EventLine? { mainLine(among: lines(of: event).filter { !$0.isRepetition }, of: event) }
+  package func newsLine(of event: Int) -> EventLine? { mainLine(among: lines(of: event).filter { !$0.isRepetition }, of: event) }
 
   private func mainLine(among lines: [EventLine], of event: Int) -> EventLine? {
     let weight: Int? = lines.map { $0.kind.weight }.max()
@@ -24,7 +24,7 @@ extension Run {
   }
 
   /// The rule that explains an event.
-  public func rule(behind event: Int) -> Rule? {
+  package func rule(behind event: Int) -> Rule? {
     let lines = lines(of: event)
     return mainLine(among: lines, of: event)?.rule ?? lines.last { $0.rule != nil }?.rule
   }
@@ -32,12 +32,12 @@ extension Run {
 
 extension EventLine {
   /// The line as a sentence of the news.
-  var fullSentence: String { sentence.asSentence + "." }
+  package var fullSentence: String { sentence.asSentence + "." }
 }
 
 extension LineKind {
   /// The importance of this kind of line. An event's main line is chosen from its lines with the highest weight.
-  public var weight: Int {
+  package var weight: Int {
     switch self {
     case .violation: 3
     case .fastCommit, .classicCommit, .recovery: 2
@@ -46,9 +46,9 @@ extension LineKind {
     }
   }
 
-  public var isCommit: Bool { self == .fastCommit || self == .classicCommit }
+  package var isCommit: Bool { self == .fastCommit || self == .classicCommit }
 
-  var tone: Headline.Tone {
+  package var tone: Headline.Tone {
     switch self {
     case .selfApproved: .fastTrack
     case .leaderApproved, .decision, .recovery: .replication

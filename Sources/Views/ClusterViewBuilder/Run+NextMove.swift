@@ -1,14 +1,14 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Run {
   /// Suggests what to do next with the selected node.
   ///
   /// - Parameter news: The news on the screen, which may be worth an explanation.
-  public func nextMove(at selected: NodeID, in view: ClusterView, after news: News?, offersForecast: Bool) -> NextMove? {
+  package func nextMove(at selected: NodeID, in view: ClusterView, after news: News?, offersForecast: Bool) -> NextMove? {
     if isLive { return nil }
     let marks = news.flatMap { record(of: $0.lead.event)?.changes } ?? []
     if view.violatedProperty != nil || marks.contains(.commitFast) { return .explain }

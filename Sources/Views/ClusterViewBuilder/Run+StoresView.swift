@@ -1,11 +1,11 @@
 import ClusterView
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Run {
   /// The nodes' stores at the cursor.
-  public var storesView: StoresView {
+  package var storesView: StoresView {
     var view = StoresView()
     view.stores = cluster.nodes.map { node in
       var store = StoresView.Store(isRunning: node.isAlive, appliedIndex: node.application.appliedIndex)

@@ -1,14 +1,14 @@
 import ClusterView
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Explanations
+import Runs
+import Simulation
 
 extension Run {
   /// Builds the view model of the timeline.
   ///
   /// - Parameter hidesFuture: Whether to leave out the milestones after the cursor, which could give away the answer to a lesson's
   ///   question.
-  public func timeline(resolution: Int, hidesFuture: Bool = false) -> TimelineView {
+  package func timeline(resolution: Int, hidesFuture: Bool = false) -> TimelineView {
     let places = TimelineView.eventsByPlace(eventCount: eventCount, resolution: resolution, through: hidesFuture ? cursor : eventCount)
     let shown = topMilestones(in: places) { $0.mark.importance }
     let markers = shown.map { TimelineView.Marker(event: $0.event, kind: $0.kind.mark) }
@@ -20,7 +20,7 @@ extension Run {
   }
 
   /// Returns a short label for the most important milestone of an event, such as `S1 elected`.
-  public func milestoneLabel(of event: Int) -> String? {
+  package func milestoneLabel(of event: Int) -> String? {
     milestones(in: event...event).max { $0.kind.mark.importance < $1.kind.mark.importance }.map(label)
   }
 

@@ -1,7 +1,7 @@
 import ClusterView
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Reads a given state from the logs and terms that the screen shows, so that it works for every source of events.
 package struct ShownState {

@@ -1,8 +1,7 @@
 import ClusterView
 import HistoryChecker
 import Raft
-import RaftSimulation
-import RaftTraces
+import Simulation
 
 /// Collects the client operations of a simulation, for the same check and the same picture as a trace's.
 package struct SimulatedCalls: Sendable {

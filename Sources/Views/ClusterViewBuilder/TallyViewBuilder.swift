@@ -1,7 +1,7 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// Collects the tallies that the Votes pane draws, in order.

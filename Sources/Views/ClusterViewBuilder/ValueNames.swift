@@ -1,11 +1,11 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// Abbreviates values for display, so that a value has the same label in every pane.
-struct ValueNames {
+package struct ValueNames {
   private let labels: ValueLabels
   private let registry: ValueRegistry
   /// The values proposed on the fast track for each index, in order.
@@ -13,10 +13,10 @@ struct ValueNames {
 
   private(set) var valuesByLabel: [String: String] = [:]
 
-  static let labelLength: Int = 12
+  package static let labelLength: Int = 12
   private static let recentCountMax: Int = 4
 
-  init(history: MessageHistory, cluster: Cluster, window: LogWindow) {
+  package init(history: MessageHistory, cluster: Cluster, window: LogWindow) {
     registry = cluster.values
     var values: [String] = history.notes.compactMap { $0.value }
     var proposed: [(number: MessageNumber, index: LogIndex, content: ContentID)] = []

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The recent votes and acknowledgements, in order with the leaders' choices. The core does not remember which of them came too late.
 struct VoteHistory: Hashable, Sendable {

@@ -1,23 +1,23 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// The parsed arguments of the `why` command, such as `41`, `41.2`, `not commit 3` or `not elect 2`.
-public enum WhyQuestion: Hashable, Sendable {
+package enum WhyQuestion: Hashable, Sendable {
   /// Asks why an event happened. `part` selects one of the event's lines, and nil selects all of them.
   case event(Int, part: Int?)
   /// Asks why something has not happened yet.
   case notYet(WhyNot.Subject)
 
-  public static let usage =
+  package static let usage =
     "why [EVENT[.PART]] | why not commit [INDEX] | why not elect [NODE] | why not read [NUMBER] | why not lag [NODE] | why not fast"
 
   /// Parses the arguments of `why`, which by default asks about the event at the cursor. For `why not`, the defaults are the lowest
   /// uncommitted index (`commit`), a node other than the leader (`elect`), the oldest read (`read`) and the node that lags most (`lag`).
   ///
   /// - Throws: ``CommandFailure`` if the words are not a valid question.
-  public init(words: [String], in run: Run) throws(CommandFailure) {
+  package init(words: [String], in run: Run) throws(CommandFailure) {
     guard words.first.map(Keyword.folded) == "not" else {
       self = try Self.event(words, in: run)
       return
@@ -38,7 +38,7 @@ public enum WhyQuestion: Hashable, Sendable {
   }
 
   /// Parses the subject of `why not`: `commit 3`, `elect`, `lag S2`.
-  public static func subject(_ words: [String], in run: Run) throws(CommandFailure) -> WhyNot.Subject {
+  package static func subject(_ words: [String], in run: Run) throws(CommandFailure) -> WhyNot.Subject {
     guard let subject = words.first, words.count <= 2 else { throw mistake(["not"] + words) }
     let number = words.count == 2 ? Int(words[1].drop { $0 == "S" || $0 == "s" }) : nil
     if words.count == 2 && (number ?? 0) < 1 { throw mistake(["not"] + words) }
@@ -78,12 +78,12 @@ public enum WhyQuestion: Hashable, Sendable {
   }
 }
 
-public enum WhyAnswer: Hashable, Sendable {
+package enum WhyAnswer: Hashable, Sendable {
   /// One explanation for each requested line of the event, in order.
   case reasons([Why])
   case missing(WhyNot)
 
-  public var lines: [String] {
+  package var lines: [String] {
     switch self {
     case .reasons(let whys): whys.flatMap { $0.lines }
     case .missing(let answer): answer.lines
@@ -93,7 +93,7 @@ public enum WhyAnswer: Hashable, Sendable {
 
 extension Run {
   /// Answers a question about an event of the current branch, or about the state at the cursor.
-  public func answer(_ question: WhyQuestion) -> WhyAnswer {
+  package func answer(_ question: WhyQuestion) -> WhyAnswer {
     switch question {
     case .event(let event, let part):
       .reasons((part.map { [$0] } ?? lines(of: event).map { $0.part }).compactMap { explainWhy(event: event, part: $0) })

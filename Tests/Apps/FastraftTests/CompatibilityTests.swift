@@ -1,5 +1,5 @@
 import Foundation
-import RaftLessons
+import Lessons
 import RaftRecording
 import TestSupport
 import Testing

@@ -7,7 +7,7 @@ import Testing
 @Suite("Random input causes no crash, hang or dialog that cannot be closed", .ownThread)
 struct MonkeyTests {
   private static let program = TerminalHarness.builtProgram("screen-monkey")
-  private static let transcripts = SourceTree.root.appending(path: "Tests/Simulator/RaftTranscriptsTests/Transcripts/interaction").path
+  private static let transcripts = SourceTree.root.appending(path: "Tests/Verification/TranscriptsTests/Transcripts/interaction").path
   private static let actsPerSeed = 300
   /// The approximate number of events per seed.
   private static let eventsPerSeed = 1300

@@ -1,7 +1,7 @@
 import Foundation
 import Raft
 import RaftRecording
-import RaftSimulation
+import Simulation
 import Testing
 
 @Suite("fastraft open") struct OpenCommandTests {

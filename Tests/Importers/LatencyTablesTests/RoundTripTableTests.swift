@@ -1,6 +1,6 @@
 import LatencyTables
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 @Suite("Tables of round trips") struct RoundTripTableTests {

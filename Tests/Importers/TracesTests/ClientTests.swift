@@ -1,7 +1,8 @@
 import TestSupport
 import Testing
 
-@testable import RaftTraces
+@testable import HistoryChecker
+@testable import Traces
 
 @Suite("Client histories")
 struct ClientTests {

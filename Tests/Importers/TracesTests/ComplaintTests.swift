@@ -1,6 +1,6 @@
-import RaftTraces
 import TestSupport
 import Testing
+import Traces
 
 private func failure(_ text: String) -> String { "     a_test.go:1: \(text); --- FAIL: TestA" }
 

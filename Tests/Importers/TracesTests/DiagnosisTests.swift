@@ -1,6 +1,6 @@
 import Testing
 
-@testable import RaftTraces
+@testable import Traces
 
 @Suite("Leading with the cause")
 struct DiagnosisTests {

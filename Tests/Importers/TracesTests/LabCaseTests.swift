@@ -1,6 +1,6 @@
-import RaftTraces
 import TestSupport
 import Testing
+import Traces
 
 /// Checks a file in `Tests/Traces`. Each is a model-written reduction of a mistake in reading a lab's run.
 func labCase(_ name: String) throws -> [TraceRun] {

@@ -1,4 +1,4 @@
-import RaftTraces
+import Traces
 
 /// Expands a short notation for an event: `0 state term:1 role:"leader"`. A line that does not start with a node is kept as it is.
 func expand(_ line: some StringProtocol) -> String {

@@ -1,5 +1,5 @@
-import RaftTraces
 import Testing
+import Traces
 
 @Suite("Output that is easy to misread")
 struct MisreadingTests {

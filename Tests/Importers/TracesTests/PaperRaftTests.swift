@@ -1,6 +1,6 @@
-import RaftTraces
 import TestSupport
 import Testing
+import Traces
 
 @Suite("An independent Raft")
 struct PaperRaftTests {

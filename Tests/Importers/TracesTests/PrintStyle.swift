@@ -1,4 +1,4 @@
-import RaftTraces
+import Traces
 
 /// The style in which a program logs its events. The same run produces different traces in different styles.
 struct PrintStyle {

@@ -1,8 +1,8 @@
 import ClusterView
 import Foundation
-import RaftTraces
 import TestSupport
 import Testing
+import Traces
 
 @Suite("Reading traces")
 struct ReaderTests {

@@ -1,5 +1,5 @@
-import RaftTraces
 import Testing
+import Traces
 
 @Suite("Replies and applies are checked against Figure 2")
 struct ReplyTests {

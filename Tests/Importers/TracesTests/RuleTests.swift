@@ -1,5 +1,5 @@
-import RaftTraces
 import Testing
+import Traces
 
 @Suite("The rules, on short traces")
 struct RuleTests {

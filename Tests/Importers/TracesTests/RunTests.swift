@@ -1,7 +1,7 @@
 import Foundation
-import RaftTraces
 import TestSupport
 import Testing
+import Traces
 
 @Suite("Finding the clusters in a program's output")
 struct RunTests {
@@ -126,7 +126,7 @@ struct RunTests {
 
   /// The traces are model-written reductions of real failures, and their verdicts are model-labelled.
   @Test("The examples get the expected status and line") func examples() throws {
-    try expectVerdicts(in: SourceTree.root.appending(path: "Tests/Analysis/RaftTracesTests/Cases").path)
+    try expectVerdicts(in: SourceTree.root.appending(path: "Tests/Importers/TracesTests/Cases").path)
   }
 
   @Test(

@@ -1,5 +1,5 @@
-import RaftTraces
 import Testing
+import Traces
 
 /// A short trace of three nodes, as statements separated by semicolons or lines. Besides the notation of ``expand(_:)``:
 ///

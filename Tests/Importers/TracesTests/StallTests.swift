@@ -1,5 +1,5 @@
-import RaftTraces
 import Testing
+import Traces
 
 @Suite("Explaining a stall")
 struct StallTests {

@@ -1,7 +1,7 @@
 import Raft
 import RaftRecording
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 @Suite("Attaching to a large or busy node") struct AttachingTests {

@@ -2,7 +2,7 @@ import Foundation
 import Raft
 import RaftCoding
 import RaftRecording
-import RaftSimulation
+import Simulation
 import Synchronization
 import Testing
 

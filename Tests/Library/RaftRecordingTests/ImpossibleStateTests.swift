@@ -1,9 +1,9 @@
 import Foundation
 import Raft
 import RaftRecording
-import RaftSchedules
-import RaftSession
-import RaftSimulation
+import RandomSchedules
+import Runs
+import Simulation
 import Synchronization
 import Testing
 

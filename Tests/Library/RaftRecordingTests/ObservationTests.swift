@@ -1,8 +1,8 @@
 import Raft
 import RaftCoding
 import RaftRecording
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 @Suite("Nodes that are observed while they run") struct ObservationTests {

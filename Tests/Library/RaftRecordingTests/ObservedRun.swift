@@ -1,7 +1,7 @@
 import Raft
 import RaftRecording
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Synchronization
 
 /// A simulated cluster observed live, as by `fastraft attach` but without a network.

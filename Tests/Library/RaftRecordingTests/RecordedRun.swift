@@ -1,8 +1,8 @@
 import Foundation
 import Raft
 import RaftRecording
-import RaftSchedules
-import RaftSimulation
+import RandomSchedules
+import Simulation
 import Synchronization
 
 /// A simulated run with a flight recorder on every node.

@@ -1,7 +1,7 @@
 import Raft
 import RaftRecording
-import RaftSchedules
-import RaftSimulation
+import RandomSchedules
+import Simulation
 import Testing
 
 @Suite("Protocol settings in recordings") struct RecordedSettingsTests {

@@ -1,6 +1,6 @@
 import Raft
 import RaftRecording
-import RaftSimulation
+import Simulation
 import Testing
 
 @Suite("Replaying recordings") struct ReplayTests {

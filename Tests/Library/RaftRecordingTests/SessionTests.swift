@@ -1,7 +1,7 @@
 import Raft
 import RaftRecording
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 @Suite("Recordings opened as simulated runs") struct SessionTests {

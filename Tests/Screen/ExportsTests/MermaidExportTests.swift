@@ -1,7 +1,7 @@
+import Exports
 import Raft
-import RaftExport
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 @Suite("Mermaid export") struct MermaidExportTests {

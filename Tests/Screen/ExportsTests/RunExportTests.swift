@@ -1,8 +1,8 @@
+import Exports
 import Foundation
 import Raft
-import RaftExport
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 @Suite("Run exports") struct RunExportTests {

@@ -1,8 +1,8 @@
 import ClusterView
+import Exports
 import Raft
-import RaftExport
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 @Suite("The message diagram to scale in time") struct TimeDiagramTests {

@@ -1,14 +1,14 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
+import Exports
 import Raft
-import RaftExplanation
-import RaftExport
-import RaftSchedules
-import RaftSession
-import RaftSimulation
-import RaftTraces
+import RandomSchedules
+import Runs
+import Simulation
 import TestSupport
 import Testing
+import Traces
 
 @Suite("A run that is exported as a trace and opened again")
 struct TraceRoundTripTests {

@@ -1,5 +1,5 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import Testing
 

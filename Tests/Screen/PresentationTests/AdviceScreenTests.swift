@@ -1,6 +1,6 @@
 import Presentation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 @Suite("The advice that W shows") struct AdviceScreenTests {

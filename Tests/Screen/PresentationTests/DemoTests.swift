@@ -1,10 +1,11 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
+import Narration
 import Presentation
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import Testing
 

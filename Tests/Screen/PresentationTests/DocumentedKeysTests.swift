@@ -1,6 +1,6 @@
 import Foundation
 import Presentation
-import RaftSession
+import Runs
 import TerminalUI
 import TestSupport
 import Testing

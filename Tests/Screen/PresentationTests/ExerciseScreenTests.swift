@@ -1,12 +1,12 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Lessons
 @testable import Presentation
-@testable import RaftLessons
 
 @Suite("Exercises and teaching on the screen") struct ExerciseScreenTests {
   private func driver(_ command: String) throws -> ScreenDriver {

@@ -2,8 +2,8 @@ import ClusterView
 import ClusterViewBuilder
 import Raft
 import RaftRecording
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import Testing
 

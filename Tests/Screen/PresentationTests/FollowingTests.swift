@@ -1,8 +1,9 @@
 import ClusterView
 import ClusterViewBuilder
+import Narration
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import Testing
 

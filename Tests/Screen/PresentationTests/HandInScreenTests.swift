@@ -1,10 +1,10 @@
-import RaftSession
+import Runs
 import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Lessons
 @testable import Presentation
-@testable import RaftLessons
 
 @Suite("Handing in on the screen") struct HandInScreenTests {
   private let playback: LessonPlayback

@@ -1,9 +1,9 @@
+import Exports
 import Presentation
 import Raft
-import RaftExport
 import RaftRecording
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 @Suite("Real nodes with IDs above 9") struct HighNodeIDTests {

@@ -1,8 +1,8 @@
+import Explanations
+import Exports
 import Raft
-import RaftExplanation
-import RaftExport
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import Testing
 

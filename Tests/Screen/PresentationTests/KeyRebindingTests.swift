@@ -1,5 +1,5 @@
 import Presentation
-import RaftSimulation
+import Simulation
 import TerminalUI
 import Testing
 

@@ -1,7 +1,7 @@
+import Explanations
 import Presentation
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 /// Regression tests for bugs that the random UI tester, screen-monkey, found.

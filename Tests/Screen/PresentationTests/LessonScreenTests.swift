@@ -1,7 +1,7 @@
 import ClusterView
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Lessons
+import Runs
+import Simulation
 import TerminalUI
 import TestSupport
 import Testing

@@ -1,7 +1,7 @@
 import Presentation
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 @Suite("The live screen with a full history") struct LiveHistoryScreenTests {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSession
+import Runs
 import Testing
 
 @testable import Presentation

@@ -1,7 +1,7 @@
+import Exports
 import Foundation
 import Presentation
-import RaftExport
-import RaftSession
+import Runs
 import TerminalUI
 import Testing
 import UserFiles

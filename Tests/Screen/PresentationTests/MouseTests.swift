@@ -1,8 +1,8 @@
+import Explanations
+import Lessons
 import Presentation
-import RaftExplanation
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import Testing
 

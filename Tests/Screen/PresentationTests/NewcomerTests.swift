@@ -1,6 +1,6 @@
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Lessons
+import Runs
+import Simulation
 import TerminalUI
 import TestSupport
 import Testing

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import Testing
 

@@ -1,8 +1,8 @@
+import Explanations
+import Lessons
 import Raft
-import RaftExplanation
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import TestSupport
 import Testing

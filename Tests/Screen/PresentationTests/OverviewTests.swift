@@ -1,7 +1,7 @@
 import Raft
-import RaftSchedules
-import RaftSession
-import RaftSimulation
+import RandomSchedules
+import Runs
+import Simulation
 import TerminalUI
 import TestSupport
 import Testing

@@ -1,7 +1,7 @@
+import Explanations
 import Presentation
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import Testing
 

@@ -1,7 +1,7 @@
 import Foundation
 import Presentation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import TestSupport
 import Testing

@@ -1,5 +1,5 @@
 import Presentation
-import RaftSession
+import Runs
 import Testing
 
 @Suite("The race's bars") struct RaceScreenTests {

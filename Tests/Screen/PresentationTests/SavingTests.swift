@@ -1,5 +1,5 @@
 import Presentation
-import RaftSession
+import Runs
 import TerminalUI
 import Testing
 

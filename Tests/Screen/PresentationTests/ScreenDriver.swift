@@ -1,7 +1,7 @@
 import Presentation
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// Drives the UI without a terminal. Tests send keys and read the screen back as text.

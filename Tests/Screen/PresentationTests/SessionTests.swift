@@ -1,9 +1,10 @@
 import ClusterViewBuilder
+import Explanations
+import Lessons
+import Narration
 import Presentation
-import RaftExplanation
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import Testing
 

@@ -1,9 +1,9 @@
-import RaftExport
-import RaftSession
-import RaftTraces
-import RaftTranscripts
+import Exports
+import Runs
 import TerminalUI
 import Testing
+import Traces
+import Transcripts
 
 @testable import Presentation
 

@@ -1,7 +1,7 @@
 import Presentation
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import TestSupport
 import Testing

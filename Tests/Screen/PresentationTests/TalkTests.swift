@@ -1,8 +1,9 @@
 import ClusterViewBuilder
+import Lessons
+import Narration
 import Presentation
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import TestSupport
 import Testing

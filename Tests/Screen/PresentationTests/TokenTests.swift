@@ -1,8 +1,8 @@
 import ClusterView
 import ClusterViewBuilder
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import Testing
 

@@ -1,9 +1,9 @@
-import RaftExport
-import RaftSession
-import RaftTraces
+import Exports
+import Runs
 import TerminalUI
 import TestSupport
 import Testing
+import Traces
 import UserFiles
 
 @testable import Presentation

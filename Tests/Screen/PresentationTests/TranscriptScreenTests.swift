@@ -1,7 +1,7 @@
 import Presentation
-import RaftTranscripts
 import TerminalUI
 import Testing
+import Transcripts
 
 @Suite("A transcript on the screen") struct TranscriptScreenTests {
   private let text = """

@@ -1,7 +1,8 @@
 import ClusterViewBuilder
+import Explanations
+import Narration
 import Presentation
-import RaftExplanation
-import RaftSimulation
+import Simulation
 import TerminalUI
 import Testing
 

@@ -1,6 +1,6 @@
 import Foundation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 /// Old share tokens and saved sessions must replay identically, so every protocol change must be gated by a setting. Increment

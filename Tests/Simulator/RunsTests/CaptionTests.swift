@@ -1,4 +1,4 @@
-import RaftSession
+import Runs
 import Testing
 
 @Suite("Captions and numbers as people write them") struct CaptionTests {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 /// Runs each network command on three nodes and checks what happens to every message.

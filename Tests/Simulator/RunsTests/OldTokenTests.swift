@@ -1,5 +1,5 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 /// Tests share tokens that were created with behaviour version 1 against the scenarios that they were created from.

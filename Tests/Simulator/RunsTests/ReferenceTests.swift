@@ -1,7 +1,7 @@
+import Explanations
 import Foundation
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 import TextFormats

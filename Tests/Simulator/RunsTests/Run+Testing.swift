@@ -1,6 +1,7 @@
 import ClusterViewBuilder
-import RaftSession
-import RaftSimulation
+import Narration
+import Runs
+import Simulation
 
 extension Run {
   /// The cluster that the program opens with, after commands that semicolons separate.

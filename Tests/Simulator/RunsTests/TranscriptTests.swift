@@ -1,7 +1,7 @@
+import Explanations
 import Foundation
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 /// Golden event logs, so that a reviewer sees any change of behaviour or wording. To record them again: `FASTRAFT_RECORD=1 swift test

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 import Testing
 
 private func entry(_ index: LogIndex, _ command: ApplicationCommand) -> Entry { Entry(term: 1, index: index, data: command.encoded) }

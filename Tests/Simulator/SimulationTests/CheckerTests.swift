@@ -1,7 +1,7 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 /// A checker that cannot fail proves nothing, so each is tested with one history that violates its property and one that does not.

@@ -1,6 +1,6 @@
 import Raft
-import RaftSchedules
-import RaftSimulation
+import RandomSchedules
+import Simulation
 import Testing
 
 /// A follower clamps the classic and fast commit indexes that it receives in an append. These tests show that clamping them to the append's

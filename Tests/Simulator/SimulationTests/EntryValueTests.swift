@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 import Testing
 
 @Suite("Displaying payloads") struct EntryValueTests {

@@ -1,8 +1,8 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSchedules
-import RaftSession
-import RaftSimulation
+import RandomSchedules
+import Runs
+import Simulation
 import Testing
 
 @Suite("Reads under both kinds of lease") struct LeaseReadTests {

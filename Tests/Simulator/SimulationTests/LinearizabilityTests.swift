@@ -1,7 +1,7 @@
 import HistoryChecker
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 /// Each operation is written as its kind, its value and the events of its invocation and response. `?` means no response.

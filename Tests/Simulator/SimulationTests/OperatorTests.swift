@@ -1,7 +1,7 @@
 import Raft
-import RaftSchedules
-import RaftSession
-import RaftSimulation
+import RandomSchedules
+import Runs
+import Simulation
 import Testing
 
 /// Tests the manual interventions that the protocol needs in order to make progress. See ``Operator``.

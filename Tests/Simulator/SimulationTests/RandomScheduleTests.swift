@@ -1,10 +1,10 @@
 import Foundation
-import RaftSchedules
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import RandomSchedules
+import Runs
+import Simulation
 import TestSupport
 import Testing
+import Trials
 
 /// Reads an override from the environment. `FASTRAFT_SEEDS=1000` runs 1000 seeds instead of 100, and `FASTRAFT_FIRST_SEED=5000` sets the
 /// first seed.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 import Testing
 
 @Suite("The values of real nodes") struct ServerValueTests {

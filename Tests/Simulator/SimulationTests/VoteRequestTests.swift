@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 /// Tests rule R18 with a candidate that crashes after starting a campaign but before persisting it.

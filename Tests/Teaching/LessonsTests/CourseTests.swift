@@ -1,10 +1,10 @@
 import Foundation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 
-@testable import RaftLessons
+@testable import Lessons
 
 @Suite("The built-in course") struct CourseTests {
   private func play(_ name: String) throws -> LessonPlayback {

@@ -1,9 +1,9 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 
-@testable import RaftLessons
+@testable import Lessons
 
 @Suite("Exercises that can no longer be solved") struct DeadEndTests {
   private static let exercises = BuiltInLesson.course.filter { $0.difficulty != nil }.map(\.name)

@@ -1,6 +1,6 @@
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Lessons
+import Runs
+import Simulation
 import Testing
 
 @Suite("Exercises") struct ExerciseTests {

@@ -1,5 +1,5 @@
-import RaftLessons
-import RaftSession
+import Lessons
+import Runs
 import Testing
 import TextFormats
 

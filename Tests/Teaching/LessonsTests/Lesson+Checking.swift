@@ -1,6 +1,6 @@
-import RaftSession
+import Runs
 
-@testable import RaftLessons
+@testable import Lessons
 
 extension Lesson {
   /// The number of statements in the lesson's text, expectations, questions and goals that are checked when the lesson runs.

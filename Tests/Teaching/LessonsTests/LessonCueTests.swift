@@ -1,6 +1,6 @@
 import ClusterView
-import RaftLessons
-import RaftSession
+import Lessons
+import Runs
 import Testing
 
 @Suite("Lessons choose a pane and highlight nodes, entries and messages") struct LessonCueTests {

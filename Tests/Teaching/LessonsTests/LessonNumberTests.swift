@@ -1,5 +1,5 @@
-import RaftLessons
-import RaftSession
+import Lessons
+import Runs
 import Testing
 
 @Suite("The prose of a lesson is compared with its run") struct LessonNumberTests {

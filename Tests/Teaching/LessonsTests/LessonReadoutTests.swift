@@ -1,8 +1,8 @@
 import ClusterView
+import Lessons
 import Raft
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 @Suite("What a lesson writes on the cluster") struct LessonReadoutTests {

@@ -1,7 +1,7 @@
-import RaftExplanation
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Explanations
+import Lessons
+import Runs
+import Simulation
 import Testing
 
 @Suite("Texts are in plain English") struct PlainEnglishTests {

@@ -1,7 +1,7 @@
+import Lessons
 import Raft
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 import TextFormats

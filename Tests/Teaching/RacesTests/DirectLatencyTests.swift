@@ -2,8 +2,8 @@ import Foundation
 import LatencyTables
 import Races
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 

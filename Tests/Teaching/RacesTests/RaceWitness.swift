@@ -1,7 +1,7 @@
 import Races
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Checks the results shown for one of the two clusters in a race between the classic and fast tracks. The check recomputes the results
 /// independently, from the commits that the nodes recorded and the messages that carried each proposal. The recomputation uses neither

@@ -1,7 +1,7 @@
 import Races
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 @Suite("The sweep of a race") struct SweepTests {

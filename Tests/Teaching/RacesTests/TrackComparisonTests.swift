@@ -1,6 +1,6 @@
 import Races
 import Raft
-import RaftSimulation
+import Simulation
 import Testing
 
 @Suite("Track comparison") struct TrackComparisonTests {

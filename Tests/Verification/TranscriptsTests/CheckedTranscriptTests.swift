@@ -1,7 +1,7 @@
 import Foundation
-import RaftTranscripts
 import TestSupport
 import Testing
+import Transcripts
 
 @Suite("Nodes pass their invariant checks after every transcript step") struct CheckedTranscriptTests {
   /// Maps each transcript that deliberately misuses a node to the expected halt reason. Each of these transcripts either injects a snapshot

@@ -1,7 +1,7 @@
 import Foundation
-import RaftTranscripts
 import TestSupport
 import Testing
+import Transcripts
 
 @Suite(
   "etcd/raft's own transcripts, and its outputs for random scripts",

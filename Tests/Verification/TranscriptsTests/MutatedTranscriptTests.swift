@@ -1,7 +1,7 @@
 import Foundation
-import RaftTranscripts
 import TestSupport
 import Testing
+import Transcripts
 
 /// Fuzzes the transcript runner: any input must either run to completion or be rejected with a line number, and never trap.
 /// `FASTRAFT_SEEDS=100000` sets the number of scripts and saves the latest one as `fastraft-transcript.txt` in the temporary

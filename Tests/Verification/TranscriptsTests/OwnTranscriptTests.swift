@@ -1,7 +1,7 @@
 import Foundation
-import RaftTranscripts
 import TestSupport
 import Testing
+import Transcripts
 
 @Suite("The project's transcripts")
 struct OwnTranscriptTests {

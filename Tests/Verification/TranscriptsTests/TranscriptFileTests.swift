@@ -1,5 +1,5 @@
-import RaftTranscripts
 import Testing
+import Transcripts
 
 @Suite("The format of transcripts")
 struct TranscriptFileTests {

@@ -1,6 +1,6 @@
 import Foundation
-import RaftSimulation
-import RaftTranscripts
+import Simulation
+import Transcripts
 
 /// Generates fuzz scripts by mutating the words, numbers and lines of existing transcripts. The result is deterministic for a given seed.
 struct TranscriptMutator {

@@ -1,5 +1,5 @@
-import RaftTranscripts
 import Testing
+import Transcripts
 
 @Suite("Running transcripts")
 struct TranscriptRunnerTests {

@@ -1,9 +1,9 @@
 import Raft
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Runs
+import Simulation
 import TestSupport
 import Testing
+import Trials
 
 /// Each story is also run with the four earlier settings alone, to show that it needs `bound-proposals`.
 @Suite("Every fast proposal commits or expires (E4, E5)") struct BoundedProposalTests {

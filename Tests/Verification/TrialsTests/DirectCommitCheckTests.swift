@@ -1,9 +1,9 @@
-import RaftExplorer
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Exploration
+import Runs
+import Simulation
 import TestSupport
 import Testing
+import Trials
 
 @Suite("Searches and random schedules check direct commits (E6)") struct DirectCommitCheckTests {
   private static let searches = MutantSearch.all.filter { $0.mutant.rule.hasPrefix("E6") }

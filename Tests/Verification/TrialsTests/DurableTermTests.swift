@@ -1,9 +1,9 @@
 import Raft
-import RaftSchedules
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import RandomSchedules
+import Runs
+import Simulation
 import Testing
+import Trials
 
 @Suite("R19: nothing is applied before its term is durable") struct DurableTermTests {
   private func run(_ text: String, mutants: [Mutant] = []) throws -> Run {

@@ -1,8 +1,8 @@
 import Raft
-import RaftSearch
-import RaftSimulation
+import Simulation
+import StateSearch
 
-@testable import RaftExplorer
+@testable import Exploration
 
 extension Explorer {
   /// Returns the names of the entries in a node's initial log, such as `N1` for the no-op of term 1 and `2x` for value x at index 2.

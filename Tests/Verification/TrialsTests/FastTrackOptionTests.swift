@@ -1,10 +1,10 @@
+import Exploration
 import Raft
-import RaftExplorer
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Runs
+import Simulation
 import TestSupport
 import Testing
+import Trials
 
 @Suite("The optional settings in the simulation") struct FastTrackOptionTests {
   struct Stall: CustomTestStringConvertible {

@@ -1,10 +1,10 @@
+import Exploration
 import Raft
-import RaftExplorer
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Runs
+import Simulation
 import TestSupport
 import Testing
+import Trials
 
 @Suite("Scenarios and searches check the rule against membership stalls (E9)") struct MembershipStallCheckTests {
   /// S3 is the only member. S1 knows that, and grants its vote.

@@ -1,10 +1,10 @@
 import Raft
-import RaftSchedules
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import RandomSchedules
+import Runs
+import Simulation
 import TestSupport
 import Testing
+import Trials
 
 @Suite("Nodes with different settings") struct MixedSettingsTests {
   /// S1 commits an entry of term 1 in term 3, while S7 still leads term 2. S2 has rule E8 alone, and gets a pre-vote from S3, which knows

@@ -1,10 +1,10 @@
+import Exploration
 import Raft
-import RaftExplorer
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Runs
+import Simulation
 import TestSupport
 import Testing
+import Trials
 
 @Suite("Searches, random schedules and timed writes check moves (E10)") struct MoveCheckTests {
   private static let mutants = Mutant.all.filter { $0.rule.hasPrefix("E10") }.map(\.name)

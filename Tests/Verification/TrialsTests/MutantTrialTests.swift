@@ -1,9 +1,9 @@
 import Raft
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Runs
+import Simulation
 import TestSupport
 import Testing
+import Trials
 
 @Suite("Detecting mutants") struct MutantTrialTests {
   @Test(

@@ -1,4 +1,4 @@
-import RaftExplorer
+import Exploration
 import Testing
 
 @Suite("Schedule notation")

@@ -1,8 +1,8 @@
-import RaftSearch
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Runs
+import Simulation
+import StateSearch
 import Testing
+import Trials
 
 @Suite("Searching from any state of a cluster")
 struct OnwardTests {

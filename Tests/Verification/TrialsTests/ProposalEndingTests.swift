@@ -1,8 +1,8 @@
 import Raft
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Runs
+import Simulation
 import Testing
+import Trials
 
 /// Each story also runs with `tuned` alone, which must replay as it did in 0.4.
 @Suite("A bounded proposal ends neither early nor late (E7)") struct ProposalEndingTests {

@@ -1,9 +1,9 @@
+import Exploration
 import Foundation
-import RaftExplorer
-import RaftSchedules
-import RaftSearch
-import RaftSession
-import RaftSimulation
+import RandomSchedules
+import Runs
+import Simulation
+import StateSearch
 import TestSupport
 import Testing
 

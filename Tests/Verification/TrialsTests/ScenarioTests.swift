@@ -1,8 +1,8 @@
-import RaftExplorer
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Exploration
+import Runs
+import Simulation
 import Testing
+import Trials
 
 @Suite("Counterexamples as scenarios")
 struct ScenarioTests {

@@ -1,7 +1,7 @@
 import Raft
-import RaftSimulation
+import Simulation
 
-@testable import RaftExplorer
+@testable import Exploration
 
 extension ScheduleStep {
   /// Parses a step in the notation of ``description``, such as `P(S2,2x)` or `win S1{S1 S3} (ties: highest at 2)`. Returns nil if the text

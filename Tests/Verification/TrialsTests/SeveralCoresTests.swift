@@ -1,9 +1,9 @@
-import RaftExplorer
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Exploration
+import Runs
+import Simulation
 import TestSupport
 import Testing
+import Trials
 
 @Suite("Exploring on several cores")
 struct SeveralCoresTests {

@@ -1,11 +1,11 @@
-import RaftExplorer
-import RaftSearch
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Exploration
+import Runs
+import Simulation
+import StateSearch
 import Synchronization
 import TestSupport
 import Testing
+import Trials
 
 @Suite("Shards search one space together") struct ShardTests {
   /// In-memory files that can simulate killing the writer.

@@ -1,10 +1,10 @@
+import Exploration
 import Raft
-import RaftExplorer
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Runs
+import Simulation
 import TestSupport
 import Testing
+import Trials
 
 @Suite("Searches and random schedules check the commit index in elections (E8)") struct SharedCommitCheckTests {
   @Test(

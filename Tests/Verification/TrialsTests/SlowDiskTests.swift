@@ -1,9 +1,9 @@
-import RaftExplorer
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Exploration
+import Runs
+import Simulation
 import TestSupport
 import Testing
+import Trials
 
 /// R18: a vote request is only sent once the candidate's term, vote and log are durable. Otherwise a candidate that crashes before its
 /// write completes can campaign in the same term again.

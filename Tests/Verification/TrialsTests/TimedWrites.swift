@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Writes at fixed times on a fixed network, so that each one's wait can be compared between modes.
 struct TimedWrites {

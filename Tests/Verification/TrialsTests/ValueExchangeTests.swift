@@ -1,8 +1,8 @@
-import RaftExplorer
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Exploration
+import Runs
+import Simulation
 import Testing
+import Trials
 
 @Suite("States that differ only in the names of competing values are merged")
 struct ValueExchangeTests {

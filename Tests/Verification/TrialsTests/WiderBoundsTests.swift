@@ -1,9 +1,9 @@
-import RaftExplorer
-import RaftSearch
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Exploration
+import Runs
+import Simulation
+import StateSearch
 import Testing
+import Trials
 
 @Suite("Searches with other members, reads, clocks and three values") struct WiderBoundsTests {
   private func bounds(nodes: Int = 3, indexes: Int = 2, log: Int = 4, values: Int = 1, change: PlannedChange? = nil) -> ExplorationBounds {

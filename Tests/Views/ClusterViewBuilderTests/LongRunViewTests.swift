@@ -1,7 +1,7 @@
 import ClusterView
-import RaftSchedules
-import RaftSession
-import RaftSimulation
+import RandomSchedules
+import Runs
+import Simulation
 import TestSupport
 import Testing
 

@@ -1,9 +1,9 @@
 import ClusterViewBuilder
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
-@testable import RaftExplanation
+@testable import Explanations
 
 /// Verifies a "why not" answer by following its advice and checking the resulting state, independently of the search that produced it.
 struct AnswerWitness {

@@ -1,10 +1,10 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 
-@testable import RaftExplanation
+@testable import Explanations
 
 @Suite("A why-not answer leads with the cause") struct CauseTests {
   private static let examples: [(cluster: String, lines: String, subject: WhyNot.Subject, phrases: [String])] = [

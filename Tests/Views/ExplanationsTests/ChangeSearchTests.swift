@@ -1,7 +1,7 @@
 import ClusterViewBuilder
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 @Suite struct ChangeSearchTests {

@@ -1,10 +1,10 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 
-@testable import RaftExplanation
+@testable import Explanations
 
 @Suite("Reasons for surprising choices") struct ChoiceReasonTests {
   private static let options = "nodes=3 eager avoid-stalls votes-by-id merge-messages"

@@ -1,11 +1,12 @@
 import ClusterView
+import Narration
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 @testable import ClusterViewBuilder
-@testable import RaftExplanation
+@testable import Explanations
 
 /// A rule is cited only if it decided the outcome, and the screen asks only for what can still happen.
 @Suite("Rules, causes and thresholds") struct CitationTests {

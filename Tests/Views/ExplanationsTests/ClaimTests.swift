@@ -1,10 +1,10 @@
 import ClusterViewBuilder
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
-@testable import RaftExplanation
+@testable import Explanations
 
 @Suite("Claims") struct ClaimTests {
   private static func run(_ cluster: String, _ lines: String) throws -> Run { try Story(cluster, lines.replacing("; ", with: "\n")).run }

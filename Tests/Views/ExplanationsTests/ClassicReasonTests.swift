@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 /// Tests the explanations of commits from older terms, joint configurations, log conflicts and lost elections.

@@ -1,7 +1,7 @@
-import ClusterViewBuilder
+import Narration
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 

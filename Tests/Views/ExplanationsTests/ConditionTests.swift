@@ -1,8 +1,9 @@
 import ClusterView
 import ClusterViewBuilder
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Explanations
+import Narration
+import Runs
+import Simulation
 import Testing
 
 /// A sentence is printed only where it is true: under these settings, for this role and in this membership.

@@ -1,12 +1,13 @@
 import ClusterView
 import ClusterViewBuilder
+import Narration
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 
-@testable import RaftExplanation
+@testable import Explanations
 
 @Suite("The quorum counts of the view") struct CountTests {
   @Test("Election, acknowledgement and commit counts match the delivered messages in random runs") func equalsMessages() {

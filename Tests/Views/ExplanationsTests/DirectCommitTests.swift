@@ -1,10 +1,10 @@
 import ClusterView
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
-@testable import RaftExplanation
+@testable import Explanations
 
 @Suite("Explanations of direct commits") struct DirectCommitTests {
   private static let appended: String = "fast off; put 3 k v; deliver MsgProp; deliver all from 1"

@@ -1,8 +1,8 @@
 import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 /// A lost write is attributed to the disk that lost it, not to a message or to another disk.

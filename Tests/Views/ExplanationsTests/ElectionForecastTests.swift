@@ -1,10 +1,10 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 
-@testable import RaftExplanation
+@testable import Explanations
 
 /// Holds elections one message at a time, without the code that stages them.
 private struct ElectionWitness {

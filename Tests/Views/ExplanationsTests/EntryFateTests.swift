@@ -1,10 +1,10 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 
-@testable import RaftExplanation
+@testable import Explanations
 
 @Suite("Can this entry still be lost?") struct EntryFateTests {
   private func run(_ cluster: String, _ logs: [String]) throws -> Run {

@@ -1,11 +1,11 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 import TextFormats
 
-@testable import RaftExplanation
+@testable import Explanations
 
 @Suite("Claims about events") struct EventClaimTests {
   /// Checks every claim that the explanations of the current event make, and returns descriptions of the false ones.

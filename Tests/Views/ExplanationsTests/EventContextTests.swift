@@ -1,6 +1,6 @@
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Explanations
+import Runs
+import Simulation
 import Testing
 
 /// An event log line and its explanation must describe what actually happened, even if the message is stale or a safety rule is disabled.

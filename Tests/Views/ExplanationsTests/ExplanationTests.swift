@@ -1,9 +1,9 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
-@testable import RaftExplanation
+@testable import Explanations
 
 @Suite("Explanations") struct ExplanationTests {
   /// Runs commands and returns the event log.

@@ -1,10 +1,10 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 
-@testable import RaftExplanation
+@testable import Explanations
 
 /// Checks predictions against futures that are made of ordinary inputs. `FASTRAFT_FULL=1` makes it 2,000 states.
 @Suite("Predictions and random futures") struct ForecastFutureTests {

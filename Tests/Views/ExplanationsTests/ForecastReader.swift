@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Reads the text of a forecast as a user would, and finds the sentences that an actual election contradicts.
 struct ForecastReader {

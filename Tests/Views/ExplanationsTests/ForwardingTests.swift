@@ -1,7 +1,7 @@
 import ClusterViewBuilder
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Explanations
+import Runs
+import Simulation
 import Testing
 
 @Suite("Forwarded requests and deposed leaders") struct ForwardingTests {

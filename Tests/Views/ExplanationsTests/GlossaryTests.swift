@@ -1,5 +1,5 @@
-import RaftExplanation
-import RaftSimulation
+import Explanations
+import Simulation
 import Testing
 
 @Suite("Glossary") struct GlossaryTests {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Rechecks the preconditions of each decision that the Raft core recorded, using the numbers in the record and the node's state before and
 /// after the event.

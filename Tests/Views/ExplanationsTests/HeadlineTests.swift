@@ -1,7 +1,8 @@
 import ClusterView
 import ClusterViewBuilder
-import RaftExplanation
-import RaftSession
+import Explanations
+import Narration
+import Runs
 import Testing
 
 @Suite("Headlines") struct HeadlineTests {

@@ -1,6 +1,6 @@
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Explanations
+import Runs
+import Simulation
 import Testing
 
 /// When the cause of an event is known, the explanation must name that cause rather than list possible causes.

@@ -1,7 +1,7 @@
 import ClusterViewBuilder
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Explanations
+import Runs
+import Simulation
 import Testing
 
 /// Tests the "why not" answers for a member that joined after the leader's latest snapshot.

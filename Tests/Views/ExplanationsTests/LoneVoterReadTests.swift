@@ -1,6 +1,6 @@
-import RaftSchedules
-import RaftSession
-import RaftSimulation
+import RandomSchedules
+import Runs
+import Simulation
 import TestSupport
 import Testing
 

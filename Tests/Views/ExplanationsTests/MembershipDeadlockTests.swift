@@ -1,5 +1,5 @@
-import RaftExplanation
-import RaftSession
+import Explanations
+import Runs
 import Testing
 
 @Suite("A membership change that prevents every election") struct MembershipDeadlockTests {

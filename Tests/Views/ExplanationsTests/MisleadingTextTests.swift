@@ -1,11 +1,11 @@
 import ClusterView
 import ClusterViewBuilder
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
-@testable import RaftExplanation
+@testable import Explanations
 
 @Suite("Texts that could mislead") struct MisleadingTextTests {
   private func run(_ cluster: String, _ lines: String) throws -> Run {

@@ -1,10 +1,10 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 
-@testable import RaftExplanation
+@testable import Explanations
 
 /// A random run with faults, for one of the cluster configurations whose explanations are checked.
 struct RandomRun {

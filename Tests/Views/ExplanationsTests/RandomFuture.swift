@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Seeded choices for the states and futures of ``ForecastFutureTests``.
 struct Dice {

@@ -1,9 +1,9 @@
-import RaftSession
+import Runs
 import Testing
 
+@testable import Explanations
 @testable import Raft
-@testable import RaftExplanation
-@testable import RaftSimulation
+@testable import Simulation
 
 /// Random runs never produce the `EventClaim`s tested here. Each test checks that a true claim is accepted and false ones are rejected.
 @Suite("Claims about errors, recordings and violations") struct RareClaimTests {

@@ -1,7 +1,7 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
-@testable import RaftExplanation
+@testable import Explanations
 
 extension Run {
   /// Takes the steps of a "why not" solution. Each delivery and each write becomes an event.

@@ -1,9 +1,9 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
-@testable import RaftExplanation
+@testable import Explanations
 
 @Suite("Commands that name who takes part") struct StagingTests {
   private static let settings = ["", "prevote", "checkquorum", "prevote checkquorum slow-disks", "timed-leases", "slow-disks message=0"]

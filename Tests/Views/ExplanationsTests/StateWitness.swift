@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Rechecks the precondition of each decision that the Raft core recorded, using the node's previous state and the delivered message. It
 /// does not trust the numbers in the record.

@@ -1,11 +1,11 @@
 import ClusterView
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 
-@testable import RaftExplanation
+@testable import Explanations
 
 @Suite("The model of the votes pane") struct TallyModelTests {
   @Test("Tallies equal the votes that the cores recorded, after every event of random runs") func equalsRecords() {

@@ -1,7 +1,7 @@
-import ClusterViewBuilder
+import Explanations
+import Narration
 import Raft
-import RaftExplanation
-import RaftSimulation
+import Simulation
 
 /// Checks an explanation's statements about the cluster's state at the event: leaders, votes, writes and applied entries.
 extension TextWitness {

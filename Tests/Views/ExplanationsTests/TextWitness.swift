@@ -1,6 +1,6 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSimulation
+import Simulation
 
 /// Catches mistakes in generated explanations by parsing the numbers in the text and comparing them with the cluster's state.
 struct TextWitness {

@@ -1,11 +1,11 @@
 import Foundation
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 
-@testable import RaftExplanation
+@testable import Explanations
 
 @Suite("The table of verbs") struct VerbTableTests {
   /// Enumerates one sample of each kind of `Input`. The switch is exhaustive, so a new kind does not compile until it is added here.
@@ -73,7 +73,7 @@ import Testing
   }
 
   @Test("Every verb that is declared is in the table") func declared() throws {
-    let folder = SourceTree.root.appending(path: "Sources/Simulator/RaftSession/Verbs")
+    let folder = SourceTree.root.appending(path: "Sources/Simulator/Runs/Verbs")
     let files = try FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil)
     let texts = try files.map { try String(contentsOf: $0, encoding: .utf8) }
     let names = texts.flatMap { $0.matches(of: #/package static let (\w+) = /#).map { String($0.1) } }

@@ -1,11 +1,11 @@
 import ClusterView
 import ClusterViewBuilder
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
-@testable import RaftExplanation
+@testable import Explanations
 
 extension Run {
   var tallies: [VoteTally] { clusterView(indexes: 1...1, history: MessageHistory()).tallies }

@@ -1,9 +1,9 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
-@testable import RaftExplanation
+@testable import Explanations
 
 @Suite("What waiting achieves") struct WaitingTests {
   private func answer(_ cluster: String, _ lines: String, _ subject: WhyNot.Subject) throws -> WhyNot {

@@ -1,4 +1,4 @@
-import RaftExplanation
+import Explanations
 
 /// Test cases in which the parts of an answer could contradict each other: the per-node status, the prediction and the search result.
 extension WhyNotEndTests {

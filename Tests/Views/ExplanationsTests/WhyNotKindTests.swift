@@ -1,8 +1,8 @@
 import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 

@@ -1,6 +1,6 @@
 import ClusterView
-import ClusterViewBuilder
-import RaftSession
+import Narration
+import Runs
 import Testing
 
 @Suite("Searching the events") struct EventSearchTests {

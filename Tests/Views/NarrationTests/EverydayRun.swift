@@ -1,6 +1,7 @@
 import ClusterViewBuilder
-import RaftSession
-import RaftSimulation
+import Narration
+import Runs
+import Simulation
 
 /// Does at random what the everyday keys do. Most seeds begin with a split brain, two leaders or a removed node.
 struct EverydayRun {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// A copy of a cluster to experiment on. It reads the nodes, and never the simulator's records of requests.
 struct Future {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Counts a request's message delays by reading the journal backwards. It shares no code with the simulator's own count.
 struct JournalCount {

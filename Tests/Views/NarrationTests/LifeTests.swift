@@ -1,9 +1,10 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
+import Narration
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 @Suite("The life of a request") struct LifeTests {

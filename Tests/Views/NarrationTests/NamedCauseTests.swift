@@ -1,9 +1,10 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
+import Narration
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Testing
 
 @Suite("The causes of the usual demos") struct NamedCauseTests {

@@ -1,9 +1,10 @@
 import ClusterView
 import ClusterViewBuilder
+import Narration
 import Raft
-import RaftSchedules
-import RaftSession
-import RaftSimulation
+import RandomSchedules
+import Runs
+import Simulation
 import TestSupport
 import Testing
 

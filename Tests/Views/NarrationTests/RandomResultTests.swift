@@ -1,9 +1,9 @@
 import ClusterView
 import ClusterViewBuilder
 import Raft
-import RaftSchedules
-import RaftSession
-import RaftSimulation
+import RandomSchedules
+import Runs
+import Simulation
 import TestSupport
 import Testing
 

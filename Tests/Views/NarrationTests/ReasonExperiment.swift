@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Reads the English of a row's reason, and tests what it says on copies of the cluster.
 struct ReasonExperiment {

@@ -1,7 +1,8 @@
 import ClusterView
 import ClusterViewBuilder
-import RaftSession
-import RaftSimulation
+import Narration
+import Runs
+import Simulation
 import Testing
 
 @Suite("What became of a request") struct ResultTests {

@@ -1,4 +1,4 @@
-import RaftSession
+import Runs
 
 extension Run {
   /// Elects S1, and performs the commands.

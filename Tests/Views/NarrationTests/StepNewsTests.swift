@@ -1,8 +1,8 @@
 import ClusterView
-import ClusterViewBuilder
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Explanations
+import Narration
+import Runs
+import Simulation
 import Testing
 
 @Suite("What a step's headline says") struct StepNewsTests {

@@ -1,8 +1,9 @@
 import ClusterView
 import ClusterViewBuilder
+import Narration
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Checks a step's news against the nodes' states. It reads neither the events' facts nor the milestones that the news is made from.
 struct StepWitness {

@@ -1,12 +1,13 @@
 import ClusterView
 import ClusterViewBuilder
+import Narration
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 
-@testable import RaftExplanation
+@testable import Explanations
 
 @Suite("The views give one account of a request") struct ViewAgreementTests {
   /// These have a node that will follow no new leader, requests that share a rehearsal, and an index that is filled after a loss.

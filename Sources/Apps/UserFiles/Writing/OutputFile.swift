@@ -2,19 +2,19 @@ import Platform
 
 /// An output file named by the user. All writes to such files use this type, so that nothing is overwritten by accident: ``create(_:)``
 /// fails if the file exists, and ``replace(with:)`` must be called explicitly.
-public struct OutputFile: Hashable, Sendable {
+package struct OutputFile: Hashable, Sendable {
   /// The file's path, with any leading `~` expanded.
-  public let path: String
+  package let path: String
 
   /// Validates the name without touching the file system.
-  public init(named name: String, environment: (String) -> String?) throws(OutputFileError) {
+  package init(named name: String, environment: (String) -> String?) throws(OutputFileError) {
     if name.allSatisfy({ $0.isWhitespace }) { throw .nameIsEmpty }
     if name.unicodeScalars.contains(where: { $0.properties.generalCategory == .control }) { throw .nameHasControlCharacter }
     path = UserPath.expanded(name, environment: environment)
   }
 
   /// The reason why the file can't be created, or nil if it can. An existing pipe or device is not an error: it is written to directly.
-  public var obstacle: OutputFileError? {
+  package var obstacle: OutputFileError? {
     var entry = stat()
     guard lstat(path, &entry) == 0 else { return path.hasSuffix("/") ? .isDirectory : nil }
     guard stat(path, &entry) == 0 else { return .danglingSymlink }
@@ -27,7 +27,7 @@ public struct OutputFile: Hashable, Sendable {
 
   /// Creates the file and writes `text` to it. Deletes the new file if the write fails. If the path is a pipe or a device, writes to it
   /// directly.
-  public func create(_ text: String) throws(OutputFileError) {
+  package func create(_ text: String) throws(OutputFileError) {
     if let obstacle { throw obstacle }
     // O_EXCL prevents overwriting a file that another process creates after the check above.
     var descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o666)
@@ -44,7 +44,7 @@ public struct OutputFile: Hashable, Sendable {
   }
 
   /// Replaces the file atomically. A symbolic link is followed, not replaced.
-  public func replace(with text: String) throws(OutputFileError) {
+  package func replace(with text: String) throws(OutputFileError) {
     guard obstacle == .exists else { return try create(text) }
     guard let resolved = realpath(path, nil) else { throw .refused }
     defer { free(resolved) }
@@ -74,7 +74,7 @@ public struct OutputFile: Hashable, Sendable {
   }
 }
 
-public enum OutputFileError: Error, Hashable, Sendable, CustomStringConvertible {
+package enum OutputFileError: Error, Hashable, Sendable, CustomStringConvertible {
   case nameIsEmpty
   /// The name contains a control character.
   case nameHasControlCharacter
@@ -85,7 +85,7 @@ public enum OutputFileError: Error, Hashable, Sendable, CustomStringConvertible 
   /// The file could not be opened or written, for example because of its permissions or a full disk.
   case refused
 
-  public var description: String {
+  package var description: String {
     switch self {
     case .nameIsEmpty: "the file name is empty"
     case .nameHasControlCharacter: "the name contains a control character; choose another name"

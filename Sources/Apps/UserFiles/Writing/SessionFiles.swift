@@ -4,34 +4,34 @@ import Platform
 /// session's history is saved as one scenario file.
 ///
 /// Each file is locked while its process runs, so an unlocked file must be left over from an earlier session.
-public struct SessionFiles {
+package struct SessionFiles {
   private let directory: String?
   private let stem: String
   private var descriptors: [Int: Int32] = [:]
   private var current: Int?
 
   /// Locates the autosave directory. If there is no home directory, nothing is saved.
-  public init(environment: (String) -> String?) {
+  package init(environment: (String) -> String?) {
     directory = Self.directory(environment: environment)
     stem = "session-\(getpid())"
   }
 
   /// Returns the directory for autosave and state files, or nil if there is no home directory.
-  public static func directory(environment: (String) -> String?) -> String? {
+  package static func directory(environment: (String) -> String?) -> String? {
     let configured = environment("XDG_STATE_HOME").flatMap { $0.hasPrefix("/") ? $0 : nil }
     let home = environment("HOME").flatMap { $0.hasPrefix("/") ? $0 + "/.local/state" : nil }
     return (configured ?? home).map { $0 + "/fastraft" }
   }
 
   /// The file that was written last.
-  public var path: String? { current.flatMap(path(ofBranch:)) }
+  package var path: String? { current.flatMap(path(ofBranch:)) }
 
   private func path(ofBranch branch: Int) -> String? {
     directory.map { "\($0)/\(stem)\(branch == 0 ? "" : "-branch-\(branch)").fastraft" }
   }
 
   /// Replaces the contents of the autosave file for one branch of the session's history.
-  public mutating func write(branch: Int, _ text: String) {
+  package mutating func write(branch: Int, _ text: String) {
     guard let directory, let path = path(ofBranch: branch) else { return }
     if descriptors[branch] == nil {
       try? FileManager.default.createDirectory(
@@ -48,12 +48,12 @@ public struct SessionFiles {
   }
 
   /// Appends to the file that was written last.
-  public func append(_ text: String) {
+  package func append(_ text: String) {
     if let current, let descriptor = descriptors[current] { _ = SystemFile.write(text, to: descriptor) }
   }
 
   /// Deletes the files, once the work is saved or discarded.
-  public mutating func remove() {
+  package mutating func remove() {
     for (branch, descriptor) in descriptors {
       if let path = path(ofBranch: branch) { unlink(path) }
       close(descriptor)
@@ -66,7 +66,7 @@ public struct SessionFiles {
   /// files are never deleted.
   ///
   /// - Returns: The new path of the most recent file, if any.
-  public static func adoptLeftoverSessions(environment: (String) -> String?) -> String? {
+  package static func adoptLeftoverSessions(environment: (String) -> String?) -> String? {
     guard let directory = directory(environment: environment) else { return nil }
     let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
     var newest: (path: String, time: Int)?

@@ -1,24 +1,24 @@
 import Platform
 
 /// A small file in `$XDG_STATE_HOME/fastraft` that persists between runs.
-public struct StateFile {
+package struct StateFile {
   private let directory: String?
   private let name: String
 
   /// Locates the state file. If there is no home directory, nothing is saved.
-  public init(named name: String, environment: (String) -> String?) {
+  package init(named name: String, environment: (String) -> String?) {
     directory = SessionFiles.directory(environment: environment)
     self.name = name
   }
 
   /// Returns the file's contents, or an empty string if it can't be read.
-  public func read() -> String {
+  package func read() -> String {
     guard let directory, let data = FileManager.default.contents(atPath: "\(directory)/\(name)") else { return "" }
     return String(decoding: data, as: UTF8.self)
   }
 
   /// Replaces the contents. Errors are ignored, because the state is only a convenience.
-  public func write(_ text: String) {
+  package func write(_ text: String) {
     guard let directory else { return }
     try? FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
     try? OutputFile(named: "\(directory)/\(name)") { _ in nil }.replace(with: text)

@@ -1,5 +1,5 @@
 import ArgumentParser
-import RaftSession
+import Runs
 import UserFiles
 
 /// `fastraft attach`: shows a running cluster on the screen.

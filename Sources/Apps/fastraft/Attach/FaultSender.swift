@@ -1,7 +1,7 @@
 import Platform
 import Raft
 import RaftRecording
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// Sends fault commands to nodes that were started with `--allow-faults`.

@@ -1,8 +1,8 @@
 import Platform
 import Presentation
 import RaftRecording
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Reads the streams of running nodes and turns them into events.
 struct LiveFeed {

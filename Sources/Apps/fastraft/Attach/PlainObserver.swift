@@ -1,7 +1,7 @@
+import Explanations
 import Platform
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// `fastraft attach --plain`: prints the events of a running cluster, one per line.
 struct PlainObserver {

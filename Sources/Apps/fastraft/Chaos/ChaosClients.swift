@@ -1,5 +1,5 @@
 import HistoryChecker
-import RaftSimulation
+import Simulation
 
 /// Concurrent clients that write and read at all nodes, and record when each request starts and ends.
 ///

@@ -2,8 +2,8 @@ import ArgumentParser
 import HistoryChecker
 import Platform
 import RaftRecording
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import TextFormats
 

@@ -1,7 +1,7 @@
 import Platform
 import Raft
 import RaftRecording
-import RaftSimulation
+import Simulation
 
 /// An operator's mistakes, which the node or the cluster must reject. One node is killed or paused before each of them.
 extension ChaosRun {

@@ -1,7 +1,7 @@
 import Platform
 import Raft
 import RaftRecording
-import RaftSimulation
+import Simulation
 
 /// Injects one fault after another into real nodes while clients read and write.
 struct ChaosRun {

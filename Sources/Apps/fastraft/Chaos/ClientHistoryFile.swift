@@ -2,10 +2,10 @@ import ClusterView
 import HistoryChecker
 import Pictures
 import Presentation
-import RaftSimulation
-import RaftTraces
+import Simulation
 import TerminalUI
 import TextFormats
+import Traces
 
 /// Writes the client history of `fastraft chaos` as a trace, so that `fastraft open` can draw it.
 struct ClientHistoryFile {

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// One row of the results table: what each check found for one mutant.
 struct CatchRow {

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Platform
-import RaftSchedules
-import RaftSimulation
-import RaftVerification
+import RandomSchedules
+import Simulation
+import Trials
 
 /// A kind of check that can catch a mutant.
 enum MutantCheck: String, CaseIterable, ExpressibleByArgument {

@@ -1,6 +1,6 @@
 import Dispatch
 import Platform
-import RaftSimulation
+import Simulation
 import Synchronization
 
 /// Runs every check on every mutant in parallel, each in its own child process.

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Platform
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Runs
+import Simulation
+import Trials
 
 /// `fastraft mutants`: disables one rule at a time and reports which checks catch it.
 struct Mutants: ParsableCommand {

@@ -1,8 +1,8 @@
 import ArgumentParser
+import Lessons
 import Platform
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Shell completion for arguments that are files or built-in names.
 enum Completions {

@@ -1,6 +1,6 @@
+import Lessons
 import Presentation
-import RaftLessons
-import RaftSession
+import Runs
 import TextFormats
 
 extension PageLink {

@@ -1,5 +1,5 @@
-import RaftLessons
-import RaftSession
+import Lessons
+import Runs
 import TextFormats
 
 /// Loads a scenario from a file, or a built-in one by name. Warnings go to standard error.

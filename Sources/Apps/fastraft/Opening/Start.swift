@@ -1,7 +1,7 @@
 import Presentation
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Start {
   /// Opens a scenario or a share token, or creates a cluster if `file` is nil.

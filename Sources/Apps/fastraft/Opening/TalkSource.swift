@@ -1,6 +1,6 @@
+import Lessons
 import Presentation
-import RaftLessons
-import RaftSession
+import Runs
 
 /// A scenario that is opened as a talk.
 struct TalkSource {

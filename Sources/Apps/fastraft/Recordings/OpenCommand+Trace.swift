@@ -4,8 +4,8 @@ import Pictures
 import Platform
 import Presentation
 import Raft
-import RaftTraces
 import TerminalUI
+import Traces
 import UserFiles
 
 extension OpenCommand {

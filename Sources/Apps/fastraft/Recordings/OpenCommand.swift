@@ -1,7 +1,7 @@
 import ArgumentParser
 import Presentation
 import RaftRecording
-import RaftSession
+import Runs
 import TerminalUI
 import UserFiles
 

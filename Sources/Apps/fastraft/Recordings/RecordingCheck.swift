@@ -1,7 +1,7 @@
 import ArgumentParser
 import RaftRecording
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// `fastraft open --check`: replays recordings and reports mismatches.
 struct RecordingCheck {

@@ -1,7 +1,7 @@
 import Platform
 import RaftRecording
-import RaftSession
-import RaftTraces
+import Runs
+import Traces
 
 /// Reads traces from files and pipes. It can either wait for the end of the input or read only the data that is available so far.
 final class TraceInput {

@@ -2,7 +2,7 @@ import ArgumentParser
 import LatencyTables
 import Platform
 import Races
-import RaftSimulation
+import Simulation
 import Tables
 import TextFormats
 

@@ -1,6 +1,6 @@
+import Explanations
 import Races
-import RaftExplanation
-import RaftSimulation
+import Simulation
 
 /// Prints the results of `fastraft compare` as tables and charts, or as JSON.
 struct CompareReport {

@@ -1,11 +1,11 @@
 import ArgumentParser
+import Exports
+import Lessons
 import Presentation
-import RaftExport
-import RaftLessons
-import RaftSession
-import RaftSimulation
-import RaftTraces
+import Runs
+import Simulation
 import TerminalUI
+import Traces
 import UserFiles
 
 extension ScreenPart: ExpressibleByArgument {}

@@ -1,6 +1,6 @@
 import ArgumentParser
-import RaftLessons
-import RaftSession
+import Lessons
+import Runs
 import TextFormats
 
 /// `fastraft lesson FILE --grade`: replays hand-ins, and prints their marks.

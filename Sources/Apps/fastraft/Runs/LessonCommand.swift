@@ -1,10 +1,10 @@
 import ArgumentParser
+import Explanations
+import Exports
+import Lessons
 import Presentation
-import RaftExplanation
-import RaftExport
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import Tables
 import TerminalUI
 import TextFormats

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Presentation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// `fastraft share`: encodes a run as a one-line share token, or decodes one.
 struct ShareCommand: ParsableCommand {

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Platform
 import Presentation
-import RaftTranscripts
 import TerminalUI
+import Transcripts
 import UserFiles
 
 /// `fastraft transcript`: runs etcd/raft's data-driven tests against this core.

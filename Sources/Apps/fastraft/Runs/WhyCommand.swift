@@ -1,10 +1,10 @@
 import ArgumentParser
+import Explanations
+import Exports
+import Lessons
 import Presentation
-import RaftExplanation
-import RaftExport
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// `fastraft why`: explains why an event happened, or why something has not happened yet. The `w` and `W` keys do the same in the
 /// visualizer.

@@ -1,5 +1,5 @@
 import ArgumentParser
-import RaftSession
+import Runs
 import TextFormats
 import UserFiles
 

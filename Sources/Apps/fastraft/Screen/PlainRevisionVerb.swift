@@ -1,5 +1,5 @@
-import ClusterViewBuilder
-import RaftSession
+import Narration
+import Runs
 import TextFormats
 
 /// The commands of `--plain` that list a run's actions, change them and save the result.

@@ -1,11 +1,12 @@
 import ArgumentParser
 import ClusterView
 import ClusterViewBuilder
+import Explanations
+import Lessons
+import Narration
 import Presentation
-import RaftExplanation
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// `fastraft --plain`: events and explanations as lines of text, for screen readers, pipes and CI.

@@ -1,7 +1,7 @@
 import ArgumentParser
+import Lessons
 import Platform
 import Presentation
-import RaftLessons
 import UserFiles
 
 /// Options for presenting a scenario or a lesson.

@@ -1,8 +1,8 @@
 import ArgumentParser
+import Lessons
 import NcursesTerminal
 import Platform
 import Presentation
-import RaftLessons
 import RaftRecording
 import TerminalUI
 import UserFiles

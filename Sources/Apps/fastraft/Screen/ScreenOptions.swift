@@ -2,7 +2,7 @@ import ArgumentParser
 import LatencyTables
 import Races
 import Raft
-import RaftSimulation
+import Simulation
 import UserFiles
 
 /// The options that only `fastraft` without a subcommand accepts.

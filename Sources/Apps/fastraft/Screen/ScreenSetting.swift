@@ -1,6 +1,6 @@
 import Platform
 import Presentation
-import RaftSession
+import Runs
 import TerminalUI
 import UserFiles
 

@@ -1,10 +1,10 @@
 import ArgumentParser
+import Exploration
 import Presentation
 import Raft
-import RaftExplorer
-import RaftSearch
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
+import StateSearch
 
 /// The options of `fastraft explore` that involve clocks. By default the command searches a simplified model without clocks. With any of
 /// these options it searches the full simulation instead, as `fastraft onward` does.

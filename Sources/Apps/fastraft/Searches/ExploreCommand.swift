@@ -1,10 +1,10 @@
 import ArgumentParser
-import RaftExplorer
-import RaftSearch
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Exploration
+import Runs
+import Simulation
+import StateSearch
 import TextFormats
+import Trials
 
 /// `fastraft explore`: searches every schedule of a small cluster for a safety violation.
 struct Explore: ParsableCommand {

@@ -1,7 +1,7 @@
 import ArgumentParser
-import RaftExplorer
-import RaftSimulation
-import RaftVerification
+import Exploration
+import Simulation
+import Trials
 
 /// The options that bound a search.
 struct ExploreLimits: ParsableArguments {

@@ -1,9 +1,9 @@
+import Exploration
 import Platform
-import RaftExplorer
-import RaftSearch
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Runs
+import Simulation
+import StateSearch
+import Trials
 
 /// Reports the progress and the result of a search.
 struct ExploreProgress {

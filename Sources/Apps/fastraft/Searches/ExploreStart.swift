@@ -1,7 +1,7 @@
 import ArgumentParser
-import RaftExplorer
-import RaftSession
-import RaftSimulation
+import Exploration
+import Runs
+import Simulation
 
 /// The state from which a search starts: either the final state of a scenario, or the state in which the first node is the leader.
 struct ExploreStart {

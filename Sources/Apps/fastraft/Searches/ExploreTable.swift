@@ -1,8 +1,8 @@
 import ArgumentParser
-import RaftExplorer
-import RaftSearch
-import RaftSimulation
-import RaftVerification
+import Exploration
+import Simulation
+import StateSearch
+import Trials
 
 /// Prints the result of a search as a Markdown table row.
 struct ExploreTable {

@@ -1,7 +1,7 @@
 import ArgumentParser
+import Explanations
 import Presentation
-import RaftExplanation
-import RaftSession
+import Runs
 import TerminalUI
 import UserFiles
 

@@ -1,9 +1,9 @@
+import Exploration
 import Platform
-import RaftExplorer
-import RaftSearch
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Runs
+import Simulation
+import StateSearch
+import Trials
 
 /// Runs a search for each mutant, and prints a Markdown table.
 struct MutantTable {

@@ -1,8 +1,8 @@
 import ArgumentParser
-import RaftSearch
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Runs
+import Simulation
+import StateSearch
+import Trials
 
 /// `fastraft onward`: searches for a safety violation starting from an event of a scenario, as `:explore` does on the screen.
 struct OnwardCommand: ParsableCommand {

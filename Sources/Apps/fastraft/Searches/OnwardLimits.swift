@@ -1,6 +1,6 @@
 import ArgumentParser
-import RaftExplorer
-import RaftSearch
+import Exploration
+import StateSearch
 
 /// The options that bound a search from an event of a scenario.
 struct OnwardLimits: ParsableArguments {

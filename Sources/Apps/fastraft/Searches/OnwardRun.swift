@@ -1,8 +1,8 @@
 import ArgumentParser
-import RaftExplorer
-import RaftSearch
-import RaftSession
-import RaftSimulation
+import Exploration
+import Runs
+import Simulation
+import StateSearch
 
 /// Searches for a safety violation, starting from a simulated cluster's state. Prints the result and sets the exit status.
 struct OnwardRun {

@@ -1,5 +1,5 @@
 import ArgumentParser
-import RaftSimulation
+import Simulation
 
 /// A flag for each optional setting, `--tuned` and `--recommended`.
 struct OptionalSettingFlags<Listing: SettingListing>: ParsableArguments {

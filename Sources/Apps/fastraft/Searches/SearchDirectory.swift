@@ -1,5 +1,5 @@
+import Exploration
 import Platform
-import RaftExplorer
 
 /// The directory that the shards of a search share.
 struct SearchDirectory: SearchFiles {

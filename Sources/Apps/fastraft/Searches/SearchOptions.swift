@@ -1,8 +1,8 @@
 import ArgumentParser
+import Exploration
 import Platform
-import RaftExplorer
-import RaftSearch
-import RaftVerification
+import StateSearch
+import Trials
 
 /// The options that all searches share.
 struct SearchOptions: ParsableArguments {

@@ -1,7 +1,7 @@
 import Dispatch
+import Exploration
 import Platform
-import RaftExplorer
-import RaftSearch
+import StateSearch
 
 /// Runs this process's shards of a search, one per core.
 struct ShardedSearch<Counterexample: Sendable> {

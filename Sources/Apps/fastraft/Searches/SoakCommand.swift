@@ -1,12 +1,12 @@
 import ArgumentParser
 import Dispatch
+import Exploration
 import Platform
-import RaftExplorer
-import RaftSchedules
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import RandomSchedules
+import Runs
+import Simulation
 import TextFormats
+import Trials
 
 /// `fastraft soak`: runs seeded random schedules with faults and checks the safety properties.
 struct Soak: ParsableCommand {

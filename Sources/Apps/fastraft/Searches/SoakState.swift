@@ -1,8 +1,8 @@
 import Platform
-import RaftSchedules
-import RaftSimulation
-import RaftVerification
+import RandomSchedules
+import Simulation
 import Synchronization
+import Trials
 
 struct SoakTotals {
   let seedCount: Int

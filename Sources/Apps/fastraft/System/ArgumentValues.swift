@@ -1,6 +1,6 @@
 import ArgumentParser
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 extension ExpressibleByArgument where Self: RawRepresentable & CaseIterable, RawValue == String {

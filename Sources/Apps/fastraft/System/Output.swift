@@ -1,5 +1,5 @@
 import Platform
-import RaftSession
+import Runs
 import TerminalUI
 
 /// Writes all output other than the full-screen UI. Control characters are sanitized, so that user-supplied text can't send commands to the

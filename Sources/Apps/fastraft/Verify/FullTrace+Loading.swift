@@ -1,8 +1,8 @@
 import Platform
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Runs
+import Simulation
 import TextFormats
+import Trials
 
 extension FullStateTrace {
   /// Loads a trace file, or runs a scenario and traces it.

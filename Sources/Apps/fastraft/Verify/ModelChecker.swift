@@ -1,5 +1,5 @@
 import Platform
-import RaftVerification
+import Trials
 
 /// Runs TLC to validate traces against the specification.
 struct ModelChecker {

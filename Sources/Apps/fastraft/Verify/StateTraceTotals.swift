@@ -1,7 +1,7 @@
-import RaftSimulation
-import RaftVerification
+import Simulation
 import TerminalUI
 import TextFormats
+import Trials
 
 /// Counts TLC's verdicts.
 struct StateTraceTotals {

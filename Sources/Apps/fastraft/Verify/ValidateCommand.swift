@@ -1,8 +1,8 @@
 import ArgumentParser
-import RaftSchedules
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import RandomSchedules
+import Runs
+import Simulation
+import Trials
 
 /// `fastraft validate`: validates traces against the TLA+ specification.
 struct ValidateCommand: ParsableCommand {

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Platform
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import TextFormats
 

@@ -1,4 +1,5 @@
 import Raft
+import TextFormats
 
 /// Checks that each node applies only committed entries, once each and in order.
 struct ApplyOrderCheck {

@@ -1,3 +1,5 @@
+import TextFormats
+
 /// The entries that a trace shows to be committed. The initializer also checks that a committed entry never changes.
 struct Commits: Sendable {
   struct Commit: Sendable {

@@ -1,10 +1,10 @@
 import Raft
 
 /// A check that could not run.
-public struct SkippedCheck: Hashable, Sendable {
-  public let rule: TraceRule
+package struct SkippedCheck: Hashable, Sendable {
+  package let rule: TraceRule
   /// A message that names the events missing from the trace, or says why the check does not apply.
-  public let reason: String
+  package let reason: String
 }
 
 extension Replay {

@@ -1,6 +1,6 @@
 /// A step that violates a rule, or may violate one.
-public struct Finding: Hashable, Sendable {
-  public enum Certainty: String, Hashable, Sendable {
+package struct Finding: Hashable, Sendable {
+  package enum Certainty: String, Hashable, Sendable {
     case violation
     /// The step departs from Raft but did no harm in this run, or the trace lacks what is needed to be sure.
     case warning
@@ -10,15 +10,15 @@ public struct Finding: Hashable, Sendable {
     case hint
   }
 
-  public let rule: TraceRule
-  public let certainty: Certainty
+  package let rule: TraceRule
+  package let certainty: Certainty
   /// The 1-based number of the offending event in the run.
-  public let step: Int
+  package let step: Int
   /// A sentence that describes what the node did wrong.
-  public let text: String
+  package let text: String
   let node: Node?
   /// The log index that the finding concerns, if any.
-  public let index: Int?
+  package let index: Int?
 }
 
 /// Collects findings, keeping only the earliest for each combination of rule and certainty. Later findings are usually consequences of the

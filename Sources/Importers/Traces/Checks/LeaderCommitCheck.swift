@@ -1,4 +1,5 @@
 import Raft
+import TextFormats
 
 /// Checks that a leader commits an entry only if the entry is from the leader's own term and is stored on a majority of nodes. A
 /// follower that commits before its leader needs that majority too.

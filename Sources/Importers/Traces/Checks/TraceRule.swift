@@ -2,7 +2,7 @@
 ///
 /// The rules from Figure 2 of the Raft paper come before the safety properties, so that a cause is reported before its symptom. The
 /// subjects of hints come last.
-public enum TraceRule: String, CaseIterable, Sendable {
+package enum TraceRule: String, CaseIterable, Sendable {
   case durableVote = "durable-vote"
   case upToDateVote = "up-to-date-vote"
   case truncateOnConflict = "truncate-on-conflict"
@@ -56,10 +56,10 @@ public enum TraceRule: String, CaseIterable, Sendable {
   }
 
   /// A statement of the rule, followed by a reference to the Raft paper.
-  public var statement: String { "\(text.allows) (\(text.source))" }
+  package var statement: String { "\(text.allows) (\(text.source))" }
 
   /// The name of the built-in lesson that teaches the rule.
-  public var lesson: String { text.lesson }
+  package var lesson: String { text.lesson }
 
   private var text: (allows: String, source: String, lesson: String) {
     switch self {

@@ -1,4 +1,5 @@
 import ClusterView
+import HistoryChecker
 
 /// The client operations of a run, and whether they are linearizable.
 struct ClientCalls: Sendable {

@@ -2,19 +2,19 @@ import Raft
 import TextFormats
 
 /// Reads the events of one or more files, incrementally. It performs no I/O.
-public struct TraceReader: Sendable {
+package struct TraceReader: Sendable {
   private static let marker: [UInt8] = Array("@raft".utf8)
   private static let problemCountMax: Int = 20
 
   /// Error messages for the first few damaged lines, each formatted as `file:line: cause`.
-  public private(set) var problems: [String] = []
-  public private(set) var damagedCount: Int = 0
+  package private(set) var problems: [String] = []
+  package private(set) var damagedCount: Int = 0
   /// The number of valid events, not counting notes and resets.
-  public private(set) var eventCount: Int = 0
+  package private(set) var eventCount: Int = 0
   /// For each file that ends in the middle of an event, the location of its last line as `file:line`.
-  public private(set) var cutOffLines: [String] = []
+  package private(set) var cutOffLines: [String] = []
   /// A warning for each kind of event that is not part of the format, and for a marker without an event. Such lines are kept as notes.
-  public private(set) var unknownEvents: [String] = []
+  package private(set) var unknownEvents: [String] = []
   /// For each unknown kind of event, the known one that it resembles.
   private var similarNames: [Symbol: EventDecoder.Name?] = [:]
   private(set) var source: ParsedTrace
@@ -31,7 +31,7 @@ public struct TraceReader: Sendable {
   private var isUnterminated: Bool = false
 
   /// Creates a reader for files with the given names, which are only used in messages.
-  public init(files: [String]) {
+  package init(files: [String]) {
     source = ParsedTrace(files: files)
     splitters = files.map { _ in LineSplitter() }
     records = files.map { _ in OutputRecords() }
@@ -40,7 +40,7 @@ public struct TraceReader: Sendable {
   /// Reads the next bytes of a file.
   ///
   /// - Throws: If the input exceeds a limit, or is compressed.
-  public mutating func read(_ bytes: [UInt8], file: Int = 0) throws(TraceError) {
+  package mutating func read(_ bytes: [UInt8], file: Int = 0) throws(TraceError) {
     byteCount += bytes.count
     guard byteCount <= TraceLimits.totalBytes else { throw tooLarge("\(TraceLimits.totalBytes >> 20) MiB", file: file) }
     var splitter = LineSplitter()
@@ -52,7 +52,7 @@ public struct TraceReader: Sendable {
   }
 
   /// Reads a file's last line if it has no line break. Call it once, when no more bytes can arrive.
-  public mutating func finish(file: Int = 0) {
+  package mutating func finish(file: Int = 0) {
     let rest: [UInt8] = splitters[file].pending
     let number: Int = splitters[file].number
     splitters[file] = LineSplitter()

@@ -1,3 +1,5 @@
+import TextFormats
+
 /// A node, identified by its index in the run's list of nodes.
 typealias Node = Int8
 
@@ -192,19 +194,5 @@ struct NodeHistory: Sendable {
       other += direction
     }
     return nil
-  }
-}
-
-extension RandomAccessCollection where Index == Int {
-  /// Returns the index of the first element that satisfies `isAfter`, using binary search. All elements that satisfy the predicate must
-  /// come after all those that don't.
-  func partitionPoint(where isAfter: (Element) -> Bool) -> Int {
-    var low: Int = startIndex
-    var high: Int = endIndex
-    while low < high {
-      let middle: Int = (low + high) / 2
-      if isAfter(self[middle]) { high = middle } else { low = middle + 1 }
-    }
-    return low
   }
 }

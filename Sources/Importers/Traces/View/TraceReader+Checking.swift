@@ -1,17 +1,17 @@
 extension TraceReader {
   /// The names of the first few files.
-  public var title: String {
+  package var title: String {
     source.files.prefix(3).joined(separator: " ") + (source.files.count > 3 ? " and \(source.files.count - 3) more" : "")
   }
 
   /// The error for input that has ended without a run.
-  public var noEvents: TraceError {
+  package var noEvents: TraceError {
     TraceError(
       "\(title): is not a node recording, and has no trace events; expected lines such as @raft {\"node\": 1, \"event\": \"crash\"}")
   }
 
   /// Whether the beginning of a file has a trace event, valid or not, or is compressed, as only traces usually are.
-  public static func isTrace(_ bytes: [UInt8]) -> Bool {
+  package static func isTrace(_ bytes: [UInt8]) -> Bool {
     var reader = TraceReader(files: [""])
     do throws(TraceError) { try reader.read(Array(bytes.prefix(TraceLimits.lineBytes))) } catch { return true }
     reader.finish()
@@ -23,7 +23,7 @@ extension TraceReader {
   /// - Parameter isComplete: Whether the input has ended. If so, an unterminated last line is read too.
   /// - Returns: The runs, which may be none, and the reader's warnings.
   /// - Throws: If the trace is unusable.
-  public func checked(isComplete: Bool) throws(TraceError) -> (runs: [TraceRun], warnings: [String]) {
+  package func checked(isComplete: Bool) throws(TraceError) -> (runs: [TraceRun], warnings: [String]) {
     var reader: TraceReader = self
     if isComplete { for file in source.files.indices { reader.finish(file: file) } }
     if let problem = reader.encodingProblem ?? reader.mistakes.numbering { throw TraceError(problem) }

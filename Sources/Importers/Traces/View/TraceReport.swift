@@ -1,14 +1,14 @@
 import TextFormats
 
 /// What `fastraft open --check` prints for a trace.
-public struct TraceReport {
+package struct TraceReport {
   private let runs: [TraceRun]
 
-  public init(_ runs: [TraceRun]) { self.runs = runs }
+  package init(_ runs: [TraceRun]) { self.runs = runs }
 
-  public var hasViolation: Bool { runs.contains { $0.firstViolation != nil } }
+  package var hasViolation: Bool { runs.contains { $0.firstViolation != nil } }
 
-  public var lines: [String] {
+  package var lines: [String] {
     guard runs.count > 1 else { return runs.flatMap { Self.lines(of: $0) } }
     var lines: [String] = []
     var coverage: [String] = []
@@ -27,7 +27,7 @@ public struct TraceReport {
   /// Returns the report for one run.
   ///
   /// - Parameter step: The number of an event whose violations are listed first, even before the main finding.
-  public static func lines(of run: TraceRun, leadingWith step: Int? = nil) -> [String] {
+  package static func lines(of run: TraceRun, leadingWith step: Int? = nil) -> [String] {
     let current: [Finding] = run.findings.filter { $0.step == step && $0.certainty == .violation && $0 != run.mainFinding }
     let isLater: Bool = step != run.mainFinding?.step
     return (isLater ? current.flatMap { details(of: $0, in: run) + [""] } : []) + [summary(of: run)] + findingLines(of: run)
@@ -75,7 +75,7 @@ public struct TraceReport {
     return oneLine("\(file):\(line): \(finding.rule.rawValue): \(finding.text)")
   }
 
-  public static func details(of finding: Finding, in run: TraceRun) -> [String] {
+  package static func details(of finding: Finding, in run: TraceRun) -> [String] {
     [
       headline(of: finding, in: run), "  Line:   " + oneLine(run.sourceText(of: finding.step)), "  Rule:   " + finding.rule.statement,
       "  Lesson: fastraft lesson " + finding.rule.lesson,
@@ -95,7 +95,7 @@ public struct TraceReport {
   }
 
   /// Returns the report as JSON. `problems` holds the error messages for damaged lines.
-  public func json(problems: [String]) -> String {
+  package func json(problems: [String]) -> String {
     JSONText.object([
       ("ok", "\(!hasViolation)"), ("runs", JSONText.array(runs.map(Self.json))),
       ("problems", JSONText.array(problems.map(JSONText.string))),

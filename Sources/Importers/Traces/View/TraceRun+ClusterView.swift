@@ -12,7 +12,7 @@ extension TraceRun {
   /// - Parameters:
   ///   - indexes: The log indexes to include.
   ///   - first: The first event whose messages are included. By default, only recent messages are.
-  public func view(at step: Int, indexes: ClosedRange<LogIndex>, messagesFrom first: Int? = nil) -> ClusterView {
+  package func view(at step: Int, indexes: ClosedRange<LogIndex>, messagesFrom first: Int? = nil) -> ClusterView {
     var view: ClusterView = logView(at: step, indexes: indexes)
     let messages: [MessageView] = messageViews(at: step, from: first)
     let start: Int = first ?? messages.first?.sentIn ?? 1
@@ -33,7 +33,7 @@ extension TraceRun {
   }
 
   /// Returns a view of the nodes and their logs after event number `step`, without messages and votes.
-  public func logView(at step: Int, indexes: ClosedRange<LogIndex>) -> ClusterView {
+  package func logView(at step: Int, indexes: ClosedRange<LogIndex>) -> ClusterView {
     let states: [NodeState] = states(at: step)
     let names: [String] = nodeNames
     let range: ClosedRange<Int> = Int(indexes.lowerBound)...Int(indexes.upperBound)
@@ -71,7 +71,7 @@ extension TraceRun {
   }
 
   /// The highest index at which a node is known to have an entry.
-  public func lastIndex(at step: Int) -> LogIndex {
+  package func lastIndex(at step: Int) -> LogIndex {
     let last: Int = states(at: step).map { max($0.log.tip.map(replay.logs.index) ?? 0, $0.commit ?? 0, $0.applied ?? 0) }.max() ?? 0
     guard replay.isFast else { return LogIndex(last) }
     let top: Int? = (last + 1...last + Self.slotWindow).last { index in
@@ -81,7 +81,7 @@ extension TraceRun {
   }
 
   /// Returns the log indexes whose display may change at event number `step`, or nil if none does.
-  public func changedIndexes(at step: Int) -> ClosedRange<LogIndex>? {
+  package func changedIndexes(at step: Int) -> ClosedRange<LogIndex>? {
     let last: LogIndex = lastIndex(at: step)
     let previous: LogIndex = lastIndex(at: step - 1)
     var starts: [Int] = findings.filter { $0.step == step || $0.step == step - 1 }.compactMap { $0.index }

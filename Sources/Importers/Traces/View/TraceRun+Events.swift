@@ -1,27 +1,28 @@
 import ClusterView
 import Raft
+import TextFormats
 
 /// The description of one event.
-public struct TraceEventLine: Hashable, Sendable {
-  public var step: Int
-  public var node: NodeID?
+package struct TraceEventLine: Hashable, Sendable {
+  package var step: Int
+  package var node: NodeID?
   /// What happened, without the node's name.
-  public var text: String
-  public var tone: Headline.Tone
+  package var text: String
+  package var tone: Headline.Tone
 }
 
 extension TraceRun {
   static func id(_ node: Node) -> NodeID { NodeID(node + 1) }
 
   /// The nodes' names in ID order, abbreviated in a way that keeps them distinct.
-  public var nodeNames: [String] {
+  package var nodeNames: [String] {
     let names: [String] = replay.nodes.map { $0.name.isEmpty ? "\"\"" : TraceReport.oneLine($0.name) }
     let labels = ValueLabels(names, length: 12)
     return names.map { labels[$0] }
   }
 
   /// The time of an event in microseconds, if the file has one.
-  public func time(of step: Int) -> Int64? { replay.events[step - 1].time }
+  package func time(of step: Int) -> Int64? { replay.events[step - 1].time }
 
   /// Returns the node that reported an event and the event's index in that node's history, or nil if it belongs to no node's history.
   func nodeLine(of step: Int) -> (node: Node, line: Int)? {
@@ -30,7 +31,7 @@ extension TraceRun {
     return replay[node].lines[line].position == step - 1 ? (node, line) : nil
   }
 
-  public func line(of step: Int) -> TraceEventLine {
+  package func line(of step: Int) -> TraceEventLine {
     let event: ParsedEvent = replay.events[step - 1]
     var (text, tone): (String, Headline.Tone) = words(for: event, step: step)
     switch event.body {
@@ -140,7 +141,7 @@ extension TraceRun {
   }
 
   /// Returns a one-line summary of an event: the rule that it breaks, if any, or else what it did.
-  public func headline(at step: Int) -> Headline {
+  package func headline(at step: Int) -> Headline {
     guard step > 0 else { return Headline(.neutral, "This is the start of the run.") }
     let own: [Finding] = findings.filter { $0.step == step }
     if step == failureStep, let failure {
@@ -179,7 +180,7 @@ extension TraceRun {
     return notes.sorted { $0.event < $1.event }
   }
 
-  public func timeline(at step: Int, resolution: Int) -> TimelineView {
+  package func timeline(at step: Int, resolution: Int) -> TimelineView {
     let kinds: [SequenceNote.Kind: TimelineView.Kind] = [.violation: .violation, .elected: .election, .crash: .fault, .restart: .heal]
     let marks: [TimelineView.Marker] = milestones.map { TimelineView.Marker(event: $0.event, kind: kinds[$0.kind] ?? .classicCommit) }
     let names: [String] = nodeNames
@@ -193,7 +194,7 @@ extension TraceRun {
   }
 
   /// An event's source line, description and headline.
-  public func searchableTexts(at step: Int) -> [String] {
+  package func searchableTexts(at step: Int) -> [String] {
     let source = String(decoding: replay.events.source.text(of: replay.events[step - 1].line), as: UTF8.self)
     let subject = nodeLine(of: step).map { replay.name($0.node) + " " } ?? ""
     let headline = headline(at: step)

@@ -2,10 +2,10 @@ import Raft
 
 extension TraceRun {
   /// Whether the test that printed the run failed.
-  public var hasFailed: Bool { replay.events.result.failure != nil }
+  package var hasFailed: Bool { replay.events.result.failure != nil }
 
   /// The line that says why the test failed.
-  public var failure: (file: String, line: Int, text: String)? {
+  package var failure: (file: String, line: Int, text: String)? {
     guard let index = replay.events.result.failure else { return nil }
     let source: ParsedTrace = replay.events.source
     let line: SourceLine = source.events[Int(index)].line
@@ -27,16 +27,16 @@ extension TraceRun {
   }
 
   /// The event that most needs attention.
-  public var openingStep: Int {
+  package var openingStep: Int {
     if firstViolation == nil, let failureStep { return failureStep }
     return mainFinding?.step ?? stepCount
   }
 
   /// Whether the headline of an event states a finding or the test's failure.
-  public func hasVerdict(at step: Int) -> Bool { step == failureStep || findings.contains { $0.step == step } }
+  package func hasVerdict(at step: Int) -> Bool { step == failureStep || findings.contains { $0.step == step } }
 
   /// The rule to name as violated after an event: that of the main finding once it has occurred, and before that the first.
-  public func violatedRule(at step: Int) -> TraceRule? {
+  package func violatedRule(at step: Int) -> TraceRule? {
     if let main = mainFinding, main.certainty == .violation, main.step <= step { return main.rule }
     return firstViolation.flatMap { $0.step <= step ? $0.rule : nil }
   }
@@ -45,7 +45,7 @@ extension TraceRun {
   var trouble: String { hasFailed ? "the test's failure" : "the first violation" }
 
   /// A sentence that says why the run opens at ``openingStep``, unless that is simply its end.
-  public var openingNotice: String? {
+  package var openingNotice: String? {
     if firstViolation != nil {
       return mainFinding == firstViolation ? "This is the first step that violates a rule." : "This is the likely cause of \(trouble)."
     }
@@ -54,7 +54,7 @@ extension TraceRun {
   }
 
   /// The run that most needs attention, or nil if all is well.
-  public static func firstTroubled(in runs: [TraceRun]) -> Int? {
+  package static func firstTroubled(in runs: [TraceRun]) -> Int? {
     runs.firstIndex { $0.firstViolation != nil && $0.hasFailed } ?? runs.firstIndex { $0.hasFailed }
       ?? runs.firstIndex { $0.firstViolation != nil } ?? runs.firstIndex { $0.firstHint != nil }
   }

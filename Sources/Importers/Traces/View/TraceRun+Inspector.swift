@@ -3,7 +3,7 @@ import Raft
 
 extension TraceRun {
   /// Returns the inspector pane's contents: every field in the trace for the current event, the selected node and the selected message.
-  public func inspector(at step: Int, node: NodeID?, message: Int?) -> InspectorView {
+  package func inspector(at step: Int, node: NodeID?, message: Int?) -> InspectorView {
     var sections: [InspectorView.Section] = []
     if step > 0 { sections.append(section("Event \(step)", step: step)) }
     if let node { sections += fields(of: node, after: step) }

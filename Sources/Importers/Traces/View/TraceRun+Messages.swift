@@ -1,18 +1,19 @@
 import ClusterView
 import Raft
+import TextFormats
 
 extension TraceRun {
   private static let recentMessageCount: Int = 160
 
   /// The number of the message that an event sends or receives, if it is known.
-  public func messageNumber(of step: Int) -> Int? {
+  package func messageNumber(of step: Int) -> Int? {
     guard step > 0, replay.messages.ambiguousReceives[Int32(step - 1)] == nil, let message = replay.messages.message(at: Int32(step - 1))
     else { return nil }
     return replay.messages.messages.partitionPoint { $0.position > message.position }
   }
 
   /// Returns the number of the event that sends a message.
-  public func step(ofMessage number: Int) -> Int { Int(replay.messages.messages[number - 1].position) + 1 }
+  package func step(ofMessage number: Int) -> Int { Int(replay.messages.messages[number - 1].position) + 1 }
 
   /// Returns views of the messages sent from step `first` through `step`. If `first` is nil, returns only the most recent messages, plus
   /// the message that ``currentMessage(at:)`` returns. Messages are numbered from 1 in the order in which they were sent.
@@ -57,7 +58,7 @@ extension TraceRun {
 
   /// Returns the message that the event at `step` sends or receives. For any other kind of event, returns the last message that the event's
   /// node received.
-  public func currentMessage(at step: Int) -> Int? {
+  package func currentMessage(at step: Int) -> Int? {
     guard step > 0, let (node, line) = nodeLine(of: step) else { return nil }
     let isMessage: Bool = replay[node].lines[line].kind == .receive || replay[node].lines[line].kind == .send
     let receive: Int? = isMessage ? nil : replay[node].nearest(.receive, from: line, direction: -1)

@@ -2,19 +2,19 @@ import ClusterView
 import Raft
 
 /// One run of a cluster read from a trace, with the results of checking it. Events are numbered from 1, and 0 is the initial state.
-public struct TraceRun: Sendable {
+package struct TraceRun: Sendable {
   let replay: Replay
   let elections: Elections
   let commits: Commits
   private let calls: ClientCalls
   /// The earliest finding for each rule and the main finding, in the order in which they occur in the run.
-  public let findings: [Finding]
+  package let findings: [Finding]
   /// The finding that best explains the test's failure or, without one, the first violation or the stall.
-  public let mainFinding: Finding?
+  package let mainFinding: Finding?
   /// The run's elections, crashes, restarts, new commits and violations, in order. Their descriptions omit the node's name.
-  public let milestones: [SequenceNote]
+  package let milestones: [SequenceNote]
   /// What happened after the last commit, as sentences. Empty unless the test failed or the run has a hint.
-  public let stallSummary: [String]
+  package let stallSummary: [String]
   /// A mistake in the printing that makes the verdict worthless, as `file:line: cause`.
   let misreading: String?
 
@@ -38,31 +38,31 @@ public struct TraceRun: Sendable {
   }
 
   /// The name of the test, if the file has one.
-  public var title: String? { replay.events.title.map { Replay.shortened($0) } }
-  public var stepCount: Int { replay.events.count }
-  public var nodeCount: Int { replay.nodes.count }
+  package var title: String? { replay.events.title.map { Replay.shortened($0) } }
+  package var stepCount: Int { replay.events.count }
+  package var nodeCount: Int { replay.nodes.count }
 
   /// The earliest finding that is a definite rule violation.
-  public var firstViolation: Finding? { findings.first { $0.certainty == .violation } }
+  package var firstViolation: Finding? { findings.first { $0.certainty == .violation } }
 
-  public var skippedChecks: [SkippedCheck] {
+  package var skippedChecks: [SkippedCheck] {
     let skipped: [SkippedCheck] = replay.skippedChecks + (calls.skipReason.map { [SkippedCheck(rule: .linearizable, reason: $0)] } ?? [])
     return skipped.filter { check in !findings.contains { $0.rule == check.rule && $0.certainty == .violation } }
   }
 
   /// The file and the line of an event.
-  public func location(of step: Int) -> (file: String, line: Int) {
+  package func location(of step: Int) -> (file: String, line: Int) {
     let line: SourceLine = replay.events[step - 1].line
     return (replay.events.source.files[Int(line.file)], Int(line.number))
   }
 
   /// An event's line as it is in the file, shortened if it is long.
-  public func sourceText(of step: Int, length: Int = 400) -> String {
+  package func sourceText(of step: Int, length: Int = 400) -> String {
     let bytes: ArraySlice<UInt8> = replay.events.source.text(of: replay.events[step - 1].line).drop { $0 == 0x20 || $0 == 0x09 }
     return Replay.shortened(String(decoding: bytes.prefix(4 * length + 4), as: UTF8.self), to: length)
   }
 
-  public var clientHistory: ClientHistoryView {
+  package var clientHistory: ClientHistoryView {
     var view: ClientHistoryView = calls.view(replay)
     let names: [String] = nodeNames
     for var mark in milestones where mark.kind == .crash || mark.kind == .restart || mark.kind == .elected {
@@ -78,7 +78,7 @@ extension TraceReader {
   ///
   /// - Parameter isComplete: False if more lines may arrive, in which case the last run may end in the middle of a step.
   /// - Throws: If a run has too many nodes.
-  public func runs(isComplete: Bool = true) throws(TraceError) -> [TraceRun] {
+  package func runs(isComplete: Bool = true) throws(TraceError) -> [TraceRun] {
     let all: [RunEvents] = RunEvents.runs(in: source)
     var runs: [TraceRun] = []
     for events in all { runs.append(try TraceRun(events, isComplete: isComplete || runs.count < all.count - 1)) }
@@ -86,7 +86,7 @@ extension TraceReader {
   }
 
   /// Reads and checks a trace that is already in memory.
-  public static func runs(in text: String, file: String = "trace") throws(TraceError) -> [TraceRun] {
+  package static func runs(in text: String, file: String = "trace") throws(TraceError) -> [TraceRun] {
     var reader = TraceReader(files: [file])
     try reader.read(Array(text.utf8))
     reader.finish()

@@ -1,7 +1,7 @@
 import ClusterViewBuilder
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Explanations
+import Runs
+import Simulation
 
 /// The messages and times of a diagram's events. Reading them replays the run, so it can be done in pieces.
 struct DiagramEvents: Sendable {

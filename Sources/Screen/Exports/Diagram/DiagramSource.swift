@@ -1,9 +1,9 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// The rows of the terminal's sequence diagram for a range of events, with the time of each event.
 package struct DiagramSource {

@@ -1,7 +1,7 @@
 import ClusterView
 
 /// A semantic colour. The raw value is its name in the built-in themes and in the pages' style sheet.
-public enum SemanticColor: String, Hashable, Sendable, CaseIterable {
+package enum SemanticColor: String, Hashable, Sendable, CaseIterable {
   case text, quiet, frame, leader, conflict, election, committed, rival
   case rival2 = "rival-2"
   case selfApproved = "self"

@@ -3,15 +3,15 @@ import TextFormats
 /// Maps simulated time to a vertical position in pixels.
 ///
 /// The scale is uniform except at breaks, which shorten a long pause or make room for a burst of labels.
-public struct TimeAxis: Hashable, Sendable {
-  public struct Point: Hashable, Sendable {
+package struct TimeAxis: Hashable, Sendable {
+  package struct Point: Hashable, Sendable {
     /// The simulated time, in microseconds.
-    public var time: UInt64
-    public var y: Int
+    package var time: UInt64
+    package var y: Int
     /// Whether the axis has a break before this point. If so, the distance from the previous point is not to scale.
-    public var followsBreak: Bool = false
+    package var followsBreak: Bool = false
     /// The time, formatted in milliseconds. Nil if there is no room for a label because the previous labelled point is too close.
-    public var label: String?
+    package var label: String?
   }
 
   /// The vertical distance, in pixels, that represents a typical message latency.
@@ -23,8 +23,8 @@ public struct TimeAxis: Hashable, Sendable {
   private static let driftMax: Int = 102
 
   /// The points on the axis, in ascending order of time.
-  public private(set) var points: [Point] = []
-  public private(set) var height: Int = 0
+  package private(set) var points: [Point] = []
+  package private(set) var height: Int = 0
   private var positions: [UInt64: Int] = [:]
 
   /// - Parameters:

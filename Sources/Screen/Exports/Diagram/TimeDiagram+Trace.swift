@@ -1,10 +1,10 @@
 import ClusterView
-import RaftSession
-import RaftTraces
+import Runs
+import Traces
 
 extension TimeDiagram {
   /// Lays out the messages in a trace from another Raft implementation. Returns nil if the trace has no usable timestamps.
-  public init?(_ run: TraceRun, from first: Int, to last: Int) {
+  package init?(_ run: TraceRun, from first: Int, to last: Int) {
     guard first <= last, let times = run.elapsedTimes(of: first..<last + 1) else { return nil }
     self.init(run, from: first, to: last, times: times)
   }

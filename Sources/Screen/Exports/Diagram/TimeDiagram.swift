@@ -1,90 +1,90 @@
 import ClusterView
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// The pixel layout of a message diagram with a proportional time axis that runs downwards. The SVG and HTML exports share it.
-public struct TimeDiagram: Hashable, Sendable {
-  public struct Lane: Hashable, Sendable {
-    public var name: String
-    public var x: Int
+package struct TimeDiagram: Hashable, Sendable {
+  package struct Lane: Hashable, Sendable {
+    package var name: String
+    package var x: Int
     /// Whether the node is a leader after the last event.
-    public var isLeader: Bool
+    package var isLeader: Bool
   }
 
   /// The arrow for one message. If the message never arrives, the arrow stops short of the receiver.
-  public struct Arrow: Hashable, Sendable {
-    public var x1: Int
-    public var y1: Int
-    public var x2: Int
-    public var y2: Int
-    public var ink: SemanticColor
-    public var status: MessageView.Status
-    public var sentIn: Int
-    public var endedIn: Int?
+  package struct Arrow: Hashable, Sendable {
+    package var x1: Int
+    package var y1: Int
+    package var x2: Int
+    package var y2: Int
+    package var ink: SemanticColor
+    package var status: MessageView.Status
+    package var sentIn: Int
+    package var endedIn: Int?
   }
 
   /// A short text drawn on one arrow of a broadcast or a set of replies.
-  public struct Caption: Hashable, Sendable {
-    public var x: Int
-    public var y: Int
-    public var text: String
-    public var ink: SemanticColor
-    public var event: Int
+  package struct Caption: Hashable, Sendable {
+    package var x: Int
+    package var y: Int
+    package var text: String
+    package var ink: SemanticColor
+    package var event: Int
   }
 
   /// The text that describes a note or a group of messages. It is drawn to the right of the nodes' vertical lines.
-  public struct Label: Hashable, Sendable {
+  package struct Label: Hashable, Sendable {
     /// The vertical position that corresponds to the label's time. The text itself is drawn at `textY`, which is further down if earlier
     /// labels are in the way.
-    public var y: Int
-    public var textY: Int
-    public var ink: SemanticColor
-    public var text: String
-    public var event: Int
+    package var y: Int
+    package var textY: Int
+    package var ink: SemanticColor
+    package var text: String
+    package var event: Int
     /// For a group of messages, a label such as `delay 2`. The number counts the message delays (network hops) since the client request or
     /// timeout that started the exchange.
-    public var delay: String = ""
+    package var delay: String = ""
     /// For a group of messages, the senders and receivers.
-    public var route: String = ""
+    package var route: String = ""
     /// For a group of messages, the message kind.
-    public var kind: String = ""
+    package var kind: String = ""
     /// For a group of messages, the number of the event in which the group's last message was sent.
-    public var lastEvent: Int = 0
+    package var lastEvent: Int = 0
     /// The symbol for a note about a node. It is drawn on that node's vertical line, at `markX`.
-    public var mark: String = ""
-    public var markX: Int = 0
+    package var mark: String = ""
+    package var markX: Int = 0
   }
 
   /// A section of a node's vertical line during which the node is down or has not joined yet.
-  public struct Outage: Hashable, Sendable {
-    public var x: Int
-    public var y1: Int
-    public var y2: Int
+  package struct Outage: Hashable, Sendable {
+    package var x: Int
+    package var y1: Int
+    package var y2: Int
   }
 
   /// The width of the left margin that holds the time labels, in pixels.
-  public static let gutter: Int = 76
+  package static let gutter: Int = 76
   private static let laneWidth: Int = 66
   /// The width of one character in the labels' font, in pixels.
   private static let characterWidth: Double = 7.3
 
-  public let axis: TimeAxis
-  public let lanes: [Lane]
-  public private(set) var arrows: [Arrow] = []
-  public private(set) var captions: [Caption] = []
-  public private(set) var labels: [Label] = []
-  public private(set) var outages: [Outage] = []
+  package let axis: TimeAxis
+  package let lanes: [Lane]
+  package private(set) var arrows: [Arrow] = []
+  package private(set) var captions: [Caption] = []
+  package private(set) var labels: [Label] = []
+  package private(set) var outages: [Outage] = []
 
-  public var labelX: Int { (lanes.last?.x ?? Self.gutter) + 44 }
+  package var labelX: Int { (lanes.last?.x ?? Self.gutter) + 44 }
 
-  public var width: Int {
+  package var width: Int {
     let lengths: [Int] = labels.map { [$0.delay, $0.route, $0.text, $0.kind].joined(separator: " ").count }
     return labelX + Int(Double(max(lengths.max() ?? 0, 40)) * Self.characterWidth) + 8
   }
 
   /// Lays out the messages that were sent from event `first` up to the cursor.
-  public init(_ run: Run, from first: Int, names: MessageNames) {
+  package init(_ run: Run, from first: Int, names: MessageNames) {
     let source = DiagramSource(run, from: first)
     self.init(source, axis: Self.axis(for: [source], origin: 0), names: names)
   }

@@ -1,27 +1,27 @@
 /// The contents of an exported file.
-public struct ExportedText: Hashable, Sendable {
+package struct ExportedText: Hashable, Sendable {
   /// Describes an export that reached its format's limit before the last event.
-  public struct Truncation: Hashable, Sendable {
-    public var lastWritten: Int
-    public var lastWanted: Int
-    public var limit: String
+  package struct Truncation: Hashable, Sendable {
+    package var lastWritten: Int
+    package var lastWanted: Int
+    package var limit: String
 
-    public init(lastWritten: Int, lastWanted: Int, limit: String) {
+    package init(lastWritten: Int, lastWanted: Int, limit: String) {
       self.lastWritten = lastWritten
       self.lastWanted = lastWanted
       self.limit = limit
     }
 
-    public var warning: String {
+    package var warning: String {
       "stopped after event \(lastWritten) of \(lastWanted), at the limit of \(limit); "
         + "use fastraft export with --first-event and --to for the rest"
     }
   }
 
-  public var text: String
-  public var truncation: Truncation?
+  package var text: String
+  package var truncation: Truncation?
 
-  public init(_ text: String, truncation: Truncation? = nil) {
+  package init(_ text: String, truncation: Truncation? = nil) {
     self.text = text
     self.truncation = truncation
   }

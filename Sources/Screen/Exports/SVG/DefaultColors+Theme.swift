@@ -2,5 +2,5 @@ import TerminalUI
 
 extension SVGExport.DefaultColors {
   /// Returns the terminal colours that a theme assumes: a light background for the light theme, and a dark one for all others.
-  public static func matching(_ theme: Theme) -> SVGExport.DefaultColors { theme.name == "light" ? .light : .dark }
+  package static func matching(_ theme: Theme) -> SVGExport.DefaultColors { theme.name == "light" ? .light : .dark }
 }

@@ -2,24 +2,24 @@ import TerminalUI
 import TextFormats
 
 /// Exports screen contents as SVG 1.1.
-public enum SVGExport {
+package enum SVGExport {
   /// The text and background colours to use where a theme relies on the terminal's defaults.
-  public struct DefaultColors: Hashable, Sendable {
-    public var foreground: RGB
-    public var background: RGB
+  package struct DefaultColors: Hashable, Sendable {
+    package var foreground: RGB
+    package var background: RGB
 
-    public init(foreground: RGB, background: RGB) {
+    package init(foreground: RGB, background: RGB) {
       self.foreground = foreground
       self.background = background
     }
 
-    public static let dark: DefaultColors = DefaultColors(
+    package static let dark: DefaultColors = DefaultColors(
       foreground: RGB(red: 0xD4, green: 0xD8, blue: 0xDC), background: RGB(red: 0x10, green: 0x14, blue: 0x18))
-    public static let light: DefaultColors = DefaultColors(
+    package static let light: DefaultColors = DefaultColors(
       foreground: RGB(red: 0x20, green: 0x24, blue: 0x28), background: RGB(red: 0xFF, green: 0xFF, blue: 0xFF))
   }
 
-  public static func text(of buffer: CellBuffer, theme: Theme, ground: DefaultColors, title: String) -> String {
+  package static func text(of buffer: CellBuffer, theme: Theme, ground: DefaultColors, title: String) -> String {
     let frame = SVGFrame(buffer, theme: theme, ground: ground)
     return document(frame.backgrounds + frame.foregrounds, cells: buffer.size, ground: ground, title: title)
   }

@@ -1,7 +1,7 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Tracks the log indexes whose appearance may have changed, so that the web page export doesn't have to rebuild whole logs at every event.
 struct LogChanges {

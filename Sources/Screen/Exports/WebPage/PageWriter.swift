@@ -1,6 +1,6 @@
 import ClusterView
 import Raft
-import RaftSession
+import Runs
 import TextFormats
 
 /// Collects the JSON data of an exported page, whether the run is a simulation or another program's trace.

@@ -1,16 +1,16 @@
 import ClusterView
+import Explanations
 import Races
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// Exports a race between the fast track and classic Raft as a self-contained web page. It shows two latency bars per proposal, and the
 /// messages of both clusters on one time axis.
-public enum RacePageExport {
+package enum RacePageExport {
   /// Returns the page's HTML. Its time axis starts at the first proposal.
-  public static func text(of race: Race, title: String, names: MessageNames = .etcd) -> String {
+  package static func text(of race: Race, title: String, names: MessageNames = .etcd) -> String {
     RacePageWriter(race, title: title, names: names).finish().text
   }
 }

@@ -1,9 +1,10 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
+import Narration
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// Replays a run and encodes each event for the page, with a bounded amount of work per event.

@@ -1,7 +1,7 @@
 import ClusterView
 import Pictures
 import Raft
-import RaftSession
+import Runs
 import TextFormats
 
 /// Encodes successive views as JSON.

@@ -1,12 +1,12 @@
 import ClusterView
 import Raft
-import RaftSession
-import RaftSimulation
-import RaftTraces
+import Runs
+import Simulation
 import TextFormats
+import Traces
 
 /// Writes a run as a self-contained web page that steps through the events and shows the same panes as the terminal.
-public enum WebPageExport {
+package enum WebPageExport {
   private static let traceEventCountMax: Int = 5000
   private static let traceIndexCountMax: LogIndex = 1000
 
@@ -14,7 +14,7 @@ public enum WebPageExport {
   ///
   /// - Parameter title: Defaults to the cluster's settings.
   /// - Complexity: Linear in the number of events.
-  public static func text(of run: Run, title: String? = nil, names: MessageNames = .etcd) -> String {
+  package static func text(of run: Run, title: String? = nil, names: MessageNames = .etcd) -> String {
     RunPageExport(run, title: title, names: names).writeAll().text
   }
 

@@ -144,7 +144,7 @@ extension ClientHistoryView {
   }
 
   /// Renders the client history as lines of plain text.
-  public func text(width: Int, glyphs: GlyphSet) -> [String] {
+  package func text(width: Int, glyphs: GlyphSet) -> [String] {
     lines(width: width, glyphs).map { String($0.plain.reversed().drop { $0 == " " }.reversed()) }
   }
 }

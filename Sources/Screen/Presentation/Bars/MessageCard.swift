@@ -1,9 +1,9 @@
 import ClusterView
+import Explanations
 import Pictures
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// The fields and the keys of the message that is selected on the board. They take the headline's place.

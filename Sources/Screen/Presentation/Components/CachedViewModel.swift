@@ -1,6 +1,6 @@
 import ClusterView
 import Raft
-import RaftSession
+import Runs
 
 /// The view model of a source at its current event, computed once for all panes.
 ///

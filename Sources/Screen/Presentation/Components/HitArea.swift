@@ -1,7 +1,7 @@
 import Pictures
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// A clickable area in the most recently drawn frame.

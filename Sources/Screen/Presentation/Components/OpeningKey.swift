@@ -1,4 +1,4 @@
-import RaftSession
+import Runs
 import TerminalUI
 
 /// A key binding on the main screen that opens an overlay or a mode.

@@ -1,8 +1,9 @@
 import ClusterViewBuilder
+import Explanations
+import Narration
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// The words and the buttons around the pictures of free play, which the web page shows as HTML.
 package struct PlayCard: Hashable, Sendable {

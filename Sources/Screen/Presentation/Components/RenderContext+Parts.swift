@@ -1,7 +1,7 @@
 import ClusterView
 import ClusterViewBuilder
 import Races
-import RaftSession
+import Runs
 
 extension RenderContext {
   /// The view model with one of the parts that are built only for the pane that draws them.

@@ -1,12 +1,13 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
+import Lessons
+import Narration
 import Pictures
 import Races
 import Raft
-import RaftExplanation
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// The read-only state that components draw from.

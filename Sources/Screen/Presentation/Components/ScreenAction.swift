@@ -1,10 +1,10 @@
-import ClusterViewBuilder
+import Explanations
+import Narration
 import Raft
-import RaftExplanation
 import RaftRecording
-import RaftSearch
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
+import StateSearch
 import TerminalUI
 
 /// An action that a component asks the screen to perform.

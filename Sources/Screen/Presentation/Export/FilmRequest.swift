@@ -1,5 +1,5 @@
 /// A moving picture that the user has asked for.
-public struct FilmRequest: Hashable, Sendable {
+package struct FilmRequest: Hashable, Sendable {
   enum Format: Hashable, Sendable { case animation, asciicast }
 
   let format: Format

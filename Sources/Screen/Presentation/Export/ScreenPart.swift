@@ -1,5 +1,5 @@
 /// A part of the screen that can be exported on its own, for a slide or a document.
-public enum ScreenPart: String, CaseIterable, Sendable {
+package enum ScreenPart: String, CaseIterable, Sendable {
   case logs
   case votes
   case messages
@@ -7,7 +7,7 @@ public enum ScreenPart: String, CaseIterable, Sendable {
   case clients
   case cluster
 
-  public var help: String {
+  package var help: String {
     switch self {
     case .logs: "the log of each node"
     case .votes: "the votes and the quorums they need"

@@ -2,7 +2,7 @@ import TerminalUI
 import TextFormats
 
 /// The default key bindings, with the user's overrides applied.
-public struct KeyMap: Sendable {
+package struct KeyMap: Sendable {
   /// The bindings, in the order in which the help lists them.
   package private(set) var bindings: [KeyBinding]
   /// The keys of each action, derived from `bindings`. They are cached because drawing a frame looks up keys hundreds of times.
@@ -35,7 +35,7 @@ public struct KeyMap: Sendable {
   /// Replaces the keys of an action. ``checked()`` resolves conflicts afterwards.
   ///
   /// - Throws: If the action is unknown, a key can't be bound, or `quit` would be left without a key.
-  public mutating func rebind(_ name: String, to names: [String]) throws(KeyMapError) {
+  package mutating func rebind(_ name: String, to names: [String]) throws(KeyMapError) {
     let actions: [String] = bindings.map { $0.action.name }
     guard let position: Int = Keyword.match(name, in: actions).flatMap(actions.firstIndex) else {
       throw KeyMapError(
@@ -96,8 +96,8 @@ public struct KeyMap: Sendable {
   func bindings(in pane: Pane) -> [KeyBinding] { bindings.filter { $0.panes?.contains(pane) ?? true } }
 }
 
-public struct KeyMapError: Error, Hashable, Sendable, CustomStringConvertible {
-  public var description: String
+package struct KeyMapError: Error, Hashable, Sendable, CustomStringConvertible {
+  package var description: String
 
   init(_ description: String) { self.description = description }
 }

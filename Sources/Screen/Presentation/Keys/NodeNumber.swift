@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// A typed number, read as the nodes that it names: S4 in `4x`, and S2 and S4 in `24P`.
 struct NodeNumber {

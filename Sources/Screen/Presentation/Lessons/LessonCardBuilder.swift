@@ -1,10 +1,11 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
+import Lessons
+import Narration
 import Raft
-import RaftExplanation
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import TextFormats
 

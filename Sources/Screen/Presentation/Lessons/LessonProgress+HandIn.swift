@@ -1,4 +1,4 @@
-import RaftLessons
+import Lessons
 
 extension LessonProgress {
   /// Asks for the student's name, and suggests the one that they gave last time.

@@ -1,9 +1,9 @@
 import ClusterView
+import Explanations
+import Lessons
 import Raft
-import RaftExplanation
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 // The keys of the stage. Any other key acts on the cluster, and so starts an experiment.

@@ -1,11 +1,12 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
+import Lessons
+import Narration
 import Pictures
 import Raft
-import RaftExplanation
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 // What the stage draws above the page's text.

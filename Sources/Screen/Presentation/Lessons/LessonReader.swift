@@ -1,8 +1,8 @@
 import ClusterView
+import Lessons
 import Raft
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// An open lesson or talk: the reader's page, answers and attempts. Its own events are the first branch of the run that its methods take.
 struct LessonReader: Sendable {

@@ -1,13 +1,13 @@
 import TextFormats
 
 /// Decodes the bytes of a scenario, a lesson or another text file that the user opens.
-public enum InputFile {
-  public struct Problem: Error, Hashable, Sendable, CustomStringConvertible {
-    public let description: String
+package enum InputFile {
+  package struct Problem: Error, Hashable, Sendable, CustomStringConvertible {
+    package let description: String
   }
 
   /// - Parameter expected: A description of the expected kind of file, used in error messages.
-  public static func text(of bytes: [UInt8], name: String, expected: String) throws(Problem) -> String {
+  package static func text(of bytes: [UInt8], name: String, expected: String) throws(Problem) -> String {
     if bytes.count > InputLimits.fileBytes {
       // Three consecutive zero bytes mean a binary file. Even UTF-16 text never has them.
       let isBinary: Bool = (0..<1022).contains { bytes[$0...].starts(with: [0, 0, 0]) }

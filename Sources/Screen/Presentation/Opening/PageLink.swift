@@ -2,7 +2,7 @@ import Races
 import TextFormats
 
 /// What a link to the web page opens. It is the part of the link after `#`.
-public enum PageLink: Hashable, Sendable {
+package enum PageLink: Hashable, Sendable {
   case lesson(String)
   case scenario(String)
   case token(String)
@@ -10,7 +10,7 @@ public enum PageLink: Hashable, Sendable {
   private static let lessonPrefix: String = "lesson/"
 
   /// Parses the text after `#`. Returns nil if it is empty.
-  public init?(fragment: String) {
+  package init?(fragment: String) {
     var bytes: ArraySlice<UInt8> = SourceText.trimmed(Self.percentDecoded(fragment)).utf8.map { $0 }.drop { $0 == UInt8(ascii: "/") }
     // A link at the end of a sentence often takes the punctuation with it.
     while let last = bytes.last, "/.,;)>".utf8.contains(last) { bytes.removeLast() }
@@ -24,7 +24,7 @@ public enum PageLink: Hashable, Sendable {
   }
 
   /// Parses a whole link. Returns nil for any other text, such as a file's name, and for a link with nothing after `#`.
-  public init?(address: String) {
+  package init?(address: String) {
     let bytes: ArraySlice<UInt8> = SourceText.trimmed(address).utf8.map { $0 }.drop { $0 == UInt8(ascii: "<") }
     guard let mark: Int = bytes.firstIndex(of: UInt8(ascii: "#")) else { return nil }
     let page: [UInt8] = Array(Keyword.folded(String(decoding: bytes[..<mark], as: UTF8.self)).utf8)

@@ -1,9 +1,9 @@
 import ClusterView
+import Explanations
+import Lessons
 import Raft
-import RaftExplanation
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// Builds the menus of a node, of a link's messages and of the network. In an exercise they list only what the task allows.

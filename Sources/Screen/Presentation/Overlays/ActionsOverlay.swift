@@ -1,6 +1,6 @@
-import ClusterViewBuilder
-import RaftSession
-import RaftSimulation
+import Narration
+import Runs
+import Simulation
 import TerminalUI
 import TextFormats
 

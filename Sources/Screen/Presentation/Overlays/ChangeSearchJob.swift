@@ -1,7 +1,7 @@
 import ClusterViewBuilder
 import Raft
-import RaftSession
-import RaftTraces
+import Runs
+import Traces
 
 /// Searches for the next change of a node's field.
 struct ChangeSearchJob: Job {

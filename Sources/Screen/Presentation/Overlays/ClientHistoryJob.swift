@@ -1,6 +1,6 @@
 import ClusterView
 import ClusterViewBuilder
-import RaftSession
+import Runs
 
 /// Replays a run up to its cursor, and then shows what its clients did.
 struct ClientHistoryJob: Job {

@@ -1,4 +1,4 @@
-import ClusterViewBuilder
+import Narration
 import TerminalUI
 
 /// Compares two events, or the ends of two branches.

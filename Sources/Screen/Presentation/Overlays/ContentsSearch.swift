@@ -1,7 +1,7 @@
+import Explanations
+import Lessons
 import Raft
-import RaftExplanation
-import RaftLessons
-import RaftSession
+import Runs
 
 /// Finds answers in the titles of the course, the glossary and the text of every page.
 struct ContentsSearch: Sendable {

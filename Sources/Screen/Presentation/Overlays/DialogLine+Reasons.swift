@@ -1,4 +1,4 @@
-import RaftSession
+import Runs
 import TerminalUI
 
 extension StyledText {

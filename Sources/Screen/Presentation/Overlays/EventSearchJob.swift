@@ -1,5 +1,5 @@
-import ClusterViewBuilder
-import RaftSession
+import Narration
+import Runs
 
 /// Reads the events as far as a search's next match.
 struct EventSearchJob: Job {

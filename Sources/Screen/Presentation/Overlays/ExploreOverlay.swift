@@ -1,6 +1,6 @@
-import RaftSearch
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
+import StateSearch
 import TerminalUI
 
 /// Searches for a safety violation that is reachable from the current state, and shows the progress and the result.

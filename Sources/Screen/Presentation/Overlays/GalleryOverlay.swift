@@ -1,5 +1,5 @@
-import RaftExplanation
-import RaftLessons
+import Explanations
+import Lessons
 import TerminalUI
 import TextFormats
 

@@ -1,9 +1,9 @@
 import ClusterView
+import Explanations
 import Pictures
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import TextFormats
 

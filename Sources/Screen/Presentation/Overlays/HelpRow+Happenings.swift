@@ -1,5 +1,5 @@
-import ClusterViewBuilder
-import RaftSession
+import Narration
+import Runs
 
 extension HelpRow {
   /// A row for each word that `play until` knows for a happening.

@@ -1,9 +1,9 @@
+import Explanations
+import Lessons
 import Pictures
 import Raft
-import RaftExplanation
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import TextFormats
 

@@ -1,6 +1,6 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
+import Runs
 
 /// Finds the rows of the help that fit a few everyday words, such as `kill S4` or `start a classic cluster`.
 struct HelpSearch {

@@ -1,8 +1,8 @@
 import ClusterView
+import Explanations
 import Pictures
 import Raft
-import RaftExplanation
-import RaftSimulation
+import Simulation
 import TerminalUI
 
 /// Draws rows with one cell for each node, which show what the nodes hold or report at an open index.

@@ -1,9 +1,9 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
 import Pictures
 import Raft
-import RaftExplanation
-import RaftSession
+import Runs
 import TerminalUI
 
 /// Shows a node's state and what the last step changed in it, and the fields of the selected message.

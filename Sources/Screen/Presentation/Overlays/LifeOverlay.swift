@@ -1,6 +1,6 @@
 import ClusterView
-import ClusterViewBuilder
-import RaftSession
+import Narration
+import Runs
 import TerminalUI
 
 /// Lists the life of the followed request. Closing it ends the following.

@@ -1,8 +1,8 @@
+import Explanations
 import Raft
-import RaftExplanation
 import RaftRecording
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// The link matrix, with senders as rows and receivers as columns. The user can cut or reconnect a link, or act on all of its messages at once.

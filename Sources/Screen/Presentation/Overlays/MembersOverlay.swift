@@ -1,7 +1,7 @@
 import ClusterView
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// A menu of membership changes, leadership transfer, snapshots and log compaction.

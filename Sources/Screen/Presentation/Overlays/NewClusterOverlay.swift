@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 import TerminalUI
 
 /// The form behind a bare `:new`. It composes the words of a cluster line, and runs `:new` with them.

@@ -1,8 +1,8 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// Prompts on the notice line for the sides of a partition. The default isolates the leader in a minority.

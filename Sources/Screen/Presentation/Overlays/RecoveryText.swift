@@ -1,7 +1,7 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSimulation
+import Simulation
 import TerminalUI
 import TextFormats
 

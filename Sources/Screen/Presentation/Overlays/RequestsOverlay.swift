@@ -1,8 +1,8 @@
 import ClusterView
 import ClusterViewBuilder
 import Pictures
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// Lets the user pick a request to follow. It opens on the slowest.

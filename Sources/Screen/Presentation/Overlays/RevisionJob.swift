@@ -1,5 +1,5 @@
-import ClusterViewBuilder
-import RaftSession
+import Narration
+import Runs
 
 /// Skips an action, repeats the later ones or shrinks the run, between frames.
 struct RevisionJob<Work: Reviser>: Job {

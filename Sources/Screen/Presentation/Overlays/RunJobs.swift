@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Runs a long `load`, `play`, `step` or `wait`.
 struct CommandJob: Job {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// Prompts on the notice line for the only nodes that a proposal reaches, or that a candidate asks.

@@ -1,6 +1,6 @@
-import RaftSession
-import RaftTraces
+import Runs
 import TerminalUI
+import Traces
 
 /// Lists the runs in a trace file, such as one per test, and shows whether each has a violation or a failed test.
 struct TraceRunsOverlay: ChoiceList {

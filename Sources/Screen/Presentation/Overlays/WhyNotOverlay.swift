@@ -1,9 +1,10 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
+import Narration
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// Explains why something, such as a commit, has not happened yet. Shows the commands that would make it happen, what is required, which

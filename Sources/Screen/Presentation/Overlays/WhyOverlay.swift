@@ -1,10 +1,11 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
+import Narration
 import Pictures
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// Explains why an event happened. The user selects one of the event's log lines, and the dialog shows the protocol rule that applied, the

@@ -1,7 +1,7 @@
 import ClusterView
 import Pictures
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// Shows the board or, where the web page paints vectors, the ring of nodes.

@@ -1,4 +1,4 @@
-import RaftExplanation
+import Explanations
 import TerminalUI
 
 /// Lists the events and their reasons, newest last. Below the list, shows the protocol rule that explains the newest event.

@@ -1,10 +1,10 @@
 import ClusterView
-import ClusterViewBuilder
+import Explanations
+import Narration
 import Pictures
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// The indexes that the board shows. Only the web page paints the logs as a picture of their own.

@@ -1,9 +1,9 @@
 import ClusterView
+import Explanations
 import Pictures
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// Shows the messages as a sequence diagram. While the pane has the focus, the selected message is drawn on its own line, and key presses

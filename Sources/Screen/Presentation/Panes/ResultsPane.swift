@@ -1,6 +1,6 @@
 import ClusterView
 import Pictures
-import RaftSession
+import Runs
 import TerminalUI
 
 /// Shows what has become of each client request, newest last, or a summary if there are many.

@@ -1,5 +1,5 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// The introduction shown at startup. It replaces the lower panes until a key is pressed.

@@ -1,8 +1,9 @@
 import ClusterViewBuilder
+import Lessons
+import Narration
 import Raft
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 extension ClusterScreen {

@@ -1,15 +1,16 @@
 import ClusterView
 import ClusterViewBuilder
+import Lessons
+import Narration
 import Races
 import Raft
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 extension ClusterScreen {
   /// Lays out the screen, fits the focus and the scroll positions to that layout, and draws it.
-  public mutating func frame(size: Size, glyphs: GlyphSet) -> CellBuffer {
+  package mutating func frame(size: Size, glyphs: GlyphSet) -> CellBuffer {
     if session.playback.news.at(session.bookmark) == nil { session.tellEvent() }
     panes.keepFollowing(in: &session)
     let input = frameInput(size: size, glyphs: glyphs)

@@ -1,7 +1,7 @@
-import ClusterViewBuilder
+import Lessons
+import Narration
 import Races
-import RaftLessons
-import RaftSession
+import Runs
 import TerminalUI
 
 // What a host needs in order to open things itself, and to restore the screen later. The web page is such a host.

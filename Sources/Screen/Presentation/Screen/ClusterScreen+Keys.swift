@@ -1,7 +1,7 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 // The route of a key.
@@ -23,7 +23,7 @@ extension ClusterScreen {
   ]
 
   /// Handles a key press, mouse event or paste.
-  public mutating func handle(_ key: KeyEvent) {
+  package mutating func handle(_ key: KeyEvent) {
     // This may move the cursor, which must not count as a part of the key's step.
     if key.isTyped { resolveUsedDigits(before: keyMap.meant(key)) }
     supervising { $0.receive(key) }

@@ -1,5 +1,5 @@
-import RaftLessons
-import RaftSession
+import Lessons
+import Runs
 import TerminalUI
 
 // Going from one mode to another, and from page to page.
@@ -34,13 +34,13 @@ extension ClusterScreen {
   }
 
   /// Shows the introduction until the first key press.
-  public mutating func welcome() {
+  package mutating func welcome() {
     panes.focus.showsWelcome = true
     dropTalk()
   }
 
   /// Turns presenter mode on or off.
-  public mutating func present(_ isOn: Bool) {
+  package mutating func present(_ isOn: Bool) {
     // The web page has buttons for going between the slides and their run.
     let resumesTalk = session.presenter.turn(on: isOn, hasSlides: session.script != nil && !isHosted)
     panes.focus.showsWelcome = false
@@ -97,7 +97,7 @@ extension ClusterScreen {
   }
 
   /// Shows a page of the open lesson at rest, by its position in ``LessonPlayback/stops``.
-  public mutating func show(stop position: Int) { read(.page(position)) }
+  package mutating func show(stop position: Int) { read(.page(position)) }
 
   mutating func read(_ step: LessonNavigation) {
     guard var reader else { return }

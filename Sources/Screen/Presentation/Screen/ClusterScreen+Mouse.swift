@@ -1,4 +1,4 @@
-import RaftSession
+import Runs
 import TerminalUI
 
 // The route of a click: to whatever drew its target in the last frame.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSession
+import Runs
 import TerminalUI
 
 // A number before a key. A view or a question uses a digit at once, and only the next key shows that it began a number.

@@ -1,10 +1,11 @@
 import ClusterViewBuilder
-import RaftLessons
-import RaftSession
-import RaftSimulation
-import RaftTraces
-import RaftTranscripts
+import Lessons
+import Narration
+import Runs
+import Simulation
 import TextFormats
+import Traces
+import Transcripts
 
 // Creating a screen, and replacing its run.
 extension ClusterScreen {
@@ -13,7 +14,7 @@ extension ClusterScreen {
     dispatch(.followCursor)
   }
 
-  public init(
+  package init(
     run: Run, themeName: String = "dark", themeNames: [String] = ["dark"], isMouseOn: Bool = false, keyMap: KeyMap = .standard,
     scenarioTitle: String? = nil
   ) {
@@ -23,7 +24,7 @@ extension ClusterScreen {
   }
 
   /// Opens a trace of at least one run: at the likely cause of its failure, or else where its test failed, or else at its end.
-  public init(
+  package init(
     trace runs: [TraceRun], title: String, themeName: String = "dark", themeNames: [String] = ["dark"], isMouseOn: Bool = false,
     keyMap: KeyMap = .standard
   ) {
@@ -33,7 +34,7 @@ extension ClusterScreen {
   }
 
   /// Runs an etcd/raft transcript, and shows its first directive.
-  public init(
+  package init(
     transcript file: TranscriptFile, themeName: String = "dark", themeNames: [String] = ["dark"], isMouseOn: Bool = false,
     keyMap: KeyMap = .standard
   ) throws(TranscriptError) {
@@ -41,7 +42,7 @@ extension ClusterScreen {
     self.init(try TranscriptSource(file), preferences, title: file.name)
   }
 
-  public init(lesson playback: LessonPlayback, themeName: String, themeNames: [String], isMouseOn: Bool, keyMap: KeyMap) {
+  package init(lesson playback: LessonPlayback, themeName: String, themeNames: [String], isMouseOn: Bool, keyMap: KeyMap) {
     let preferences = Preferences(themeName: themeName, themeNames: themeNames, keyMap: keyMap, isMouseOn: isMouseOn)
     self.init(lesson: playback, Course.builtInLessons.first { $0.title == playback.lesson.title }, preferences)
   }
@@ -74,7 +75,7 @@ extension ClusterScreen {
   }
 
   /// Replaces the run with a scenario that was read from a file. If it throws, the run is kept.
-  public mutating func load(scenario text: String, from file: String) throws(ScenarioError) {
+  package mutating func load(scenario text: String, from file: String) throws(ScenarioError) {
     if let refusal = session.refusalToReplace { return dispatch(refusal) }
     let scenario = try Scenario.parse(text, file: file)
     var runner = ScenarioRunner(scenario: scenario, file: file)
@@ -117,7 +118,7 @@ extension ClusterScreen {
   }
 
   /// Merges in lesson progress from this session or an earlier one.
-  public mutating func remember(_ progress: LessonProgress) {
+  package mutating func remember(_ progress: LessonProgress) {
     self.progress.add(progress)
     lesson?.reader.recall(self.progress.solved)
   }

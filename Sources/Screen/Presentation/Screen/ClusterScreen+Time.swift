@@ -1,34 +1,35 @@
 import ClusterViewBuilder
+import Lessons
+import Narration
 import Races
 import Raft
-import RaftLessons
 import RaftRecording
-import RaftSession
-import RaftSimulation
-import RaftTraces
+import Runs
+import Simulation
+import Traces
 
 // What moves the cursor besides keys: the executable, the clock, and events from outside.
 extension ClusterScreen {
   /// Moves to an event of the current branch or run.
-  public mutating func seek(to event: Int) { perform(session.seek(to: event)) }
+  package mutating func seek(to event: Int) { perform(session.seek(to: event)) }
 
   /// Moves to an event. In a lesson, also turns to the page that the event belongs to.
-  public mutating func show(event: Int) {
+  package mutating func show(event: Int) {
     guard let position = lesson?.reader.position(ofEvent: event) else { return seek(to: event) }
     show(stop: position)
     if event != cursor { dispatch(.go(to: Bookmark(branch: 0, event: event))) }
   }
 
   /// Goes to the first event that violated an invariant and explains it.
-  public mutating func explainViolation() {
+  package mutating func explainViolation() {
     guard let event = simulatedRun?.cluster.violations.first?.event else { return }
     perform(session.seek(to: event) + [.main(.why)])
   }
 
-  public mutating func autoplay(_ isOn: Bool) { perform(session.autoplay(isOn, reader: reader)) }
+  package mutating func autoplay(_ isOn: Bool) { perform(session.autoplay(isOn, reader: reader)) }
 
   /// The time until the next automatic update, in milliseconds, or nil if the screen is idle.
-  public var wakeAfterMilliseconds: Int? {
+  package var wakeAfterMilliseconds: Int? {
     if let timedDialog { return stack[timedDialog].wakeAfterMilliseconds }
     if let race { return race.wakeAfterMilliseconds(session.playback) }
     if isComparing { return 1 }
@@ -36,7 +37,7 @@ extension ClusterScreen {
   }
 
   /// Advances playback and animations, and returns whether the screen needs to be redrawn.
-  public mutating func elapse(milliseconds: Int) -> Bool {
+  package mutating func elapse(milliseconds: Int) -> Bool {
     if let timedDialog {
       defer { finishWork(at: timedDialog) }
       return stack[timedDialog].elapse(milliseconds: milliseconds)
@@ -80,7 +81,7 @@ extension ClusterScreen {
   }
 
   /// Appends new events from a live cluster, and returns whether the screen needs to be redrawn.
-  public mutating func follow(_ steps: [RecordedStep], _ state: LiveState) -> Bool {
+  package mutating func follow(_ steps: [RecordedStep], _ state: LiveState) -> Bool {
     let textBefore = session.liveText
     let start = session.bookmark
     let actions = session.follow(steps, state, hasDialog: stack.contains { $0.unwrapped(as: PromptOverlay.self) == nil })
@@ -92,7 +93,7 @@ extension ClusterScreen {
   }
 
   /// Records that the real nodes have accepted a command.
-  public mutating func faultApplied(_ fault: FaultCommand) {
+  package mutating func faultApplied(_ fault: FaultCommand) {
     guard let state = session.live?.state else { return }
     session.live?.faults.note(fault)
     _ = follow([RecordedStep(node: fault.nodes.first ?? session.selection.node, time: 0, event: fault.event)], state)
@@ -100,10 +101,10 @@ extension ClusterScreen {
   }
 
   /// Appends the next batch of events while long recordings are being loaded.
-  public mutating func readMore(_ steps: [RecordedStep], isAtEnd: Bool) { perform(session.readMore(steps, isAtEnd: isAtEnd)) }
+  package mutating func readMore(_ steps: [RecordedStep], isAtEnd: Bool) { perform(session.readMore(steps, isAtEnd: isAtEnd)) }
 
   /// Replaces a trace's runs after more input has been read. An empty list keeps the runs.
-  public mutating func update(_ runs: [TraceRun], isLive: Bool) {
+  package mutating func update(_ runs: [TraceRun], isLive: Bool) {
     clearCaches()
     perform(session.update(runs, isLive: isLive))
   }

@@ -1,12 +1,12 @@
+import Lessons
 import Raft
-import RaftLessons
-import RaftSession
-import RaftTraces
+import Runs
 import TerminalUI
+import Traces
 
 /// The screen, for every source of events. It routes keys, clicks and elapsed time to the dialogs,
 /// the modes and the session. It performs no I/O: it emits ``ScreenEffect``s.
-public struct ClusterScreen: Sendable {
+package struct ClusterScreen: Sendable {
   var session: Session
   // A mode keeps its state while another one is in front of it.
   var panes: PanesMode
@@ -25,7 +25,7 @@ public struct ClusterScreen: Sendable {
   /// A warning that the pending export is truncated. It is shown once the file has been written.
   var exportWarning: String?
   /// The side effects that the executable has not yet collected, oldest first.
-  public internal(set) var effects: [ScreenEffect] = []
+  package internal(set) var effects: [ScreenEffect] = []
   /// How many times the run has been replaced by another.
   package internal(set) var replacementCount: Int = 0
 
@@ -54,24 +54,24 @@ public struct ClusterScreen: Sendable {
   }
 
   /// Whether the screen shows a trace or a transcript, whose cluster the user cannot act on.
-  public var isReadOnly: Bool { session.isReadOnly }
-  public var simulatedRun: Run? { session.run }
-  public var traceRun: TraceRun? { session.trace?.trace }
+  package var isReadOnly: Bool { session.isReadOnly }
+  package var simulatedRun: Run? { session.run }
+  package var traceRun: TraceRun? { session.trace?.trace }
   /// The number of the current event.
-  public var cursor: Int { session.cursor }
-  public var eventCount: Int { session.source.eventCount }
+  package var cursor: Int { session.cursor }
+  package var eventCount: Int { session.source.eventCount }
 
   /// Whether messages move between events.
-  public var isAnimationEnabled: Bool {
+  package var isAnimationEnabled: Bool {
     get { session.playback.isAnimated }
     set { session.playback.isAnimated = newValue }
   }
 
-  public mutating func use(_ names: MessageNames) { session.preferences.messageNames = names }
-  public mutating func adopted(theme: String) { session.preferences.themeName = theme }
+  package mutating func use(_ names: MessageNames) { session.preferences.messageNames = names }
+  package mutating func adopted(theme: String) { session.preferences.themeName = theme }
 
   /// Removes and returns the pending effects.
-  public mutating func takeEffects() -> [ScreenEffect] {
+  package mutating func takeEffects() -> [ScreenEffect] {
     if hasNewProgress { effects.append(.saveProgress(progress.text)) }
     hasNewProgress = false
     defer { effects = [] }
@@ -79,27 +79,27 @@ public struct ClusterScreen: Sendable {
   }
 
   /// The folder whose names the open prompt could complete. A front end that has files answers with ``list(_:in:)``.
-  public var wantedFolder: String? { stack.last?.unwrapped(as: PromptOverlay.self)?.wantedFolder }
+  package var wantedFolder: String? { stack.last?.unwrapped(as: PromptOverlay.self)?.wantedFolder }
 
   /// - Parameter names: Those of folders end with a slash.
-  public mutating func list(_ names: [String], in folder: String) {
+  package mutating func list(_ names: [String], in folder: String) {
     guard var prompt = stack.last?.unwrapped(as: PromptOverlay.self) else { return }
     prompt.listing = FolderListing(folder: folder, names: names)
     stack[stack.count - 1] = AnyDialog(prompt)
   }
 
-  public mutating func takeAutosaveUpdate() -> AutosaveUpdate { session.takeAutosaveUpdate() }
-  public mutating func offer(unsavedSession path: String) { dispatch(Autosave.offerToResume(from: path)) }
-  public mutating func askToReplace(file path: String, with text: String) { open(ConfirmationOverlay(replacing: path, with: text)) }
+  package mutating func takeAutosaveUpdate() -> AutosaveUpdate { session.takeAutosaveUpdate() }
+  package mutating func offer(unsavedSession path: String) { dispatch(Autosave.offerToResume(from: path)) }
+  package mutating func askToReplace(file path: String, with text: String) { open(ConfirmationOverlay(replacing: path, with: text)) }
 
   /// Reports that an effect failed.
-  public mutating func report(problem: String) {
+  package mutating func report(problem: String) {
     session.content.simulation?.autosave.isSaving = false
     perform([.problem(problem)] + input.retryFilePrompt(after: problem))
   }
 
   /// Reports that an effect succeeded.
-  public mutating func report(_ information: String) {
+  package mutating func report(_ information: String) {
     let prompt = input.filePrompt.take()?.unwrapped(as: PromptOverlay.self)
     if session.content.simulation?.autosave.finishSaving() == true { perform(prompt?.onceSaved ?? []) }
     dispatch(exportWarning.take().map { .problem("saved, but \($0)") } ?? .inform(information))

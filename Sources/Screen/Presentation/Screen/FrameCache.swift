@@ -1,11 +1,12 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
+import Narration
 import Pictures
 import Races
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// What a frame can reuse from the previous one.

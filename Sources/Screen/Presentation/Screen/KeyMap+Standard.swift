@@ -2,17 +2,17 @@ import TerminalUI
 
 extension KeyMap {
   /// The default key bindings.
-  public static let standard = KeyMap(KeyBinding.table)
+  package static let standard = KeyMap(KeyBinding.table)
 
   /// The name of each action in a configuration file, with its keys and help text.
-  public static var catalogue: [(name: String, keys: [String], help: String)] {
+  package static var catalogue: [(name: String, keys: [String], help: String)] {
     KeyBinding.table.map { ($0.action.name, $0.keys.map(KeyName.text), $0.help) }
   }
 
   /// Returns the key map with conflicts resolved. A key that the user bound is removed from any conflicting default binding.
   ///
   /// - Throws: ``KeyMapError`` if the user bound one key to two actions in the same pane or dialog.
-  public func checked() throws(KeyMapError) -> KeyMap {
+  package func checked() throws(KeyMapError) -> KeyMap {
     for pane in Pane.allCases {
       var owners: [KeyEvent: Action] = [:]
       for binding in bindings(in: pane) {

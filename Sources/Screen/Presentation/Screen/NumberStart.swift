@@ -1,4 +1,4 @@
-import RaftSession
+import Runs
 
 /// What the screen showed before a view used a digit to go elsewhere.
 struct NumberStart: Sendable {

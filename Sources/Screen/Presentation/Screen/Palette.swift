@@ -1,7 +1,7 @@
-import ClusterViewBuilder
-import RaftExplanation
-import RaftLessons
-import RaftSession
+import Explanations
+import Lessons
+import Narration
+import Runs
 
 /// The command palette: it completes a line, and gives it to a ``ScreenVerb`` or to the simulation.
 struct Palette: Sendable {

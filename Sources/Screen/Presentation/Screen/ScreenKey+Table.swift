@@ -1,6 +1,6 @@
 import ClusterViewBuilder
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 extension KeyBinding {

@@ -1,7 +1,7 @@
 import ClusterView
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Pairs a key binding of the main screen with its handler, which ensures that every binding has a handler.
 struct ScreenKey: Sendable {

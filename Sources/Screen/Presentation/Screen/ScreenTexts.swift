@@ -1,11 +1,11 @@
+import Lessons
 import Pictures
-import RaftLessons
-import RaftSession
+import Runs
 
 /// The screen's static text: the descriptions of keys, commands and legend symbols.
-public enum ScreenTexts {
+package enum ScreenTexts {
   /// Every description of a key, command or legend symbol, in the order of the tables that define them.
-  public static let all: [ShownText] =
+  package static let all: [ShownText] =
     KeyBinding.table.map { ShownText("key \($0.keyText)", $0.help) } + Verbs.all.map { ShownText("command \($0.name)", $0.help) }
     + ScreenVerb.all.map { ShownText("command \($0.name)", $0.fullHelp) }
     + keyHints

@@ -1,12 +1,13 @@
 import ClusterViewBuilder
+import Explanations
+import Exports
+import Lessons
+import Narration
 import Raft
-import RaftExplanation
-import RaftExport
-import RaftLessons
-import RaftSearch
-import RaftSession
-import RaftSimulation
-import RaftTraces
+import Runs
+import Simulation
+import StateSearch
+import Traces
 
 extension ScreenVerb {
   /// All screen commands, sorted by name.

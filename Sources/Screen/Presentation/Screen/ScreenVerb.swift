@@ -1,7 +1,7 @@
-import RaftExplanation
-import RaftLessons
+import Explanations
+import Lessons
 import RaftRecording
-import RaftSession
+import Runs
 import TextFormats
 
 /// A command in the command palette that the screen handles, rather than the simulation. Holds its syntax, completions and handler.

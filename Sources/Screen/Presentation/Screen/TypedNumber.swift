@@ -1,7 +1,7 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// A number that is typed before a key. It names nodes, as in `4x`, or is a count, as in `7l`.

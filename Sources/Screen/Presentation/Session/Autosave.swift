@@ -1,8 +1,8 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// A change to make to the autosave file, which preserves unsaved work in case the program crashes.
-public enum AutosaveUpdate: Hashable, Sendable {
+package enum AutosaveUpdate: Hashable, Sendable {
   /// Nothing is unsaved, so the file can be removed.
   case nothing
   /// Rewrite the file with `text`, which is the whole branch in scenario format.

@@ -1,9 +1,9 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// `:given`, which starts a new run from the logs and terms of any source.
 enum GivenCommand {

@@ -1,9 +1,9 @@
 import ClusterView
-import ClusterViewBuilder
+import Explanations
+import Narration
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Playback {
   /// What else is on the screen while time passes.

@@ -1,8 +1,8 @@
-import ClusterViewBuilder
+import Explanations
+import Narration
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Moves the cursor as time passes: for the Play key, for autoplay, and for the movement of a lesson's page.
 struct Playback: Sendable {

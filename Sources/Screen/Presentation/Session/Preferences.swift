@@ -1,5 +1,5 @@
-import RaftLessons
-import RaftSession
+import Lessons
+import Runs
 
 /// The user's choices, which carry over when another scenario or lesson is opened.
 struct Preferences: Sendable {

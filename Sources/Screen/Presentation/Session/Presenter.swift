@@ -1,4 +1,4 @@
-import RaftSession
+import Runs
 import TerminalUI
 
 /// Presenter mode, for showing the screen to an audience: a stage with one sentence, and a list of recent key presses.

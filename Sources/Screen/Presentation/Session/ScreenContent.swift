@@ -1,6 +1,6 @@
 import ClusterViewBuilder
-import RaftExplanation
-import RaftSession
+import Explanations
+import Runs
 
 /// What the screen shows: a simulation, which changes in place, or a read-only source.
 ///

@@ -1,7 +1,7 @@
 import Raft
 import RaftRecording
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 // Acting on the cluster: on its real nodes if they accept the fault, and otherwise in the simulation.
 extension Session {

@@ -1,6 +1,6 @@
-import ClusterViewBuilder
+import Narration
 import Raft
-import RaftSession
+import Runs
 
 // Following one request.
 extension Session {

@@ -1,9 +1,9 @@
-import ClusterViewBuilder
+import Narration
 import Raft
 import RaftRecording
-import RaftSession
-import RaftSimulation
-import RaftTraces
+import Runs
+import Simulation
+import Traces
 
 // Events that arrive from outside: from real nodes, from long recordings or from a growing trace.
 extension Session {

@@ -1,7 +1,7 @@
-import ClusterViewBuilder
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Explanations
+import Narration
+import Runs
+import Simulation
 
 // Moving the cursor.
 extension Session {

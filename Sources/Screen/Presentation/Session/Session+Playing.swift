@@ -1,5 +1,5 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Session {
   mutating func elapse(milliseconds: Int, _ around: Playback.Surroundings) -> Playback.Update {

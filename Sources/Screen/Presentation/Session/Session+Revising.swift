@@ -1,5 +1,5 @@
-import ClusterViewBuilder
-import RaftSession
+import Narration
+import Runs
 
 // The commands that repeat a run's actions on a new branch.
 extension Session {

@@ -1,9 +1,9 @@
 import ClusterView
-import ClusterViewBuilder
+import Explanations
+import Narration
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// What all modes share: the events, one playback, one selection and one notice. It knows nothing
 /// of modes or panes, so its methods return what the rest of the screen should do.

@@ -1,9 +1,10 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
+import Exports
+import Narration
 import Raft
-import RaftExplanation
-import RaftExport
-import RaftSession
+import Runs
 import TerminalUI
 
 /// A read-only sequence of events, seen from one of them: a simulation, another program's trace or an etcd/raft transcript.

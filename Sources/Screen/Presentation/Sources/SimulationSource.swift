@@ -1,13 +1,14 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
+import Exports
+import Narration
 import Raft
-import RaftExplanation
-import RaftExport
-import RaftSession
-import RaftSimulation
-import RaftTraces
+import Runs
+import Simulation
 import TerminalUI
 import TextFormats
+import Traces
 
 /// A simulation or a recording of real nodes, at its cursor.
 ///

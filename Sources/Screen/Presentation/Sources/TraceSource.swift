@@ -1,11 +1,12 @@
 import ClusterView
 import ClusterViewBuilder
+import Exports
+import Narration
 import Pictures
 import Raft
-import RaftExport
-import RaftSession
-import RaftTraces
+import Runs
 import TerminalUI
+import Traces
 
 /// The runs in another program's trace, at one event of one of them.
 final class TraceSource: EventSource {

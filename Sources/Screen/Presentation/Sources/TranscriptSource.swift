@@ -1,11 +1,12 @@
 import ClusterView
 import ClusterViewBuilder
+import Exports
+import Narration
 import Raft
-import RaftExport
-import RaftSession
-import RaftTranscripts
+import Runs
 import TerminalUI
 import TextFormats
+import Transcripts
 
 /// An etcd/raft test transcript, after one of its directives. Each directive is an event, and those whose output differs are milestones.
 final class TranscriptSource: EventSource {

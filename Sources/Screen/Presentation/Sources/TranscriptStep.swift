@@ -1,4 +1,4 @@
-import RaftTranscripts
+import Transcripts
 
 /// One directive of a transcript, with its expected output, its actual output and the resulting cluster state.
 struct TranscriptStep: Sendable {

@@ -1,23 +1,23 @@
+import Explanations
 import Raft
-import RaftExplanation
 import RaftRecording
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// What the connections to a live cluster report, other than its events.
-public struct LiveState: Sendable {
+package struct LiveState: Sendable {
   /// The age of the latest event, in milliseconds.
-  public var lagMilliseconds: Int
+  package var lagMilliseconds: Int
   /// The number of node inputs (ticks, messages and requests) that were missed while the connections to the nodes were down.
-  public var missingInputCount: UInt64
+  package var missingInputCount: UInt64
   /// Whether the nodes accept fault commands from this screen.
-  public var acceptsFaults: Bool
+  package var acceptsFaults: Bool
   /// Each connected server's latest report on whether it proposes on the fast or the classic track.
   package var trackReports: [NodeID: TrackReport] = [:]
   /// The retention policy, which discards old events to limit the size of the run. Only that of the first report counts.
   package var retention = LiveHistory()
 
-  public init(lagMilliseconds: Int, missingInputCount: UInt64, acceptsFaults: Bool = false) {
+  package init(lagMilliseconds: Int, missingInputCount: UInt64, acceptsFaults: Bool = false) {
     self.lagMilliseconds = lagMilliseconds
     self.missingInputCount = missingInputCount
     self.acceptsFaults = acceptsFaults

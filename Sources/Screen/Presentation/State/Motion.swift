@@ -1,6 +1,6 @@
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Explanations
+import Runs
+import Simulation
 
 /// The animation of a single step: the messages move on to the time of the event, and then its effects appear.
 ///

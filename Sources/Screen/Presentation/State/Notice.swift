@@ -2,8 +2,8 @@ import TerminalUI
 import TextFormats
 
 /// The line of feedback for the last key press.
-public struct Notice: Hashable, Sendable {
-  public enum Kind: Hashable, Sendable {
+package struct Notice: Hashable, Sendable {
+  package enum Kind: Hashable, Sendable {
     /// The typed command that would have had the same effect as the key press.
     case command
     case information
@@ -11,8 +11,8 @@ public struct Notice: Hashable, Sendable {
     case problem
   }
 
-  public var text: String
-  public var kind: Kind
+  package var text: String
+  package var kind: Kind
 
   /// Whether it only echoes a command. A remark would follow that after a gap.
   var isBareCommand: Bool { kind == .command && !text.contains(text: "   ") }

@@ -1,5 +1,5 @@
-import RaftExplanation
-import RaftSimulation
+import Explanations
+import Simulation
 
 /// Turns real time into simulated time while a simulation plays, at a pace that an audience can follow. It decides when an event is shown,
 /// never which event comes next. It has no clock: the caller passes in the elapsed time.

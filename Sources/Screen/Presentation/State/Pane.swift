@@ -1,5 +1,5 @@
 /// A part of the main screen.
-public enum Pane: Int, CaseIterable, Hashable, Sendable {
+package enum Pane: Int, CaseIterable, Hashable, Sendable {
   /// The logs. While they have the focus, they take the board's whole width.
   case logs
   case messages, votes, events
@@ -17,7 +17,7 @@ public enum Pane: Int, CaseIterable, Hashable, Sendable {
   /// The panes of a cluster that Tab visits, in order.
   static let focusable: [Pane] = [.cluster, .messages, .votes, .events, .results, .logs]
 
-  public var title: String {
+  package var title: String {
     switch self {
     case .logs: "Logs"
     case .messages: "Messages"

@@ -1,10 +1,10 @@
 /// Whether playback is running, and at what speed.
-public struct PlayState: Hashable, Sendable {
+package struct PlayState: Hashable, Sendable {
   private static let speeds: [Double] = [0.25, 0.5, 1, 2, 4, 8, 20, 50]
   /// The time per event at the usual speed, for a source that has no simulated time.
   private static let millisecondsPerEvent: Double = 200
 
-  public var isPlaying = false
+  package var isPlaying = false
   private var speedIndex = 2
   private var sinceLastEvent = 0.0
 

@@ -1,7 +1,7 @@
 import RaftRecording
 
 /// A side effect that the screen asks the executable to perform.
-public enum ScreenEffect: Hashable, Sendable {
+package enum ScreenEffect: Hashable, Sendable {
   case quit
   /// Switch to another theme.
   case theme(String)

@@ -1,17 +1,17 @@
 /// One character cell. It holds no references, so buffers of cells are copied as plain memory.
-public struct Cell: Hashable, Sendable {
+package struct Cell: Hashable, Sendable {
   /// The character's Unicode scalars, lowest bits first. `low` holds three of 21 bits and `high` two of 16, so that a cell has 16 bytes.
   private var low: UInt64
   private var high: UInt32 = 0
-  public var style: Style
+  package var style: Style
   /// The width in columns: 1 for a normal character, 2 for the first cell of a wide character and 0 for its second cell.
-  public var width: UInt8
+  package var width: UInt8
 
   private static let scalarBits: UInt64 = 21
   private static let scalarMask: UInt64 = 1 << scalarBits - 1
 
   /// Creates a single-column cell.
-  public init(_ character: Character, _ style: Style = .text) {
+  package init(_ character: Character, _ style: Style = .text) {
     self.init(character: character, style: style, width: 1)
   }
 
@@ -35,10 +35,10 @@ public struct Cell: Hashable, Sendable {
   }
 
   /// A space in the default style.
-  public static let blank = Cell(scalar: " ", style: .text)
+  package static let blank = Cell(scalar: " ", style: .text)
 
   /// The character to display. The second cell of a wide character holds a space that is never drawn.
-  public var character: Character {
+  package var character: Character {
     if let scalar { return Character(scalar) }
     let first = (0..<3).map { (position: UInt64) in UInt32(low >> (position * Self.scalarBits) & Self.scalarMask) }
     let values = first + [high & UInt32(UInt16.max), high >> UInt16.bitWidth]
@@ -46,10 +46,10 @@ public struct Cell: Hashable, Sendable {
   }
 
   /// The character's only scalar, or nil if it has combining marks.
-  public var scalar: Unicode.Scalar? { low <= Self.scalarMask ? Unicode.Scalar(UInt32(low)) : nil }
+  package var scalar: Unicode.Scalar? { low <= Self.scalarMask ? Unicode.Scalar(UInt32(low)) : nil }
 
   package var isSpace: Bool { low == 0x20 }
 
   /// Whether this cell is the second half of a wide character.
-  public var isContinuation: Bool { width == 0 }
+  package var isContinuation: Bool { width == 0 }
 }

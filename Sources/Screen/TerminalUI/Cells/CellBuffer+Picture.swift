@@ -1,6 +1,6 @@
 extension CellBuffer {
   /// Renders the buffer as plain text. Trailing spaces are removed unless `trimsLines` is false.
-  public func picture(trimsLines: Bool = true) -> String {
+  package func picture(trimsLines: Bool = true) -> String {
     (0..<size.height).map { y in
       var line = row(y).map { $0.isContinuation ? "" : String($0.character) }.joined()
       while trimsLines && line.last == " " { line.removeLast() }

@@ -1,16 +1,16 @@
 extension CellBuffer {
   /// Fills a rectangle with `character`, replacing the previous contents, including the background.
-  public mutating func fill(_ rect: Rect, _ style: Style = .text, with character: Character = " ") {
+  package mutating func fill(_ rect: Rect, _ style: Style = .text, with character: Character = " ") {
     let area = rect.intersection(bounds)
     let glyph = CellGlyph.glyphs(of: character).first { $0.width == 1 } ?? .replacement
     cover(area, with: Cell(character: glyph.character, style: style, width: 1))
   }
 
   /// Clears a rectangle to the background of `surface`. Text written there later keeps that background.
-  public mutating func fill(_ rect: Rect, surface: StyleRole) { fill(rect, Style(surface, on: surface)) }
+  package mutating func fill(_ rect: Rect, surface: StyleRole) { fill(rect, Style(surface, on: surface)) }
 
   /// Draws a border just inside the rectangle. Does nothing if the rectangle is smaller than 2×2.
-  public mutating func frame(_ rect: Rect, _ glyphs: BorderGlyphs, _ style: Style) {
+  package mutating func frame(_ rect: Rect, _ glyphs: BorderGlyphs, _ style: Style) {
     guard rect.width >= 2, rect.height >= 2 else { return }
     let top = Rect(x: rect.x + 1, y: rect.y, width: rect.width - 2, height: 1)
     let left = Rect(x: rect.x, y: rect.y + 1, width: 1, height: rect.height - 2)
@@ -25,7 +25,7 @@ extension CellBuffer {
   }
 
   /// Draws a character in every cell of a rectangle, preserving each cell's background. Used for divider lines and gauges.
-  public mutating func draw(_ character: Character, _ style: Style, over rect: Rect) {
+  package mutating func draw(_ character: Character, _ style: Style, over rect: Rect) {
     guard let glyph = CellGlyph.single(character), glyph.width == 1 else {
       for row in 0..<rect.height { write(String(repeating: character, count: rect.width), style, row: row, in: rect) }
       return
@@ -34,7 +34,7 @@ extension CellBuffer {
   }
 
   /// Highlights a rectangle as selected. Cells keep their own attributes, so bold and underlined entries remain recognizable.
-  public mutating func select(_ rect: Rect) {
+  package mutating func select(_ rect: Rect) {
     restyle(rect) { $0 = Style(.selection, $0.attributes) }
     selection = rect.origin
   }

@@ -4,7 +4,7 @@ extension CellBuffer {
   /// Text that doesn't fit is clipped, without splitting a wide character. A truncated line ends with `ellipsis`, if one is given.
   /// - Returns: The column after the end of the text, even if part of it was clipped.
   @discardableResult
-  public mutating func write(
+  package mutating func write(
     _ text: StyledText, row: Int, column: Int = 0, in rect: Rect, ellipsis: String = ""
   ) -> Int {
     var end = column
@@ -18,7 +18,7 @@ extension CellBuffer {
 
   /// Writes text in a single style. See ``write(_:row:column:in:ellipsis:)``.
   @discardableResult
-  public mutating func write(
+  package mutating func write(
     _ text: String, _ style: Style = .text, row: Int, column: Int = 0, in rect: Rect, ellipsis: String = ""
   ) -> Int {
     if ellipsis.isEmpty { return put(text, style, row: row, column: column, in: rect) }
@@ -27,14 +27,14 @@ extension CellBuffer {
 
   /// Writes text in the style of a role; see ``write(_:row:column:in:ellipsis:)``.
   @discardableResult
-  public mutating func write(
+  package mutating func write(
     _ text: String, _ role: StyleRole, _ attributes: Attributes = [], row: Int, column: Int = 0, in rect: Rect, ellipsis: String = ""
   ) -> Int {
     write(text, Style(role, attributes), row: row, column: column, in: rect, ellipsis: ellipsis)
   }
 
   /// Writes text with the given horizontal alignment within the rectangle.
-  public mutating func write(_ text: StyledText, row: Int, aligned alignment: Alignment, in rect: Rect) {
+  package mutating func write(_ text: StyledText, row: Int, aligned alignment: Alignment, in rect: Rect) {
     let space = max(0, rect.width - text.columns)
     switch alignment {
     case .left: write(text, row: row, in: rect)

@@ -2,16 +2,16 @@
 ///
 /// All drawing is clipped to the buffer and to the rectangle passed in. Each pane renders as a pure function of its state, a rectangle and
 /// a buffer.
-public struct CellBuffer: Hashable, Sendable {
-  public let size: Size
+package struct CellBuffer: Hashable, Sendable {
+  package let size: Size
   /// The position of the terminal cursor, or nil to hide it.
-  public var cursor: Point?
+  package var cursor: Point?
   /// The origin of the most recently drawn selection. The hidden terminal cursor is moved there so that screen readers and braille displays
   /// can follow it.
-  public internal(set) var selection: Point?
+  package internal(set) var selection: Point?
   private(set) var cells: [Cell]
 
-  public init(size: Size) {
+  package init(size: Size) {
     self.size = size
     cells = Array(repeating: .blank, count: size.width * size.height)
   }
@@ -21,19 +21,19 @@ public struct CellBuffer: Hashable, Sendable {
     self.cells = cells
   }
 
-  public var bounds: Rect { Rect(size) }
+  package var bounds: Rect { Rect(size) }
 
   /// The cell at the given position, which must be in bounds.
-  public subscript(x: Int, y: Int) -> Cell {
+  package subscript(x: Int, y: Int) -> Cell {
     precondition(bounds.contains(Point(x: x, y: y)), "no cell at column \(x), row \(y) of \(size.width)×\(size.height)")
     return cells[y * size.width + x]
   }
 
   /// The cells of row `y`, from left to right. The row must be in bounds.
-  public func row(_ y: Int) -> ArraySlice<Cell> { cells[y * size.width..<(y + 1) * size.width] }
+  package func row(_ y: Int) -> ArraySlice<Cell> { cells[y * size.width..<(y + 1) * size.width] }
 
   /// Returns a copy without the surrounding blank rows and columns. The result has at least one cell.
-  public func trimmed() -> CellBuffer {
+  package func trimmed() -> CellBuffer {
     let drawn = cells.indices.filter { cells[$0].scalar != " " }
     let columns = drawn.map { $0 % max(size.width, 1) }
     guard let left = columns.min(), let right = columns.max(), let first = drawn.first, let last = drawn.last else {
@@ -48,7 +48,7 @@ public struct CellBuffer: Hashable, Sendable {
   }
 
   /// Returns a copy of the cells in `rect`, clipped to the buffer. The copy keeps ``selection`` if that point is in the copied area.
-  public func part(_ rect: Rect) -> CellBuffer {
+  package func part(_ rect: Rect) -> CellBuffer {
     let area = rect.intersection(bounds)
     var copied: [Cell] = []
     copied.reserveCapacity(area.width * area.height)
@@ -62,7 +62,7 @@ public struct CellBuffer: Hashable, Sendable {
   }
 
   /// Copies a region obtained from ``part(_:)`` back to its original position, which must be in bounds.
-  public mutating func put(_ part: CellBuffer, at origin: Point) {
+  package mutating func put(_ part: CellBuffer, at origin: Point) {
     for y in 0..<part.size.height {
       let start = (origin.y + y) * size.width + origin.x
       cells.replaceSubrange(start..<start + part.size.width, with: part.row(y))
@@ -129,7 +129,7 @@ public struct CellBuffer: Hashable, Sendable {
     }
   }
 
-  public mutating func restyle(_ rect: Rect, _ change: (inout Style) -> Void) {
+  package mutating func restyle(_ rect: Rect, _ change: (inout Style) -> Void) {
     let area = rect.intersection(bounds)
     for y in area.y..<area.maxY {
       for x in area.x..<area.maxX { change(&cells[y * size.width + x].style) }

@@ -1,5 +1,5 @@
 /// A size constraint, in rows or columns, for one part of a split layout.
-public enum Extent: Hashable, Sendable {
+package enum Extent: Hashable, Sendable {
   /// A fixed number of cells, reduced only if there isn't enough space.
   case exactly(Int)
   /// A share of the remaining space, proportional to the given weight.

@@ -1,9 +1,9 @@
 /// A zero-based cell position, with the origin at the top left.
-public struct Point: Hashable, Sendable {
-  public var x: Int
-  public var y: Int
+package struct Point: Hashable, Sendable {
+  package var x: Int
+  package var y: Int
 
-  public init(x: Int, y: Int) {
+  package init(x: Int, y: Int) {
     self.x = x
     self.y = y
   }

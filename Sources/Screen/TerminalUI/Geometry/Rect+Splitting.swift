@@ -1,6 +1,6 @@
 extension Rect {
   /// Splits the rectangle into full-width parts from top to bottom, separated by `gap` rows.
-  public func splitRows(_ extents: [Extent], gap: Int = 0) -> [Rect] {
+  package func splitRows(_ extents: [Extent], gap: Int = 0) -> [Rect] {
     var top = y
     return Extent.lengths(of: extents, in: height - gap * max(0, extents.count - 1)).map { length in
       let part = Rect(x: x, y: top, width: width, height: length).intersection(self)
@@ -10,7 +10,7 @@ extension Rect {
   }
 
   /// Splits the rectangle into full-height parts from left to right, separated by `gap` columns.
-  public func splitColumns(_ extents: [Extent], gap: Int = 0) -> [Rect] {
+  package func splitColumns(_ extents: [Extent], gap: Int = 0) -> [Rect] {
     var left = x
     return Extent.lengths(of: extents, in: width - gap * max(0, extents.count - 1)).map { length in
       let part = Rect(x: left, y: y, width: length, height: height).intersection(self)

@@ -1,61 +1,61 @@
 /// A rectangular region of cells, such as the area of a pane.
-public struct Rect: Hashable, Sendable {
-  public var x: Int
-  public var y: Int
-  public var width: Int
-  public var height: Int
+package struct Rect: Hashable, Sendable {
+  package var x: Int
+  package var y: Int
+  package var width: Int
+  package var height: Int
 
   /// Creates a rectangle whose top-left cell is (`x`, `y`). A negative width or height is clamped to zero.
-  public init(x: Int, y: Int, width: Int, height: Int) {
+  package init(x: Int, y: Int, width: Int, height: Int) {
     self.x = x
     self.y = y
     self.width = max(0, width)
     self.height = max(0, height)
   }
 
-  public init(_ size: Size) { self.init(x: 0, y: 0, width: size.width, height: size.height) }
+  package init(_ size: Size) { self.init(x: 0, y: 0, width: size.width, height: size.height) }
 
   /// One past the last column.
-  public var maxX: Int { x + width }
+  package var maxX: Int { x + width }
   /// One past the last row.
-  public var maxY: Int { y + height }
-  public var isEmpty: Bool { width == 0 || height == 0 }
-  public var origin: Point { Point(x: x, y: y) }
-  public var size: Size { Size(width: width, height: height) }
+  package var maxY: Int { y + height }
+  package var isEmpty: Bool { width == 0 || height == 0 }
+  package var origin: Point { Point(x: x, y: y) }
+  package var size: Size { Size(width: width, height: height) }
 
-  public func contains(_ point: Point) -> Bool {
+  package func contains(_ point: Point) -> Bool {
     point.x >= x && point.x < maxX && point.y >= y && point.y < maxY
   }
 
   /// Returns the overlap of the two rectangles, which is empty if they are disjoint.
-  public func intersection(_ other: Rect) -> Rect {
+  package func intersection(_ other: Rect) -> Rect {
     let left = max(x, other.x)
     let top = max(y, other.y)
     return Rect(x: left, y: top, width: min(maxX, other.maxX) - left, height: min(maxY, other.maxY) - top)
   }
 
   /// Shrinks the rectangle by `columns` on the left and right and by `rows` at the top and bottom.
-  public func inset(columns: Int = 1, rows: Int = 1) -> Rect {
+  package func inset(columns: Int = 1, rows: Int = 1) -> Rect {
     Rect(x: x + min(columns, width), y: y + min(rows, height), width: width - 2 * columns, height: height - 2 * rows)
   }
 
   /// Returns the row at offset `index` from the top, or an empty rectangle if that is past the bottom.
-  public func row(_ index: Int) -> Rect { rows(index, count: 1) }
+  package func row(_ index: Int) -> Rect { rows(index, count: 1) }
 
   /// Returns `count` rows starting at offset `first` from the top, clipped to this rectangle.
-  public func rows(_ first: Int, count: Int = .max) -> Rect {
+  package func rows(_ first: Int, count: Int = .max) -> Rect {
     let start = min(max(0, first), height)
     return Rect(x: x, y: y + start, width: width, height: min(count, height - start))
   }
 
   /// Returns `count` columns starting at offset `first` from the left, clipped to this rectangle.
-  public func columns(_ first: Int, count: Int = .max) -> Rect {
+  package func columns(_ first: Int, count: Int = .max) -> Rect {
     let start = min(max(0, first), width)
     return Rect(x: x + start, y: y, width: min(count, width - start), height: height)
   }
 
   /// Returns a centred rectangle of the given size, shrunk to fit if necessary. Used to position dialogs.
-  public func centered(_ size: Size) -> Rect {
+  package func centered(_ size: Size) -> Rect {
     let innerWidth = min(size.width, width)
     let innerHeight = min(size.height, height)
     return Rect(x: x + (width - innerWidth) / 2, y: y + (height - innerHeight) / 2, width: innerWidth, height: innerHeight)

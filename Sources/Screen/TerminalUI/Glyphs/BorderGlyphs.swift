@@ -1,30 +1,30 @@
 /// The box-drawing characters used for borders and divider lines.
-public struct BorderGlyphs: Hashable, Sendable {
-  public var horizontal: Character
-  public var vertical: Character
-  public var topLeft: Character
-  public var topRight: Character
-  public var bottomLeft: Character
-  public var bottomRight: Character
+package struct BorderGlyphs: Hashable, Sendable {
+  package var horizontal: Character
+  package var vertical: Character
+  package var topLeft: Character
+  package var topRight: Character
+  package var bottomLeft: Character
+  package var bottomRight: Character
   /// The junction `├`.
-  public var teeRight: Character
+  package var teeRight: Character
   /// The junction `┤`.
-  public var teeLeft: Character
+  package var teeLeft: Character
   /// The junction `┬`.
-  public var teeDown: Character
+  package var teeDown: Character
   /// The junction `┴`.
-  public var teeUp: Character
+  package var teeUp: Character
   /// The junction `┼`.
-  public var cross: Character
+  package var cross: Character
 
   /// Light lines with rounded corners.
-  public static let rounded = BorderGlyphs(
+  package static let rounded = BorderGlyphs(
     horizontal: "─", vertical: "│", topLeft: "╭", topRight: "╮", bottomLeft: "╰", bottomRight: "╯", teeRight: "├", teeLeft: "┤",
     teeDown: "┬",
     teeUp: "┴", cross: "┼")
 
   /// An ASCII fallback made of `-`, `|` and `+`.
-  public static let ascii = BorderGlyphs(
+  package static let ascii = BorderGlyphs(
     horizontal: "-", vertical: "|", topLeft: "+", topRight: "+", bottomLeft: "+", bottomRight: "+", teeRight: "+", teeLeft: "+",
     teeDown: "+",
     teeUp: "+", cross: "+")

@@ -1,62 +1,62 @@
 /// The symbols used to draw the UI. Falls back from Unicode to ASCII when the terminal or locale requires it.
-public struct GlyphSet: Hashable, Sendable {
-  public let isASCII: Bool
+package struct GlyphSet: Hashable, Sendable {
+  package let isASCII: Bool
 
   /// Whether output goes to a Linux console, whose fonts have at most 512 glyphs.
-  public let isConsole: Bool
+  package let isConsole: Bool
 
   private init(isASCII: Bool, isConsole: Bool = false) {
     self.isASCII = isASCII
     self.isConsole = isConsole
   }
 
-  public static let unicode = GlyphSet(isASCII: false)
+  package static let unicode = GlyphSet(isASCII: false)
   /// The subset of Unicode that Linux console fonts support.
-  public static let console = GlyphSet(isASCII: false, isConsole: true)
-  public static let ascii = GlyphSet(isASCII: true)
+  package static let console = GlyphSet(isASCII: false, isConsole: true)
+  package static let ascii = GlyphSet(isASCII: true)
 
   /// Whether half-block characters are available for drawing large letters.
-  public var hasHalfBlocks: Bool { !isASCII && !isConsole }
+  package var hasHalfBlocks: Bool { !isASCII && !isConsole }
 
-  public var border: BorderGlyphs { isASCII ? .ascii : .rounded }
+  package var border: BorderGlyphs { isASCII ? .ascii : .rounded }
 
   /// `→`, between the sender and receiver of a message.
-  public var arrowRight: String { show("→") }
-  public var arrowUp: String { show("↑") }
-  public var arrowDown: String { show("↓") }
+  package var arrowRight: String { show("→") }
+  package var arrowUp: String { show("↑") }
+  package var arrowDown: String { show("↓") }
   /// `▸`, which marks the selected row.
-  public var pointer: String { show("▸") }
+  package var pointer: String { show("▸") }
   /// `✓`, for a condition that holds.
-  public var check: String { show("✓") }
+  package var check: String { show("✓") }
   /// `✗`, for a condition that doesn't hold.
-  public var crossMark: String { show("✗") }
+  package var crossMark: String { show("✗") }
   /// `…`, which marks truncated text.
-  public var ellipsis: String { show("…") }
+  package var ellipsis: String { show("…") }
   /// `·`, used as a separator.
-  public var middleDot: String { show("·") }
+  package var middleDot: String { show("·") }
 
   /// `█`, a received vote.
-  public var barFull: String { show("█") }
+  package var barFull: String { show("█") }
   /// `▒`, a vote in flight.
-  public var barHalf: String { show("▒") }
+  package var barHalf: String { show("▒") }
   /// `░`, a missing vote.
-  public var barEmpty: String { show("░") }
+  package var barEmpty: String { show("░") }
 
   /// `─`, the timeline's axis.
-  public var timelineLine: String { show("─") }
+  package var timelineLine: String { show("─") }
   /// `└`, the last branch in a tree.
-  public var branch: String { show("└") }
+  package var branch: String { show("└") }
   /// `│`, the vertical line leading to later branches.
-  public var branchThrough: String { show("│") }
+  package var branchThrough: String { show("│") }
   /// `├`, a branch that is followed by siblings.
-  public var branchTee: String { show("├") }
+  package var branchTee: String { show("├") }
   /// A check mark for use next to log values. If `✓` is unavailable, this is `ok`, because the usual fallback `y` could be mistaken for a
   /// value.
-  public var tick: String { hasHalfBlocks ? "✓" : "ok" }
+  package var tick: String { hasHalfBlocks ? "✓" : "ok" }
 
   /// Converts text to characters in this glyph set. The Unicode set keeps every character. The ASCII set substitutes an equivalent
   /// (`⌈3·5/4⌉` becomes `ceil(3*5/4)`), or `?` if there is none. All externally supplied text must go through this method.
-  public func show(_ text: String) -> String {
+  package func show(_ text: String) -> String {
     var text = text
     guard isASCII || isConsole, !text.utf8.allSatisfy({ $0 >= 0x20 && $0 < 0x7F }) else { return text }
     text = Self.replacingSubscripts(text)
@@ -67,7 +67,7 @@ public struct GlyphSet: Hashable, Sendable {
 
   /// Converts styled text to characters in this set. Quoted values are highlighted before the conversion, because in ASCII their curly
   /// quotes can no longer be told apart from apostrophes.
-  public func show(_ text: StyledText) -> StyledText {
+  package func show(_ text: StyledText) -> StyledText {
     let text = text.markingValues
     guard isASCII || isConsole else { return text }
     var result = StyledText()

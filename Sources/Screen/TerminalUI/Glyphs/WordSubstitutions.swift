@@ -1,16 +1,16 @@
 /// A table of word substitutions, such as `MsgVote` to `RequestVote`. Use it only on the program's own fixed text, never on text that may
 /// contain a user's words.
-public struct WordSubstitutions: Hashable, Sendable {
+package struct WordSubstitutions: Hashable, Sendable {
   /// Maps each word to its replacement.
-  public let words: [String: String]
+  package let words: [String: String]
   /// The common prefix of all keys. Most text doesn't contain it and can be skipped quickly.
   private let beginning: [UInt8]
 
   /// An empty table, which leaves all text unchanged.
-  public static let none = WordSubstitutions([:])
+  package static let none = WordSubstitutions([:])
 
   /// Creates a table. Its keys must consist of ASCII letters only.
-  public init(_ words: [String: String]) {
+  package init(_ words: [String: String]) {
     self.words = words
     let first = words.keys.min() ?? ""
     let last = words.keys.max() ?? ""
@@ -18,7 +18,7 @@ public struct WordSubstitutions: Hashable, Sendable {
   }
 
   /// Applies the substitutions to `text`, matching whole words only.
-  public func spell(_ text: String) -> String {
+  package func spell(_ text: String) -> String {
     if words.isEmpty || !text.utf8.contains(sequence: beginning) { return text }
     var result = ""
     var rest = text[...]

@@ -1,5 +1,5 @@
 /// An input event from the user or the terminal window.
-public enum KeyEvent: Hashable, Sendable {
+package enum KeyEvent: Hashable, Sendable {
   case character(Character)
   /// Control pressed together with a lowercase letter or one of `@[\]^_`.
   case control(Character)

@@ -1,5 +1,5 @@
-public struct MouseEvent: Hashable, Sendable {
-  public enum Action: Hashable, Sendable {
+package struct MouseEvent: Hashable, Sendable {
+  package enum Action: Hashable, Sendable {
     case press(Button)
     case release(Button)
     /// The mouse moved while a button was held.
@@ -8,17 +8,17 @@ public struct MouseEvent: Hashable, Sendable {
     case wheelDown
   }
 
-  public enum Button: Hashable, Sendable {
+  package enum Button: Hashable, Sendable {
     case left
     case middle
     case right
   }
 
-  public var action: Action
+  package var action: Action
   /// The cell under the pointer.
-  public var position: Point
+  package var position: Point
 
-  public init(_ action: Action, at position: Point) {
+  package init(_ action: Action, at position: Point) {
     self.action = action
     self.position = position
   }

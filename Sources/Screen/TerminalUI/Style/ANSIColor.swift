@@ -1,5 +1,5 @@
 /// The 16 colours that almost every terminal supports. The raw value is the ANSI colour number.
-public enum ANSIColor: UInt8, CaseIterable, Hashable, Sendable {
+package enum ANSIColor: UInt8, CaseIterable, Hashable, Sendable {
   case black
   case red
   case green
@@ -19,13 +19,13 @@ public enum ANSIColor: UInt8, CaseIterable, Hashable, Sendable {
   case brightWhite
 
   /// The name used in theme files, such as `bright-red`.
-  public var name: String {
+  package var name: String {
     let plain = ["black", "red", "green", "yellow", "blue", "magenta", "cyan", "white"]
     return rawValue < 8 ? plain[Int(rawValue)] : "bright-" + plain[Int(rawValue) - 8]
   }
 
   /// Returns nil if `name` isn't a known colour.
-  public init?(name: String) {
+  package init?(name: String) {
     guard let color = Self.allCases.first(where: { $0.name == name }) else { return nil }
     self = color
   }

@@ -1,5 +1,5 @@
 /// The value of the `--color` option.
-public enum ColorChoice: String, CaseIterable, Hashable, Sendable {
+package enum ColorChoice: String, CaseIterable, Hashable, Sendable {
   /// Use all the colours the terminal supports, unless `NO_COLOR` is set.
   case auto
   /// Use all the colours the terminal supports, even if `NO_COLOR` is set.
@@ -14,7 +14,7 @@ public enum ColorChoice: String, CaseIterable, Hashable, Sendable {
 
   /// Parses the option's value.
   /// - Throws: ``ColorChoiceError`` if the value isn't recognized.
-  public init(parsing value: String) throws(ColorChoiceError) {
+  package init(parsing value: String) throws(ColorChoiceError) {
     guard let choice = ColorChoice(rawValue: value) else { throw ColorChoiceError(value: value) }
     self = choice
   }
@@ -27,7 +27,7 @@ public enum ColorChoice: String, CaseIterable, Hashable, Sendable {
   /// - Parameters:
   ///   - environment: Returns the value of an environment variable, or nil if it is unset.
   ///   - terminalColorCount: The number of colours according to terminfo. Zero or less means no colour support.
-  public func depth(environment: (String) -> String?, terminalColorCount: Int) -> ColorDepth {
+  package func depth(environment: (String) -> String?, terminalColorCount: Int) -> ColorDepth {
     let most = Self.mostDepth(environment: environment, terminalColorCount: terminalColorCount)
     guard most > .monochrome else { return .monochrome }
     switch self {

@@ -1,5 +1,5 @@
 /// The range of colours available for rendering.
-public enum ColorDepth: Int, CaseIterable, Comparable, Hashable, Sendable {
+package enum ColorDepth: Int, CaseIterable, Comparable, Hashable, Sendable {
   /// No colour. Text attributes alone convey meaning.
   case monochrome
   /// The 16 ANSI colours.
@@ -8,5 +8,5 @@ public enum ColorDepth: Int, CaseIterable, Comparable, Hashable, Sendable {
   case indexed256
   case trueColor
 
-  public static func < (left: ColorDepth, right: ColorDepth) -> Bool { left.rawValue < right.rawValue }
+  package static func < (left: ColorDepth, right: ColorDepth) -> Bool { left.rawValue < right.rawValue }
 }

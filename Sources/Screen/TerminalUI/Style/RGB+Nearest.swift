@@ -1,11 +1,11 @@
 extension RGB {
   /// The nearest xterm colour in 16–255 (the 6×6×6 cube and the grey ramp). Colours 0–15 are excluded because users often redefine them.
-  public var nearestIndexed: UInt8 {
+  package var nearestIndexed: UInt8 {
     (16...255).min { distance(to: RGB(indexed: $0)) < distance(to: RGB(indexed: $1)) }!
   }
 
   /// The nearest ANSI colour, assuming xterm's default palette.
-  public var nearestANSI: ANSIColor {
+  package var nearestANSI: ANSIColor {
     ANSIColor.allCases.min { distance(to: RGB(ansi: $0)) < distance(to: RGB(ansi: $1)) }!
   }
 

@@ -1,17 +1,17 @@
 /// A colour with 8-bit red, green and blue components.
-public struct RGB: Hashable, Sendable {
-  public var red: UInt8
-  public var green: UInt8
-  public var blue: UInt8
+package struct RGB: Hashable, Sendable {
+  package var red: UInt8
+  package var green: UInt8
+  package var blue: UInt8
 
-  public init(red: UInt8, green: UInt8, blue: UInt8) {
+  package init(red: UInt8, green: UInt8, blue: UInt8) {
     self.red = red
     self.green = green
     self.blue = blue
   }
 
   /// Parses `#RRGGBB`. Returns nil for any other format.
-  public init?(hex: String) {
+  package init?(hex: String) {
     let digits = hex.dropFirst()
     guard hex.hasPrefix("#"), digits.utf8.count == 6, digits.allSatisfy({ $0.isHexDigit }), let value = UInt32(digits, radix: 16) else {
       return nil
@@ -20,7 +20,7 @@ public struct RGB: Hashable, Sendable {
   }
 
   /// The colour packed as `0xRRGGBB`.
-  public var value: UInt32 { UInt32(red) << 16 | UInt32(green) << 8 | UInt32(blue) }
+  package var value: UInt32 { UInt32(red) << 16 | UInt32(green) << 8 | UInt32(blue) }
 
   /// Returns the squared distance to `other`, weighted by the eye's sensitivity to each component.
   func distance(to other: RGB) -> Int {

@@ -1,5 +1,5 @@
 /// A concrete colour that can be sent to the terminal.
-public enum ResolvedColor: Hashable, Sendable {
+package enum ResolvedColor: Hashable, Sendable {
   case terminalDefault
   case ansi(ANSIColor)
   /// An index into the xterm 256-colour palette.

@@ -1,14 +1,14 @@
 /// The colours and attributes that a theme assigns to one role.
-public struct RoleStyle: Hashable, Sendable {
-  public var foreground: ThemeColor
-  public var background: ThemeColor
+package struct RoleStyle: Hashable, Sendable {
+  package var foreground: ThemeColor
+  package var background: ThemeColor
   /// The attributes used when colour is available.
-  public var attributes: Attributes
+  package var attributes: Attributes
   /// The attributes used in monochrome, to preserve distinctions that colour would otherwise convey.
-  public var monochromeAttributes: Attributes
+  package var monochromeAttributes: Attributes
 
   /// `monochromeAttributes` defaults to `attributes`.
-  public init(
+  package init(
     foreground: ThemeColor = .terminalDefault, background: ThemeColor = .terminalDefault, attributes: Attributes = [],
     monochromeAttributes: Attributes? = nil
   ) {

@@ -1,25 +1,26 @@
 /// The semantic style of a terminal cell: the roles of its text and background, and any extra attributes.
-public struct Style: Hashable, Sendable {
+@usableFromInline
+package struct Style: Hashable, Sendable {
   /// The role that determines the foreground colour.
-  public var role: StyleRole
+  @usableFromInline package var role: StyleRole
   /// The role that determines the background, such as the status bar. If nil, writing text preserves the cell's existing background.
-  public var surface: StyleRole?
+  @usableFromInline package var surface: StyleRole?
   /// Attributes to apply in addition to those that the theme assigns to the role.
-  public var attributes: Attributes
+  @usableFromInline package var attributes: Attributes
 
-  public init(_ role: StyleRole, _ attributes: Attributes = [], on surface: StyleRole? = nil) {
+  package init(_ role: StyleRole, _ attributes: Attributes = [], on surface: StyleRole? = nil) {
     self.role = role
     self.surface = surface
     self.attributes = attributes
   }
 
-  public static let text = Style(.text)
+  package static let text = Style(.text)
 
   /// Written out so that other modules can inline it. The painter compares the styles of every cell.
-  @inlinable public static func == (one: Style, other: Style) -> Bool {
+  @inlinable package static func == (one: Style, other: Style) -> Bool {
     one.role == other.role && one.surface == other.surface && one.attributes == other.attributes
   }
 
   /// Returns this style with a different background role.
-  public func on(_ surface: StyleRole?) -> Style { Style(role, attributes, on: surface) }
+  package func on(_ surface: StyleRole?) -> Style { Style(role, attributes, on: surface) }
 }

@@ -1,5 +1,6 @@
 /// The meaning of a UI element. Themes map roles to colours, and no other code refers to colours directly.
-public enum StyleRole: String, CaseIterable, Hashable, Sendable {
+@usableFromInline
+package enum StyleRole: String, CaseIterable, Hashable, Sendable {
   // Common UI elements.
   case text
   /// Secondary text, such as indexes, notes and finished items.
@@ -121,10 +122,10 @@ public enum StyleRole: String, CaseIterable, Hashable, Sendable {
   /// A third value that competes for an index on the fast track.
   case rival2 = "rival-2"
 
-  public static let terms: [StyleRole] = [.term1, .term2, .term3, .term4, .term5, .term6, .term7, .term8]
+  package static let terms: [StyleRole] = [.term1, .term2, .term3, .term4, .term5, .term6, .term7, .term8]
 
   /// The role whose style applies if a theme does not define this one, so that older themes keep working.
-  public var fallback: StyleRole? {
+  package var fallback: StyleRole? {
     switch self {
     case .slot, .rival, .term3: .selfApproved
     case .term1: .leaderApproved

@@ -1,18 +1,18 @@
 /// Maps each style role to colours and attributes.
-public struct Theme: Hashable, Sendable {
-  public var name: String
+package struct Theme: Hashable, Sendable {
+  package var name: String
   /// A one-line description.
-  public var summary: String
+  package var summary: String
   private var styles: [StyleRole: RoleStyle]
 
   /// Roles missing from `styles` use the terminal's default colours and no attributes.
-  public init(name: String, summary: String = "", styles: [StyleRole: RoleStyle] = [:]) {
+  package init(name: String, summary: String = "", styles: [StyleRole: RoleStyle] = [:]) {
     self.name = name
     self.summary = summary
     self.styles = styles
   }
 
-  public subscript(role: StyleRole) -> RoleStyle {
+  package subscript(role: StyleRole) -> RoleStyle {
     get { styles[role] ?? role.fallback.map { self[$0] } ?? RoleStyle() }
     set { styles[role] = newValue }
   }
@@ -21,7 +21,7 @@ public struct Theme: Hashable, Sendable {
   ///
   /// If the style has a `surface` role, the background comes from that role. The result also inherits the surface's reverse and underline
   /// attributes, but not bold. If neither the style's `role` nor its `surface` sets a colour, the theme's `text` role supplies it.
-  public func resolve(_ style: Style, at depth: ColorDepth) -> ResolvedStyle {
+  package func resolve(_ style: Style, at depth: ColorDepth) -> ResolvedStyle {
     let look = self[style.role]
     let ground = self[style.surface ?? style.role]
     let plain = self[.text]

@@ -1,24 +1,24 @@
 /// A theme colour, with one value per colour depth. A nil value selects the terminal's default colour.
-public struct ThemeColor: Hashable, Sendable {
+package struct ThemeColor: Hashable, Sendable {
   /// The colour to use on terminals with 24-bit colour.
-  public var trueColor: RGB?
+  package var trueColor: RGB?
   /// The xterm palette index, for terminals with 256 colours.
-  public var indexed: UInt8?
+  package var indexed: UInt8?
   /// The colour to use on terminals with 16 colours.
-  public var ansi: ANSIColor?
+  package var ansi: ANSIColor?
 
-  public init(trueColor: RGB?, indexed: UInt8?, ansi: ANSIColor?) {
+  package init(trueColor: RGB?, indexed: UInt8?, ansi: ANSIColor?) {
     self.trueColor = trueColor
     self.indexed = indexed
     self.ansi = ansi
   }
 
   /// Creates a colour from a 24-bit value, using the nearest matches for the lower depths.
-  public init(_ color: RGB) { self.init(trueColor: color, indexed: color.nearestIndexed, ansi: color.nearestANSI) }
+  package init(_ color: RGB) { self.init(trueColor: color, indexed: color.nearestIndexed, ansi: color.nearestANSI) }
 
-  public static let terminalDefault = ThemeColor(trueColor: nil, indexed: nil, ansi: nil)
+  package static let terminalDefault = ThemeColor(trueColor: nil, indexed: nil, ansi: nil)
 
-  public func resolved(at depth: ColorDepth) -> ResolvedColor {
+  package func resolved(at depth: ColorDepth) -> ResolvedColor {
     switch depth {
     case .monochrome: .terminalDefault
     case .ansi16: ansi.map(ResolvedColor.ansi) ?? .terminalDefault

@@ -1,5 +1,5 @@
 /// Horizontal text alignment.
-public enum Alignment: Hashable, Sendable, CaseIterable {
+package enum Alignment: Hashable, Sendable, CaseIterable {
   case left
   /// Centres the text. If the padding is odd, the extra column goes on the right.
   case center

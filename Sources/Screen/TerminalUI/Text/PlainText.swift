@@ -1,10 +1,10 @@
 /// Sanitizes text that is printed directly to the terminal and may include untrusted content from files, tokens or values.
-public enum PlainText {
+package enum PlainText {
   /// Escapes characters that a terminal would interpret. Control characters other than line feed and tab are written like `\x1b`, and
   /// bidirectional formatting characters like `\u{202e}`.
   ///
   /// - Parameter isDocument: Pass true to replace these characters with U+FFFD instead, for file formats that give a backslash a meaning.
-  public static func sanitized(_ text: String, isDocument: Bool = false) -> String {
+  package static func sanitized(_ text: String, isDocument: Bool = false) -> String {
     if text.utf8.allSatisfy({ ($0 >= 0x20 && $0 < 0x7F) || $0 == 0x0A }) { return text }
     var result = String.UnicodeScalarView()
     for scalar in text.unicodeScalars {

@@ -1,21 +1,21 @@
 extension Character {
   /// The display width in terminal columns.
-  public var columns: Int { CellGlyph.single(self)?.width ?? CellGlyph.glyphs(of: self).reduce(0) { $0 + $1.width } }
+  package var columns: Int { CellGlyph.single(self)?.width ?? CellGlyph.glyphs(of: self).reduce(0) { $0 + $1.width } }
 }
 
 extension Substring {
-  public var columns: Int { String(self).columns }
+  package var columns: Int { String(self).columns }
 }
 
 // This extends `String` rather than `StringProtocol` for speed. These members are called thousands of times per frame, and calls from other
 // modules to generic versions would not be specialized.
 extension String {
   /// The display width in terminal columns. Takes O(n) time.
-  public var columns: Int { singleCellCount ?? reduce(0) { $0 + $1.columns } }
+  package var columns: Int { singleCellCount ?? reduce(0) { $0 + $1.columns } }
 
   /// Truncates the text to `columnsMax` columns at a grapheme cluster boundary. Truncated text ends with `ellipsis` if there is room for
   /// it.
-  public func cut(toColumns columnsMax: Int, ellipsis: String = "") -> String {
+  package func cut(toColumns columnsMax: Int, ellipsis: String = "") -> String {
     if columns <= columnsMax { return self }
     let room = columnsMax - ellipsis.columns
     guard room >= 0 else { return cut(toColumns: columnsMax) }
@@ -31,7 +31,7 @@ extension String {
   }
 
   /// Truncates the text or pads it with spaces to exactly `width` columns.
-  public func padded(toColumns width: Int, _ alignment: Alignment = .left, ellipsis: String = "") -> String {
+  package func padded(toColumns width: Int, _ alignment: Alignment = .left, ellipsis: String = "") -> String {
     let text = cut(toColumns: width, ellipsis: ellipsis)
     let space = Swift.max(0, width - text.columns)
     let before =

@@ -1,7 +1,7 @@
 extension StyledText {
   /// Wraps the text to at most `width` columns, breaking at newlines and, where possible, at spaces. A word longer than a line is split
   /// between characters. Continuation lines are indented by `hangingIndent`. Returns no lines if `width` is less than 1.
-  public func wrapped(toColumns width: Int, hangingIndent: Int = 0) -> [StyledText] {
+  package func wrapped(toColumns width: Int, hangingIndent: Int = 0) -> [StyledText] {
     guard width > 0 else { return [] }
     if isLine(within: width) { return [self] }
     var wrapper = LineWrapper(width: width, indent: max(0, min(hangingIndent, width - 2)))

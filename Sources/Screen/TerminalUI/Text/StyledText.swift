@@ -1,25 +1,25 @@
 /// A line of text made up of individually styled spans.
-public struct StyledText: Hashable, Sendable {
+package struct StyledText: Hashable, Sendable {
   /// A run of text in a single style.
-  public struct Span: Hashable, Sendable {
-    public var text: String
-    public var style: Style
+  package struct Span: Hashable, Sendable {
+    package var text: String
+    package var style: Style
 
-    public init(_ text: String, _ style: Style) {
+    package init(_ text: String, _ style: Style) {
       self.text = text
       self.style = style
     }
   }
 
   /// The spans, from left to right.
-  public private(set) var spans: [Span] = []
+  package private(set) var spans: [Span] = []
 
-  public init(_ text: String = "", _ style: Style = .text) { append(text, style) }
+  package init(_ text: String = "", _ style: Style = .text) { append(text, style) }
 
-  public init(_ text: String, _ role: StyleRole, _ attributes: Attributes = []) { append(text, Style(role, attributes)) }
+  package init(_ text: String, _ role: StyleRole, _ attributes: Attributes = []) { append(text, Style(role, attributes)) }
 
   /// Appends text, merging it into the last span if the styles match.
-  public mutating func append(_ text: String, _ style: Style = .text) {
+  package mutating func append(_ text: String, _ style: Style = .text) {
     if text.isEmpty { return }
     if spans.isEmpty {
       spans = [Span(text, style)]
@@ -30,9 +30,9 @@ public struct StyledText: Hashable, Sendable {
     }
   }
 
-  public mutating func append(_ text: String, _ role: StyleRole, _ attributes: Attributes = []) { append(text, Style(role, attributes)) }
+  package mutating func append(_ text: String, _ role: StyleRole, _ attributes: Attributes = []) { append(text, Style(role, attributes)) }
 
-  public mutating func append(_ other: StyledText) {
+  package mutating func append(_ other: StyledText) {
     if isEmpty {
       self = other
       return
@@ -40,31 +40,31 @@ public struct StyledText: Hashable, Sendable {
     for span in other.spans { append(span.text, span.style) }
   }
 
-  public static func + (left: StyledText, right: StyledText) -> StyledText {
+  package static func + (left: StyledText, right: StyledText) -> StyledText {
     var sum = left
     sum.append(right)
     return sum
   }
 
-  public static func += (left: inout StyledText, right: StyledText) { left.append(right) }
+  package static func += (left: inout StyledText, right: StyledText) { left.append(right) }
 
   /// The text without its styles.
-  public var plain: String { spans.reduce("") { $0 + $1.text } }
+  package var plain: String { spans.reduce("") { $0 + $1.text } }
 
   /// The display width in terminal columns.
-  public var columns: Int { spans.reduce(0) { $0 + $1.text.columns } }
+  package var columns: Int { spans.reduce(0) { $0 + $1.text.columns } }
 
-  public var isEmpty: Bool { spans.isEmpty }
+  package var isEmpty: Bool { spans.isEmpty }
 
   /// Returns a copy with `change` applied to the style of each span.
-  public func restyled(_ change: (Style) -> Style) -> StyledText {
+  package func restyled(_ change: (Style) -> Style) -> StyledText {
     var result = StyledText()
     for span in spans { result.append(span.text, change(span.style)) }
     return result
   }
 
   /// Pads the text with unstyled spaces to at least `width` columns. Used to align tables.
-  public func padded(toColumns width: Int) -> StyledText {
+  package func padded(toColumns width: Int) -> StyledText {
     var result = self
     result.append(String.spaces(width - columns))
     return result
@@ -73,5 +73,5 @@ public struct StyledText: Hashable, Sendable {
 
 extension StyledText: ExpressibleByStringInterpolation {
   /// String literals use the default style.
-  public init(stringLiteral value: String) { self.init(value) }
+  package init(stringLiteral value: String) { self.init(value) }
 }

@@ -1,18 +1,18 @@
 /// A single-line bar, such as the status bar, with left- and right-aligned text. The left text is truncated if both don't fit.
-public struct Bar: Hashable, Sendable {
+package struct Bar: Hashable, Sendable {
   /// The style role of the bar's background.
-  public var surface: StyleRole
-  public var left: StyledText
-  public var right: StyledText
+  package var surface: StyleRole
+  package var left: StyledText
+  package var right: StyledText
 
-  public init(_ surface: StyleRole, left: StyledText, right: StyledText = StyledText()) {
+  package init(_ surface: StyleRole, left: StyledText, right: StyledText = StyledText()) {
     self.surface = surface
     self.left = left
     self.right = right
   }
 
   /// Draws the bar in the first row of `rect`.
-  public func draw(in rect: Rect, glyphs: GlyphSet, on buffer: inout CellBuffer) {
+  package func draw(in rect: Rect, glyphs: GlyphSet, on buffer: inout CellBuffer) {
     let line = rect.row(0)
     buffer.fill(line, surface: surface)
     let rightText = glyphs.show(right)

@@ -1,14 +1,14 @@
 /// A progress bar for votes, showing how many are received, in flight and missing.
-public struct Gauge: Hashable, Sendable {
+package struct Gauge: Hashable, Sendable {
   /// The number of votes received.
-  public var filled: Int
+  package var filled: Int
   /// The number of votes in flight.
-  public var pending: Int
-  public var total: Int
+  package var pending: Int
+  package var total: Int
   /// The style role of the part of the bar that shows received votes.
-  public var role: StyleRole
+  package var role: StyleRole
 
-  public init(filled: Int, pending: Int = 0, total: Int, role: StyleRole = .tallyFilled) {
+  package init(filled: Int, pending: Int = 0, total: Int, role: StyleRole = .tallyFilled) {
     self.filled = filled
     self.pending = pending
     self.total = total
@@ -16,7 +16,7 @@ public struct Gauge: Hashable, Sendable {
   }
 
   /// Renders the bar as text, one cell per vote.
-  public func text(glyphs: GlyphSet) -> StyledText {
+  package func text(glyphs: GlyphSet) -> StyledText {
     let full = max(0, min(filled, total))
     let half = max(0, min(pending, total - full))
     return StyledText(String(repeating: glyphs.barFull, count: full), role)

@@ -1,10 +1,10 @@
 /// A key and a one- or two-word description of its action.
-public struct KeyHint: Hashable, Sendable {
+package struct KeyHint: Hashable, Sendable {
   /// The key's display name, such as `l`, `Space` or `Ctrl-r`.
-  public var key: String
-  public var label: String
+  package var key: String
+  package var label: String
 
-  public init(_ key: String, _ label: String) {
+  package init(_ key: String, _ label: String) {
     self.key = key
     self.label = label
   }

@@ -1,14 +1,14 @@
 /// The row of key hints at the bottom of the screen. Trailing hints that don't fit completely are omitted.
-public struct KeyHintBar: Hashable, Sendable {
+package struct KeyHintBar: Hashable, Sendable {
   /// The hints, ordered from most to least useful.
-  public var hints: [KeyHint]
+  package var hints: [KeyHint]
 
-  public init(_ hints: [KeyHint]) { self.hints = hints }
+  package init(_ hints: [KeyHint]) { self.hints = hints }
 
   /// Draws the bar in the first row of `rect`.
   /// - Returns: The rectangle of each visible hint, in order, for mouse hit testing.
   @discardableResult
-  public func draw(in rect: Rect, glyphs: GlyphSet, on buffer: inout CellBuffer) -> [Rect] {
+  package func draw(in rect: Rect, glyphs: GlyphSet, on buffer: inout CellBuffer) -> [Rect] {
     let line = rect.row(0)
     buffer.fill(line, surface: .keyHint)
     var places: [Rect] = []

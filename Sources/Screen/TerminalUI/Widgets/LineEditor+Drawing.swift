@@ -1,7 +1,7 @@
 extension LineEditor {
   /// Draws the prompt and text in the first row of `rect` and moves the terminal cursor to the insertion point. Long lines scroll to keep
   /// the cursor visible. If the line is empty, `suggestion` is shown as a placeholder.
-  public func draw(prompt: String, suggestion: String = "", in rect: Rect, glyphs: GlyphSet, on buffer: inout CellBuffer) {
+  package func draw(prompt: String, suggestion: String = "", in rect: Rect, glyphs: GlyphSet, on buffer: inout CellBuffer) {
     let start = buffer.write(glyphs.show(prompt), .prompt, row: 0, in: rect)
     let field = rect.columns(start).row(0)
     guard field.width > 0, field.height > 0 else { return }

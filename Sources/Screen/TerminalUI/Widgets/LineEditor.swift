@@ -1,7 +1,7 @@
 /// A single-line text editor with history.
-public struct LineEditor: Hashable, Sendable {
+package struct LineEditor: Hashable, Sendable {
   /// The result of handling a key.
-  public enum Outcome: Hashable, Sendable {
+  package enum Outcome: Hashable, Sendable {
     /// The text or cursor position may have changed.
     case edited
     /// The user submitted the line.
@@ -14,37 +14,37 @@ public struct LineEditor: Hashable, Sendable {
 
   private var characters: [Character]
   /// The insertion point, as a character offset from the start of the line.
-  public private(set) var cursor: Int
+  package private(set) var cursor: Int
   /// Previously entered lines, oldest first.
-  public private(set) var history: [String]
+  package private(set) var history: [String]
   private var historyPosition: Int
   private var draft: [Character] = []
 
   /// Creates an editor with the cursor at the end of `text`.
-  public init(text: String = "", history: [String] = []) {
+  package init(text: String = "", history: [String] = []) {
     characters = Array(text)
     cursor = characters.count
     self.history = history
     historyPosition = history.count
   }
 
-  public var text: String { String(characters) }
+  package var text: String { String(characters) }
   package var length: Int { characters.count }
 
   /// The text before the cursor, which is the input to completion.
-  public var textBeforeCursor: String { String(characters[..<cursor]) }
+  package var textBeforeCursor: String { String(characters[..<cursor]) }
 
   /// Whether the text comes from the history.
-  public var isRecalling: Bool { historyPosition < history.count }
+  package var isRecalling: Bool { historyPosition < history.count }
 
   /// Replaces the text and moves the cursor to the end.
-  public mutating func replace(with text: String) {
+  package mutating func replace(with text: String) {
     characters = Array(text)
     cursor = characters.count
   }
 
   /// Handles a key press. Enter submits the line without clearing it.
-  public mutating func handle(_ key: KeyEvent) -> Outcome {
+  package mutating func handle(_ key: KeyEvent) -> Outcome {
     switch key {
     case .character(let character): insert(character)
     case .paste(let text): insert(pasted: text)

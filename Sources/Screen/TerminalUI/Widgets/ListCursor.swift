@@ -1,23 +1,23 @@
 /// The selection and scroll position of a list.
-public struct ListCursor: Hashable, Sendable {
+package struct ListCursor: Hashable, Sendable {
   /// The zero-based index of the selected row.
-  public var selected: Int
+  package var selected: Int
   /// The preferred first visible row. Clamped to the list when drawing.
-  public var offset: Int
+  package var offset: Int
 
-  public init(selected: Int = 0, offset: Int = 0) {
+  package init(selected: Int = 0, offset: Int = 0) {
     self.selected = selected
     self.offset = offset
   }
 
   /// Moves the selection by `rows`, stopping at either end of a list of `count` rows.
-  public mutating func move(by rows: Int, count: Int) {
+  package mutating func move(by rows: Int, count: Int) {
     let (target, overflowed) = selected.addingReportingOverflow(rows)
     selected = clamp(overflowed ? (rows < 0 ? 0 : count - 1) : target, count: count)
   }
 
   /// Returns the rows visible in a viewport of `height` rows, scrolling as little as possible to show the selection.
-  public func window(count: Int, height: Int) -> Range<Int> {
+  package func window(count: Int, height: Int) -> Range<Int> {
     guard count > 0, height > 0 else { return 0..<0 }
     let row = clamp(selected, count: count)
     let first = max(0, min(max(min(offset, row), row - height + 1), count - height))
@@ -25,7 +25,7 @@ public struct ListCursor: Hashable, Sendable {
   }
 
   /// Saves the scroll position, so that the list scrolls only when the selection leaves the viewport.
-  public mutating func saveScrollPosition(count: Int, height: Int) {
+  package mutating func saveScrollPosition(count: Int, height: Int) {
     selected = clamp(selected, count: count)
     offset = window(count: count, height: height).lowerBound
   }

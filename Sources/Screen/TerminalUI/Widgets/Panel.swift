@@ -1,17 +1,17 @@
 /// A titled border around a pane.
-public struct Panel: Hashable, Sendable {
+package struct Panel: Hashable, Sendable {
   /// The title, which is shown in the top border.
-  public var title: StyledText
+  package var title: StyledText
   /// Text shown at the right end of the bottom border, such as the position in a list.
-  public var note: StyledText
+  package var note: StyledText
   /// Whether the pane has keyboard focus.
-  public var isFocused: Bool
+  package var isFocused: Bool
 
-  public init(_ title: String, note: String = "", isFocused: Bool = false) {
+  package init(_ title: String, note: String = "", isFocused: Bool = false) {
     self.init(StyledText(title, .title), note: StyledText(note, .dim), isFocused: isFocused)
   }
 
-  public init(_ title: StyledText, note: StyledText = StyledText(), isFocused: Bool = false) {
+  package init(_ title: StyledText, note: StyledText = StyledText(), isFocused: Bool = false) {
     self.title = title
     self.note = note
     self.isFocused = isFocused
@@ -20,7 +20,7 @@ public struct Panel: Hashable, Sendable {
   /// Draws the border and clears the interior.
   /// - Returns: The content area, which has one column of padding on each side.
   @discardableResult
-  public func draw(in rect: Rect, glyphs: GlyphSet, on buffer: inout CellBuffer) -> Rect {
+  package func draw(in rect: Rect, glyphs: GlyphSet, on buffer: inout CellBuffer) -> Rect {
     buffer.fill(rect)
     buffer.frame(rect, glyphs.border, Style(isFocused ? .borderFocused : .border))
     let edge = rect.columns(2, count: rect.width - 4)

@@ -1,15 +1,15 @@
 /// A list of text rows that scrolls to keep the selection visible.
-public struct ScrollingList: Sendable {
-  public var count: Int
+package struct ScrollingList: Sendable {
+  package var count: Int
   /// The selection, or nil for a non-interactive list, which shows its first rows.
-  public var cursor: ListCursor?
+  package var cursor: ListCursor?
   /// Whether to highlight the selection. Only the focused pane does.
-  public var showsSelection: Bool
+  package var showsSelection: Bool
   /// Returns the text of a row. Called only for visible rows.
-  public var row: @Sendable (Int) -> StyledText
+  package var row: @Sendable (Int) -> StyledText
 
   /// Creates a list whose rows are built lazily.
-  public init(count: Int, cursor: ListCursor?, showsSelection: Bool = true, row: @escaping @Sendable (Int) -> StyledText) {
+  package init(count: Int, cursor: ListCursor?, showsSelection: Bool = true, row: @escaping @Sendable (Int) -> StyledText) {
     self.count = count
     self.cursor = cursor
     self.showsSelection = showsSelection
@@ -17,14 +17,14 @@ public struct ScrollingList: Sendable {
   }
 
   /// Creates a list from existing rows.
-  public init(_ rows: [StyledText], cursor: ListCursor?, showsSelection: Bool = true) {
+  package init(_ rows: [StyledText], cursor: ListCursor?, showsSelection: Bool = true) {
     self.init(count: rows.count, cursor: cursor, showsSelection: showsSelection) { rows[$0] }
   }
 
   /// Draws the visible rows. Arrows in the last column indicate that there are more rows above or below.
   /// - Returns: The range of visible rows.
   @discardableResult
-  public func draw(in rect: Rect, glyphs: GlyphSet, on buffer: inout CellBuffer) -> Range<Int> {
+  package func draw(in rect: Rect, glyphs: GlyphSet, on buffer: inout CellBuffer) -> Range<Int> {
     let visible = (cursor ?? ListCursor()).window(count: count, height: rect.height)
     for (line, index) in visible.enumerated() {
       buffer.write(glyphs.show(row(index)), row: line, in: rect, ellipsis: glyphs.ellipsis)

@@ -1,9 +1,9 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// A question about the cluster's state. An ``Expectation`` compares its answer with a value, and a lesson with a phrase of its text.
 /// The comments give a lesson's spelling of each query and of its answers.
-public enum ClusterQuery: Hashable, Sendable {
+package enum ClusterQuery: Hashable, Sendable {
   /// `leader`: the leader's name, such as `S1`, or `nobody`
   case leader
   /// `term NODE`: the node's current term

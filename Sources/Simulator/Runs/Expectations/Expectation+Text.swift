@@ -1,9 +1,9 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Expectation: CustomStringConvertible {
   /// The expectation as it is written after `expect` in a command.
-  public var description: String {
+  package var description: String {
     switch self {
     case .committed(let expectation): "\(expectation)"
     case .not(let expectation): "not \(expectation)"
@@ -36,7 +36,7 @@ extension Expectation: CustomStringConvertible {
 }
 
 extension CommitExpectation: CustomStringConvertible {
-  public var description: String {
+  package var description: String {
     var words = isNegated ? "not committed" : "committed"
     words += " \(index.map(String.init) ?? "any") \(quoted(tag))"
     if let node { words += " at \(node)" }
@@ -51,7 +51,7 @@ extension CommitExpectation: CustomStringConvertible {
 
 extension Role {
   /// The role's name in commands and on the screen.
-  public var word: String {
+  package var word: String {
     switch self {
     case .follower: "follower"
     case .candidate: "candidate"

@@ -1,8 +1,8 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// An assertion about the cluster's state, as checked by the `expect` command. ``forms`` gives the syntax and meaning of each case.
-public indirect enum Expectation: Hashable, Sendable {
+package indirect enum Expectation: Hashable, Sendable {
   case not(Expectation)
   case members(NodeSelector, [NodeID])
   case commit(NodeSelector, LogIndex)
@@ -28,18 +28,18 @@ public indirect enum Expectation: Hashable, Sendable {
 }
 
 /// An assertion that a value is, or is not, committed.
-public struct CommitExpectation: Hashable, Sendable {
-  public var isNegated: Bool
+package struct CommitExpectation: Hashable, Sendable {
+  package var isNegated: Bool
   /// The log index at which the value must be committed, or nil for any index.
-  public var index: LogIndex?
+  package var index: LogIndex?
   /// The value, as ``EntryValue/tag`` prints it.
-  public var tag: String
+  package var tag: String
   /// The nodes that must know of the commit, or nil if no particular node has to.
-  public var node: NodeSelector?
+  package var node: NodeSelector?
   /// The track on which the value must have been committed first, or nil to accept either track.
-  public var track: CommitTrack?
+  package var track: CommitTrack?
 
-  public init(isNegated: Bool = false, index: LogIndex?, tag: String, node: NodeSelector? = nil, track: CommitTrack? = nil) {
+  package init(isNegated: Bool = false, index: LogIndex?, tag: String, node: NodeSelector? = nil, track: CommitTrack? = nil) {
     self.isNegated = isNegated
     self.index = index
     self.tag = tag

@@ -1,23 +1,23 @@
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// A condition on what has happened in a run, rather than on its state.
-public struct Happening: Hashable, Sendable {
+package struct Happening: Hashable, Sendable {
   /// The raw value is the word in commands.
-  public enum Kind: String, CaseIterable, Hashable, Sendable {
+  package enum Kind: String, CaseIterable, Hashable, Sendable {
     case recovered, overwritten, truncated, retried, lost, duplicated
     case splitVote = "split-vote"
     case elected
   }
 
-  public let kind: Kind
+  package let kind: Kind
   /// The value that it must concern, as ``EntryValue/tag`` prints it.
-  public private(set) var tag: String?
+  package private(set) var tag: String?
   /// The node at which it must happen.
-  public private(set) var node: NodeSelector?
+  package private(set) var node: NodeSelector?
 
-  public init(_ kind: Kind, tag: String? = nil, node: NodeSelector? = nil) {
+  package init(_ kind: Kind, tag: String? = nil, node: NodeSelector? = nil) {
     self.kind = kind
     self.tag = tag
     self.node = node
@@ -47,7 +47,7 @@ extension Happening: CustomStringConvertible {
     return !prepositions.contains(keyword) && NodeSelector(keyword: keyword[...]) == nil
   }
 
-  public var description: String {
+  package var description: String {
     var words = [kind.rawValue]
     if let tag { words.append(Self.canBeValue(Token(tag).keyword) ? quoted(tag) : alwaysQuoted(tag)) }
     if let node { words.append(kind.takesValue ? "at \(node)" : "\(node)") }

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Remembers which events each of the user's actions made, so that undo takes them back together.
 package struct ActionHistory: Sendable {

@@ -1,20 +1,20 @@
-import RaftSimulation
+import Simulation
 
 /// One timeline of a run. The main branch starts at the beginning, and the others fork off when the user rewinds and then acts.
-public struct Branch: Hashable, Sendable {
+package struct Branch: Hashable, Sendable {
   /// The branch's index in the run's list of branches. The main branch is 0.
-  public typealias ID = Int
+  package typealias ID = Int
 
-  public var id: ID
-  public var name: String
+  package var id: ID
+  package var name: String
   /// The branch that this branch forked from, or nil for the main branch.
-  public var parent: ID?
+  package var parent: ID?
   /// The number of the last event that this branch shares with its parent.
-  public var forkEvent: Int
+  package var forkEvent: Int
   /// The inputs applied after the fork. The first of them is event `forkEvent + 1`.
-  public internal(set) var inputs: [Input] = []
+  package internal(set) var inputs: [Input] = []
   /// The events after the fork that are marked on the timeline, in order.
-  public internal(set) var ownMilestones: [Milestone] = []
+  package internal(set) var ownMilestones: [Milestone] = []
   /// The marks of those milestones. The timeline reads tens of thousands of them for each frame, so they lie close together.
   var ownMarks: [MilestoneMark] = []
 
@@ -29,12 +29,12 @@ public struct Branch: Hashable, Sendable {
   var revision: Revision?
 
   /// The number of the branch's last event.
-  public var eventCount: Int { forkEvent + inputs.count }
+  package var eventCount: Int { forkEvent + inputs.count }
 }
 
 /// A development of a run, with its event. The timeline marks it, and the milestone keys stop at it.
-public struct Milestone: Hashable, Sendable {
-  public let event: Int
+package struct Milestone: Hashable, Sendable {
+  package let event: Int
   package let development: Development
 
   init(event: Int, _ development: Development) {
@@ -61,17 +61,17 @@ package struct MilestoneMark: Hashable, Sendable {
 /// │ └ branch 3
 /// └ branch 2
 /// ```
-public struct BranchTree: Hashable, Sendable {
-  public struct Row: Hashable, Sendable {
-    public var branch: Branch
+package struct BranchTree: Hashable, Sendable {
+  package struct Row: Hashable, Sendable {
+    package var branch: Branch
     /// One flag for each level of the tree down to this branch. A flag is true if the branch at that level has a later sibling, which
     /// determines whether `├` or `└` is drawn.
-    public var follows: [Bool]
+    package var follows: [Bool]
   }
 
-  public private(set) var rows: [Row] = []
+  package private(set) var rows: [Row] = []
 
-  public init(_ branches: [Branch]) {
+  package init(_ branches: [Branch]) {
     for branch in branches where branch.parent == nil { add(branch, [], branches) }
   }
 

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Saved cluster states from which any other state of a run can be rebuilt by replay. Neighboring checkpoints share unchanged storage.
 struct Checkpoints: Sendable {

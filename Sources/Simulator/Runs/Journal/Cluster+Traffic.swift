@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 extension Cluster {
   /// Whether anything but a heartbeat is on its way.

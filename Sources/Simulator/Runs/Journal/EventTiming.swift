@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// When an event began, and whether it would have come by itself.
 struct EventTiming: Hashable, Sendable {

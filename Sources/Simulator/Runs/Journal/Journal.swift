@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// The inputs of a run, by branch. States are not stored; they are computed by replaying the inputs.
 ///

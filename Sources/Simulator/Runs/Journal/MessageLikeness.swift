@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Recognizes a message in another run, where its number and its index may differ.
 struct MessageLikeness: Hashable, Sendable {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// One time that a ``Happening`` came about.
 struct Occurrence: Hashable, Sendable {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// A cache of the most recent event records. Older records are recomputed on demand, which bounds the memory use of a long run.
 struct RecordWindow: Sendable {

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 extension Run {
   /// The proposals, faults and other commands of the whole branch, and the messages that were handled by hand.

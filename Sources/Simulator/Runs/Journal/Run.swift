@@ -1,23 +1,24 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// A simulation that can be rewound: a journal of inputs, a cursor into the journal, and the cluster's state at the cursor.
 ///
 /// Applying an input at the end of a branch extends the branch. Applying one at an earlier event forks a new branch and keeps the old one.
-public struct Run: Sendable {
+@usableFromInline
+package struct Run: Sendable {
   /// The cluster at the cursor. The accessors are inlined so that reading one field doesn't copy the whole cluster.
-  @inlinable public internal(set) var cluster: Cluster {
+  @inlinable package internal(set) var cluster: Cluster {
     _read { yield box.wrappedValue }
     _modify { yield &box.wrappedValue }
   }
   @usableFromInline var box: Boxed<Cluster>
   /// The branch that the cursor is on.
-  public private(set) var branch: Branch.ID = 0
+  package private(set) var branch: Branch.ID = 0
   /// How this run's texts name the kinds of messages. It affects no event, and is not saved.
-  public var messageNames: MessageNames = .etcd
+  package var messageNames: MessageNames = .etcd
 
   /// Whether the main branch mirrors a live cluster. If so, only ``follow(_:staying:)`` extends it, and any other input forks a branch.
-  public private(set) var isLive = false
+  package private(set) var isLive = false
   /// The latest state of the live cluster. It is saved here while the cursor is at an earlier event or on another branch.
   @Boxed private var live: Cluster?
 
@@ -30,35 +31,35 @@ public struct Run: Sendable {
   private var window = RecordWindow()
 
   /// Creates a run whose cluster has every node running and no leader.
-  public init(settings: ClusterSettings) {
+  package init(settings: ClusterSettings) {
     let start = Cluster(settings: settings)
     box = Boxed(wrappedValue: start)
     checkpoints = Checkpoints(start: start)
   }
 
   /// The same run, with other names in its texts.
-  public func using(_ names: MessageNames) -> Run {
+  package func using(_ names: MessageNames) -> Run {
     var run: Run = self
     run.messageNames = names
     return run
   }
 
-  public var settings: ClusterSettings { cluster.settings }
+  package var settings: ClusterSettings { cluster.settings }
 
   /// The number of the last applied event, or 0 at the start of the run.
-  public var cursor: Int { cluster.eventCount }
+  package var cursor: Int { cluster.eventCount }
 
   /// The number of the last event on the current branch.
-  public var eventCount: Int { journal.branches[branch].eventCount }
+  package var eventCount: Int { journal.branches[branch].eventCount }
 
   /// Whether the cursor is at the end of its branch.
-  public var isAtHead: Bool { cursor == eventCount }
+  package var isAtHead: Bool { cursor == eventCount }
 
   /// Whether the run mirrors a live cluster and the cursor is at its newest event.
-  public var isAtLiveHead: Bool { isLive && branch == 0 && isAtHead }
+  package var isAtLiveHead: Bool { isLive && branch == 0 && isAtHead }
 
   /// All branches; the first is the main one.
-  public var branches: [Branch] { journal.branches }
+  package var branches: [Branch] { journal.branches }
 
   /// Nil unless the current branch repeats the actions of another.
   package var revision: Revision? {
@@ -67,7 +68,7 @@ public struct Run: Sendable {
   }
 
   /// The events of the current branch that are marked on the timeline, in order.
-  public var milestones: [Milestone] { journal.milestones(of: branch) }
+  package var milestones: [Milestone] { journal.milestones(of: branch) }
 
   package func milestones(in events: ClosedRange<Int>) -> [Milestone] { journal.milestones(of: branch, in: events) }
 
@@ -82,7 +83,7 @@ extension Run {
   /// Applies an input as one event. If the cursor is not at the end of its branch, this forks a new branch, unless the input equals the
   /// next one in the journal.
   @discardableResult
-  public mutating func apply(_ input: Input) -> EventRecord {
+  package mutating func apply(_ input: Input) -> EventRecord {
     if !isAtHead || isAtLiveHead {
       if journal.input(of: cursor + 1, on: branch) == input, let record = redo() { return record }
       fork()
@@ -109,12 +110,12 @@ extension Run {
   /// Advances by one event, replaying the journal if the cursor is in the past. At the end of the branch, it completes a pending write, or
   /// else delivers the oldest deliverable message, or else ticks every clock.
   @discardableResult
-  public mutating func stepForward() -> EventRecord { redo() ?? apply(withCluster { $0.nextStepInput }) }
+  package mutating func stepForward() -> EventRecord { redo() ?? apply(withCluster { $0.nextStepInput }) }
 
   /// Advances by one event, replaying the journal if the cursor is in the past. At the end of the branch, it applies the input that is due
   /// next in simulated time.
   @discardableResult
-  public mutating func playForward() -> EventRecord { redo() ?? apply(withCluster { $0.nextDueInput }) }
+  package mutating func playForward() -> EventRecord { redo() ?? apply(withCluster { $0.nextDueInput }) }
 
   /// Advances from the end of the branch to the next event that is marked on the timeline. If no such event occurs within `eventCountMax`
   /// events, this method leaves the run unchanged, to avoid filling the journal with an idle cluster's heartbeats.
@@ -122,7 +123,7 @@ extension Run {
   /// - Parameter eventCountMax: How many events to look ahead. The limit is needed because a cluster without a quorum can tick forever.
   /// - Returns: The record of the marked event, or nil if there is none.
   @discardableResult
-  public mutating func stepToMilestone(eventCountMax: Int) -> EventRecord? {
+  package mutating func stepToMilestone(eventCountMax: Int) -> EventRecord? {
     if cluster.isIdleForever { return nil }
     var ahead = cluster
     let count = (1...eventCountMax).first { _ in !ahead.apply(ahead.nextStepInput).developments.isEmpty }
@@ -132,17 +133,17 @@ extension Run {
   }
 
   /// The input that ``stepForward()`` would apply at the end of the branch.
-  public func nextStepInput() -> Input { cluster.nextStepInput }
+  package func nextStepInput() -> Input { cluster.nextStepInput }
 
   /// Returns the input that advances one node: its pending write if any, otherwise its oldest incoming message, otherwise a clock tick.
-  public func nextStepInput(at node: NodeID) -> Input {
+  package func nextStepInput(at node: NodeID) -> Input {
     if cluster.node(node)?.isWriting == true { return .persist(node) }
     let next = cluster.network.messages.first { $0.message.to == node && cluster.network.status(of: $0) == .inFlight }
     return next.map { .deliver($0.number) } ?? .tick(node)
   }
 
   /// The input that ``playForward()`` would apply at the end of the branch.
-  public func nextPlayInput() -> Input {
+  package func nextPlayInput() -> Input {
     cluster.nextDueInput
   }
 
@@ -209,7 +210,7 @@ extension Run {
 
   /// Moves the cursor to just after `event` on the current branch, where 0 is the start of the run. The state is replayed from the nearest
   /// checkpoint, so seeking close to the previous target is cheap.
-  public mutating func seek(to event: Int) {
+  package mutating func seek(to event: Int) {
     let target = max(0, min(event, eventCount))
     if target == cursor { return }
     keepLiveHead()
@@ -228,7 +229,7 @@ extension Run {
   }
 
   /// Switches to another branch, placing the cursor at `event` or, if that is nil, at the end of the branch.
-  public mutating func checkout(_ other: Branch.ID, at event: Int? = nil) {
+  package mutating func checkout(_ other: Branch.ID, at event: Int? = nil) {
     guard journal.branches.indices.contains(other) else { return }
     let target = max(0, min(event ?? journal.branches[other].eventCount, journal.branches[other].eventCount))
     keepLiveHead()
@@ -238,21 +239,21 @@ extension Run {
     seek(to: target)
   }
 
-  public mutating func rename(_ branch: Branch.ID, to name: String) {
+  package mutating func rename(_ branch: Branch.ID, to name: String) {
     if journal.branches.indices.contains(branch) { journal.rename(branch, to: name) }
   }
 
-  public func nextMilestone(after event: Int) -> Int? {
+  package func nextMilestone(after event: Int) -> Int? {
     let all = milestones
     return (all.position(ofFirstAfter: event)..<all.count).first { !all.isContinued(at: $0) }.map { all[$0].event }
   }
 
-  public func previousMilestone(before event: Int) -> Int? {
+  package func previousMilestone(before event: Int) -> Int? {
     let all = milestones
     return (0..<all.position(ofFirstAfter: event - 1)).last { !all.isContinued(at: $0) }.map { all[$0].event }
   }
 
-  public func input(of event: Int) -> Input? { journal.input(of: event, on: branch) }
+  package func input(of event: Int) -> Input? { journal.input(of: event, on: branch) }
 
   /// The number of events up to the cursor, without those that the simulation rejected.
   var acceptedEventCount: Int { cursor - journal.rejectedEvents(on: branch).count { $0 <= cursor } }
@@ -268,7 +269,7 @@ extension Run {
 
 extension Run {
   /// Returns the record of an event on the current branch, recomputing it if it is no longer cached.
-  public func record(of event: Int) -> EventRecord? {
+  package func record(of event: Int) -> EventRecord? {
     guard event > 0, event <= eventCount else { return nil }
     return window.record(of: event) ?? records(event...event).first
   }
@@ -307,5 +308,5 @@ extension Run {
   package func checkpoint(upTo event: Int) -> Cluster { checkpoints.nearest(to: event, on: branch, in: journal) }
 
   /// A digest of the state at the cursor. The same inputs give the same digest on every machine.
-  public func stateDigest() -> UInt64 { cluster.digest }
+  package func stateDigest() -> UInt64 { cluster.digest }
 }

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// An input that neither playing nor stepping would have made, with what it takes to repeat it in another cluster.
 package struct RunAction: Hashable, Sendable {

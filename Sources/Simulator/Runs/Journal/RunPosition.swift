@@ -1,6 +1,6 @@
 /// A cheap cache key for a run, made of its cursor and the length of each branch. Past events never change, so a run's contents are
 /// unchanged as long as this key is unchanged.
-public struct RunPosition: Hashable, Sendable {
+package struct RunPosition: Hashable, Sendable {
   private struct Extent: Hashable, Sendable {
     var name: String
     var eventCount: Int
@@ -18,5 +18,5 @@ public struct RunPosition: Hashable, Sendable {
 }
 
 extension Run {
-  public var position: RunPosition { RunPosition(self) }
+  package var position: RunPosition { RunPosition(self) }
 }

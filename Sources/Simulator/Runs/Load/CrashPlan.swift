@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The faults of `load … with crashes`. The leader and a follower take turns to crash, and each stays down for one election timeout.
 struct CrashPlan: Sendable {

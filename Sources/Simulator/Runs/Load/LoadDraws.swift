@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// The random choices of a load. They depend on the run's seed, and on how many requests came before the load.
 struct LoadDraws: Sendable {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// Carries out `load`, a few events at a time: it proposes values at random nodes while simulated time passes, and then waits for their

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Run {
   /// Up to this many requests are told one by one. More are summed up.

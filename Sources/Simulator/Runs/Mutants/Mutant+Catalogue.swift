@@ -1,14 +1,14 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Mutant {
   /// All mutants, in display order. The numbered mutants, such as `M4`, come first, followed by one mutant for each remaining safety check
   /// in the Raft core.
-  public static let all: [Mutant] =
+  package static let all: [Mutant] =
     numbered + guards + extensionGuards + leaseGuards + directGuards + sharedCommitGuards + membershipStallGuards + moveGuards
 
   /// Looks up a mutant by ``name`` or ``fault``, ignoring case.
-  public static func named(_ name: String) -> Mutant? {
+  package static func named(_ name: String) -> Mutant? {
     let name = name.lowercased()
     return all.first { $0.name.lowercased() == name || $0.fault.lowercased() == name }
   }

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Mutant {
   static let membershipGuards = [

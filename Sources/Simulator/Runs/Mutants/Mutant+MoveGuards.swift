@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Mutant {
   /// The guards of rule E10. Without any of them, a payload commits twice.

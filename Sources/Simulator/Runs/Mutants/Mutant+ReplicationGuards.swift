@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Mutant {
   /// Releases up to 0.8 behaved like this.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Mutant {
   /// Mutants that have an effect only if elections carry the commit index.

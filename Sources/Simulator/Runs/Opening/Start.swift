@@ -1,25 +1,25 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The run that the program starts with: a scenario, a run decoded from a share token, or a new cluster with a leader.
-public struct Start: Sendable {
-  public var run: Run
+package struct Start: Sendable {
+  package var run: Run
   /// The scenario's title, if there is one.
-  public var title: String?
+  package var title: String?
   /// The output of running the whole scenario.
-  public var output: [String] = []
+  package var output: [String] = []
   /// The error to show at startup, if any.
-  public var problem: String?
+  package var problem: String?
   /// Nil unless the run is that of a scenario that passed.
   package var script: ScenarioScript?
 
-  public init(run: Run, title: String?) {
+  package init(run: Run, title: String?) {
     self.run = run
     self.title = title
   }
 
   /// Creates a cluster and elects a leader, so that the first screen shows a working cluster.
-  public init(newCluster settings: ClusterSettings) {
+  package init(newCluster settings: ClusterSettings) {
     var settings: ClusterSettings = settings
     settings.dropsWhenDown = true
     run = Run(settings: settings)
@@ -27,14 +27,14 @@ public struct Start: Sendable {
     run.prepareForProposal()
   }
 
-  public init(shared opened: ShareToken.Opened) {
+  package init(shared opened: ShareToken.Opened) {
     run = opened.run
     title = "shared at event \(run.cursor) of \(run.eventCount)" + (opened.isOfOtherVersion ? " from another version" : "")
     problem = opened.difference
   }
 
   /// Runs a scenario to its end, and then goes back to where it was saved, to the violation that it demonstrates, or to its start.
-  public init(scenario: Scenario, file: String) {
+  package init(scenario: Scenario, file: String) {
     var runner = ScenarioRunner(scenario: scenario, file: file)
     let outcome = runner.runToEnd()
     run = runner.run

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// A command parameter that is one of a few keywords, such as `on|off`. An encoded journal stores the choice in the opcode, so the verb
 /// must declare one opcode per keyword, in the same order.

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// Parses the optional `before write` or `after write` clause of `crash`. Without it, the node crashes immediately.
 package struct CrashPointParameter: InputParameter {

@@ -1,6 +1,6 @@
 import Raft
 import RaftRecording
-import RaftSimulation
+import Simulation
 
 extension FaultCommand {
   /// Converts a simulation input to the equivalent command for real nodes. Returns nil if there is none.

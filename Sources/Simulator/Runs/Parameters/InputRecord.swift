@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Collects the encoded arguments of one input. In an encoded journal, the arguments follow the input's opcode.
 package struct InputRecord {

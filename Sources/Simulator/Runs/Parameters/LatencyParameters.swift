@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// Parses the links and the time of `latency`. Its errors give an example, because the grammar of links is too long to read there.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Parses a list of links: `NODE NODE`, or any number of `NODE-NODE` and `NODE>NODE`. For `cut` and `reconnect`, links that are already in
 /// the requested state are left out.

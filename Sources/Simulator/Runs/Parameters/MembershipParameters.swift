@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Parses the membership changes of the `joint` command: `add|remove|learner NODE … [auto|implicit|explicit]`. A node without a keyword
 /// gets the same kind of change as the preceding node.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Parses a command argument that selects in-flight messages, either by message number or by pattern.
 package struct MessageParameter: InputParameter {

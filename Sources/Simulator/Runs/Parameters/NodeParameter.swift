@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Parses a command argument that names a node.
 package struct NodeParameter: InputParameter {

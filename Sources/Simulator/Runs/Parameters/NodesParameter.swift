@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Parses one node or several, as in `4`, `4 5`, `2-4` or `all`. Each becomes an input of its own.
 package struct NodesParameter: InputParameter {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// Parses an optional repeat count, which defaults to 1. The command expands to that many inputs, so the count itself is never encoded.
@@ -90,7 +90,7 @@ package struct WaitParameter: Parameter {
     return try reader.microseconds(upToMilliseconds: Self.millisecondsMax)
   }
 
-  package func text(_ written: UInt64) -> String { RaftSimulation.milliseconds(written).filter { $0 != " " } }
+  package func text(_ written: UInt64) -> String { Simulation.milliseconds(written).filter { $0 != " " } }
 }
 
 /// Parses a percentage, with or without the percent sign.

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// A parameter of a command. It defines how its argument is parsed, printed and autocompleted.
 package protocol Parameter: Sendable {

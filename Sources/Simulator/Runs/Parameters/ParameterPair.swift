@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// Two parameters in sequence, which together act as one. Pairs nest, so a verb can have any number of parameters.
 package struct Pair<First: Parameter, Second: Parameter>: Parameter {

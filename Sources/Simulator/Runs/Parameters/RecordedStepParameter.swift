@@ -1,6 +1,6 @@
 import Raft
 import RaftRecording
-import RaftSimulation
+import Simulation
 
 /// Parses one step from a real node's recording, encoded in base64url.
 package struct RecordedStepParameter: InputParameter {

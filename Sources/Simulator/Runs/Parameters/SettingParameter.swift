@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// Parses a `SETTING=VALUE` override for one node, such as `prevote=on` or `inflight=2`.
 package struct SettingParameter: InputParameter {

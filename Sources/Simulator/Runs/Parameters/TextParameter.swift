@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// Parses a free-text argument of a command: a key or a value.
 package struct TextParameter: InputParameter {

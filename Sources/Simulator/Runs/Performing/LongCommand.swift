@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// Runs a command that can take seconds on a copy of a run, a piece at a time.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Run {
   /// Returns the command that produces `input` in the current state. The command selects messages by pattern rather than by number, so it
@@ -7,10 +7,10 @@ extension Run {
   package func stableCommand(for input: Input) -> Command { Command(for: input, stableIn: self) }
 
   /// A value to suggest for the next proposal: the first of `x`, `y`, `z` and so on that has not been proposed in this run.
-  public var suggestedValue: String { suggestedValues(count: 1)[0] }
+  package var suggestedValue: String { suggestedValues(count: 1)[0] }
 
   /// Returns `count` distinct values that have not been proposed in this run. Takes time linear in the number of proposals.
-  public func suggestedValues(count: Int) -> [String] {
+  package func suggestedValues(count: Int) -> [String] {
     // Leave out "a" and "i", because in an explanation they could be mistaken for English words.
     let letters = "xyzuvwbcdefghjklmnopqrst".map(String.init)
     // Requests from real clients are not in `cluster.requests`, so for a recorded run also exclude recently committed values.

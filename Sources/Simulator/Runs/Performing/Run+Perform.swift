@@ -1,11 +1,11 @@
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 extension Run {
   /// Parses and runs one line of the command language. A blank line does nothing.
   @discardableResult
-  public mutating func perform(line: String) throws(CommandFailure) -> PerformResult {
+  package mutating func perform(line: String) throws(CommandFailure) -> PerformResult {
     let command: Command?
     do throws(CommandSyntaxError) {
       command = try Command.parse(line)
@@ -22,7 +22,7 @@ extension Run {
 
   /// Runs a command, which may produce any number of events. If the command does not apply in the current state, the run is unchanged.
   @discardableResult
-  public mutating func perform(_ command: Command) throws(CommandFailure) -> PerformResult {
+  package mutating func perform(_ command: Command) throws(CommandFailure) -> PerformResult {
     let before = cursor
     switch command.behavior {
     case .operation(let operation):
@@ -43,13 +43,13 @@ extension Run {
   }
 }
 
-public struct PerformResult: Hashable, Sendable {
+package struct PerformResult: Hashable, Sendable {
   /// How many events the command produced.
-  public var eventCount: Int
+  package var eventCount: Int
   /// An optional message to show the user, such as a warning or the number of events produced.
-  public var note: String?
+  package var note: String?
 
-  public init(eventCount: Int = 0, note: String? = nil) {
+  package init(eventCount: Int = 0, note: String? = nil) {
     self.eventCount = eventCount
     self.note = note
   }

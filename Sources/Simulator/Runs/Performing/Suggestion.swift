@@ -1,19 +1,19 @@
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// An autocompletion offered in the command palette.
-public struct Suggestion: Hashable, Sendable {
+package struct Suggestion: Hashable, Sendable {
   /// The whole command line as it reads after the completion is accepted.
-  public var text: String
-  public var help: String
+  package var text: String
+  package var help: String
 }
 
 extension Run {
   /// Returns the possible completions for the last token of a partly typed command line.
   ///
   /// - Parameter describe: Summarizes the contents of a message in flight.
-  public func suggestions(for line: String, describing describe: (Message) -> String) -> [Suggestion] {
+  package func suggestions(for line: String, describing describe: (Message) -> String) -> [Suggestion] {
     let words = line.split(separator: " ", omittingEmptySubsequences: true).map(String.init)
     let isNewWord = line.last == " " || line.isEmpty
     guard let name = words.first, words.count > 1 || isNewWord else {

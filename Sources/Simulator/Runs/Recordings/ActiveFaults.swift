@@ -1,6 +1,6 @@
 import Raft
 import RaftRecording
-import RaftSimulation
+import Simulation
 
 /// The faults that the user has injected into a live cluster and that are still active. They are tracked here because no event reveals
 /// them: a paused node just goes silent.

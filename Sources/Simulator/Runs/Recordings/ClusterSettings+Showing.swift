@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension ClusterSettings {
   /// Returns a copy of these settings in which the initial voters include `nodes`. The array must be sorted. A node that is not an initial

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Bounds the memory use of a run that mirrors a live cluster.
 ///

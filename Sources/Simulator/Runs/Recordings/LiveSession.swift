@@ -1,6 +1,6 @@
 import Raft
 import RaftRecording
-import RaftSimulation
+import Simulation
 
 /// Merges the recording streams from the nodes of a live cluster into one sequence of events, in causal order.
 ///

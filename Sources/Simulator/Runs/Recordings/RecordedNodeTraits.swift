@@ -1,6 +1,6 @@
 import Raft
 import RaftRecording
-import RaftSimulation
+import Simulation
 
 /// The properties of a recorded node that determine whether it can be displayed in one cluster with other recorded nodes.
 struct RecordedNodeTraits: Sendable {

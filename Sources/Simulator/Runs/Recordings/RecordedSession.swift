@@ -1,6 +1,6 @@
 import Raft
 import RaftRecording
-import RaftSimulation
+import Simulation
 
 /// A run built from the recordings of real nodes.
 package struct RecordedSession: Sendable {

@@ -1,6 +1,6 @@
 import Raft
 import RaftRecording
-import RaftSimulation
+import Simulation
 
 /// Groups a node's recorded inputs into events like the simulation's. Each event is a trigger, such as a message or a tick, plus everything
 /// that the node does in response.

@@ -1,6 +1,6 @@
 import Raft
 import RaftRecording
-import RaftSimulation
+import Simulation
 
 extension Run {
   /// Translates a command line into fault commands for real nodes. Returns nil if the line doesn't act on any node.

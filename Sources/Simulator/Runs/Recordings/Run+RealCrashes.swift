@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension RecordedStep {
   /// Why a recording ends if the user has crashed its node. Saved runs contain this text.

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// Repeats actions at their old times on a new branch, one event at a time. If none is left out, the events are the same as before.
 package struct ActionRepeater: Sendable {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension RunAction {
   package var timeText: String { "\(time / 1000) ms" }

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// A part of a run that can be repeated or left out: an action, or the events that came by themselves between two actions.
 struct RunMove: Sendable {

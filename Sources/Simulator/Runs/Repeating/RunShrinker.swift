@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// Repeats fewer and fewer of a run's actions and waits, as long as a condition still comes about after the opening.
 package struct RunShrinker: Sendable {

@@ -1,11 +1,11 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Cluster {
   /// Formats a node's log in the compact form of scenarios: `[·1]= [a1]! .. (b1)`. `[]` is a leader-approved entry, `()` a self-approved entry
   /// and `..` a gap. An entry that the node knows is committed is marked with the track that first committed it: `!` for fast, `=` for
   /// classic.
-  public func logText(of node: SimulatedNode, naming name: (Entry) -> String = { "\(EntryValue($0).tag)\($0.term)" }) -> String {
+  package func logText(of node: SimulatedNode, naming name: (Entry) -> String = { "\(EntryValue($0).tag)\($0.term)" }) -> String {
     let disk = node.disk
     let approved =
       node.raft?.replica.log.allEntries

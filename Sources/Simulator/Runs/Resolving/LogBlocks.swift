@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// Formats and matches a node's log in the notation that the screen uses. In `no-op t1 ✓, [x t1] (y)`, the entries are committed,

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// Matches the values and logs in an expectation, accepting every notation that the program uses to print them.

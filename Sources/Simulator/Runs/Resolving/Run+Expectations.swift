@@ -1,10 +1,10 @@
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 extension Run {
   /// Checks an expectation against the cluster's state at the cursor.
-  public func check(_ expectation: Expectation) -> ExpectationOutcome {
+  package func check(_ expectation: Expectation) -> ExpectationOutcome {
     do throws(CommandFailure) { return try evaluate(expectation) } catch { return .fails(error.message) }
   }
 
@@ -164,7 +164,7 @@ extension Run {
 }
 
 /// Whether an expectation holds, with a description of the actual state.
-public enum ExpectationOutcome: Hashable, Sendable {
+package enum ExpectationOutcome: Hashable, Sendable {
   case holds(String)
   /// The expectation does not hold. The text describes the actual state and completes the message "expected …, but …".
   case fails(String)

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Run {
   /// Resolves the link selectors in a command to a sorted list of links.

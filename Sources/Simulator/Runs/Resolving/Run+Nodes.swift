@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Run {
   func impossible(_ reason: String) -> CommandFailure { CommandFailure(.impossible, reason) }

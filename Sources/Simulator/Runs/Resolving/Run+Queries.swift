@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Run {
   /// Answers a query at the cursor, for expectations and lessons alike. Nil if there is no such leader, value or count.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 // A slow node adds its delay to each of its links, so a link between two slow nodes has both. The links are the only record of that.
 

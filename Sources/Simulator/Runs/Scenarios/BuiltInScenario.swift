@@ -2,13 +2,13 @@ import BuiltInFiles
 import TextFormats
 
 /// A scenario that ships with the program.
-public struct BuiltInScenario: Hashable, Sendable {
+package struct BuiltInScenario: Hashable, Sendable {
   /// The name that selects the scenario, such as `fast-commit`.
-  public var name: String
-  public var text: String
-  public var group: Group
+  package var name: String
+  package var text: String
+  package var group: Group
 
-  public enum Group: String, Hashable, Sendable, CaseIterable {
+  package enum Group: String, Hashable, Sendable, CaseIterable {
     case story = "How it works"
     /// Scenarios that show why a safety rule is needed by disabling it.
     case breakIt = "Break it: a safety rule is switched off, and something goes wrong"
@@ -20,18 +20,18 @@ public struct BuiltInScenario: Hashable, Sendable {
     text = BuiltInFile.text("\(name).fastraft")
   }
 
-  public var title: String { Scenario.title(of: SourceText.lines(of: text)) }
+  package var title: String { Scenario.title(of: SourceText.lines(of: text)) }
 
   /// Parses the scenario's text. A test checks that this succeeds for every built-in scenario.
-  public func scenario() throws(ScenarioError) -> Scenario { try Scenario.parse(text, file: "\(name).fastraft") }
+  package func scenario() throws(ScenarioError) -> Scenario { try Scenario.parse(text, file: "\(name).fastraft") }
 
   /// All built-in scenarios, in the suggested reading order.
-  public static let all: [BuiltInScenario] = stories + breakIt
+  package static let all: [BuiltInScenario] = stories + breakIt
 
   private static let stories: [BuiltInScenario] = [
     "first-steps", "fast-commit", "classic-commit", "contention", "split-vote", "leader-dies-after-fast-commit",
     "leader-dies-with-minority", "partition", "crash-before-vote", "lost-votes", "late-joiner", "fast-raft-in-ten-minutes",
   ].map { BuiltInScenario($0, in: .story) }
 
-  public static func named(_ name: String) -> BuiltInScenario? { all.first { $0.name == name } }
+  package static func named(_ name: String) -> BuiltInScenario? { all.first { $0.name == name } }
 }

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// Replays a run, and finds for its next events the one command that makes the most of them. A command is chosen only if it has

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// Reads the lines that scenarios and lessons have in common: the `cluster` and `given` lines, commands and `repeat` blocks. It enforces

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// What a `show` line can put in the place of the usual pictures, in a talk or a lesson.
 package enum Exhibit: String, Hashable, Sendable, CaseIterable {

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// Warns when an expectation appears to misspell or abbreviate a value that is proposed in the same file. Examples are `[x]` or `X` instead

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// Reads the log of a `given log` line, in the notations that `expect log` reads: `a t1 ✓ [b t1] .. (x)` or `[a1]= [b1] .. (x1)`. A term

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Says that no sequence of elections leads to a given state. This is not an error, because release 0.4 accepted such states.
 package struct GivenWarning: Hashable, Sendable {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Searches for elections that can have led to a given state, by undoing one term at a time.
 ///

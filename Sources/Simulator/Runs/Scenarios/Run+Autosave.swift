@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// An autosave file is a scenario that only grows. It reopens at its end, unless a comment after its last command names another event.
 enum AutosaveFormat {

@@ -1,16 +1,16 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Run {
   /// Returns the whole current branch as the text of a scenario file. If `opening` and `eventCount` are given, the commands in `opening`
   /// replace the branch's first `eventCount` events.
-  public func journalText(title: String = "", opening: [Command] = [], eventCount: Int = 0) -> String {
+  package func journalText(title: String = "", opening: [Command] = [], eventCount: Int = 0) -> String {
     Scenario(title: title, settings: settings, steps: Self.steps(opening + commands(after: eventCount))).text
   }
 
   /// Returns the current branch as a scenario file that reopens at the cursor. It ends with expectations for the final leader, commits and
   /// violations, so running the file later fails if the outcome has changed.
-  public func sessionText(title: String = "") -> String {
+  package func sessionText(title: String = "") -> String {
     var writer = sessionWriter(title: title)
     return writer.finish()
   }

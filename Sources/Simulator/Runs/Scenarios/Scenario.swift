@@ -1,13 +1,13 @@
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// A parsed scenario file: cluster settings followed by commands and expectations.
-public struct Scenario: Hashable, Sendable {
-  public struct Step: Hashable, Sendable {
-    public var line: Int
+package struct Scenario: Hashable, Sendable {
+  package struct Step: Hashable, Sendable {
+    package var line: Int
     /// The step's source line, as written in the file.
-    public var text: String
-    public var command: Command
+    package var text: String
+    package var command: Command
 
     package init(line: Int, text: String, command: Command) {
       self.line = line
@@ -17,13 +17,13 @@ public struct Scenario: Hashable, Sendable {
   }
 
   /// The scenario's title, taken from the first comment in the file.
-  public var title: String
-  public var settings: ClusterSettings
+  package var title: String
+  package var settings: ClusterSettings
   /// The steps in order, with `repeat` blocks expanded.
-  public var steps: [Step]
+  package var steps: [Step]
   /// The line number of the `cluster` line, if the file has one.
-  public var settingsLine: Int?
-  public var warnings: [FileWarning] = []
+  package var settingsLine: Int?
+  package var warnings: [FileWarning] = []
   var scriptLines = ScriptLines()
 }
 
@@ -31,7 +31,7 @@ extension Scenario {
   /// Parses the text of a scenario file.
   ///
   /// - Parameter file: The file name to show in error messages.
-  public static func parse(_ text: String, file: String) throws(ScenarioError) -> Scenario {
+  package static func parse(_ text: String, file: String) throws(ScenarioError) -> Scenario {
     let lines: [String] = SourceText.lines(of: text)
     var reader = CommandReader()
     var steps: [Step] = []
@@ -83,7 +83,7 @@ extension Scenario {
   }
 
   /// The scenario as the text of a file. Parsing that text gives the same settings and commands.
-  public var text: String {
+  package var text: String {
     let comment: [String] = title.isEmpty ? [] : ["# " + Self.oneLine(title)]
     return (comment + [settings.header] + steps.map { "\($0.command)" }).joined(separator: "\n") + "\n"
   }

@@ -1,16 +1,16 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Runs a scenario. It stops at the first failed expectation, impossible command or unexpected safety violation.
-public struct ScenarioRunner: Sendable {
-  public let scenario: Scenario
+package struct ScenarioRunner: Sendable {
+  package let scenario: Scenario
   /// The file name to show in error messages.
-  public let file: String
-  public private(set) var run: Run
+  package let file: String
+  package private(set) var run: Run
   /// The output so far. Each command is echoed after a `>`, followed by the descriptions of its events.
-  public private(set) var output: [String] = []
+  package private(set) var output: [String] = []
   /// Whether the scenario passed or failed, or nil while it is still running.
-  public private(set) var outcome: ScenarioOutcome?
+  package private(set) var outcome: ScenarioOutcome?
 
   private let expectedViolations: Set<String>
   private var next = 0
@@ -25,7 +25,7 @@ public struct ScenarioRunner: Sendable {
   /// Creates a runner that is ready to run the scenario's first step.
   ///
   /// - Parameter describe: Returns the output lines for a range of events. By default, events produce no output.
-  public init(
+  package init(
     scenario: Scenario, file: String, telling describe: @escaping @Sendable (_ events: ClosedRange<Int>, Run) -> [String] = { _, _ in [] }
   ) {
     self.scenario = scenario
@@ -36,14 +36,14 @@ public struct ScenarioRunner: Sendable {
   }
 
   @discardableResult
-  public mutating func runToEnd() -> ScenarioOutcome {
+  package mutating func runToEnd() -> ScenarioOutcome {
     while true {
       if let outcome = advance() { return outcome }
     }
   }
 
   /// Runs the next step. Returns the outcome if the scenario has ended, and nil otherwise.
-  public mutating func advance() -> ScenarioOutcome? {
+  package mutating func advance() -> ScenarioOutcome? {
     if let outcome { return outcome }
     guard next < scenario.steps.count else {
       outcome = .passed(eventCount: run.cursor, expectationCount: expectationCount)
@@ -86,7 +86,7 @@ public struct ScenarioRunner: Sendable {
   }
 
   /// Returns the output so far and clears it, so that a caller can stream a long run.
-  public mutating func takeOutput() -> [String] {
+  package mutating func takeOutput() -> [String] {
     defer { output = [] }
     return output
   }
@@ -126,7 +126,7 @@ public struct ScenarioRunner: Sendable {
   }
 }
 
-public enum ScenarioOutcome: Hashable, Sendable {
+package enum ScenarioOutcome: Hashable, Sendable {
   /// Every expectation held, and there were no unexpected safety violations.
   case passed(eventCount: Int, expectationCount: Int)
   case failed(ScenarioFailure)

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 extension ScenarioScript {
   /// Like `Run.sessionText`, but as far as the run's branch follows this script, it keeps the script's captions and commands.

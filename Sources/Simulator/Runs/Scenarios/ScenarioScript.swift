@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// What a scenario that has been run says to its viewer: its captions and `show` lines, each at its event.
 package struct ScenarioScript: Hashable, Sendable {

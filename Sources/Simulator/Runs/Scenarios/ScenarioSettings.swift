@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// Parses and formats the settings line at the top of a scenario or lesson, such as `cluster nodes=5 seed=7 fast prevote`.

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// The lines of a scenario file that make no events, but direct how it is shown.

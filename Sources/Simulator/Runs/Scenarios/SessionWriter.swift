@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Writes the lines of a saved run: its actions with the steps or waits between them, its place, and what it has led to.
 package struct SessionWriter: Sendable {

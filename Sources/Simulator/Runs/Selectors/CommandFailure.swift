@@ -1,6 +1,6 @@
 /// Why a command failed.
-public struct CommandFailure: Error, Hashable, Sendable, CustomStringConvertible {
-  public enum Kind: Hashable, Sendable {
+package struct CommandFailure: Error, Hashable, Sendable, CustomStringConvertible {
+  package enum Kind: Hashable, Sendable {
     case syntax
     /// The command does not apply in the current state. Nothing changed.
     case impossible
@@ -9,34 +9,34 @@ public struct CommandFailure: Error, Hashable, Sendable, CustomStringConvertible
     case unsettled
   }
 
-  public var kind: Kind
+  package var kind: Kind
   /// A one-line description of the failure.
-  public var message: String
+  package var message: String
 
-  public init(_ kind: Kind, _ message: String) {
+  package init(_ kind: Kind, _ message: String) {
     self.kind = kind
     self.message = message
   }
 
-  public var description: String { message }
+  package var description: String { message }
 }
 
 /// Why a command line could not be parsed.
-public struct CommandSyntaxError: Error, Hashable, Sendable, CustomStringConvertible {
-  public var problem: String
-  public var expected: String
+package struct CommandSyntaxError: Error, Hashable, Sendable, CustomStringConvertible {
+  package var problem: String
+  package var expected: String
   /// The keyword that the user probably meant. If set, the error message shows it instead of ``expected``.
-  public var suggestion: String?
+  package var suggestion: String?
   /// Whether the line does not start with a verb, so it may not have been meant as a command.
-  public internal(set) var isUnknownCommand: Bool = false
+  package internal(set) var isUnknownCommand: Bool = false
 
-  public init(_ problem: String, expected: String, suggestion: String? = nil) {
+  package init(_ problem: String, expected: String, suggestion: String? = nil) {
     self.problem = problem
     self.expected = expected
     self.suggestion = suggestion
   }
 
-  public var description: String { suggestion.map { "\(problem); did you mean \"\($0)\"?" } ?? "\(problem); expected \(expected)" }
+  package var description: String { suggestion.map { "\(problem); did you mean \"\($0)\"?" } ?? "\(problem); expected \(expected)" }
 
   /// The description, with other names for the kinds of messages that were expected. What the user typed stays as it is.
   func description(using names: MessageNames) -> String {

@@ -1,9 +1,9 @@
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// The naming scheme used to display message kinds. Commands accept the names of both schemes.
-public enum MessageNames: String, CaseIterable, Sendable {
+package enum MessageNames: String, CaseIterable, Sendable {
   /// The names used by etcd/raft, such as `MsgApp`, `MsgVote` and `MsgSnap`.
   case etcd
   /// The RPC names used in the Raft paper, such as `AppendEntries`, `RequestVote` and `InstallSnapshot`.
@@ -12,9 +12,9 @@ public enum MessageNames: String, CaseIterable, Sendable {
   case plain
 
   /// The schemes that the user can choose.
-  public static let allCases: [MessageNames] = [.etcd, .paper]
+  package static let allCases: [MessageNames] = [.etcd, .paper]
 
-  public func name(of kind: MessageKind) -> String {
+  package func name(of kind: MessageKind) -> String {
     if self == .plain { return Self.plainName(of: kind) }
     guard self == .paper else { return "\(kind)" }
     // The paper describes RPCs and has no names for responses, so those get the suffix `Reply`.
@@ -60,7 +60,7 @@ public enum MessageNames: String, CaseIterable, Sendable {
   }
 
   /// Maps etcd/raft's message names to their equivalents in this naming scheme. Used to translate static text, such as the help text.
-  public var replacements: [String: String] { self == .paper ? Self.paperReplacements : [:] }
+  package var replacements: [String: String] { self == .paper ? Self.paperReplacements : [:] }
 
   /// Replaces etcd/raft's message names in `text` with the names of this naming scheme. Use it for text produced by a lower layer. The text
   /// must not contain user-supplied values, because a value that looks like a message name would be replaced too.

@@ -1,18 +1,18 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Matches in-flight messages by link, kind and log index. A nil field matches anything. Unlike a message number, a pattern stays valid
 /// when earlier events are edited.
-public struct MessagePattern: Hashable, Sendable {
-  public var from: NodeSelector?
-  public var to: NodeSelector?
-  public var kind: MessageKind?
+package struct MessagePattern: Hashable, Sendable {
+  package var from: NodeSelector?
+  package var to: NodeSelector?
+  package var kind: MessageKind?
   /// A log index that the message must refer to, either in its entries or in its `index` field.
-  public var index: LogIndex?
+  package var index: LogIndex?
   /// Whether the pattern is inverted, so that it selects every message except those that the other fields describe.
-  public var isNegated = false
+  package var isNegated = false
 
-  public init(
+  package init(
     from: NodeSelector? = nil, to: NodeSelector? = nil, kind: MessageKind? = nil, index: LogIndex? = nil, isNegated: Bool = false
   ) {
     self.from = from

@@ -1,8 +1,8 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// A command argument that selects one or more in-flight messages.
-public enum MessageSelector: Hashable, Sendable {
+package enum MessageSelector: Hashable, Sendable {
   case number(Int64)
   /// The nth message that matches the pattern, counting from 1 in delivery order.
   case one(MessagePattern, nth: Int64)
@@ -11,7 +11,7 @@ public enum MessageSelector: Hashable, Sendable {
 }
 
 extension MessageSelector: CustomStringConvertible {
-  public var description: String {
+  package var description: String {
     switch self {
     case .number(let number): return "\(number)"
     case .one(let pattern, let nth): return pattern.textForOne + (nth == 1 ? "" : " nth \(nth)")

@@ -1,9 +1,9 @@
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// Identifies nodes in a command, by ID or by role.
-public enum NodeSelector: Hashable, Sendable, CustomStringConvertible {
+package enum NodeSelector: Hashable, Sendable, CustomStringConvertible {
   case id(NodeID)
   /// The leader of the highest term.
   case leader
@@ -33,7 +33,7 @@ public enum NodeSelector: Hashable, Sendable, CustomStringConvertible {
     return (first.value...last.value).map { .id(NodeID($0)) }
   }
 
-  public var description: String {
+  package var description: String {
     switch self {
     case .id(let id): "\(id)"
     case .leader: "leader"
@@ -44,12 +44,12 @@ public enum NodeSelector: Hashable, Sendable, CustomStringConvertible {
 }
 
 /// Identifies a link in a command.
-public struct LinkSelector: Hashable, Sendable, CustomStringConvertible {
-  public var from: NodeSelector
-  public var to: NodeSelector
-  public var isOneWay: Bool
+package struct LinkSelector: Hashable, Sendable, CustomStringConvertible {
+  package var from: NodeSelector
+  package var to: NodeSelector
+  package var isOneWay: Bool
 
-  public init(from: NodeSelector, to: NodeSelector, isOneWay: Bool) {
+  package init(from: NodeSelector, to: NodeSelector, isOneWay: Bool) {
     self.from = from
     self.to = to
     self.isOneWay = isOneWay
@@ -86,7 +86,7 @@ public struct LinkSelector: Hashable, Sendable, CustomStringConvertible {
   }
 
   /// The link as written in a command: `1>2` for one direction, or `1-2` for both.
-  public var description: String { isOneWay ? "\(from)>\(to)" : "\(from)-\(to)" }
+  package var description: String { isOneWay ? "\(from)>\(to)" : "\(from)-\(to)" }
 
   /// Formats a list of links for a command. A single two-way link is written as `1 2`.
   package static func words(for links: [LinkSelector]) -> String {

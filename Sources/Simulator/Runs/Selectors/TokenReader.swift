@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// A cursor over the tokens of a command line. It accepts any common spelling of keywords, numbers, nodes and links, but reads keys and

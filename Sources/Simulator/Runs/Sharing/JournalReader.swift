@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Decodes what ``JournalWriter`` wrote. Malformed bytes never trap.
 struct JournalReader {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Encodes the inputs of a branch compactly. Consecutive inputs that `Run.stepForward()` or `Run.playForward()` would choose anyway are
 /// stored as just a count. Messages are identified by their position in the delivery queue.

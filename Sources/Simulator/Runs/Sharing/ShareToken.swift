@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// A run encoded as one line of text, from which the same run and cursor can be reproduced on any machine.
@@ -7,8 +7,8 @@ import TextFormats
 /// The prefix `fastraft1.` is followed by base64url data: the format and behaviour versions, the settings with any given state, the cursor, a digest of the
 /// state at the cursor, the journal of the current branch, and a checksum. Consecutive automatic steps are stored as a count, so many
 /// thousands of events fit in a token.
-public struct ShareToken: Hashable, Sendable {
-  public static let characterCountMax = 4096
+package struct ShareToken: Hashable, Sendable {
+  package static let characterCountMax = 4096
   static let formatVersion: UInt64 = 1
   /// The version of the state digest. Increment it whenever the same state would get a different digest. A token with another version can
   /// still be opened, but its digest is not checked. To change protocol behavior, add a setting instead of incrementing this version.
@@ -17,12 +17,12 @@ public struct ShareToken: Hashable, Sendable {
   private static let autocorrectedHyphens: [Unicode.Scalar: String] = ["–": "--", "—": "--", "‐": "-", "‑": "-"]
   static let eventCountMax: Int = InputLimits.events
 
-  public let text: String
+  package let text: String
 
   /// Encodes a run as a token. This replays the whole current branch.
   ///
   /// - Throws: ``ShareTokenError/tooLarge(characterCount:)``.
-  public init(_ run: Run) throws(ShareTokenError) {
+  package init(_ run: Run) throws(ShareTokenError) {
     try self.init(run, digest: run.stateDigest())
   }
 
@@ -41,21 +41,21 @@ public struct ShareToken: Hashable, Sendable {
     if text.utf8.count > Self.characterCountMax { throw .tooLarge(characterCount: text.utf8.count) }
   }
 
-  public struct Opened: Sendable {
-    public var run: Run
+  package struct Opened: Sendable {
+    package var run: Run
     /// A warning if the reproduced state differs from the state that was shared. Nil if they match or cannot be compared.
-    public var difference: String?
+    package var difference: String?
     /// Whether the token was made by a build that computes state digests differently, so the reproduced state could not be verified.
-    public var isOfOtherVersion: Bool
+    package var isOfOtherVersion: Bool
   }
 
   /// Finds the first intact token in `text` and reproduces its run.
-  public static func open(_ text: String) throws(ShareTokenError) -> Opened {
+  package static func open(_ text: String) throws(ShareTokenError) -> Opened {
     try open(bytes: try payload(in: text))
   }
 
   /// Returns the first intact token in `text` without the text around it, or nil if there is none.
-  public static func find(in text: String) -> String? { (try? payload(in: text)).map(Self.text(of:)) }
+  package static func find(in text: String) -> String? { (try? payload(in: text)).map(Self.text(of:)) }
 
   /// Finds a token in surrounding text, and returns its bytes without the checksum.
   ///
@@ -148,14 +148,14 @@ public struct ShareToken: Hashable, Sendable {
   }
 }
 
-public enum ShareTokenError: Error, Hashable, Sendable, CustomStringConvertible {
+package enum ShareTokenError: Error, Hashable, Sendable, CustomStringConvertible {
   case tooLarge(characterCount: Int)
   case notAToken
   /// The token is truncated or altered.
   case damaged
   case otherFormat
 
-  public var description: String {
+  package var description: String {
     switch self {
     case .tooLarge(let count):
       "the run is too long for a token: \(count) characters, at most \(ShareToken.characterCountMax); save it as a file instead (:save FILE)"
@@ -168,5 +168,5 @@ public enum ShareTokenError: Error, Hashable, Sendable, CustomStringConvertible 
 
 extension ClusterSettings {
   /// These settings formatted as the `cluster` line of a scenario file.
-  public var line: String { ScenarioSettings.text(of: self) }
+  package var line: String { ScenarioSettings.text(of: self) }
 }

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// A candidate, and the nodes whose votes it asks for.
 package struct Ballot: Hashable, Sendable {

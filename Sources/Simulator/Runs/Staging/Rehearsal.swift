@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Works out a sequence of inputs on a copy of a cluster, so that a command which turns out to be impossible changes nothing.
 package struct Rehearsal: Sendable {

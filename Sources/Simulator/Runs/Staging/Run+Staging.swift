@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Run {
   /// Runs `propose … to …`, and says who has the value.

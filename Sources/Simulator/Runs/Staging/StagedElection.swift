@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// An election in which only chosen nodes hear the candidate, held message by message on a copy of a cluster.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// A proposal that reaches only chosen nodes, carried out on a copy of a cluster. The replies to it stay in flight.
 struct StagedProposal {

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// The commands that make client requests.
 extension Command {

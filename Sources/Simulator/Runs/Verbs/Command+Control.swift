@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The commands that control leadership and advance time.
 extension Command {

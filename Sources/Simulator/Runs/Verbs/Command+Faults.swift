@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The commands that inject node and disk faults.
 extension Command {

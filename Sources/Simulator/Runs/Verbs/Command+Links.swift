@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The commands that inject and heal network faults.
 extension Command {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The commands for snapshots and membership changes.
 extension Command {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The commands that act on individual messages in flight.
 extension Command {

@@ -1,10 +1,10 @@
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// A verb with its arguments: one line of the command language that the command palette, scenarios and lessons share.
 ///
 /// Each verb is a static member that can be called to make a command, as in `Command.crash([.leader], .now)`.
-public struct Command: Sendable {
+package struct Command: Sendable {
   /// How a command acts on a run.
   package enum Behavior: Sendable {
     /// The command resolves to a list of inputs, which are then applied. If resolving fails, the run is unchanged.
@@ -42,7 +42,7 @@ public struct Command: Sendable {
   /// Whether the command names the only nodes that take part, as `campaign 4 with 3 5` does.
   package let isStaged: Bool
   /// Likely mistakes in the line that this command was parsed from.
-  public private(set) var warnings: [String] = []
+  package private(set) var warnings: [String] = []
   /// The total size in bytes of the keys and values in the line that this command was parsed from.
   private(set) var valueByteCount: Int = 0
   private let text: String
@@ -56,24 +56,24 @@ public struct Command: Sendable {
   }
 
   /// The expectation to check if this is an `expect` command, and nil otherwise.
-  public var expectation: Expectation? { if case .expect(let expectation) = request { expectation } else { nil } }
+  package var expectation: Expectation? { if case .expect(let expectation) = request { expectation } else { nil } }
 }
 
 extension Command: CustomStringConvertible {
   /// The command in canonical form. Parsing this text gives an equal command.
-  public var description: String { text }
+  package var description: String { text }
 }
 
 extension Command: Hashable {
   /// Compares two commands by their canonical text, byte by byte.
-  public static func == (left: Command, right: Command) -> Bool { left.text.utf8.elementsEqual(right.text.utf8) }
+  package static func == (left: Command, right: Command) -> Bool { left.text.utf8.elementsEqual(right.text.utf8) }
 
-  public func hash(into hasher: inout Hasher) { hasher.combine(text) }
+  package func hash(into hasher: inout Hasher) { hasher.combine(text) }
 }
 
 extension Command {
   /// Parses one command line. Returns nil for a blank line or a comment.
-  public static func parse(_ line: String) throws(CommandSyntaxError) -> Command? { try parse(try words(of: line)) }
+  package static func parse(_ line: String) throws(CommandSyntaxError) -> Command? { try parse(try words(of: line)) }
 
   /// Splits a command line into tokens. A `#` normally starts a comment. However, if the verb takes a message as its argument, a token such
   /// as `#14` after the verb is a message number, because the screen prints message numbers in that form.
@@ -153,7 +153,7 @@ extension Command {
 
 extension Command {
   /// Creates the command that produces `input`. Messages are identified by number.
-  public init(for input: Input) { self.init(for: input, stableIn: nil) }
+  package init(for input: Input) { self.init(for: input, stableIn: nil) }
 
   /// Creates the command that produces `input`. If `run` is given, the command identifies messages by pattern instead of by number. Pass
   /// the run as it was before `input` was applied.

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// A ``Verb`` together with the type of its arguments, so that code can call it to make a command.
 package struct TypedVerb<Arguments: Sendable>: Sendable {

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// A verb of the command language. Each is declared once, as a static member of ``Command``. The parser, the help, the manual, completion
 /// and the journal all use that declaration.

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// The registry of all verbs in the command language.

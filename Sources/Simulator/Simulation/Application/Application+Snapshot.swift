@@ -2,7 +2,7 @@ import Raft
 
 extension Application {
   /// The whole state, including client sessions, encoded as snapshot data.
-  public var encoded: [UInt8] {
+  package var encoded: [UInt8] {
     var writer = ByteWriter()
     writer.write(number: appliedIndex)
     writer.write(number: history)
@@ -22,7 +22,7 @@ extension Application {
   }
 
   /// Decodes snapshot data. Returns nil if it is malformed.
-  public init?(decoding bytes: [UInt8]) {
+  package init?(decoding bytes: [UInt8]) {
     var reader = ByteReader(bytes)
     guard let appliedIndex = reader.readNumber(), let history = reader.readNumber(), let pairs = Self.readPairs(&reader),
       let sessions = Self.readSessions(&reader), reader.isAtEnd

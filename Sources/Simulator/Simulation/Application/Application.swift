@@ -5,12 +5,12 @@ import Raft
 /// Its state is persisted atomically with its applied index, as in real stores. This is the harder case for the fast track, because after a
 /// crash the application may be ahead of the durable commit index (rule R15). A cluster can instead be configured so that the application
 /// loses its state in a crash and restarts from the latest snapshot.
-public struct Application: Hashable, Sendable {
-  public private(set) var appliedIndex: LogIndex = 0
+package struct Application: Hashable, Sendable {
+  package private(set) var appliedIndex: LogIndex = 0
   /// The stored pairs, sorted by key.
-  public private(set) var pairs: [KeyValue] = []
+  package private(set) var pairs: [KeyValue] = []
   /// A running checksum of all applied entries. It must be equal on all nodes at the same index.
-  public private(set) var history: UInt64 = 0
+  package private(set) var history: UInt64 = 0
   private(set) var sessions: [ClientSession] = []
 
   /// Creates a placeholder for the application of a real node that is replayed from a recording. Recordings omit application state.
@@ -22,7 +22,7 @@ public struct Application: Hashable, Sendable {
   /// The sentinel `history` value for an application whose earlier entries are unknown.
   static let unknownHistory = UInt64.max
 
-  public init() {}
+  package init() {}
 
   init(appliedIndex: LogIndex, history: UInt64, pairs: [KeyValue], sessions: [ClientSession]) {
     self.appliedIndex = appliedIndex
@@ -37,12 +37,12 @@ public struct Application: Hashable, Sendable {
     return .foreign
   }
 
-  public func value(of key: String) -> String? {
+  package func value(of key: String) -> String? {
     pairs.first { $0.key == key }?.value
   }
 
   /// Applies a committed entry. The checksum omits the entry's term, which may differ between nodes after a fast commit (rule R15).
-  public mutating func apply(_ entry: Entry) -> Effect {
+  package mutating func apply(_ entry: Entry) -> Effect {
     appliedIndex = entry.index
     if history != Self.unknownHistory {
       var digest = RunningChecksum(history)

@@ -4,18 +4,18 @@ import Raft
 ///
 /// The request ID makes each command unique, so the state machine can distinguish a duplicate from a new, identical request. Exactly-once
 /// semantics are the state machine's responsibility (rule L2).
-public struct ApplicationCommand: Hashable, Sendable {
-  public var request: RequestID
-  public var operation: Operation
+package struct ApplicationCommand: Hashable, Sendable {
+  package var request: RequestID
+  package var operation: Operation
 
-  public enum Operation: Hashable, Sendable {
+  package enum Operation: Hashable, Sendable {
     /// Records an opaque value without changing any key.
     case record(String)
     /// Stores a value under a key.
     case put(key: String, value: String)
   }
 
-  public init(request: RequestID, operation: Operation) {
+  package init(request: RequestID, operation: Operation) {
     self.request = request
     self.operation = operation
   }
@@ -26,7 +26,7 @@ extension ApplicationCommand {
   private static let putCode: UInt8 = 2
 
   /// The command encoded as an entry payload.
-  public var encoded: [UInt8] {
+  package var encoded: [UInt8] {
     var writer = ByteWriter()
     switch operation {
     case .record: writer.write(byte: Self.recordCode)
@@ -44,7 +44,7 @@ extension ApplicationCommand {
   }
 
   /// Decodes an entry payload. Returns nil if it is not a valid command.
-  public init?(decoding bytes: [UInt8]) {
+  package init?(decoding bytes: [UInt8]) {
     var reader = ByteReader(bytes)
     guard let code = reader.readByte(), let client = reader.readNumber(), let number = reader.readNumber(),
       let operation = Self.readOperation(code, from: &reader), reader.isAtEnd

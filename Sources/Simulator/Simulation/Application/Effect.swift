@@ -1,5 +1,5 @@
 /// The result of applying an entry.
-public enum Effect: Hashable, Sendable {
+package enum Effect: Hashable, Sendable {
   /// The entry carries no application payload.
   case none
   /// The entry carried an opaque value, which was recorded without changing any key.

@@ -1,8 +1,8 @@
-public struct KeyValue: Hashable, Sendable {
-  public var key: String
-  public var value: String
+package struct KeyValue: Hashable, Sendable {
+  package var key: String
+  package var value: String
 
-  public init(key: String, value: String) {
+  package init(key: String, value: String) {
     self.key = key
     self.value = value
   }

@@ -1,19 +1,19 @@
 import Raft
 
 /// A pending linearizable read. It first obtains a read index from the leader, then waits for the application to reach that index.
-public struct ReadRequest: Hashable, Sendable {
+package struct ReadRequest: Hashable, Sendable {
   /// The read's sequence number in the run, starting at 1.
-  public var number: Int
+  package var number: Int
   /// The node that the client sent the read to.
-  public var node: NodeID
-  public var key: String
+  package var node: NodeID
+  package var key: String
   /// The number of the event in which the client requested the read.
-  public var event: Int
+  package var event: Int
   /// The read index, once known.
-  public var index: LogIndex?
+  package var index: LogIndex?
   /// Whether the read index came from a leader that relied on its lease after a newer leader was elected. Such a read is not checked for
   /// linearizability, because a lease is valid only while clock drift and message delay stay within their assumed bounds.
-  public internal(set) var isBeyondLease = false
+  package internal(set) var isBeyondLease = false
   /// The number of ticks since the client last sent the read. Read requests can be lost, so the client retries after a timeout.
   var ticksWaited = 0
 

@@ -3,7 +3,7 @@ import Raft
 
 /// The history of reads and writes as observed by clients. It records when each operation was invoked, and when the node that the client
 /// sent it to responded. If a write is rejected or that node crashes, the write's outcome remains unknown.
-public struct ClientHistory: Sendable {
+package struct ClientHistory: Sendable {
   /// The operations, in invocation order. Reads are added only once they are answered.
   package private(set) var operations = PagedArray<ClientOperation>()
 
@@ -13,7 +13,7 @@ public struct ClientHistory: Sendable {
   /// The keys for which a violation has already been reported. Later reads of these keys are not checked.
   private var brokenKeys: [String] = []
 
-  public init() {}
+  package init() {}
 
   /// Records the invocation of a write.
   mutating func begin(_ request: RequestID, key: String, value: String, event: Int) {

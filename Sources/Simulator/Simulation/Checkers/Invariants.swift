@@ -1,7 +1,7 @@
 import HistoryChecker
 
 /// The set of all safety checkers, which are run together on every observed state change.
-public struct Invariants: Sendable {
+package struct Invariants: Sendable {
   private var electionSafety = ElectionSafety()
   private var oneVote = OneVote()
   private var logMatching = LogMatching()
@@ -18,10 +18,10 @@ public struct Invariants: Sendable {
   private var durableApplies = DurableApplies()
   private var noHalt = NoHalt()
 
-  public init() {}
+  package init() {}
 
   /// Passes an observation to every checker and returns the violations found.
-  public mutating func check(_ observation: Observation, event: Int) -> [Violation] {
+  package mutating func check(_ observation: Observation, event: Int) -> [Violation] {
     var found: [Violation] = []
     Self.ask(&electionSafety, observation, event, &found)
     Self.ask(&oneVote, observation, event, &found)
@@ -49,7 +49,7 @@ public struct Invariants: Sendable {
   }
 
   /// The descriptions of all checkers, in the order they run.
-  public static let catalogue: [InvariantDescription] = [
+  package static let catalogue: [InvariantDescription] = [
     describe(ElectionSafety.self), describe(OneVote.self), describe(LogMatching.self),
     describe(LeaderAppendOnly.self), describe(LeaderCompleteness.self), describe(OneValue.self), describe(OneIndex.self),
     describe(ContentIdentity.self), describe(CommitIndexesMonotone.self), describe(AppliedBounded.self), describe(AppliedAgree.self),
@@ -63,11 +63,11 @@ public struct Invariants: Sendable {
 }
 
 /// Describes a safety property.
-public struct InvariantDescription: Hashable, Sendable {
+package struct InvariantDescription: Hashable, Sendable {
   /// The property's name, as written in the scenario command `expect violation NAME`.
-  public var name: String
+  package var name: String
   /// The protocol rules that the safety property depends on.
-  public var rule: String
+  package var rule: String
   /// A one-sentence statement of the safety property.
-  public var property: String
+  package var property: String
 }

@@ -2,7 +2,7 @@ import Raft
 
 /// A state change reported to the checkers. Observations are incremental, so the cost of checking an event is proportional to what it
 /// changed. The large cases are indirect, because every checker copies the observation.
-public enum Observation: Sendable {
+package enum Observation: Sendable {
   /// A node started. `applied` is the last index that its application has already applied.
   case started(NodeID, applied: LogIndex)
   /// A node halted, or cannot continue because of an error such as a failed disk write.

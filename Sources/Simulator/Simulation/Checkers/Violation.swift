@@ -1,18 +1,18 @@
 /// A violation of a safety property.
-public struct Violation: Hashable, Sendable, CustomStringConvertible {
+package struct Violation: Hashable, Sendable, CustomStringConvertible {
   /// The name of the checker, as in `expect violation NAME`.
-  public var checker: String
+  package var checker: String
   /// The protocol rules that the property depends on, such as `R5, R10`.
-  public var rule: String
+  package var rule: String
   /// A description of what was observed.
-  public var explanation: String
+  package var explanation: String
   /// The number of the event in which the violation was detected.
-  public var event: Int
+  package var event: Int
 
   /// A description of any earlier disk faults. If set, the violation is blamed on the disk rather than the protocol.
-  public var diskFault: String?
+  package var diskFault: String?
 
-  public init(checker: String, rule: String, explanation: String, event: Int) {
+  package init(checker: String, rule: String, explanation: String, event: Int) {
     self.checker = checker
     self.rule = rule
     self.explanation = explanation
@@ -20,5 +20,5 @@ public struct Violation: Hashable, Sendable, CustomStringConvertible {
   }
 
   /// The checker, rules and explanation on one line, such as `one-value (R2, R4, R5, R10): …`.
-  public var description: String { "\(checker) (\(rule)): \(explanation)" + (diskFault.map { ", caused by a disk fault: \($0)" } ?? "") }
+  package var description: String { "\(checker) (\(rule)): \(explanation)" + (diskFault.map { ", caused by a disk fault: \($0)" } ?? "") }
 }

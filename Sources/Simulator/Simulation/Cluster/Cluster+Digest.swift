@@ -2,7 +2,7 @@ import Raft
 
 extension Cluster: StateEncodable {
   /// A hash of all state that can affect the cluster's future behavior. It is the same on every machine and excludes recorded history.
-  public var digest: UInt64 { fingerprint().high }
+  package var digest: UInt64 { fingerprint().high }
 
   package func encode(into encoder: inout StateEncoder) {
     encode(into: &encoder, nodes: nodes.map { $0.fingerprint(omitting: encoder.omissions) })

@@ -50,7 +50,7 @@ extension Cluster {
 
   /// Whether the cluster is quiescent: there is a leader, and every member the leader can reach has replicated, committed and applied the
   /// leader's whole log and has no pending votes, proposals or reads.
-  public var isSettled: Bool {
+  package var isSettled: Bool {
     if nodes.contains(where: { $0.isWriting }) { return false }
     guard let id = leader, let leader = node(id), let raft = leader.raft, reachesQuorum(leader) else { return false }
     let config = raft.replica.tracker.config

@@ -4,18 +4,19 @@ import Raft
 ///
 /// It changes only through ``apply(_:)``, which is a pure function of the state and the input. A copy is therefore a checkpoint, and the
 /// same settings and inputs produce the same cluster on any machine.
-public struct Cluster: Sendable {
+@usableFromInline
+package struct Cluster: Sendable {
   @Boxed package private(set) var settings: ClusterSettings
   /// The nodes, sorted by ID.
-  public internal(set) var nodes: [SimulatedNode]
-  public internal(set) var network: Network
+  package internal(set) var nodes: [SimulatedNode]
+  package internal(set) var network: Network
   /// The simulated time in microseconds.
-  public internal(set) var time: UInt64 = 0
+  package internal(set) var time: UInt64 = 0
   /// The number of inputs applied so far.
-  public internal(set) var eventCount = 0
+  package internal(set) var eventCount = 0
   /// Whether nodes make new fast proposals.
-  public internal(set) var fastProposalsOn = true
-  public internal(set) var commits = CommitHistory()
+  package internal(set) var fastProposalsOn = true
+  package internal(set) var commits = CommitHistory()
   /// Maps content IDs to entry values, so that event explanations can show a value when the Raft core reports only its content ID.
   @Boxed package internal(set) var values = ValueRegistry()
   /// The clients' proposals, in order.
@@ -27,12 +28,12 @@ public struct Cluster: Sendable {
   /// The most recent heartbeat round that confirmed a read.
   @Boxed package internal(set) var lastReadRound: ReadRound?
   /// The invariant violations so far, in order.
-  public internal(set) var violations: [Violation] = []
+  package internal(set) var violations: [Violation] = []
   /// The disk faults so far, in order.
-  public internal(set) var diskFaults: [DiskFault] = []
+  package internal(set) var diskFaults: [DiskFault] = []
   /// The stale lease reads so far, in order. They are kept apart from `violations` because the protocol does not promise to prevent them.
-  public internal(set) var unpromised: [Violation] = []
-  public internal(set) var elections = ElectionHistory()
+  package internal(set) var unpromised: [Violation] = []
+  package internal(set) var elections = ElectionHistory()
   var laggingFollowers = LaggingFollowers()
   /// The index of the latest membership change that any node has applied.
   var lastMembershipIndex: LogIndex = 0
@@ -64,7 +65,7 @@ public struct Cluster: Sendable {
   let recorder: (@Sendable (NodeID) -> any InputRecorder)?
 
   /// Creates a cluster with all nodes running and no leader. Logs are empty, unless they are given or bootstrapped.
-  public init(settings: ClusterSettings) { self.init(settings: settings, traceLogger: nil) }
+  package init(settings: ClusterSettings) { self.init(settings: settings, traceLogger: nil) }
 
   /// Creates a cluster whose nodes log trace events or record their inputs.
   package init(
@@ -133,7 +134,7 @@ extension Cluster {
   }
 
   /// Returns the node with this ID. Takes time linear in the number of nodes.
-  public func node(_ id: NodeID) -> SimulatedNode? {
+  package func node(_ id: NodeID) -> SimulatedNode? {
     position(of: id).map { nodes[$0] }
   }
 
@@ -148,7 +149,7 @@ extension Cluster {
   package var leaderTermLast: Term { newestLeader?.term ?? 0 }
 
   /// The live leader with the highest term, if any.
-  public var leader: NodeID? {
+  package var leader: NodeID? {
     var best: (term: Term, id: NodeID)?
     for position in nodes.indices {
       guard let raft = nodes[position].raft, raft.role == .leader else { continue }
@@ -162,7 +163,7 @@ extension Cluster {
 extension Cluster {
   /// Applies an input and processes all its effects: Readys, writes, outgoing messages, committed entries and invariant checks.
   @discardableResult
-  public mutating func apply(_ input: Input) -> EventRecord {
+  package mutating func apply(_ input: Input) -> EventRecord {
     eventCount += 1
     captureContextBefore()
     cause = .input

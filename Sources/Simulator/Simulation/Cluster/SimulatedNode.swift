@@ -1,34 +1,34 @@
 import Raft
 
 /// A simulated node: its disk, its application and, while it is running, its in-memory Raft state.
-public struct SimulatedNode: Sendable {
-  public let id: NodeID
+package struct SimulatedNode: Sendable {
+  package let id: NodeID
   /// The in-memory Raft state, or nil while the node is down. While the node is running, this value also holds the node's simulated disk.
   package internal(set) var raft: RunningNode?
   @Boxed package internal(set) var application = Application()
   /// The cluster membership as of the last entry that the application has applied.
   @Boxed package internal(set) var confState: ConfState
   /// The number of times the node has started.
-  public internal(set) var startCount = 0
+  package internal(set) var startCount = 0
   /// The crash scheduled for the node's next write, if any.
-  public internal(set) var crashPoint: CrashPoint?
+  package internal(set) var crashPoint: CrashPoint?
   /// The pending client reads.
-  public internal(set) var reads: [ReadRequest] = []
+  package internal(set) var reads: [ReadRequest] = []
   /// The writes queued for a slow disk, oldest first, as messages to the append thread.
-  public internal(set) var waitingWrites: [Message] = []
+  package internal(set) var waitingWrites: [Message] = []
   /// Whether the application is paused. This persists across restarts.
-  public internal(set) var isApplicationHeld = false
+  package internal(set) var isApplicationHeld = false
   /// The committed entries queued for the application, oldest first, as messages to the apply thread.
-  public internal(set) var waitingApplies: [Message] = []
-  public internal(set) var isDiskStalled = false
+  package internal(set) var waitingApplies: [Message] = []
+  package internal(set) var isDiskStalled = false
   /// Whether the disk acknowledges writes without persisting them. If so, a crash reverts the disk to ``savedDisk``.
-  public internal(set) var isDiskLying = false
+  package internal(set) var isDiskLying = false
   /// The clock rate as a percentage of normal.
-  public internal(set) var clockPercent = 100
+  package internal(set) var clockPercent = 100
   /// The fraction of a tick, in percent, that a fast or slow clock carries over to the next tick.
   var clockRemainder = 0
   /// The setting overrides to use at the next start, sorted by name.
-  public internal(set) var ownSettings: [NodeSetting] = []
+  package internal(set) var ownSettings: [NodeSetting] = []
   /// The first event in which the disk acknowledged a write without persisting it.
   var firstLieEvent: Int?
   /// A saved copy of the disk, which a disk fault can later restore.
@@ -42,7 +42,7 @@ public struct SimulatedNode: Sendable {
   /// The state last reported to the checkers.
   package var observed = ObservedState()
 
-  public var isAlive: Bool { raft != nil }
+  package var isAlive: Bool { raft != nil }
 
   @Boxed private var diskWhileDown: MemoryStorage
 
@@ -53,10 +53,10 @@ public struct SimulatedNode: Sendable {
   }
 
   /// Whether the node's state is unknown because no recording covers the current time.
-  public var isUnknown: Bool { recorded?.isKnown == false }
+  package var isUnknown: Bool { recorded?.isKnown == false }
 
   /// The node's durable state, whether the node is running or down.
-  public var disk: MemoryStorage {
+  package var disk: MemoryStorage {
     raft?.storage ?? diskWhileDown
   }
 }

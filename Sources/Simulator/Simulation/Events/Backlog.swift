@@ -1,11 +1,11 @@
 import Raft
 
 /// The progress of a node that still has committed entries to apply at the end of an event.
-public struct Backlog: Hashable, Sendable {
+package struct Backlog: Hashable, Sendable {
   /// The last applied index.
-  public var applied: LogIndex
+  package var applied: LogIndex
   /// The index of the last log entry on the node's disk.
-  public var written: LogIndex
+  package var written: LogIndex
   /// Whether the application is paused.
-  public var isHeld: Bool
+  package var isHeld: Bool
 }

@@ -1,5 +1,5 @@
 /// The track on which an index was first committed.
-public enum CommitTrack: UInt8, Hashable, Sendable, CaseIterable {
+package enum CommitTrack: UInt8, Hashable, Sendable, CaseIterable {
   /// Committed by a fast quorum of votes (rule R5).
   case fast
   /// Committed by a classic quorum of acknowledgements (rule R6).

@@ -1,9 +1,9 @@
 import Raft
 
 /// A log index for which a leader counted fast votes during an event, and the state of that index at the end of the event.
-public struct CountedIndex: Hashable, Sendable {
+package struct CountedIndex: Hashable, Sendable {
   /// A reason why the leader cannot decide an index or commit it on the fast track, no matter how many fast votes it has.
-  public enum Blocker: Hashable, Sendable {
+  package enum Blocker: Hashable, Sendable {
     /// An earlier index, given by the associated value, is still undecided.
     case undecided(LogIndex)
     /// An earlier index, given by the associated value, is still uncommitted.
@@ -15,12 +15,12 @@ public struct CountedIndex: Hashable, Sendable {
     case closed(FastTrackClosedReason)
   }
 
-  public var leader: NodeID
-  public var index: LogIndex
+  package var leader: NodeID
+  package var index: LogIndex
   /// The value that the leader chose for the index, or nil if it is undecided.
-  public var placed: ContentID?
+  package var placed: ContentID?
   /// The reason why the leader cannot decide the index or, if the index is already decided, cannot commit it on the fast track.
-  public var blocker: Blocker?
+  package var blocker: Blocker?
 }
 
 extension CountedIndex {

@@ -1,5 +1,5 @@
 /// When an injected crash takes effect.
-public enum CrashPoint: UInt8, Hashable, Sendable, CaseIterable {
+package enum CrashPoint: UInt8, Hashable, Sendable, CaseIterable {
   /// Immediately, between two inputs.
   case now
   /// Just before the next write. Both the write and the messages that would follow it are lost.

@@ -1,7 +1,7 @@
 import Raft
 
-/// Wraps a `DirectStep`, which is not public, so that a ``Fact`` can hold it.
-public struct DirectFact: Hashable, Sendable {
+/// Wraps a `DirectStep` so that a ``Fact`` can hold it.
+package struct DirectFact: Hashable, Sendable {
   package let step: DirectStep
 
   package init(_ step: DirectStep) { self.step = step }

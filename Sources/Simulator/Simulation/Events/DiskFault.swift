@@ -1,8 +1,8 @@
 import Raft
 
 /// A violation of Raft's assumption that acknowledged writes are durable.
-public struct DiskFault: Hashable, Sendable {
-  public enum Kind: Hashable, Sendable {
+package struct DiskFault: Hashable, Sendable {
+  package enum Kind: Hashable, Sendable {
     /// The disk acknowledged writes without persisting them.
     case lied
     /// The disk was replaced by an empty one.
@@ -11,22 +11,22 @@ public struct DiskFault: Hashable, Sendable {
     case old(event: Int?)
   }
 
-  public var node: NodeID
-  public var kind: Kind
+  package var node: NodeID
+  package var kind: Kind
   /// The node's last log index before the fault.
-  public var lastBefore: LogIndex
+  package var lastBefore: LogIndex
   /// The node's last log index after the fault.
-  public var last: LogIndex
+  package var last: LogIndex
   /// The event in which the fault occurred. If the disk acknowledged writes without persisting them, this is the event of the first such
   /// write.
-  public var event: Int
+  package var event: Int
   /// The fast votes that the fault erased. These are the self-approved entries that the disk no longer holds, either as self-approved
   /// entries or in the log.
-  public var lostSlots: [Entry]
+  package var lostSlots: [Entry]
   /// The node's hard state before the fault, or nil if the fault did not erase a vote.
-  public var lostVote: HardState?
+  package var lostVote: HardState?
   /// The terms in which the node may have cast a vote that it no longer remembers, or nil if there are none.
-  public var doubtfulTerms: ClosedRange<Term>?
+  package var doubtfulTerms: ClosedRange<Term>?
 
   init(node: NodeID, kind: Kind, event: Int, before: SavedDisk, after: SavedDisk) {
     self.node = node

@@ -2,18 +2,18 @@ import Raft
 
 /// The cluster state needed to explain an event, such as the current leader, any faulty disks and the messages sent. It is collected only
 /// when decisions are recorded.
-public struct EventContext: Hashable, Sendable {
+package struct EventContext: Hashable, Sendable {
   /// A message sent during the event.
-  public struct Sending: Hashable, Sendable {
-    public var number: MessageNumber
-    public var kind: MessageKind
-    public var link: Link
+  package struct Sending: Hashable, Sendable {
+    package var number: MessageNumber
+    package var kind: MessageKind
+    package var link: Link
   }
 
   /// A node and the term in which it was elected.
-  public struct Leader: Hashable, Sendable {
-    public var node: NodeID
-    public var term: Term
+  package struct Leader: Hashable, Sendable {
+    package var node: NodeID
+    package var term: Term
   }
 
   struct NodeState: Hashable, Sendable {
@@ -24,30 +24,30 @@ public struct EventContext: Hashable, Sendable {
   /// The state of each node before the event. An array rather than a dictionary, because it is stored for every event and rarely read.
   var summaries: [NodeState] = []
   /// The leader with the highest term before the event, even if it is down.
-  public internal(set) var newestLeader: Leader?
+  package internal(set) var newestLeader: Leader?
   /// The nodes whose disks were acknowledging writes without persisting them when the event began.
-  public internal(set) var lyingDisks: [NodeID] = []
+  package internal(set) var lyingDisks: [NodeID] = []
   /// One fault for each disk that has acknowledged writes without persisting them. The fault describes what the disk's node would lose if
   /// it crashed at the end of the event.
-  public internal(set) var lies: [DiskFault] = []
+  package internal(set) var lies: [DiskFault] = []
   /// The messages sent during the event, in order.
-  public internal(set) var sent: [Sending] = []
+  package internal(set) var sent: [Sending] = []
   /// The messages in `sent` that had been waiting for a disk write, and were sent because that write completed during the event.
-  public internal(set) var released: [Sending] = []
+  package internal(set) var released: [Sending] = []
   /// The log indexes at which a leader counted fast votes during the event, each with its state at the end of the event.
-  public internal(set) var counted: [CountedIndex] = []
+  package internal(set) var counted: [CountedIndex] = []
   /// The nodes that have committed but unapplied entries at the end of the event.
-  public internal(set) var backlogs: [NodeID: Backlog] = [:]
+  package internal(set) var backlogs: [NodeID: Backlog] = [:]
   /// Whether the receiver of the delivered message is in the sender's configuration, or nil if the sender is down.
-  public internal(set) var isReceiverMember: Bool?
+  package internal(set) var isReceiverMember: Bool?
 
   package init() {}
 
   /// Returns the node's state before the event, or nil if it was down.
-  public func summary(of node: NodeID) -> NodeStateSummary? { summaries.first { $0.node == node }?.summary }
+  package func summary(of node: NodeID) -> NodeStateSummary? { summaries.first { $0.node == node }?.summary }
 
   /// Returns the newest leader if it has superseded `node`, meaning that it is a different node with a higher term.
-  public func successor(of node: NodeID) -> Leader? {
+  package func successor(of node: NodeID) -> Leader? {
     guard let newestLeader, newestLeader.node != node, let term = summary(of: node)?.term, newestLeader.term > term else { return nil }
     return newestLeader
   }

@@ -1,23 +1,23 @@
 import Raft
 
 /// One event in the journal: an input and its effects.
-public struct EventRecord: Hashable, Sendable {
+package struct EventRecord: Hashable, Sendable {
   /// The position in the journal, starting at 1.
-  public var number: Int
-  public var input: Input
+  package var number: Int
+  package var input: Input
   /// The simulated time after the event, in microseconds.
-  public var time: UInt64
+  package var time: UInt64
   /// Boxed, because a record is copied many times.
   @Boxed private var effects: EventDraft
 
   /// What happened, in order. The first fact describes the input itself.
-  public var facts: [Fact] {
+  package var facts: [Fact] {
     get { effects.facts }
     _modify { yield &effects.facts }
   }
 
   /// The leader-approved and self-approved entries that any node wrote during the event.
-  public var touched: [TouchedEntry] {
+  package var touched: [TouchedEntry] {
     get { effects.touched }
     _modify { yield &effects.touched }
   }
@@ -25,16 +25,16 @@ public struct EventRecord: Hashable, Sendable {
   /// The kinds of change that the cluster noted during the event, without duplicates.
   package var changes: [ChangeKind] { effects.changes }
   /// The same, as the JSON export lists them.
-  public var milestones: [MilestoneKind] { changes.compactMap { $0.exported } }
+  package var milestones: [MilestoneKind] { changes.compactMap { $0.exported } }
 
   /// The invariant violations detected during the event.
-  public var violations: [Violation] {
+  package var violations: [Violation] {
     get { effects.violations }
     _modify { yield &effects.violations }
   }
 
   /// The context needed to explain the event.
-  public var context: EventContext {
+  package var context: EventContext {
     _read { yield effects.context }
     _modify { yield &effects.context }
   }
@@ -88,9 +88,9 @@ extension EventRecord {
 }
 
 /// The node and log index of an entry that was written during an event.
-public struct TouchedEntry: Hashable, Sendable {
-  public var node: NodeID
-  public var index: LogIndex
+package struct TouchedEntry: Hashable, Sendable {
+  package var node: NodeID
+  package var index: LogIndex
 
   package init(node: NodeID, index: LogIndex) {
     self.node = node

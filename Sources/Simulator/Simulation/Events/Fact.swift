@@ -3,7 +3,7 @@ import Raft
 /// Something that happened during an event, with the data needed to explain it. Display text is generated from facts and never stored.
 ///
 /// It is indirect because some payloads are large, and every loop over an event's facts would copy them.
-public indirect enum Fact: Hashable, Sendable {
+package indirect enum Fact: Hashable, Sendable {
   /// A client proposed a value.
   case requested(RequestID, EntryValue)
   /// A client requested a read.

@@ -1,7 +1,7 @@
 import Raft
 
 /// Why a message or request had no effect.
-public enum IgnoreReason: Hashable, Sendable {
+package enum IgnoreReason: Hashable, Sendable {
   /// A vote response arrived after the campaign ended. `role` and `term` describe the receiver when the response arrived.
   case answer(role: Role, term: Term)
   /// An append or heartbeat response reached a node that is not the leader. `hasLed` is true if it was the leader earlier in the same term.
@@ -17,7 +17,7 @@ public enum IgnoreReason: Hashable, Sendable {
 }
 
 /// Why a proposer did not count a copy.
-public enum UncountedCopy: Hashable, Sendable {
+package enum UncountedCopy: Hashable, Sendable {
   case alreadyCommitted, settingOff, notFollower
   /// A node does not adopt a term from a copy.
   case laterTerm

@@ -3,7 +3,7 @@ import Raft
 /// An action on a cluster. Each input becomes one event in the journal, and inputs are the only way to change a cluster.
 ///
 /// The large cases are indirect, because a run keeps all of its inputs.
-public enum Input: Hashable, Sendable {
+package enum Input: Hashable, Sendable {
   /// Proposes an opaque value on behalf of the client attached to the node.
   indirect case propose(node: NodeID, value: String)
   /// Writes a key on behalf of the client attached to the node.

@@ -1,13 +1,13 @@
 import Raft
 
 /// Several membership changes in one entry, made through a joint configuration (Raft thesis, section 4.3).
-public struct JointChange: Hashable, Sendable {
+package struct JointChange: Hashable, Sendable {
   /// The changes, in order.
-  public var changes: [MemberChange]
+  package var changes: [MemberChange]
   /// Whether a joint configuration is used, and whether it is left automatically.
-  public var transition: ConfChangeTransition
+  package var transition: ConfChangeTransition
 
-  public init(_ changes: [MemberChange], transition: ConfChangeTransition = .auto) {
+  package init(_ changes: [MemberChange], transition: ConfChangeTransition = .auto) {
     self.changes = changes
     self.transition = transition
   }

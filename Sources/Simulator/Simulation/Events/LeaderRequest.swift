@@ -1,5 +1,5 @@
 /// A request that only the leader can serve.
-public enum LeaderRequest: Hashable, Sendable {
+package enum LeaderRequest: Hashable, Sendable {
   case proposal
   case read
   /// A leadership transfer.

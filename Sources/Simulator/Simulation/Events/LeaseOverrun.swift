@@ -1,18 +1,18 @@
 import Raft
 
 /// A read that a leader served under its lease after a newer leader had been elected.
-public struct LeaseOverrun: Hashable, Sendable {
+package struct LeaseOverrun: Hashable, Sendable {
   /// The newer leader.
-  public var leader: NodeID
+  package var leader: NodeID
   /// The newer leader's term.
-  public var term: Term
+  package var term: Term
   /// Why the old leader's lease did not prevent the newer leader's election.
-  public var way: Reason
+  package var way: Reason
   /// The latest write to the key that committed before the read began but that the read did not see. Nil if the read was not stale.
-  public var missed: Missed?
+  package var missed: Missed?
 
   /// How a node can be elected before the old leader's lease expires.
-  public enum Reason: Hashable, Sendable {
+  package enum Reason: Hashable, Sendable {
     /// These voters restarted and forgot that they had recently heard from a leader.
     case restarts([NodeID])
     /// The old leader transferred leadership, which bypasses the lease.
@@ -25,10 +25,10 @@ public struct LeaseOverrun: Hashable, Sendable {
   }
 
   /// A write that a read should have seen.
-  public struct Missed: Hashable, Sendable {
-    public var index: LogIndex
-    public var value: String
+  package struct Missed: Hashable, Sendable {
+    package var index: LogIndex
+    package var value: String
     /// The number of the event in which the write was committed.
-    public var event: Int
+    package var event: Int
   }
 }

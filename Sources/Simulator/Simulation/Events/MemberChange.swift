@@ -1,8 +1,8 @@
 import Raft
 
 /// A membership change to propose at the leader.
-public struct MemberChange: Hashable, Sendable {
-  public enum Kind: String, Hashable, Sendable, CaseIterable {
+package struct MemberChange: Hashable, Sendable {
+  package enum Kind: String, Hashable, Sendable, CaseIterable {
     /// Adds the node as a voter, or promotes it if it is a learner.
     case add
     case remove
@@ -10,10 +10,10 @@ public struct MemberChange: Hashable, Sendable {
     case learner
   }
 
-  public var kind: Kind
-  public var node: NodeID
+  package var kind: Kind
+  package var node: NodeID
 
-  public init(kind: Kind, node: NodeID) {
+  package init(kind: Kind, node: NodeID) {
     self.kind = kind
     self.node = node
   }

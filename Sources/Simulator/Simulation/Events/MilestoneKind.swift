@@ -1,5 +1,5 @@
 /// The names that exports give to kinds of change. They are released, so the program itself uses `ChangeKind`.
-public enum MilestoneKind: UInt8, Hashable, Sendable, CaseIterable {
+package enum MilestoneKind: UInt8, Hashable, Sendable, CaseIterable {
   /// A node became leader.
   case election
   /// A leader chose the value for an index from the fast votes.
@@ -26,7 +26,7 @@ public enum MilestoneKind: UInt8, Hashable, Sendable, CaseIterable {
   case directCommit
 
   /// The name shown for this kind of milestone, such as `fast commit`.
-  public var name: String {
+  package var name: String {
     switch self {
     case .commitFast: "fast commit"
     case .commitClassic: "classic commit"
@@ -37,7 +37,7 @@ public enum MilestoneKind: UInt8, Hashable, Sendable, CaseIterable {
   }
 
   /// The name in exported JSON.
-  public var identifier: String {
+  package var identifier: String {
     switch self {
     case .election: "election"
     case .decision: "decision"

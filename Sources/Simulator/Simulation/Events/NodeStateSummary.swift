@@ -2,25 +2,25 @@ import Raft
 
 /// A node's state just before the Raft core records a `Decision`. The decision holds only the outcome, and explaining it to the user often
 /// requires the previous state.
-public struct NodeStateSummary: Hashable, Sendable {
-  public var role: Role
-  public var term: Term
+package struct NodeStateSummary: Hashable, Sendable {
+  package var role: Role
+  package var term: Term
   /// The node's known leader, or `noNode`.
-  public var leader: NodeID
-  public var isLearner: Bool
+  package var leader: NodeID
+  package var isLearner: Bool
   /// Whether the node was a voter in the incoming or outgoing configuration.
-  public var isVoter: Bool
+  package var isVoter: Bool
   /// Whether the configuration was joint.
-  public var isJoint: Bool
+  package var isJoint: Bool
   /// The last log index.
-  public var last: LogIndex = 0
+  package var last: LogIndex = 0
   /// The last applied index.
-  public var applied: LogIndex = 0
+  package var applied: LogIndex = 0
   /// The number of ticks that were left on the leader's lease. The node ignores vote requests until the lease expires. Nil if no lease
   /// applied. A timed lease can apply to a node that knows no leader.
-  public var leaseTicks: Int?
+  package var leaseTicks: Int?
 
-  public init(role: Role, term: Term, leader: NodeID = 0, isLearner: Bool = false, isVoter: Bool = true, isJoint: Bool = false) {
+  package init(role: Role, term: Term, leader: NodeID = 0, isLearner: Bool = false, isVoter: Bool = true, isJoint: Bool = false) {
     self.role = role
     self.term = term
     self.leader = leader

@@ -1,7 +1,7 @@
 import Raft
 
 /// A fact from a node's recording that has no equivalent in a simulated cluster.
-public enum RecordedFact: Hashable, Sendable {
+package enum RecordedFact: Hashable, Sendable {
   /// The recording begins. Nothing is known about earlier events.
   case begins(applied: LogIndex)
   /// The recording continues in another file.
@@ -41,7 +41,7 @@ public enum RecordedFact: Hashable, Sendable {
 
   /// Whether this fact is routine background activity. `unreachable` counts as routine because it is reported for every heartbeat to a node
   /// that is down.
-  public var isRoutine: Bool {
+  package var isRoutine: Bool {
     switch self {
     case .ticked, .worked, .unreachable: true
     case .arrived(let message): message.kind == .heartbeat || message.kind == .heartbeatResponse

@@ -1,7 +1,7 @@
 import Raft
 
 /// One step from the recording of a real node.
-public struct RecordedStep: Hashable, Sendable {
+package struct RecordedStep: Hashable, Sendable {
   package enum Event: Hashable, Sendable {
     /// The recording begins with the node in this state.
     case begins(RecordedNode, Beginning)
@@ -23,9 +23,9 @@ public struct RecordedStep: Hashable, Sendable {
     case afterGap
   }
 
-  public let node: NodeID
+  package let node: NodeID
   /// Microseconds since the start of the first recording.
-  public let time: UInt64
+  package let time: UInt64
   package let event: Event
 
   package init(node: NodeID, time: UInt64, event: Event) {

@@ -1,7 +1,7 @@
 import Raft
 
 /// Why a node rejected or ignored a request, with the details needed to explain it.
-public enum RejectionReason: Hashable, Sendable {
+package enum RejectionReason: Hashable, Sendable {
   /// The node knows of no leader in its term to forward the request to.
   case noLeader(term: Term)
   /// The leader drops proposals while a leadership transfer is in progress.

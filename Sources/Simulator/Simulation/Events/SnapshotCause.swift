@@ -1,5 +1,5 @@
 /// Why a node took a snapshot.
-public enum SnapshotCause: UInt8, Hashable, Sendable, CaseIterable {
+package enum SnapshotCause: UInt8, Hashable, Sendable, CaseIterable {
   /// A snapshot was explicitly requested.
   case command
   /// Compaction was requested, and a snapshot must cover the discarded entries.

@@ -1,16 +1,16 @@
 import Raft
 
 /// The committed indexes and how each was committed.
-public struct CommitHistory: Sendable {
+package struct CommitHistory: Sendable {
   /// The commit records, sorted by log index. The first record may be for any index, so array positions do not equal log indexes.
   package private(set) var records = PagedArray<CommitRecord>()
 
-  public subscript(index: LogIndex) -> CommitRecord? {
+  package subscript(index: LogIndex) -> CommitRecord? {
     position(of: index).map { records[$0] }
   }
 
   /// The highest committed index, or 0.
-  public var lastIndex: LogIndex { records.isEmpty ? 0 : records[records.count - 1].index }
+  package var lastIndex: LogIndex { records.isEmpty ? 0 : records[records.count - 1].index }
 
   /// The track of a committed index. Unlike the subscript, this copies no record.
   package func track(of index: LogIndex) -> CommitTrack? { position(of: index).map { records[$0].track } }
@@ -27,7 +27,7 @@ public struct CommitHistory: Sendable {
 
   /// Returns the number of message delays from the proposal until all of `nodes` knew that the index was committed. Returns nil if any of
   /// them does not know yet, or learned it through an unrelated message.
-  public func delays(of index: LogIndex, at nodes: [NodeID]) -> Int? {
+  package func delays(of index: LogIndex, at nodes: [NodeID]) -> Int? {
     guard let position = position(of: index) else { return nil }
     var most = 0
     for node in nodes {

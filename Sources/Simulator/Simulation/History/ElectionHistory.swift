@@ -1,9 +1,9 @@
 import Raft
 
 /// The elections in a run so far, built from its event records.
-public struct ElectionHistory: Sendable {
+package struct ElectionHistory: Sendable {
   /// The elections, in the order in which the campaigns began.
-  public private(set) var elections: [Election] = []
+  package private(set) var elections: [Election] = []
   /// The nodes that have restarted and have not learned of a leader since then.
   private var forgetful: Set<NodeID> = []
 

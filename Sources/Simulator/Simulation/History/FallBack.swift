@@ -1,8 +1,8 @@
 import Raft
 
 /// Why a proposal did not commit on the fast track at its original log index.
-public struct FallBack: Hashable, Sendable {
-  public enum Cause: Hashable, Sendable {
+package struct FallBack: Hashable, Sendable {
+  package enum Cause: Hashable, Sendable {
     /// The leader doesn't use the fast track, because its append already goes to every node.
     case leaderProposed
     case notOpenToProposer(ClassicReason)
@@ -34,8 +34,8 @@ public struct FallBack: Hashable, Sendable {
     case recovered(by: NodeID)
   }
 
-  public let cause: Cause
-  public let event: Int
+  package let cause: Cause
+  package let event: Int
 
   /// Whether the cause says why the votes fell short, which is known only once the classic track has committed the entry.
   var isAboutVotes: Bool {

@@ -1,10 +1,10 @@
 import Raft
 
 /// Identifies a message within a run. Messages are numbered from 1 in the order they are sent.
-public typealias MessageNumber = Int
+package typealias MessageNumber = Int
 
 /// A message that has been sent but not yet delivered.
-public struct InFlightMessage: Hashable, Sendable {
+package struct InFlightMessage: Hashable, Sendable {
   /// How the screen numbers a message.
   package enum Count: Hashable, Sendable {
     /// A client was waiting for the message, which is this delay of its request.
@@ -15,44 +15,44 @@ public struct InFlightMessage: Hashable, Sendable {
     case unnumbered
   }
 
-  public var number: MessageNumber
+  package var number: MessageNumber
   /// Boxed, because the network and the records of events copy it many times.
   var box: Boxed<Message>
   /// The send time, in microseconds.
-  public var sentAt: UInt64
+  package var sentAt: UInt64
   /// The simulated time at which the message is scheduled to arrive, in microseconds.
-  public var dueAt: UInt64
-  public var sentByEvent: Int
+  package var dueAt: UInt64
+  package var sentByEvent: Int
   /// The length of the message chain from the original input to this message. It is 1 if the input caused this message directly. Otherwise
   /// it is one more than the `delay` of the message that triggered this one.
-  public var delay: Int
+  package var delay: Int
   /// The client request that led to this message, if any.
-  public var request: RequestID?
+  package var request: RequestID?
   package internal(set) var count: Count = .unnumbered
   /// Whether the message is held back until released.
-  public var isHeld = false
+  package var isHeld = false
   /// Whether a lossy link dropped the message, so that it will never arrive.
-  public var isDroppedByLink = false
+  package var isDroppedByLink = false
   /// Whether the receiver's restart will discard the message; see ``ClusterSettings/dropsWhenDown``.
   var isLostAtRestart: Bool = false
   /// The number of the original message, if this message is a duplicate.
-  public var copyOf: MessageNumber?
+  package var copyOf: MessageNumber?
   /// The actual sender, if that is not `message.from`. The two can differ because `message.from` is the original requester in a forwarded
   /// request, and the transferee in a leadership transfer request.
-  public var forwardedBy: NodeID?
+  package var forwardedBy: NodeID?
 
-  public var message: Message {
+  package var message: Message {
     _read { yield box.wrappedValue }
     _modify { yield &box.wrappedValue }
   }
 
   /// The node that actually sent the message.
-  public var sender: NodeID { forwardedBy ?? message.from }
+  package var sender: NodeID { forwardedBy ?? message.from }
 
   /// Whether the message can never arrive, although it is still in the picture.
   package var isDoomed: Bool { isDroppedByLink || isLostAtRestart }
 
-  public var link: Link { Link(from: sender, to: message.to) }
+  package var link: Link { Link(from: sender, to: message.to) }
 
   /// The number of the delay, as the screen shows it.
   ///
@@ -66,7 +66,7 @@ public struct InFlightMessage: Hashable, Sendable {
   }
 
   /// Whether this is a routine heartbeat or heartbeat response, which the UI collapses. Heartbeats that confirm a read are not routine.
-  public var isHeartbeat: Bool { (message.kind == .heartbeat || message.kind == .heartbeatResponse) && message.context.isEmpty }
+  package var isHeartbeat: Bool { (message.kind == .heartbeat || message.kind == .heartbeatResponse) && message.context.isEmpty }
 }
 
 extension InFlightMessage: StateEncodable {

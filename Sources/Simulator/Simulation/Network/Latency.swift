@@ -1,20 +1,20 @@
 import Raft
 
 /// The latency model: a base latency, plus a fixed random offset per link, plus random jitter per message.
-public struct Latency: Hashable, Sendable {
-  public var randomness: Randomness
+package struct Latency: Hashable, Sendable {
+  package var randomness: Randomness
   /// The minimum latency of any message.
-  public var baseMicroseconds: UInt64
+  package var baseMicroseconds: UInt64
   /// The maximum extra latency. Each link adds a fixed offset of up to half this value, and each message adds a random delay of up to the
   /// other half.
-  public var jitterMicroseconds: UInt64
+  package var jitterMicroseconds: UInt64
 
   /// The minimum latency by sender and receiver, or empty if all links are the same.
   var matrix: [[UInt64]] = []
   /// Per-link overrides of the minimum latency, set during the run.
   var own = LinkTable<UInt64?>(repeating: nil)
 
-  public init(randomness: Randomness, baseMicroseconds: UInt64, jitterMicroseconds: UInt64) {
+  package init(randomness: Randomness, baseMicroseconds: UInt64, jitterMicroseconds: UInt64) {
     self.randomness = randomness
     self.baseMicroseconds = baseMicroseconds
     self.jitterMicroseconds = jitterMicroseconds

@@ -1,27 +1,27 @@
 import Raft
 
 /// A one-way connection between two nodes.
-public struct Link: Hashable, Comparable, Sendable, CustomStringConvertible {
-  public var from: NodeID
-  public var to: NodeID
+package struct Link: Hashable, Comparable, Sendable, CustomStringConvertible {
+  package var from: NodeID
+  package var to: NodeID
 
-  public init(from: NodeID, to: NodeID) {
+  package init(from: NodeID, to: NodeID) {
     self.from = from
     self.to = to
   }
 
-  public var reversed: Link { Link(from: to, to: from) }
+  package var reversed: Link { Link(from: to, to: from) }
 
   /// The link as text, such as `S1>S2`.
-  public var description: String { "\(nodeName(from))>\(nodeName(to))" }
+  package var description: String { "\(nodeName(from))>\(nodeName(to))" }
 
   /// Orders links by sender, then by receiver.
-  public static func < (left: Link, right: Link) -> Bool {
+  package static func < (left: Link, right: Link) -> Bool {
     (left.from, left.to) < (right.from, right.to)
   }
 
   /// Returns the links in both directions between two nodes.
-  public static func both(_ one: NodeID, _ other: NodeID) -> [Link] {
+  package static func both(_ one: NodeID, _ other: NodeID) -> [Link] {
     [Link(from: one, to: other), Link(from: other, to: one)]
   }
 

@@ -1,5 +1,5 @@
 /// Whether a message can be delivered now.
-public enum MessageStatus: UInt8, Hashable, Sendable, CaseIterable {
+package enum MessageStatus: UInt8, Hashable, Sendable, CaseIterable {
   /// The message is deliverable.
   case inFlight
   /// The message is held back until released.

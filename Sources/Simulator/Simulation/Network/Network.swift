@@ -4,11 +4,11 @@ import Raft
 ///
 /// The network is passive: the cluster removes messages in response to inputs. Messages are kept in delivery order, sorted by due time and
 /// then by send order.
-public struct Network: Hashable, Sendable {
+package struct Network: Hashable, Sendable {
   /// The messages in flight, in their scheduled delivery order.
-  public private(set) var messages: [InFlightMessage] = []
+  package private(set) var messages: [InFlightMessage] = []
   /// The number of messages sent in the run, including lost messages and duplicates.
-  public private(set) var sentCount = 0
+  package private(set) var sentCount = 0
 
   private var latency: Latency
   /// The number of messages sent on each link. The count is an input to the random draws that determine the next message's latency and
@@ -21,28 +21,28 @@ public struct Network: Hashable, Sendable {
   /// The loss rate of each link, in percent.
   private var losses = LinkTable<Int>(repeating: 0)
   /// The blocked message kinds, in the order they were blocked.
-  public private(set) var blocked: [BlockedKind] = []
+  package private(set) var blocked: [BlockedKind] = []
   private var downNodes: [Bool] = Array(repeating: false, count: LinkTable<Bool>.side)
   private let dropsWhenDown: Bool
 
-  public init(latency: Latency, dropsWhenDown: Bool = false) {
+  package init(latency: Latency, dropsWhenDown: Bool = false) {
     self.latency = latency
     self.dropsWhenDown = dropsWhenDown
   }
 }
 
 extension Network {
-  public func isCut(_ link: Link) -> Bool { cuts[link] }
+  package func isCut(_ link: Link) -> Bool { cuts[link] }
 
   /// The cut links, sorted.
-  public var cutLinks: [Link] { cuts.changedLinks }
+  package var cutLinks: [Link] { cuts.changedLinks }
 
   /// Returns whether the message is deliverable now and, if not, why. A held message is reported as held even if its link is also down.
-  public func status(of message: InFlightMessage) -> MessageStatus { message.isHeld ? .held : linkStatus(of: message) }
+  package func status(of message: InFlightMessage) -> MessageStatus { message.isHeld ? .held : linkStatus(of: message) }
 
   /// Like `status(of:)`, but ignores whether the message is held. Returns ``MessageStatus/inFlight``, ``MessageStatus/swallowed``,
   /// ``MessageStatus/cutOff`` or ``MessageStatus/receiverDown``.
-  public func linkStatus(of message: InFlightMessage) -> MessageStatus {
+  package func linkStatus(of message: InFlightMessage) -> MessageStatus {
     if message.isDroppedByLink { return .swallowed }
     if cuts[message.link] { return .cutOff }
     if !blocked.isEmpty && blocked.contains(BlockedKind(link: message.link, kind: message.message.kind)) { return .cutOff }
@@ -52,12 +52,12 @@ extension Network {
   private func isDown(_ node: NodeID) -> Bool { Int(node) < downNodes.count && downNodes[Int(node)] }
 
   /// Returns the message with this number, if it is in flight. Takes linear time.
-  public func message(_ number: MessageNumber) -> InFlightMessage? {
+  package func message(_ number: MessageNumber) -> InFlightMessage? {
     position(of: number).map { messages[$0] }
   }
 
   /// The earliest message that can be delivered now. Takes time linear in the number of undeliverable messages.
-  public var nextDeliverable: InFlightMessage? {
+  package var nextDeliverable: InFlightMessage? {
     messages.first { status(of: $0) == .inFlight }
   }
 
@@ -177,10 +177,10 @@ extension Network {
   /// Returns whether the link is cut or has a loss rate of 100%.
   func losesEverything(on link: Link) -> Bool { cuts[link] || losses[link] == 100 }
 
-  public func lossPercent(on link: Link) -> Int { losses[link] }
+  package func lossPercent(on link: Link) -> Int { losses[link] }
 
   /// Returns the link's minimum latency override, if it has one.
-  public func ownLatencyMicroseconds(on link: Link) -> UInt64? { latency.own[link] }
+  package func ownLatencyMicroseconds(on link: Link) -> UInt64? { latency.own[link] }
 
   /// Overrides the minimum latency of links, or removes the override if nil.
   mutating func setLatency(_ links: [Link], microseconds: UInt64?) {
@@ -188,7 +188,7 @@ extension Network {
   }
 
   /// Whether any link is lossy or has a latency override.
-  public var isImpaired: Bool { losses != LinkTable(repeating: 0) || latency.own != LinkTable(repeating: nil) }
+  package var isImpaired: Bool { losses != LinkTable(repeating: 0) || latency.own != LinkTable(repeating: nil) }
 
   /// Resets the loss rate and latency of every link.
   mutating func restoreLinks() {
@@ -242,12 +242,12 @@ extension Network {
 }
 
 /// A message kind that is blocked on one link.
-public struct BlockedKind: Hashable, Comparable, Sendable {
-  public var link: Link
-  public var kind: MessageKind
+package struct BlockedKind: Hashable, Comparable, Sendable {
+  package var link: Link
+  package var kind: MessageKind
 
   /// Orders by link, then by message kind.
-  public static func < (left: BlockedKind, right: BlockedKind) -> Bool {
+  package static func < (left: BlockedKind, right: BlockedKind) -> Bool {
     left.link == right.link ? left.kind.rawValue < right.kind.rawValue : left.link < right.link
   }
 }

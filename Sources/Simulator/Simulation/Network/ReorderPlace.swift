@@ -1,5 +1,5 @@
 /// Where to move a message in the delivery order.
-public enum ReorderPlace: String, Hashable, Sendable, CaseIterable {
+package enum ReorderPlace: String, Hashable, Sendable, CaseIterable {
   case first
   case last
 }

@@ -1,5 +1,5 @@
 /// What a random number is used for. The purpose is an input to the generator, so drawing numbers for one purpose never affects another.
-public enum DrawPurpose: UInt64, Hashable, Sendable, CaseIterable {
+package enum DrawPurpose: UInt64, Hashable, Sendable, CaseIterable {
   /// The fixed latency of a link.
   case linkLatency = 1
   /// The extra latency of an individual message.

@@ -4,26 +4,26 @@ import Raft
 ///
 /// Each number is a pure function of (seed, purpose, subject, ordinal), so an extra message or node does not shift later numbers. Two runs
 /// that differ slightly, such as two branches or a schedule and its shrunk version, therefore stay comparable.
-public struct Randomness: Hashable, Sendable {
-  public var seed: UInt64
+package struct Randomness: Hashable, Sendable {
+  package var seed: UInt64
 
-  public init(seed: UInt64) {
+  package init(seed: UInt64) {
     self.seed = seed
   }
 
   /// Returns the random number for this purpose, subject (a node, a link, or 0) and ordinal.
-  public func draw(_ purpose: DrawPurpose, subject: UInt64 = 0, ordinal: UInt64) -> UInt64 {
+  package func draw(_ purpose: DrawPurpose, subject: UInt64 = 0, ordinal: UInt64) -> UInt64 {
     let keyed = Self.mix(seed &+ purpose.rawValue &* 0x9e37_79b9_7f4a_7c15)
     return Self.mix(Self.mix(keyed ^ subject &* 0xd1b5_4a32_d192_ed03) &+ ordinal &* 0x9e37_79b9_7f4a_7c15)
   }
 
   /// Returns a random number in `0..<bound`. The bound must be positive.
-  public func draw(_ purpose: DrawPurpose, subject: UInt64 = 0, ordinal: UInt64, below bound: UInt64) -> UInt64 {
+  package func draw(_ purpose: DrawPurpose, subject: UInt64 = 0, ordinal: UInt64, below bound: UInt64) -> UInt64 {
     draw(purpose, subject: subject, ordinal: ordinal).multipliedFullWidth(by: bound).high
   }
 
   /// Returns true with a probability of `permille` / 1000.
-  public func happens(_ purpose: DrawPurpose, subject: UInt64 = 0, ordinal: UInt64, permille: UInt64) -> Bool {
+  package func happens(_ purpose: DrawPurpose, subject: UInt64 = 0, ordinal: UInt64, permille: UInt64) -> Bool {
     draw(purpose, subject: subject, ordinal: ordinal, below: 1000) < permille
   }
 

@@ -1,31 +1,31 @@
 import Raft
 
 /// The configuration of a simulated cluster, fixed for the whole run.
-public struct ClusterSettings: Hashable, Sendable {
-  public static let nodeCountMax = 9
+package struct ClusterSettings: Hashable, Sendable {
+  package static let nodeCountMax = 9
   /// The highest ID that a node from a recording may have. Simulated nodes are numbered only up to ``nodeCountMax``.
   package static let nodeIDMax: NodeID = 999
 
   /// The initial number of voters, from 1 to ``nodeCountMax``.
-  public var nodeCount: Int
+  package var nodeCount: Int
   /// The seed for all randomness in the run.
-  public var seed: UInt64
+  package var seed: UInt64
   /// Whether the fast track is enabled. This applies to every node for the lifetime of the cluster (rule R17).
-  public var fastPath: Bool
+  package var fastPath: Bool
   /// Whether nodes hold a pre-vote before starting an election.
-  public var preVote = false
+  package var preVote = false
   /// Whether a leader steps down when it has not heard from a quorum.
-  public var checkQuorum = false
+  package var checkQuorum = false
   /// The election timeout in ticks; see `Config.electionTicks`.
-  public var electionTicks = 10
+  package var electionTicks = 10
   /// The heartbeat interval in ticks.
-  public var heartbeatTicks = 1
-  public var tickMicroseconds: UInt64 = 100_000
+  package var heartbeatTicks = 1
+  package var tickMicroseconds: UInt64 = 100_000
   /// The minimum message latency.
-  public var latencyMicroseconds: UInt64 = 10_000
+  package var latencyMicroseconds: UInt64 = 10_000
   /// The maximum random delay added to ``latencyMicroseconds``. Up to half of it is a fixed offset for each link, and the rest varies from
   /// message to message.
-  public var jitterMicroseconds: UInt64 = 4_000
+  package var jitterMicroseconds: UInt64 = 4_000
   /// The minimum latency in microseconds, indexed by sender and then receiver, with S1 at index 0. If not empty, it overrides
   /// `latencyMicroseconds`. Scenario files store it as round trips, so they need it to be symmetric.
   package var latencyMatrix: [[UInt64]] = []
@@ -33,32 +33,32 @@ public struct ClusterSettings: Hashable, Sendable {
   package var siteNames: [String] = []
   /// Whether a message that is sent to a node while it is down is always lost. If not, it still arrives if the node restarts before the
   /// first tick after the message is due.
-  public var dropsWhenDown: Bool = false
+  package var dropsWhenDown: Bool = false
   /// Protocol rules that are disabled to show why they are needed.
-  public var mutants: [Mutant] = []
+  package var mutants: [Mutant] = []
   /// The initial number of learners, numbered after the voters. Learners store entries and can propose, but never count toward a quorum.
-  public var learnerCount = 0
+  package var learnerCount = 0
   /// The maximum size of the entries in one message, or 0 for one entry per message.
-  public var messageBytesMax: UInt64 = 1 << 20
+  package var messageBytesMax: UInt64 = 1 << 20
   /// The nodes' other size limits and timeouts.
-  public var limits = NodeLimits()
+  package var limits = NodeLimits()
   /// Whether the application's state and applied index survive a crash. If not, it restarts from the latest snapshot.
-  public var isApplicationDurable = true
+  package var isApplicationDurable = true
   /// Whether the initial members are added with `RawNode.bootstrap`, as in a new etcd cluster. If true, every log starts with committed
   /// configuration changes, and the cluster cannot start with learners. If false, the initial configuration is preloaded in storage and the
   /// log starts empty.
-  public var bootstrap = false
+  package var bootstrap = false
   /// Whether disk writes stay pending until they are explicitly completed, while the protocol keeps running (etcd/raft's asynchronous
   /// storage writes).
-  public var hasSlowDisks = false
+  package var hasSlowDisks = false
   /// Whether leaders serve reads under their lease instead of confirming with a quorum. Requires ``checkQuorum``.
-  public var readsByLease = false
+  package var readsByLease = false
   /// Whether a removed or demoted leader keeps leading until it transfers leadership or is shut down. Such a leader does not count itself
   /// toward a quorum. This is etcd/raft's behavior without `StepDownOnRemoval`. By default the leader steps down.
-  public var leadsWhenRemoved = false
+  package var leadsWhenRemoved = false
   /// Whether nodes fall back to the classic track when proposals collide (`Config.yieldsUnderContention`). The library enables this by
   /// default, but the simulation does not, so that every proposal demonstrates the fast track.
-  public var yieldsUnderContention = false
+  package var yieldsUnderContention = false
   /// Whether a node's first proposal takes the fast track even with `yieldsUnderContention`, as if the node had already made an uncontended
   /// proposal. The side-by-side comparison of classic Raft and Fast Raft sets this to avoid making warm-up proposals. Scenario files do not
   /// store this setting.
@@ -66,21 +66,21 @@ public struct ClusterSettings: Hashable, Sendable {
   /// Whether the nodes leave out the checks of their own state, which take a fifth of a measurement. The safety checkers still run.
   package var skipsSelfChecks: Bool = false
   /// The optional protocol settings that are on.
-  public var options: OptionalSettings = []
+  package var options: OptionalSettings = []
   /// Whether the cluster replays recordings. If so, each node's state is unknown until its recording begins.
-  public var isRecorded = false
+  package var isRecorded = false
   /// The IDs of the initial voters of a recorded cluster, in ascending order. Empty if they are 1 to `nodeCount`.
   package var recordedIDs: [NodeID] = []
   /// The logs, terms and votes before the first event. It must have passed `GivenState.check(in:)`.
   package var given = GivenState()
 
   /// Whether nodes record each protocol step as a `Decision`, from which event explanations are generated. Soak tests turn this off.
-  public var recordsDecisions = true
+  package var recordsDecisions = true
 
   /// Creates settings with the given size, seed and protocol variant. All other settings get their defaults.
   ///
   /// - Precondition: `nodeCount` is from 1 to ``nodeCountMax``.
-  public init(nodeCount: Int = 5, seed: UInt64 = 1, fastPath: Bool = true) {
+  package init(nodeCount: Int = 5, seed: UInt64 = 1, fastPath: Bool = true) {
     precondition((1...Self.nodeCountMax).contains(nodeCount), "a cluster has 1 to \(Self.nodeCountMax) nodes")
     self.nodeCount = nodeCount
     self.seed = seed
@@ -88,7 +88,7 @@ public struct ClusterSettings: Hashable, Sendable {
   }
 
   /// Adopts the settings of `Config.recommended(id:)`, but leaves the choice of track as it is.
-  public mutating func adoptRecommended() {
+  package mutating func adoptRecommended() {
     let config = Config.recommended(id: 1)
     options.formUnion(.recommended)
     preVote = config.preVote

@@ -1,9 +1,9 @@
 import Raft
 
 /// A variant of the protocol with a rule disabled, which shows why the rule is needed.
-public struct Mutant: Hashable, Sendable {
+package struct Mutant: Hashable, Sendable {
   /// The known effect of disabling the rule.
-  public enum Verdict: Hashable, Sendable, CaseIterable {
+  package enum Verdict: Hashable, Sendable, CaseIterable {
     /// The mutant violates a safety property.
     case unsafe
     /// No search has found a violation with the rule disabled. The rule is kept because it serves another purpose or has no cost.
@@ -15,20 +15,20 @@ public struct Mutant: Hashable, Sendable {
   }
 
   /// The mutant's number, such as `M4`, or nil if it is unnumbered.
-  public let number: String?
+  package let number: String?
   /// An identifier for the injected bug, such as `cutEntriesDropped`.
-  public let fault: String
+  package let fault: String
   /// The mutant's number if it has one, otherwise ``fault``.
-  public var name: String { number ?? fault }
+  package var name: String { number ?? fault }
   /// The rules that the mutant breaks, such as `R7`.
-  public let rule: String
+  package let rule: String
   /// A description of the mutated behavior.
-  public let title: String
+  package let title: String
   /// A description of what goes wrong when the mutant's rule is disabled.
-  public let consequence: String
-  public let verdict: Verdict
+  package let consequence: String
+  package let verdict: Verdict
   /// The smallest cluster size at which the mutant fails. For a mutant that never fails, the cluster size used in the search for a failure.
-  public let nodeCountMin: Int
+  package let nodeCountMin: Int
   /// The rules that this mutant disables in the Raft core.
   package let rules: [BrokenRule]
 
@@ -60,7 +60,7 @@ public struct Mutant: Hashable, Sendable {
 
   /// The name of the built-in scenario that demonstrates this mutant's failure, such as `break-m4` or `break-slot-overwritten`. Not every
   /// mutant has a scenario.
-  public var scenarioName: String {
+  package var scenarioName: String {
     if let number { return "break-\(number.lowercased())" }
     return "break-" + fault.reduce(into: "") { $0 += $1.isUppercase ? "-\($1.lowercased())" : "\($1)" }
   }

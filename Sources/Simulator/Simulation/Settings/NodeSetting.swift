@@ -1,8 +1,8 @@
 import Raft
 
 /// A setting overridden for one node. It takes effect when the node next starts.
-public struct NodeSetting: Hashable, Sendable {
-  public enum Name: UInt8, Hashable, Sendable, CaseIterable {
+package struct NodeSetting: Hashable, Sendable {
+  package enum Name: UInt8, Hashable, Sendable, CaseIterable {
     /// Whether PreVote is enabled (`Config.preVote`): 1 or 0.
     case preVote
     /// Whether CheckQuorum is enabled (`Config.checkQuorum`): 1 or 0.
@@ -33,10 +33,10 @@ public struct NodeSetting: Hashable, Sendable {
     }
   }
 
-  public var name: Name
-  public var value: Int
+  package var name: Name
+  package var value: Int
 
-  public init(_ name: Name, _ value: Int) {
+  package init(_ name: Name, _ value: Int) {
     self.name = name
     self.value = value
   }

@@ -2,7 +2,7 @@ import Raft
 
 /// A protocol setting that is off by default. The cluster line, the command line, the manual, searches and recordings all derive what they
 /// know about it from its ``declaration``.
-public enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
+package enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
   case eager, avoidStalls, votesByID, mergeMessages, boundProposals, timedLeases, direct, shareCommit, avoidMembershipStalls, moveLosers
 
   package struct Declaration: Sendable {

@@ -1,26 +1,26 @@
 import Raft
 
 /// A set of optional settings. The empty set gives the published protocol.
-public struct OptionalSettings: Hashable, Sendable, ExpressibleByArrayLiteral {
+package struct OptionalSettings: Hashable, Sendable, ExpressibleByArrayLiteral {
   /// The settings that `Config.tune()` enables. Stored runs refer to this set by name, so it must never change.
-  public static let tuned: OptionalSettings = [.eager, .avoidStalls, .votesByID, .mergeMessages, .boundProposals]
+  package static let tuned: OptionalSettings = [.eager, .avoidStalls, .votesByID, .mergeMessages, .boundProposals]
 
   /// The optional settings of `Config.recommended(id:)`. Later releases may add to them, so stored runs list them one by one.
-  public static let recommended = OptionalSettings(of: Config.recommended(id: 1))
+  package static let recommended = OptionalSettings(of: Config.recommended(id: 1))
 
   private var bits: UInt64 = 0
 
-  public init(_ settings: [OptionalSetting]) {
+  package init(_ settings: [OptionalSetting]) {
     for setting in settings { self[setting] = true }
   }
 
-  public init(arrayLiteral settings: OptionalSetting...) { self.init(settings) }
+  package init(arrayLiteral settings: OptionalSetting...) { self.init(settings) }
 
   /// The settings that are on in a node's configuration.
   package init(of config: Config) { self.init(OptionalSetting.allCases.filter { $0.declaration.isOn(config) }) }
 
   /// Whether a setting is on.
-  public subscript(setting: OptionalSetting) -> Bool {
+  package subscript(setting: OptionalSetting) -> Bool {
     get { bits & Self.bit(of: setting) != 0 }
     set { bits = newValue ? bits | Self.bit(of: setting) : bits & ~Self.bit(of: setting) }
   }

@@ -1,7 +1,7 @@
 import Raft
 
 /// An entry's payload, decoded for display.
-public enum EntryValue: Hashable, Sendable {
+package enum EntryValue: Hashable, Sendable {
   /// A leader's empty entry.
   case noop
   /// An opaque value proposed by a simulated client.
@@ -16,7 +16,7 @@ public enum EntryValue: Hashable, Sendable {
 
 extension EntryValue {
   /// Decodes the entry's payload. A vote that has no payload (rule E2) is shown as its content ID.
-  public init(_ entry: Entry) {
+  package init(_ entry: Entry) {
     if entry.kind.isConfChange {
       self = .membership(Self.words(for: (try? entry.confChange()) ?? nil))
     } else if entry.lacksPayload {
@@ -34,7 +34,7 @@ extension EntryValue {
   }
 
   /// A short label for the value, as shown in the logs pane. It is never empty, and truncation is left to the UI.
-  public var tag: String {
+  package var tag: String {
     switch self {
     case .noop: "·"
     case .text(let value): value.isEmpty ? "\"\"" : value
@@ -45,12 +45,12 @@ extension EntryValue {
   }
 
   /// The label for one entry in the logs pane, where space is tight. Membership changes are abbreviated, so `+S6,-S2` becomes `+6-2`.
-  public var cellTag: String {
+  package var cellTag: String {
     if case .membership(let words) = self { words.filter { $0 != "S" && $0 != "," } } else { tag }
   }
 
   /// The value for use in a sentence. It is quoted because values often look like English words.
-  public var quoted: String {
+  package var quoted: String {
     switch self {
     case .noop: "no-op"
     case .membership(let words): words.split(separator: ",").map(Self.long).joined(separator: ", ")
@@ -60,7 +60,7 @@ extension EntryValue {
   }
 
   /// Quotes a value for use in a sentence, as ``quoted`` does, given only its ``tag``.
-  public static func quoted(tag: String) -> String { tag == noop.tag ? noop.quoted : "‘\(tag)’" }
+  package static func quoted(tag: String) -> String { tag == noop.tag ? noop.quoted : "‘\(tag)’" }
 
   /// Formats a single membership change for use in a sentence: `+S4`, `‘S3 as a learner’`.
   private static func long(_ change: Substring) -> String {

@@ -1,7 +1,7 @@
 import Raft
 
 /// Returns a node's display name, such as `S3`.
-public func nodeName(_ id: NodeID) -> String { "S\(id)" }
+package func nodeName(_ id: NodeID) -> String { "S\(id)" }
 
 /// Formats a list of nodes in the given order: `S1, S2 and S5`.
 package func nodeNames(_ ids: [NodeID]) -> String {

@@ -1,12 +1,12 @@
 /// Builds the Content-Security-Policy for a self-contained HTML page.
-public enum ContentSecurityPolicy {
+package enum ContentSecurityPolicy {
   /// Returns a policy that allows exactly this inline script and this inline style sheet, and no network requests.
-  public static func allowing(script: String, style: String) -> String {
+  package static func allowing(script: String, style: String) -> String {
     "default-src 'none'; script-src \(source(for: script)); style-src \(source(for: style)); base-uri 'none'; form-action 'none'"
   }
 
   /// Returns the `'sha256-…'` source expression that allows an inline element with this content.
-  public static func source(for content: String) -> String { "'sha256-\(base64(SHA256.digest(Array(content.utf8))))'" }
+  package static func source(for content: String) -> String { "'sha256-\(base64(SHA256.digest(Array(content.utf8))))'" }
 
   private static func base64(_ bytes: [UInt8]) -> String {
     let alphabet: [Character] = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/")

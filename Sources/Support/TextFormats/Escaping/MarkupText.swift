@@ -2,10 +2,10 @@
 ///
 /// It works on Unicode scalars rather than characters. Swift merges a delimiter such as `<` with an adjacent combining mark into one
 /// `Character`, but an HTML parser still sees the delimiter.
-public enum MarkupText {
+package enum MarkupText {
   /// Escapes text for use as an element's content or a quoted attribute value. Scalars that are unsafe to print become U+FFFD, except for
   /// tab and line feed.
-  public static func escaped(_ text: String) -> String {
+  package static func escaped(_ text: String) -> String {
     var result: String = ""
     for scalar in text.unicodeScalars {
       switch scalar {

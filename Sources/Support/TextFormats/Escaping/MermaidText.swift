@@ -1,11 +1,11 @@
 /// Escapes text for a message or a note in a Mermaid sequence diagram.
-public enum MermaidText {
+package enum MermaidText {
   /// The scalars that must be escaped, because they delimit statements, entities, comments, HTML, math or Markdown fences. U+FB02 and
   /// U+00B6 are included because Mermaid uses them in its internal placeholders.
   private static let reserved: Set<Unicode.Scalar> = Set("#;%<>&$`\\\u{FB02}\u{B6}".unicodeScalars)
 
   /// Returns the text on one line, with each reserved scalar replaced by a numeric entity such as `#59;`.
-  public static func escaped(_ text: String) -> String {
+  package static func escaped(_ text: String) -> String {
     let words: [[Unicode.Scalar]] = Array(text.unicodeScalars).split(omittingEmptySubsequences: false) { $0.properties.isWhitespace }
       .map { Array($0) }
     return words.map(escapedWord).joined(separator: " ")

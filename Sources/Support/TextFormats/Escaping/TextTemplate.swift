@@ -1,8 +1,8 @@
 /// Fills the `{{name}}` placeholders of a template.
-public enum TextTemplate {
+package enum TextTemplate {
   /// Replaces each placeholder with its value, which the caller must already have escaped. Unknown placeholders are left unchanged, and so
   /// are placeholders inside the inserted values.
-  public static func fill(_ template: [UInt8], with values: [String: String]) -> String {
+  package static func fill(_ template: [UInt8], with values: [String: String]) -> String {
     let (open, close): (UInt8, UInt8) = (UInt8(ascii: "{"), UInt8(ascii: "}"))
     var result: String = ""
     var copied: Int = 0

@@ -1,52 +1,52 @@
 /// Consumes a string's Unicode scalars from either end. A method that finds no match consumes nothing.
-public struct ScalarScanner {
+package struct ScalarScanner {
   private var scalars: Substring.UnicodeScalarView
 
-  public init(_ text: String) { scalars = text[...].unicodeScalars }
+  package init(_ text: String) { scalars = text[...].unicodeScalars }
 
-  public var isAtEnd: Bool { scalars.isEmpty }
+  package var isAtEnd: Bool { scalars.isEmpty }
 
   /// The text that has not been consumed.
-  public var rest: String { String(scalars) }
+  package var rest: String { String(scalars) }
 
-  public mutating func take(_ text: String) -> Bool {
+  package mutating func take(_ text: String) -> Bool {
     guard scalars.starts(with: text.unicodeScalars) else { return false }
     scalars = scalars.dropFirst(text.unicodeScalars.count)
     return true
   }
 
   /// Consumes the next scalar if it occurs in `choices`.
-  public mutating func take(oneOf choices: String) -> Unicode.Scalar? {
+  package mutating func take(oneOf choices: String) -> Unicode.Scalar? {
     scalars.first.map(choices.unicodeScalars.contains) == true ? scalars.popFirst() : nil
   }
 
-  public mutating func take(while isWanted: (Unicode.Scalar) -> Bool) -> String {
+  package mutating func take(while isWanted: (Unicode.Scalar) -> Bool) -> String {
     let taken: Substring.UnicodeScalarView = scalars.prefix(while: isWanted)
     scalars = scalars[taken.endIndex...]
     return String(taken)
   }
 
   /// Consumes one or more ASCII digits.
-  public mutating func takeDigits() -> String? {
+  package mutating func takeDigits() -> String? {
     let digits: String = take(while: Self.isDigit)
     return digits.isEmpty ? nil : digits
   }
 
   @discardableResult
-  public mutating func takeLast(_ text: String) -> Bool {
+  package mutating func takeLast(_ text: String) -> Bool {
     guard scalars.reversed().starts(with: text.unicodeScalars.reversed()) else { return false }
     scalars = scalars.dropLast(text.unicodeScalars.count)
     return true
   }
 
   /// Consumes the last scalar if it occurs in `choices`.
-  public mutating func takeLast(oneOf choices: String) -> Unicode.Scalar? {
+  package mutating func takeLast(oneOf choices: String) -> Unicode.Scalar? {
     scalars.last.map(choices.unicodeScalars.contains) == true ? scalars.popLast() : nil
   }
 
   /// Consumes `prefix` and one or more ASCII digits from the end, such as ` t12`.
   @discardableResult
-  public mutating func takeLastNumber(after prefix: String) -> Bool {
+  package mutating func takeLastNumber(after prefix: String) -> Bool {
     var copy: ScalarScanner = self
     while copy.scalars.last.map(Self.isDigit) == true { copy.scalars = copy.scalars.dropLast() }
     guard copy.scalars.endIndex < scalars.endIndex, copy.takeLast(prefix) else { return false }
@@ -54,10 +54,10 @@ public struct ScalarScanner {
     return true
   }
 
-  public static func isDigit(_ scalar: Unicode.Scalar) -> Bool { ("0"..."9").contains(scalar) }
+  package static func isDigit(_ scalar: Unicode.Scalar) -> Bool { ("0"..."9").contains(scalar) }
 
   /// Calls `match` at each position of `text`. If it returns a string, that string replaces the scalars that it consumed.
-  public static func replacing(in text: String, _ match: (inout ScalarScanner) -> String?) -> String {
+  package static func replacing(in text: String, _ match: (inout ScalarScanner) -> String?) -> String {
     var scanner = ScalarScanner(text)
     var result: String = ""
     while let first: Unicode.Scalar = scanner.scalars.first {

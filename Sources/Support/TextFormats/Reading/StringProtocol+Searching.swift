@@ -2,11 +2,11 @@
 /// its regex engine, which Embedded Swift lacks.
 extension StringProtocol {
   /// Returns the range of the first occurrence of `text`, or nil if there is none or `text` is empty.
-  public func firstRange(ofText text: String) -> Range<String.Index>? { firstRange(ofText: text, from: startIndex) }
+  package func firstRange(ofText text: String) -> Range<String.Index>? { firstRange(ofText: text, from: startIndex) }
 
-  public func contains(text: String) -> Bool { text.isEmpty || firstRange(ofText: text) != nil }
+  package func contains(text: String) -> Bool { text.isEmpty || firstRange(ofText: text) != nil }
 
-  public func split(atText separator: String, omittingEmptySubsequences: Bool = true) -> [Substring] {
+  package func split(atText separator: String, omittingEmptySubsequences: Bool = true) -> [Substring] {
     let bytes: Substring.UTF8View = Substring(self).utf8
     var parts: [Substring] = []
     var start: String.Index = bytes.startIndex
@@ -18,12 +18,12 @@ extension StringProtocol {
     return omittingEmptySubsequences ? parts.filter { !$0.isEmpty } : parts
   }
 
-  public func replacing(text: String, with replacement: String) -> String {
+  package func replacing(text: String, with replacement: String) -> String {
     split(atText: text, omittingEmptySubsequences: false).joined(separator: replacement)
   }
 
   /// Returns what follows `prefix`, or the whole string if it does not start with `prefix`.
-  public func droppingPrefix(_ prefix: String) -> Substring {
+  package func droppingPrefix(_ prefix: String) -> Substring {
     let bytes: Substring.UTF8View = Substring(self).utf8
     return Substring(bytes.starts(with: prefix.utf8) ? bytes.dropFirst(prefix.utf8.count) : bytes)
   }

@@ -1,29 +1,29 @@
-import RaftSession
+import Runs
 import TextFormats
 
 /// The lessons and scenarios that can be opened by name: the user's own, followed by the built-in ones.
-public struct Course: Sendable {
-  public struct Item: Hashable, Sendable {
-    public enum Kind: String, Hashable, Sendable {
+package struct Course: Sendable {
+  package struct Item: Hashable, Sendable {
+    package enum Kind: String, Hashable, Sendable {
       case lesson, scenario
     }
 
-    public let kind: Kind
-    public let name: String
+    package let kind: Kind
+    package let name: String
     /// The name to use in errors.
-    public let file: String
-    public let text: String
+    package let file: String
+    package let text: String
     package let title: String
     /// Whether it is a lesson that sets a task.
     package let isExercise: Bool
     /// A one-line description.
-    public let summary: String
+    package let summary: String
     /// A lesson's reading time, or a built-in exercise's difficulty.
     package fileprivate(set) var effort: String = ""
     /// A lesson's pages, for searching.
     package private(set) var pages: [Lesson.Page] = []
 
-    public init(_ lesson: Lesson, name: String, file: String, text: String) {
+    package init(_ lesson: Lesson, name: String, file: String, text: String) {
       kind = .lesson
       self.name = name
       self.file = file
@@ -35,7 +35,7 @@ public struct Course: Sendable {
       pages = lesson.pages
     }
 
-    public init(scenarioTitled title: String, name: String, file: String, text: String) {
+    package init(scenarioTitled title: String, name: String, file: String, text: String) {
       kind = .scenario
       self.name = name
       self.file = file
@@ -71,12 +71,12 @@ public struct Course: Sendable {
   }
 
   /// The user's own lessons and scenarios. Each hides a built-in one of the same kind and name.
-  public private(set) var own: [Item] = []
+  package private(set) var own: [Item] = []
 
-  public init() {}
+  package init() {}
 
   /// Adds an item at the end of the user's own, or replaces the one with the same kind and name.
-  public mutating func add(_ item: Item) {
+  package mutating func add(_ item: Item) {
     if let position: Int = own.firstIndex(where: { $0.kind == item.kind && $0.name == item.name }) {
       own[position] = item
     } else {
@@ -97,14 +97,14 @@ public struct Course: Sendable {
   private func hides(_ builtIn: Item) -> Bool { own.contains { $0.kind == builtIn.kind && $0.name == builtIn.name } }
 
   /// All items of one kind, in the order of the contents.
-  public func items(_ kind: Item.Kind) -> [Item] {
+  package func items(_ kind: Item.Kind) -> [Item] {
     own.filter { $0.kind == kind } + (kind == .lesson ? Self.builtInLessons : Self.builtInScenarios).filter { !hides($0) }
   }
 
-  public func item(_ kind: Item.Kind, named name: String) -> Item? { items(kind).first { $0.name == name } }
+  package func item(_ kind: Item.Kind, named name: String) -> Item? { items(kind).first { $0.name == name } }
 
   /// Splits `NAME PAGE` or `NAME/PAGE`. The name of the user's own lesson may itself contain a space.
-  public func lessonAndPage(in text: String) -> (name: String, page: String?) {
+  package func lessonAndPage(in text: String) -> (name: String, page: String?) {
     let scalars: [Unicode.Scalar] = Array(text.unicodeScalars)
     let splits: [(name: String, page: String?)] = scalars.indices.filter { scalars[$0] == " " || scalars[$0] == "/" }.prefix(16).map {
       (SourceText.string(scalars[..<$0]), SourceText.trimmed(scalars[($0 + 1)...]))

@@ -1,4 +1,4 @@
-import RaftSession
+import Runs
 
 /// A titled page of a lesson, which the stage may show in several parts.
 package struct FoundPage: Sendable {

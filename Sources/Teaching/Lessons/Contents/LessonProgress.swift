@@ -1,5 +1,5 @@
 /// The user's progress in each lesson, stored as lines such as `leader-election 4/9`, and the tasks that they have solved.
-public struct LessonProgress: Hashable, Sendable {
+package struct LessonProgress: Hashable, Sendable {
   /// The furthest page that was read, and the total number of pages.
   package struct Position: Hashable, Sendable {
     package var stop: Int
@@ -16,10 +16,10 @@ public struct LessonProgress: Hashable, Sendable {
   package var solved = SolvedTasks()
 
   /// Creates a record with no lessons started.
-  public init() {}
+  package init() {}
 
   /// Parses the progress file, skipping malformed lines.
-  public init(text: String) {
+  package init(text: String) {
     solved = SolvedTasks(storedText: text)
     for line in text.split(separator: "\n") where !line.utf8.contains(UInt8(ascii: "\t")) {
       let words = line.split(separator: " ")
@@ -31,7 +31,7 @@ public struct LessonProgress: Hashable, Sendable {
   }
 
   /// The contents of the progress file.
-  public var text: String {
+  package var text: String {
     marks.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value.stop)/\($0.value.count)\n" }.joined() + solved.storedText
   }
 
@@ -39,7 +39,7 @@ public struct LessonProgress: Hashable, Sendable {
   package subscript(name: String) -> Position? { marks[name] }
 
   /// Merges in another record, keeping the furthest page of each lesson.
-  public mutating func add(_ other: LessonProgress) {
+  package mutating func add(_ other: LessonProgress) {
     solved.add(other.solved)
     for (title, mark) in other.marks {
       if let own = marks[title], !mark.isFurther(than: own) { continue }

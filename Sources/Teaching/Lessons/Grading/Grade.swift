@@ -1,10 +1,10 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// The result of an attempt at a lesson's exercise.
-public struct Grade: Hashable, Sendable {
-  public enum Result: String, Hashable, Sendable {
+package struct Grade: Hashable, Sendable {
+  package enum Result: String, Hashable, Sendable {
     case solved
     case goalMissed = "goal-missed"
     case otherStart = "other-start"
@@ -13,15 +13,15 @@ public struct Grade: Hashable, Sendable {
     case unusable
   }
 
-  public var result: Result
+  package var result: Result
   /// The page of the exercise, as the screen numbers it. Nil if the attempt does not lead up to any.
-  public var page: Int?
+  package var page: Int?
   /// The event that solved the exercise, was forbidden or differs from the lesson's.
-  public var event: Int?
+  package var event: Int?
   /// The result in words.
-  public var text: String
+  package var text: String
 
-  public init(_ result: Result, page: Int? = nil, event: Int? = nil, _ text: String) {
+  package init(_ result: Result, page: Int? = nil, event: Int? = nil, _ text: String) {
     self.result = result
     self.page = page
     self.event = event

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// A hand-in with its mark for each task.

@@ -1,4 +1,4 @@
-import RaftSession
+import Runs
 import Tables
 import TextFormats
 

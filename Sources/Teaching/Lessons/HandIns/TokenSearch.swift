@@ -1,4 +1,4 @@
-import RaftSession
+import Runs
 import Tables
 
 /// Finds all the share tokens in a text.

@@ -1,11 +1,11 @@
 /// A chapter of the built-in course. ``all`` orders the contents on the screen, `lesson --list` and the manual.
-public struct CourseChapter: Hashable, Sendable {
-  public let title: String
+package struct CourseChapter: Hashable, Sendable {
+  package let title: String
   /// The lessons, each followed by its exercises.
-  public let lessons: [BuiltInLesson]
+  package let lessons: [BuiltInLesson]
 
   /// A chapter's position is its number. Chapter 0 is a preview, and the course proper starts at 1.
-  public static let all: [CourseChapter] = [
+  package static let all: [CourseChapter] = [
     CourseChapter(title: "Start here", lessons: [BuiltInLesson("raft-in-ten-minutes", minutes: 10), BuiltInLesson("tour")]),
     CourseChapter(
       title: "Electing a leader",

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 // A dead end is reported only if it is certain, so each reason is something that no allowed command can undo.
 extension Exercise {

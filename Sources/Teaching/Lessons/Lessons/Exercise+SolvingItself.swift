@@ -1,5 +1,5 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Exercise {
   /// How many election timeouts a cluster gets to reach the goals unaided.

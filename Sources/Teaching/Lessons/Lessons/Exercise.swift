@@ -1,11 +1,11 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// A task together with the run that leads up to it. It judges attempts, each of which is a whole run.
-public struct Exercise: Hashable, Sendable {
+package struct Exercise: Hashable, Sendable {
   /// Why a run does not count as an attempt.
-  public enum Objection: Hashable, Sendable {
+  package enum Objection: Hashable, Sendable {
     case otherCluster
     case otherGivenState
     /// This event is missing, or is not the lesson's.
@@ -13,7 +13,7 @@ public struct Exercise: Hashable, Sendable {
     case forbidden(verb: String, event: Int)
   }
 
-  public let task: LessonTask
+  package let task: LessonTask
   private(set) var settings: ClusterSettings
   /// The lesson's events before the task.
   private var opening: [Input]
@@ -44,12 +44,12 @@ public struct Exercise: Hashable, Sendable {
   }
 
   /// The number of the lesson's last event before the task.
-  public var start: Int { opening.count }
+  package var start: Int { opening.count }
 
   /// Judges the whole of the run's current branch, wherever its cursor is.
   ///
   /// - Parameter isHandIn: Whether the verbs of a `tolerate` line count as allowed.
-  public func objection(to run: Run, isHandIn: Bool = false) -> Objection? {
+  package func objection(to run: Run, isHandIn: Bool = false) -> Objection? {
     if run.settings != settings {
       if run.settings.line != settings.line { return .otherCluster }
       if Cluster(settings: run.settings).digest != Cluster(settings: settings).digest { return .otherGivenState }
@@ -64,7 +64,7 @@ public struct Exercise: Hashable, Sendable {
   }
 
   /// The first goal that does not hold at the run's cursor, with a description of what is the case instead.
-  public func missedGoal(in run: Run) -> (goal: LessonTask.Goal, seen: String)? {
+  package func missedGoal(in run: Run) -> (goal: LessonTask.Goal, seen: String)? {
     for goal in task.goals {
       if case .fails(let seen) = run.check(goal.expectation) { return (goal, seen) }
     }
@@ -72,7 +72,7 @@ public struct Exercise: Hashable, Sendable {
   }
 
   /// The first of the reader's events from `first` through `last` after which all goals hold together.
-  public func solvingEvent(in run: Run, from first: Int = 0, through last: Int) -> Int? {
+  package func solvingEvent(in run: Run, from first: Int = 0, through last: Int) -> Int? {
     var replay: Run = run
     for event in stride(from: max(first, start + 1), through: min(last, run.eventCount), by: 1) {
       if event == replay.cursor + 1 { replay.stepForward() } else { replay.seek(to: event) }
@@ -85,7 +85,7 @@ public struct Exercise: Hashable, Sendable {
   ///
   /// - Returns: The line of each event's command.
   @discardableResult
-  public func performSolution(on run: inout Run, file: String) throws(ScenarioFailure) -> [Int] {
+  package func performSolution(on run: inout Run, file: String) throws(ScenarioFailure) -> [Int] {
     // One broken rule usually breaks several properties, so a task that is about a violation need not list them all.
     let goals: [Scenario.Step] = task.goals.map { Scenario.Step(line: $0.line, text: "", command: .expect($0.expectation)) }
     let expectsViolation: Bool = !(goals + task.solution).expectedViolations.isEmpty

@@ -1,5 +1,5 @@
 import Raft
-import RaftSession
+import Runs
 import TextFormats
 
 /// Compares a statement in a lesson's text with the value that running the lesson produced.

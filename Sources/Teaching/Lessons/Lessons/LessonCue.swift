@@ -1,17 +1,17 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// A pane that a lesson can bring into view.
-public enum LessonPaneChoice: String, Hashable, Sendable, CaseIterable {
+package enum LessonPaneChoice: String, Hashable, Sendable, CaseIterable {
   case messages, votes, events
 }
 
 /// A `show`, `animate` or `point` line in a lesson, which directs the picture for the text or question that follows.
-public struct LessonCue: Hashable, Sendable {
+package struct LessonCue: Hashable, Sendable {
   enum Target: Hashable, Sendable {
     case scene(LessonScene)
     case exhibit(Exhibit)

@@ -1,6 +1,6 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSimulation
+import Simulation
 
 /// Heuristically checks the numbers and names in a lesson's prose, except those covered by a `{TEXT|QUERY}` claim. Produces only warnings.
 ///

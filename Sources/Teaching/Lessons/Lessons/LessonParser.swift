@@ -1,10 +1,10 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 extension Lesson {
   /// - Parameter file: The name to use in errors.
-  public static func parse(_ text: String, file: String) throws(ScenarioError) -> Lesson {
+  package static func parse(_ text: String, file: String) throws(ScenarioError) -> Lesson {
     var parser = LessonParser()
     do throws(CommandSyntaxError) {
       for line in SourceText.lines(of: text) { try parser.read(line) }

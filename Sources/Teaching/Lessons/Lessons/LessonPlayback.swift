@@ -1,20 +1,20 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// A lesson that has been run and checked, with the stops at which the reader pauses.
 ///
 /// The lesson is recorded on the run's first branch. The reader's own commands fork a new branch, so they never change the lesson.
-public struct LessonPlayback: Sendable {
-  public let lesson: Lesson
+package struct LessonPlayback: Sendable {
+  package let lesson: Lesson
   /// The recorded run, with its cursor at the lesson's first pause.
-  public private(set) var run: Run
-  public private(set) var stops: [LessonStop] = []
+  package private(set) var run: Run
+  package private(set) var stops: [LessonStop] = []
   /// The number of the lesson's statements that were checked against the run.
-  public private(set) var claimCount = 0
+  package private(set) var claimCount = 0
 
   private let file: String
   /// The commands that have been played.
@@ -22,7 +22,7 @@ public struct LessonPlayback: Sendable {
   private var pending: LessonQuestion?
   /// Warnings about prose that seems to contradict the run, unchecked answers and exercises that solve themselves.
   /// Empty unless `checksProse` was set.
-  public private(set) var proseWarnings: [FileWarning] = []
+  package private(set) var proseWarnings: [FileWarning] = []
   private var numbers: LessonNumbers?
   private let checksProse: Bool
   /// The latest `show` line of the page being played.
@@ -36,7 +36,7 @@ public struct LessonPlayback: Sendable {
   ///
   /// - Parameter file: The name to use in errors.
   /// - Throws: ``ScenarioFailure`` at the first false claim, impossible command or undeclared safety violation.
-  public init(_ lesson: Lesson, file: String, checksProse: Bool = false) throws(ScenarioFailure) {
+  package init(_ lesson: Lesson, file: String, checksProse: Bool = false) throws(ScenarioFailure) {
     self.lesson = lesson
     self.file = file
     self.checksProse = checksProse
@@ -48,7 +48,7 @@ public struct LessonPlayback: Sendable {
   }
 
   /// Returns the position in ``stops`` of a page, given by the number that the screen shows or by its title.
-  public func stop(named page: String) throws(CommandSyntaxError) -> Int { try stops.position(named: page, of: "lesson") }
+  package func stop(named page: String) throws(CommandSyntaxError) -> Int { try stops.position(named: page, of: "lesson") }
 }
 
 extension [LessonStop] {

@@ -1,10 +1,10 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// A query about the cluster's state. A lesson is checked by comparing the query's answer with what the lesson's text says.
-public enum LessonQuery: Hashable, Sendable {
+package enum LessonQuery: Hashable, Sendable {
   /// A query that expectations can ask too. The others need the membership or the recovery as the screen explains them.
   case cluster(ClusterQuery)
   /// `quorum classic|fast [of COUNT]`: the quorum size for the current voters, or for `COUNT` voters
@@ -34,7 +34,7 @@ extension LessonQuery {
     }
   }
 
-  public static func parse(_ text: String) throws(CommandSyntaxError) -> LessonQuery {
+  package static func parse(_ text: String) throws(CommandSyntaxError) -> LessonQuery {
     var warnings: [String] = []
     return try parse(text, warnings: &warnings)
   }
@@ -115,7 +115,7 @@ extension LessonQuery {
   }
 }
 
-public enum MemberKind: String, Hashable, Sendable, CaseIterable {
+package enum MemberKind: String, Hashable, Sendable, CaseIterable {
   /// The voters or, in a joint configuration, the incoming voters.
   case voters
   case learners

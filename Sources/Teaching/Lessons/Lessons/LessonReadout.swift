@@ -1,7 +1,7 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// A line under the cluster that gives figures which no picture shows. The most important come first.

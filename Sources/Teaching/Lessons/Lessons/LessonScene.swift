@@ -1,16 +1,16 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// A picture on a lesson's stage.
-public enum LessonPicture: String, Hashable, Sendable, CaseIterable {
+package enum LessonPicture: String, Hashable, Sendable, CaseIterable {
   case cluster, logs, stores, votes, messages, events
 }
 
 /// A detail that the pictures leave out unless the page is about it.
-public enum LessonDetail: String, Hashable, Sendable, CaseIterable {
+package enum LessonDetail: String, Hashable, Sendable, CaseIterable {
   case timers, terms
   /// The leader's next and match index for each follower.
   case progress

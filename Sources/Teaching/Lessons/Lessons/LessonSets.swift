@@ -1,28 +1,28 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// A diagram of node groups, one per row, that shows how they overlap.
-public struct LessonSets: Hashable, Sendable {
-  public struct Group: Hashable, Sendable {
-    public var name: String
+package struct LessonSets: Hashable, Sendable {
+  package struct Group: Hashable, Sendable {
+    package var name: String
     /// The query that determines the group's nodes. Nil if the lesson lists the nodes explicitly.
     var query: LessonQuery?
-    public var nodes: Set<NodeID>
+    package var nodes: Set<NodeID>
   }
 
-  public var groups: [Group]
+  package var groups: [Group]
   /// All nodes of the cluster. The diagram has one column per node.
-  public var nodes: [NodeID] = []
+  package var nodes: [NodeID] = []
 
   private static let columnWidth = 4
 
   /// The nodes that are in every group.
-  public var shared: Set<NodeID> { groups.dropFirst().reduce(groups.first?.nodes ?? []) { $0.intersection($1.nodes) } }
+  package var shared: Set<NodeID> { groups.dropFirst().reduce(groups.first?.nodes ?? []) { $0.intersection($1.nodes) } }
 
   /// The diagram as lines of text: a header, one row per group, and a row for the intersection.
-  public var lines: [String] {
+  package var lines: [String] {
     let last = groups.count == 2 ? "in both" : "in all"
     let width = (groups.map { $0.name.count } + [last.count]).max() ?? 0
     let names = nodes.map { Self.padded(nodeName($0), to: Self.columnWidth) }.joined()

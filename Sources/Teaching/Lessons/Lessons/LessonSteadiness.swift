@@ -1,7 +1,7 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// What the pages of a lesson must agree on, so that the nodes keep their places and shapes when a page is turned.
 package struct LessonSteadiness: Sendable {

@@ -1,4 +1,4 @@
-import RaftSession
+import Runs
 
 extension LessonStop {
   /// The page as plain text, without its title, its answer or its solution.

@@ -1,45 +1,45 @@
 import ClusterView
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// A point at which a lesson pauses to show text or ask a question.
-public struct LessonStop: Hashable, Sendable {
+package struct LessonStop: Hashable, Sendable {
   /// The event after which the movement starts: the previous stop's, or a later one if the commands before it only set the scene.
-  public var firstEvent: Int
+  package var firstEvent: Int
   /// The number of the event after which the lesson pauses.
-  public var event: Int
+  package var event: Int
   /// The page's title.
-  public var title: String
+  package var title: String
   /// The page's number, starting at 1.
-  public var pageNumber: Int
-  public var pageCount: Int
+  package var pageNumber: Int
+  package var pageCount: Int
   /// The commands that the lesson ran since its previous pause.
   package internal(set) var commands: [String]
-  public var paragraphs: [Lesson.Paragraph]
+  package var paragraphs: [Lesson.Paragraph]
   /// Whether the text reveals the answer to the question asked at the previous pause.
-  public var isReveal: Bool
-  public var question: LessonQuestion?
-  public var exercise: Exercise?
+  package var isReveal: Bool
+  package var question: LessonQuestion?
+  package var exercise: Exercise?
   /// The pane to show if the screen is too small to show more than one pane.
-  public var pane: LessonPaneChoice
+  package var pane: LessonPaneChoice
   /// The nodes, entries and messages to highlight.
-  public var highlights: Set<Highlight> = []
+  package var highlights: Set<Highlight> = []
   /// The pictures on the stage, in the order of ``LessonPicture/allCases``.
-  public var pictures: [LessonPicture] = []
-  public var details: Set<LessonDetail> = []
+  package var pictures: [LessonPicture] = []
+  package var details: Set<LessonDetail> = []
   /// The messages in flight at ``event`` that the text has not spoken of yet, and those of earlier pages that never arrive. The stage
   /// leaves them out.
-  public var hiddenMessages: Set<MessageNumber> = []
+  package var hiddenMessages: Set<MessageNumber> = []
   /// The votes that came too late to count. The picture at rest leaves them out.
   package var lateVotes: Set<MessageNumber> = []
-  public var readouts: PageReadouts?
-  public var linkMarks: [LinkMark] = []
+  package var readouts: PageReadouts?
+  package var linkMarks: [LinkMark] = []
   /// Whether the stores show reads that were answered before the page. Without them, a new read stands out even if its answer is the same.
-  public var showsEarlierReads: Bool = false
+  package var showsEarlierReads: Bool = false
   /// Whether clients are drawn beside their nodes.
-  public var showsClients: Bool = false
+  package var showsClients: Bool = false
   /// False if the page answers no client. One that has its answer then belongs to an earlier page.
-  public var showsAnsweredClients: Bool = false
+  package var showsAnsweredClients: Bool = false
   /// What takes the place of the pictures.
   package var exhibit: Exhibit?
   /// What happened in the movement of a talk's slide.

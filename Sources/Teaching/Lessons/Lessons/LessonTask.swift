@@ -1,41 +1,41 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// What a lesson's page asks the reader to do: its `goal`, `allow`, `hint`, `solution` and `solved` lines.
-public struct LessonTask: Hashable, Sendable {
-  public struct Goal: Hashable, Sendable {
-    public var line: Int
-    public var expectation: Expectation
+package struct LessonTask: Hashable, Sendable {
+  package struct Goal: Hashable, Sendable {
+    package var line: Int
+    package var expectation: Expectation
     var label: String?
 
     /// The author's wording, or else the expectation in words, such as `S3 is the leader`.
-    public func text(using names: MessageNames) -> String { label ?? expectation.sentence(using: names) }
+    package func text(using names: MessageNames) -> String { label ?? expectation.sentence(using: names) }
   }
 
   /// The task's first line.
-  public var line: Int
+  package var line: Int
   /// The expectations that must hold together.
-  public var goals: [Goal] = []
+  package var goals: [Goal] = []
   /// The names of the allowed verbs. If it is empty, every verb is allowed.
-  public var allowed: [String] = []
+  package var allowed: [String] = []
   /// The verbs that a hand-in may use as well, because an earlier edition of the task allowed them.
   var tolerated: [String] = []
   /// The hints, from the gentlest to the most explicit.
-  public var hints: [String] = []
-  public var solution: [Scenario.Step] = []
+  package var hints: [String] = []
+  package var solution: [Scenario.Step] = []
   var solutionLine: Int?
   /// The text that is shown once the goals hold.
-  public var conclusion: String = ""
+  package var conclusion: String = ""
 
   /// The goals and the allowed verbs, as lines of text.
-  public func summary(using names: MessageNames) -> [String] {
+  package func summary(using names: MessageNames) -> [String] {
     goals.map { "Goal: \($0.text(using: names))" } + (allowed.isEmpty ? [] : ["Allowed: " + allowed.joined(separator: ", ")])
   }
 
   /// The names of the verbs whose events are allowed. An attempt is judged by its events, because a share token holds nothing else.
-  public var allowedEvents: Set<String> { Self.events(of: allowed) }
+  package var allowedEvents: Set<String> { Self.events(of: allowed) }
 
   static func events(of verbs: [String]) -> Set<String> {
     Set(

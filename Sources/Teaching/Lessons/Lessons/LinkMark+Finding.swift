@@ -1,8 +1,8 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension LinkMark {
   private init(kind: Kind, on link: Link, event: Int) { self.init(kind: kind, link: NodeLink(from: link.from, to: link.to), event: event) }

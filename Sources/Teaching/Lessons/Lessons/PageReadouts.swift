@@ -1,12 +1,12 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// Writes a page's readouts for any moment of its movement. They are about the election and the request that the page ends on.
-public struct PageReadouts: Hashable, Sendable {
+package struct PageReadouts: Hashable, Sendable {
   private let readouts: [LessonReadout]
   private let highlights: Set<Highlight>
   private let queries: [LessonQuery]
@@ -39,7 +39,7 @@ public struct PageReadouts: Hashable, Sendable {
   }
 
   /// The lines at the run's cursor. A line is empty while there is nothing to say.
-  public func lines(in run: Run) -> [String] {
+  package func lines(in run: Run) -> [String] {
     readouts.flatMap { (readout: LessonReadout) -> [String] in
       switch readout {
       case .forecast: forecast
@@ -49,7 +49,7 @@ public struct PageReadouts: Hashable, Sendable {
     }
   }
 
-  public var count: Int { readouts.reduce(0) { $0 + ($1 == .fields ? PaperState.fieldLineCount : 1) } }
+  package var count: Int { readouts.reduce(0) { $0 + ($1 == .fields ? PaperState.fieldLineCount : 1) } }
 
   private func pointedMessages(in cluster: Cluster) -> [InFlightMessage] {
     cluster.network.messages.filter { highlights.contains(.message($0.number)) }

@@ -1,8 +1,8 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// What a reader wants explained when they ask "why" on a lesson's page.
 package enum PageSubject: Hashable, Sendable {

@@ -1,7 +1,7 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Writes a node's state and a message's fields under the names of Figure 2 of the Raft paper.
 enum PaperState {

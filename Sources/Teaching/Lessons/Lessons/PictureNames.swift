@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// The names on the arrows of a lesson. Classic Raft has those of its three RPCs, and the rest are plain words.

@@ -1,13 +1,13 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Run {
   /// Evaluates a lesson's query against the cluster at the cursor.
   ///
   /// - Throws: ``CommandFailure`` if the query names a node that does not exist, or the leader when there is none.
-  public func answer(_ query: LessonQuery) throws(CommandFailure) -> String {
+  package func answer(_ query: LessonQuery) throws(CommandFailure) -> String {
     switch query {
     case .cluster(let query): try value(of: query) ?? query.wordForNone
     case .voters: "\(membership.voters.count)"

@@ -1,7 +1,7 @@
 import ClusterView
-import ClusterViewBuilder
-import RaftSession
-import RaftSimulation
+import Narration
+import Runs
+import Simulation
 
 /// Cuts a scenario into the slides of a talk: one for each caption, each exhibit, and each wave or action that has news.
 package struct SlideCutter {

@@ -1,7 +1,7 @@
 import TextFormats
 
 /// Mechanical checks for text that is hard to read.
-public enum PlainEnglish {
+package enum PlainEnglish {
   /// Roundabout phrases and their replacements.
   private static let wordings: [(said: String, instead: String)] = [
     ("whoever", "name the subject: a node that …"), ("whatever", "name the thing"), ("somebody who", "a node that"),
@@ -22,7 +22,7 @@ public enum PlainEnglish {
   /// - Parameters:
   ///   - values: The values proposed in the run. An unquoted value is reported, because it could be mistaken for an English word.
   ///   - isNote: Whether the text is an event line, whose parts may be separated by semicolons.
-  public static func problems(in text: String, values: Set<String> = [], isNote: Bool = false) -> [String] {
+  package static func problems(in text: String, values: Set<String> = [], isNote: Bool = false) -> [String] {
     var problems: [String] = []
     let folded = " " + text.lowercased().map { $0.isLetter || $0 == "'" ? String($0) : " " }.joined() + " "
     let plain = folded.split(separator: " ").joined(separator: " ")

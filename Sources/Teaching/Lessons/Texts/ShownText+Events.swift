@@ -1,13 +1,13 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension ShownText {
   /// Returns the event-log lines of a run and their explanations. Sentences that differ only in their numbers appear once.
   ///
   /// - Parameter known: The sentence patterns seen so far, which are skipped.
-  public static func told(in run: Run, file: String, known: inout Set<String>) -> [ShownText] {
+  package static func told(in run: Run, file: String, known: inout Set<String>) -> [ShownText] {
     let values = Set(run.cluster.requests.map { $0.value.tag }.filter { !$0.contains("=") })
     var texts: [ShownText] = []
     for event in stride(from: 1, through: run.eventCount, by: 1) {

@@ -1,19 +1,19 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// A user-visible text and its source, for reviewing the program's wording.
-public struct ShownText: Hashable, Sendable {
+package struct ShownText: Hashable, Sendable {
   /// The source, such as `key l`, `glossary: quorum` or `the-fast-track.lesson:12`.
-  public var place: String
-  public var text: String
+  package var place: String
+  package var text: String
   /// The values proposed in the run that the text describes. The readability check requires the text to quote them.
-  public var values: Set<String>
+  package var values: Set<String>
   /// Whether the text is a line of the event log rather than a full sentence.
-  public var isNote: Bool
+  package var isNote: Bool
 
-  public init(_ place: String, _ text: String, values: Set<String> = [], isNote: Bool = false) {
+  package init(_ place: String, _ text: String, values: Set<String> = [], isNote: Bool = false) {
     self.place = place
     self.text = text
     self.values = values
@@ -21,14 +21,14 @@ public struct ShownText: Hashable, Sendable {
   }
 
   /// The readability problems that ``PlainEnglish`` finds in the text.
-  public var problems: [String] { PlainEnglish.problems(in: text, values: values, isNote: isNote) }
+  package var problems: [String] { PlainEnglish.problems(in: text, values: values, isNote: isNote) }
 }
 
 extension ShownText {
   /// Every sentence, question and answer of a lesson.
   ///
   /// - Throws: ``ScenarioFailure`` if the lesson fails its checks. The lesson has to be run to collect the values that it proposes.
-  public static func all(in lesson: Lesson, file: String) throws(ScenarioFailure) -> [ShownText] {
+  package static func all(in lesson: Lesson, file: String) throws(ScenarioFailure) -> [ShownText] {
     var run = try LessonPlayback(lesson, file: file).run
     run.seek(to: run.eventCount)
     let values = Set(run.cluster.requests.map { $0.value.tag }.filter { !$0.contains("=") })
@@ -48,7 +48,7 @@ extension ShownText {
   }
 
   /// Returns the comments in a scenario file. Adjacent comment lines are joined into one text.
-  public static func comments(ofScenario text: String, file: String) -> [ShownText] {
+  package static func comments(ofScenario text: String, file: String) -> [ShownText] {
     var texts: [ShownText] = []
     var isOpen = false
     for (number, line) in text.split(omittingEmptySubsequences: false, whereSeparator: { $0.isNewline }).enumerated() {
@@ -64,5 +64,5 @@ extension ShownText {
   }
 
   /// Every definition in the glossary.
-  public static let glossary = Glossary.entries.map { ShownText("glossary: \($0.word)", $0.text) }
+  package static let glossary = Glossary.entries.map { ShownText("glossary: \($0.word)", $0.text) }
 }

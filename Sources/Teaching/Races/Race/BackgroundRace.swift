@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// The race of a run's many requests, for the summary of its results. It is run between frames, and repeats only what is new.
 package struct BackgroundRace: Sendable {

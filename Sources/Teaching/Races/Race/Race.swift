@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// Runs the same seed, network and proposals with and without the fast track, side by side.
@@ -8,9 +8,9 @@ import TextFormats
 /// Each of the two clusters is called a lane. Their events are interleaved in order of simulated time, and user actions apply to both.
 /// Random choices depend only on the link and on how many messages it has carried, so both lanes see the same network even though they send
 /// different messages.
-public struct Race: Sendable {
+package struct Race: Sendable {
   /// How many election timeouts a cluster gets to become idle.
-  public static let settlingTimeoutsMax: Int = 40
+  package static let settlingTimeoutsMax: Int = 40
 
   private var fastLane: RaceLane
   private var classicLane: RaceLane
@@ -20,14 +20,14 @@ public struct Race: Sendable {
   /// between the clusters after a retry.
   private var actionCount: Int = 0
   /// The number of times that ``playForward()`` has been called.
-  public private(set) var playCount: Int = 0
+  package private(set) var playCount: Int = 0
   /// Descriptions of the events that could not be copied from the original run.
-  public private(set) var omissions: [String] = []
+  package private(set) var omissions: [String] = []
 
   /// Starts a race with a new cluster.
   ///
   /// - Parameter lossPermille: The number of messages lost per thousand on each link.
-  public init(settings: ClusterSettings, lossPermille: Int = 0) {
+  package init(settings: ClusterSettings, lossPermille: Int = 0) {
     var settings = settings
     settings.fastPath = true
     settings.recordsDecisions = true
@@ -39,19 +39,19 @@ public struct Race: Sendable {
   }
 
   /// The run with the fast track.
-  public var fast: Run { fastLane.run }
+  package var fast: Run { fastLane.run }
   /// The run without the fast track.
-  public var classic: Run { classicLane.run }
+  package var classic: Run { classicLane.run }
   /// The race's current simulated time, in microseconds.
-  public var time: UInt64 { max(fastLane.time, classicLane.time) }
+  package var time: UInt64 { max(fastLane.time, classicLane.time) }
   /// The simulated time of the next event in either cluster, in microseconds.
-  public var nextDue: UInt64 { min(fastLane.nextDue, classicLane.nextDue) }
+  package var nextDue: UInt64 { min(fastLane.nextDue, classicLane.nextDue) }
 }
 
 extension Race {
   /// Applies the next event in whichever of the two clusters is due first, and returns that cluster's track.
   @discardableResult
-  public mutating func playForward() -> CommitTrack {
+  package mutating func playForward() -> CommitTrack {
     playCount += 1
     if fastLane.nextDue <= classicLane.nextDue {
       fastLane.playForward()
@@ -62,7 +62,7 @@ extension Race {
   }
 
   /// Runs both clusters up to a simulated time in microseconds.
-  public mutating func play(until time: UInt64) {
+  package mutating func play(until time: UInt64) {
     // The clusters do not affect each other, so their events need not alternate.
     playCount += fastLane.play(until: time) + classicLane.play(until: time)
   }
@@ -94,13 +94,13 @@ extension Race {
   }
 
   /// Runs until both clusters are idle, for at most `timeoutsMax` election timeouts.
-  public mutating func settle(timeoutsMax: Int = Race.settlingTimeoutsMax) {
+  package mutating func settle(timeoutsMax: Int = Race.settlingTimeoutsMax) {
     let end = time + UInt64(timeoutsMax * fast.settings.electionTicks) * fast.settings.tickMicroseconds
     while !isAtRest && nextDue <= end { playForward() }
   }
 
   /// Whether both clusters are idle, so that only clock ticks remain.
-  public var isAtRest: Bool { fastLane.isIdle && classicLane.isIdle }
+  package var isAtRest: Bool { fastLane.isIdle && classicLane.isIdle }
 
   /// Whether both clusters are idle, and more time would answer no client.
   var isFinished: Bool { isAtRest && !fastLane.awaitsElection && !classicLane.awaitsElection }
@@ -112,7 +112,7 @@ extension Race {
   ///
   /// - Throws: ``CommandFailure`` if the command is impossible in either cluster, or names a message (the clusters send different
   ///   messages). The command then has no effect.
-  public mutating func perform(_ command: Command) throws(CommandFailure) {
+  package mutating func perform(_ command: Command) throws(CommandFailure) {
     if case .settle = command.request {
       settle()
     } else if let count = stepCount(of: command) {
@@ -152,7 +152,7 @@ extension Race {
   /// Messages are delivered automatically. Where the run dropped a message, both clusters lose the messages in flight on that link.
   ///
   /// - Parameter eventCount: The number of the run's events to repeat.
-  public init(replaying run: Run, options: RaceOptions? = nil, eventCount: Int = .max) {
+  package init(replaying run: Run, options: RaceOptions? = nil, eventCount: Int = .max) {
     let options: RaceOptions = options ?? RaceOptions(for: run.settings)
     self.init(settings: options.applied(to: run.settings), lossPermille: options.lossPermille)
     // The delay of the replayed inputs relative to the original run. It grows if the replay has a slower network.
@@ -187,7 +187,7 @@ extension Race {
 
 extension Race {
   /// The proposals, oldest first, with their results in both clusters.
-  public var rows: [RaceRow] {
+  package var rows: [RaceRow] {
     let others = Dictionary(keepingFirst: classicLane.submissions.map { ($0.action, $0) })
     let jitter = fast.settings.jitterMicroseconds
     let precision = RacePrecision(fast.settings)
@@ -207,8 +207,8 @@ extension Race {
   var proposalCount: Int { fastLane.submissions.count }
 
   /// The network traffic of each cluster since the first proposal.
-  public var traffic: (fast: RaceTraffic, classic: RaceTraffic) { (fastLane.traffic, classicLane.traffic) }
+  package var traffic: (fast: RaceTraffic, classic: RaceTraffic) { (fastLane.traffic, classicLane.traffic) }
 
   /// The overall score of the race so far.
-  public var standing: RaceScore { RaceScore(rows) }
+  package var standing: RaceScore { RaceScore(rows) }
 }

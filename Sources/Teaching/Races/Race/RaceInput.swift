@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// An action of a run, which a race repeats in its own clusters.
 typealias RaceInput = RunAction

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// One of the two clusters in a race, together with a client that retries proposals. The client behaves the same way in both clusters.
 ///

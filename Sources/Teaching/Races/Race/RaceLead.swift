@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// What a race's bars and margins measure.

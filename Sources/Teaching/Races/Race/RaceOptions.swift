@@ -1,28 +1,28 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The conditions of a race. They apply to both clusters.
-public struct RaceOptions: Hashable, Sendable {
+package struct RaceOptions: Hashable, Sendable {
   /// A mode that replaces the run's own settings.
-  public enum Rules: String, Hashable, Sendable {
+  package enum Rules: String, Hashable, Sendable {
     case paper, recommended
 
     package var phrase: String { self == .paper ? "the paper's rules" : "the recommended settings" }
   }
 
-  public var rules: Rules?
+  package var rules: Rules?
   /// The network to simulate. Nil keeps the latencies of the run that the race started from.
-  public var network: NetworkPlan?
+  package var network: NetworkPlan?
   /// The node at the network's remote location. Nil for the last node.
-  public var farNode: NodeID?
+  package var farNode: NodeID?
   /// The number of messages lost per thousand on each link.
-  public var lossPermille: Int = 0
+  package var lossPermille: Int = 0
   /// Whether the leader of the fast-track cluster appends a proposal as soon as it arrives, without waiting for votes.
-  public var appendsEagerly: Bool
+  package var appendsEagerly: Bool
   /// Whether a proposer in the fast-track cluster counts acknowledgements and votes itself (rule E6).
-  public var commitsDirectly: Bool
+  package var commitsDirectly: Bool
 
-  public init(for settings: ClusterSettings) {
+  package init(for settings: ClusterSettings) {
     appendsEagerly = settings.options[.eager]
     commitsDirectly = settings.options[.direct]
   }

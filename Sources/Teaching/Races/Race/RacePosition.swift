@@ -1,4 +1,4 @@
-import RaftSession
+import Runs
 
 /// What it takes to repeat a race up to some moment, besides the run that it was made from.
 package struct RacePosition: Sendable {

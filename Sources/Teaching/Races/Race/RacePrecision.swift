@@ -1,14 +1,14 @@
-import RaftSimulation
+import Simulation
 
 /// How finely a race shows times. Whole milliseconds would hide the result within one region.
-public enum RacePrecision: UInt64, Hashable, Sendable {
+package enum RacePrecision: UInt64, Hashable, Sendable {
   // The raw value is the number of microseconds in the last digit.
   case milliseconds = 1000
   case hundredths = 10
 
   private static let shortLatencyMicroseconds: UInt64 = 5000
 
-  public init(_ settings: ClusterSettings) {
+  package init(_ settings: ClusterSettings) {
     let longest = settings.latencyMatrix.joined().max() ?? settings.latencyMicroseconds
     self = longest + settings.jitterMicroseconds < Self.shortLatencyMicroseconds ? .hundredths : .milliseconds
   }
@@ -16,7 +16,7 @@ public enum RacePrecision: UInt64, Hashable, Sendable {
   func roundedDown(_ microseconds: UInt64) -> Int64 { Int64(microseconds - microseconds % rawValue) }
 
   /// Formats a time as `12 ms` or `1.25 ms`.
-  public func text(_ microseconds: UInt64) -> String {
+  package func text(_ microseconds: UInt64) -> String {
     let fraction = self == .hundredths ? ".\(microseconds / 100 % 10)\(microseconds / 10 % 10)" : ""
     return "\(microseconds / 1000)\(fraction) ms"
   }

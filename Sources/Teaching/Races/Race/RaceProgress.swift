@@ -1,35 +1,35 @@
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// The progress of a proposal in one of the two clusters of a race.
-public struct RaceProgress: Hashable, Sendable {
+package struct RaceProgress: Hashable, Sendable {
   /// The attempt that committed, or the latest one if none did.
-  public var attempt: RequestID
+  package var attempt: RequestID
   /// Whether the proposer knows of the commit, and so has answered its client.
-  public var isAnswered: Bool
+  package var isAnswered: Bool
   /// The message delays until the commit, as the results count them. Nil unless ``answeredAfter`` is known.
-  public var committedAfter: Int?
+  package var committedAfter: Int?
   /// The message delays until the answer. Nil until then, and if a timer or a retry was on the way, which no count would do justice.
-  public var answeredAfter: Int?
+  package var answeredAfter: Int?
   /// The time from the proposal until its answer, or until now.
-  public var microseconds: UInt64
+  package var microseconds: UInt64
   /// The time until the leader committed.
-  public var microsecondsAtLeader: UInt64?
+  package var microsecondsAtLeader: UInt64?
   /// The number of times the client has retried.
-  public var retryCount: Int
+  package var retryCount: Int
   /// What the proposal had to wait for, if anything.
-  public var wait: RaceWait?
+  package var wait: RaceWait?
   /// Whether that wait is still going on.
-  public var isWaiting: Bool = false
+  package var isWaiting: Bool = false
   /// Whether the value can no longer commit, and the client does not send it again.
-  public var isLost: Bool = false
+  package var isLost: Bool = false
 
   /// Unless the client retried, only the length of the wait is known, not its cause.
   var waitText: String? { wait == .retry && retryCount == 0 ? "a timer" : wait?.text }
 }
 
 /// The reason that an answer was delayed. Such a delay depends on timers and chance, not on which track was used.
-public enum RaceWait: Hashable, Sendable {
+package enum RaceWait: Hashable, Sendable {
   case election
   /// A client retry or a node's retransmission.
   case retry
@@ -52,16 +52,16 @@ public enum RaceWait: Hashable, Sendable {
 }
 
 /// The network traffic of one cluster in a race.
-public struct RaceTraffic: Hashable, Sendable {
+package struct RaceTraffic: Hashable, Sendable {
   /// The number of messages sent, excluding heartbeats.
-  public var messageCount: Int
+  package var messageCount: Int
   /// The total size of the messages sent, excluding heartbeats.
-  public var byteCount: Int
+  package var byteCount: Int
   /// The number of messages lost.
-  public var lostCount: Int
+  package var lostCount: Int
 
   /// A summary such as `41 messages, 2.1 KB, 3 lost`.
-  public var text: String {
+  package var text: String {
     let kilobytes = (byteCount + 50) / 100
     let size = byteCount < 1000 ? "\(byteCount) bytes" : "\(kilobytes / 10).\(kilobytes % 10) KB"
     return "\(counted(messageCount, "message")), \(size)" + (lostCount > 0 ? ", \(lostCount) lost" : "")

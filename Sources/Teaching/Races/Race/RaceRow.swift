@@ -1,30 +1,30 @@
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// The results of one proposal in both clusters of a race: the one with the fast track and the one without.
-public struct RaceRow: Hashable, Sendable {
+package struct RaceRow: Hashable, Sendable {
   /// The ID of the proposal's first attempt in the fast-track cluster.
-  public var request: RequestID
+  package var request: RequestID
   /// A short form of the proposed value.
-  public var tag: String
+  package var tag: String
   /// The simulated time at which the value was proposed, in microseconds.
-  public var proposedAt: UInt64
-  public var fast: ProposalResult
-  public var classic: ProposalResult
-  public var fastProgress: RaceProgress
-  public var classicProgress: RaceProgress
+  package var proposedAt: UInt64
+  package var fast: ProposalResult
+  package var classic: ProposalResult
+  package var fastProgress: RaceProgress
+  package var classicProgress: RaceProgress
   /// The most that jitter can add to one message's latency.
-  public var jitterMicroseconds: UInt64
-  public var precision: RacePrecision
+  package var jitterMicroseconds: UInt64
+  package var precision: RacePrecision
   /// The event of the original run that made the proposal. Nil if it was made in the race.
   package var originalEvent: Int?
 
   /// Whether the proposal waited for an election or a retry in either cluster. Such a proposal has no winner.
-  public var hasWaited: Bool { fastProgress.wait != nil || classicProgress.wait != nil }
+  package var hasWaited: Bool { fastProgress.wait != nil || classicProgress.wait != nil }
 
   /// Describes what the proposal waited for, as in `both lanes waited for an election`. Nil if it did not wait.
-  public var waitText: String? {
+  package var waitText: String? {
     if let wait = fastProgress.waitText, wait == classicProgress.waitText, fastProgress.isWaiting == classicProgress.isWaiting {
       return "both lanes \(fastProgress.isWaiting ? "are waiting" : "waited") for \(wait)"
     }
@@ -40,7 +40,7 @@ public struct RaceRow: Hashable, Sendable {
 
   /// How much sooner the fast-track cluster answered: negative if it was slower, and 0 if jitter can explain the difference. Each time is
   /// rounded first, so that the numbers on the screen add up. Nil if either cluster waited for an election or a retry, or has not answered.
-  public var marginMicroseconds: Int64? {
+  package var marginMicroseconds: Int64? {
     guard !hasWaited, let one = fast.microsecondsAtProposer, let other = classic.microsecondsAtProposer else { return nil }
     // A difference that jitter can explain is a tie. If both answers took the same number of message delays, allow for jitter in each of
     // those delays. Otherwise, allow for jitter in only one.
@@ -50,10 +50,10 @@ public struct RaceRow: Hashable, Sendable {
   }
 
   /// Names the fast-track cluster as a winner. A direct commit by acknowledgements can win without the fast track.
-  public var fastLaneName: String { fast.track != .fast && !fast.fallBacks.isEmpty ? "The fast lane" : "The fast track" }
+  package var fastLaneName: String { fast.track != .fast && !fast.fallBacks.isEmpty ? "The fast lane" : "The fast track" }
 
   /// The outcome as a sentence, or nil until both clusters have answered the proposal.
-  public var verdict: String? {
+  package var verdict: String? {
     guard fast.isAnswered && classic.isAnswered else { return nil }
     if let waitText { return "No winner: \(waitText)." }
     guard let margin = marginMicroseconds, margin != 0 else { return "It is a tie." }
@@ -62,7 +62,7 @@ public struct RaceRow: Hashable, Sendable {
 
   /// The number of message delays that the fast track saved, negative if it needed more. Nil if either cluster waited for an election or a
   /// retry, or has no delay count.
-  public var delaysAhead: Int? {
+  package var delaysAhead: Int? {
     guard !hasWaited, let one = fastProgress.answeredAfter, let other = classicProgress.answeredAfter else { return nil }
     return other - one
   }
@@ -74,19 +74,19 @@ public struct RaceRow: Hashable, Sendable {
 }
 
 /// The overall score of a race, summed over its proposals.
-public struct RaceScore: Hashable, Sendable {
-  public var proposalCount: Int
-  public var fastCommitCount: Int
-  public var classicCommitCount: Int
+package struct RaceScore: Hashable, Sendable {
+  package var proposalCount: Int
+  package var fastCommitCount: Int
+  package var classicCommitCount: Int
   /// The number of proposals whose message delays can be compared: both clusters measured the delays, and the proposal did not wait for an
   /// election or a retry.
-  public var comparedCount: Int
+  package var comparedCount: Int
   /// The total number of message delays that the fast track saved on the proposals counted in ``comparedCount``.
-  public var delaysAhead: Int
+  package var delaysAhead: Int
   /// The number of proposals that fell back to the classic track.
-  public var fallBackCount: Int
+  package var fallBackCount: Int
 
-  public init(_ rows: [RaceRow]) {
+  package init(_ rows: [RaceRow]) {
     let compared = rows.compactMap { $0.delaysAhead }
     proposalCount = rows.count
     fastCommitCount = rows.count { $0.fast.isCommitted }
@@ -97,7 +97,7 @@ public struct RaceScore: Hashable, Sendable {
   }
 
   /// A one-line description.
-  public var text: String {
+  package var text: String {
     if proposalCount == 0 { return "no proposals yet" }
     let counts = "the fast lane committed \(fastCommitCount) of \(proposalCount), the classic lane \(classicCommitCount)"
     let delays = comparedCount == 0 ? "" : "; " + RaceRow.words(ahead: delaysAhead) + " over \(counted(comparedCount, "proposal"))"

@@ -1,11 +1,11 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// A race between a fast-track cluster and a classic cluster that can be rewound, and repeated with the same or different ``RaceOptions``.
 ///
 /// It starts just before the first proposal of the run that it is made from. The rest of that run, and the user's commands, are its steps.
-public struct RepeatableRace: Sendable {
+package struct RepeatableRace: Sendable {
   private struct Step: Sendable {
     var command: Command
     /// Set if the step comes from the original run.
@@ -26,12 +26,12 @@ public struct RepeatableRace: Sendable {
   /// A jump of up to this many steps is over too soon to show its progress.
   private static let instantStepCountMax: Int = 100
 
-  public private(set) var race: Race
-  public private(set) var options: RaceOptions
+  package private(set) var race: Race
+  package private(set) var options: RaceOptions
   /// The number of the original run's inputs that the race cannot repeat.
-  public private(set) var omissionCount: Int = 0
+  package private(set) var omissionCount: Int = 0
   /// The run that the race was made from.
-  public let origin: Run
+  package let origin: Run
   /// The same at the end of its branch.
   package let finishedOrigin: Run
   /// The steps that a long jump has yet to take. ``work()`` takes some of them.
@@ -48,7 +48,7 @@ public struct RepeatableRace: Sendable {
   private var lastStepTime: UInt64
   private var lastStepPlayCount: Int
 
-  public init(replaying run: Run) {
+  package init(replaying run: Run) {
     origin = run
     options = RaceOptions(for: run.settings)
     var end = run
@@ -72,15 +72,15 @@ public struct RepeatableRace: Sendable {
   }
 
   /// Whether the race has no proposals and no steps are waiting.
-  public var isEmpty: Bool { pending.isEmpty && race.proposalCount == 0 }
-  public var hasPendingSteps: Bool { !pending.isEmpty }
+  package var isEmpty: Bool { pending.isEmpty && race.proposalCount == 0 }
+  package var hasPendingSteps: Bool { !pending.isEmpty }
 
   /// The node of the first of the original run's proposals that is still to be repeated.
-  public var nextProposer: NodeID? { pending.lazy.compactMap { $0.original?.proposer }.first }
+  package var nextProposer: NodeID? { pending.lazy.compactMap { $0.original?.proposer }.first }
   /// Whether all steps have been taken and both clusters are idle.
-  public var isFinished: Bool { pending.isEmpty && race.isFinished }
+  package var isFinished: Bool { pending.isEmpty && race.isFinished }
   /// The simulated time of whatever ``playForward()`` does next, in microseconds.
-  public var nextDue: UInt64 { isStepDue ? race.time : race.nextDue }
+  package var nextDue: UInt64 { isStepDue ? race.time : race.nextDue }
 
   private var isStepDue: Bool { pending.first.map { race.time >= lastStepTime + $0.gap && (!waitsForIdle($0) || race.isAtRest) } ?? false }
 
@@ -90,7 +90,7 @@ public struct RepeatableRace: Sendable {
   private func waitsForIdle(_ step: Step) -> Bool { step.followedIdle && !keepsTime(step) }
 
   /// Runs a command in both clusters now. The steps that are waiting follow it.
-  public mutating func perform(_ command: Command) throws(CommandFailure) {
+  package mutating func perform(_ command: Command) throws(CommandFailure) {
     let step = Step(command: command, gap: race.time - min(lastStepTime, race.time), followedIdle: race.isAtRest)
     let playCount: Int = race.playCount
     var next: Race = race
@@ -103,7 +103,7 @@ public struct RepeatableRace: Sendable {
   /// Takes the next step if it is due. Otherwise, applies the next event.
   ///
   /// - Returns: The step's command, or nil if no step was due.
-  public mutating func playForward() -> Command? {
+  package mutating func playForward() -> Command? {
     guard isStepDue else {
       race.playForward()
       return nil
@@ -113,7 +113,7 @@ public struct RepeatableRace: Sendable {
   }
 
   /// Plays until the messages in flight in both clusters have arrived. If there are none, plays until there are, or all is over.
-  public mutating func playWave() {
+  package mutating func playWave() {
     let wave = [race.fast, race.classic].map { $0.cluster.network.sentCount }
     func isMoving(sentUpTo numbers: [MessageNumber]) -> Bool {
       zip([race.fast.cluster, race.classic.cluster], numbers).contains { cluster, last in
@@ -128,7 +128,7 @@ public struct RepeatableRace: Sendable {
   }
 
   /// Undoes the last event or step by replaying the race from a checkpoint.
-  public mutating func stepBack() {
+  package mutating func stepBack() {
     var steps: [(step: Step, playCount: Int)] = taken
     var target: Int = race.playCount - 1
     if race.playCount == lastStepPlayCount {
@@ -145,12 +145,12 @@ public struct RepeatableRace: Sendable {
   }
 
   /// Takes the next step, if any, and those that interrupted it, and then runs both clusters until they are idle.
-  public mutating func settle() {
+  package mutating func settle() {
     jump(over: 1 + interruptionCount(after: 1), thenSettling: true)
   }
 
   /// Takes the steps up to the original run's cursor, and runs both clusters until they are idle.
-  public mutating func catchUp() {
+  package mutating func catchUp() {
     let count = pending.prefix { $0.original?.event ?? .max <= origin.cursor }.count
     // A crash that interrupted the last proposal belongs to its result.
     jump(over: count + interruptionCount(after: count), thenSettling: true)
@@ -159,7 +159,7 @@ public struct RepeatableRace: Sendable {
   private func interruptionCount(after count: Int) -> Int { pending.dropFirst(count).prefix { !$0.followedIdle }.count }
 
   /// Takes all remaining steps, unless they are too many to take at once.
-  public mutating func skipToLastStep() {
+  package mutating func skipToLastStep() {
     if pending.count <= Self.instantStepCountMax { jump(over: pending.count, thenSettling: false) }
   }
 
@@ -194,13 +194,13 @@ public struct RepeatableRace: Sendable {
   package var pendingProposalCount: Int { pending.count { $0.original?.isProposal == true } }
 
   /// Goes back to before the first proposal. Playing forward repeats the steps.
-  public mutating func rewind() {
+  package mutating func rewind() {
     pending = taken.map { $0.step } + pending
     restart()
   }
 
   /// Changes the options and repeats the steps that had been taken. If both clusters were idle, the replay runs until they are again.
-  public mutating func change(_ change: (inout RaceOptions) -> Void) {
+  package mutating func change(_ change: (inout RaceOptions) -> Void) {
     let wasIdle = backlog > 0 ? settlesAfterBacklog : race.isAtRest
     let stepCount = taken.count + backlog
     change(&options)

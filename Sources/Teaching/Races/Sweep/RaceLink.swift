@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// The end of a link that opens a race or one of its charts, such as `/race/loss=50/chart=load/steps=3`.

@@ -1,28 +1,28 @@
-import RaftSimulation
+import Simulation
 
 extension Sweep {
   /// Both tracks' figures under one condition, from the same seeds.
-  public struct Point: Hashable, Sendable {
+  package struct Point: Hashable, Sendable {
     /// A smaller difference counts as a tie.
     private static let tiePercent: Int = 3
     /// Student's t for 95% confidence from eight seeds. It errs towards a tie with more.
     private static let standardErrorsMin: Double = 2.4
 
-    public let condition: Condition
-    public internal(set) var classic = Measurement()
-    public internal(set) var fast = Measurement()
+    package let condition: Condition
+    package internal(set) var classic = Measurement()
+    package internal(set) var fast = Measurement()
 
     package var seedCount: Int { fast.seedMeans.count }
 
     /// How much longer a client waits on the fast track, in percent. Nil unless both tracks answered every write.
-    public var extraPercent: Int? {
+    package var extraPercent: Int? {
       guard fast.unansweredCount == 0, classic.unansweredCount == 0 else { return nil }
       guard let own = fast.meanMicroseconds, let usual = classic.meanMicroseconds else { return nil }
       return usual == 0 ? 0 : Int(clamping: (200 * own + usual) / (2 * usual)) - 100
     }
 
     /// Nil for a tie, and if the seeds disagree. A track that leaves more writes unanswered loses.
-    public var winner: CommitTrack? {
+    package var winner: CommitTrack? {
       if fast.unansweredCount != classic.unansweredCount { return fast.unansweredCount < classic.unansweredCount ? .fast : .classic }
       guard let extraPercent, abs(extraPercent) >= Self.tiePercent, !dependsOnSeed else { return nil }
       return extraPercent < 0 ? .fast : .classic
@@ -53,17 +53,17 @@ extension Sweep {
     }
   }
 
-  public struct Measurement: Hashable, Sendable {
+  package struct Measurement: Hashable, Sendable {
     /// Each seed's mean wait, if it answered a write.
     package private(set) var seedMeans: [UInt64?] = []
-    public private(set) var unansweredCount: Int = 0
+    package private(set) var unansweredCount: Int = 0
     private var answeredCount: Int = 0
     private var totalMicroseconds: UInt64 = 0
     private var messageCount: Int = 0
 
     /// The mean wait of the answered writes.
-    public var meanMicroseconds: UInt64? { answeredCount == 0 ? nil : totalMicroseconds / UInt64(answeredCount) }
-    public var messagesPerWrite: Double { Double(messageCount) / Double(max(answeredCount + unansweredCount, 1)) }
+    package var meanMicroseconds: UInt64? { answeredCount == 0 ? nil : totalMicroseconds / UInt64(answeredCount) }
+    package var messagesPerWrite: Double { Double(messageCount) / Double(max(answeredCount + unansweredCount, 1)) }
 
     mutating func add(seed meter: ProposalMeter) {
       let waits = meter.proposals.compactMap { $0.result.microsecondsAtProposer }

@@ -1,9 +1,9 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Sweep {
   /// What the rows of a chart stand for.
-  public var axisTitle: String {
+  package var axisTitle: String {
     switch axis {
     case .load: "writes per round trip"
     case .loss: "messages lost"
@@ -22,7 +22,7 @@ extension Sweep {
   }
 
   /// A condition's name in a chart, and a remark on it.
-  public func label(of condition: Condition) -> (name: String, remark: String) {
+  package func label(of condition: Condition) -> (name: String, remark: String) {
     switch condition {
     case .load(let load): return (Self.decimal(hundredths: load), perSecond(atLoad: load) + "/s")
     case .loss(let permille): return ("\(permille / 10)%", "")
@@ -34,13 +34,13 @@ extension Sweep {
   }
 
   /// The sentences that say where the fast track stops winning. Empty until every condition has been measured.
-  public var verdict: [String] {
+  package var verdict: [String] {
     guard isComplete else { return [] }
     return axis == .proposer ? verdictByProposer : verdictInOrder
   }
 
   /// What a reader needs to know besides the waits.
-  public var remark: String? {
+  package var remark: String? {
     switch axis {
     case .load: costText
     case .loss: resendText

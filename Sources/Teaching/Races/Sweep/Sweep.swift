@@ -1,14 +1,14 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Measures a client's mean wait on both tracks while one condition varies, with the trials and figures of `compare`.
-public struct Sweep: Sendable {
-  public enum Axis: Hashable, Sendable, CaseIterable {
+package struct Sweep: Sendable {
+  package enum Axis: Hashable, Sendable, CaseIterable {
     case load, loss, proposer
   }
 
-  public enum Condition: Hashable, Sendable {
+  package enum Condition: Hashable, Sendable {
     /// Clients write at random followers and at random times, this often per 100 round trips.
     case load(writesPerHundredTrips: UInt64)
     /// One follower writes at a time, and the network loses this many messages per thousand.
@@ -27,14 +27,14 @@ public struct Sweep: Sendable {
   /// A cluster that cannot keep a leader or a quorum would otherwise wait out every write.
   private static let eventCountMax: Int = 8000
 
-  public let cluster: SweepCluster
-  public let axis: Axis
-  public let conditions: [Condition]
+  package let cluster: SweepCluster
+  package let axis: Axis
+  package let conditions: [Condition]
   /// The conditions that have been measured so far, in order.
-  public private(set) var points: [Point] = []
+  package private(set) var points: [Point] = []
   private var unfinished: Point?
 
-  public init(_ cluster: SweepCluster, by axis: Axis) {
+  package init(_ cluster: SweepCluster, by axis: Axis) {
     self.cluster = cluster
     self.axis = axis
     conditions =
@@ -45,13 +45,13 @@ public struct Sweep: Sendable {
       }
   }
 
-  public var isComplete: Bool { points.count == conditions.count }
+  package var isComplete: Bool { points.count == conditions.count }
 
   /// The number of seeds that have been measured for the next point.
   package var unfinishedSeedCount: Int { unfinished?.seedCount ?? 0 }
 
   /// Measures one seed, so that a caller can show progress and take keys.
-  public mutating func measureNext() {
+  package mutating func measureNext() {
     guard !isComplete else { return }
     var point = unfinished.take() ?? Point(condition: conditions[points.count])
     let trial = cluster.advancingSeed(by: point.seedCount)
@@ -62,7 +62,7 @@ public struct Sweep: Sendable {
     if isFinished { points.append(point) } else { unfinished = point }
   }
 
-  public mutating func complete() {
+  package mutating func complete() {
     while !isComplete { measureNext() }
   }
 

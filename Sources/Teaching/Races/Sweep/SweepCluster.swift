@@ -1,16 +1,16 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// The cluster that a sweep measures: a run's settings, leader, and slow or lossy links. Crashes and cuts are left out.
-public struct SweepCluster: Sendable {
-  public private(set) var settings: ClusterSettings
-  public let leader: NodeID
-  public let lossPermille: Int
+package struct SweepCluster: Sendable {
+  package private(set) var settings: ClusterSettings
+  package let leader: NodeID
+  package let lossPermille: Int
   /// The inputs that make the links as they are in the run.
   private var impairments: [Input] = []
 
-  public init(_ run: Run, options: RaceOptions) {
+  package init(_ run: Run, options: RaceOptions) {
     settings = options.applied(to: run.settings)
     settings.given = GivenState()
     settings.mutants = []
@@ -29,7 +29,7 @@ public struct SweepCluster: Sendable {
     }
   }
 
-  public var hasImpairedLinks: Bool { !impairments.isEmpty }
+  package var hasImpairedLinks: Bool { !impairments.isEmpty }
 
   var voters: [NodeID] { (1...settings.nodeCount).map { NodeID($0) } }
 

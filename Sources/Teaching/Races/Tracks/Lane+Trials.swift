@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Runs a series of proposals in order to measure their latency.
 extension Lane where Backend == Cluster {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// One of the clusters in a race or comparison. It runs on a lossy network and records the result of each proposal.
 struct Lane<Backend: LaneBackend>: Sendable {

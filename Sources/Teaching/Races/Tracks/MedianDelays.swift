@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 /// The median numbers of message delays until the commit and until the answer.
 package struct MedianDelays: Hashable, Sendable {

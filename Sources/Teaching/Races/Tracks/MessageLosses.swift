@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Chooses the messages that a lossy network drops. Each choice depends only on the link and on how many messages it has carried, so two
 /// clusters with the same seed see similar losses even though they send different messages.

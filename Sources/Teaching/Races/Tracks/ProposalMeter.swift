@@ -1,6 +1,6 @@
 import Raft
 import RaftCoding
-import RaftSimulation
+import Simulation
 
 /// Measures what `compare` and the race's charts report: traffic, and the time until the leader, the proposer and every node know of a
 /// commit. Their clusters need no records of requests, which are slow. A race takes its outcomes from those records instead.

@@ -1,45 +1,45 @@
 import LatencyTables
 import Raft
-import RaftSimulation
+import Simulation
 
 /// How long a lone write at each site waits for its answer, in each mode and with each site as the leader. Every write is simulated.
-public struct SiteComparison: Sendable {
+package struct SiteComparison: Sendable {
   /// The results of one mode with one leader.
-  public struct Outcome: Sendable {
+  package struct Outcome: Sendable {
     /// The wait at each site, in the order of the network's names.
-    public let microseconds: [UInt64]
+    package let microseconds: [UInt64]
     /// The mean number of messages for a write at a follower, excluding heartbeats.
-    public let messagesPerWrite: Double
+    package let messagesPerWrite: Double
 
-    public var meanMicroseconds: Double { Double(microseconds.reduce(0, +)) / Double(microseconds.count) }
+    package var meanMicroseconds: Double { Double(microseconds.reduce(0, +)) / Double(microseconds.count) }
   }
 
-  public struct UnansweredWrite: Error, CustomStringConvertible {
-    public let description: String
+  package struct UnansweredWrite: Error, CustomStringConvertible {
+    package let description: String
   }
 
   /// Eager append is left out, because a lone write takes as long with it as with the tuned settings.
-  public static let modes: [TrackMode] = [.classic, .fast, .tuned, .acks, .direct, .recommended]
+  package static let modes: [TrackMode] = [.classic, .fast, .tuned, .acks, .direct, .recommended]
 
-  public let network: SiteNetwork
+  package let network: SiteNetwork
   private var outcomes: [TrackMode: [Outcome]] = [:]
 
   /// - Parameter modes: The modes to measure. The others must not be asked for.
-  public init(_ network: SiteNetwork, modes: [TrackMode] = Self.modes) throws(UnansweredWrite) {
+  package init(_ network: SiteNetwork, modes: [TrackMode] = Self.modes) throws(UnansweredWrite) {
     self.network = network
     for mode in modes {
       for leader in network.names.indices { outcomes[mode, default: []].append(try Self.measure(mode, on: network, leader: leader)) }
     }
   }
 
-  public subscript(mode: TrackMode, leader leader: Int) -> Outcome { outcomes[mode, default: []][leader] }
+  package subscript(mode: TrackMode, leader leader: Int) -> Outcome { outcomes[mode, default: []][leader] }
 
   /// The first of the sites that, as the leader, give the lowest mean wait over all sites.
-  public func bestLeader(_ mode: TrackMode) -> Int {
+  package func bestLeader(_ mode: TrackMode) -> Int {
     network.names.indices.min { self[mode, leader: $0].meanMicroseconds < self[mode, leader: $1].meanMicroseconds } ?? 0
   }
 
-  public static func measure(_ mode: TrackMode, on network: SiteNetwork, leader: Int) throws(UnansweredWrite) -> Outcome {
+  package static func measure(_ mode: TrackMode, on network: SiteNetwork, leader: Int) throws(UnansweredWrite) -> Outcome {
     var settings = mode.settings
     settings.startsUncontended = true
     network.apply(to: &settings, leader: leader)

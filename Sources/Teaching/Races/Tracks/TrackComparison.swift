@@ -1,13 +1,13 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The results of each ``TrackMode`` with the same seeds, network, losses and proposals.
-public struct TrackComparison: Hashable, Sendable {
-  public let plan: NetworkPlan
-  public let workload: TrackWorkload
+package struct TrackComparison: Hashable, Sendable {
+  package let plan: NetworkPlan
+  package let workload: TrackWorkload
   /// The number of messages lost per thousand.
-  public let lossPermille: Int
-  public let figures: [TrackMode: TrackFigures]
+  package let lossPermille: Int
+  package let figures: [TrackMode: TrackFigures]
   /// The delays as the Results pane counts them. Empty unless they were asked for.
   package let delays: [TrackMode: MedianDelays]
 
@@ -16,7 +16,7 @@ public struct TrackComparison: Hashable, Sendable {
   /// in common, that group is simulated only once.
   ///
   /// - Parameter countsDelays: Whether to keep a record of each request, which is slower.
-  public static func measure(
+  package static func measure(
     _ workloads: [TrackWorkload], plan: NetworkPlan, lossPermille: Int, seeds: ClosedRange<UInt64>, rounds: Int,
     modes: [TrackMode] = TrackMode.indirect, countsDelays: Bool = false
   ) -> [TrackComparison] {
@@ -52,24 +52,24 @@ public struct TrackComparison: Hashable, Sendable {
   }
 
   /// The results of one mode.
-  public subscript(mode: TrackMode) -> TrackFigures { figures[mode] ?? TrackFigures([]) }
+  package subscript(mode: TrackMode) -> TrackFigures { figures[mode] ?? TrackFigures([]) }
 }
 
 /// The results of each ``TrackMode`` when only a classic quorum of nodes is alive.
-public struct DegradedComparison: Hashable, Sendable {
+package struct DegradedComparison: Hashable, Sendable {
   /// The cluster sizes to measure, each with the largest number of nodes that can be down while a majority is still running.
-  public static let clusters: [(nodeCount: Int, downCount: Int)] = [(3, 1), (5, 2), (7, 3)]
+  package static let clusters: [(nodeCount: Int, downCount: Int)] = [(3, 1), (5, 2), (7, 3)]
   /// The values of ``window`` to measure, that is, how many proposals are outstanding at once.
-  public static let windows: [Int] = [1, 4, 64]
+  package static let windows: [Int] = [1, 4, 64]
 
-  public let nodeCount: Int
-  public let downCount: Int
+  package let nodeCount: Int
+  package let downCount: Int
   /// The number of values that the follower proposes at once.
-  public let window: Int
-  public let figures: [TrackMode: TrackFigures]
+  package let window: Int
+  package let figures: [TrackMode: TrackFigures]
 
   /// Measures the latency of one follower's proposals, with a latency of 10 ms between any two nodes.
-  public init(nodeCount: Int, downCount: Int, window: Int, seeds: ClosedRange<UInt64>, modes: [TrackMode] = TrackMode.indirect) {
+  package init(nodeCount: Int, downCount: Int, window: Int, seeds: ClosedRange<UInt64>, modes: [TrackMode] = TrackMode.indirect) {
     self.nodeCount = nodeCount
     self.downCount = downCount
     self.window = window
@@ -93,10 +93,10 @@ public struct DegradedComparison: Hashable, Sendable {
   }
 
   /// The results of one mode.
-  public subscript(mode: TrackMode) -> TrackFigures { figures[mode] ?? TrackFigures([]) }
+  package subscript(mode: TrackMode) -> TrackFigures { figures[mode] ?? TrackFigures([]) }
 
   /// How much longer the proposer's median wait is than in classic Raft, in milliseconds. Negative if it is shorter.
-  public func extraMilliseconds(_ mode: TrackMode) -> Double? {
+  package func extraMilliseconds(_ mode: TrackMode) -> Double? {
     guard let own = self[mode].millisecondsAtProposer, let classic = self[.classic].millisecondsAtProposer else { return nil }
     return own.median - classic.median
   }

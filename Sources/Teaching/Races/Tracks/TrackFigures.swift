@@ -1,14 +1,14 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The latency and traffic of one ``TrackMode`` in one experiment. Each ``Spread`` is nil if it has no samples.
-public struct TrackFigures: Hashable, Sendable {
+package struct TrackFigures: Hashable, Sendable {
   /// A summary of a distribution.
-  public struct Spread: Hashable, Sendable {
-    public var mean: Double
-    public var median: Double
+  package struct Spread: Hashable, Sendable {
+    package var mean: Double
+    package var median: Double
     /// The 99th percentile.
-    public var p99: Double
+    package var p99: Double
 
     init?(_ values: [Double]) {
       let sorted = values.sorted()
@@ -20,38 +20,38 @@ public struct TrackFigures: Hashable, Sendable {
   }
 
   /// The proposer that fares worst in comparison with classic Raft.
-  public struct WorstProposer: Hashable, Sendable {
+  package struct WorstProposer: Hashable, Sendable {
     /// The proposer's name, such as `S3`.
-    public var node: String
+    package var node: String
     /// Its mean time until it learns of a commit, divided by the same time in classic Raft.
-    public var ratio: Double
+    package var ratio: Double
   }
 
-  public var proposalCount: Int
+  package var proposalCount: Int
   /// The number of proposals that every live node knows to be committed.
-  public var committedCount: Int
+  package var committedCount: Int
   /// The number of proposals that were committed on the fast track before the classic track could commit them.
-  public var fastCount: Int
+  package var fastCount: Int
   /// The time until the leader commits.
-  public var millisecondsAtLeader: Spread?
+  package var millisecondsAtLeader: Spread?
   /// The time until the proposer learns of the commit.
-  public var millisecondsAtProposer: Spread?
+  package var millisecondsAtProposer: Spread?
   /// The time until every live node has learned of the commit.
-  public var millisecondsEverywhere: Spread?
+  package var millisecondsEverywhere: Spread?
   /// The message delays until the leader commits.
-  public var delaysAtLeader: Spread?
+  package var delaysAtLeader: Spread?
   /// The number of message delays until the proposer learns of the commit.
-  public var delaysAtProposer: Spread?
+  package var delaysAtProposer: Spread?
   /// The number of message delays until every live node has learned of the commit.
-  public var delaysEverywhere: Spread?
+  package var delaysEverywhere: Spread?
   /// Messages per proposal, excluding heartbeats.
-  public var messagesPerEntry: Double
+  package var messagesPerEntry: Double
   /// Bytes per proposal, excluding heartbeats.
-  public var bytesPerEntry: Double
+  package var bytesPerEntry: Double
   /// ``millisecondsAtProposer`` for each seed alone, which shows how much of it is chance.
-  public var millisecondsAtProposerBySeed: [Spread] = []
+  package var millisecondsAtProposerBySeed: [Spread] = []
   /// Nil for classic Raft itself.
-  public var worstProposer: WorstProposer?
+  package var worstProposer: WorstProposer?
 
   /// Pools the measurements of several clusters.
   ///
@@ -96,7 +96,7 @@ public struct TrackFigures: Hashable, Sendable {
   }
 
   /// The fraction of proposals, from 0 to 1, that were committed on the fast track before the classic track could commit them.
-  public var fastShare: Double { Double(fastCount) / Double(max(proposalCount, 1)) }
+  package var fastShare: Double { Double(fastCount) / Double(max(proposalCount, 1)) }
 }
 
 #if !hasFeature(Embedded)

@@ -1,7 +1,7 @@
-import RaftSimulation
+import Simulation
 
 /// The protocols that are compared.
-public enum TrackMode: String, Hashable, Sendable {
+package enum TrackMode: String, Hashable, Sendable {
   /// Raft without the fast track.
   case classic
   /// Fast Raft as published: the leader waits for a classic quorum of votes before it appends.
@@ -18,10 +18,10 @@ public enum TrackMode: String, Hashable, Sendable {
   case recommended
 
   /// Classic Raft, the paper's rules and the recommended settings.
-  public static let main: [TrackMode] = [.classic, .fast, .recommended]
+  package static let main: [TrackMode] = [.classic, .fast, .recommended]
 
   /// The modes in which the proposer learns of its commit from the leader.
-  public static let indirect: [TrackMode] = [.classic, .fast, .eager, .tuned]
+  package static let indirect: [TrackMode] = [.classic, .fast, .eager, .tuned]
 
   /// The settings of a cluster that is measured in this mode, apart from its network.
   var settings: ClusterSettings {

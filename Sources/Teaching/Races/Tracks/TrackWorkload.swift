@@ -1,7 +1,7 @@
 import Raft
 
 /// The nodes that propose in a comparison. S1 is the leader.
-public enum TrackWorkload: Hashable, Sendable {
+package enum TrackWorkload: Hashable, Sendable {
   /// One follower proposes alone.
   case node(NodeID)
   /// A separate cluster is run for each follower, with that follower as the only proposer. The results are then combined.
@@ -15,7 +15,7 @@ public enum TrackWorkload: Hashable, Sendable {
   case busy
 
   /// The name used in reports.
-  public var name: String {
+  package var name: String {
     switch self {
     case .node(let id): "S\(id)"
     case .follower: "follower"

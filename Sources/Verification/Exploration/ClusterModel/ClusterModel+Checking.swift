@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension ClusterModel {
   /// Checks the safety properties after a node has changed state. `column` is the node's ID minus 1.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension ClusterModel {
   /// Checks that a committed moved entry is the only way in which its payload commits (rule E10).

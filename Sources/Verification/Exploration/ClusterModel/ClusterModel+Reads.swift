@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension ClusterModel {
   /// Requests a read index from a leader and checks that it is not stale. Reads do not affect later steps, so this produces no new state.

@@ -1,6 +1,6 @@
 import Raft
-import RaftSearch
-import RaftSimulation
+import Simulation
+import StateSearch
 
 /// A search model of a small cluster in which every node runs the real Raft core. The type parameter sets the granularity of a step.
 struct ClusterModel<Steps: StepGranularity>: Sendable {

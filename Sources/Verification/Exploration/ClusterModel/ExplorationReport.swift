@@ -1,28 +1,28 @@
-import RaftSearch
+import StateSearch
 
 /// The progress and result of an ``Explorer``.
 @dynamicMemberLookup
-public struct ExplorationReport: Hashable, Sendable {
+package struct ExplorationReport: Hashable, Sendable {
   /// A schedule that violates a safety property.
-  public struct Counterexample: Hashable, Sendable {
+  package struct Counterexample: Hashable, Sendable {
     /// The steps, starting from the initial state.
-    public var schedule: [ScheduleStep]
+    package var schedule: [ScheduleStep]
     /// The violation caused by the last step.
-    public var violation: ExplorationViolation
+    package var violation: ExplorationViolation
   }
 
   /// The statistics common to all searches.
-  public var progress = SearchProgress()
+  package var progress = SearchProgress()
   /// The number of distinct states of individual nodes.
-  public var nodeStates = 0
+  package var nodeStates = 0
   /// The number of state-changing steps of each kind, indexed by ``StepKind``.
-  public var stepsByKind: [Int] = Array(repeating: 0, count: StepKind.allCases.count)
+  package var stepsByKind: [Int] = Array(repeating: 0, count: StepKind.allCases.count)
   /// The number of states in which an entry is committed on the fast track but not yet on the classic track.
-  public var statesFastAhead = 0
+  package var statesFastAhead = 0
   /// The counterexample, if one was found.
-  public var counterexample: Counterexample?
+  package var counterexample: Counterexample?
 
-  public init() {}
+  package init() {}
 
   init(_ search: Search<ClusterModel<some StepGranularity>>) {
     progress = search.progress
@@ -33,5 +33,5 @@ public struct ExplorationReport: Hashable, Sendable {
   }
 
   /// Forwards to the properties of ``progress``.
-  public subscript<Value>(dynamicMember path: KeyPath<SearchProgress, Value>) -> Value { progress[keyPath: path] }
+  package subscript<Value>(dynamicMember path: KeyPath<SearchProgress, Value>) -> Value { progress[keyPath: path] }
 }

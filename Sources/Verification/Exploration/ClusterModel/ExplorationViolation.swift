@@ -1,7 +1,7 @@
 /// A violation of a safety property.
-public struct ExplorationViolation: Hashable, Sendable, CustomStringConvertible {
+package struct ExplorationViolation: Hashable, Sendable, CustomStringConvertible {
   /// The properties that a search checks.
-  public enum Property: String, Hashable, Sendable, CaseIterable {
+  package enum Property: String, Hashable, Sendable, CaseIterable {
     /// At most one value is ever committed at each index.
     case oneValue = "one-value"
     /// Leader-approved entries with the same index and term hold the same value.
@@ -25,10 +25,10 @@ public struct ExplorationViolation: Hashable, Sendable, CustomStringConvertible 
   }
 
   /// The violated property.
-  public var property: Property
+  package var property: Property
   /// A human-readable account of the violation.
-  public var explanation: String
+  package var explanation: String
 
   /// The property's name followed by the explanation.
-  public var description: String { "\(property.rawValue): \(explanation)" }
+  package var description: String { "\(property.rawValue): \(explanation)" }
 }

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension ExplorationBounds {
   /// The initial membership. A leader releases entries only to members, so the clients are learners when direct commits are checked.

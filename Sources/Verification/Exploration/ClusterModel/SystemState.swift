@@ -1,5 +1,5 @@
 import Raft
-import RaftSearch
+import StateSearch
 
 /// The state of the whole cluster between two steps.
 package struct SystemState: Sendable {

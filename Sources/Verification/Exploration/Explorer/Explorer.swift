@@ -1,14 +1,14 @@
 import Raft
-import RaftSearch
-import RaftSimulation
+import Simulation
+import StateSearch
 
 /// A bounded model checker that runs the real Raft core and searches every schedule for a safety violation.
-public struct Explorer: Sendable {
+package struct Explorer: Sendable {
   /// The order in which states are expanded.
-  public typealias Order = SearchOrder
+  package typealias Order = SearchOrder
 
   /// The limits of the search.
-  public let bounds: ExplorationBounds
+  package let bounds: ExplorationBounds
 
   // Exactly one of `macroSteps` and `singleMessages` is set. They have separate types so that the compiler specializes the search loop.
   private(set) var macroSteps: Search<ClusterModel<MacroSteps>>?
@@ -25,7 +25,7 @@ public struct Explorer: Sendable {
   ///   - granularity: The granularity of a step.
   ///   - prefix: The steps to run before the search starts.
   ///   - coreCount: The number of CPU cores to use. It does not affect the result.
-  public init(
+  package init(
     bounds: ExplorationBounds, order: Order = .breadthFirst, mutants: [Mutant] = [],
     properties: Set<ExplorationViolation.Property> = Set(ExplorationViolation.Property.allCases), triesBothTies: Bool = true,
     swapsValues: Bool = true, granularity: Granularity = .macroSteps, prefix: [ScheduleStep] = [], coreCount: Int = 1
@@ -46,7 +46,7 @@ public struct Explorer: Sendable {
   }
 
   /// The progress and result so far.
-  public var report: ExplorationReport {
+  package var report: ExplorationReport {
     macroSteps.map { ExplorationReport($0) } ?? singleMessages.map { ExplorationReport($0) } ?? ExplorationReport()
   }
 
@@ -56,13 +56,13 @@ public struct Explorer: Sendable {
   ///   it includes all successors of the last expanded state.
   /// - Returns: Whether the search is unfinished.
   @discardableResult
-  public mutating func explore(states count: Int, statesMax: Int? = nil) -> Bool {
+  package mutating func explore(states count: Int, statesMax: Int? = nil) -> Bool {
     macroSteps?.search(states: count, statesMax: statesMax ?? .max)
       ?? singleMessages?.search(states: count, statesMax: statesMax ?? .max) ?? false
   }
 
   /// Returns one shard of this search, starting from the initial states.
-  public func shard(_ place: ShardContext) -> any SearchShard<ExplorationReport.Counterexample> {
+  package func shard(_ place: ShardContext) -> any SearchShard<ExplorationReport.Counterexample> {
     if let macroSteps { return macroSteps.shard(place) }
     guard let singleMessages else { preconditionFailure("an explorer must have a macro-step or a single-message search") }
     return singleMessages.shard(place)

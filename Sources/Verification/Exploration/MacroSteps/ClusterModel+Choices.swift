@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Executes the steps that are specific to the macro-step search.
 extension ClusterModel where Steps == MacroSteps {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Fingerprints a node's encoded state after erasing the parts that cannot affect a search. See `RawNode+Erasing.swift` for what is erased
 /// and why.

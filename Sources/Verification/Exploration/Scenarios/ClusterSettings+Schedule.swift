@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 extension ClusterSettings {
   /// Creates the settings for replaying a schedule. Entries are sent one per message. Each competing value is proposed by a dedicated

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Maps a scenario's content IDs to the names x, y and z, which the search uses for the values that compete for an index. At each index,
 /// the names are assigned in ascending order of content ID, so that the scenario and the search break ties in the same way.

@@ -1,14 +1,14 @@
 import Raft
-import RaftSearch
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
+import StateSearch
 
 extension ExplorationReport.Counterexample {
   /// Converts the counterexample to a scenario. If the counterexample breaks a tie differently than the Raft core does, this method
   /// searches up to `statesMax` states for another counterexample and converts that one instead.
   ///
   /// - Parameter prefix: The steps that were run before the search. The scenario starts with them.
-  public func scenario(
+  package func scenario(
     bounds: ExplorationBounds, mutants: [Mutant], title: String, searchingStates statesMax: Int, behind prefix: [ScheduleStep] = []
   ) -> Scenario? {
     if let own = scenario(bounds: bounds, mutants: mutants, title: title) { return own }
@@ -44,7 +44,7 @@ extension ExplorationReport.Counterexample {
 
   /// Converts the counterexample to a minimized scenario that violates a safety property in the simulation. Returns nil if the simulation
   /// cannot reproduce the schedule.
-  public func scenario(bounds: ExplorationBounds, mutants: [Mutant], title: String) -> Scenario? {
+  package func scenario(bounds: ExplorationBounds, mutants: [Mutant], title: String) -> Scenario? {
     for (stopsAppendsEarly, relabelled) in [false, true].flatMap({ stopsAppendsEarly in
       relabelledSchedules(bounds).map { (stopsAppendsEarly, $0) }
     }) {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Replays a schedule in the simulation so that it can be saved as a scenario. The schedule comes from a single-message search, which
 /// delivers messages one at a time. Each step becomes one event, or a series of leader ticks.
@@ -117,7 +117,7 @@ extension ExplorationReport.Counterexample {
   ///
   /// If the schedule breaks a tie differently from the Raft core, this method searches for a counterexample that uses the core's
   /// tie-break, and converts that one instead. The search visits at most `statesMax` states.
-  public func messageScenario(bounds: ExplorationBounds, mutants: [Mutant], title: String, searchingStates statesMax: Int) -> Scenario? {
+  package func messageScenario(bounds: ExplorationBounds, mutants: [Mutant], title: String, searchingStates statesMax: Int) -> Scenario? {
     if schedule.allSatisfy({ $0.ties.isEmpty }) { return written(bounds, mutants, title) }
     var explorer = Explorer(bounds: bounds, mutants: mutants, triesBothTies: false, granularity: .singleMessages)
     explorer.explore(states: .max, statesMax: statesMax)

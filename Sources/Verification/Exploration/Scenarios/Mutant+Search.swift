@@ -1,11 +1,11 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Mutant {
   /// Names the feature that a search needs in order to expose this mutant, or returns nil if a search within `bounds` can expose it.
   ///
   /// - Parameter bounds: The features that the search covers: membership changes, reads, slow disks and the fast track.
-  public func missingSearchFeature(bounds: ExplorationBounds = ExplorationBounds()) -> String? {
+  package func missingSearchFeature(bounds: ExplorationBounds = ExplorationBounds()) -> String? {
     switch rules {
     case [.barrierMissing], [.releasesWhileClosed], [.countsWithLaggingConfiguration]: bounds.change != nil ? nil : "configuration changes"
     case [.campaignWithUnappliedConfChange], [.commitIndexStoredLate], [.confChangesInSlots]:

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Run {
   /// Delivers each pending vote and acknowledgement whose recipient is still the leader of the message's term, as a macro step does.

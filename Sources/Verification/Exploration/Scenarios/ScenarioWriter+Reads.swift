@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Reproduces stale reads in the simulation. A read is detected as stale only if a client has already seen a newer write succeed.
 extension ScenarioWriter {

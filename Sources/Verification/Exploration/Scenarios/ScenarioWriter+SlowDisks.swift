@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Reproduces the search's slow disks. A search can mix slow and fast disks, but a simulated cluster with slow disks queues the writes of
 /// every node. To imitate a fast disk, the writer completes that disk's writes after every input.

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Converts a counterexample from the model checker into a scenario, by replaying its `MacroStep`s in the simulation.
 ///

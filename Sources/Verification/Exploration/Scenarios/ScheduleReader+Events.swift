@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension ScheduleReader {
   /// Executes the macro steps that correspond to one simulation event.

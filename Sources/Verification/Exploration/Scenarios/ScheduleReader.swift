@@ -1,13 +1,13 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Converts a scenario to a schedule of macro steps, so that a search can continue from where it ends.
 ///
 /// Each event with a corresponding macro step is converted to that step. Votes and acknowledgements are skipped, because a search delivers
 /// them implicitly. At the end, every node must have the same role, term, vote, log and self-approved entries in the simulation and in the
 /// model. If the scenario violates a safety property, conversion stops there.
-public struct ScheduleReader {
+package struct ScheduleReader {
   let file: String
   let bounds: ExplorationBounds
   let names: ContentNames
@@ -28,7 +28,7 @@ public struct ScheduleReader {
   ///   - bounds: The bounds of the search that will follow. The node count must match the scenario's.
   ///   - settingsLine: The number of the line that configures the cluster.
   /// - Throws: ``ScheduleReadingError`` for the first line that has no corresponding macro step or exceeds the bounds.
-  public static func schedule(
+  package static func schedule(
     of scenario: Scenario, mutants: [Mutant], bounds: ExplorationBounds, file: String, settingsLine: Int = 1
   ) throws(ScheduleReadingError) -> ReadSchedule {
     var settings = scenario.settings

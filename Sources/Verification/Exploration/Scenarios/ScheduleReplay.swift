@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Replays a counterexample in the search model to recover what its steps do not record, such as the exact messages delivered.
 struct ScheduleReplay {

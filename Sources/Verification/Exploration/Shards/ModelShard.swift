@@ -1,5 +1,5 @@
 import Raft
-import RaftSearch
+import StateSearch
 
 /// The implementation of ``SearchShard``, generic over the model.
 struct ModelShard<Model: SearchModel>: SearchShard {

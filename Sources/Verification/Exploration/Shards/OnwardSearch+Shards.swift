@@ -1,8 +1,8 @@
-import RaftSearch
+import StateSearch
 
 extension OnwardSearch {
   /// Returns one shard of this search. The shard begins at the search's starting state.
-  public func shard(_ place: ShardContext) -> any SearchShard<OnwardReport.Counterexample> {
+  package func shard(_ place: ShardContext) -> any SearchShard<OnwardReport.Counterexample> {
     // A simulated cluster takes about ten times as long to expand as a model state, so expand fewer states between checkpoints.
     var place = place
     place.statesPerPiece = max(place.statesPerPiece / 10, 1)

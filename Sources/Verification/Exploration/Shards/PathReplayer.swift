@@ -1,4 +1,4 @@
-import RaftSearch
+import StateSearch
 
 /// The path to a state: the index of an initial state, then the choice made at each step. A path identifies the same state in every
 /// process, whereas a model's interned IDs are local to one process.

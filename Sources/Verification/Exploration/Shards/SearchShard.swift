@@ -1,4 +1,4 @@
-import RaftSearch
+import StateSearch
 
 /// One shard of a search that partitions its states by fingerprint and stores its progress in files.
 ///
@@ -12,7 +12,7 @@ import RaftSearch
 /// A shard sends a state to another shard as the path of steps that leads to that state. The receiver merges the states sorted by path, so
 /// together the shards visit the same states and find the same counterexample as an in-memory search. A shard can be killed at any time:
 /// its replacement resumes after the last completed batch of states.
-public protocol SearchShard<Counterexample>: Sendable {
+package protocol SearchShard<Counterexample>: Sendable {
   /// A path that ends in a violation.
   associatedtype Counterexample
 
@@ -27,7 +27,7 @@ public protocol SearchShard<Counterexample>: Sendable {
 }
 
 /// The result of ``SearchShard/advance()``.
-public enum ShardStatus: Hashable, Sendable {
+package enum ShardStatus: Hashable, Sendable {
   /// The shard made progress, and the search has not finished yet.
   case worked
   /// The shard cannot continue until the listed shards finish the current depth.

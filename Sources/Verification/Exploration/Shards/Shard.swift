@@ -1,27 +1,27 @@
 /// One partition of a soak test's seeds or a search's states, used to split the work across machines.
-public struct Shard: Hashable, Sendable {
+package struct Shard: Hashable, Sendable {
   /// The 1-based number of this shard.
-  public let number: Int
+  package let number: Int
   /// The total number of shards.
-  public let count: Int
+  package let count: Int
 
   /// Creates a shard, or returns nil unless 1 ≤ number ≤ count.
-  public init?(number: Int, count: Int) {
+  package init?(number: Int, count: Int) {
     guard count >= 1, (1...count).contains(number) else { return nil }
     self.number = number
     self.count = count
   }
 
   /// Parses text such as `2/8`.
-  public init?(_ text: String) {
+  package init?(_ text: String) {
     let parts = text.split(separator: "/", omittingEmptySubsequences: false).map { Int($0) }
     guard parts.count == 2, let number = parts[0], let count = parts[1] else { return nil }
     self.init(number: number, count: count)
   }
 
   /// Returns this shard's seed at `position`. Seeds are dealt to the shards round-robin, starting at `first`.
-  public func seed(at position: Int, first: UInt64) -> UInt64 { first + UInt64(position * count + number - 1) }
+  package func seed(at position: Int, first: UInt64) -> UInt64 { first + UInt64(position * count + number - 1) }
 
   /// Returns how many of `total` seeds belong to this shard.
-  public func seedCount(of total: Int) -> Int { total / count + (number <= total % count ? 1 : 0) }
+  package func seedCount(of total: Int) -> Int { total / count + (number <= total % count ? 1 : 0) }
 }

@@ -1,5 +1,5 @@
 /// Identifies one shard of a search and the files that it shares with the other shards.
-public struct ShardContext: Sendable {
+package struct ShardContext: Sendable {
   let shard: Shard
   let files: any SearchFiles
   let title: String
@@ -10,7 +10,7 @@ public struct ShardContext: Sendable {
   /// - Parameters:
   ///   - title: Uniquely identifies the search. Files written under another title are rejected.
   ///   - statesPerPiece: The number of states to expand between checkpoints.
-  public init(_ shard: Shard, files: any SearchFiles, title: String, statesPerPiece: Int = 100_000) {
+  package init(_ shard: Shard, files: any SearchFiles, title: String, statesPerPiece: Int = 100_000) {
     self.shard = shard
     self.files = files
     self.title = "\(title), shards \(shard.count)"

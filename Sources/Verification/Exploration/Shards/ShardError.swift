@@ -1,7 +1,7 @@
 /// An error for a file of a sharded search that is missing, corrupt or from another search.
-public struct ShardError: Error, Hashable, CustomStringConvertible {
+package struct ShardError: Error, Hashable, CustomStringConvertible {
   /// The file name, what is wrong, and what was expected.
-  public let description: String
+  package let description: String
 
   init(_ file: String, _ problem: String, expected: String = "an unmodified checkpoint file") {
     description = "\(file): \(problem); expected \(expected)"

@@ -1,5 +1,5 @@
 import Raft
-import RaftSearch
+import StateSearch
 
 /// A ten-byte digest of a state: half of its fingerprint, plus its crash and compaction counts. With 10⁸ states, the probability of any
 /// collision is about 3 in 10,000.

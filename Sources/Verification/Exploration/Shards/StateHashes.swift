@@ -1,4 +1,4 @@
-import RaftSearch
+import StateSearch
 
 /// A shard's visited set, using 14 to 27 bytes per state. The shard keeps nothing else about visited states in memory.
 struct StateHashes: Sendable {

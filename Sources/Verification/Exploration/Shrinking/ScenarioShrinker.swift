@@ -1,11 +1,11 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Minimizes a scenario that violates a safety property by removing lines.
 ///
 /// Lines identify messages by content, so most keep their meaning when other lines are removed. A line that can no longer run is skipped
 /// and omitted from the result.
-public struct ScenarioShrinker: Sendable {
+package struct ScenarioShrinker: Sendable {
   private let scenario: Scenario
   private let checker: String
   private let openingCount: Int
@@ -16,7 +16,7 @@ public struct ScenarioShrinker: Sendable {
   /// - Parameters:
   ///   - openingCount: The number of leading lines to keep even if they are not needed.
   ///   - toleratesOtherViolations: Whether to tolerate earlier violations of other properties.
-  public init(scenario: Scenario, checker: String, keeping openingCount: Int = 0, toleratesOtherViolations: Bool = false) {
+  package init(scenario: Scenario, checker: String, keeping openingCount: Int = 0, toleratesOtherViolations: Bool = false) {
     self.toleratesOtherViolations = toleratesOtherViolations
     self.scenario = scenario
     self.checker = checker
@@ -24,7 +24,7 @@ public struct ScenarioShrinker: Sendable {
   }
 
   /// Returns the shortest scenario found. It ends with an `expect violation` line.
-  public func shrunk() -> Scenario {
+  package func shrunk() -> Scenario {
     guard let steps = violatingSteps(of: scenario.steps) else { return scenario }
     var search = DeltaDebugger(steps, keeping: openingCount)
     while let candidate = search.candidate { search.finishTrial(keeping: violatingSteps(of: candidate)) }

@@ -1,8 +1,8 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The delivery of one previously sent message.
-public struct Delivery: Sendable {
+package struct Delivery: Sendable {
   /// The low 48 bits of the message's fingerprint, which are enough to identify it among the messages in flight.
   let fingerprint: UInt64
   /// The message, or nil if this step was restored from its packed form and the schedule has not been replayed yet.
@@ -19,15 +19,15 @@ public struct Delivery: Sendable {
 
 extension Delivery: Hashable {
   /// Two deliveries are equal if their messages have the same fingerprint.
-  public static func == (left: Delivery, right: Delivery) -> Bool { left.fingerprint == right.fingerprint }
+  package static func == (left: Delivery, right: Delivery) -> Bool { left.fingerprint == right.fingerprint }
 
   /// Hashes the message's fingerprint, consistent with ``==(_:_:)``.
-  public func hash(into hasher: inout Hasher) { hasher.combine(fingerprint) }
+  package func hash(into hasher: inout Hasher) { hasher.combine(fingerprint) }
 }
 
 extension Delivery: CustomStringConvertible {
   /// The sender, receiver, kind and key fields, such as `S2→S1 MsgFastVote 2x of term 1`.
-  public var description: String {
+  package var description: String {
     guard let message else { return "message \(String(fingerprint, radix: 16))" }
     var text = "\(nodeName(message.from))→\(nodeName(message.to)) \(message.kind)"
     if message.reject { text += " refused" }

@@ -1,43 +1,43 @@
-import RaftSimulation
+import Simulation
 
 /// The limits of a search. Within them, the search covers every schedule that macro steps can express.
-public struct ExplorationBounds: Hashable, Sendable {
+package struct ExplorationBounds: Hashable, Sendable {
   /// The largest supported cluster size.
-  public static let nodeCountMax = 7
+  package static let nodeCountMax = 7
   /// The highest supported index and term.
-  public static let numberMax = 7
+  package static let numberMax = 7
 
   /// The number of nodes. All start as voters, except those that ``change`` adds.
-  public var nodeCount: Int
+  package var nodeCount: Int
   /// The membership change that leaders may propose.
-  public var change: PlannedChange?
+  package var change: PlannedChange?
   /// The highest log index at which clients propose values. Index 1 holds the first leader's no-op.
-  public var userIndexMax: Int
+  package var userIndexMax: Int
   /// The highest index that any log may reach.
-  public var indexMax: Int
+  package var indexMax: Int
   /// The highest term that any node may reach.
-  public var termMax: Int
+  package var termMax: Int
   /// The number of values that compete for each index.
-  public var valuesPerIndex: Int
+  package var valuesPerIndex: Int
   /// The maximum number of crashes in a schedule, each followed by a restart.
-  public var crashesMax: Int
+  package var crashesMax: Int
   /// The maximum number of compactions in a schedule.
-  public var compactionsMax: Int
+  package var compactionsMax: Int
   /// The maximum number of steps in a schedule, or nil for no limit.
-  public var stepsMax: Int?
+  package var stepsMax: Int?
 
   /// Whether the fast track is disabled.
-  public var isClassic = false
+  package var isClassic = false
   /// The optional fast-track extensions. Clients are not modeled, so the search only covers how the extensions affect leaders.
-  public var options: OptionalSettings = []
+  package var options: OptionalSettings = []
   /// Whether writes are asynchronous on the nodes that may crash. A crash loses the pending writes.
-  public var hasSlowDisks = false
+  package var hasSlowDisks = false
   /// Whether one node's application lags: its committed entries stay queued until a separate `apply` step.
-  public var hasSlowApplication = false
+  package var hasSlowApplication = false
   /// Whether clients may read from leaders at any time.
-  public var hasReads = false
+  package var hasReads = false
   /// Whether a vote request may be delivered again to a voter that has already granted it.
-  public var repeatsRequests = false
+  package var repeatsRequests = false
   /// Whether every node's disk is slow. A test uses this to confirm that giving a slow disk to a node that never crashes adds no states.
   package var delaysEveryWrite = false
   /// Whether partial-order reduction is disabled. A test uses this to confirm that the reduction loses no states.
@@ -48,7 +48,7 @@ public struct ExplorationBounds: Hashable, Sendable {
   /// Whether the search records the fingerprint of every visited state, so that two searches can be compared.
   package var keepsFingerprints = false
 
-  public init(
+  package init(
     nodeCount: Int = 3, userIndexMax: Int = 3, indexMax: Int = 5, termMax: Int = 3, valuesPerIndex: Int = 2, crashesMax: Int = 1,
     compactionsMax: Int = 1, stepsMax: Int? = nil, change: PlannedChange? = nil
   ) {
@@ -70,13 +70,13 @@ public struct ExplorationBounds: Hashable, Sendable {
   var voterCount: Int { nodeCount - (change?.learnerCount ?? 0) }
 
   /// The number of voters before and after the membership change, such as `4→3` or `3→joint→5`. Without a change, just the count.
-  public var votersText: String {
+  package var votersText: String {
     guard let parts = change?.parts(nodeCount: nodeCount) else { return "\(nodeCount)" }
     return "\(voterCount)→\(parts.count > 1 ? "joint→" : "")\(nodeCount - parts.count { $0.kind == .remove })"
   }
 
   /// An error message for the first bound that is out of range, or nil if all are valid.
-  public var validationError: String? {
+  package var validationError: String? {
     func outside(_ name: String, _ value: Int, _ range: ClosedRange<Int>) -> String? {
       range.contains(value) ? nil : "\(name) \(value): expected a number from \(range.lowerBound) to \(range.upperBound)"
     }

@@ -1,5 +1,5 @@
 /// The granularity of a search step.
-public enum Granularity: Hashable, Sendable {
+package enum Granularity: Hashable, Sendable {
   /// A step is one choice plus all its consequences (``MacroStep``).
   case macroSteps
   /// A step is one message delivery or one action of a node. Any sent message may be delivered at any time, repeatedly, or never.

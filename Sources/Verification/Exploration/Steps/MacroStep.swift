@@ -1,11 +1,11 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// One choice in a schedule. The writes, votes, acknowledgements and commits that it causes all happen within the same step.
 ///
 /// The network is modeled as a growing set: any sent message may be delivered at any time, repeatedly, or never. Loss, duplication and
 /// reordering therefore need no steps of their own.
-public enum MacroStep: Hashable, Sendable {
+package enum MacroStep: Hashable, Sendable {
   /// A fast proposal for an index reaches a node.
   case propose(NodeID, index: Int, value: Int)
   /// A fast proposal reaches a node, which crashes before persisting anything and then restarts.
@@ -50,7 +50,7 @@ extension MacroStep: CustomStringConvertible {
   private static func primes(_ count: Int) -> String { String(repeating: "′", count: count) }
 
   /// The step in the notation of printed schedules. For example, `P(S2,2x)` means that S2 receives a proposal of x for index 2.
-  public var description: String {
+  package var description: String {
     switch self {
     case .propose(let node, let index, let value): return "P(\(nodeName(node)),\(index)\(Self.name(ofValue: value)))"
     case .proposeAndCrash(let node, let index, let value):

@@ -1,8 +1,8 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The membership change that leaders may propose during a search. Nodes that will become voters start as learners.
-public enum PlannedChange: String, Hashable, Sendable, CaseIterable {
+package enum PlannedChange: String, Hashable, Sendable, CaseIterable {
   /// The last node becomes a voter.
   case promote
   /// The last node is removed.
@@ -20,7 +20,7 @@ public enum PlannedChange: String, Hashable, Sendable, CaseIterable {
   }
 
   /// A short description, such as `the last node joins`.
-  public var words: String {
+  package var words: String {
     switch self {
     case .promote: "the last node joins"
     case .remove: "the last node is removed"

@@ -2,19 +2,19 @@ import Raft
 
 /// A macro step together with the way it breaks ties between values that have equally many votes. Rules R4 and R10 allow any of the tied
 /// values to win, so a search tries them all.
-public struct ScheduleStep: Hashable, Sendable, CustomStringConvertible {
+package struct ScheduleStep: Hashable, Sendable, CustomStringConvertible {
   /// The step to execute.
-  public var step: MacroStep
+  package var step: MacroStep
   /// Specifies which content ID wins a tie at each log index: the lowest (the default), the middle or the highest.
-  public var ties: TieWinners
+  package var ties: TieWinners
 
-  public init(_ step: MacroStep, ties: TieWinners = []) {
+  package init(_ step: MacroStep, ties: TieWinners = []) {
     self.step = step
     self.ties = ties
   }
 
   /// The step as it is printed in a schedule, followed by any non-default tie-breaks.
-  public var description: String { "\(step)\(ties)" }
+  package var description: String { "\(step)\(ties)" }
 }
 
 /// The 64-bit form in which a search stores a step.

@@ -1,5 +1,5 @@
 /// The kinds of macro step, used for statistics.
-public enum StepKind: Int, Hashable, Sendable, CaseIterable {
+package enum StepKind: Int, Hashable, Sendable, CaseIterable {
   /// Each case corresponds to the ``MacroStep`` case with the same name.
   case propose, proposeAndCrash, append, decide, campaign, answer, win, replicate, snapshot, restart, compact, change, deliver,
     campaignAgain, persist, apply, read
@@ -7,7 +7,7 @@ public enum StepKind: Int, Hashable, Sendable, CaseIterable {
 
 extension MacroStep {
   /// The step's kind, without its arguments.
-  public var kind: StepKind {
+  package var kind: StepKind {
     switch self {
     case .propose: .propose
     case .proposeAndCrash: .proposeAndCrash

@@ -3,19 +3,19 @@ import Raft
 /// Specifies how a tie in votes is broken at each log index. By default, the value with the lowest content ID wins. This set marks the
 /// indexes at which the highest or middle ID wins instead. Rules R4 and R10 allow any tied value to win, so a search tries each choice
 /// independently at each index.
-public struct TieWinners: OptionSet, Hashable, Sendable {
+package struct TieWinners: OptionSet, Hashable, Sendable {
   /// The low eight bits mark the log indexes at which the highest content ID wins a tie. The remaining bits mark the indexes at which the
   /// middle ID wins.
-  public let rawValue: UInt16
+  package let rawValue: UInt16
 
   /// The value with the highest content ID wins a tie at every log index.
-  public static let everywhere = TieWinners(rawValue: 0xFF)
+  package static let everywhere = TieWinners(rawValue: 0xFF)
   /// The log indexes at which the middle of three content IDs can win a tie. Searches with three values never propose at a higher index,
   /// and the packed encoding of a step has no bits left for more indexes.
   static let middleIndexes = 2...4
   static let highestIndexes = 1...ExplorationBounds.numberMax
 
-  public init(rawValue: UInt16) {
+  package init(rawValue: UInt16) {
     self.rawValue = rawValue
   }
 
@@ -45,7 +45,7 @@ public struct TieWinners: OptionSet, Hashable, Sendable {
 
 extension TieWinners: CustomStringConvertible {
   /// The suffix printed after a step, such as ` (ties: highest at 2 3, middle at 4)`. Empty if the lowest content ID wins every tie.
-  public var description: String {
+  package var description: String {
     if isEmpty { return "" }
     if self == .everywhere { return " (ties: highest)" }
     let parts = [("highest", highest), ("middle", middle)].filter { !$1.isEmpty }.map { winner, indexes in

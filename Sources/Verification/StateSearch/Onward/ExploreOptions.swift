@@ -1,4 +1,4 @@
-import RaftSession
+import Runs
 import TextFormats
 
 /// The arguments of `:explore`.

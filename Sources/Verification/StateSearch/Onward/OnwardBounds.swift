@@ -1,29 +1,29 @@
 /// The limits of an ``OnwardSearch``, counted from its starting state.
-public struct OnwardBounds: Hashable, Sendable {
+package struct OnwardBounds: Hashable, Sendable {
   /// The maximum number of steps in a schedule.
-  public var stepsMax = 8
+  package var stepsMax = 8
   /// The maximum number of new terms, counted from the highest term in the starting state.
-  public var termsMax = 1
+  package var termsMax = 1
   /// The maximum number of proposals.
-  public var proposalsMax = 1
+  package var proposalsMax = 1
   /// The maximum number of crashes, each followed by a restart.
-  public var crashesMax = 1
+  package var crashesMax = 1
   /// The maximum number of restarts of nodes that are down when the search begins.
-  public var restartsMax = 0
+  package var restartsMax = 0
   /// The maximum number of heartbeat rounds. Each round is one tick of a leader's clock.
-  public var heartbeatsMax = 0
+  package var heartbeatsMax = 0
   /// The maximum number of linearizable reads.
-  public var readsMax = 0
+  package var readsMax = 0
   /// The maximum number of membership changes, either single changes or swaps through a joint configuration.
-  public var changesMax = 0
+  package var changesMax = 0
   /// The maximum total number of clock ticks. Each tick advances one node's clock, so that its timers and leases can expire.
-  public var ticksMax = 0
+  package var ticksMax = 0
 
   /// Creates the default bounds. With these bounds, a search takes a few minutes for most starting states.
-  public init() {}
+  package init() {}
 
   /// An error message naming the first setting that is out of range, or nil if the bounds are valid.
-  public var validationError: String? {
+  package var validationError: String? {
     for setting in Setting.allCases where !setting.range.contains(self[setting]) {
       return "\(setting.rawValue)=\(self[setting]): expected a number from \(setting.range.lowerBound) to \(setting.range.upperBound)"
     }
@@ -33,7 +33,7 @@ public struct OnwardBounds: Hashable, Sendable {
 
 extension OnwardBounds {
   /// The names of the bounds on the command line.
-  public enum Setting: String, Hashable, Sendable, CaseIterable {
+  package enum Setting: String, Hashable, Sendable, CaseIterable {
     /// The maximum number of steps in a schedule.
     case steps
     /// The maximum number of new terms.
@@ -54,10 +54,10 @@ extension OnwardBounds {
     case ticks
 
     /// The allowed values for this bound. A search with a value above this range would take too long to finish.
-    public var range: ClosedRange<Int> { self == .steps ? 1...64 : 0...15 }
+    package var range: ClosedRange<Int> { self == .steps ? 1...64 : 0...15 }
 
     /// The help text for the setting.
-    public var help: String {
+    package var help: String {
       switch self {
       case .steps: "maximum steps in a schedule"
       case .terms: "maximum new terms"
@@ -73,7 +73,7 @@ extension OnwardBounds {
   }
 
   /// Accesses a bound by name.
-  public subscript(_ setting: Setting) -> Int {
+  package subscript(_ setting: Setting) -> Int {
     get {
       switch setting {
       case .steps: stepsMax
@@ -105,5 +105,5 @@ extension OnwardBounds {
 
 extension OnwardBounds: CustomStringConvertible {
   /// A summary such as `steps ≤ 8, terms ≤ 1, …`.
-  public var description: String { Setting.allCases.map { "\($0.rawValue) ≤ \(self[$0])" }.joined(separator: ", ") }
+  package var description: String { Setting.allCases.map { "\($0.rawValue) ≤ \(self[$0])" }.joined(separator: ", ") }
 }

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension OnwardChoice {
   /// Returns the possible membership changes: adding or removing a node, swapping two nodes through a joint configuration, or leaving the

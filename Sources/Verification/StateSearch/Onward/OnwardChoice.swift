@@ -1,11 +1,11 @@
 import HistoryChecker
 import Raft
-import RaftSimulation
+import Simulation
 
 /// A possible next step in an ``OnwardSearch``.
-public struct OnwardChoice: Hashable, Sendable {
+package struct OnwardChoice: Hashable, Sendable {
   /// The kinds of step, used for statistics and bounds.
-  public enum Kind: Int, Hashable, Sendable, CaseIterable {
+  package enum Kind: Int, Hashable, Sendable, CaseIterable {
     /// A message arrives.
     case deliver
     /// A pending write on a slow disk becomes durable.
@@ -90,7 +90,7 @@ extension OnwardChoice {
 }
 
 extension OnwardChoice.Kind: CustomStringConvertible {
-  public var description: String {
+  package var description: String {
     switch self {
     case .deliver: "deliver"
     case .persist: "persist"

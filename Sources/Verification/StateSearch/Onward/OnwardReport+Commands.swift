@@ -1,17 +1,17 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension OnwardReport.Counterexample {
   /// A step written as a scenario command.
-  public struct StepText: Hashable, Sendable {
+  package struct StepText: Hashable, Sendable {
     /// The scenario command for the step. It identifies messages by pattern rather than by number, so it stays valid if earlier events
     /// are edited.
-    public var command: String
+    package var command: String
     /// The number of messages delivered immediately after the command.
-    public var immediateDeliveryCount: Int
+    package var immediateDeliveryCount: Int
 
     /// Text to print after the command, such as ` and 2 immediate deliveries`. Empty if no messages were delivered.
-    public var followers: String {
+    package var followers: String {
       switch immediateDeliveryCount {
       case 0: ""
       case 1: "   and 1 immediate delivery"
@@ -23,7 +23,7 @@ extension OnwardReport.Counterexample {
   /// Returns the steps as scenario commands.
   ///
   /// - Parameter run: The run that the search started from. Its cursor must not have moved since.
-  public func stepTexts(behind run: Run) -> [StepText] {
+  package func stepTexts(behind run: Run) -> [StepText] {
     var replay = run
     return steps.map { step in
       let command = step.first.map { "\(replay.stableCommand(for: $0))" } ?? ""

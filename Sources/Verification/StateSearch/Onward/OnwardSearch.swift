@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Searches for a safety violation starting from any state of a simulated cluster. The search is breadth-first, so it finds a shortest
 /// counterexample.
@@ -12,13 +12,13 @@ import RaftSimulation
 ///
 /// Cut links stay cut and held messages stay held. Unless the bounds allow it, clocks do not tick and crashed nodes stay down. Users can
 /// therefore narrow the search by setting up faults first.
-public struct OnwardSearch: Sendable {
+package struct OnwardSearch: Sendable {
   /// The fields left out of fingerprints. Arrival times do not matter, because any message may be delivered next. The timers of non-leaders
   /// do not matter, because by default only a leader's clock ticks. The omitted counters only generate IDs.
   package static let omissions: StateOmissions = [.arrivals, .clocks, .counts]
 
   /// The limits of the search.
-  public let bounds: OnwardBounds
+  package let bounds: OnwardBounds
 
   package private(set) var search: Search<SimulationModel>
   /// The number of states that are expanded in one batch.
@@ -28,7 +28,7 @@ public struct OnwardSearch: Sendable {
   ///
   /// - Parameter coreCount: The number of CPU cores to use. It does not affect the result.
   /// - Precondition: ``OnwardBounds/validationError`` is nil.
-  public init(from run: Run, bounds: OnwardBounds = OnwardBounds(), coreCount: Int = 1) {
+  package init(from run: Run, bounds: OnwardBounds = OnwardBounds(), coreCount: Int = 1) {
     precondition(bounds.validationError == nil, "bounds out of range")
     self.bounds = bounds
     search = Search(
@@ -38,7 +38,7 @@ public struct OnwardSearch: Sendable {
   }
 
   /// The progress and result so far.
-  public var report: OnwardReport { OnwardReport(search) }
+  package var report: OnwardReport { OnwardReport(search) }
 
   /// Continues the search.
   ///
@@ -47,7 +47,7 @@ public struct OnwardSearch: Sendable {
   ///   - statesMax: The maximum number of distinct states to visit, or nil for no limit.
   /// - Returns: Whether the search can continue.
   @discardableResult
-  public mutating func search(transitions: Int, statesMax: Int? = nil) -> Bool {
+  package mutating func search(transitions: Int, statesMax: Int? = nil) -> Bool {
     let statesMax = statesMax ?? .max
     let end = search.progress.transitions + transitions
     while search.progress.transitions < end {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// A recorded step of an ``OnwardSearch``, with enough information to replay it.
 package struct OnwardStep: Sendable {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// A state of an ``OnwardSearch``: a simulated cluster and the step that produced it.
 package struct SimulationState: Sendable {

@@ -1,5 +1,6 @@
 /// The order in which a search expands states.
-public enum SearchOrder: Hashable, Sendable {
+@usableFromInline
+package enum SearchOrder: Hashable, Sendable {
   /// Shallowest states first. The first counterexample found is a shortest one.
   case breadthFirst
   /// Newest states first, which reaches deep states early. Uses only one CPU core.

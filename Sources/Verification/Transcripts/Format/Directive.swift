@@ -1,29 +1,29 @@
 import Raft
 
 /// One step of a transcript: a command, its input and its expected output.
-public struct Directive: Hashable, Sendable {
+package struct Directive: Hashable, Sendable {
   /// The file name, for error messages.
-  public var file: String
+  package var file: String
   /// The 1-based line number of the command.
-  public var line: Int
-  public var command: String
-  public var arguments: [DirectiveArgument]
+  package var line: Int
+  package var command: String
+  package var arguments: [DirectiveArgument]
   /// The text between the command and `----`, with surrounding whitespace trimmed.
-  public var input: String
+  package var input: String
   /// The expected output. Every line ends with a newline.
-  public var expected: String
+  package var expected: String
   /// The 0-based line range of the expected output, including any extra `----` separators that enclose it.
   var block: Range<Int>
 
   /// The 1-based line number at which the expected output starts.
-  public var expectedLine: Int { block.lowerBound + 1 }
+  package var expectedLine: Int { block.lowerBound + 1 }
 
   /// Returns whether `output` matches the expected output byte for byte. Canonically equivalent strings, such as a precomposed and a
   /// decomposed é, do not match.
-  public func expects(_ output: String) -> Bool { output.hasSameBytes(as: expected) }
+  package func expects(_ output: String) -> Bool { output.hasSameBytes(as: expected) }
 
   /// The command and its arguments in transcript syntax.
-  public var text: String {
+  package var text: String {
     arguments.reduce(into: command) { text, argument in
       text += " " + argument.key
       guard let values = argument.values else { return }
@@ -38,12 +38,12 @@ public struct Directive: Hashable, Sendable {
 }
 
 /// An argument of a directive: `key`, `key=value` or `key=(value, value)`.
-public struct DirectiveArgument: Hashable, Sendable {
-  public var key: String
+package struct DirectiveArgument: Hashable, Sendable {
+  package var key: String
   /// The values after the `=`, or nil if there is no `=`.
-  public var values: [String]?
+  package var values: [String]?
 
-  public init(key: String, values: [String]? = nil) {
+  package init(key: String, values: [String]? = nil) {
     self.key = key
     self.values = values
   }

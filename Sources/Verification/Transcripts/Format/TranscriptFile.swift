@@ -9,10 +9,10 @@
 /// ```
 ///
 /// Output that contains blank lines is enclosed in double `----` separators. A trailing backslash continues a command on the next line.
-public struct TranscriptFile: Hashable, Sendable {
+package struct TranscriptFile: Hashable, Sendable {
   /// The file name, for error messages.
-  public let name: String
-  public let directives: [Directive]
+  package let name: String
+  package let directives: [Directive]
   let lines: [String]
 
   /// Parses a transcript.
@@ -20,7 +20,7 @@ public struct TranscriptFile: Hashable, Sendable {
   /// A file with no directives is valid and passes, as in etcd/raft's tests.
   ///
   /// - Throws: ``TranscriptError`` if a line is malformed or a `----` separator is missing.
-  public init(parsing text: String, name: String) throws(TranscriptError) {
+  package init(parsing text: String, name: String) throws(TranscriptError) {
     var parser = TranscriptParser(text: text, name: name)
     directives = try parser.parse()
     lines = parser.lines
@@ -30,7 +30,7 @@ public struct TranscriptFile: Hashable, Sendable {
   /// Returns the file's text with each directive's expected output replaced. Comments and layout are preserved.
   ///
   /// - Precondition: There is one output per directive.
-  public func rewritten(with outputs: [String]) -> String {
+  package func rewritten(with outputs: [String]) -> String {
     precondition(outputs.count == directives.count)
     var result: [String] = []
     var next = 0

@@ -3,20 +3,20 @@ import Raft
 /// A small cluster driven step by step by commands, like etcd/raft's `rafttest.InteractionEnv`.
 ///
 /// This is a value type, so a copy serves as a checkpoint.
-public struct InteractionEnvironment: TranscriptInterpreter, Sendable {
+package struct InteractionEnvironment: TranscriptInterpreter, Sendable {
   /// The nodes in ID order, starting at 1.
-  public package(set) var nodes: [InteractionNode] = []
+  package var nodes: [InteractionNode] = []
   /// The in-flight messages, oldest first.
-  public package(set) var messages: [Message] = []
+  package var messages: [Message] = []
   /// The minimum log level to print, or nil to suppress all output.
-  public package(set) var logLevel: LogLevel? = .debug
+  package var logLevel: LogLevel? = .debug
   /// The output of the current command. Each command gets a new instance so that copies of the environment share no state.
   private(set) var output = TranscriptOutput()
   /// Whether nodes check their invariants after each step and halt on a violation. Off by default, because etcd/raft has no such check and
   /// transcripts may misuse nodes.
   package var checksNodes = false
 
-  public init() {}
+  package init() {}
 
   /// Starts a node that logs to `output`.
   func start(_ config: Config, on storage: InteractionStorage) throws(StartError) -> RawNode<InteractionStorage> {
@@ -27,7 +27,7 @@ public struct InteractionEnvironment: TranscriptInterpreter, Sendable {
   ///
   /// - Returns: The command's output, or `ok` if there is none.
   /// - Throws: ``TranscriptError`` if the directive is malformed.
-  public mutating func run(_ directive: Directive) throws(TranscriptError) -> String {
+  package mutating func run(_ directive: Directive) throws(TranscriptError) -> String {
     output = TranscriptOutput()
     output.level = logLevel
     for position in nodes.indices { nodes[position].raft.logger = output }

@@ -1,23 +1,23 @@
 import Raft
 
 /// A node in an ``InteractionEnvironment``.
-public struct InteractionNode: Sendable {
+package struct InteractionNode: Sendable {
   /// The Raft state machine and its storage.
-  public package(set) var raft: RawNode<InteractionStorage>
+  package var raft: RawNode<InteractionStorage>
   /// The configuration that the node was created with.
-  public let config: Config
+  package let config: Config
   /// The messages queued for the append thread, oldest first. Used with asynchronous storage writes.
-  public package(set) var appendWork: [Message] = []
+  package var appendWork: [Message] = []
   /// The messages queued for the apply thread, oldest first. Used with asynchronous storage writes.
-  public package(set) var applyWork: [Message] = []
+  package var applyWork: [Message] = []
   /// Whether the node has crashed and not yet restarted. Its in-memory state is meaningless while it is down.
-  public package(set) var isDown = false
+  package var isDown = false
   /// Whether handling the last Ready failed, in which case no further Ready can be taken.
   var isReadyUnfinished = false
   /// The number of restarts.
   var startCount = 0
 
-  public var id: NodeID { config.id }
+  package var id: NodeID { config.id }
 
   /// Persists a Ready's write. The hard state is written even if the rest is rejected, as in etcd/raft's tests.
   mutating func append(_ write: StorageWrite) throws(DirectiveFailure) {

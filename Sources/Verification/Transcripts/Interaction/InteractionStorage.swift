@@ -1,29 +1,29 @@
 import Raft
 
 /// A node's disk together with a trivial application that appends every applied payload to its state.
-public struct InteractionStorage: Storage, Hashable {
+package struct InteractionStorage: Storage, Hashable {
   /// The node's persisted Raft state.
-  public package(set) var memory = MemoryStorage()
+  package var memory = MemoryStorage()
   /// The application's state after each applied entry, oldest first. Never empty.
-  public package(set) var history: [Snapshot]
+  package var history: [Snapshot]
 
-  public func initialState() throws(StorageError) -> InitialState { memory.initialState() }
+  package func initialState() throws(StorageError) -> InitialState { memory.initialState() }
 
-  public func entries(from first: LogIndex, to end: LogIndex, sizeInBytesMax: UInt64) throws(StorageError) -> [Entry] {
+  package func entries(from first: LogIndex, to end: LogIndex, sizeInBytesMax: UInt64) throws(StorageError) -> [Entry] {
     try memory.entries(from: first, to: end, sizeInBytesMax: sizeInBytesMax)
   }
 
-  public func term(at index: LogIndex) throws(StorageError) -> Term { try memory.term(at: index) }
+  package func term(at index: LogIndex) throws(StorageError) -> Term { try memory.term(at: index) }
 
-  public func firstIndex() -> LogIndex { memory.firstIndex() }
+  package func firstIndex() -> LogIndex { memory.firstIndex() }
 
-  public func lastIndex() -> LogIndex { memory.lastIndex() }
+  package func lastIndex() -> LogIndex { memory.lastIndex() }
 
   /// Returns the application's current state. Snapshots are created on demand, regardless of log compaction.
   ///
   /// With the fast track enabled, returns the newest state at or below the classic commit index. The snapshot's term is then taken from the
   /// entry that is now in the log at the snapshot's index (rule R15).
-  public func snapshot() throws(StorageError) -> Snapshot {
+  package func snapshot() throws(StorageError) -> Snapshot {
     guard memory.hardState.incarnation > 0, var newest = history.last(where: { $0.index <= memory.hardState.commit }) else {
       return history[history.count - 1]
     }

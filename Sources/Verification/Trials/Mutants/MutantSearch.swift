@@ -1,19 +1,19 @@
+import Exploration
 import Raft
-import RaftExplorer
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// The bounds and starting point of a search that tests one mutant.
-public struct MutantSearch: Hashable, Sendable {
+package struct MutantSearch: Hashable, Sendable {
   /// The mutant under test.
-  public let mutant: Mutant
+  package let mutant: Mutant
   /// The limits of the search.
-  public let bounds: ExplorationBounds
+  package let bounds: ExplorationBounds
   /// The number of steps in the shortest counterexample found on an abstract model of the protocol, or nil if none is known.
-  public let stepsKnown: Int?
+  package let stepsKnown: Int?
 
   /// The steps to run before the search starts. Empty if the search can reach the counterexample from the initial state.
-  public let prefix: [ScheduleStep]
+  package let prefix: [ScheduleStep]
 
   /// Creates a search for the mutant that disables exactly `rules`. That mutant must exist.
   init(
@@ -35,12 +35,12 @@ public struct MutantSearch: Hashable, Sendable {
   }
 
   /// The name of the scenario that demonstrates the mutant's violation.
-  public var scenarioName: String { mutant.scenarioName }
+  package var scenarioName: String { mutant.scenarioName }
 }
 
 extension MutantSearch {
   /// All predefined searches. If a mutant has several, its scenario is generated from the first.
-  public static let all: [MutantSearch] = unsafe + direct + sharedCommit + moves + safe
+  package static let all: [MutantSearch] = unsafe + direct + sharedCommit + moves + safe
 
   private static let unsafe = [
     MutantSearch(.halfIsClassicQuorum, nodes: 4, indexes: 2, log: 4, terms: 3, stepsKnown: 6),

@@ -1,19 +1,19 @@
+import Exploration
 import Raft
-import RaftExplorer
-import RaftSchedules
-import RaftSearch
-import RaftSession
-import RaftSimulation
+import RandomSchedules
+import Runs
+import Simulation
+import StateSearch
 
 /// Runs each verification method against a mutant to see whether it detects the disabled rule.
 ///
 /// Each method returns a short description of the first failure, or nil if there was none. Results are deterministic for a given mutant and
 /// limits. A mutant can make a node trap, so run each trial in its own process when testing many.
-public enum MutantTrial {
+package enum MutantTrial {
   /// Runs the built-in scenarios with `mutant` enabled. An ordinary scenario catches the mutant if an expectation or a safety property
   /// fails. Some scenarios are written to demonstrate a particular mutant. In those, `mutant` replaces the scenario's mutant, so the
   /// expectations are ignored and only a safety violation counts.
-  public static func scenarios(_ mutant: Mutant) -> String? {
+  package static func scenarios(_ mutant: Mutant) -> String? {
     for builtIn in BuiltInScenario.all {
       guard var scenario = try? builtIn.scenario() else { continue }
       scenario.settings.mutants = [mutant]
@@ -41,7 +41,7 @@ public enum MutantTrial {
   }
 
   /// Runs two random schedules per seed, one with the fast track and one without.
-  public static func soak(_ mutant: Mutant, seedCount: Int, eventCount: Int) -> String? {
+  package static func soak(_ mutant: Mutant, seedCount: Int, eventCount: Int) -> String? {
     for seed in 1...UInt64(max(seedCount, 1)) {
       for fastPath in [true, false] {
         let outcome = SoakSeed(seed: seed, eventCount: eventCount, fastPath: fastPath, mutants: [mutant])
@@ -56,7 +56,7 @@ public enum MutantTrial {
   /// smallest cluster that can expose the mutant, with one crash and one compaction.
   ///
   /// - Parameter statesMax: The maximum number of distinct states per search.
-  public static func search(_ mutant: Mutant, statesMax: Int) -> String? {
+  package static func search(_ mutant: Mutant, statesMax: Int) -> String? {
     let known = MutantSearch.all.filter { $0.mutant == mutant }.map { ($0.bounds, $0.prefix) }
     for (bounds, prefix) in known.isEmpty ? generalBounds(for: mutant).map({ ($0, []) }) : known {
       var explorer = Explorer(bounds: bounds, mutants: [mutant], prefix: prefix)

@@ -1,6 +1,6 @@
 import Raft
-import RaftSchedules
-import RaftSimulation
+import RandomSchedules
+import Simulation
 
 /// A classic and a fast-track cluster that get the same random faults and proposals.
 struct ClusterPair: Sendable {

@@ -1,5 +1,5 @@
 /// Why a proposal's fate on the fast track was not compared with classic Raft.
-public enum ComparisonSkip: String, Hashable, Sendable, CaseIterable {
+package enum ComparisonSkip: String, Hashable, Sendable, CaseIterable {
   case classicLost = "classic Raft did not commit it"
   /// The same faults then have different effects.
   case leadersDiffer = "the clusters had different leaders"

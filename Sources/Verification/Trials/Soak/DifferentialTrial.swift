@@ -1,7 +1,7 @@
 import Raft
-import RaftSchedules
-import RaftSession
-import RaftSimulation
+import RandomSchedules
+import Runs
+import Simulation
 
 /// Runs the same random faults and proposals with and without the fast track, in simulated time. Whenever classic Raft commits a proposal,
 /// the fast-track cluster must also commit it, at most one election timeout later. Faults are not healed during the comparison.
@@ -12,20 +12,20 @@ import RaftSimulation
 /// proposals don't return.
 ///
 /// With direct commits too (rule E7), some trials limit the uncommitted log, and some inject faults while the proposals are in flight.
-public struct DifferentialTrial: Sendable {
+package struct DifferentialTrial: Sendable {
   /// The first problem found, if any.
-  public private(set) var failure: ScheduleFailure?
+  package private(set) var failure: ScheduleFailure?
   /// The number of proposals compared between the two clusters. Only proposals that classic Raft committed are compared.
-  public private(set) var comparedCount: Int = 0
+  package private(set) var comparedCount: Int = 0
   /// The reason for each proposal that was not compared.
-  public private(set) var skipped: [ComparisonSkip] = []
+  package private(set) var skipped: [ComparisonSkip] = []
 
   private var pair: ClusterPair
 
   /// Runs the trial for a seed.
   ///
   /// - Precondition: `nodeCount` is at least 2.
-  public init(seed: UInt64, nodeCount: Int, options: OptionalSettings = .tuned, mutants: [Mutant] = []) {
+  package init(seed: UInt64, nodeCount: Int, options: OptionalSettings = .tuned, mutants: [Mutant] = []) {
     pair = ClusterPair(seed: seed, nodeCount: nodeCount, options: options, mutants: mutants)
     let client: NodeID = pair.follower()
     pair.apply(.campaign(1))
@@ -53,7 +53,7 @@ public struct DifferentialTrial: Sendable {
   private var timeout: UInt64 { UInt64(fast.cluster.settings.electionTicks) * fast.cluster.settings.tickMicroseconds }
 
   /// Returns the text of a scenario file that reproduces the fast-track cluster's run.
-  public func scenarioText(title: String) -> String {
+  package func scenarioText(title: String) -> String {
     var run = Run(settings: fast.cluster.settings)
     for input in fast.inputs { run.apply(input) }
     return run.journalText(title: title)

@@ -1,38 +1,38 @@
+import Exploration
 import Raft
-import RaftExplorer
-import RaftSchedules
-import RaftSession
-import RaftSimulation
+import RandomSchedules
+import Runs
+import Simulation
 
 /// The random schedule for one seed of a soak test, and its result.
-public struct SoakSeed: Sendable {
+package struct SoakSeed: Sendable {
   /// The seed that determines the schedule.
-  public let seed: UInt64
+  package let seed: UInt64
   /// The number of events, including those that heal the faults at the end.
-  public let eventCount: Int
+  package let eventCount: Int
   /// Counts of the notable events in the run.
-  public let coverage: Coverage
+  package let coverage: Coverage
   /// The number of indexes that a proposer committed before the leader did (rule E6).
-  public var directCommitCount: Int { schedule.cluster.commits.records.count { $0.isDirect } }
+  package var directCommitCount: Int { schedule.cluster.commits.records.count { $0.isDirect } }
   /// The number of moved entries that were committed (rule E10).
-  public var movedCount: Int { schedule.cluster.commits.records.count { $0.entry.content.isMoved } }
+  package var movedCount: Int { schedule.cluster.commits.records.count { $0.entry.content.isMoved } }
   /// The failure, or nil if the run passed.
-  public let failure: ScheduleFailure?
+  package let failure: ScheduleFailure?
 
   /// The schedule that was run.
-  public let schedule: RandomSchedule
+  package let schedule: RandomSchedule
   /// The comparison with classic Raft. Nil unless the schedule passed, the cluster has more than one node, and both `appendsEagerly` and
   /// `avoidsStalls` are enabled.
-  public let differential: DifferentialTrial?
+  package let differential: DifferentialTrial?
   private let ignoredCheckers: [String]
 
   /// The cluster sizes that consecutive seeds cycle through.
-  public static let nodeCounts = [3, 4, 5, 7]
+  package static let nodeCounts = [3, 4, 5, 7]
 
   /// Runs the schedule for a seed. Violations found by `ignoredCheckers` do not stop the run.
   ///
   /// In half of the seeds, the nodes differ in the optional settings, unless `mayMixSettings` is false.
-  public init(
+  package init(
     seed: UInt64, eventCount: Int, nodeCount: Int? = nil, fastPath: Bool = true, options: OptionalSettings = [],
     isRecommended: Bool = false, mutants: [Mutant] = [], ignoredCheckers: [String] = [], mayMixSettings: Bool = true
   ) {
@@ -56,7 +56,7 @@ public struct SoakSeed: Sendable {
   }
 
   /// Returns the schedule as a scenario file. A schedule that violates a safety property is shrunk first, which takes hundreds of replays.
-  public func scenarioText() -> String {
+  package func scenarioText() -> String {
     let title: String = "Seed \(seed): \(failure?.description ?? "nothing went wrong")"
     if let differential, differential.failure != nil { return differential.scenarioText(title: title) }
     let text = schedule.scenarioText(title: title)

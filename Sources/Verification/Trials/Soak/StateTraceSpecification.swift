@@ -1,12 +1,12 @@
 import BuiltInFiles
 
 /// The TLA+ specification that traces are validated against. It is embedded so that an installed executable needs no extra files.
-public enum StateTraceSpecification {
+package enum StateTraceSpecification {
   /// The name of the root module to pass to the model checker.
-  public static let module = "FastRaftTrace"
+  package static let module = "FastRaftTrace"
 
   /// The files that the model checker needs in addition to the traces.
-  public static let files: [(name: String, text: String)] = [
+  package static let files: [(name: String, text: String)] = [
     ("FastRaft.tla", BuiltInFile.text("FastRaft.tla")),
     ("\(module).tla", BuiltInFile.text("FastRaftTrace.tla")),
     ("\(module).cfg", "CONSTANT None = None\nINIT Init\nNEXT Next\nVIEW Place\n"),

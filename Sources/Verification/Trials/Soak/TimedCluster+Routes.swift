@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// What a proposer can send and learn over the links that still work.
 extension TimedCluster {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSchedules
-import RaftSimulation
+import RandomSchedules
+import Simulation
 
 /// A cluster that runs in simulated time. For each proposal, it records when it committed, and whether its outcome was reported as unknown.
 struct TimedCluster: Sendable {

@@ -1,24 +1,24 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// A trace of everything a cluster's nodes did, covering both tracks and storage. `FastRaftTrace.tla` validates it against the rules.
 ///
 /// The first line describes the initial cluster, and each following line is an event.
-public struct FullStateTrace: Hashable, Sendable {
+package struct FullStateTrace: Hashable, Sendable {
   /// The prefix that identifies the text of a full trace.
   static let textStart = #"{"trace":"#
   /// The format version. It is incremented whenever the meaning of the lines changes.
-  public static let version = StateTraceValue.word("fastraft.1")
+  package static let version = StateTraceValue.word("fastraft.1")
 
   /// The header line, followed by the events.
-  public var lines: [StateTraceValue]
+  package var lines: [StateTraceValue]
 
   /// Creates a trace from parsed lines.
-  public init(lines: [StateTraceValue]) { self.lines = lines }
+  package init(lines: [StateTraceValue]) { self.lines = lines }
 
   /// Records the trace of a cluster that is given these inputs.
-  public init(settings: ClusterSettings, inputs: some Sequence<Input>) {
+  package init(settings: ClusterSettings, inputs: some Sequence<Input>) {
     let buffer = StateTraceEventBuffer(.full)
     var cluster = Cluster(settings: settings, traceLogger: buffer)
     for input in inputs { cluster.apply(input) }
@@ -34,12 +34,12 @@ public struct FullStateTrace: Hashable, Sendable {
   /// Records the trace of a run up to its cursor.
   ///
   /// - Throws: ``StateTraceProblem/recorded`` or ``StateTraceProblem/given``.
-  public init(of run: Run) throws(StateTraceProblem) {
+  package init(of run: Run) throws(StateTraceProblem) {
     if run.settings.isRecorded { throw .recorded }
     if !run.settings.given.isEmpty { throw .given }
     self.init(settings: run.settings, inputs: (0..<run.cursor).compactMap { run.input(of: $0 + 1) })
   }
 
   /// The trace as newline-terminated lines of JSON.
-  public var text: String { lines.map { $0.json + "\n" }.joined() }
+  package var text: String { lines.map { $0.json + "\n" }.joined() }
 }

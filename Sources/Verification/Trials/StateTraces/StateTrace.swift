@@ -1,16 +1,16 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Exports a run in etcd/raft's state trace format.
 ///
 /// etcd/raft's specification assumes that the initial members were added by ``RawNode/bootstrap(peers:)``. Other runs are therefore
 /// replayed on a bootstrapped cluster. The nodes behave the same, but every index is shifted by the number of initial members.
-public enum StateTrace {
+package enum StateTrace {
   /// Returns the trace of a run up to its cursor, as newline-terminated lines. Timestamps are in simulated time.
   ///
   /// - Throws: ``StateTraceProblem``.
-  public static func text(of run: Run) throws(StateTraceProblem) -> String {
+  package static func text(of run: Run) throws(StateTraceProblem) -> String {
     if let obstacle = obstacle(in: run.settings) { throw obstacle }
     return try StateTraceReplay(of: run).text()
   }
@@ -19,7 +19,7 @@ public enum StateTrace {
   /// Use this for scenarios that behave differently on a bootstrapped cluster (``StateTraceProblem/diverged(event:command:)``).
   ///
   /// - Throws: ``StateTraceProblem``.
-  public static func text(ofCommandsIn scenario: Scenario) throws(StateTraceProblem) -> String {
+  package static func text(ofCommandsIn scenario: Scenario) throws(StateTraceProblem) -> String {
     var settings = scenario.settings
     settings.bootstrap = true
     var run = Run(settings: settings)
@@ -31,12 +31,12 @@ public enum StateTrace {
   }
 
   /// Whether `text` starts like a trace in either format.
-  public static func isTrace(_ text: String) -> Bool {
+  package static func isTrace(_ text: String) -> Bool {
     text.hasPrefix(StateTraceWriter.lineStart) || text.hasPrefix(FullStateTrace.textStart)
   }
 
   /// Returns the reason why etcd/raft's format cannot represent this cluster, or nil if it can.
-  public static func obstacle(in settings: ClusterSettings) -> StateTraceProblem? {
+  package static func obstacle(in settings: ClusterSettings) -> StateTraceProblem? {
     if settings.isRecorded { return .recorded }
     if !settings.given.isEmpty { return .given }
     return settings.fastPath ? .fastTrack : settings.learnerCount > 0 ? .learners : settings.hasSlowDisks ? .slowDisks : nil
@@ -44,7 +44,7 @@ public enum StateTrace {
 
   /// Lists the features in a run that etcd/raft's specification does not model. The specification may reject a trace that uses these
   /// features, even a trace produced by etcd/raft itself.
-  public static func unmodeledFeatures(in run: Run) -> [String] {
+  package static func unmodeledFeatures(in run: Run) -> [String] {
     var found = (run.settings.preVote ? ["prevote"] : []) + (run.settings.checkQuorum ? ["checkquorum"] : [])
     var cluster = Cluster(settings: run.settings)
     for input in (0..<run.cursor).compactMap({ run.input(of: $0 + 1) }) {

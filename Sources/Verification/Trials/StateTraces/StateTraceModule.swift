@@ -2,14 +2,14 @@
 ///
 /// The same states and messages recur on many lines. Each is defined once and then referenced by name, which greatly reduces the text to
 /// parse.
-public struct StateTraceModule {
+package struct StateTraceModule {
   private var names: [String: String] = [:]
   private var definitions = ""
   private var servers: Set<String> = []
   private var indexMax: UInt64 = 1
 
   /// Returns the source of the module.
-  public static func text(of traces: [FullStateTrace]) -> String {
+  package static func text(of traces: [FullStateTrace]) -> String {
     var module = StateTraceModule()
     let all = module.expression(.list(traces.map { .list($0.lines) }))
     return """

@@ -1,5 +1,5 @@
 /// The reason why a run cannot be exported as a state trace.
-public enum StateTraceProblem: Error, Hashable, Sendable, CustomStringConvertible {
+package enum StateTraceProblem: Error, Hashable, Sendable, CustomStringConvertible {
   /// The cluster uses the fast track.
   case fastTrack
   /// The cluster starts with learners.
@@ -14,7 +14,7 @@ public enum StateTraceProblem: Error, Hashable, Sendable, CustomStringConvertibl
   case diverged(event: Int, command: String)
 
   /// A one-line message saying what is wrong and what was expected.
-  public var description: String {
+  package var description: String {
     switch self {
     case .fastTrack: "etcd/raft's trace format covers only the classic track; expected the word classic on the cluster line"
     case .learners:

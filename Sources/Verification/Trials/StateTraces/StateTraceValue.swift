@@ -1,7 +1,7 @@
 import TextFormats
 
 /// A value in a full trace, limited to what both JSON and TLA+ can represent.
-public enum StateTraceValue: Hashable, Sendable {
+package enum StateTraceValue: Hashable, Sendable {
   /// A non-negative integer.
   case number(UInt64)
   /// A string of letters, digits and dots.
@@ -14,7 +14,7 @@ public enum StateTraceValue: Hashable, Sendable {
   case record([Field])
 
   /// A named field of a record.
-  public struct Field: Hashable, Sendable {
+  package struct Field: Hashable, Sendable {
     var name: String
     var value: StateTraceValue
   }
@@ -25,13 +25,13 @@ public enum StateTraceValue: Hashable, Sendable {
   }
 
   /// Returns the named field, or nil if it is missing or this is not a record.
-  public subscript(name: String) -> StateTraceValue? {
+  package subscript(name: String) -> StateTraceValue? {
     guard case .record(let fields) = self else { return nil }
     return fields.first { $0.name == name }?.value
   }
 
   /// The value as single-line JSON.
-  public var json: String {
+  package var json: String {
     switch self {
     case .number(let number): "\(number)"
     case .word(let word): JSONText.string(word)
@@ -46,10 +46,10 @@ extension StateTraceValue: Decodable {
   /// The maximum nesting depth, well above what a valid trace needs.
   private static let depthMax = 12
   /// The highest log index accepted. The model checker allocates space for every index.
-  public static let indexMax: Int32 = 10_000
+  package static let indexMax: Int32 = 10_000
 
   /// Decodes a value. It will be embedded in TLA+ source, so anything that could inject code is rejected.
-  public init(from decoder: any Decoder) throws {
+  package init(from decoder: any Decoder) throws {
     let one = try decoder.singleValueContainer()
     func refusal(_ expected: String) -> DecodingError { .dataCorruptedError(in: one, debugDescription: expected) }
     if decoder.codingPath.count > Self.depthMax { throw refusal("values at most \(Self.depthMax) deep") }

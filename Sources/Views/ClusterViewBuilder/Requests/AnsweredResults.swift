@@ -1,7 +1,7 @@
 import ClusterView
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Remembers the outcomes of a branch's answered requests, which no later event changes. Keep one between frames, because a summary would
 /// otherwise read and sort every record again at each step.
@@ -53,7 +53,7 @@ package struct AnsweredResults: Sendable {
   package init() {}
 
   /// The results of the requests that were made after an event.
-  init(of run: Run, after event: Int) {
+  package init(of run: Run, after event: Int) {
     let records = run.cluster.requestHistory.records
     firstPosition = records.indices.first { records[$0].event > event } ?? records.count
     branch = run.branch
@@ -85,7 +85,7 @@ package struct AnsweredResults: Sendable {
   /// The summary at the cursor of the run that the last update saw.
   ///
   /// - Parameter classicWaits: What the requests wait in classic Raft.
-  func summary(of run: Run, classicWaits: [UInt64?] = []) -> ResultSummary {
+  package func summary(of run: Run, classicWaits: [UInt64?] = []) -> ResultSummary {
     let cursor = run.cursor
     let count = run.requestCount
     var open = unanswered.filter { $0 < count }

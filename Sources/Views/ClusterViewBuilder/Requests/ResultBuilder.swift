@@ -1,15 +1,15 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSimulation
+import Simulation
 
 /// Builds the row of the results for a request: its outcome, its cost and the reason.
-struct ResultBuilder {
+package struct ResultBuilder {
   let cluster: Cluster
   let position: Int
-  let request: RequestRecord
+  package let request: RequestRecord
 
-  init(cluster: Cluster, position: Int) {
+  package init(cluster: Cluster, position: Int) {
     self.cluster = cluster
     self.position = position
     request = cluster.requestHistory.records[position]
@@ -18,7 +18,7 @@ struct ResultBuilder {
   private var name: String { nodeName(request.node) }
   private var commit: CommitRecord? { request.commit == nil ? nil : cluster.commits[request.index] }
 
-  func result(label: String, status: RequestStatus) -> RequestResult {
+  package func result(label: String, status: RequestStatus) -> RequestResult {
     var result = RequestResult(label: label, place: name)
     result.outcome = outcome
     result.isStranded = status.isStranded
@@ -39,10 +39,10 @@ struct ResultBuilder {
     return result
   }
 
-  var outcome: RequestResult.Outcome { request.outcome(in: cluster.commits) }
+  package var outcome: RequestResult.Outcome { request.outcome(in: cluster.commits) }
 
   /// Why a committed value did not simply take the fast track, longest first. Empty if it did, or if nothing offered it.
-  var detour: [String] {
+  package var detour: [String] {
     if let lostIndex {
       guard request.keptBy != nil else { return joined(lostIndex.wordings, outage?.last) }
       // An election takes far longer than a retry.
@@ -102,7 +102,7 @@ struct ResultBuilder {
   }
 
   /// How a committed value got there, longest first.
-  var commitReasons: [String] {
+  package var commitReasons: [String] {
     switch outcome {
     case .fast:
       let votes = "\(voteCount) votes were enough"
@@ -153,7 +153,7 @@ struct ResultBuilder {
 }
 
 extension RequestRecord {
-  func outcome(in commits: CommitHistory) -> RequestResult.Outcome {
+  package func outcome(in commits: CommitHistory) -> RequestResult.Outcome {
     if isRead && answer != nil { return .read }
     guard commit != nil, let track = commits.track(of: index) else { return loss == nil ? .waiting : .lost }
     if lostIndex != nil { return .retried }

@@ -1,17 +1,17 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Run {
   /// The number of writes and reads that clients have made up to the cursor.
-  public var requestCount: Int { cluster.requestHistory.records.count }
+  package var requestCount: Int { cluster.requestHistory.records.count }
 
-  public var hasCommittedRequest: Bool { cluster.requestHistory.records.contains { $0.commit != nil } }
+  package var hasCommittedRequest: Bool { cluster.requestHistory.records.contains { $0.commit != nil } }
 
   /// What has become of some requests, which are counted from 0 in the order in which they were made.
-  public func results(_ positions: Range<Int>) -> [RequestResult] {
+  package func results(_ positions: Range<Int>) -> [RequestResult] {
     let shown = positions.clamped(to: 0..<requestCount)
     let builders = shown.map { ResultBuilder(cluster: cluster, position: $0) }
     var finder = StatusFinder(cluster)
@@ -31,7 +31,7 @@ extension Run {
   }
 
   /// Reads the record of every request.
-  public var resultSummary: ResultSummary { resultSummary(reusing: AnsweredResults()) }
+  package var resultSummary: ResultSummary { resultSummary(reusing: AnsweredResults()) }
 
   package func resultSummary(reusing answered: AnsweredResults, classicWaits: [UInt64?] = []) -> ResultSummary {
     var answered = answered
@@ -39,7 +39,7 @@ extension Run {
     return answered.summary(of: self, classicWaits: classicWaits)
   }
 
-  public func add(_ part: ClusterView.Part, to view: inout ClusterView) {
+  package func add(_ part: ClusterView.Part, to view: inout ClusterView) {
     switch part {
     case .results(let positions): view.results = results(positions)
     case .resultSummary: view.resultSummary = resultSummary
@@ -48,12 +48,12 @@ extension Run {
   }
 
   /// The results of the requests that were answered after an event.
-  public func results(answeredAfter event: Int) -> [RequestResult] {
+  package func results(answeredAfter event: Int) -> [RequestResult] {
     let records = cluster.requestHistory.records
     return records.indices.filter { records[$0].answer?.event ?? 0 > event }.flatMap { results($0..<$0 + 1) }
   }
 
-  public func result(of write: RequestID) -> RequestResult? {
+  package func result(of write: RequestID) -> RequestResult? {
     cluster.requestHistory.records.lastIndex { $0.subject == .write(write) }.flatMap { results($0..<$0 + 1).first }
   }
 }
@@ -62,7 +62,7 @@ extension Cluster {
   /// How many of the latest requests are searched for each node's client.
   fileprivate static let recentRequestCount: Int = 64
 
-  func request(of commit: CommitRecord) -> RequestRecord? { commit.requestPosition.map { requestHistory.records[$0] } }
+  package func request(of commit: CommitRecord) -> RequestRecord? { commit.requestPosition.map { requestHistory.records[$0] } }
 
   /// A stale leader keeps its client waiting for a value that can no longer commit.
   private func isStillAtItsNode(_ request: RequestRecord) -> Bool {

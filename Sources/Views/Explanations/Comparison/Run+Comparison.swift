@@ -1,9 +1,9 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Run {
   /// The differences between the states after two events of the current branch, most significant first.
-  public func differences(between event: Int, and other: Int) -> [StateDifference] {
+  package func differences(between event: Int, and other: Int) -> [StateDifference] {
     StateComparer(moved(to: event).cluster, moved(to: other).cluster, names: messageNames).differences
   }
 

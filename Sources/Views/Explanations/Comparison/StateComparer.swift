@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Lists the differences between two cluster states. The nodes come first, then the network. The simulated time comes last, because it
 /// almost always differs.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 // The kinds and field names are part of the output of `why --json`. Keep them when a case or a label is renamed.
 extension EventClaim {

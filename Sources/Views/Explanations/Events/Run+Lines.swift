@@ -1,18 +1,18 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Run {
   /// Returns the event-log lines for an event on the current branch: first the input, then its effects.
-  public func lines(of event: Int) -> [EventLine] { record(of: event).map(lines) ?? [] }
+  package func lines(of event: Int) -> [EventLine] { record(of: event).map(lines) ?? [] }
 
   /// Returns the event-log lines for a range of events. This replays past events once for the whole range, not once per event.
-  public func lines(of events: ClosedRange<Int>) -> [EventLine] {
+  package func lines(of events: ClosedRange<Int>) -> [EventLine] {
     let range = max(events.lowerBound, 1)...max(min(events.upperBound, eventCount), 1)
     return records(range).flatMap(lines)
   }
 
   /// Returns the last `countMax` lines of the event log up to and including an event, oldest first.
-  public func lines(endingAt event: Int, countMax: Int) -> [EventLine] {
+  package func lines(endingAt event: Int, countMax: Int) -> [EventLine] {
     var lines: [EventLine] = []
     var number = min(event, eventCount)
     while number > 0 && lines.count < countMax {
@@ -27,7 +27,7 @@ extension Run {
   package func notableLines(of events: ClosedRange<Int>) -> [EventLine] { records(events).filter { !$0.isRoutine }.flatMap(lines) }
 
   /// Returns the completions for a partly typed command. A completion that names a message also describes its contents.
-  public func suggestions(for line: String) -> [Suggestion] { suggestions(for: line, describing: Explainer(cluster).text) }
+  package func suggestions(for line: String) -> [Suggestion] { suggestions(for: line, describing: Explainer(cluster).text) }
 }
 
 extension EventRecord {
@@ -46,7 +46,7 @@ extension EventRecord {
 }
 
 extension ScenarioRunner {
-  public init(explaining scenario: Scenario, file: String) {
+  package init(explaining scenario: Scenario, file: String) {
     self.init(scenario: scenario, file: file) { events, run in run.lines(of: events).map { $0.plainText } }
   }
 }

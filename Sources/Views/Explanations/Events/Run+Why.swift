@@ -1,5 +1,5 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Run {
   /// Explains a line of the event log. Nil if the event or the part does not exist.
@@ -8,7 +8,7 @@ extension Run {
   ///   - event: The number of an event on the current branch.
   ///   - part: The position of the line within the event. Line 0 describes the input.
   /// - Complexity: searches at most ``CauseFinder/eventCountMax`` earlier events for causes.
-  public func explainWhy(event: Int, part: Int = 0) -> Why? {
+  package func explainWhy(event: Int, part: Int = 0) -> Why? {
     guard let record = record(of: event) else { return nil }
     let analysis = EventAnalysis(run: self, record: record)
     guard part >= 0, var claims = analysis.lines.dropFirst(part).first.map(analysis.explaining) else { return nil }
@@ -21,7 +21,7 @@ extension Run {
   }
 
   /// Explains the first safety violation up to the cursor, and what would have prevented it.
-  public func explainViolation() -> Why? {
+  package func explainViolation() -> Why? {
     guard let record = cluster.violations.first.flatMap({ record(of: $0.event) }) else { return nil }
     return explainWhy(event: record.number, part: lines(of: record).count - record.violations.count)
   }

@@ -1,42 +1,42 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The explanation of a line in the event log: the rule that applied, the numbers that were compared, and the earlier events that caused
 /// it.
-public struct Why: Hashable, Sendable {
+package struct Why: Hashable, Sendable {
   /// An earlier event that caused the explained one. The user can jump to it.
-  public struct Cause: Hashable, Sendable {
-    public var text: String
-    public var event: Int
+  package struct Cause: Hashable, Sendable {
+    package var text: String
+    package var event: Int
     /// The message involved, if any.
-    public var message: MessageNumber?
+    package var message: MessageNumber?
   }
 
-  public var event: Int
+  package var event: Int
   /// The position of the explained line within its event.
-  public var part: Int
+  package var part: Int
   /// The node that the line is about. Nil if it is about the whole cluster.
-  public var node: NodeID?
+  package var node: NodeID?
   /// The text of the event log line that is being explained.
-  public var headline: String
-  public var paragraph: String
+  package var headline: String
+  package var paragraph: String
   /// The comparisons behind the decision, such as `4 ≥ 4`.
-  public var arithmetic: [String]
+  package var arithmetic: [String]
   /// The earlier events that led to this one, oldest first.
-  public var causes: [Cause]
-  public var rule: Rule?
+  package var causes: [Cause]
+  package var rule: Rule?
   /// All statements made by the event log line and its explanation.
-  public var statements: [Statement] { zip(claims, texts).filter { !$1.isEmpty }.map { $0.statement.saying($1) } }
+  package var statements: [Statement] { zip(claims, texts).filter { !$1.isEmpty }.map { $0.statement.saying($1) } }
   var claims: [EventClaim]
   private var texts: [String]
 
-  public var citation: String? { rule?.citation }
+  package var citation: String? { rule?.citation }
 
   /// The line's number in the event log, such as `41` or `41.2`.
-  public var label: String { part == 0 ? "\(event)" : "\(event).\(part)" }
+  package var label: String { part == 0 ? "\(event)" : "\(event).\(part)" }
 
   /// The whole explanation as plain text.
-  public var lines: [String] {
+  package var lines: [String] {
     let who = node.map { nodeName($0) + " " } ?? ""
     var lines = ["\(label)  \(who)\(headline)"] + (paragraph == "\(who)\(headline)." ? [] : [paragraph]) + arithmetic.map { "  " + $0 }
     lines += causes.map { "  because of event \($0.event): \($0.text)" }

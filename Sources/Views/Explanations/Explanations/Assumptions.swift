@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The assumptions that an explanation relies on when it makes a general statement about Raft: which rules must be enabled, and which disks
 /// must be reliable.

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// A follower's own count for an index that it does not yet know to be committed (rule E6.3). The counts come from the Raft core.
 package struct DirectWait {

@@ -1,31 +1,31 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// One line of the event log.
-public struct EventLine: Hashable, Sendable {
-  public var event: Int
+package struct EventLine: Hashable, Sendable {
+  package var event: Int
   /// The line's position within its event. Line 0 describes the input, and later lines describe its effects.
-  public var part: Int
+  package var part: Int
   /// The node that the line is about. Nil if it is about the whole cluster.
-  public var node: NodeID?
+  package var node: NodeID?
   /// What happened, without the node's name.
-  public var text: String
-  public var kind: LineKind
-  public var rule: Rule?
+  package var text: String
+  package var kind: LineKind
+  package var rule: Rule?
   /// What the line is about, for the cases that an export treats differently from other lines of the same kind.
-  public var topic: Topic?
+  package var topic: Topic?
   /// Whether the line only confirms a commit that has been told already.
-  public var isRepetition: Bool = false
+  package var isRepetition: Bool = false
   /// The two parts of the text, for a headline that has room only for the first.
-  public var clauses: Clauses?
+  package var clauses: Clauses?
 
-  public struct Clauses: Hashable, Sendable {
+  package struct Clauses: Hashable, Sendable {
     /// Includes the node's name.
-    public let statement: String
-    public let cause: String
+    package let statement: String
+    package let cause: String
   }
 
-  public enum Topic: Hashable, Sendable {
+  package enum Topic: Hashable, Sendable {
     /// A client proposed a value.
     case proposal
     /// A node started an election, as opposed to a pre-vote.
@@ -36,17 +36,17 @@ public struct EventLine: Hashable, Sendable {
   }
 
   /// The line's number in the event log, such as `41` or `41.2`.
-  public var label: String { part == 0 ? "\(event)" : "\(event).\(part)" }
+  package var label: String { part == 0 ? "\(event)" : "\(event).\(part)" }
 
   /// The line's text, preceded by the node's name.
   package var sentence: String { node.map { "\(nodeName($0)) \(text)" } ?? text }
 
   /// The line as plain text: `41.2  S1  commits ‘d’ at index 6 …`.
-  public var plainText: String { [label, node.map(nodeName), text].compactMap { $0 }.joined(separator: "  ") }
+  package var plainText: String { [label, node.map(nodeName), text].compactMap { $0 }.joined(separator: "  ") }
 }
 
 /// The category of an event line, which determines its color.
-public enum LineKind: UInt8, Hashable, Sendable, CaseIterable {
+package enum LineKind: UInt8, Hashable, Sendable, CaseIterable {
   case neutral
   /// A step on the fast track, such as storing a proposal as a self-approved entry or voting for the proposal.
   case selfApproved
@@ -74,7 +74,7 @@ public enum LineKind: UInt8, Hashable, Sendable, CaseIterable {
 
 extension LineKind {
   /// The name in exported JSON.
-  public var identifier: String {
+  package var identifier: String {
     switch self {
     case .neutral: "neutral"
     case .selfApproved: "selfApproved"

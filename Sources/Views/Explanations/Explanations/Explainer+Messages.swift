@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Explainer {
   /// Summarizes a message's contents, without its kind, sender or receiver.

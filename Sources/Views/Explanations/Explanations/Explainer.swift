@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Supplies the names that explanations use for a cluster's values, logs and rules. The Raft core records only content IDs, so values have
 /// to be looked up.

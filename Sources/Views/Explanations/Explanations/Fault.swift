@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// An injected fault that the user can undo.
 enum Fault: Hashable, Sendable {

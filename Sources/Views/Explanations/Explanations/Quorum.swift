@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The kind of quorum that a leader or a candidate is waiting for, named after the replies that it collects.
 enum Quorum: Hashable, Sendable {

@@ -1,4 +1,4 @@
-import RaftSimulation
+import Simulation
 
 extension ReadMethod {
   var rule: Rule {

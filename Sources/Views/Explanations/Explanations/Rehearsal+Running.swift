@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 // The one way to let a copy of a cluster run into the future.
 extension Rehearsal {

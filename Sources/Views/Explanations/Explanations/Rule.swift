@@ -1,7 +1,7 @@
 /// The protocol rules that explanations cite. Fast Raft's rules are numbered: R1 to R19 for safety, L1 to L7 for liveness and identity, and
 /// E1 and E4–E10 for optional settings. Classic Raft's rules are named as in the Raft paper, the thesis and etcd/raft. A cluster without
 /// the fast track cites only the named rules.
-public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
+package enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   /// The numbered rules of Fast Raft.
   // swift-format-ignore
   case r1, r2, r3, r4, r5, r6, r7, r8, r9, r10, r11, r12, r13, r14, r15, r16, r17, r18, r19
@@ -17,17 +17,17 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   case jointQuorums, oneChange, learners, readIndex, leaseReads, timedLease
 
   /// The number, such as `R2` or `L3`, or the name, such as `election restriction`.
-  public var name: String { text.name }
+  package var name: String { text.name }
   /// The title of a numbered rule, such as `no-op first`. For a rule of classic Raft, the section that defines it, such as
   /// `Raft paper §5.2`.
-  public var title: String { text.title }
+  package var title: String { text.title }
   /// What the rule says, in one sentence.
-  public var sentence: String { text.sentence }
+  package var sentence: String { text.sentence }
   /// Where the paper, the thesis and etcd/raft define the rule. Nil for rules of the fast track.
-  public var sources: String? { text.sources }
+  package var sources: String? { text.sources }
 
   /// Looks a rule up by number or name, ignoring case and punctuation: `r14`, `Election-Restriction`.
-  public init?(name: String) {
+  package init?(name: String) {
     let wanted = Self.folded(name)
     guard let rule = Self.allCases.first(where: { Self.folded($0.name) == wanted }) else { return nil }
     self = rule
@@ -36,10 +36,10 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   private static func folded(_ name: String) -> String { name.lowercased().filter { $0.isLetter || $0.isNumber } }
 
   /// The rule as it is cited on the screen.
-  public var citation: String { "\(heading): \(sentence)" }
+  package var citation: String { "\(heading): \(sentence)" }
 
   /// The start of the citation, such as `Rule R3 (no-op first)` or `Majority rule (Raft paper §5.2)`.
-  public var heading: String { isOfRaft ? "\(modifier.asSentence) rule (\(title))" : phrase.asSentence }
+  package var heading: String { isOfRaft ? "\(modifier.asSentence) rule (\(title))" : phrase.asSentence }
 
   /// The rule as a noun phrase, such as `rule R3 (no-op first)` or `the majority rule`.
   var phrase: String {
@@ -64,10 +64,10 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   }
 
   /// Whether this is a rule of classic Raft.
-  public var isOfRaft: Bool { sources != nil }
+  package var isOfRaft: Bool { sources != nil }
 
   /// The equivalent rule of classic Raft. Nil if this rule exists only for the fast track.
-  public var ofRaft: Rule? {
+  package var ofRaft: Rule? {
     switch self {
     case .r1: .majority
     case .r3: .noop

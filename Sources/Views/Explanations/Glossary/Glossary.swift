@@ -1,15 +1,15 @@
 import Raft
-import RaftSession
+import Runs
 import TextFormats
 
 /// Short definitions of the terms that the program uses.
-public struct Glossary: Hashable, Sendable {
-  public struct Entry: Hashable, Sendable {
-    public var word: String
-    public var aliases: [String]
-    public var text: String
-    public var related: [String]
-    public var rules: [Rule]
+package struct Glossary: Hashable, Sendable {
+  package struct Entry: Hashable, Sendable {
+    package var word: String
+    package var aliases: [String]
+    package var text: String
+    package var related: [String]
+    package var rules: [Rule]
 
     /// The word and its aliases, with a message under the names of both etcd/raft and the Raft paper.
     package var names: [String] {
@@ -18,7 +18,7 @@ public struct Glossary: Hashable, Sendable {
     }
 
     /// Returns the rules to cite for this term. Without the fast track, only rules of classic Raft are cited.
-    public func rules(fastPath: Bool) -> [Rule] {
+    package func rules(fastPath: Bool) -> [Rule] {
       var cited: [Rule] = []
       for rule in rules.compactMap({ fastPath ? $0 : $0.ofRaft }) where !cited.contains(rule) { cited.append(rule) }
       return cited
@@ -34,11 +34,11 @@ public struct Glossary: Hashable, Sendable {
   }
 
   /// All entries, in alphabetical order.
-  public static let entries: [Entry] = [clusterWords, logWords, stateWords, fastWords, recoveryWords, membershipWords, simulationWords]
+  package static let entries: [Entry] = [clusterWords, logWords, stateWords, fastWords, recoveryWords, membershipWords, simulationWords]
     .flatMap { $0 }.sorted { $0.word.lowercased() < $1.word.lowercased() }
 
   /// Looks up a term or a rule, ignoring case, spaces and hyphens.
-  public static func entry(for asked: String) -> Entry? {
+  package static func entry(for asked: String) -> Entry? {
     // The glossary uses etcd/raft's message names (MsgApp), but the user may type the Raft paper's (AppendEntries).
     let wanted = folded(asked)
     if let found = named(wanted) ?? MessageNames.kind(asked).flatMap({ named(folded("\($0)")) }) { return found }
@@ -54,7 +54,7 @@ public struct Glossary: Hashable, Sendable {
 
   /// Returns the glossary terms that start with the typed text, followed by those that contain it. Used for completion and for "did you
   /// mean" hints.
-  public static func suggestions(for typed: String) -> [String] {
+  package static func suggestions(for typed: String) -> [String] {
     let wanted = folded(typed)
     let beginning = entries.filter { folded($0.word).hasPrefix(wanted) }
     let containing = entries.filter { !folded($0.word).hasPrefix(wanted) && folded($0.word).contains(text: wanted) }

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Candidates in a state from which they can campaign, and the elections that they can hold there.
 ///

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Something that may still happen before the next election: messages arrive, unwritten entries are lost, or proposals are sent again.
 ///

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The contingencies that a forecast tries, simplest first. The first is the empty one, and no two leave the nodes in the same states.
 ///

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Remembers the elections that were won, so that one which only swaps supporters in the same state need not be held again.
 struct ElectionCache: Sendable {

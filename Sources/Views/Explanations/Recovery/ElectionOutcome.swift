@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// What the winner of an election keeps at each open index, read from its log. The core's record of the election supplies the reasons.
 package struct ElectionOutcome: Hashable, Sendable {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Every election that can be held after one contingency, and what its winner would keep.
 package struct ElectionTable: Sendable {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// An index at which the next leader's log is not settled, with what each node holds there.
 package struct OpenIndex: Sendable {

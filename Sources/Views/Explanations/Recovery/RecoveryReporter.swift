@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// Builds a ``RecoveryReport`` from the core's records of an election.
@@ -144,10 +144,10 @@ extension Cluster {
 
 extension Run {
   /// The elections up to the cursor, in the order in which they started.
-  public var recoveries: [RecoveryReport] { cluster.elections.elections.map(RecoveryReporter(cluster: cluster).report) }
+  package var recoveries: [RecoveryReport] { cluster.elections.elections.map(RecoveryReporter(cluster: cluster).report) }
 
   /// Returns the most recent election as of the given event, which defaults to the event at the cursor.
-  public func recovery(at event: Int? = nil) -> RecoveryReport? {
+  package func recovery(at event: Int? = nil) -> RecoveryReport? {
     let state: Cluster = at(event ?? cursor).cluster
     return state.elections.elections.last.map(RecoveryReporter(cluster: state).report)
   }

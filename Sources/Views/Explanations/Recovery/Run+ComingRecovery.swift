@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Run {
   /// Looking at an election replays the run up to it, so a long run is not searched to its end.

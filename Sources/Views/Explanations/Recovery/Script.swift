@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Runs commands on a copy of a cluster, and remembers them so that the user can run them too.
 struct Script: Sendable {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The part of a node's state that can change who wins an election and what the winner keeps.
 struct VoterState: Hashable, Sendable {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Cluster {
   /// Says why a request was lost. Every view uses the same words.

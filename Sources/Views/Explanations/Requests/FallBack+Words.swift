@@ -1,15 +1,15 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension FallBack {
   private static let valueLengthMax: Int = 12
   /// More nodes than this are counted rather than named.
   private static let namedNodeCountMax: Int = 2
 
-  public var text: String { wordings[0] }
+  package var text: String { wordings[0] }
 
   /// The ways to give the reason, longest first.
-  public var wordings: [String] {
+  package var wordings: [String] {
     switch cause {
     case .leaderProposed: return ["it was proposed at the leader"]
     case .notOpenToProposer(let reason): return [Self.words(for: reason)]

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// What has become of a request, and what it waits for. Results, the life, Why not, Recovery and the comparison of branches only word it.
 package enum RequestStatus: Hashable, Sendable {

@@ -1,13 +1,13 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 extension Run {
   /// Describes each request that is neither answered nor lost, with what holds it up.
   ///
   /// - Returns: At most `countMax` descriptions, and the number of requests that were left out.
-  public func waitingRequests(countMax: Int) -> (texts: [String], omittedCount: Int) {
+  package func waitingRequests(countMax: Int) -> (texts: [String], omittedCount: Int) {
     let records = cluster.requestHistory.records
     let open = records.indices.filter { records[$0].answer == nil && records[$0].loss == nil }
     let unrecorded = cluster.pendingProposals.filter { cluster.requestPosition(of: $0.entry) == nil }

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Finds the status of requests. It checks what ``WaitFinder`` reads from the present against rehearsals, which all requests share.
 package struct StatusFinder {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Recognizes a write, a read or a membership change in logs and messages.
 package struct TrackedRequest: Sendable {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension WaitCause {
   /// The cause without what it expects to happen next, which may not.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// What a request is waiting for at one moment.
 package enum WaitCause: Hashable, Sendable {

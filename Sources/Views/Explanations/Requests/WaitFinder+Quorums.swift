@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension WaitFinder {
   /// How far a voter is from being counted, nearest first.

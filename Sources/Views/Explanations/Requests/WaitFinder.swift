@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Finds what an unanswered request is waiting for, by following it from its copies to its next step.
 package struct WaitFinder {

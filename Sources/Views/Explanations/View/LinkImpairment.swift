@@ -1,12 +1,12 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// A fault on one direction of a link, other than a cut.
-public struct LinkImpairment: Hashable, Sendable {
-  public var link: Link
+package struct LinkImpairment: Hashable, Sendable {
+  package var link: Link
   /// A description of the loss rate, latency and blocked message types.
-  public var text: String
+  package var text: String
 }
 
 extension LinkImpairment {

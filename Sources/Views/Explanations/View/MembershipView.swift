@@ -1,35 +1,35 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// A cluster configuration and its quorum sizes.
-public struct MembershipView: Hashable, Sendable {
+package struct MembershipView: Hashable, Sendable {
   /// A configuration change that is in the leader's log but hasn't been applied.
-  public struct Pending: Hashable, Sendable {
-    public var index: LogIndex
+  package struct Pending: Hashable, Sendable {
+    package var index: LogIndex
     /// A short label for the change, such as `+S6`.
-    public var tag: String
+    package var tag: String
   }
 
   /// The voters. In a joint configuration, these are the incoming voters.
-  public var voters: [NodeID]
+  package var voters: [NodeID]
   /// The voters of the outgoing half; empty unless the configuration is joint.
-  public var votersOutgoing: [NodeID]
-  public var learners: [NodeID]
+  package var votersOutgoing: [NodeID]
+  package var learners: [NodeID]
   /// The outgoing voters that become learners when the cluster leaves the joint configuration.
-  public var learnersNext: [NodeID]
+  package var learnersNext: [NodeID]
   /// Whether the leader leaves the joint configuration automatically.
-  public var autoLeave: Bool
+  package var autoLeave: Bool
   /// The classic quorum of ``voters``.
-  public var classicQuorum: Int
+  package var classicQuorum: Int
   /// The fast quorum of ``voters``.
-  public var fastQuorum: Int
+  package var fastQuorum: Int
   /// The classic quorum of ``votersOutgoing``; 0 unless the configuration is joint.
-  public var classicQuorumOutgoing: Int
+  package var classicQuorumOutgoing: Int
   /// The change that the leader has yet to apply, if any.
-  public var pending: Pending?
+  package var pending: Pending?
   /// The index of the no-op that follows the last membership change, or nil once it is committed on the classic track. The fast track is
   /// closed until then (rule R14).
-  public var barrier: LogIndex?
+  package var barrier: LogIndex?
 
   init(_ cluster: Cluster) {
     let leader: SimulatedNode? = cluster.leaderNode
@@ -53,13 +53,13 @@ public struct MembershipView: Hashable, Sendable {
   }
 
   /// Whether this is a joint configuration.
-  public var isJoint: Bool { !votersOutgoing.isEmpty }
+  package var isJoint: Bool { !votersOutgoing.isEmpty }
 
   /// Whether every member is a voter and no change is in progress.
-  public var isPlain: Bool { !isJoint && learners.isEmpty && pending == nil && barrier == nil }
+  package var isPlain: Bool { !isJoint && learners.isEmpty && pending == nil && barrier == nil }
 
   /// A node's role in this configuration.
-  public func standing(of node: NodeID) -> MemberRole {
+  package func standing(of node: NodeID) -> MemberRole {
     switch (voters.contains(node), votersOutgoing.contains(node)) {
     case (true, true): .voter
     case (true, false): isJoint ? .incoming : .voter
@@ -69,7 +69,7 @@ public struct MembershipView: Hashable, Sendable {
   }
 
   /// The roles that a node can have in a configuration.
-  public enum MemberRole: Hashable, Sendable {
+  package enum MemberRole: Hashable, Sendable {
     /// A voter. In a joint configuration, it is in both halves.
     case voter
     /// A voter in the incoming half only, so it is joining.

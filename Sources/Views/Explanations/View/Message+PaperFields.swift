@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// An argument or a result of an RPC, under its name in the Raft paper.
 package struct PaperField: Hashable, Sendable {

@@ -1,26 +1,26 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// A message in flight, prepared for display.
-public struct MessageDetails: Hashable, Sendable {
-  public var item: InFlightMessage
+package struct MessageDetails: Hashable, Sendable {
+  package var item: InFlightMessage
   /// A summary of the message's contents.
-  public var text: String
+  package var text: String
   /// Whether the message can be delivered.
-  public var status: MessageStatus
+  package var status: MessageStatus
   /// The status that the message would have if the user weren't holding it back.
-  public var statusIfReleased: MessageStatus
+  package var statusIfReleased: MessageStatus
 
-  public var number: MessageNumber { item.number }
-  public var from: NodeID { item.sender }
-  public var to: NodeID { item.message.to }
-  public var kind: MessageKind { item.message.kind }
+  package var number: MessageNumber { item.number }
+  package var from: NodeID { item.sender }
+  package var to: NodeID { item.message.to }
+  package var kind: MessageKind { item.message.kind }
 
   /// Why the message can't be delivered, such as `held`, `S4 is down` or `link cut`. Nil if it can be.
-  public var statusText: String? { text(of: status) }
+  package var statusText: String? { text(of: status) }
 
   /// Why the message couldn't be delivered even if the user weren't holding it back, or nil if it could be. Compare ``statusText``.
-  public var obstacleText: String? { text(of: statusIfReleased) }
+  package var obstacleText: String? { text(of: statusIfReleased) }
 
   private func text(of status: MessageStatus) -> String? {
     switch status {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Run {
   /// The details of a message that was delivered or dropped in an event.
@@ -18,5 +18,5 @@ extension Run {
   }
 
   /// A summary of a message's contents, without its type, sender or receiver.
-  public func text(of item: InFlightMessage) -> String { Explainer(cluster).text(of: item.message) }
+  package func text(of item: InFlightMessage) -> String { Explainer(cluster).text(of: item.message) }
 }

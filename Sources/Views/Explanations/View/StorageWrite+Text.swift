@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension StorageWrite {
   /// Describes what the write changes, such as `a at 3, b at 4; term 2, vote for S1; commit 2`.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension SimulatedNode {
   /// Whether the whole log is on disk.

@@ -1,18 +1,18 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// One claim of an explanation, in the form that `why --json` exports.
-public struct Statement: Hashable, Sendable {
-  public enum Value: Hashable, Sendable {
+package struct Statement: Hashable, Sendable {
+  package enum Value: Hashable, Sendable {
     case number(UInt64)
     case numbers([UInt64])
     case flag(Bool)
     case text(String)
   }
 
-  public var kind: String
-  public var fields: [String: Value] = [:]
-  public var text: String = ""
+  package var kind: String
+  package var fields: [String: Value] = [:]
+  package var text: String = ""
 
   /// Creates a statement without text. Only a claim's simple values become fields, and those that are nil are left out.
   init(_ kind: String, _ fields: KeyValuePairs<String, Value?> = [:]) {

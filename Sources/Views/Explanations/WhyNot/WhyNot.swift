@@ -1,10 +1,10 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Why something has not happened yet, and what would make it happen. All of its text is rendered from ``Claim`` values.
-public struct WhyNot: Hashable, Sendable {
-  public enum Subject: Hashable, Sendable {
+package struct WhyNot: Hashable, Sendable {
+  package enum Subject: Hashable, Sendable {
     /// The index commits with the given content ID, or with any value if `content` is nil.
     case commit(index: LogIndex, content: ContentID?)
     case elect(NodeID)
@@ -17,20 +17,20 @@ public struct WhyNot: Hashable, Sendable {
   }
 
   /// The delivery of a message, or the completion of writes on a slow disk.
-  public struct Step: Hashable, Sendable {
+  package struct Step: Hashable, Sendable {
     /// The message to deliver. Nil if the step completes disk writes instead.
-    public var message: MessageNumber?
-    public var kind: MessageKind?
+    package var message: MessageNumber?
+    package var kind: MessageKind?
     /// The link that the message travels on. For a write, the link from the writing node to the node that is waiting for the write.
-    public var link: Link
+    package var link: Link
     /// The node that receives the reply to this step, if the step delivers that reply too. Otherwise nil.
-    public var answerTo: NodeID?
+    package var answerTo: NodeID?
     /// The number of queued writes to complete. Zero if the step delivers a message.
-    public var writeCount: Int = 0
+    package var writeCount: Int = 0
     /// Whether every message that the step triggers is delivered too, recursively.
-    public var includesCascade: Bool = false
+    package var includesCascade: Bool = false
     /// Whether the step delivers every message in flight and all the messages that those trigger.
-    public var isEverything: Bool = false
+    package var isEverything: Bool = false
     /// The contents of the write, if the step completes exactly one.
     var write: StorageWrite?
     /// How many writes the receiver must complete before it can send its reply.
@@ -41,87 +41,87 @@ public struct WhyNot: Hashable, Sendable {
 
   /// A solution: a sequence of steps that reaches the goal, none of which can be left out. It is empty if the ``WhyNot/opening`` inputs are
   /// enough.
-  public struct Solution: Hashable, Sendable {
-    public var steps: [Step]
+  package struct Solution: Hashable, Sendable {
+    package var steps: [Step]
     var result: GoalOutcome
 
     /// Describes the result of taking the steps, such as `‘x’ commits at index 2 on the fast track`.
-    public var outcome: String { result.text }
+    package var outcome: String { result.text }
 
-    public func text(using names: MessageNames) -> String {
+    package func text(using names: MessageNames) -> String {
       steps.isEmpty ? outcome : steps.map { $0.text(using: names) }.joined(separator: ", then ") + ": " + outcome
     }
   }
 
   /// What happens if the user just lets time pass, with all messages delivered between one tick and the next.
-  public struct Wait: Hashable, Sendable {
-    public var ticks: Int
+  package struct Wait: Hashable, Sendable {
+    package var ticks: Int
     var result: GoalOutcome
 
-    public var outcome: String { result.text }
+    package var outcome: String { result.text }
     /// Whether waiting is enough to reach the goal. False if a different value commits instead of the expected one.
-    public var isEnough: Bool { result.replaced == nil }
+    package var isEnough: Bool { result.replaced == nil }
   }
 
   /// A condition that is not met yet, usually a quorum that has to be reached.
-  public struct Need: Hashable, Sendable {
+  package struct Need: Hashable, Sendable {
     /// What is being counted, such as `fast votes for ‘x’`.
-    public var what: String
+    package var what: String
     /// The nodes counted so far.
-    public var nodes: [NodeID] = []
-    public var needed: Int = 1
-    public var text: String
+    package var nodes: [NodeID] = []
+    package var needed: Int = 1
+    package var text: String
   }
 
   /// The reason why one node has not been counted toward the quorum yet.
-  public struct Obstacle: Hashable, Sendable {
-    public var node: NodeID
-    public var text: String
+  package struct Obstacle: Hashable, Sendable {
+    package var node: NodeID
+    package var text: String
     /// Whether ``text`` starts with a verb whose subject is the node.
     var startsWithVerb: Bool
     /// Whether the row starts with the node's answer to a vote request, which several nodes may have in common.
     var isBallot: Bool
 
     /// The text with the node's name in front.
-    public var sentence: String { "\(nodeName(node))\(startsWithVerb ? "" : ":") \(text)" }
+    package var sentence: String { "\(nodeName(node))\(startsWithVerb ? "" : ":") \(text)" }
   }
 
-  public var subject: Subject
+  package var subject: Subject
   /// For a question about a commit, the entry that is expected to commit. Nil if any value will do.
-  public var expected: Entry?
-  public var hasHappened: Bool
+  package var expected: Entry?
+  package var hasHappened: Bool
   /// Whether the goal is impossible, no matter which messages are delivered or how much time passes. ``headline`` says why.
-  public var isImpossible: Bool
+  package var isImpossible: Bool
   /// The conclusion, followed by its main causes.
-  public var headline: String
+  package var headline: String
   /// The first sentence of ``headline``.
-  public var conclusion: String
+  package var conclusion: String
   /// Its other sentences.
   package let mainCauses: [String]
   /// The inputs to apply before any of the solutions in ``ways``, such as starting a campaign.
-  public var opening: [Input]
-  public var needs: [Need]
-  public var obstacles: [Obstacle]
+  package var opening: [Input]
+  package var needs: [Need]
+  package var obstacles: [Obstacle]
   /// The solutions, shortest first. Among solutions of equal length, those with older messages come first.
-  public var ways: [Solution]
+  package var ways: [Solution]
   /// What happens if the user just lets time pass. Nil if ``ways`` has a solution, or if a few election timeouts change nothing.
-  public var wait: Wait?
+  package var wait: Wait?
   /// False if the search for solutions ran out of budget before it had tried every combination of steps.
-  public var isComplete: Bool
-  public var rule: Rule?
+  package var isComplete: Bool
+  package var rule: Rule?
   /// The best way forward. Nil if the goal is reached or impossible, or if the search found none.
-  public var advice: Advice?
+  package var advice: Advice?
   /// What waiting would achieve, or that nothing helps. Nil if only ``advice`` helps.
-  public var outlook: String?
+  package var outlook: String?
   /// For a question about a commit, whether each entry at the index can still be lost.
-  public var fates: [String]
+  package var fates: [String]
   /// Everything that the answer asserts.
-  public var statements: [Statement]
+  package var statements: [Statement]
   var claims: [Claim]
   var remedy: Remedy?
 
   /// The number of ticks after which the goal is reached without intervention, or nil if waiting is not enough.
-  public var ticks: Int? { wait.flatMap { $0.isEnough ? $0.ticks : nil } }
+  package var ticks: Int? { wait.flatMap { $0.isEnough ? $0.ticks : nil } }
 }
 
 extension WhyNot {
@@ -164,7 +164,7 @@ extension WhyNot {
   package var adviceVerb: String { outlook != nil && !ways.isEmpty ? "Or run" : "Run" }
 
   /// The needs and the obstacles as sentences. Nodes that would respond alike share one.
-  public var details: [String] {
+  package var details: [String] {
     var groups: [(nodes: [NodeID], first: Obstacle)] = []
     for obstacle in obstacles {
       if obstacle.isBallot, let position = groups.firstIndex(where: { $0.first.text == obstacle.text }) {
@@ -178,7 +178,7 @@ extension WhyNot {
   }
 
   /// The whole answer as plain text.
-  public var lines: [String] {
+  package var lines: [String] {
     let wayForward = [outlook, advice?.text(openingWith: adviceVerb)].compactMap { $0 }
     let citation = rule.map { [$0.citation] } ?? []
     return [[headline], details.map { "  " + $0 }, wayForward, fates, citation].flatMap { $0 }

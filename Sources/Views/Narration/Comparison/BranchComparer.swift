@@ -1,8 +1,9 @@
 import ClusterView
+import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// Says where two branches part, who leads at their ends, and what became of each request.

@@ -1,6 +1,6 @@
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Explanations
+import Runs
+import Simulation
 import TextFormats
 
 /// Two states of a run, side by side in words.

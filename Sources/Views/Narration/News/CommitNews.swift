@@ -1,8 +1,9 @@
 import ClusterView
+import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// The commits of a step. A value is always more important than the no-op that commits it.

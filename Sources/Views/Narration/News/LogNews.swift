@@ -1,8 +1,8 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// How logs were changed or repaired, and how the membership changed.

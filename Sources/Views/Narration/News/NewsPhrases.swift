@@ -1,7 +1,8 @@
 import ClusterView
+import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// The nodes that a sentence is about.

@@ -1,8 +1,9 @@
 import ClusterView
+import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Says that a step has no news, and what went on instead.
 struct QuietNews {

@@ -1,10 +1,10 @@
 import ClusterView
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Run {
   /// The news of the step from event `start` to the cursor. Nil if the cursor is not after `start`.
-  public func news(since start: Int) -> News? {
+  package func news(since start: Int) -> News? {
     guard max(start, 0) < cursor else { return nil }
     if let summary = loadNews(since: max(start, 0)) { return summary }
     let step = StepFacts(self, since: max(start, 0))
@@ -17,7 +17,7 @@ extension Run {
   }
 
   /// The news of the event at the cursor alone.
-  public var latestNews: News? { news(since: cursor - 1) }
+  package var latestNews: News? { news(since: cursor - 1) }
 }
 
 extension StepFacts {
@@ -30,7 +30,7 @@ extension StepFacts {
 
 extension EventRecord {
   /// Whether a client or the user caused the event, rather than a message, a disk or a clock.
-  public var isUsersAction: Bool {
+  package var isUsersAction: Bool {
     switch input {
     case .deliver, .tick, .persist: false
     case .recorded: facts.contains { if case .recorded(_, .proposed) = $0 { true } else { false } }

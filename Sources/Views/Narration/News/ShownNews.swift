@@ -1,6 +1,6 @@
 import ClusterView
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// The news of the step that led to the cursor.
 package struct ShownNews: Sendable {

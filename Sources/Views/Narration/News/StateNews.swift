@@ -1,8 +1,8 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// The changes of role, term and log in a step that has no other news. Only a step without any is quiet.
 struct StateNews {

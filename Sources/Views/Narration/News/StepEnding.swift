@@ -1,7 +1,7 @@
 import ClusterView
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Tells a step by where it ends: by what came of its last actions, or else by those actions.
 struct StepEnding {

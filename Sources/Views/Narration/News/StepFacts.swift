@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// A move between two moments of a run, with what its news is made from.
 struct StepFacts {

@@ -1,8 +1,9 @@
 import ClusterView
+import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// The progress of elections, reads and repairs, and the messages and writes that are worth a word when nothing else happens.

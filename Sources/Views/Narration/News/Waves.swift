@@ -1,5 +1,6 @@
-import RaftSession
-import RaftSimulation
+import ClusterViewBuilder
+import Runs
+import Simulation
 
 /// Divides recorded events into the steps that the wave keys take. A wave delivers messages that were in flight together. The user's
 /// actions are steps of their own, and so is a timer that leads to a change. Idle time belongs to the step after it, and so do
@@ -97,9 +98,4 @@ extension EventRecord {
 
   /// Whether the event changed something, or a node dropped a request in it.
   package var hasEffect: Bool { changesState || !developments.isEmpty || facts.contains { if case .denied = $0 { true } else { false } } }
-
-  package var deliveredMessage: InFlightMessage? {
-    for case .delivered(let item) in facts { return item }
-    return nil
-  }
 }

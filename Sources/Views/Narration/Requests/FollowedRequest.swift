@@ -1,8 +1,9 @@
 import ClusterView
+import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// A request that the user follows: its life, and its part of the board.
 package struct FollowedRequest: Sendable {

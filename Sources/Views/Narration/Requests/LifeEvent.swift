@@ -1,6 +1,7 @@
+import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSimulation
+import Simulation
 
 /// An event, as it concerns one request.
 struct LifeEvent {

@@ -1,7 +1,8 @@
+import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Reads a request's life by replaying its part of the journal, so that a run stores nothing for it.
 package struct LifeReader: Sendable {

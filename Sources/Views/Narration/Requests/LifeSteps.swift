@@ -1,6 +1,7 @@
+import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSimulation
+import Simulation
 
 /// Collects the steps of a life. Nodes that do the same share a step, and a repetition adds none.
 struct LifeSteps: Sendable {

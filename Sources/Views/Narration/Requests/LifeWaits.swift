@@ -1,7 +1,8 @@
+import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Divides a request's time among the causes that it waited for.
 struct LifeWaits: Sendable {

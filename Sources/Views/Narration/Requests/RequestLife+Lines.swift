@@ -1,5 +1,5 @@
 import ClusterView
-import RaftExplanation
+import Explanations
 
 extension RequestLife {
   /// A step, or a wait after one.

@@ -1,7 +1,7 @@
 import ClusterView
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSimulation
+import Simulation
 
 /// What happened to a write, a read or a membership change, up to the end of the run's branch.
 package struct RequestLife: Sendable {

@@ -1,7 +1,8 @@
+import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Run {
   /// Replays the request's events. To follow it through a growing run, keep a ``LifeReader``.

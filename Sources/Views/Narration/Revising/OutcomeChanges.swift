@@ -1,6 +1,7 @@
 import ClusterView
+import ClusterViewBuilder
 import Raft
-import RaftSimulation
+import Simulation
 import TextFormats
 
 /// What ends differently when a run's actions are repeated: safety, the requests' outcomes and the leader. Times and indexes differ by

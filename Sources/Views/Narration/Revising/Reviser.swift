@@ -1,4 +1,4 @@
-import RaftSession
+import Runs
 
 /// Makes a new branch from a run's actions, a piece at a time and on a copy of the run.
 package protocol Reviser: Sendable {

@@ -1,7 +1,8 @@
 import ClusterView
+import ClusterViewBuilder
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// What a shrunk run must still lead to.
 struct ShrinkGoal: Sendable {

@@ -1,7 +1,7 @@
 import ClusterView
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Explanations
+import Runs
+import Simulation
 
 /// Searches the event log, and the headlines of each event, each wave and each step that the user has taken.
 ///

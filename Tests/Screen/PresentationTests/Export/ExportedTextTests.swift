@@ -1,10 +1,10 @@
+import Exports
 import Foundation
+import Lessons
 import Presentation
 import Raft
-import RaftExport
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import TestSupport
 import Testing

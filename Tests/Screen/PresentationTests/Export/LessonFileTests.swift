@@ -1,8 +1,8 @@
+import Exports
 import Foundation
+import Lessons
 import Presentation
-import RaftExport
-import RaftLessons
-import RaftSession
+import Runs
 import TestSupport
 import Testing
 

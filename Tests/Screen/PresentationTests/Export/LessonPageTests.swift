@@ -1,9 +1,9 @@
+import Exports
+import Lessons
 import Presentation
 import Races
-import RaftExport
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TestSupport
 import Testing
 

@@ -1,7 +1,7 @@
 import ClusterViewBuilder
+import Lessons
 import Pictures
-import RaftLessons
-import RaftSession
+import Runs
 import TerminalUI
 import TestSupport
 import Testing

@@ -1,8 +1,8 @@
+import Exports
 import Foundation
 import Presentation
-import RaftExport
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import Testing
 

@@ -1,7 +1,7 @@
+import Exploration
 import Raft
-import RaftExplorer
-import RaftVerification
 import Testing
+import Trials
 
 /// `fastraft explore` identifies a node's state by a fingerprint of its encoding, which ignores some fields. Ignoring a field that matters
 /// would merge distinct states, so every ignored field must be listed in `NotInNodeFingerprint` with a reason. These tests mutate leader

@@ -1,8 +1,8 @@
+import Exploration
 import Foundation
-import RaftExplorer
-import RaftVerification
 import TestSupport
 import Testing
+import Trials
 
 /// The search over `MacroStep`s merges states that differ only in names, flow control, or data that can no longer have an effect. If this
 /// merging were unsound, a search that compares the nodes' full encodings would reach a state that the normal search misses.

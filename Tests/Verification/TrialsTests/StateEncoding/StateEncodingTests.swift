@@ -1,10 +1,10 @@
 import Raft
-import RaftSchedules
-import RaftSearch
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import RandomSchedules
+import Runs
+import Simulation
+import StateSearch
 import Testing
+import Trials
 
 /// State encodings are written by hand and could miss a field, so these tests use reflection to mutate every stored field.
 // Serialized, because class instances are mutated in place.

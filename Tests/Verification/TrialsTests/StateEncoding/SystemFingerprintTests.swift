@@ -1,9 +1,9 @@
+import Exploration
 import Raft
-import RaftExplorer
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import Runs
+import Simulation
 import Testing
+import Trials
 
 /// `fastraft explore` represents a cluster by the IDs of its node states, messages and logs. This suite mutates each field of that
 /// representation.

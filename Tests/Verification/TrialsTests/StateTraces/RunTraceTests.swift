@@ -1,10 +1,10 @@
 import Foundation
 import Raft
-import RaftSchedules
-import RaftSession
-import RaftSimulation
-import RaftVerification
+import RandomSchedules
+import Runs
+import Simulation
 import Testing
+import Trials
 
 @Suite("State traces of runs") struct RunTraceTests {
   /// A random classic run with faults, followed by membership changes. Returns nil for seeds that enable pre-vote, leases or asynchronous

@@ -1,6 +1,6 @@
 import Raft
-import RaftVerification
 import Synchronization
+import Trials
 
 /// Records the trace events of a cluster as newline-delimited JSON, in etcd/raft's trace format.
 ///

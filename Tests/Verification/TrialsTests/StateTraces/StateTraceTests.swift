@@ -1,7 +1,7 @@
 import Foundation
 import Raft
-import RaftVerification
 import Testing
+import Trials
 
 @Suite("State traces") struct StateTraceTests {
   @Test("A line is wrapped as etcd/raft's log lines are")
@@ -21,7 +21,7 @@ import Testing
       "index":5,"commit":5,"vote":"0","reject":false,"rejectHint":0},"prop":{"match":5,"next":6}}}
       """#.replacing("\n", with: "")
     for (line, time) in zip(lines, ["1000000001.2345670", "1000000001.2345671"]) {
-      #expect(line.hasPrefix(#"{"level":"debug","ts":\#(time),"caller":"RaftVerification/StateTraceWriter.swift:"#))
+      #expect(line.hasPrefix(#"{"level":"debug","ts":\#(time),"caller":"Trials/StateTraceWriter.swift:"#))
       #expect(line.hasSuffix(expected + "\n"))
     }
   }

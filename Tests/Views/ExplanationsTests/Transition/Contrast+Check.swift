@@ -1,7 +1,7 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
-@testable import RaftExplanation
+@testable import Explanations
 
 extension Contrast {
   /// Verifies this contrast by replaying the safe run that it describes. The check is independent of the search that found the contrast.

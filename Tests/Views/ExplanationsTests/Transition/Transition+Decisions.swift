@@ -1,7 +1,7 @@
 import Raft
-import RaftSimulation
+import Simulation
 
-@testable import RaftExplanation
+@testable import Explanations
 
 extension Transition {
   func holds(_ decision: Decision, of id: NodeID) -> Bool {

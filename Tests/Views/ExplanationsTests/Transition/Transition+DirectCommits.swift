@@ -1,8 +1,8 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
-@testable import RaftExplanation
+@testable import Explanations
 
 extension Transition {
   func holds(_ step: DirectStep, of id: NodeID) -> Bool {

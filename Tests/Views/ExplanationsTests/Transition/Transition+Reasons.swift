@@ -1,7 +1,7 @@
-import RaftSimulation
+import Simulation
 
+@testable import Explanations
 @testable import Raft
-@testable import RaftExplanation
 
 extension Transition {
   func holds(_ reason: ChoiceReason, at id: NodeID) -> Bool {

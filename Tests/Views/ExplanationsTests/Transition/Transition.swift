@@ -1,8 +1,8 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
-@testable import RaftExplanation
+@testable import Explanations
 
 /// The cluster's states before and after an event, which are used to check claims about the event. The claims are derived from the event
 /// record, so checking them against that record would prove nothing.

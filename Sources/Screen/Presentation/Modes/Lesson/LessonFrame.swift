@@ -1,6 +1,6 @@
 import ClusterView
 import Pictures
-import RaftSession
+import Runs
 import TerminalUI
 
 /// A frame of a lesson: a few large pictures, and the card.

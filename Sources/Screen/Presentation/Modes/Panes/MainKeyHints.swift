@@ -1,9 +1,9 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// Chooses the keys that the main screen offers in the cluster's current state: in the footer, and as buttons on a touch screen.

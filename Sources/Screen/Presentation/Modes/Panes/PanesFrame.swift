@@ -1,9 +1,10 @@
 import ClusterView
 import ClusterViewBuilder
+import Narration
 import Pictures
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// A frame of all the panes. It fits any size, so the other modes fall back on it.

@@ -1,8 +1,9 @@
 import ClusterViewBuilder
+import Explanations
+import Narration
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// Free play among all the panes. A lesson, a talk and the stage draw some of these panes too, and

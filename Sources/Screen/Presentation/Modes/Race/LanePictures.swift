@@ -1,11 +1,11 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
 import Pictures
 import Races
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// One of the two clusters of a race, as its pictures show it.

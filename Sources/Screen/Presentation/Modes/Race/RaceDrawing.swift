@@ -1,11 +1,11 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
 import Pictures
 import Races
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// Draws one frame of race mode. It shows the two clusters as boards on one axis, and the result of each proposal.

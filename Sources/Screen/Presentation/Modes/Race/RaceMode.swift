@@ -1,10 +1,10 @@
 import ClusterViewBuilder
+import Explanations
 import Pictures
 import Races
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import TextFormats
 

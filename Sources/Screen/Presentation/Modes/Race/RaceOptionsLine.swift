@@ -1,8 +1,8 @@
+import Lessons
 import Races
 import Raft
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// Draws the race's settings, such as the loss rate, each with the key that changes it.

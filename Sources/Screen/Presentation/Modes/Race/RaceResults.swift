@@ -3,8 +3,8 @@ import ClusterViewBuilder
 import Pictures
 import Races
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// As many of a race's latest proposals as fit, each as a pair of results with the winner and the margin.

@@ -1,8 +1,8 @@
 import ClusterView
 import Pictures
 import Races
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 import TextFormats
 

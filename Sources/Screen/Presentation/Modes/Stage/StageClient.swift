@@ -1,8 +1,8 @@
 import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// The client behind a stage's buttons. Like a real one, it waits for an election and finds the leader.
 struct StageClient {

@@ -1,7 +1,7 @@
 import ClusterView
 import Pictures
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// A frame of the web page's stage: the pictures as vectors, and everything else as a card.

@@ -1,6 +1,6 @@
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Lessons
+import Runs
+import Simulation
 
 /// The buttons beside a stage's timeline. They take back only what the user has done.
 enum StageHistory {

@@ -1,9 +1,10 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
+import Narration
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// Free play in the web page, with buttons and clicks. It has no state of its own.

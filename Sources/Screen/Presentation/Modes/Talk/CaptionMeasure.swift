@@ -1,5 +1,5 @@
+import Lessons
 import Pictures
-import RaftLessons
 import TerminalUI
 
 /// What all the captions of a talk need on a screen of some width.

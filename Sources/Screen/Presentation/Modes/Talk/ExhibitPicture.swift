@@ -1,11 +1,12 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
+import Narration
 import Pictures
 import Races
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// The results, a race or a forecast as a slide. It is worked out once, for the run up to the slide's event.

@@ -1,6 +1,6 @@
 import ClusterView
+import Lessons
 import Pictures
-import RaftLessons
 import TerminalUI
 
 /// A frame of a talk in the web page. It has only the pictures, because ``SlideCard`` has the words.

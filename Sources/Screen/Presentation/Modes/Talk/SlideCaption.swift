@@ -1,5 +1,5 @@
+import Lessons
 import Pictures
-import RaftLessons
 import TerminalUI
 
 /// The words above a slide.

@@ -1,5 +1,5 @@
 import ClusterView
-import RaftLessons
+import Lessons
 import TerminalUI
 
 /// Writes a talk's caption and buttons as a lesson's card, for the web page.

@@ -1,6 +1,6 @@
 import ClusterView
+import Lessons
 import Pictures
-import RaftLessons
 import TerminalUI
 
 /// Lays out the top of a talk's screen: the caption and the slide's number, or the way back from a detour. It is as high as the talk's

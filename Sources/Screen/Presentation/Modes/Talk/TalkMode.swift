@@ -1,9 +1,9 @@
 import ClusterView
+import Explanations
+import Lessons
 import Raft
-import RaftExplanation
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// A scenario in presenter mode. Its script is the start of the run's first branch, and anything else is a detour.

@@ -1,7 +1,7 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftTranscripts
 import TerminalUI
+import Transcripts
 
 extension TranscriptFrame {
   /// The minimum width at which the configuration column is shown.

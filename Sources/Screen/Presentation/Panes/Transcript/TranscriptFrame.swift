@@ -1,8 +1,8 @@
 import Pictures
 import Raft
-import RaftSession
-import RaftTranscripts
+import Runs
 import TerminalUI
+import Transcripts
 
 /// Draws one frame of the transcript pane.
 struct TranscriptFrame {

@@ -1,5 +1,5 @@
-import RaftTranscripts
 import TerminalUI
+import Transcripts
 
 /// The expected and the actual output side by side, with matching lines aligned and long ones wrapped.
 struct TranscriptOutputs {

@@ -1,6 +1,6 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
+import Runs
 import TerminalUI
 
 /// Answers for the mode that fills the screen behind any dialogs. The defaults are those of the panes.

@@ -1,7 +1,7 @@
+import Explanations
 import Races
 import Raft
-import RaftExplanation
-import RaftSession
+import Runs
 import TerminalUI
 
 final class RaceController: ModeController {

@@ -1,6 +1,6 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
+import Runs
 import TerminalUI
 
 final class TalkController: ModeController {

@@ -1,7 +1,7 @@
+import Exports
 import Raft
-import RaftExport
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// Writes an SVG that plays events in a loop, starting with the state before the first.

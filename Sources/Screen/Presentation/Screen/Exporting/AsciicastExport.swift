@@ -1,6 +1,6 @@
+import Exports
 import Races
-import RaftExport
-import RaftSession
+import Runs
 import TerminalUI
 
 /// Writes an asciicast that steps through events, with a marker at each milestone.

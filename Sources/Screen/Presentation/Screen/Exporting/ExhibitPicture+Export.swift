@@ -1,6 +1,6 @@
+import Lessons
 import Pictures
-import RaftLessons
-import RaftSession
+import Runs
 import TerminalUI
 
 extension ExhibitPicture {

@@ -1,4 +1,4 @@
-import RaftExport
+import Exports
 
 /// Writes an export, and then has it saved.
 private struct ExportJob<Export: StepwiseExport>: Job {

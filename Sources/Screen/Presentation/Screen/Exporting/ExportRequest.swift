@@ -1,8 +1,9 @@
 import ClusterViewBuilder
+import Exports
+import Narration
 import Raft
-import RaftExport
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// The arguments of `:export`: a format, perhaps a part of the screen or of the run, and a path.
 struct ExportRequest {

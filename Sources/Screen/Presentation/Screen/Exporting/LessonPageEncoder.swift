@@ -1,13 +1,14 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
+import Exports
+import Lessons
+import Narration
 import Pictures
 import Races
 import Raft
-import RaftExplanation
-import RaftExport
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// Turns a lesson's pages, and encodes their scenes.

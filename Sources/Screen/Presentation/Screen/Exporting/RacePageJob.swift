@@ -1,6 +1,6 @@
+import Exports
 import Races
-import RaftExport
-import RaftSession
+import Runs
 
 /// Runs a race to the end of its jump, and then has its web page saved.
 struct RacePageJob: Job {

@@ -1,11 +1,11 @@
 import ClusterView
+import Explanations
+import Exports
+import Lessons
 import Races
 import Raft
-import RaftExplanation
-import RaftExport
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 /// Exports a still of the screen, or of one of its parts.
@@ -103,10 +103,10 @@ struct ScreenExport {
 
 extension ClusterScreen {
   /// The events that a screen recording covers by default.
-  public var recordedEvents: ClosedRange<Int> { session.source.recordedEvents }
-  public func canExport(_ part: ScreenPart) -> Bool { ScreenExport(self).has(part) }
+  package var recordedEvents: ClosedRange<Int> { session.source.recordedEvents }
+  package func canExport(_ part: ScreenPart) -> Bool { ScreenExport(self).has(part) }
   /// Returns a web page of the race between the fast track and classic Raft, or nil if the source is read-only.
-  public func racePage() -> String? { ScreenExport(self).racePage() }
+  package func racePage() -> String? { ScreenExport(self).racePage() }
 
   /// Every slide of the talk, as the screen draws it.
   package func textOfSlides(size: Size, glyphs: GlyphSet, theme: Theme) -> String {
@@ -116,7 +116,7 @@ extension ClusterScreen {
   /// Exports the screen, or a part of it cropped to its contents. Returns nil if the format or the source lacks that part.
   ///
   /// - Parameter first: The first event whose messages a part shows, growing to fit them. If nil, it shows the most recent.
-  public func picture(
+  package func picture(
     _ format: PictureFormat, of part: ScreenPart?, from first: Int? = nil, size: Size, glyphs: GlyphSet, theme: Theme
   ) -> String? {
     guard let part else { return ScreenExport(self).picture(format, size: size, glyphs: glyphs, theme: theme) }

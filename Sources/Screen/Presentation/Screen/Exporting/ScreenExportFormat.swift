@@ -1,4 +1,4 @@
-import RaftExport
+import Exports
 
 /// A format of `:export`.
 enum ScreenExportFormat: Hashable, Sendable {

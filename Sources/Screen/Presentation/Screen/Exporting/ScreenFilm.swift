@@ -1,8 +1,8 @@
-import RaftExport
+import Exports
 import TerminalUI
 
 /// Exports a range of events as a moving picture of the screen.
-public struct ScreenFilm: Sendable {
+package struct ScreenFilm: Sendable {
   /// How long each kind of frame is shown, in milliseconds.
   enum Hold {
     static let moving: Int = 90
@@ -16,7 +16,7 @@ public struct ScreenFilm: Sendable {
   let glyphs: GlyphSet
   let theme: Theme
 
-  public init(_ screen: ClusterScreen, size: Size, glyphs: GlyphSet, theme: Theme) {
+  package init(_ screen: ClusterScreen, size: Size, glyphs: GlyphSet, theme: Theme) {
     self.screen = screen
     self.size = size
     self.glyphs = glyphs
@@ -28,12 +28,12 @@ public struct ScreenFilm: Sendable {
   /// Returns an SVG that plays the events in a loop, starting with the state before the first.
   ///
   /// - Parameter part: The part of the screen to show, or nil for all of it.
-  public func animation(of events: ClosedRange<Int>, part: ScreenPart?) -> ExportedText {
+  package func animation(of events: ClosedRange<Int>, part: ScreenPart?) -> ExportedText {
     AnimationExport(self, of: events, part: part).writeAll()
   }
 
   /// Returns an asciicast that steps through the events, with a marker at each milestone.
-  public func recording(of events: ClosedRange<Int>) -> ExportedText { AsciicastExport(self, of: events).writeAll() }
+  package func recording(of events: ClosedRange<Int>) -> ExportedText { AsciicastExport(self, of: events).writeAll() }
 
   static func truncation(of events: ClosedRange<Int>, after last: Int, limit: String) -> ExportedText.Truncation? {
     last < events.upperBound ? ExportedText.Truncation(lastWritten: last, lastWanted: events.upperBound, limit: limit) : nil
@@ -42,7 +42,7 @@ public struct ScreenFilm: Sendable {
 
 extension ClusterScreen {
   /// Answers ``ScreenEffect/film(_:)``. The finished file comes back as ``ScreenEffect/save(path:text:)``.
-  public mutating func export(_ request: FilmRequest, size: Size, glyphs: GlyphSet, theme: Theme) {
+  package mutating func export(_ request: FilmRequest, size: Size, glyphs: GlyphSet, theme: Theme) {
     // A lesson or a talk would draw its own pages instead of the events.
     var plain = ClusterScreen(session.source, session.preferences, title: title)
     plain.cache.backgroundRace = cache.backgroundRace

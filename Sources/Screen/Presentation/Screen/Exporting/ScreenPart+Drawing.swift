@@ -1,9 +1,9 @@
 import ClusterView
+import Explanations
+import Exports
 import Pictures
-import RaftExplanation
-import RaftExport
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 extension ScreenPart {

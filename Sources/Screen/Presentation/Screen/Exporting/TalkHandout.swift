@@ -1,10 +1,10 @@
 import ClusterView
-import ClusterViewBuilder
+import Lessons
+import Narration
 import Pictures
 import Races
 import Raft
-import RaftLessons
-import RaftSession
+import Runs
 import TerminalUI
 
 /// The slides of a talk, for reading without the program.

@@ -1,6 +1,6 @@
-import RaftExport
-import RaftLessons
-import RaftSession
+import Exports
+import Lessons
+import Runs
 import TextFormats
 
 /// Exports a talk like a lesson, with a page for each slide.

@@ -1,12 +1,12 @@
-import RaftExplanation
-import RaftExport
-import RaftLessons
-import RaftSession
+import Explanations
+import Exports
+import Lessons
+import Runs
 import TextFormats
 
 extension WebPageExport {
   /// Exports a lesson with the pages, the pictures and the movements that it has on the stage.
-  public static func text(of lesson: LessonPlayback, names: MessageNames = .paper) -> String {
+  package static func text(of lesson: LessonPlayback, names: MessageNames = .paper) -> String {
     var encoder = LessonPageEncoder(LessonReader(lesson, chapter: nil, next: nil), names: names)
     let pages = lesson.stops.indices.jsonArray { encoder.page(at: $0, paragraphs: lesson.stops[$0].paragraphTexts(using: names)) }
     let data = encoder.data(pages: pages)

@@ -1,9 +1,9 @@
 import ClusterView
+import Explanations
+import Lessons
 import Raft
-import RaftExplanation
-import RaftLessons
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TerminalUI
 
 // Describes the last frame to screen readers.

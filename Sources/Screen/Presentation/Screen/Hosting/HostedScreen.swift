@@ -1,6 +1,6 @@
 import ClusterView
-import RaftLessons
-import RaftSession
+import Lessons
+import Runs
 import TerminalUI
 
 /// A view of the screen for the web page, with what the page shows in its own buttons, layout and links.

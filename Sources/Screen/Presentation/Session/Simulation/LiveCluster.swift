@@ -1,9 +1,9 @@
 import ClusterViewBuilder
+import Explanations
 import Raft
-import RaftExplanation
 import RaftRecording
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// A cluster of real nodes that the screen follows. Each new event is shown as it arrives, as long as the cursor is at the end of the run.
 struct LiveCluster: Sendable {

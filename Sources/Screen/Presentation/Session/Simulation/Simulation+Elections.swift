@@ -1,5 +1,5 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Simulation {
   /// Runs the commands of a staged election as one action, and opens the verdict if the candidate wins.

@@ -1,8 +1,8 @@
-import ClusterViewBuilder
-import RaftExplanation
-import RaftSearch
-import RaftSession
-import RaftSimulation
+import Explanations
+import Narration
+import Runs
+import Simulation
+import StateSearch
 import TextFormats
 
 // The commands that open a dialog about the run without changing it.

@@ -1,5 +1,5 @@
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 // Keeps a talk's script apart from what the speaker does.
 extension Simulation {

@@ -1,7 +1,7 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Simulation {
   /// How far to simulate in search of the next milestone: many election timeouts, but few enough events to feel instant.

@@ -1,8 +1,8 @@
+import Explanations
 import Raft
-import RaftExplanation
-import RaftSearch
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
+import StateSearch
 import TextFormats
 
 /// A run that the user can act on. Like a component, it changes only itself, and returns what the screen should do in response.

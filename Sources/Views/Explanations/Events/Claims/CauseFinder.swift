@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Finds the earlier events that caused a line of the event log, such as the sending of a message or the votes that elected a leader.
 struct CauseFinder {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Why a node made a choice on the fast track that its `Decision` does not explain.
 enum ChoiceReason: Hashable, Sendable {

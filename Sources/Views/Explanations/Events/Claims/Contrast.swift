@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// The difference between a run that violates a safety property and a similar run that does not.
 enum Contrast: Hashable, Sendable {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension EventAnalysis {
   /// Says that the read had been held, if it had (rule E6.4).

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// Groups the `Fact` values recorded during an event into event log lines. For each line, collects the claims (structured statements)

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// A statement about an event that can be checked against the cluster's state. The lines of the event log and their explanations are all
 /// rendered from these claims.

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Finds the ``ChoiceReason``s for a fact in the node's state. This replays the run, so it is done only for explanations.
 struct ReasonFinder {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// The event-log lines for rules E6, E7 and E10.
 extension EventWording {

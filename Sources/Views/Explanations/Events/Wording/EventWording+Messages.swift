@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// The event-log lines for messages that are delivered, lost, rejected or ignored.
 extension EventWording {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension EventWording {
   func readIndexed(_ node: NodeID, _ index: LogIndex, _ from: NodeID) -> Line {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension EventWording {
   func logReplaced(_ node: NodeID, _ position: EntryPosition) -> Line {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// Produces the English text of one event log line from the line's ``EventClaim`` values. This type never reads the cluster's state.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension ClaimCheck {
   func cannotCampaign(_ node: NodeID, _ denial: RejectionReason) -> Bool {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension ClaimCheck {
   func unaware(_ leader: NodeID, _ first: LogIndex, _ last: LogIndex) -> Bool {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension ClaimCheck {
   func learnerNotCounted(_ node: NodeID, _ leader: NodeID, _ index: LogIndex) -> Bool {

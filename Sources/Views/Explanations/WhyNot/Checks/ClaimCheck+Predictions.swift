@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension ClaimCheck {
   func wouldWin(_ candidates: [NodeID], _ winner: NodeID?) -> Bool {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension ClaimCheck {
   func readLost(_ read: Int) -> Bool {

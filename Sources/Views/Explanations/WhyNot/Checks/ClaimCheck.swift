@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Checks the claims that take several steps. Each method has the name of its ``Claim`` case.
 struct ClaimCheck {

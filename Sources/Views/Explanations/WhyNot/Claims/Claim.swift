@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// A statement about a cluster that can be checked against its state. Every answer to a "why not" question is rendered from these claims.
 ///

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// A statement about a proposer's own count for an index (rule E6).
 enum DirectClaim: Hashable, Sendable {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// The event in which an entry that the leader had sent failed to end up in a follower's log.
 struct EntryLoss: Hashable, Sendable {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// The condition that a "why not" question asks about. It is tested against the current state and against every state that a search
 /// explores.

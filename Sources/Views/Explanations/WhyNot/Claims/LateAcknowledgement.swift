@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// An acknowledgement that a node sent before its disk lost the entries, and that the leader counted afterwards.
 struct LateAcknowledgement: Hashable, Sendable {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// A proposed value that is not committed, and the place that is closest to committing it.
 struct PendingProposal: Hashable, Sendable {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// The event in which a node dropped a proposal, gave up a fast one, or dropped its handover (rules E4, E7). It is the
 /// mishap in the request's record, as a claim.

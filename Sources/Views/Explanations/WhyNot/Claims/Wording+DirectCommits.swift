@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 // Rules E6 and E7.
 extension Wording {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 // The results of experiments on copies of the cluster.
 extension Wording {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Wording {
   func pendingChange(_ node: NodeID, _ index: LogIndex, _ change: EntryValue, _ isCommitted: Bool) -> Phrase {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 import TextFormats
 
 /// Renders the claims of a "why not" answer as English text. It never reads the cluster's state.
@@ -295,7 +295,7 @@ extension GoalOutcome {
 
 extension WhyNot.Step {
   /// The step as an instruction: `deliver MsgFastVote #17 (S5→S1)`.
-  public func text(using names: MessageNames) -> String {
+  package func text(using names: MessageNames) -> String {
     if isEverything { return "deliver messages until none are in flight" }
     func reply(to node: NodeID) -> String {
       node == link.from ? " and its reply" : " and \(nodeName(link.to))'s response to \(nodeName(node))"

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// The proposer's side of a commit (rules E6, E7).
 extension CommitQuestion {

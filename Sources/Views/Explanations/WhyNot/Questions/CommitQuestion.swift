@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Explains why an index is not committed yet.
 struct CommitQuestion: Question {

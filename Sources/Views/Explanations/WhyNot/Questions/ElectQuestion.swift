@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Explains why a node is not the leader.
 struct ElectQuestion: Question {

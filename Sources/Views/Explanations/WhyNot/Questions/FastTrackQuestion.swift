@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Explains why the fast track is closed, or why nothing commits on it although it is open.
 struct FastTrackQuestion: Question {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Explains why a node has not caught up with the leader.
 struct LagQuestion: Question {

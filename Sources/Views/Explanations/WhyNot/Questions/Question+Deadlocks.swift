@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Question {
   /// If no running voter can win an election because a node has not learned of a membership change, adds that cause to the findings.

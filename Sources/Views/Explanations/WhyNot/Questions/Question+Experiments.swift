@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 extension Question {
   /// Puts the faults that stall the goal right after the conclusion, unless the answer names them already.

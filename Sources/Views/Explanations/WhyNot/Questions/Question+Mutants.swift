@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Question {
   /// Whether an injected bug has changed the run so far, or would change what the answer advises or predicts.

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Builds the per-node rows of an answer, which say why each voter has not been counted toward a quorum yet.
 extension Question {

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Explains why a read has not been answered. A read is forwarded to the leader, and then waits for the leader's no-op to commit, for a
 /// quorum to confirm the leader, and for the read index to be applied.

@@ -1,18 +1,18 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension WhyNot {
   /// The best way to reach a goal, as commands that the user can type.
-  public struct Advice: Hashable, Sendable {
-    public var commands: [String]
+  package struct Advice: Hashable, Sendable {
+    package var commands: [String]
     /// The inputs that the commands apply, one for each event.
-    public var inputs: [Input]
+    package var inputs: [Input]
     var result: GoalOutcome
 
     /// What is true after the last command, such as `S2 is elected`.
-    public var outcome: String { result.text }
-    public var text: String { text(openingWith: "Run") }
+    package var outcome: String { result.text }
+    package var text: String { text(openingWith: "Run") }
 
     func text(openingWith verb: String) -> String { "\(verb) \(list(commands.map { "`\($0)`" })). Then \(outcome)." }
   }

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Selects the steps that a search should try: completing queued writes, and delivering messages that go to `receiver` or trigger a reply
 /// to it.

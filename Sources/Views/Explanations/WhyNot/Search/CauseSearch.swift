@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Finds the faults that stall a goal by experiment: a fault is a cause if the goal happens without it, but not with it, or much later.
 struct CauseSearch {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Finds the minimal sets of deliveries and writes that reach a goal, by trying them on copies of the cluster.
 struct DeliverySearch {

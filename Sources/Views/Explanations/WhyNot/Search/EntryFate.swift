@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Whether an entry that no running node knows to be committed can still be lost, according to the forecast of elections.
 enum EntryFate: Hashable, Sendable {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 extension Goal {
   /// The number of ticks until the goal happens without some faults, or nil if it does not happen soon. For the fast track, the goal is a

@@ -1,5 +1,5 @@
 import Raft
-import RaftSimulation
+import Simulation
 
 /// Finds the minimal sets of steps that reach a goal, smallest first, by trying them on copies of a cluster.
 struct MinimalSets {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Predicts what happens if all deliverable messages arrive in order and no clock ticks. Messages that the user is holding back are not
 /// delivered.

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// A way to get a stuck cluster moving again: the faults to undo, followed by the commands to run.
 struct Remedy: Hashable, Sendable {

@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// Holds an election on a copy of a cluster and has the winner commit another entry in place of a given one, to show that it can be lost.
 struct Replacement {

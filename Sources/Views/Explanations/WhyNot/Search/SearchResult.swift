@@ -1,6 +1,6 @@
 import Raft
-import RaftSession
-import RaftSimulation
+import Runs
+import Simulation
 
 /// The result of searching for ways to reach a goal on copies of the cluster.
 struct SearchResult {
