@@ -161,7 +161,7 @@ package struct MessageHistory: Hashable, Sendable {
       Note(kind: .other, node: node, text: "\(nodeName(node)) drops the request")
     case .diskFailed(let fault):
       Note(kind: .other, node: fault.node, text: "\(nodeName(fault.node))'s disk \(fault.kind == .wiped ? "is wiped" : "loses writes")")
-    case .direct(let node, let fact): note(for: fact.step, at: node, in: run.cluster)
+    case .direct(let node, let step): note(for: step, at: node, in: run.cluster)
     case .decision(let node, let decision): note(for: decision, at: node)
     default: nil
     }

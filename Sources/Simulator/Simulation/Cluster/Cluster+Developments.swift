@@ -67,11 +67,11 @@ extension Cluster {
     case .voteSplit(let split): return .voteSplit(split)
     case .handedOver(let node, let handover):
       return .retried(by: node, EntryValue(Entry(data: handover.payload)), from: handover.lostIndex, to: nil)
-    case .direct(let node, let fact):
-      if case .moved(_, let from, let to) = fact.step {
+    case .direct(let node, let step):
+      if case .moved(_, let from, let to) = step {
         return self.node(node)?.logEntry(at: to).map { .moved(by: node, EntryValue($0), from: from, to: to) }
       }
-      guard let commit = fact.step.commit, commits[commit.indexes.lowerBound]?.event != record.number else { return nil }
+      guard let commit = step.commit, commits[commit.indexes.lowerBound]?.event != record.number else { return nil }
       return .countedDirectly(by: node, commit.indexes, commit.track, commit.count)
     case .decision(let node, .roleChanged(let role, let term, let leader)):
       if role == .leader { return .elected(node, term) }

@@ -202,7 +202,7 @@ extension Cluster {
     let id = nodes[position].id
     for count in decisions.indices {
       let decision = decisions[count]
-      while steps.first?.decisionCount == count { draft.add(.direct(id, DirectFact(steps.removeFirst().step))) }
+      while steps.first?.decisionCount == count { draft.add(.direct(id, steps.removeFirst().step)) }
       if let summary = nodes[position].observed.summary, summary.explains(decision, isBroken: !settings.mutants.isEmpty) {
         draft.add(.was(id, summary))
       }
@@ -215,6 +215,6 @@ extension Cluster {
       draft.add(.decision(id, decision))
       if let kind = decision.milestone { draft.mark(kind) }
     }
-    for recorded in steps { draft.add(.direct(id, DirectFact(recorded.step))) }
+    for recorded in steps { draft.add(.direct(id, recorded.step)) }
   }
 }

@@ -1,15 +1,8 @@
 import Raft
 
-/// Wraps a `DirectStep` so that a ``Fact`` can hold it.
-package struct DirectFact: Hashable, Sendable {
-  package let step: DirectStep
-
-  package init(_ step: DirectStep) { self.step = step }
-}
-
 extension Fact {
   /// The step of rule E6, E7 or E10 that this fact reports, if any.
-  package var directStep: DirectStep? { if case .direct(_, let fact) = self { fact.step } else { nil } }
+  package var directStep: DirectStep? { if case .direct(_, let step) = self { step } else { nil } }
 }
 
 extension DirectStep {

@@ -39,7 +39,7 @@ package struct CommitHistory: Sendable {
 
   /// Records the votes or acknowledgements behind each first commit and each direct commit in the event.
   mutating func noteCounts(of event: EventRecord, voters: (NodeID) -> [NodeID]) {
-    for case .direct(let node, let fact) in event.facts { note(fact.step, at: node, event) }
+    for case .direct(let node, let step) in event.facts { note(step, at: node, event) }
     guard !records.isEmpty, records[records.count - 1].event == event.number else { return }
     for fact in event.facts {
       switch fact {

@@ -100,7 +100,7 @@ extension Fact {
     case .voteSplit: Statement("voteSplit")
     case .leaderLastIndex(let node, let index): Statement("leaderLastIndex", ["node": .node(node), "index": .number(index)])
     case .decision(let node, let decision): decision.statement.adding("node", .node(node))
-    case .direct(let node, let fact): fact.step.statement.adding("node", .node(node))
+    case .direct(let node, let step): step.statement.adding("node", .node(node))
     case .committedConflictingValue(let node, let index, let value):
       Statement("committedConflictingValue", ["node": .node(node), "index": .number(index), "value": .value(value)])
     case .applied(let node, let index, _): Statement("applied", ["node": .node(node), "index": .number(index)])

@@ -28,7 +28,7 @@ struct Assumptions: Hashable, Sendable {
     switch fact {
     case .decision(let node, let decision): of(decision, at: node, term: term)
     case .crashed(let node, _), .writesLost(let node, _), .writeWaits(let node, _, _): Self(.r11, disks: .of(node))
-    case .direct(_, let fact): Self(.e6, disks: fact.step.commit == nil ? .none : .all)
+    case .direct(_, let step): Self(.e6, disks: step.commit == nil ? .none : .all)
     case .persisted: Self(.r11)
     case .restarted(let node, _): Self(.oneVote, disks: .of(node))
     case .progressed(_, let follower, _, _), .unneeded(_, .refusal(_, let follower, _)): Self(.r7, .r11, .terms, disks: .of(follower))

@@ -263,8 +263,8 @@ extension Fact {
     case .duplicated, .held, .released, .reordered, .delayed, .crashArmed, .diskCopySaved, .latencySet, .configured, .compacted,
       .snapshotTaken, .snapshotWaits, .diskReplaced:
       true
-    case .direct(_, let fact):
-      switch fact.step {
+    case .direct(_, let step):
+      switch step {
       case .readHeld, .handoverHeld, .handoverResumed, .handoverExpired: true
       default: false
       }

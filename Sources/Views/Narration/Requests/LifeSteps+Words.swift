@@ -61,8 +61,8 @@ extension LifeSteps {
     case .decision(let node, let decision):
       describeVoting(decision, at: node, event)
       describeLog(decision, at: node, event)
-    case .direct(let node, let fact):
-      guard case .moved(let moved, _, let index) = fact.step, moved == content else { return }
+    case .direct(let node, let step):
+      guard case .moved(let moved, _, let index) = step, moved == content else { return }
       add(.progress, "the leader \(nodeName(node)) moves it to index \(index)")
     case .handedOver(let node, let handover) where handover.content == content:
       let winner = rival(event.cluster.commits[handover.lostIndex]?.value)

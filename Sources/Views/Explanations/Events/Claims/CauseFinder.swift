@@ -15,7 +15,7 @@ struct CauseFinder {
   func causes(of subject: EventClaim) -> [EventClaim] {
     var found: [(record: EventRecord, fact: Fact)] = []
     if case .fact(.decision(let node, let decision)) = subject { found = evidence(for: decision, at: node) }
-    if case .fact(.direct(let node, let fact)) = subject { found = evidence(for: fact.step, at: node) }
+    if case .fact(.direct(let node, let step)) = subject { found = evidence(for: step, at: node) }
     var causes: [(event: Int, fact: Fact, message: MessageNumber?)] = found.reversed().filter { $0.record.number < record.number }.map {
       ($0.record.number, $0.fact, Self.voter(in: $0.fact) == $0.record.delivered?.sender ? $0.record.delivered?.number : nil)
     }
@@ -69,7 +69,7 @@ struct CauseFinder {
   private func evidence(for step: DirectStep, at node: NodeID) -> [(record: EventRecord, fact: Fact)] {
     if case .readHeld(let index, _) = step {
       return search(node, countMax: 1) { fact in
-        guard case .direct(node, let earlier) = fact, case .released(index, _) = earlier.step else { return false }
+        guard case .direct(node, let earlier) = fact, case .released(index, _) = earlier else { return false }
         return true
       }
     }
@@ -78,7 +78,7 @@ struct CauseFinder {
     let leader = record.context.summary(of: node)?.leader
     var missing = Set(commit.count.agreeing)
     return search(node, countMax: missing.count) { fact in
-      guard case .direct(node, let earlier) = fact, let copy = earlier.step.copy else { return false }
+      guard case .direct(node, let earlier) = fact, let copy = earlier.copy else { return false }
       let track = copy.voter == leader ? CommitTrack.classic : commit.track
       let coversIndex = track == .fast ? copy.index == index : copy.index >= index
       return copy.track == track && coversIndex && missing.remove(copy.voter) != nil

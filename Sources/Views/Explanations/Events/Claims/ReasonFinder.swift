@@ -21,7 +21,7 @@ struct ReasonFinder {
     case .forwarded(let node, _, .proposal) where isRequest: return claims(node, reasonsToForward(at: node))
     case .delivered(let item) where item.message.kind == .fastVote && item.message.reject:
       return claims(item.message.to, postponedProposals(of: item.message.to) + compactedIndex(in: item.message))
-    case .direct(let node, let fact) where fact.step.commit != nil: return claims(node, postponedProposals(of: node))
+    case .direct(let node, let step) where step.commit != nil: return claims(node, postponedProposals(of: node))
     case .crashed(let node, .now):
       let contents = before.replica(of: node)?.proposer.pending.map { $0.entry.content } ?? []
       return contents.isEmpty ? [] : claims(node, [.forgetsProposals(contents: contents)])
