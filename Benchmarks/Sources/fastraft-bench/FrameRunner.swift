@@ -11,31 +11,31 @@ enum FrameRunner {
   /// Returns one result per run and script. Every script starts at the end of the run. The runs take turns, so that a slow period of the
   /// machine affects them alike.
   static func play(_ scripts: [FrameScript], on runs: [Run], size: Size) throws -> [[FrameResult]] {
-    let results: [[FrameResult]] = try withTerminal(size) { session, terminal in
-      scripts.map { script in runs.map { play(script, on: $0, session, terminal) } }
+    let results: [[FrameResult]] = try withTerminal(size) { terminal, device in
+      scripts.map { script in runs.map { play(script, on: $0, terminal, device) } }
     }
     return runs.indices.map { run in results.map { $0[run] } }
   }
 
-  private static func play(_ script: FrameScript, on run: Run, _ session: TerminalSession, _ terminal: PseudoTerminal) -> FrameResult {
+  private static func play(_ script: FrameScript, on run: Run, _ terminal: Terminal, _ device: PseudoTerminal) -> FrameResult {
     var application = ClusterScreen(run: run)
-    session.paint(application.frame(size: session.size, glyphs: session.glyphs))
+    terminal.paint(application.frame(size: terminal.size, glyphs: terminal.glyphs))
     // The scripts share one copy-on-write `Run`, so adding the first event copies the whole run. The real program doesn't pay this cost, so
     // trigger the copy before measuring.
     application.handle(.character("."))
-    session.paint(application.frame(size: session.size, glyphs: session.glyphs))
-    _ = terminal.takeByteCount()
+    terminal.paint(application.frame(size: terminal.size, glyphs: terminal.glyphs))
+    _ = device.takeByteCount()
     var result = FrameResult(name: script.name)
     for key in script.keys {
       let start = (clock: ContinuousClock.now, processor: Meter.threadNanoseconds)
       application.handle(key)
       let handled = Meter.threadNanoseconds
-      session.paint(application.frame(size: session.size, glyphs: session.glyphs))
+      terminal.paint(application.frame(size: terminal.size, glyphs: terminal.glyphs))
       let end = Meter.threadNanoseconds
       let processor = Double(end - start.processor) / 1e6
       let clock = (ContinuousClock.now - start.clock) / .milliseconds(1)
       result.add(
-        key: key, processor: processor, painting: Double(end - handled) / 1e6, clock: clock, bytes: Double(terminal.takeByteCount()))
+        key: key, processor: processor, painting: Double(end - handled) / 1e6, clock: clock, bytes: Double(device.takeByteCount()))
       _ = application.takeEffects()
     }
     return result
@@ -43,20 +43,20 @@ enum FrameRunner {
 
   /// Measures animation by proposing and stepping continuously, letting each animation finish.
   static func move(on run: Run, stepCount: Int, size: Size) throws -> MotionResult {
-    try withTerminal(size) { session, terminal in
+    try withTerminal(size) { terminal, device in
       var application = ClusterScreen(run: run)
       application.isAnimationEnabled = true
       var result = MotionResult()
       for step in 0..<stepCount {
         for key in step % 20 == 0 ? [KeyEvent.character("p"), .enter] : [.character("l")] { application.handle(key) }
-        session.paint(application.frame(size: session.size, glyphs: session.glyphs))
-        _ = terminal.takeByteCount()
+        terminal.paint(application.frame(size: terminal.size, glyphs: terminal.glyphs))
+        _ = device.takeByteCount()
         while let wait = application.wakeAfterMilliseconds {
           let start = Meter.threadNanoseconds
           _ = application.elapse(milliseconds: wait)
-          session.paint(application.frame(size: session.size, glyphs: session.glyphs))
+          terminal.paint(application.frame(size: terminal.size, glyphs: terminal.glyphs))
           let processor = Double(Meter.threadNanoseconds - start) / 1e6
-          result.add(processor: processor, duration: wait, bytes: terminal.takeByteCount())
+          result.add(processor: processor, duration: wait, bytes: device.takeByteCount())
         }
         _ = application.takeEffects()
       }
@@ -65,12 +65,12 @@ enum FrameRunner {
   }
 
   /// Runs `body` with a pseudo-terminal of the given size as the process's only terminal.
-  private static func withTerminal<Result>(_ size: Size, _ body: (TerminalSession, PseudoTerminal) throws -> Result) throws -> Result {
+  private static func withTerminal<Result>(_ size: Size, _ body: (Terminal, PseudoTerminal) throws -> Result) throws -> Result {
     let theme = try ThemeLibrary { _ in nil }.theme(named: ThemeLibrary.defaultName)
-    let terminal = try PseudoTerminal(columns: size.width, rows: size.height)
+    let device = try PseudoTerminal(columns: size.width, rows: size.height)
+    defer { device.close() }
+    let terminal = try Terminal(theme: theme, color: .indexed256) { $0 == "TERM" ? "xterm-256color" : nil }
     defer { terminal.close() }
-    let session = try TerminalSession(theme: theme, color: .indexed256) { $0 == "TERM" ? "xterm-256color" : nil }
-    defer { session.close() }
-    return try body(session, terminal)
+    return try body(terminal, device)
   }
 }

@@ -17,11 +17,11 @@ struct RecordingBenchmark: ParsableCommand {
 
   func run() throws {
     let start = ContinuousClock.now
-    var session = try RecordedSession(opening: Recording.load(paths))
-    var screen = ClusterScreen(run: session.run)
+    var opened = try OpenedRecordings(opening: Recording.load(paths))
+    var screen = ClusterScreen(run: opened.run)
     _ = screen.frame(size: Size(width: 120, height: 36), glyphs: .unicode)
     let first = start.duration(to: .now) / .seconds(1)
-    while !session.isAtEnd { screen.readMore(session.readMore(), isAtEnd: session.isAtEnd) }
+    while !opened.isAtEnd { screen.readMore(opened.readMore(), isAtEnd: opened.isAtEnd) }
     let whole = start.duration(to: .now) / .seconds(1)
     guard var run = screen.simulatedRun else { return }
     // 77 is coprime to `jumpCount`, so the seeks visit every position once, and consecutive seek targets are far apart.
@@ -29,7 +29,7 @@ struct RecordingBenchmark: ParsableCommand {
       ContinuousClock().measure { run.seek(to: number * 77 % Self.jumpCount * run.eventCount / Self.jumpCount) } / .milliseconds(1)
     }.sorted()
     print(
-      "\(session.report.nodes.reduce(0) { $0 + $1.inputCount }) inputs, \(run.eventCount) events, all read in \(format(whole, 0, digits: 1)) s"
+      "\(opened.report.nodes.reduce(0) { $0 + $1.inputCount }) inputs, \(run.eventCount) events, all read in \(format(whole, 0, digits: 1)) s"
     )
     print("a jump takes \(format(jumps[Self.jumpCount / 2], 0, digits: 1)) ms at the median")
     let verdicts = [verdict("time to the first frame", first, 5, "s"), verdict("the longest jump", jumps[Self.jumpCount - 1], 50, "ms")]

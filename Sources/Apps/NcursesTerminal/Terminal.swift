@@ -2,12 +2,12 @@ import CCrashGuard
 import CNcurses
 import TerminalUI
 
-/// Full-screen control of the terminal. A process can have only one session at a time.
+/// Full-screen control of the terminal. A process can have only one open at a time.
 ///
 /// Open it before starting other threads, use it only on the thread that opened it, and close it before exiting. The terminal is restored
-/// even after an error, SIGINT, SIGTERM, SIGHUP, Ctrl-Z, `exit` or a crash. Standard error is buffered while the session is open and
+/// even after an error, SIGINT, SIGTERM, SIGHUP, Ctrl-Z, `exit` or a crash. Standard error is buffered while the terminal is open and
 /// written when it closes.
-package final class TerminalSession {
+package final class Terminal {
   /// The glyph set that the terminal and locale support.
   package let glyphs: GlyphSet
   package let depth: ColorDepth

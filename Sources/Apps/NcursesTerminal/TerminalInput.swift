@@ -14,12 +14,12 @@ struct TerminalInput {
   /// Creates the reader. The ncurses screen must already be open.
   init() {
     decoder = InputDecoder(ownSequences: Self.ownSequences())
-    size = TerminalSession.screenSize()
+    size = Terminal.screenSize()
   }
 
   /// Returns the next available event without blocking.
   mutating func next() -> KeyEvent? {
-    let now = TerminalSession.screenSize()
+    let now = Terminal.screenSize()
     if now != size {
       size = now
       return .resize(now)

@@ -50,9 +50,9 @@ struct Show: ParsableCommand {
     let isPresented = start.isTalk || program.audience.present || options.page != nil
     if let file, isPresented { Output.warn(start.script?.warnings ?? [], in: file) }
     if options.plain {
-      var session = PlainSession(start: start, names: try program.audience.naming.with(setting.configuration) ?? .etcd)
+      var plainLoop = PlainLoop(start: start, names: try program.audience.naming.with(setting.configuration) ?? .etcd)
       let talk = isPresented ? TalkSource(start) : nil
-      try session.play(slides: talk?.handout.text)
+      try plainLoop.play(slides: talk?.handout.text)
       return
     }
     var model = setting.screen(for: start.run, title: start.title)

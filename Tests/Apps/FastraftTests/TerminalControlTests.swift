@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 @Suite("A session in a real terminal", .needsTerminal, .serialized, .ownThread)
-struct TerminalSessionTests {
+struct TerminalControlTests {
   private let probe = TerminalHarness.builtProgram("terminal-probe")
 
   @Test("Every key is decoded correctly")

@@ -41,12 +41,12 @@ import Testing
     }
     try settle(&node)
     recorder.flush()
-    var session = LiveSession(names: ["node 1"])
+    var merger = LiveMerger(names: ["node 1"])
     let bytes = try #require(stream.next())
-    _ = try session.take(bytes, from: 0, at: 1)
-    session.lose(0, because: "the test has ended")
-    let steps = session.events(at: 3 * second)
-    var run = try #require(session.run(at: 3 * second))
+    _ = try merger.take(bytes, from: 0, at: 1)
+    merger.lose(0, because: "the test has ended")
+    let steps = merger.events(at: 3 * second)
+    var run = try #require(merger.run(at: 3 * second))
     for step in steps where step.event != .ends("the test has ended") { run.follow(step) }
     return run.cluster
   }
@@ -61,12 +61,12 @@ import Testing
       recorder.report(TrackReport(isFast: isFast, reason: reason))
       node.tick()
     }
-    var session = LiveSession(names: ["node 1"])
-    #expect(try session.take(try #require(stream.next()), from: 0, at: 1))
-    _ = session.events(at: 3 * second)
-    #expect(session.trackReports == [1: TrackReport(isFast: false, reason: "second")])
-    session.lose(0, because: "the test has ended")
-    #expect(session.trackReports.isEmpty)
+    var merger = LiveMerger(names: ["node 1"])
+    #expect(try merger.take(try #require(stream.next()), from: 0, at: 1))
+    _ = merger.events(at: 3 * second)
+    #expect(merger.trackReports == [1: TrackReport(isFast: false, reason: "second")])
+    merger.lose(0, because: "the test has ended")
+    #expect(merger.trackReports.isEmpty)
   }
 
   @Test("A response that arrives before its sender records the end of its write is delivered, not lost") func earlyResponse() throws {
@@ -139,15 +139,15 @@ import Testing
   }
 
   @Test("The observer keeps waiting as long as a connected node is sending its state") func slowState() throws {
-    var session = LiveSession(names: ["node 1"])
-    #expect(session.isWorthWaiting(at: 4 * second) && !session.isWorthWaiting(at: 6 * second))
-    session.connect(0, at: second)
-    #expect(session.isWorthWaiting(at: 50 * second))
-    _ = try session.take(RecordingFormat.magic, from: 0, at: 50 * second)
-    #expect(session.isWorthWaiting(at: 100 * second) && !session.isWorthWaiting(at: 120 * second))
+    var merger = LiveMerger(names: ["node 1"])
+    #expect(merger.isWorthWaiting(at: 4 * second) && !merger.isWorthWaiting(at: 6 * second))
+    merger.connect(0, at: second)
+    #expect(merger.isWorthWaiting(at: 50 * second))
+    _ = try merger.take(RecordingFormat.magic, from: 0, at: 50 * second)
+    #expect(merger.isWorthWaiting(at: 100 * second) && !merger.isWorthWaiting(at: 120 * second))
     // A server that keeps accepting and closing connections must not extend the observer's connection timeout.
-    session.lose(0, because: "closed")
-    session.connect(0, at: 60 * second)
-    #expect(!session.isWorthWaiting(at: 61 * second))
+    merger.lose(0, because: "closed")
+    merger.connect(0, at: 60 * second)
+    #expect(!merger.isWorthWaiting(at: 61 * second))
   }
 }

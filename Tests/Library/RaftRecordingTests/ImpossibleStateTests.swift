@@ -55,10 +55,10 @@ import Testing
   ///
   /// - Returns: Whether the stream was accepted and produced a run.
   private func follow(_ bytes: [UInt8]) -> Bool {
-    var session = LiveSession(names: ["node 1"])
-    guard (try? session.take(bytes, from: 0, at: 1)) == true else { return false }
-    let steps = session.events(at: 3_000_000)
-    guard var run = session.run(at: 3_000_000) else { return false }
+    var merger = LiveMerger(names: ["node 1"])
+    guard (try? merger.take(bytes, from: 0, at: 1)) == true else { return false }
+    let steps = merger.events(at: 3_000_000)
+    guard var run = merger.run(at: 3_000_000) else { return false }
     for step in steps { run.follow(step) }
     return true
   }

@@ -9,7 +9,7 @@ import Testing
   private func recording(seed: UInt64) throws -> (steps: [RecordedStep], end: Cluster) {
     let recorded = try RecordedRun(seed: seed)
     defer { withExtendedLifetime(recorded) {} }
-    let run = try RecordedSession(recorded.files.map { try Recording(path: $0) }).run
+    let run = try OpenedRecordings(recorded.files.map { try Recording(path: $0) }).run
     var steps: [RecordedStep] = []
     for case .recorded(let step) in run.branches[0].inputs { steps.append(step) }
     return (steps, run.cluster)

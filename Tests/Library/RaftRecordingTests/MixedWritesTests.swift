@@ -13,7 +13,7 @@ import Testing
       let recorded = try RecordedRun(settings: settings, inputs: [.tick(nil)])
       recordings += try recorded.files.map { try Recording(path: $0) }.filter { ($0.header.config.id == 1) != isAsync }
     }
-    var run = try RecordedSession(recordings).run
+    var run = try OpenedRecordings(recordings).run
     #expect(run.cluster.nodes.map { $0.raft?.replica.config.asyncStorageWrites } == [false, true, true])
     run.seek(to: run.eventCount)
     for line in ["campaign 1", "settle", "propose 2 x", "settle"] { try run.perform(line: line) }

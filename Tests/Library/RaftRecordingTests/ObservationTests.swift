@@ -49,7 +49,7 @@ import Testing
     try expectSameLogs(observed, "pieces of \(piece)")
     let run = try #require(observed.run)
     #expect(run.cluster.commits.records.contains { $0.tag == "after" })
-    #expect(observed.session.missingInputCount == 0 && observed.session.lag(at: observed.now) < 100_000)
+    #expect(observed.merger.missingInputCount == 0 && observed.merger.lag(at: observed.now) < 100_000)
     // Events from before the observer attached aren't replayed.
     #expect(!run.milestones.contains { $0.event < 4 && $0.kind == .election })
   }
@@ -110,7 +110,7 @@ import Testing
   @Test("A slow observer is disconnected, restarts and sees the gap") func slow() throws {
     let observed = try observed()
     observed.connect(2, byteCountMax: 200)
-    observed.session.lose(1, because: "the test is slow")
+    observed.merger.lose(1, because: "the test is slow")
     observed.apply(.tick(nil))
     for number in 1...20 {
       observed.apply(.propose(node: 1, value: "a long value, the \(number)th"))
@@ -119,7 +119,7 @@ import Testing
     try observed.observe()
     observed.connect(2)
     try rest(observed)
-    #expect(observed.session.missingInputCount > 20)
+    #expect(observed.merger.missingInputCount > 20)
     try expectSameLogs(observed, "after the cut")
   }
 
@@ -141,12 +141,12 @@ import Testing
     for position in positions {
       var damaged = bytes
       damaged[position] ^= UInt8(truncatingIfNeeded: 1 << (position % 8))
-      var session = LiveSession(names: ["node 1"])
+      var merger = LiveMerger(names: ["node 1"])
       do {
-        let isFollowed = try session.take(damaged, from: 0, at: 1)
-        for count in UInt64(1)...3 { _ = session.events(at: count * 3_000_000) }
-        // After corrupt input, the session must stop following the stream.
-        if try !isFollowed || !session.take([0], from: 0, at: 9_000_001) { foundCount += 1 }
+        let isFollowed = try merger.take(damaged, from: 0, at: 1)
+        for count in UInt64(1)...3 { _ = merger.events(at: count * 3_000_000) }
+        // After corrupt input, the merger must stop following the stream.
+        if try !isFollowed || !merger.take([0], from: 0, at: 9_000_001) { foundCount += 1 }
       } catch {
         foundCount += 1
         #expect(!"\(error)".contains("\n"))
@@ -155,8 +155,8 @@ import Testing
     // Not every corruption is detected: an increased length just makes the reader wait for more data.
     #expect(foundCount > Array(positions).count * 3 / 4)
     // An absurd length must be rejected before anything is allocated.
-    var session = LiveSession(names: ["node 1"])
-    #expect(throws: (any Error).self) { try session.take(RecordingFormat.magic + [UInt8](repeating: 0xff, count: 8), from: 0, at: 1) }
+    var merger = LiveMerger(names: ["node 1"])
+    #expect(throws: (any Error).self) { try merger.take(RecordingFormat.magic + [UInt8](repeating: 0xff, count: 8), from: 0, at: 1) }
   }
 
   @Test("Invalid inputs with valid checksums end that node's replay") func invalidInputs() throws {
@@ -167,10 +167,10 @@ import Testing
       var changed = records
       let place = 1 + round * 7 % (records.count - 1)
       changed[place][round * 31 % changed[place].count] = UInt8(truncatingIfNeeded: round &* 73 &+ 5)
-      var session = LiveSession(names: ["node 1"])
-      guard (try? session.take(StreamRecords(changed).bytes, from: 0, at: 1)) != nil else { continue }
-      let steps = session.events(at: 3_000_000)
-      guard var run = session.run(at: 3_000_000) else { continue }
+      var merger = LiveMerger(names: ["node 1"])
+      guard (try? merger.take(StreamRecords(changed).bytes, from: 0, at: 1)) != nil else { continue }
+      let steps = merger.events(at: 3_000_000)
+      guard var run = merger.run(at: 3_000_000) else { continue }
       for step in steps { run.follow(step) }
       followedCount += run.eventCount > 1 ? 1 : 0
     }

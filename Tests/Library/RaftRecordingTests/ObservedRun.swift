@@ -7,7 +7,7 @@ import Synchronization
 /// A simulated cluster observed live, as by `fastraft attach` but without a network.
 final class ObservedRun {
   private(set) var cluster: Cluster
-  var session: LiveSession
+  var merger: LiveMerger
   /// The observer's view of the run. Nil until enough data has arrived.
   private(set) var run: Run?
   private let time: SharedTime
@@ -36,7 +36,7 @@ final class ObservedRun {
       desk.recorders.withLock { $0[id] = recorder }
       return recorder
     }
-    session = LiveSession(names: (1...settings.nodeCount).map { "node \($0)" })
+    merger = LiveMerger(names: (1...settings.nodeCount).map { "node \($0)" })
   }
 
   var now: UInt64 { time.now.withLock { $0 } }
@@ -50,7 +50,7 @@ final class ObservedRun {
 
   func hangUp(_ id: NodeID) {
     streams.removeValue(forKey: id)?.end()
-    session.lose(Int(id) - 1, because: "the test has hung up")
+    merger.lose(Int(id) - 1, because: "the test has hung up")
   }
 
   func apply(_ input: Input) { cluster.apply(input) }
@@ -61,17 +61,17 @@ final class ObservedRun {
     for (id, stream) in streams.sorted(by: { $0.key < $1.key }) {
       guard let bytes = stream.next() else {
         streams[id] = nil
-        session.lose(Int(id) - 1, because: "the connection was closed")
+        merger.lose(Int(id) - 1, because: "the connection was closed")
         continue
       }
       var rest = bytes[...]
       while !rest.isEmpty {
-        guard try session.take(Array(rest.prefix(piece)), from: Int(id) - 1, at: now) else { throw Lost(node: id) }
+        guard try merger.take(Array(rest.prefix(piece)), from: Int(id) - 1, at: now) else { throw Lost(node: id) }
         rest = rest.dropFirst(piece)
       }
     }
-    waiting += session.events(at: now)
-    if run == nil { run = session.run(at: now) }
+    waiting += merger.events(at: now)
+    if run == nil { run = merger.run(at: now) }
     guard run != nil else { return }
     for step in waiting { run?.follow(step, staying: staying) }
     waiting = []

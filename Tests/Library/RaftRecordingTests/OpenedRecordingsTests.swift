@@ -4,20 +4,20 @@ import Runs
 import Simulation
 import Testing
 
-@Suite("Recordings opened as simulated runs") struct SessionTests {
-  private static func session(_ run: RecordedRun) throws -> RecordedSession {
-    try RecordedSession(run.files.map { try Recording(path: $0) })
+@Suite("Recordings opened as simulated runs") struct OpenedRecordingsTests {
+  private static func open(_ run: RecordedRun) throws -> OpenedRecordings {
+    try OpenedRecordings(run.files.map { try Recording(path: $0) })
   }
 
   @Test("Incremental loading gives the same events, even while rewound") func inPieces() throws {
     let recorded = try RecordedRun(seed: 3, fastPath: true)
-    let whole = try Self.session(recorded).run
-    var session = try RecordedSession(opening: recorded.files.map { try Recording(path: $0) }, inputCount: 200)
-    var run = session.run
+    let whole = try Self.open(recorded).run
+    var opened = try OpenedRecordings(opening: recorded.files.map { try Recording(path: $0) }, inputCount: 200)
+    var run = opened.run
     #expect(run.eventCount < whole.eventCount / 2)
     run.seek(to: 1)
-    while !session.isAtEnd {
-      for step in session.readMore(inputCount: 7) { run.follow(step) }
+    while !opened.isAtEnd {
+      for step in opened.readMore(inputCount: 7) { run.follow(step) }
     }
     run.stopFollowing()
     #expect(run.cursor == 1 && !run.isLive && run.milestones == whole.milestones)
@@ -28,7 +28,7 @@ import Testing
   func sameEnd(fastPath: Bool) throws {
     for seed in UInt64(1)...5 {
       let recorded = try RecordedRun(seed: seed, fastPath: fastPath)
-      let run = try Self.session(recorded).run
+      let run = try Self.open(recorded).run
       #expect(run.cluster.violations.isEmpty, "seed \(seed): \(run.cluster.violations.first.map { "\($0)" } ?? "")")
       for node in recorded.cluster.nodes {
         guard var real = node.raft?.replica, var replayed = run.cluster.node(node.id)?.raft?.replica else { continue }
@@ -40,7 +40,7 @@ import Testing
 
   @Test("A command at any event continues the run in the simulator", arguments: [2, 5])
   func acting(seed: UInt64) throws {
-    var run = try Self.session(RecordedRun(seed: seed)).run
+    var run = try Self.open(RecordedRun(seed: seed)).run
     let end = run.eventCount
     let digest = run.stateDigest()
     for event in [end / 3, end / 2, end] {
@@ -59,7 +59,7 @@ import Testing
   }
 
   @Test("It replays identically when saved as a scenario") func saved() throws {
-    let run = try Self.session(RecordedRun(seed: 4, eventCount: 100)).run
+    let run = try Self.open(RecordedRun(seed: 4, eventCount: 100)).run
     let text = run.journalText(title: "What has really happened")
     var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "saved"), file: "saved")
     guard case .passed = runner.runToEnd() else {
@@ -74,7 +74,7 @@ import Testing
   func unknownNode() throws {
     let recorded = try RecordedRun(settings: ClusterSettings(nodeCount: 3), inputs: [.campaign(1)] + (1...60).map { .deliver($0) })
     let files = try recorded.files.map { try Recording(path: $0) }.filter { $0.header.config.id != 3 }
-    var run = try RecordedSession(files).run
+    var run = try OpenedRecordings(files).run
     #expect(run.cluster.node(3)?.isUnknown == true)
     #expect(run.cluster.node(1)?.isUnknown == false)
     run.apply(.restart(3))

@@ -34,7 +34,7 @@ import Testing
     try settle()
     try nodes[0].propose(Array("first".utf8))
     try settle()
-    var session = LiveSession(names: ids.map(nodeName))
+    var session = LiveMerger(names: ids.map(nodeName))
     for position in ids.indices {
       recorders[position].flush()
       _ = try session.take(try #require(streams[position].next()), from: position, at: 1)
@@ -83,9 +83,9 @@ import Testing
   }
 
   @Test("An ID or a cluster that is too large for the screen is refused") func refused() {
-    let problem = #expect(throws: RecordedSession.Problem.self) { try observed([1, 1000]) }
+    let problem = #expect(throws: OpenedRecordings.Problem.self) { try observed([1, 1000]) }
     #expect(problem?.description.contains("IDs 1 to 999") == true)
-    #expect(throws: RecordedSession.Problem.self) { try observed((1...10).map { NodeID($0) }) }
+    #expect(throws: OpenedRecordings.Problem.self) { try observed((1...10).map { NodeID($0) }) }
   }
 
   @Test("The label of a large value is truncated at a character boundary") func largeValue() {

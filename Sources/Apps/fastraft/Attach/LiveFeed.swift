@@ -19,7 +19,7 @@ struct LiveFeed {
   /// Whether the screen can send fault commands to the nodes.
   var acceptsFaults: Bool = false
   private var connections: [NodeConnection]
-  private var session: LiveSession
+  private var merger: LiveMerger
   private let start: ContinuousClock.Instant = .now
   /// The reason why each connection was last closed, keyed by its index in `connections`.
   private var failures: [Int: String] = [:]
@@ -35,7 +35,7 @@ struct LiveFeed {
   init(addresses: [String], certificates: [String]? = nil) throws {
     let relay = try certificates.map { (program: try NodeExecutable.path(for: "attach with certificates"), options: $0) }
     connections = try addresses.map { NodeConnection(to: try HostAddress($0), through: relay) }
-    session = LiveSession(names: addresses)
+    merger = LiveMerger(names: addresses)
   }
 
   private var now: UInt64 { UInt64((ContinuousClock.now - start) / .microseconds(1)) }
@@ -45,18 +45,18 @@ struct LiveFeed {
   /// - Throws: ``Failure`` if the nodes cannot be shown as one cluster.
   mutating func events() throws -> [RecordedStep] {
     polledByteCount = 0
-    if !session.isBehind { for position in connections.indices { try read(position) } }
-    return session.events(at: now)
+    if !merger.isBehind { for position in connections.indices { try read(position) } }
+    return merger.events(at: now)
   }
 
   /// Whether more input is probably waiting, so that the caller should poll again at once.
-  var isBehind: Bool { session.isBehind || polledByteCount >= 1 << 16 }
+  var isBehind: Bool { merger.isBehind || polledByteCount >= 1 << 16 }
 
   private mutating func read(_ position: Int) throws {
     for _ in 0..<Self.readCountMax {
       switch connections[position].poll(at: now) {
       case .nothing: return
-      case .connected: return session.connect(position, at: now)
+      case .connected: return merger.connect(position, at: now)
       case .bytes(let bytes): try take(bytes, from: position)
       case .ended(let reason): return lose(position, because: reason)
       }
@@ -67,7 +67,7 @@ struct LiveFeed {
     failures[position] = nil
     polledByteCount += bytes.count
     do {
-      if try session.take(bytes, from: position, at: now) { return }
+      if try merger.take(bytes, from: position, at: now) { return }
       lose(position, because: "its stream cannot be replayed")
       connections[position].restart(at: now)
     } catch {
@@ -78,7 +78,7 @@ struct LiveFeed {
   }
 
   private mutating func lose(_ position: Int, because reason: String) {
-    session.lose(position, because: reason)
+    merger.lose(position, because: reason)
     failures[position] = reason
   }
 
@@ -90,14 +90,14 @@ struct LiveFeed {
     var steps: [RecordedStep] = []
     var byteCount: Int = 0
     var reportAt: UInt64 = Self.progressInterval
-    while session.isWorthWaiting(at: now) || isOwnClusterStarting {
+    while merger.isWorthWaiting(at: now) || isOwnClusterStarting {
       if now > reportAt + 1_000_000 {
         Output.error("fastraft: waiting for the nodes to send their state; \(byteCount / 1_000_000) MB so far")
         reportAt = now + Self.progressInterval
       }
       steps += try events()
       byteCount += polledByteCount
-      if var run: Run = session.run(at: now) {
+      if var run: Run = merger.run(at: now) {
         for step in steps { run.follow(step) }
         return run
       }
@@ -111,8 +111,8 @@ struct LiveFeed {
 
   var state: LiveState {
     var state = LiveState(
-      lagMilliseconds: Int(session.lag(at: now) / 1000), missingInputCount: session.missingInputCount, acceptsFaults: acceptsFaults)
-    state.trackReports = session.trackReports
+      lagMilliseconds: Int(merger.lag(at: now) / 1000), missingInputCount: merger.missingInputCount, acceptsFaults: acceptsFaults)
+    state.trackReports = merger.trackReports
     return state
   }
 }

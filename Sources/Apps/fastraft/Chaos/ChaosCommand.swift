@@ -151,7 +151,7 @@ struct ChaosCommand: ParsableCommand {
   private func checkRecordings(_ recordings: [Recording]) throws {
     let report = try MergeReport(checking: recordings)
     if let problem: String = report.problems.first { throw Failure.failed("\(problem); see fastraft open \(data) --check") }
-    if let violation = try RecordedSession(recordings).run.cluster.violations.first {
+    if let violation = try OpenedRecordings(recordings).run.cluster.violations.first {
       throw Failure.failed("event \(violation.event) breaks \(violation.checker): \(violation.explanation); see fastraft open \(data)")
     }
     let gapCount: Int = report.nodes.reduce(0) { $0 + $1.gaps.count }

@@ -64,8 +64,8 @@ struct OpenCommand: ParsableCommand {
     let recordings: [Recording]
     do throws(RecordingLoadError) { recordings = try Recording.load(paths) } catch { throw Failure.unusable(error.description) }
     if check { return try RecordingCheck(recordings: recordings).run(json: json) }
-    var recorded: RecordedSession
-    do { recorded = try plain ? RecordedSession(recordings) : RecordedSession(opening: recordings) } catch {
+    var recorded: OpenedRecordings
+    do { recorded = try plain ? OpenedRecordings(recordings) : OpenedRecordings(opening: recordings) } catch {
       throw Failure.unusable("\(error)")
     }
     var problems: [String] { recorded.report.nodes.flatMap(\.problems) }
@@ -75,8 +75,8 @@ struct OpenCommand: ParsableCommand {
     let start = Start(recorded, title: paths.joined(separator: " "))
     let setting = try ScreenSetting(look)
     if plain {
-      var session = PlainSession(start: start, names: try audience.naming.with(setting.configuration) ?? .etcd)
-      return try session.play()
+      var loop = PlainLoop(start: start, names: try audience.naming.with(setting.configuration) ?? .etcd)
+      return try loop.play()
     }
     var model = setting.screen(for: start.run, title: start.title)
     try audience.apply(to: &model, setting.configuration)
@@ -94,7 +94,7 @@ struct OpenCommand: ParsableCommand {
 
 extension Start {
   /// Opens a recorded run at its last event.
-  init(_ recorded: RecordedSession, title: String) {
+  init(_ recorded: OpenedRecordings, title: String) {
     self.init(run: recorded.run, title: title)
   }
 }

@@ -22,7 +22,7 @@ struct RecordingCheck {
     if !report.agrees { throw ExitCode(1) }
     // The safety properties are checked by loading the recordings into the simulation. Skip the check if the simulation cannot represent
     // this cluster.
-    let violations = (try? RecordedSession(recordings))?.run.cluster.violations ?? []
+    let violations = (try? OpenedRecordings(recordings))?.run.cluster.violations ?? []
     for violation in violations.prefix(Self.violationCountMax) {
       Output.error("fastraft: event \(violation.event) breaks \(violation.checker): \(violation.explanation)")
     }

@@ -10,7 +10,7 @@ import Simulation
 import TextFormats
 
 /// `fastraft --plain`: events and explanations as lines of text, for screen readers, pipes and CI.
-struct PlainSession {
+struct PlainLoop {
   private var run: Run
   private let start: Start
   private var followed: LifeReader?

@@ -10,7 +10,7 @@ import UserFiles
 /// The event loop that connects a screen model to the terminal. It reads keys, advances time, paints and performs effects. No other part of
 /// the screen reads a clock.
 struct ScreenLoop {
-  private let session: TerminalSession
+  private let terminal: Terminal
   private let library: ThemeLibrary
   private var application: ClusterScreen
   private var theme: Theme
@@ -42,7 +42,7 @@ struct ScreenLoop {
     application = model
     do {
       let environment = ProcessInfo.processInfo.environment
-      session = try TerminalSession(theme: setting.theme, color: setting.options.color ?? .auto, wantsASCII: setting.options.ascii) {
+      terminal = try Terminal(theme: setting.theme, color: setting.options.color ?? .auto, wantsASCII: setting.options.ascii) {
         environment[$0]
       }
     } catch {
@@ -51,8 +51,8 @@ struct ScreenLoop {
       }
       throw Failure.unusable("\(error)")
     }
-    if setting.options.isMouseOn { session.setMouse(true) }
-    if setting.isThemeAutomatic && session.depth > .monochrome {
+    if setting.options.isMouseOn { terminal.setMouse(true) }
+    if setting.isThemeAutomatic && terminal.depth > .monochrome {
       assumedBackground = .dark
       if let background = brightness() { matchTheme(to: background) }
     }
@@ -66,13 +66,13 @@ struct ScreenLoop {
 
   /// Whether the terminal's background is light or dark. Queries the terminal, and falls back to `COLORFGBG` if it doesn't reply in time.
   private func brightness() -> Brightness? {
-    session.queryBackground()
+    terminal.queryBackground()
     let start = ContinuousClock.now
     while true {
       let left = Self.answerMilliseconds - Int((ContinuousClock.now - start) / .milliseconds(1))
-      if left <= 0 || session.waitForBackground(milliseconds: left) { break }
+      if left <= 0 || terminal.waitForBackground(milliseconds: left) { break }
     }
-    return session.background ?? ProcessInfo.processInfo.environment["COLORFGBG"].flatMap(Brightness.init(colorFGBG:))
+    return terminal.background ?? ProcessInfo.processInfo.environment["COLORFGBG"].flatMap(Brightness.init(colorFGBG:))
   }
 
   /// How long the first frame may wait for the terminal to report its background colour. This timeout is too short for the user to notice,
@@ -87,19 +87,19 @@ struct ScreenLoop {
 
   /// Runs until the user quits or a signal arrives. The terminal is always restored.
   mutating func run() throws {
-    defer { session.close() }
+    defer { terminal.close() }
     var isDirty = true
     var last = ContinuousClock.now
     var painted = last - Self.frameDelayMax
     while !isOver {
       // Skip frames while input is waiting, so that painting never delays key handling.
-      let isBusy = session.hasWaitingInput || pollResult == .changedWithMorePending
+      let isBusy = terminal.hasWaitingInput || pollResult == .changedWithMorePending
       if isDirty && (!isBusy || ContinuousClock.now - painted >= Self.frameDelayMax) {
-        session.paint(application.frame(size: session.size, glyphs: session.glyphs))
+        terminal.paint(application.frame(size: terminal.size, glyphs: terminal.glyphs))
         isDirty = false
         painted = ContinuousClock.now
       }
-      let event = session.nextEvent(timeoutMilliseconds: wakeAfterMilliseconds)
+      let event = terminal.nextEvent(timeoutMilliseconds: wakeAfterMilliseconds)
       // Advance the model by whole milliseconds, and carry the remainder over to the next iteration.
       let elapsed = Int((ContinuousClock.now - last) / .milliseconds(1))
       last += .milliseconds(elapsed)
@@ -109,7 +109,7 @@ struct ScreenLoop {
       if pollResult == .last { feed = nil }
       switch event {
       case .key(.control("l")):
-        session.redraw()
+        terminal.redraw()
         isDirty = true
       case .key(let key):
         application.handle(key)
@@ -119,7 +119,7 @@ struct ScreenLoop {
         isDirty = true
       case .timeout: isDirty = isDirty || hasMoved
       case .ended(let signal):
-        session.close()
+        terminal.close()
         if let path = files.path { Output.error("fastraft: \(Self.exitMessage(path))") }
         throw ExitCode(signal.exitStatus)
       }
@@ -129,7 +129,7 @@ struct ScreenLoop {
     }
     // Remove the autosave file, because the user quit deliberately.
     files.remove()
-    session.close()
+    terminal.close()
     if let copied { try Output.line(copied) }
   }
 
@@ -152,7 +152,7 @@ struct ScreenLoop {
     case .whole(let branch, let text): files.write(branch: branch, text)
     case .more(let text): files.append(text)
     }
-    if files.path != before { session.setCrashMessage(files.path.map { "fastraft: \(Self.exitMessage($0))" } ?? "") }
+    if files.path != before { terminal.setCrashMessage(files.path.map { "fastraft: \(Self.exitMessage($0))" } ?? "") }
   }
 
   private static func exitMessage(_ path: String) -> String {
@@ -169,19 +169,19 @@ struct ScreenLoop {
       case .theme(let name):
         assumedBackground = nil
         use(theme: name)
-      case .mouse(let isOn): session.setMouse(isOn)
+      case .mouse(let isOn): terminal.setMouse(isOn)
       case .save(let path, let text): save(path, text)
       case .replace(let path, let text): save(path, text, isReplacing: true)
       case .picture(let path, let format, let part):
-        if let text = application.picture(format, of: part, size: session.size, glyphs: session.glyphs, theme: theme) { save(path, text) }
-      case .film(let request): application.export(request, size: session.size, glyphs: session.glyphs, theme: theme)
+        if let text = application.picture(format, of: part, size: terminal.size, glyphs: terminal.glyphs, theme: theme) { save(path, text) }
+      case .film(let request): application.export(request, size: terminal.size, glyphs: terminal.glyphs, theme: theme)
       case .saveProgress(let text):
         // Merge with the file, because another instance may have saved progress in the meantime.
         var progress = LessonProgress(text: text)
         progress.add(LessonProgress(text: StateFile.lessons.read()))
         StateFile.lessons.write(progress.text)
       case .copy(let text):
-        session.copy(base64: Data(text.utf8).base64EncodedString())
+        terminal.copy(base64: Data(text.utf8).base64EncodedString())
         copied = text
       case .fault(let fault): send?(fault, &application)
       case .open(let path): open(path)
@@ -194,7 +194,7 @@ struct ScreenLoop {
   private mutating func use(theme name: String) {
     do {
       theme = try library.theme(named: name)
-      session.setTheme(theme)
+      terminal.setTheme(theme)
       application.adopted(theme: name)
     } catch { application.report(problem: "\(error)") }
   }

@@ -5,7 +5,7 @@ import Simulation
 /// Merges the recording streams from the nodes of a live cluster into one sequence of events, in causal order.
 ///
 /// It has no clock and does no I/O. The caller passes in the received bytes and the current time, in microseconds from any monotonic clock.
-package struct LiveSession: Sendable {
+package struct LiveMerger: Sendable {
   /// How long to wait for a silent node, in microseconds, before merging the other nodes' streams without it.
   private static let silenceTimeout: UInt64 = 1_000_000
   /// How long to collect events before showing any, in microseconds. This time is used to measure the nodes' tick interval.
@@ -44,7 +44,7 @@ package struct LiveSession: Sendable {
   /// between the two clocks.
   private var delayMin = Int64.max
 
-  /// Creates a session with one connection for each name. The names identify the nodes in error messages.
+  /// Creates a merger with one connection for each name. The names identify the nodes in error messages.
   package init(names: [String]) { sources = names.map { Source(name: $0) } }
 
   /// Records that the node with index `source` has accepted a connection.
@@ -73,7 +73,7 @@ package struct LiveSession: Sendable {
     let name = sources[source].name
     let recording: Recording?
     do throws(RecordingError) { recording = try Recording(stream: sources[source].header ?? [], name: name) } catch {
-      throw RecordedSession.Problem(description: "\(name) \(error)")
+      throw OpenedRecordings.Problem(description: "\(name) \(error)")
     }
     if let recording { try begin(recording, from: source, at: now) }
     return true

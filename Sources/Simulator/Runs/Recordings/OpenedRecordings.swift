@@ -3,7 +3,7 @@ import RaftRecording
 import Simulation
 
 /// A run built from the recordings of real nodes.
-package struct RecordedSession: Sendable {
+package struct OpenedRecordings: Sendable {
   package struct Problem: Error, CustomStringConvertible {
     package let description: String
   }

@@ -19,7 +19,7 @@ struct RecordedNodeTraits: Sendable {
   /// Returns cluster settings that make the simulation behave like the recorded nodes.
   ///
   /// - Throws: If there are too many nodes, if an ID is out of range, or if only some of the recordings contain payloads.
-  static func settings(for kinds: [RecordedNodeTraits]) throws(RecordedSession.Problem) -> ClusterSettings {
+  static func settings(for kinds: [RecordedNodeTraits]) throws(OpenedRecordings.Problem) -> ClusterSettings {
     let nodes = Set(kinds.flatMap { $0.nodes }).sorted()
     let countMax: Int = ClusterSettings.nodeCountMax
     let idMax: NodeID = ClusterSettings.nodeIDMax
