@@ -57,6 +57,16 @@ import Testing
     #expect(try SourceTree.text("Package.swift").contains(#"module("Raft", [])"#))
   }
 
+  @Test("The README's program matches a compiled one, which prints what the README says")
+  func readme() throws {
+    let block = try #require(Self.codeBlocks(of: try SourceTree.text("README.md")).first)
+    let body = block.trimmingPrefix("import Raft\n").split(separator: "\n").map { "  \($0)\n" }.joined()
+    #expect(try SourceTree.text("Tests/RepositoryTests/OneNode.swift").hasSuffix("throws {\n\(body)}\n"))
+    var output: [String] = []
+    try oneNodeCommits { output.append($0) }
+    #expect(output == ["hello"])
+  }
+
   @Test("Three nodes agree")
   func example() throws {
     let applied = try threeNodesAgree()

@@ -37,7 +37,7 @@ import Testing
   }
 
   @Test(
-    "The documented dependency resolves from git, fetches nothing else, and runs the manual's example",
+    "The documented dependency resolves from git, fetches nothing else, and runs the README's example",
     .enabled(if: Sample.isFull, "\(Sample.skipReason)"),
     .enabled(if: swift != nil, "there is no swift command"))
   func firstProgram() throws {
@@ -45,11 +45,10 @@ import Testing
     defer { try? FileManager.default.removeItem(at: directory) }
     try FileManager.default.createDirectory(at: directory.appending(path: "Sources/hello"), withIntermediateDirectories: true)
     try manifest(in: directory).write(to: directory.appending(path: "Package.swift"), atomically: true, encoding: .utf8)
-    let example = try swiftBlock(in: "Documentation/Reference/Libraries.md", below: "## A first program")
+    let example = try swiftBlock(in: "README.md", below: "## Use the library")
     try example.write(to: directory.appending(path: "Sources/hello/main.swift"), atomically: true, encoding: .utf8)
     let output = try run(["swift", "run", "--disable-dependency-cache", "--quiet", "hello"], in: directory)
-    #expect(Set(output.split(separator: "\n")).isSuperset(of: ["node 1: hello", "node 2: hello", "node 3: hello"]))
-    #expect(output.contains("index 8 was committed on the fast track"))
+    #expect(output.split(separator: "\n").contains("hello"), "\(output)")
     let checkouts = try? FileManager.default.contentsOfDirectory(atPath: directory.appending(path: ".build/checkouts").path)
     #expect(checkouts == ["fastraft"])
     try refusesMistakes(in: directory)
