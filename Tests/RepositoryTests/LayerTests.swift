@@ -15,7 +15,7 @@ import Testing
       position += 1
     }
     #expect(reached.map(\.name).contains("ClusterView"))
-    #expect(reached.filter { $0.layer == "Simulator" } == [])
+    #expect(reached.filter { ["Simulator", "Verification"].contains($0.layer) } == [])
   }
 
   @Test func importsAreFound() throws {

@@ -66,9 +66,9 @@ struct PortabilityTests {
     let found = try SourceTree.files(below: "Sources", suffix: ".swift").filter { try SourceTree.text($0).contains("hasFeature(Embedded)") }
     #expect(
       found.sorted() == [
-        "Sources/Teaching/Races/Tracks/TrackFigures.swift",
         "Sources/Library/Raft/API/RawNode.swift", "Sources/Library/Raft/Log/StorageError.swift",
         "Sources/Library/Raft/Model/EmbeddedSupport.swift",
+        "Sources/Teaching/Races/Tracks/TrackFigures.swift",
         "Sources/Verification/StateSearch/Search/InParallel.swift",
       ])
   }
