@@ -180,21 +180,29 @@ var tools: [Target] {
 var testTargets: [Target] {
   [
     .target(name: "StoredFields", path: "Tests/StoredFields", swiftSettings: strict),
-    .target(
-      name: "TestSupport", dependencies: ["Platform", "Raft", "RandomSchedules", "Simulation", "TextFormats"], path: "Tests/TestSupport",
-      swiftSettings: strict),
-    Layer.views.tests("ClusterViewTests", ["ClusterView"]),
+    .target(name: "TestRuns", dependencies: cluster + ["RandomSchedules"], path: "Tests/TestRuns", swiftSettings: strict),
+    .target(name: "TestSupport", dependencies: ["Platform", "TextFormats"], path: "Tests/TestSupport", swiftSettings: strict),
     Layer.apps.tests("FastraftTests", ["fastraft", "fuzz-inputs", "screen-monkey", "terminal-probe", "TestSupport"]),
-    Layer.views.tests("ClusterViewBuilderTests", ["ClusterViewBuilder", "TestSupport"]),
-    Layer.importers.tests("LatencyTablesTests", ["LatencyTables", "Runs"]),
-    Layer.teaching.tests("RacesTests", ["Explanations", "Races", "TestSupport"]),
-    Layer.views.tests("NarrationTests", ["Narration", "TestSupport"]),
     Layer.apps.tests("NcursesTerminalTests", ["NcursesTerminal", "UserFiles"]),
-    Layer.screen.tests("PresentationTests", ["Presentation", "TestSupport", "UserFiles"], exclude: ["Screens"]),
+    Layer.apps.tests("UserFilesTests", ["UserFiles"]),
+    Layer.apps.tests("WebScreenTests", ["native-page", "WebScreen"]),
+    Layer.screen.tests("ExportsTests", ["Exports", "RandomSchedules", "TestSupport"]),
+    Layer.screen.tests("PresentationTests", ["Presentation", "TestRuns", "TestSupport", "UserFiles"], exclude: ["Screens"]),
+    Layer.screen.tests("TerminalUITests", ["TerminalUI"]),
+    Layer.teaching.tests("LessonsTests", ["Lessons", "TestRuns", "TestSupport"]),
+    Layer.teaching.tests("RacesTests", ["Races", "TestSupport"]),
+    Layer.importers.tests("LatencyTablesTests", ["LatencyTables", "Runs"]),
+    Layer.importers.tests("TracesTests", ["TestSupport", "Traces"], exclude: ["Cases"]),
+    Layer.views.tests("ClusterViewBuilderTests", ["ClusterViewBuilder", "TestRuns", "TestSupport"]),
+    Layer.views.tests("ClusterViewTests", ["ClusterView"]),
+    Layer.views.tests("ExplanationsTests", ["Explanations", "Narration", "TestRuns", "TestSupport"]),
+    Layer.views.tests("NarrationTests", ["Narration", "TestRuns", "TestSupport"]),
+    Layer.verification.tests("TranscriptsTests", ["TestSupport", "Transcripts"], exclude: ["Transcripts"]),
+    Layer.verification.tests("TrialsTests", ["StoredFields", "TestSupport", "Trials"]),
+    Layer.simulator.tests(
+      "RunsTests", ["Explanations", "Runs", "TestRuns", "TestSupport"], exclude: ["Transcripts"]),
+    Layer.simulator.tests("SimulationTests", ["Explanations", "RandomSchedules", "Simulation", "TestSupport"]),
     Layer.library.tests("RaftCodingTests", ["Raft", "RaftCoding"], exclude: ["Golden"]),
-    Layer.views.tests("ExplanationsTests", ["Explanations", "Narration", "TestSupport"]),
-    Layer.screen.tests("ExportsTests", ["Exports", "TestSupport"]),
-    Layer.teaching.tests("LessonsTests", ["Lessons", "TestSupport"]),
     Layer.library.tests(
       "RaftObservationTests",
       [
@@ -202,19 +210,10 @@ var testTargets: [Target] {
         product("MetricsTestKit", of: "swift-metrics", traits: ["Program", "Observation"]),
       ]),
     Layer.library.tests("RaftRecordingTests", ["RaftRecording", "RandomSchedules", "Runs"]),
-    Layer.simulator.tests(
-      "RunsTests", ["Explanations", "Narration", "Runs", "TestSupport"], exclude: ["Transcripts"]),
-    Layer.simulator.tests("SimulationTests", ["Explanations", "Simulation", "TestSupport", "Trials"]),
     Layer.library.tests("RaftStorageTests", ["Platform", "RaftStorage", "RaftTesting", "TestSupport"]),
     Layer.library.tests("RaftTests", ["Raft", "RaftTesting", "StoredFields"]),
-    Layer.importers.tests("TracesTests", ["TestSupport", "Traces"], exclude: ["Cases"]),
-    Layer.verification.tests("TranscriptsTests", ["TestSupport", "Transcripts"], exclude: ["Transcripts"]),
-    Layer.verification.tests("TrialsTests", ["StoredFields", "TestSupport", "Trials"]),
-    .testTarget(name: "RepositoryTests", dependencies: ["BuiltInFiles", "Raft", "TestSupport"], swiftSettings: strict),
-    Layer.screen.tests("TerminalUITests", ["TerminalUI"]),
     Layer.support.tests("TextFormatsTests", ["TextFormats"]),
-    Layer.apps.tests("UserFilesTests", ["UserFiles"]),
-    Layer.apps.tests("WebScreenTests", ["native-page", "WebScreen"]),
+    .testTarget(name: "RepositoryTests", dependencies: ["BuiltInFiles", "Raft", "TestSupport"], swiftSettings: strict),
   ]
 }
 

@@ -4,6 +4,7 @@ import Raft
 import Runs
 import Simulation
 import TerminalUI
+import TestRuns
 import TestSupport
 import Testing
 

@@ -1,7 +1,7 @@
 import Raft
 import Runs
 import Simulation
-import TestSupport
+import TestRuns
 import Testing
 
 @Suite("Happenings and waits") struct HappeningTests {

@@ -2,7 +2,7 @@ import Explanations
 import Raft
 import Runs
 import Simulation
-import TestSupport
+import TestRuns
 import Testing
 
 @Suite("The journal") struct JournalTests {

@@ -2,6 +2,7 @@ import Explanations
 import Raft
 import Runs
 import Simulation
+import TestRuns
 import TestSupport
 import Testing
 

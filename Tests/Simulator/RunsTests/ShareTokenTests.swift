@@ -1,6 +1,7 @@
 import Raft
 import Runs
 import Simulation
+import TestRuns
 import TestSupport
 import Testing
 

@@ -1,3 +1,4 @@
+import Explanations
 import Raft
 import Runs
 import Simulation

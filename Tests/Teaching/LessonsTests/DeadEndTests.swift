@@ -1,5 +1,6 @@
 import Runs
 import Simulation
+import TestRuns
 import TestSupport
 import Testing
 

@@ -1,4 +1,3 @@
-import Explanations
 import Races
 import Raft
 import Runs

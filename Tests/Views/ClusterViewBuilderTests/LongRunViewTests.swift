@@ -2,7 +2,7 @@ import ClusterView
 import RandomSchedules
 import Runs
 import Simulation
-import TestSupport
+import TestRuns
 import Testing
 
 @testable import ClusterViewBuilder

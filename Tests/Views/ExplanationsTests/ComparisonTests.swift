@@ -2,7 +2,7 @@ import Narration
 import Raft
 import Runs
 import Simulation
-import TestSupport
+import TestRuns
 import Testing
 
 @Suite("Comparing states and branches") struct ComparisonTests {

@@ -4,6 +4,7 @@ import Narration
 import Raft
 import Runs
 import Simulation
+import TestRuns
 import TestSupport
 import Testing
 

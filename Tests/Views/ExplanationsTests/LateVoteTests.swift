@@ -3,6 +3,7 @@ import ClusterViewBuilder
 import Raft
 import Runs
 import Simulation
+import TestRuns
 import TestSupport
 import Testing
 

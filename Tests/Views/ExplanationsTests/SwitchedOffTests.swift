@@ -4,7 +4,7 @@ import Narration
 import Raft
 import Runs
 import Simulation
-import TestSupport
+import TestRuns
 import Testing
 
 /// An explanation must not rely on a safety rule that is disabled.

@@ -5,6 +5,7 @@ import Raft
 import RandomSchedules
 import Runs
 import Simulation
+import TestRuns
 import TestSupport
 import Testing
 

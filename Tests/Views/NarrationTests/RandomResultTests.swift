@@ -4,6 +4,7 @@ import Raft
 import RandomSchedules
 import Runs
 import Simulation
+import TestRuns
 import TestSupport
 import Testing
 

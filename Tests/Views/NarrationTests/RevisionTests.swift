@@ -4,6 +4,7 @@ import Narration
 import Raft
 import Runs
 import Simulation
+import TestRuns
 import TestSupport
 import Testing
 
@@ -137,6 +138,23 @@ import Testing
       let position = try #require(shrunk.cluster.requestHistory.records.firstIndex { $0.value == request.value })
       #expect(shrunk.outcomes[position] == outcome)
       #expect(shrunk.requestCount <= 5)
+    }
+  }
+}
+
+extension Run {
+  fileprivate var outcomes: [String] { results(0..<requestCount).map { $0.word } }
+
+  /// Returns 0 if no event has the verb.
+  fileprivate func firstEvent(of verb: String) -> Int { allInputs.firstIndex { $0.verbName == verb }.map { $0 + 1 } ?? 0 }
+  fileprivate func skipping(_ verb: String) throws -> Run { try WhatIf(skipping: firstEvent(of: verb), in: self).finished() }
+}
+
+extension Reviser {
+  fileprivate func finished() throws -> Run {
+    var work = self
+    while true {
+      if let run = try work.advance() { return run }
     }
   }
 }
