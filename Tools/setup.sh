@@ -50,11 +50,13 @@ elif [ "$(uname)" = Linux ]; then
   # The index cannot be disabled altogether, because SwiftPM discovers tests with it.
   build_options+=(-Xswiftc -index-ignore-system-modules)
   if has ld.lld; then build_options+=(-Xswiftc -use-ld=lld); fi
-  if [ "${FASTRAFT_INCREMENTAL:-0}" = 1 ]; then
+  # A whole module keeps only one core busy, so with four or more the others would wait for one long chain of modules.
+  has_many_cores=$(($(nproc) >= 4))
+  if [ "${FASTRAFT_INCREMENTAL:-$has_many_cores}" = 1 ]; then
     # Every batch of files repeats some work, so make only one for each core.
     build_options+=(-Xswiftc -driver-batch-size-limit -Xswiftc 1000)
   else
-    # Compiling each module as a whole saves up to a fifth of the first build, but a small change then rebuilds whole modules.
+    # Compiling each module as a whole takes less CPU time, but a small change then rebuilds whole modules.
     for flag in -whole-module-optimization -disable-batch-mode -no-emit-module-separately-wmo -num-threads "$(nproc)"; do
       build_options+=(-Xswiftc "$flag")
     done
