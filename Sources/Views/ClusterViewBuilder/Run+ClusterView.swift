@@ -95,7 +95,7 @@ extension Run {
     return cluster.hasFastQuorum(at: leader) ? .open : .withoutQuorum
   }
 
-  func network(_ links: LinkView) -> NetworkView {
+  package func network(_ links: LinkView) -> NetworkView {
     var network = NetworkView()
     if !links.cutLinks.isEmpty {
       let cut: Set<Link> = Set(links.cutLinks)
