@@ -197,7 +197,7 @@ var testTargets: [Target] {
     Layer.views.tests("ClusterViewTests", ["ClusterView"]),
     Layer.views.tests("ExplanationsTests", ["Explanations", "Narration", "TestRuns", "TestSupport"]),
     Layer.views.tests("NarrationTests", ["Narration", "TestRuns", "TestSupport"]),
-    Layer.verification.tests("TranscriptsTests", ["TestSupport", "Transcripts"], exclude: ["Transcripts"]),
+    Layer.verification.tests("TranscriptsTests", ["Simulation", "TestSupport", "Transcripts"], exclude: ["Transcripts"]),
     Layer.verification.tests("TrialsTests", ["StoredFields", "TestSupport", "Trials"]),
     Layer.simulator.tests(
       "RunsTests", ["Explanations", "Runs", "TestRuns", "TestSupport"], exclude: ["Transcripts"]),

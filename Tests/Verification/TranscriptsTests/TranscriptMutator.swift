@@ -1,4 +1,5 @@
 import Foundation
+import Simulation
 import Transcripts
 
 /// Generates fuzz scripts by mutating the words, numbers and lines of existing transcripts. The result is deterministic for a given seed.
