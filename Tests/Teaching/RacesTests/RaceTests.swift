@@ -132,7 +132,7 @@ import Testing
     let row = try #require(race.rows.first)
     #expect(row.fast.track == .classic)
     #expect(row.fast.fallBacks.map(\.kind) == [.tooFewVotes])
-    #expect(row.fast.fallBacks[0].text == "fast needs 4 votes; S4 and S5 were down")
+    #expect(row.fast.fallBacks[0].cause == .unreachableVoters(down: [4, 5], cutOff: [], needed: 4))
   }
 
   @Test("Both lanes get the same message loss, everything commits, and every fallback has a reason", arguments: [UInt64(1), 2, 3, 4, 5])
