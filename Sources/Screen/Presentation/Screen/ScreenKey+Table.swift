@@ -1,4 +1,4 @@
-import ClusterViewBuilder
+import Narration
 import Runs
 import Simulation
 import TerminalUI
