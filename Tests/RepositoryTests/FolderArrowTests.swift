@@ -16,7 +16,8 @@ import Testing
 
   @Test func aCycleIsFound() {
     var arrows = FolderArrows(files: [
-      "Disk/Disk.swift": "public struct Disk { var node: Node }", "Node/Node.swift": "struct Node {}\n// a Disk in a comment is no arrow",
+      "Disk/Disk.swift": "public struct Disk { var node: Node }",
+      "Node/Node.swift": "import Disk\nstruct Node {}\n// a Disk in a comment is no arrow",
     ])
     #expect(arrows.circle == nil)
     arrows = FolderArrows(files: ["Disk/Disk.swift": "struct Disk { var node: Node }", "Node/Node.swift": "struct Node { let disk: Disk }"])

@@ -22,9 +22,9 @@ struct FolderArrows {
   /// - Parameter files: the text of each file, by its path within the module.
   init(files: [String: String]) {
     // A regular expression is compiled anew each time that its literal is evaluated.
-    let commentOrString = #/(?m)//.*$|"[^"\\\n]*"/#.matchingSemantics(.unicodeScalar)
+    let ignoredText = #/(?m)^import .*$|//.*$|"[^"\\\n]*"/#.matchingSemantics(.unicodeScalar)
     let topLevelType = #/\n(?:public |package |indirect |final )*(?:struct|enum|class|protocol|actor|typealias) (\w+)/#
-    let code = files.mapValues { "\n" + $0.replacing(commentOrString, with: "") }
+    let code = files.mapValues { "\n" + $0.replacing(ignoredText, with: "") }
     var homes: [Substring: String] = [:]
     for (path, text) in code {
       for match in text.matches(of: topLevelType) { homes[match.1] = Self.folder(of: path) }
@@ -50,9 +50,10 @@ struct FolderArrows {
 
   /// Returns the folder that a file is assigned to. The top level of a module counts as a folder. In the Raft core, `FastTrack` counts as
   /// part of the `Replica` folder, because it extends `Replica`. Each subfolder of `Instrumentation` counts as a separate folder, because
-  /// those subfolders belong to different layers.
+  /// those subfolders belong to different layers. So does each of the screen's features, and the tables that list them.
   private static func folder(of path: String) -> String {
-    if path.hasPrefix("Instrumentation/") { return path.split(separator: "/").prefix(2).joined(separator: "/") }
+    let isSeparate = ["Instrumentation/", "Features/", "Shell/Tables/"].contains { path.hasPrefix($0) }
+    if isSeparate { return path.split(separator: "/").prefix(2).joined(separator: "/") }
     let folder = path.contains("/") ? String(path.prefix { $0 != "/" }) : "."
     return folder == "FastTrack" ? "Replica" : folder
   }
