@@ -76,7 +76,7 @@ import Testing
     #expect(result.status == 1 && result.errors.hasPrefix("fastraft: standard input:5: \"why not\" is not a valid question; expected why "))
   }
 
-  @Test func aPlainSessionSkipsAndShrinks() throws {
+  @Test func plainModeSkipsAndShrinks() throws {
     let staging = "propose 2 x\ncrash 1\nsettle\npropose 3 y\nsettle\n"
     let result = try Fastraft.run(["--plain"], input: staging + "actions\nskip 36\nundo\nshrink recovered\nsave\n")
     #expect(result.output.contains("ms: propose 3 y"))
@@ -85,7 +85,7 @@ import Testing
     #expect(result.errors.isEmpty)
   }
 
-  @Test func aPlainSessionFollowsAValue() throws {
+  @Test func plainModeFollowsAValue() throws {
     let result = try Fastraft.run(["--plain"], input: "propose 2 x to 3\nfollow x\ncrash 1\nwhy not\nstep 200\nfollow y\n")
     let life = result.output.split(separator: "\n").filter { $0.hasPrefix("life  ") }
     #expect(life.count { $0.contains("S1 crashes") } == 1)
