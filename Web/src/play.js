@@ -1,4 +1,4 @@
-// The first screen, and the words around free play. Sources/Screen/Presentation/Components/PlayCard.swift describes them.
+// The first screen, and the words around free play. Sources/Screen/Presentation/Kit/Hosting/PlayCard.swift describes them.
 import { linkTo } from "./address.js";
 import { element, focusScreen, setText } from "./dom.js";
 import { describePlace } from "./session.js";

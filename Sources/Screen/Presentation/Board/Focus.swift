@@ -13,6 +13,8 @@ struct Focus: Sendable {
   var isOnViews: Bool = true
   /// Whether the source has results.
   var hasResults: Bool = false
+  /// The panes that a mode adds to those of the source.
+  var modePanes: [Pane] = []
   private(set) var enlargesMessages: Bool = false
   /// Whether the user has asked for the list where the board alone would show the selected message.
   var needsMessageList: Bool = false
@@ -27,7 +29,7 @@ struct Focus: Sendable {
   /// The panes that Tab visits, in order.
   func order(in session: Session) -> [Pane] {
     let panes = session.source.traits.panes.filter { $0 != .results || hasResults }
-    return session.isLesson ? panes + [.lesson] : panes
+    return panes + modePanes
   }
 
   mutating func move(by steps: Int, in session: Session) {

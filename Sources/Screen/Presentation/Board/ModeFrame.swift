@@ -14,8 +14,8 @@ struct FrameInput {
   let views: OpenViews
   /// The number that is being typed.
   let count: Int?
-  /// What the current slide or page shows instead of its usual pictures.
-  let exhibit: ExhibitPicture?
+  let canStackPanes: Bool
+  let hasPlayButtons: Bool
 
   var glyphs: GlyphSet { context.ui.glyphs }
   /// The rows that the views need in cells.
@@ -47,4 +47,17 @@ protocol ModeFrame {
   var plan: FramePlan { get }
   /// Draws what the mode has besides the panes, the timeline and the footer.
   func draw(on canvas: inout Canvas, _ context: RenderContext)
+}
+
+/// A frame of any mode. It stands in for `any ModeFrame`, which Embedded Swift lacks.
+struct AnyModeFrame: ModeFrame {
+  let plan: FramePlan
+  private let drawing: (inout Canvas, RenderContext) -> Void
+
+  init(_ frame: some ModeFrame) {
+    plan = frame.plan
+    drawing = { canvas, context in frame.draw(on: &canvas, context) }
+  }
+
+  func draw(on canvas: inout Canvas, _ context: RenderContext) { drawing(&canvas, context) }
 }

@@ -6,9 +6,8 @@ import Runs
 import Simulation
 import TerminalUI
 
-/// Free play among all the panes. A lesson, a talk and the stage draw some of these panes too, and
-/// the last two leave them the keys that they don't use.
-struct PanesMode: Sendable {
+/// The panes and the views. They fill the screen while no mode does, and a mode may show some of them too.
+struct OpenPanes: Sendable {
   var focus = Focus()
   var contents = Panes()
   var views = OpenViews()
@@ -62,12 +61,14 @@ struct PanesMode: Sendable {
     contents.logs.show(nil)
   }
 
-  mutating func drawViews(of selection: Selection, hasKeys: Bool, on canvas: inout Canvas, _ context: RenderContext) {
-    guard !views.isEmpty, let layout = context.ui.layout else { return }
+  mutating func layOutViews(
+    of selection: Selection, hasKeys: Bool, for canvas: Canvas, over screen: () -> CellBuffer, _ context: RenderContext
+  ) -> [ViewPicture] {
+    guard !views.isEmpty, let layout = context.ui.layout else { return [] }
     // A number that is being typed may turn out to be a count, so the views keep their node.
     var context = context
     context.ui.selectedNode = selection.node
-    views.draw(in: layout.views, hasKeys: hasKeys && focus.isOnViews, on: &canvas, context)
+    return views.layOut(in: layout.views, hasKeys: hasKeys && focus.isOnViews, for: canvas, over: screen, context)
   }
 
   /// Adapts the state that depends on the layout, before anything is drawn.

@@ -39,7 +39,7 @@ extension ScreenLayout {
       let hasRoomForViews = focus.isOnViews || size.width >= 2 * OpenViews.widthMin
       viewRows = hasRoomForViews ? input.viewRows : 0
       paintsVectors = input.context.ui.paintsVectors
-      canStackPanes = ScreenLayout.canStackPanes(in: input.session)
+      canStackPanes = input.canStackPanes
       hasSlowDisks = input.context.source.run?.settings.hasSlowDisks == true
       onlyPane = input.context.source.traits.panes.count == 1 ? focus.pane : nil
     }
@@ -69,11 +69,6 @@ extension ScreenLayout {
   static func logsWidthMax(in size: Size) -> Int {
     let hasInspector = size.width >= widthForInspector && Kind(size, prefersLargePictures: false) == .wide
     return (size.width - (hasInspector ? inspectorWidth : 0)) * 3 / 5
-  }
-
-  /// Whether free play also works on an upright phone, where 80 columns would be too small to read.
-  static func canStackPanes(in session: Session) -> Bool {
-    session.preferences.isHosted && !session.isLesson && !session.isReadOnly
   }
 
   init(panes needs: Requirements) {

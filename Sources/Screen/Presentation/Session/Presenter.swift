@@ -47,27 +47,19 @@ struct Presenter: Hashable, Sendable {
     return exploresTalk ? [KeyHintSpec(.present, label: "slides")] : []
   }
 
-  static func greeting(in session: Session, hasTalk: Bool) -> ScreenAction {
-    if hasTalk, let warning = session.script?.warnings.first { return .problem("Line \(warning.line): \(warning.message).") }
-    // The web page has buttons for a talk, and its reader may have no keyboard.
-    if hasTalk && session.preferences.isHosted { return .clearNotice }
-    if session.isReadOnly { return .inform("Presenter mode.") }
-    if session.isLesson { return .inform("Presenter mode. Page Down and Page Up turn the pages.") }
-    if hasTalk { return .inform("Presenter mode. Page Down and Page Up turn the slides. \(session.keys.name(of: .leave)) quits.") }
-    return .inform("Presenter mode. Page Down and Page Up step by message delay.")
-  }
-
   /// Records a key before it is dispatched.
   ///
-  /// - Parameter pane: The focused pane, or nil if an overlay is open or the screen is waiting for a bookmark letter.
-  mutating func handle(_ press: KeyPress, in pane: Pane?, isTyping: Bool, _ keyMap: KeyMap) {
+  /// - Parameters:
+  ///   - pane: The focused pane, or nil if an overlay is open or the screen is waiting for a bookmark letter.
+  ///   - modeHints: The keys of a mode that takes them in the pane's place.
+  mutating func handle(_ press: KeyPress, in pane: Pane?, modeHints: [KeyHintSpec]?, isTyping: Bool, _ keyMap: KeyMap) {
     guard isOn else { return }
     // Don't list a digit as a key press of its own. It is part of a repeat count, which is shown with the next key, as in `7l`.
-    if let pane, pane != .lesson, press.digit != nil { return }
+    if pane != nil, modeHints == nil, press.digit != nil { return }
     // Text input is already visible in the prompt.
     if isTyping, case .character = press.key { return }
     let name = (press.count.map(String.init) ?? "") + KeyName.text(press.key)
-    show(ShownKey(name: name, label: pane.map { Self.label(of: press.key, in: $0, keyMap) } ?? ""))
+    show(ShownKey(name: name, label: pane.map { Self.label(of: press.key, in: $0, among: modeHints ?? [], keyMap) } ?? ""))
   }
 
   /// A clicker sends Page Down and Page Up. They stand for the wave keys, unless the user has rebound them.
@@ -83,9 +75,8 @@ struct Presenter: Hashable, Sendable {
   mutating func forgetKeys() { keys = [] }
 
   /// Returns a short description of what a key does on the main screen.
-  private static func label(of key: KeyEvent, in pane: Pane, _ keyMap: KeyMap) -> String {
-    let keyHints = LessonReader.readingHints
-    if pane == .lesson, let action = keyMap.action(for: key, among: keyHints),
+  private static func label(of key: KeyEvent, in pane: Pane, among keyHints: [KeyHintSpec], _ keyMap: KeyMap) -> String {
+    if let action = keyMap.action(for: key, among: keyHints),
       let label = keyHints.first(where: { $0.actions.contains(action) })?.label
     {
       return label

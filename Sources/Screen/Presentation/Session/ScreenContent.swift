@@ -6,11 +6,11 @@ import Runs
 ///
 /// It is not an enum, because changing the payload of a case would copy the run.
 struct ScreenContent: Sendable {
-  var simulation: Simulation?
+  var simulation: SimulationState?
   private(set) var readOnly: (any EventSource)?
 
   init(_ source: any EventSource, keys: KeyMap) {
-    if let run = source.run { simulation = Simulation(run: run, keys: keys) } else { readOnly = source }
+    if let run = source.run { simulation = SimulationState(run: run, keys: keys) } else { readOnly = source }
   }
 
   /// - Parameter history: The recent messages of a live cluster, which apply only at its latest event.

@@ -6,7 +6,7 @@ import Simulation
 // Acting on the cluster: on its real nodes if they accept the fault, and otherwise in the simulation.
 extension Session {
   /// Gives a handler the simulation. In a read-only source, says why nothing happens.
-  mutating func inSimulation(_ act: (inout Simulation) -> [ScreenAction]) -> [ScreenAction] {
+  mutating func inSimulation(_ act: (inout SimulationState) -> [ScreenAction]) -> [ScreenAction] {
     content.simulation?.recording(act) ?? [.problem(source.traits.cannotAct)]
   }
 
@@ -57,10 +57,5 @@ extension Session {
     let actions = inSimulation { $0.perform(line, change) }
     guard case .load? = command?.request, bookmark != start else { return actions }
     return actions + [.showSummary]
-  }
-
-  func interventions(for press: KeyPress) -> Interventions? {
-    let node = press.nodes.first ?? selection.node
-    return run.map { Interventions(run: $0, selectedNode: node, repeats: press.count, keys: keys, namedNodes: press.nodes) }
   }
 }

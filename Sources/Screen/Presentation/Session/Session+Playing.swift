@@ -7,20 +7,20 @@ extension Session {
     return simulated ?? playback.elapse(milliseconds: milliseconds, replaying: source, around)
   }
 
-  /// Starts or stops autoplay. At the end of a run or a talk, it begins again.
-  ///
-  /// - Parameter reader: The open lesson or talk, whose pages autoplay turns.
-  mutating func autoplay(_ isOn: Bool, reader: LessonReader?) -> [ScreenAction] {
+  mutating func autoplay(_ isOn: Bool) -> [ScreenAction] {
     playback.play.isPlaying = false
     playback.autoplay = Autoplay()
-    guard isOn else { return [.inform("autoplay is off")] }
-    if reader?.attempt != nil { return [.problem("An exercise has no recorded events to play.")] }
-    if !isLesson && source.eventCount == 0 { return [.problem("there are no events to play; :open NAME opens a scenario")] }
-    var rewinding: [ScreenAction] = []
-    if reader == nil && cursor == source.eventCount { rewinding = seek(to: 0) }
-    if let reader, reader.isTalk, reader.isLastPage { rewinding = [.read(.page(0))] }
-    return rewinding + [.resumeAutoplay, Playback.autoplayNotice(keys), .showNewest]
+    return [isOn ? .startAutoplay : .inform("autoplay is off")]
   }
+
+  /// At the end of the run, autoplay begins again.
+  mutating func startAutoplay() -> [ScreenAction] {
+    if source.eventCount == 0 { return [.problem("there are no events to play; :open NAME opens a scenario")] }
+    let rewinding = cursor == source.eventCount ? seek(to: 0) : []
+    return rewinding + autoplayFromHere
+  }
+
+  var autoplayFromHere: [ScreenAction] { [.resumeAutoplay, Playback.autoplayNotice(keys), .showNewest] }
 
   mutating func resumeAutoplay() -> [ScreenAction] {
     playback.autoplay.isOn = true
@@ -36,15 +36,6 @@ extension Session {
     let feedback = playback.togglePlaying(keys)
     if playback.play.isPlaying { content.simulation?.leaveUndoneAction() }
     return playback.autoplay.isRunning ? [.resumeAutoplay, feedback] : [feedback]
-  }
-
-  /// Moves through a lesson or a talk. A move by the user also pauses autoplay, and leaves the other panes.
-  mutating func read(_ step: LessonNavigation, with reader: inout LessonReader) -> [ScreenAction] {
-    selection.isChosen = false
-    let isAnimated = playback.isAnimated
-    let actions = withRun { reader.navigate(step, in: &$0, isAnimated: isAnimated) }
-    if step == .autoplay || step == .resume { return actions }
-    return [.pauseAutoplay, .focus(reader.isTalk ? .cluster : .lesson)] + actions
   }
 
   /// Calls `step`. If that takes a single step or a wave, animates the deliveries.

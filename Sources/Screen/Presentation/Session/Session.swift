@@ -1,5 +1,6 @@
 import ClusterView
 import Explanations
+import Lessons
 import Narration
 import Raft
 import Runs
@@ -16,7 +17,13 @@ struct Session: Sendable {
   var origin: RunSource?
   /// The captions of the scenario that the run was made from.
   var script: ScenarioScript?
-  var isLesson: Bool = false
+  /// Whether the user's actions are work that leaving would lose.
+  var countsChanges: Bool = true
+  /// Whether messages have the Raft paper's names until the user chooses others.
+  var prefersPaperNames: Bool = false
+  var progress = LessonProgress()
+  /// Whether the progress has changed since it was last saved.
+  var hasNewProgress: Bool = false
   var playback = Playback()
   var selection: Selection
   @Boxed var followed: FollowedRequest?
@@ -55,12 +62,12 @@ struct Session: Sendable {
   var cursor: Int { bookmark.event }
   var keys: KeyMap { preferences.keyMap }
 
-  /// How many changes leaving would lose. Actions taken during a lesson don't count.
-  var unsavedCount: Int { isLesson ? 0 : content.simulation?.autosave.unsavedCount ?? 0 }
+  /// How many changes leaving would lose.
+  var unsavedCount: Int { countsChanges ? content.simulation?.autosave.unsavedCount ?? 0 : 0 }
 
   /// A stage defaults to the Raft paper's names for messages, which readers are more likely to know.
   var names: MessageNames {
-    let isForNewcomers = isLesson || (preferences.prefersStage && !isReadOnly)
+    let isForNewcomers = prefersPaperNames || (preferences.prefersStage && !isReadOnly)
     return preferences.messageNames ?? (isForNewcomers ? .paper : .etcd)
   }
 
@@ -76,11 +83,13 @@ struct Session: Sendable {
     return shown
   }
 
-  /// Takes over the user's settings from the session that this one replaces.
+  /// Takes over the user's settings and progress from the session that this one replaces.
   mutating func inheritSettings(from earlier: Session) {
     presenter = earlier.presenter
     playback.isAnimated = earlier.playback.isAnimated
     preferences = earlier.preferences
+    progress.add(earlier.progress)
+    hasNewProgress = hasNewProgress || earlier.hasNewProgress
   }
 
   mutating func takeAutosaveUpdate() -> AutosaveUpdate {
@@ -101,11 +110,6 @@ struct Session: Sendable {
     return [.problem(text)]
   }
 
-  /// Returns an action that replaces the run, or a question first if that would lose changes.
-  func confirmingLoss(_ action: ScreenAction) -> ScreenAction {
-    unsavedCount > 0 ? .open(ConfirmLeaveOverlay(opening: action, unsavedCount: unsavedCount)) : action
-  }
-
   /// The part of the render context that is the same in every mode.
   func context(_ viewModel: CachedViewModel?, keys: KeyMap) -> RenderContext {
     let source = source
@@ -118,6 +122,7 @@ struct Session: Sendable {
     context.ui.names = names
     context.ui.prefersNames = preferences.messageNames != nil
     context.ui.title = title
+    context.ui.lessonProgress = progress
     context.ui.savedRunName = preferences.savedRunName
     context.ui.viewer = presenter.viewer
     context.ui.isPlaying = playback.isRunning || playback.autoplay.isOn

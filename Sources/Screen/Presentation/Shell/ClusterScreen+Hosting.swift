@@ -6,22 +6,13 @@ import TerminalUI
 
 // What a host needs in order to open things itself, and to restore the screen later. The web page is such a host.
 extension ClusterScreen {
-  /// The lessons and scenarios that the contents list.
-  package var course: Course {
-    get { session.preferences.course }
-    set {
-      session.preferences.course = newValue
-      stack.removeAll { $0.unwrapped(as: GalleryOverlay.self) != nil }
-    }
-  }
-
   /// The address of the web page that shows the screen, or nil in a terminal.
   package var pageAddress: String? {
     get { session.preferences.pageAddress }
     set { session.preferences.pageAddress = newValue }
   }
 
-  /// Whether the host shows ``lessonCard`` and ``hostedParts`` itself, so that the stage has only a line for notices in cells.
+  /// Whether the host shows cards and ``hostedParts`` itself, so that the stage has only a line for notices in cells.
   package var isHosted: Bool {
     get { session.preferences.isHosted }
     set { session.preferences.isHosted = newValue }
@@ -51,41 +42,11 @@ extension ClusterScreen {
   package var origin: RunSource? { session.origin }
   package var showsWelcome: Bool { panes.focus.showsWelcome }
   package var unsavedCount: Int { session.unsavedCount }
-  /// The index of the lesson's current page, or nil if no lesson is open.
-  package var lessonStop: Int? { lesson?.reader.position }
-  /// The run of the open lesson, without the reader's branches.
-  package var lessonRun: Run? { lesson?.reader.recordedRun }
-  package var lessonEventCount: Int { lessonRun?.eventCount ?? 0 }
 
   /// The branch of a simulation or the run of a trace, and the current event in it.
   package var position: (branch: Int, event: Int) {
     get { (session.bookmark.branch, cursor) }
     set { perform([.go(to: Bookmark(branch: newValue.branch, event: newValue.event)), .showNewest]) }
-  }
-
-  /// Continues with the run of an earlier visit. If that was in a lesson, open the lesson first.
-  package mutating func resume(_ earlier: Run, lessonStop: Int, unsavedCount: Int) {
-    show(stop: lessonStop)
-    session.content.simulation?.run = earlier
-    session.playback.news.open(earlier)
-    session.content.simulation?.autosave.unsavedCount = unsavedCount
-    if lesson?.reader.phase(at: session.bookmark) == .moving { show(stop: lessonStop) }
-    perform(lesson?.reader.attempt?.noteOutcome(in: earlier, from: 0, session.keys) ?? [])
-    clearCaches()
-    dispatch(.showNewest)
-  }
-
-  /// Opens the race that ``PageLink/tokenAndRace(in:)`` has found.
-  package mutating func openRace(_ text: String) throws(CommandFailure) {
-    if let run = session.run { race = RaceMode(try RaceLink(parsing: text, for: run.settings), of: run) }
-  }
-
-  /// The end of a link to the open race. Empty if there is none.
-  package var raceLinkEnding: String { race?.linkEnding ?? "" }
-
-  /// Opens the race that ``raceLinkEnding`` described, if any.
-  package mutating func reopenRace(linkEnding: String) throws(CommandFailure) {
-    if let text = PageLink.tokenAndRace(in: PageLink.percentDecoded(linkEnding)).race { try openRace(text) }
   }
 
   /// Emits an effect that will replace the run, after asking the user if there are unsaved changes.

@@ -8,18 +8,12 @@ import Traces
 /// the modes and the session. It performs no I/O: it emits ``ScreenEffect``s.
 package struct ClusterScreen: Sendable {
   var session: Session
-  // A mode keeps its state while another one is in front of it.
-  var panes: PanesMode
-  var lesson: LessonMode?
-  var talk: TalkMode?
-  var race: RaceMode?
+  var panes: OpenPanes
+  var modes: ModeStack = .standard
   /// The open dialogs. The last one is on top and receives key presses.
   var stack: [AnyDialog] = []
   var input = InputState()
   @Boxed var cache = FrameCache()
-  var progress = LessonProgress()
-  /// Whether the progress has changed since it was last saved.
-  var hasNewProgress: Bool = false
   /// Whether the frame is for a file rather than for the user.
   var isExported: Bool = false
   /// A warning that the pending export is truncated. It is shown once the file has been written.
@@ -29,25 +23,15 @@ package struct ClusterScreen: Sendable {
   /// How many times the run has been replaced by another.
   package internal(set) var replacementCount: Int = 0
 
-  var mode: any ModeController {
-    if race != nil { return RaceController() }
-    if panes.focus.pane == .lesson { return LessonController() }
-    if talk != nil { return TalkController() }
-    if usesPlayStage && StageMode.panes.contains(panes.focus.pane) { return StageController() }
-    return PanesController()
-  }
-
-  var traits: ModeTraits { mode.traits(of: self) }
-
-  /// Whether a dialog or a race is in front of the user's run.
-  var isCovered: Bool { !stack.isEmpty || !traits.showsRun }
+  /// Whether a dialog or a mode is in front of the user's run.
+  var isCovered: Bool { !stack.isEmpty || !showsRun }
   var hasDialogOrView: Bool { isCovered || !panes.views.isEmpty }
-  /// The keys of that dialog or race.
-  var coverKeyHints: [KeyHintSpec]? { stack.last?.keyHints ?? race?.keyHints }
+  /// The keys of that dialog or mode.
+  var coverKeyHints: [KeyHintSpec]? { stack.last?.keyHints ?? modes.cover?.keyHints }
   /// Its name, or else that of the front view.
-  package var topOverlayName: String? { stack.last?.kind.place ?? race.map { _ in RaceMode.kind.place } ?? panes.views.front?.kind.place }
+  package var topOverlayName: String? { stack.last?.kind.place ?? modes.cover?.place ?? panes.views.front?.kind.place }
   var keyMap: KeyMap {
-    var keys = talk?.keys ?? session.keys
+    var keys = rules.keys
     // A dialog gives some of these actions a meaning of its own.
     if stack.isEmpty { keys.refusedActions = session.refusedActions }
     return keys
@@ -72,8 +56,8 @@ package struct ClusterScreen: Sendable {
 
   /// Removes and returns the pending effects.
   package mutating func takeEffects() -> [ScreenEffect] {
-    if hasNewProgress { effects.append(.saveProgress(progress.text)) }
-    hasNewProgress = false
+    if session.hasNewProgress { effects.append(.saveProgress(session.progress.text)) }
+    session.hasNewProgress = false
     defer { effects = [] }
     return effects
   }

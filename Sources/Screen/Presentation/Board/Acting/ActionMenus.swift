@@ -107,7 +107,7 @@ struct ActionMenus {
     let obstacle = messages.first.flatMap { run.details(ofMessage: $0.number)?.obstacleText }
     if let obstacle, choices.isEmpty { return .inform("The message cannot arrive: \(obstacle).") }
     let inspections = messages.map { message in
-      Choice("Show the fields of \(name(of: message))", .open(InspectorOverlay(node: link.to, message: message.number)))
+      Choice("Show the fields of \(name(of: message))", .inspect(link.to, message: message.number))
     }
     return .open(MenuOverlay(title: link.routeText, choices: choices + inspections, subject: subject))
   }
@@ -192,5 +192,16 @@ extension ActionMenus {
   static func ofSelectedNode(_ context: RenderContext, task: LessonTask?) -> [ScreenAction] {
     guard let run = context.source.run else { return [] }
     return [ActionMenus(run: run, context: context, task: task).node(context.ui.selectedNode)]
+  }
+
+  /// Answers a click on a picture that is not a pane.
+  static func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
+    guard let run = context.source.run else { return [] }
+    return switch target {
+    case .node(let node): [.select(node), .openNodeMenu]
+    case .cell(let node, let index): ScreenAction.following(entryAt: index, of: node, context)
+    case .message(let number): [.pause, ActionMenus(run: run, context: context).link(of: number)]
+    default: []
+    }
   }
 }

@@ -97,3 +97,10 @@ struct Interventions {
     return .perform(.contend(zip(nodes, values).map { Contender(node: .id($0), value: $1) }))
   }
 }
+
+extension Session {
+  func interventions(for press: KeyPress) -> Interventions? {
+    let node = press.nodes.first ?? selection.node
+    return run.map { Interventions(run: $0, selectedNode: node, repeats: press.count, keys: keys, namedNodes: press.nodes) }
+  }
+}

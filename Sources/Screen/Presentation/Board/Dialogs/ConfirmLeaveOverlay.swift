@@ -36,7 +36,7 @@ struct ConfirmLeaveOverlay: TextDialog {
     let leaving: [ScreenAction] = [.close, opening ?? .ask(.quit)]
     return [
       .quitAnyway: leaving, .choose: leaving,
-      .saveFirst: [.close, .open(savePrompt)], .gallery: [.close, .open(GalleryOverlay())],
+      .saveFirst: [.close, .open(savePrompt)], .gallery: [.close, .main(.gallery)],
     ]
   }
 
@@ -61,5 +61,12 @@ struct ConfirmLeaveOverlay: TextDialog {
     DialogContent(
       title: opening == nil || lesson != nil ? "Leave?" : "Leave this run?", body: lines.map { .row($0) },
       buttons: [(.stay, "Cancel"), (.gallery, "Contents"), (.saveFirst, "Save first"), (.quitAnyway, "Leave"), (.choose, "Leave")])
+  }
+}
+
+extension Session {
+  /// Returns an action that replaces the run, or a question first if that would lose changes.
+  func confirmingLoss(_ action: ScreenAction) -> ScreenAction {
+    unsavedCount > 0 ? .open(ConfirmLeaveOverlay(opening: action, unsavedCount: unsavedCount)) : action
   }
 }

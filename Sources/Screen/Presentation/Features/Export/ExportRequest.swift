@@ -45,7 +45,7 @@ struct ExportRequest {
       return [.problem("Not saved: \(mismatch). End the name with .\(format.fileExtension).")]
     }
     if let part, !screen.canExport(part) { return [.problem("The \(part.rawValue) cannot be exported from \(source.traits.name).")] }
-    let meansRace = part == .race || (part == nil && !screen.traits.showsRun)
+    let meansRace = part == .race || (part == nil && !screen.showsRun)
     if format == .run(.html), meansRace, let job = ScreenExport(screen).racePageJob(savingTo: path) { return job.start() }
     if let part, !format.hasParts { return [.problem("\(format.name) cannot export the \(part.rawValue) alone; use svg or text")] }
     switch format {
@@ -60,7 +60,7 @@ struct ExportRequest {
   private func namePrompt(on screen: ClusterScreen) -> PromptOverlay {
     let subject = part?.rawValue ?? span?.rawValue
     let command = "export " + format.name + (subject.map { " " + $0 } ?? "")
-    let name = subject ?? (screen.traits.showsRun ? "run" : "race")
+    let name = subject ?? (screen.showsRun ? "run" : "race")
     return PromptOverlay(.fileName(command: command), suggestion: "\(name).\(format.fileExtension)")
   }
 

@@ -58,7 +58,10 @@ struct ScreenExport {
   /// A slide grows if its caption needs more rows than the pictures can spare.
   private static func frame(of still: inout ClusterScreen, size: Size, glyphs: GlyphSet) -> CellBuffer {
     var size = size
-    if still.isOnSlide, let measure = still.talk?.measureCaptions(width: size.width, glyphs: glyphs), let talk = still.talk {
+    if still.isOnSlide, var talk = still.talk {
+      let measure = talk.measureCaptions(width: size.width, glyphs: glyphs)
+      // The talk keeps the measure for its other slides.
+      still.modes.open(talk)
       let header = SlideHeader(talk, measure, size: size, allowsLargeText: true, scrolls: false)
       size.height = max(size.height, header.screenHeightMin)
     }

@@ -27,9 +27,9 @@ package struct TalkHandout: Sendable {
 
   /// Returns nil unless the screen presents a talk.
   package init?(_ screen: ClusterScreen) {
-    guard let reader = screen.reader, reader.isTalk else { return nil }
+    guard let talk = screen.talk, !talk.isSuspended else { return nil }
     self.screen = screen
-    self.reader = reader
+    reader = talk.reader
   }
 
   package var stops: [LessonStop] { reader.stops }

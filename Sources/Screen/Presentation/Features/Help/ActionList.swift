@@ -29,7 +29,8 @@ struct ActionList {
     let viewSection = screen.panes.focusedView.map {
       HelpSection(title: "In \($0.kind.place)", keyHints: screen.panes.viewKeyHints(in: screen.session))
     }
-    section = viewSection ?? screen.mode.helpSection(of: screen)
+    let paneSection = HelpSection(title: "In this pane", keyHints: screen.panes.keyHints, isFirst: false)
+    section = viewSection ?? screen.modeKeys.help ?? paneSection
     ownHints = section.keyHints.filter { [keys] in !$0.isInKeyTable && !$0.actions.contains(where: keys.refusedActions.contains) }
   }
 

@@ -31,6 +31,7 @@ struct HelpOverlay: SearchableList {
   /// The rows that are listed now, with their headings.
   private var lines: [HelpRow] = []
   let shape: DialogShape = .grid(width: 96)
+  let runsActions: Bool = true
   var cursor = ListCursor()
   var filter = ListFilter()
   /// The part in which the search began. Its matches come first.
@@ -172,8 +173,8 @@ extension HelpOverlay {
   /// Besides its rows, the box has the search line, a heading, and a rule above the description.
   private func boxHeight(in room: Size) -> Int { min(Self.heightMax, room.height, rows.count + Self.detailRows + 3) }
 
-  mutating func fit(to room: Size, over screen: CellBuffer, _ context: RenderContext) {
-    if absentSigns == nil && selection?.part != .actions { leaveOutSymbols(absentFrom: screen, context.ui.glyphs) }
+  mutating func fit(to room: Size, over screen: () -> CellBuffer, _ context: RenderContext) {
+    if absentSigns == nil && selection?.part != .actions { leaveOutSymbols(absentFrom: screen(), context.ui.glyphs) }
     guard let selection else { return }
     let belowSearch = boxHeight(in: room) - 1
     // A definition needs most of the box.

@@ -26,11 +26,13 @@ struct ExhibitPicture: Sendable {
 
   let exhibit: Exhibit
   let bookmark: Bookmark
+  let names: MessageNames
   private let content: Content
 
   init(_ exhibit: Exhibit, of run: Run, _ context: RenderContext) {
     self.exhibit = exhibit
     bookmark = run.bookmark
+    names = context.ui.names
     switch exhibit {
     case .results:
       let isLesson = context.ui.stage?.traits == .lesson

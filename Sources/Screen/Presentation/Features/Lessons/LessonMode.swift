@@ -16,7 +16,8 @@ struct LessonMode: Sendable {
   init(_ playback: LessonPlayback, _ item: Course.Item?, in session: inout Session) {
     let course = session.preferences.course
     reader = LessonReader(playback, chapter: item.flatMap(course.chapterTitle), next: item.flatMap(course.lesson(after:)))
-    session.isLesson = true
+    session.countsChanges = false
+    session.prefersPaperNames = true
     session.origin = item.map { .lesson($0.name) }
   }
 
@@ -73,9 +74,6 @@ struct LessonMode: Sendable {
     return [.focus(.lesson)] + session.withRun { reader.attempt?.perform(action, in: &$0, keys) }
   }
 
-  /// The key that leads back from the panes.
-  var wayBack: [KeyHintSpec] { [KeyHintSpec(fixed: "Esc", label: "lesson")] }
-
   /// Esc returns to the page. The other key asks before it quits.
   func leave(by key: KeyEvent, isStillClosing: Bool, in session: Session) -> [ScreenAction] {
     guard key == .escape else {
@@ -85,63 +83,26 @@ struct LessonMode: Sendable {
     return session.playback.autoplay.isOn ? [.focus(.lesson)] : [.clearNotice, .focus(.lesson)]
   }
 
-  /// Has the exercise judge what the reader has done since `before`.
-  mutating func review(since before: Run, in session: inout Session) -> [ScreenAction] {
+  /// Has the exercise judge what the reader has done in the step.
+  mutating func follow(_ step: ModeStep, in session: inout Session, _ context: ModeContext) -> [ScreenAction] {
+    guard let before = step.runBefore, reader.stop.exercise == step.exercise else { return [] }
     let keys = session.keys
     return session.withRun { reader.attempt?.review(&$0, since: before, keys) }
   }
 
   /// Adds what the page hides and points at.
-  func describe(in context: inout RenderContext, isShown: Bool, _ selection: Selection) {
+  func describe(in context: inout RenderContext, of session: Session, isInFront: Bool) {
+    let selection = session.selection
     let place = context.source.bookmark
     context.ui.isQuestionOpen = reader.hasOpenQuestion(at: place)
     context.ui.isInExercise = isInExercise
     context.ui.highlights = reader.highlights(at: place)
-    guard isShown, let run = context.source.run else { return }
+    guard isInFront, let run = context.source.run else { return }
     context.ui.stage = reader.look(at: place, hasSelected: selection.isChosen)
     context.ui.hasSelectedNode = selection.isChosen
     if let start = reader.movementStart(at: place) { context.ui.changesStart = start }
     context.ui.readouts = reader.readouts(at: place)
     context.ui.selectedMessage = reader.attempt?.selectedMessage(in: run)
     context.ui.marksMessage = context.ui.selectedMessage != nil
-  }
-
-  func card(in session: Session, _ context: RenderContext) -> LessonCard? {
-    session.run.map { LessonCardBuilder(reader: reader, run: $0, context: context, isPlaying: session.playback.isRunning).card }
-  }
-
-  /// The link to the page. Nil in a terminal, and if the reader has reached a state that the link would not show.
-  func link(in session: Session) -> String? {
-    guard let address = session.preferences.pageAddress, case .lesson(let name)? = session.origin else { return nil }
-    let hasSolved = reader.attempt?.isSolved == true || reader.attempt?.earlierToken != nil
-    if hasSolved || hasActed(at: session.bookmark) { return nil }
-    return "\(address)#lesson/\(name)" + (reader.position > 0 ? "/\(reader.position + 1)" : "")
-  }
-
-  /// Whether the reader has begun an experiment, or an attempt at the exercise.
-  func hasActed(at place: Bookmark) -> Bool {
-    reader.attempt == nil ? reader.phase(at: place) == .away : place.event != reader.stop.event
-  }
-}
-
-/// A lesson of the course, and the page to open it at.
-struct LessonChoice {
-  let item: Course.Item
-  let playback: LessonPlayback
-  let position: Int
-
-  /// - Parameter text: A lesson's name, which may be followed by a page.
-  init(_ text: String, in course: Course, _ keys: KeyMap) throws(CommandFailure) {
-    let (name, page) = course.lessonAndPage(in: text)
-    guard let item = course.item(.lesson, named: name) else {
-      let names = course.items(.lesson).map { $0.name }
-      let hint = Keyword.hint(for: name, in: names, otherwise: "\(keys.name(of: .gallery)) lists the lessons")
-      throw CommandFailure(.impossible, "unknown lesson \"\(name)\"; " + hint)
-    }
-    self.item = item
-    let lesson: Lesson
-    do { lesson = try Lesson.parse(item.text, file: item.file) } catch { throw CommandFailure(.impossible, error.description) }
-    do { playback = try LessonPlayback(lesson, file: item.file) } catch { throw CommandFailure(.impossible, error.description) }
-    do { position = try playback.stop(named: page ?? "1") } catch { throw CommandFailure(.impossible, error.description) }
   }
 }

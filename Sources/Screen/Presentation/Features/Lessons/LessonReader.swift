@@ -34,6 +34,8 @@ struct LessonReader: Sendable {
   var exhibitScroll = CardScroll()
   /// Whether a speaker came to the slide by steps, which have news of their own.
   var wasSteppedTo: Bool = false
+  /// Kept between frames, because it may run a whole race.
+  var lastExhibit: ExhibitPicture?
   private var attempts: [Int: ExerciseAttempt] = [:]
 
   init(_ playback: LessonPlayback, chapter: String?, next: Course.Item?) {

@@ -11,11 +11,6 @@ import TextFormats
 /// Race mode: runs a fast-track cluster and a classic cluster side by side, with the same seed, network and proposals.
 struct RaceMode: Sendable {
   static let kind = ComponentKind(place: "a race", bindings: bindings, allKeyHints: raceKeyHints + chartKeyHints)
-  /// What the buttons of the web page's stage do in a race.
-  static let buttonActions: [PlayAction: Action] = [
-    .propose: .propose, .collide: .contend, .crashLeader: .killLeader, .network: .nextNetwork, .sweep: .sweep, .nextChart: .nextPane,
-    .otherSettings: .recommended, .leaveRace: .leave, .back: .previousWave, .next: .nextWave, .play: .playPause,
-  ]
   private static let chartKeyHints: [KeyHintSpec] = [
     KeyHintSpec(.nextPane, label: "by load, loss or proposer", help: "Show the next chart: by load, by message loss or by proposer."),
     KeyHintSpec(.previousPane, label: "previous chart", help: "Show the previous chart.", place: .help),
@@ -137,18 +132,9 @@ struct RaceMode: Sendable {
   var linkEnding: String { RaceLink(script, sweeps: sweeps).text }
 
   var keyHints: [KeyHintSpec] { sweeps == nil ? Self.raceKeyHints : Self.sweepKeyHints }
-  /// The keys that get a button in the web page. Nil in the charts, which have few enough keys.
-  func buttonHints(isPlaying: Bool) -> [KeyHintSpec]? {
-    guard sweeps == nil else { return nil }
-    return [
-      KeyHintSpec(.previousWave, label: "back"), KeyHintSpec(.nextWave, label: "next delay"),
-      KeyHintSpec(.playPause, label: isPlaying ? "pause" : "play"), KeyHintSpec(.start, label: "again"),
-      KeyHintSpec(.propose, label: "propose"), KeyHintSpec(.contend, label: "collide"), KeyHintSpec(.killLeader, label: "crash leader"),
-      KeyHintSpec(.enlarge, label: "view"), KeyHintSpec(.sweep, label: "when it wins"), KeyHintSpec(.leave, label: "leave"),
-    ]
-  }
 
-  func wakeAfterMilliseconds(_ playback: Playback) -> Int? {
+  func wakeAfterMilliseconds(in session: Session) -> Int? {
+    let playback = session.playback
     if let sweeps { return sweeps.shown.isComplete ? nil : 1 }
     if script.backlog > 0 { return 1 }
     guard playback.play.isPlaying else { return nil }
@@ -246,7 +232,7 @@ struct RaceMode: Sendable {
     if press.action == .nextWave || press.action == .previousWave { session.playback.pause() }
     if press.action != .nextWave && press.action != .previousWave { beforeWaves = [] }
     switch press.action {
-    case .leave, .race: return [.leaveRace]
+    case .leave, .race: return [.closeCover]
     case .sweep:
       session.playback.pause()
       sweeps = RaceSweeps(script)
@@ -313,10 +299,6 @@ struct RaceMode: Sendable {
     return []
   }
 
-  func click(_ target: HitArea.Target) -> [ScreenAction] {
-    if case .node(let node) = target { [.select(node)] } else { [] }
-  }
-
   private mutating func changeNetwork(in session: inout Session) {
     let network = Self.next(after: script.options.network, in: Self.networks)
     // The far node has to be the one whose results are shown.
@@ -341,15 +323,16 @@ struct RaceMode: Sendable {
     if let command = script.playForward() { session.notice = Notice(text: ":\(command)", kind: .command) }
   }
 
-  /// Takes over an action that would change the user's cluster, such as a dialog's. Returns false for any other.
-  mutating func intercept(_ action: ScreenAction, in session: inout Session) -> Bool {
+  /// Takes over an action that would change the user's cluster, unless a dialog is still open.
+  mutating func intercept(_ event: ModeEvent, in session: inout Session, _ context: ModeContext) -> [ScreenAction]? {
+    guard case .action(let action) = event, !context.hasDialog else { return nil }
     switch action {
     case .apply(let input, _): perform(Command(for: input), in: &session)
     case .perform(let command, _): perform(command, in: &session)
-    default: return false
+    default: return nil
     }
     report = RaceReport(script, unit: unit)
-    return true
+    return []
   }
 
   /// Runs a command in both clusters.

@@ -9,10 +9,11 @@ struct HostedSlideFrame: ModeFrame {
   /// The talk's reader, with its scroll position fitted to this frame.
   private(set) var reader: LessonReader
   private let input: FrameInput
+  private let exhibit: ExhibitPicture?
   private let exhibitRect: Rect
 
   /// Returns nil if the screen is too small.
-  init?(_ talk: TalkMode, _ input: FrameInput) {
+  init?(_ talk: TalkMode, _ input: FrameInput, exhibit: ExhibitPicture?) {
     let view = input.context.cluster
     let isOnDetour = talk.isOnDetour(at: input.session.bookmark)
     var results: ScreenLayout.PlayResults = isOnDetour ? .rows : .latest
@@ -28,14 +29,15 @@ struct HostedSlideFrame: ModeFrame {
     plan = FramePlan(layout: layout, look: look, allowsKeyHints: false)
     reader = talk.reader
     self.input = input
+    self.exhibit = exhibit
     exhibitRect = Rect(input.size).rows(0, count: layout.notice.y)
-    input.exhibit?.place(in: exhibitRect, of: &plan, scroll: &reader.exhibitScroll, input.context)
+    exhibit?.place(in: exhibitRect, of: &plan, scroll: &reader.exhibitScroll, input.context)
     // The painter wraps the reasons, so it can use more rows than a terminal.
     if plan.panes == [.results] { plan.layout[.results] = exhibitRect }
   }
 
   func draw(on canvas: inout Canvas, _ context: RenderContext) {
-    input.exhibit?.draw(in: exhibitRect, scroll: reader.exhibitScroll, on: &canvas, context)
+    exhibit?.draw(in: exhibitRect, scroll: reader.exhibitScroll, on: &canvas, context)
     canvas.drawNoticeLine(of: input.session, plan.layout, context)
   }
 }

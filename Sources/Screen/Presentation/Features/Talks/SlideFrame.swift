@@ -8,13 +8,14 @@ struct SlideFrame: ModeFrame {
   /// The talk's reader, with its scroll positions fitted to this frame.
   private(set) var reader: LessonReader
   private let input: FrameInput
+  private let exhibit: ExhibitPicture?
   /// Nil on a detour.
   private let header: SlideHeader?
   private let exhibitBanner: Banner?
   private let exhibitRect: Rect
 
   /// Returns nil if the screen is too small.
-  init?(_ talk: TalkMode, _ measure: CaptionMeasure, _ input: FrameInput) {
+  init?(_ talk: TalkMode, _ measure: CaptionMeasure, _ input: FrameInput, exhibit: ExhibitPicture?) {
     let context = input.context
     let session = input.session
     let header = SlideHeader(
@@ -33,12 +34,13 @@ struct SlideFrame: ModeFrame {
     plan = FramePlan(layout: layout, look: look, allowsKeyHints: isOnDetour)
     reader = talk.reader
     self.input = input
+    self.exhibit = exhibit
     self.header = isOnDetour ? nil : header
-    exhibitBanner = input.exhibit?.banner
+    exhibitBanner = exhibit?.banner
     let exhibitTop = exhibitBanner == nil ? layout.banner.y : layout.banner.maxY
     exhibitRect = Rect(input.size).rows(exhibitTop, count: layout.notice.y - exhibitTop)
     self.header?.fit(&reader.scroll)
-    input.exhibit?.place(in: exhibitRect, of: &plan, scroll: &reader.exhibitScroll, context)
+    exhibit?.place(in: exhibitRect, of: &plan, scroll: &reader.exhibitScroll, context)
   }
 
   /// Someone who has merely opened a talk needs its keys. A speaker's audience does not.
@@ -48,7 +50,7 @@ struct SlideFrame: ModeFrame {
     let layout = plan.layout
     header?.draw(in: layout.status, scroll: reader.scroll, on: &canvas)
     if showsKeys { header?.drawKeys(in: layout.status, on: &canvas) }
-    if let exhibit = input.exhibit { return draw(exhibit, on: &canvas, context) }
+    if let exhibit { return draw(exhibit, on: &canvas, context) }
     canvas.drawNews(layout, context)
     canvas.drawNoticeLine(of: input.session, layout, context)
   }

@@ -36,7 +36,7 @@ struct TalkMode: Sendable {
 
   var isSuspended: Bool { suspension != nil }
 
-  func suspended(from session: Session) -> TalkMode {
+  func suspended(from session: Session) -> TalkMode? {
     var talk = self
     talk.suspension = suspension ?? (session.title, session.origin)
     return talk
@@ -74,28 +74,26 @@ struct TalkMode: Sendable {
     return session.playback.autoplay.isRunning ? actions + [.read(.resume)] : actions
   }
 
-  /// Returns nil if the talk has no use for the key now.
-  ///
-  /// - Parameters:
-  ///   - isOnSlide: Whether a slide is showing, with nothing in front of it.
-  ///   - isKeyAwaited: Whether a dialog, a race or a half-typed sequence expects the key.
-  mutating func handle(
-    _ key: KeyEvent, isOnSlide: Bool, isKeyAwaited: Bool, in session: Session, _ panes: inout PanesMode
-  ) -> [ScreenAction]? {
+  /// The keys that turn the slides. A clicker leads back to the talk from anywhere. Returns nil if the talk has no use for the key now.
+  mutating func handle(_ key: KeyEvent, in session: Session, _ context: ModeContext) -> [ScreenAction]? {
+    let isFree = !context.isCovered && !context.awaitsLetter
+    if isFree, let number = context.number, let actions = go(toSlide: number, by: key, at: session.bookmark) { return actions }
     guard let action = reader.action(for: key, at: session.bookmark, keys) else { return nil }
     let isClick = action == .nextPage || action == .previousPage
+    let isKeyAwaited = !isFree || context.hasView || context.number != nil
     if isKeyAwaited && !(isClick && key.isClick) { return nil }
     // The other keys keep their meaning during a detour, in a list, and while autoplay is in charge.
     let isForAutoplay = action == .playPause && session.playback.autoplay.isOn
-    let keepsMeaning = !isOnSlide || panes.focus.pane != .cluster || isForAutoplay
+    let keepsMeaning = !context.isOnSlide || context.focus.pane != .cluster || isForAutoplay
     if !isClick && keepsMeaning { return nil }
-    if isClick || action == .choose || action == .playPause { panes.contents.logs.show(nil) }
-    guard isOnSlide else { return [.leaveRace, .interrupt, .returnToScript] }
-    return reader.turnSlides(action, isMoving: session.playback.movement != nil).map { [.interrupt] + $0 }
+    let turnsSlide = isClick || action == .choose || action == .playPause
+    let scrolling: [ScreenAction] = turnsSlide ? [.showNewestIndexes] : []
+    guard context.isOnSlide else { return scrolling + [.closeCover, .interrupt, .returnToScript] }
+    return reader.turnSlides(action, isMoving: session.playback.movement != nil).map { scrolling + [.interrupt] + $0 }
   }
 
   /// Goes to the slide whose number was typed before a key. Returns nil if the key means something else.
-  func go(toSlide number: Int, by key: KeyEvent, at place: Bookmark) -> [ScreenAction]? {
+  private func go(toSlide number: Int, by key: KeyEvent, at place: Bookmark) -> [ScreenAction]? {
     let action = reader.action(for: key, at: place, keys)
     guard action == .choose || action == .start || action == .end else { return nil }
     let count = reader.stops.count
@@ -116,7 +114,7 @@ struct TalkMode: Sendable {
     }
     // A step is animated from its start, which must not look like a detour.
     if wasOnSlide && isOnDetour(at: start) { session.playback.motion = nil }
-    return session.bookmark == place || isOnDetour(at: place) ? [] : [.go(to: place)]
+    return session.bookmark == place || isOnDetour(at: place) ? [] : session.go(to: place)
   }
 }
 

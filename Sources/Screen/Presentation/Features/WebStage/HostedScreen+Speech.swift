@@ -20,7 +20,7 @@ extension HostedScreen {
   package var spokenSelection: String {
     guard let run = screen.session.run else { return "" }
     let listed = screen.panes.focus.pane == .messages ? screen.panes.contents.messages.selectedMessage : nil
-    let number = listed ?? screen.reader?.attempt?.selectedMessage(in: run)
+    let number = listed ?? speech.selectedMessage
     if let item = number.flatMap({ run.cluster.network.message($0) }) {
       return "\(screen.session.names.name(of: item.message.kind)) from \(item.link.routeText) is selected."
     }
@@ -28,15 +28,16 @@ extension HostedScreen {
     return selection.isChosen ? "\(nodeName(selection.node)) is selected." : ""
   }
 
-  private var spokenCaption: [String] {
-    guard !screen.hasCard, let slide = screen.talk?.reader.stop else { return [] }
-    return screen.isOnSlide ? ["\(slide.title)."] + slide.paragraphs.map { $0.text } : ["Off the script."]
+  private var speech: ModeSpeech {
+    screen.modes.all.compactMap { $0.speech(in: screen.session, screen.modeContext) }.first ?? ModeSpeech()
   }
+
+  private var spokenCaption: [String] { screen.hasCard ? [] : speech.caption }
 
   /// Once the reader has acted on a lesson's cluster, they need to hear what happened, and not the whole page again.
   private func spokenPage(after headline: String) -> String? {
     guard let card = lessonCard else { return nil }
-    guard screen.lesson?.hasActed(at: screen.session.bookmark) == true else { return card.spokenText }
+    guard speech.hasActed else { return card.spokenText }
     let responses = card.blocks.filter { $0.kind == .verdict || $0.kind == .hint }
     return ([headline] + responses.map { $0.text.plain }).joined(separator: " ")
   }
@@ -46,8 +47,8 @@ extension HostedScreen {
     guard screen.showsWelcome || screen.hasDialogOrView else { return nil }
     let parts = screen.hostedParts
     if let dialog = parts.dialog { return dialog.spokenText }
-    if let card = parts.play, screen.stack.isEmpty { return screen.traits.showsRun ? "" : "\(card.lead) \(card.detail)" }
-    let promptRow = frame.size.height - (hidesFooter ? 1 : 2)
+    if let card = parts.play, screen.stack.isEmpty { return screen.showsRun ? "" : "\(card.lead) \(card.detail)" }
+    let promptRow = frame.size.height - (screen.hidesFooter ? 1 : 2)
     let view = screen.panes.views.frontSlot.map { HitArea.Owner.view($0) }
     let owner: HitArea.Owner = screen.stack.isEmpty ? view ?? .main : .top(screen.stack.count - 1)
     // A prompt has no box: it is on the notice line.

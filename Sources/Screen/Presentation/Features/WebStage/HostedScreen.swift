@@ -11,25 +11,17 @@ package struct HostedScreen {
 
   package var isPresenting: Bool { screen.session.presenter.isOn }
   package var speedText: String { screen.session.playback.play.text }
-  package var lessonStopCount: Int { screen.lesson?.reader.stops.count ?? 0 }
-  package var showsContents: Bool { screen.stack.contains { $0.unwrapped(as: GalleryOverlay.self) != nil } }
 
   /// Whether a screen that is too narrow for all the panes shows the cluster above the logs instead.
-  package var canStackPanes: Bool { screen.traits.showsRun && ScreenLayout.canStackPanes(in: screen.session) }
+  package var canStackPanes: Bool { screen.showsRun && screen.rules.canStackPanes }
 
   /// The text and the buttons under the pictures of a lesson or a talk.
-  package var lessonCard: LessonCard? { screen.mode.card(of: screen) }
+  package var lessonCard: LessonCard? { screen.hasCard ? screen.frontMode?.card(in: screen.session, screen.context()) : nil }
 
-  /// The index of the talk's current slide, or nil outside a talk.
-  package var slide: Int? { screen.talk?.isSuspended == false ? screen.talk?.reader.position : nil }
-  package var slideCount: Int { screen.talk?.reader.stops.count ?? 0 }
   package var showsTalk: Bool { screen.traits.showsSlides }
 
-  /// What the user is searching the contents for.
-  package var searchText: String { screen.stack.last?.unwrapped(as: GalleryOverlay.self)?.filter.text ?? "" }
-
   /// The events on the stage's timeline: all of free play, or those of an experiment in a lesson.
-  package var timelineEvents: ClosedRange<Int>? { screen.mode.timelineEvents(of: screen) }
+  package var timelineEvents: ClosedRange<Int>? { screen.frontMode?.timelineEvents(in: screen.session, screen.modeContext) }
 
   package func milestones(countMax: Int) -> [(event: Int, ink: StyleRole, label: String)] {
     let timeline = screen.session.source.timeline(resolution: countMax, hidesFuture: false)
@@ -38,11 +30,8 @@ package struct HostedScreen {
 
   /// The link to the lesson's page or the talk's slide, unless the user has left it. No link keeps a dialog or a view.
   var pageLink: String? {
-    guard screen.traits.showsRun else { return nil }
-    let isOnScript: Bool = screen.talk?.isOnDetour(at: screen.session.bookmark) == false
-    guard isOnScript, let slide else { return screen.lesson?.link(in: screen.session) }
-    guard let address = screen.pageAddress, case .scenario(let name)? = screen.origin else { return nil }
-    return "\(address)#\(name)/\(slide + 1)"
+    guard screen.showsRun else { return nil }
+    return screen.modes.all.compactMap { $0.link(in: screen.session) }.first
   }
 
   /// Later areas cover earlier ones.
@@ -51,11 +40,5 @@ package struct HostedScreen {
   package var inputMode: InputMode {
     guard screen.hasDialogOrView else { return .main }
     return screen.isTyping ? .typing : .dialog
-  }
-
-  /// On the page's stage, the last line belongs to notices and prompts. Presenter mode shows its keys there while the line is free.
-  var hidesFooter: Bool {
-    let showsKeys: Bool = isPresenting && !showsTalk && screen.session.notice == nil && screen.stack.isEmpty
-    return screen.hasPlayButtons || (screen.hasCard && screen.isHosted && !showsKeys)
   }
 }

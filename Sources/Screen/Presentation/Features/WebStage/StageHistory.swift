@@ -4,9 +4,9 @@ import Simulation
 
 /// The buttons beside a stage's timeline. They take back only what the user has done.
 enum StageHistory {
-  static func undo(in session: inout Session, lesson: LessonReader?) -> [ScreenAction] {
+  static func undo(in session: inout Session, page: ModeRules.Page?) -> [ScreenAction] {
     guard let run = session.run else { return [] }
-    let start = lesson?.stop.event ?? run.openingEventCount
+    let start = page?.event ?? run.openingEventCount
     let hasActed = stride(from: run.cursor, to: start, by: -1).contains(where: run.isAction)
     guard hasActed else { return [.inform("Nothing to undo.")] }
     return session.inSimulation { simulation in
@@ -18,8 +18,8 @@ enum StageHistory {
   }
 
   /// The run so far is kept as a branch, so there is nothing to confirm.
-  static func startOver(in session: inout Session, lesson: LessonReader?) -> [ScreenAction] {
-    if let lesson { return [.interrupt, .read(.page(lesson.position))] }
+  static func startOver(in session: inout Session, page: ModeRules.Page?) -> [ScreenAction] {
+    if let page { return [.interrupt, .read(.page(page.position))] }
     let reset: [ScreenAction] = [.interrupt, .rest, .endAutoplay, .forgetUndone, .focus(.cluster), .showNewest]
     if session.script != nil { return [.go(to: Bookmark(branch: 0, event: 0))] + reset }
     return session.withRun { run in

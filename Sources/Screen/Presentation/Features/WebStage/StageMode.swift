@@ -8,20 +8,28 @@ import Simulation
 import TerminalUI
 
 /// Free play in the web page, with buttons and clicks. It has no state of its own.
-enum StageMode {
+struct StageMode: ScreenMode {
   private static let loadCommand: String = "load 50"
 
   /// The panes that can have the focus. A key that needs another brings up all of them.
   static let panes: [Pane] = [.cluster, .results]
 
-  static func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
-    guard let run = context.source.run else { return [] }
-    return switch target {
-    case .node(let node): [.select(node), .openNodeMenu]
-    case .cell(let node, let index): ScreenAction.following(entryAt: index, of: node, context)
-    case .message(let number): [.pause, ActionMenus(run: run, context: context).link(of: number)]
-    default: []
-    }
+  func traits(in session: Session, _ context: ModeContext) -> ModeTraits? {
+    guard session.preferences.prefersStage, context.rules.hasPlayStage, Self.panes.contains(context.focus.pane) else { return nil }
+    return ModeTraits(hasPlayButtons: true, playsOn: true)
+  }
+
+  func layOut(_ input: FrameInput) -> AnyModeFrame? { StageFrame(input).map { AnyModeFrame($0) } }
+
+  func handle(_ input: ModeInput, in session: inout Session, _ context: RenderContext) -> [ScreenAction]? {
+    guard case .wheel(let action, let pane, let focused) = input else { return nil }
+    let focusing: [ScreenAction] = pane.map { [.focus($0)] } ?? []
+    // The picture of the cluster shows no selection to move.
+    return (pane ?? focused) == .cluster ? focusing : focusing + [.main(action)]
+  }
+
+  func timelineEvents(in session: Session, _ context: ModeContext) -> ClosedRange<Int>? {
+    context.focus.showsWelcome ? nil : 0...session.source.eventCount
   }
 
   /// A button closes the open dialog. A view stays.
@@ -38,7 +46,7 @@ enum StageMode {
     // The dialog's default puts the leader into a minority.
     case .partition where hasDialog: [.key(.enter)]
     // A race that has no result to show yet begins at once.
-    case .compare where !run.hasCommittedRequest: [.inRace(.playPause)]
+    case .compare where !run.hasCommittedRequest: [.inCover(.playPause)]
     default: []
     }
   }

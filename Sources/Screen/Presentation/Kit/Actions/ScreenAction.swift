@@ -55,14 +55,21 @@ indirect enum ScreenAction: Sendable {
   case selectMessage(MessageNumber)
   /// Focus a pane.
   case focus(Pane)
-  /// Move forward or back in the lesson.
-  case read(LessonNavigation)
+  /// Scroll the logs back to their newest indexes.
+  case showNewestIndexes
+  case closeViews
+  case showHelp
+  /// Show a message's fields beside those of a node.
+  case inspect(NodeID, message: MessageNumber)
+  /// Open the verdict of an election that was won after this event, if there is one.
+  case showVerdict(ifWonAfter: Int)
   /// Pause playback.
   case pause
   /// Stop playback and animation, and show a still picture.
   case rest
   /// Play the recorded events up to this one.
   case playMovement(to: Int)
+  case startAutoplay
   case pauseAutoplay
   case resumeAutoplay
   case endAutoplay
@@ -73,11 +80,19 @@ indirect enum ScreenAction: Sendable {
   /// Focus the summary of the results, if there are any.
   case showSummary
   case startRace
-  /// Perform an action in the race, if one is open.
-  case inRace(Action)
-  case leaveRace
+  /// Perform an action in the mode that covers the user's run, if one does.
+  case inCover(Action)
+  case closeCover
+  /// Say which scenario the run was made from, so that it can be presented as a talk.
+  case adoptScript(ScenarioScript?)
   /// End a talk's detour.
   case returnToScript
+  /// Go from a talk to free play.
+  case leaveTalk
+  /// Move forward or back in the lesson or the talk.
+  case read(LessonNavigation)
+  /// Make autoplay wait for as long as the page takes to read.
+  case allowReadingTime
   /// Close all dialogs, and abandon any half-typed key sequence.
   case interrupt
   /// Forget whatever refers to events by number, because old events have been discarded.
@@ -86,6 +101,8 @@ indirect enum ScreenAction: Sendable {
   case forgetUndone
   /// Record that the reader has finished the lesson's current page.
   case saveProgress
+  /// Look up the open lesson's exercises in the progress, which has changed.
+  case recallProgress
   /// Save a file with the student's name and every solved task.
   case handIn(student: String)
   /// Perform an action on the main screen, as if the user had pressed the key that is bound to it.

@@ -13,6 +13,7 @@ struct AnyDialog: Sendable {
   var keyHints: [KeyHintSpec] { box.keyHints }
   var isTyping: Bool { box.isTyping }
   var takesCounts: Bool { box.takesCounts }
+  var runsActions: Bool { box.runsActions }
   var backdrop: Backdrop { box.backdrop }
   var shape: DialogShape { box.shape }
   var result: [ScreenAction]? { box.result }
@@ -22,8 +23,8 @@ struct AnyDialog: Sendable {
   mutating func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { uniqueBox().handle(press, context) }
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] { uniqueBox().click(target, context) }
   mutating func elapse(milliseconds: Int) -> Bool { uniqueBox().elapse(milliseconds: milliseconds) }
-  mutating func layOut(in area: Rect, over canvas: Canvas, _ context: RenderContext) -> DialogPicture {
-    uniqueBox().layOut(in: area, over: canvas, context)
+  mutating func layOut(in area: Rect, for canvas: Canvas, over screen: () -> CellBuffer, _ context: RenderContext) -> DialogPicture {
+    uniqueBox().layOut(in: area, for: canvas, over: screen, context)
   }
 
   private mutating func uniqueBox() -> DialogBox {
@@ -38,6 +39,7 @@ private class DialogBox: @unchecked Sendable {
   var keyHints: [KeyHintSpec] { fatalError("abstract") }
   var isTyping: Bool { fatalError("abstract") }
   var takesCounts: Bool { fatalError("abstract") }
+  var runsActions: Bool { fatalError("abstract") }
   var backdrop: Backdrop { fatalError("abstract") }
   var shape: DialogShape { fatalError("abstract") }
   var result: [ScreenAction]? { fatalError("abstract") }
@@ -47,7 +49,9 @@ private class DialogBox: @unchecked Sendable {
   func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { fatalError("abstract") }
   func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] { fatalError("abstract") }
   func elapse(milliseconds: Int) -> Bool { fatalError("abstract") }
-  func layOut(in area: Rect, over canvas: Canvas, _ context: RenderContext) -> DialogPicture { fatalError("abstract") }
+  func layOut(in area: Rect, for canvas: Canvas, over screen: () -> CellBuffer, _ context: RenderContext) -> DialogPicture {
+    fatalError("abstract")
+  }
 }
 
 private final class TypedDialogBox<Wrapped: Dialog>: DialogBox, @unchecked Sendable {
@@ -59,6 +63,7 @@ private final class TypedDialogBox<Wrapped: Dialog>: DialogBox, @unchecked Senda
   override var keyHints: [KeyHintSpec] { dialog.keyHints }
   override var isTyping: Bool { dialog.isTyping }
   override var takesCounts: Bool { dialog.takesCounts }
+  override var runsActions: Bool { dialog.runsActions }
   override var backdrop: Backdrop { dialog.backdrop }
   override var shape: DialogShape { dialog.shape }
   override var result: [ScreenAction]? { dialog.result }
@@ -71,7 +76,7 @@ private final class TypedDialogBox<Wrapped: Dialog>: DialogBox, @unchecked Senda
   override func handle(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { dialog.handle(press, context) }
   override func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] { dialog.click(target, context) }
   override func elapse(milliseconds: Int) -> Bool { dialog.elapse(milliseconds: milliseconds) }
-  override func layOut(in area: Rect, over canvas: Canvas, _ context: RenderContext) -> DialogPicture {
-    dialog.layOut(in: area, over: canvas, context)
+  override func layOut(in area: Rect, for canvas: Canvas, over screen: () -> CellBuffer, _ context: RenderContext) -> DialogPicture {
+    dialog.layOut(in: area, for: canvas, over: screen, context)
   }
 }

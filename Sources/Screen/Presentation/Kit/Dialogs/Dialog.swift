@@ -17,6 +17,8 @@ protocol Dialog: Sendable {
   var isTyping: Bool { get }
   /// Whether digits before a key are a repeat count.
   var takesCounts: Bool { get }
+  /// Whether Enter acts on the main screen, and so dismisses the welcome.
+  var runsActions: Bool { get }
   /// Nil if it has no work to do between frames.
   var wakeAfterMilliseconds: Int? { get }
   /// What to do once that work is over. The dialog then closes.
@@ -34,8 +36,8 @@ protocol Dialog: Sendable {
   mutating func inherit(from replaced: Self)
   /// Catches up with the run. Called before each key and each layout.
   mutating func follow(_ context: RenderContext)
-  /// Updates any state that depends on the room, or on the screen under the dialog.
-  mutating func fit(to room: Size, over screen: CellBuffer, _ context: RenderContext)
+  /// Updates any state that depends on the room, or on the screen under the dialog. Asking for that screen draws it.
+  mutating func fit(to room: Size, over screen: () -> CellBuffer, _ context: RenderContext)
   /// Handles a key that no controller knows. Returns nil for any other key.
   mutating func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]?
   /// The controller's key handler. Returns nil for a key that it does not know.
@@ -58,6 +60,7 @@ extension Dialog {
   var keyHints: [KeyHintSpec] { Self.allKeyHints }
   var isTyping: Bool { false }
   var takesCounts: Bool { false }
+  var runsActions: Bool { false }
   var wakeAfterMilliseconds: Int? { nil }
   var result: [ScreenAction]? { nil }
   var backdrop: Backdrop { shape.backdrop }
@@ -65,7 +68,7 @@ extension Dialog {
   func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] { [:] }
   func inherit(from replaced: Self) {}
   func follow(_ context: RenderContext) {}
-  func fit(to room: Size, over screen: CellBuffer, _ context: RenderContext) {}
+  func fit(to room: Size, over screen: () -> CellBuffer, _ context: RenderContext) {}
   func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? { nil }
   mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] { [] }
   mutating func elapse(milliseconds: Int) -> Bool { false }
@@ -83,15 +86,15 @@ extension Dialog {
     return press.action == nil || press.action == .help ? nil : [.close]
   }
 
-  /// Lays the dialog out over what has been drawn so far, and keeps its scroll position in range.
-  mutating func layOut(in area: Rect, over canvas: Canvas, _ context: RenderContext) -> DialogPicture {
+  /// Lays the dialog out, and keeps its scroll position in range.
+  ///
+  /// - Parameter canvas: Only its settings are read, because nothing has been drawn yet.
+  mutating func layOut(in area: Rect, for canvas: Canvas, over screen: () -> CellBuffer, _ context: RenderContext) -> DialogPicture {
     follow(context)
-    if let page = PageRenderer(shape, backdrop, on: canvas) {
-      return .page(page.render(content(in: PageRenderer.room, context), keyHints, over: canvas))
-    }
+    if let page = PageRenderer(shape, backdrop, on: canvas) { return .page(page, content(in: PageRenderer.room, context), keyHints) }
     let placement = DialogPlacement(shape, in: area, context)
-    fit(to: placement.room, over: canvas.buffer, context)
-    let layout = DialogLayout(content(in: placement.room, context), keyHints, cursor, placement, over: canvas)
+    fit(to: placement.room, over: screen, context)
+    let layout = DialogLayout(content(in: placement.room, context), keyHints, cursor, placement, for: canvas)
     cursor = layout.cursor
     return .cells(layout)
   }

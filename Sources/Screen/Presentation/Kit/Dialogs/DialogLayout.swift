@@ -14,7 +14,7 @@ struct DialogLayout {
   private(set) var body: Rect = .empty
   private(set) var footer: Rect = .empty
 
-  init(_ content: DialogContent, _ keyHints: [KeyHintSpec], _ cursor: ListCursor, _ placement: DialogPlacement, over canvas: Canvas) {
+  init(_ content: DialogContent, _ keyHints: [KeyHintSpec], _ cursor: ListCursor, _ placement: DialogPlacement, for canvas: Canvas) {
     self.content = content
     self.cursor = cursor
     shape = placement.shape
@@ -22,20 +22,27 @@ struct DialogLayout {
     let width = placement.room.width
     replaceLines { $0.wrapped(toColumns: width, canvas.glyphs) }
     let size = Size(width: listWidth(on: canvas), height: content.height ?? lineCount)
-    let place = placement.place(size, over: canvas)
+    let place = placement.place(size)
     box = place.box
     logs = place.logs
     if isPrompt {
       body = box.rows(0, count: box.height - 1)
       footer = placement.noticeLine
     } else {
-      divide(box.inset(columns: shape == .copyable ? 0 : DialogPlacement.frame.width / 2))
+      divideBox()
       scroll()
     }
   }
 
   var isPrompt: Bool { if case .prompt = shape { true } else { shape == .name } }
   var hasMoreBelow: Bool { cursor.offset + body.height < content.body.count }
+  /// Moves a menu to its subject, whose place is known only once the pictures have been drawn.
+  mutating func moveToSubject(on canvas: Canvas) {
+    guard case .menu(let subject) = shape, let anchor = canvas.anchor(of: subject) else { return }
+    box = DialogPlacement.menuBox(box.size, beside: anchor, in: canvas.bounds)
+    divideBox()
+  }
+
   private var lineCount: Int { content.header.count + content.body.count + content.footer.count }
 
   private mutating func replaceLines(with lines: (DialogLine) -> [DialogLine]) {
@@ -52,7 +59,8 @@ struct DialogLayout {
     return content.body.reduce(frameWidth) { max($0, $1.text.columns) }
   }
 
-  private mutating func divide(_ inside: Rect) {
+  private mutating func divideBox() {
+    let inside = box.inset(columns: shape == .copyable ? 0 : DialogPlacement.frame.width / 2)
     if lineCount > inside.height { replaceLines { $0.isSpacer ? [] : [$0] } }
     let freeHeight = inside.height - content.header.count - content.footer.count
     header = inside.rows(0, count: content.header.count)

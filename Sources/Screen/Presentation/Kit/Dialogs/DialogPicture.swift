@@ -4,7 +4,7 @@ import TerminalUI
 /// A dialog that has been laid out.
 indirect enum DialogPicture {
   case cells(DialogLayout)
-  case page(HostedDialog)
+  case page(PageRenderer, DialogContent, [KeyHintSpec])
 }
 
 extension Canvas {
@@ -23,10 +23,12 @@ extension Canvas {
 
   mutating func draw(_ dialog: DialogPicture, isFocused: Bool, _ context: RenderContext) {
     switch dialog {
-    case .cells(let layout):
+    case .cells(var layout):
+      layout.moveToSubject(on: self)
       hosted.dialog = nil
       CellRenderer(layout: layout, isFocused: isFocused).render(on: &self, context)
-    case .page(let page):
+    case .page(let renderer, let content, let keyHints):
+      let page = renderer.render(content, keyHints, over: self)
       hosted.dialog = page
       for button in page.buttons { hit(.empty, .key(button.key)) }
       for target in page.lines.compactMap({ $0.target }) { hit(.empty, target) }

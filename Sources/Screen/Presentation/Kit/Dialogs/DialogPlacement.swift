@@ -43,7 +43,7 @@ struct DialogPlacement {
   /// The dialog's box, and the place of the logs if it has to bring its own.
   ///
   /// - Parameter lines: The size of everything inside the frame. Only a list has a width.
-  func place(_ lines: Size, over canvas: Canvas) -> (box: Rect, logs: Rect?) {
+  func place(_ lines: Size) -> (box: Rect, logs: Rect?) {
     let size = Size(width: lines.width + Self.frame.width, height: lines.height + Self.frame.height)
     switch shape {
     case .text(let width): return (textBox(width: width, height: size.height), nil)
@@ -52,7 +52,7 @@ struct DialogPlacement {
     case .table(let height): return placeWithLogs(height: height)
     case .grid(let width), .contents(let width): return (screen.centered(Size(width: width, height: size.height)), nil)
     case .list: return (screen.centered(size), nil)
-    case .menu(let subject): return (menuBox(size, beside: canvas.anchor(of: subject)), nil)
+    case .menu: return (Self.menuBox(size, beside: nil, in: screen), nil)
     case .prompt(let width): return (promptBox(width: width, height: lines.height), nil)
     case .name: return (noticeLine, nil)
     }
@@ -78,7 +78,7 @@ struct DialogPlacement {
   }
 
   /// Places a menu below its anchor, or else above it, or else beside it.
-  private func menuBox(_ size: Size, beside anchor: Rect?) -> Rect {
+  static func menuBox(_ size: Size, beside anchor: Rect?, in screen: Rect) -> Rect {
     let area = screen.rows(0, count: screen.height - 1)
     var menu = area.centered(size)
     guard let anchor else { return menu }

@@ -71,22 +71,37 @@ struct OpenViews: Sendable {
     return items[position].dialog.elapse(milliseconds: milliseconds)
   }
 
-  /// Draws as many of the foremost views as fit. The web page's stage has a sheet for one.
-  mutating func draw(in area: Rect, hasKeys: Bool, on canvas: inout Canvas, _ context: RenderContext) {
-    guard !isEmpty, canvas.showsSheets || !area.isEmpty else { return }
+  /// Lays out as many of the foremost views as fit. The web page's stage has a sheet for one.
+  mutating func layOut(
+    in area: Rect, hasKeys: Bool, for canvas: Canvas, over screen: () -> CellBuffer, _ context: RenderContext
+  ) -> [ViewPicture] {
+    guard !isEmpty, canvas.showsSheets || !area.isEmpty else { return [] }
     let foremost = items.indices.suffix(canvas.showsSheets ? 1 : max(area.width / Self.widthMin, 1))
     let shown = ViewSlot.allCases.compactMap { slot in foremost.first { items[$0].slot == slot } }
+    var views: [ViewPicture] = []
     for (position, place) in zip(shown, area.splitColumns(shown.map { _ in .share(1) })) {
-      var picture = items[position].dialog.layOut(in: place, over: canvas, context)
+      var picture = items[position].dialog.layOut(in: place, for: canvas, over: screen, context)
       items[position].hasMoreBelow = false
       if case .cells(var layout) = picture {
         items[position].hasMoreBelow = layout.hasMoreBelow
         layout.frameHints = keyHints(isPlaying: context.ui.isPlaying)
         picture = .cells(layout)
       }
-      canvas.owner = .view(items[position].slot)
-      canvas.draw(picture, isFocused: hasKeys && position == items.count - 1, context)
+      views.append(ViewPicture(picture: picture, slot: items[position].slot, isFocused: hasKeys && position == items.count - 1))
     }
+    return views
+  }
+}
+
+/// A view that has been laid out.
+struct ViewPicture {
+  let picture: DialogPicture
+  let slot: ViewSlot
+  let isFocused: Bool
+
+  func draw(on canvas: inout Canvas, _ context: RenderContext) {
+    canvas.owner = .view(slot)
+    canvas.draw(picture, isFocused: isFocused, context)
     canvas.owner = .main
   }
 }

@@ -23,6 +23,13 @@ struct Canvas: Sendable {
     self.keys = keys
   }
 
+  /// A canvas with the same settings, and empty cells.
+  func blank(size: Size) -> Canvas {
+    var canvas = self
+    canvas.picture = PictureCanvas(size: size, glyphs: glyphs)
+    return canvas
+  }
+
   var buffer: CellBuffer {
     _read { yield picture.buffer }
     _modify { yield &picture.buffer }

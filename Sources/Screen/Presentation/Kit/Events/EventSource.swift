@@ -14,8 +14,8 @@ protocol EventSource: AnyObject, Sendable {
   var traits: SourceTraits { get }
   /// The simulation behind the events. Nil if the user cannot act on the cluster.
   var run: Run? { get }
-  /// The source itself, if it is a transcript. The browser never creates one, and a cast to such a class fails to link.
-  var transcript: TranscriptSource? { get }
+  /// Nil unless the source is a transcript.
+  var transcript: ShownTranscript? { get }
 
   /// The branch of a simulation, or the run of a trace, and the current event in it.
   var bookmark: Bookmark { get }
@@ -64,7 +64,7 @@ protocol EventSource: AnyObject, Sendable {
 }
 
 extension EventSource {
-  var transcript: TranscriptSource? { nil }
+  var transcript: ShownTranscript? { nil }
 
   // Only a simulation knows these.
   func add(_ part: ClusterView.Part, to view: inout ClusterView) {}

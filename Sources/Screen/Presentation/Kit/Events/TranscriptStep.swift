@@ -19,3 +19,12 @@ struct TranscriptStep: Sendable {
   /// Whether the output is as expected.
   var passed: Bool { directive.expects(actual) }
 }
+
+/// A transcript at one of its directives.
+struct ShownTranscript {
+  let name: String
+  let steps: [TranscriptStep]
+  let event: Int
+  /// Nil if the file has no directive.
+  let step: TranscriptStep?
+}

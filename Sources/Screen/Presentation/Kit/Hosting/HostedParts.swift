@@ -18,6 +18,13 @@ package struct HostedParts: Equatable, Sendable {
   package var markedNodes: [NodeID] = []
   package var dialog: HostedDialog?
   package var play: PlayCard?
+
+  /// Whether the dialog or the mode in front needs buttons made from its keys. A sheet has its own, and so has the stage's card.
+  func needsCoverControls(hasDialog: Bool) -> Bool {
+    if dialog?.isSheet == true { return false }
+    let leavesCardInUse = !hasDialog || dialog?.kind == .menu
+    return !(leavesCardInUse && play != nil)
+  }
 }
 
 extension Canvas {

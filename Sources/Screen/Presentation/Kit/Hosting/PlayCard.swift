@@ -49,37 +49,7 @@ extension PlayCard {
     isProblem = notice.kind == .problem
   }
 
-  static func buttons(for run: Run, isPlaying: Bool) -> [Button] {
-    let hasCutLinks = !run.cluster.network.cutLinks.isEmpty
-    var buttons = [Button(.propose, "Propose"), Button(.collide, "Collide"), leaderButton(in: run)]
-    if let down = run.firstCrashedNode { buttons.append(Button(.restart, "Restart \(nodeName(down))")) }
-    buttons.append(hasCutLinks ? Button(.heal, "Heal") : Button(.partition, "Partition"))
-    buttons.append(Button(.load, "Many requests"))
-    if run.requestCount > 0 { buttons.append(Button(.follow, "Follow")) }
-    if run.settings.fastPath { buttons.append(Button(.compare, "Compare with classic")) }
-    buttons.append(run.leaderID == nil ? Button(.forecast, "Who can win?") : Button(.stageRecovery, "Recover a value"))
-    return buttons + [Button(.why, "Why?")] + timeButtons(isPlaying: isPlaying)
-  }
-
-  /// - Parameter network: Nil while the race has the network of the user's run.
-  static func raceButtons(network: String?, isPlaying: Bool) -> [Button] {
-    let actions = [
-      Button(.propose, "Propose"), Button(.collide, "Collide"), Button(.crashLeader, "Crash leader"),
-      Button(.network, network.map { "Network: \($0)" } ?? "Other network"), Button(.sweep, "When does it win?"),
-      Button(.leaveRace, "Leave the race"),
-    ]
-    return actions + timeButtons(isPlaying: isPlaying)
-  }
-
-  static func sweepButtons(otherSettings: String) -> [Button] {
-    [Button(.nextChart, "Next chart"), Button(.otherSettings, "Use " + otherSettings), Button(.leaveRace, "Back to the race")]
-  }
-
-  private static func leaderButton(in run: Run) -> Button {
-    run.leaderID == nil ? Button(.elect, "Elect") : Button(.crashLeader, "Crash leader")
-  }
-
-  private static func timeButtons(isPlaying: Bool) -> [Button] {
+  static func timeButtons(isPlaying: Bool) -> [Button] {
     [Button(.back, "Back"), Button(.next, "Next delay"), Button(.play, isPlaying ? "Pause" : "Play")]
   }
 }

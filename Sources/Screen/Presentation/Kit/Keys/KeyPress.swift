@@ -22,3 +22,13 @@ struct KeyPress: Sendable {
     if case .character(let character) = key, character.isASCII { character.wholeNumberValue } else { nil }
   }
 }
+
+extension KeyEvent {
+  /// Whether the user pressed a key, as opposed to using the mouse or resizing the terminal.
+  var isTyped: Bool {
+    switch self {
+    case .mouse, .resize: false
+    default: true
+    }
+  }
+}

@@ -11,8 +11,8 @@ extension Playback {
     let keys: KeyMap
     /// Autoplay and a page's movement wait while an overlay is open, so that the user can read it.
     let hasOverlay: Bool
-    /// In a lesson, autoplay turns pages instead of playing events.
-    let hasLesson: Bool
+    /// Whether autoplay turns pages instead of playing events.
+    let turnsPages: Bool
     let showsCountdown: Bool
   }
 
@@ -94,7 +94,7 @@ extension Playback {
   /// Whether simulated time is passing.
   private func isPacing(_ around: Surroundings) -> Bool {
     if movement != nil { return !around.hasOverlay }
-    if autoplay.isRunning { return !around.hasOverlay && !around.hasLesson }
+    if autoplay.isRunning { return !around.hasOverlay && !around.turnsPages }
     return play.isPlaying
   }
 
@@ -126,7 +126,7 @@ extension Playback {
   private mutating func advanceScene(milliseconds: Int, in run: inout Run, _ around: Surroundings) -> Update {
     var current = scene(at: run.bookmark) ?? Scene(position: run.bookmark, pace: Pace(at: run.cluster.time))
     let timeBefore = current.pace.time
-    let isLessonMoving = movement != nil
+    let isPageMoving = movement != nil
     let action = movement?.action
     var budget = Double(milliseconds) * speed(in: run)
     var update = Update()
@@ -137,7 +137,7 @@ extension Playback {
       update.needsRedraw = true
       if run.bookmark != place { news.follow(from: place, in: run) }
       current.move(toCursorOf: run)
-      let endsPage = isLessonMoving && movement == nil
+      let endsPage = isPageMoving && movement == nil
       if endsPage, let action { news.tell(resultOf: action, in: run) }
       let standsStill = endsPage || (isPacing(around) && current.pace.hold >= Self.glideMilliseconds)
       if standsStill && isMovingPicture { current.restProgress = 0 }

@@ -2,7 +2,7 @@ import Runs
 import Simulation
 
 // Keeps a talk's script apart from what the speaker does.
-extension Simulation {
+extension SimulationState {
   /// How many of the current branch's first events are those of the script.
   var scriptedEventCount: Int {
     var count = scriptEnd ?? 0

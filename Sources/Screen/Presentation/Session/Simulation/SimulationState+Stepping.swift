@@ -3,7 +3,7 @@ import Raft
 import Runs
 import Simulation
 
-extension Simulation {
+extension SimulationState {
   /// How far to simulate in search of the next milestone: many election timeouts, but few enough events to feel instant.
   private static let eventCountToMilestoneMax: Int = 500
   private static let stepCountMax: Int = 10_000

@@ -6,7 +6,7 @@ import Runs
 import Simulation
 
 // Stepping by message delay.
-extension Simulation {
+extension SimulationState {
   /// Plays one wave of messages. If those in flight would change nothing, lets time pass until a timer leads to a change.
   mutating func playWave() -> [ScreenAction] {
     if run.isAtLiveHead { return Self.waitingForCluster }

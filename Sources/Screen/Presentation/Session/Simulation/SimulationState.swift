@@ -6,7 +6,7 @@ import StateSearch
 import TextFormats
 
 /// A run that the user can act on. Like a component, it changes only itself, and returns what the screen should do in response.
-struct Simulation: Sendable {
+struct SimulationState: Sendable {
   var run: Run
   /// The key bindings, which notices name.
   var keys: KeyMap
@@ -18,10 +18,10 @@ struct Simulation: Sendable {
   var scriptEnd: Int?
 
   /// Calls `body` without copying the run, which unwrapping an optional simulation would do.
-  mutating func lend<Result>(to body: (inout Simulation) -> Result) -> Result { body(&self) }
+  mutating func lend<Result>(to body: (inout SimulationState) -> Result) -> Result { body(&self) }
 
   /// Calls `act`. If that counts as an unsaved change, its events become one action for undo.
-  mutating func recording(_ act: (inout Simulation) -> [ScreenAction]) -> [ScreenAction] {
+  mutating func recording(_ act: (inout SimulationState) -> [ScreenAction]) -> [ScreenAction] {
     let start = run.bookmark
     let changeCount = autosave.unsavedCount
     history.command = nil

@@ -54,7 +54,7 @@ final class TranscriptSource: EventSource {
 
   var traits: SourceTraits { Self.traits }
   var run: Run? { nil }
-  var transcript: TranscriptSource? { self }
+  var transcript: ShownTranscript? { ShownTranscript(name: name, steps: steps, event: bookmark.event, step: step) }
   var eventCount: Int { steps.count }
 
   func moved(to bookmark: Bookmark) -> any EventSource { TranscriptSource(name: name, steps: steps, event: bookmark.event) }

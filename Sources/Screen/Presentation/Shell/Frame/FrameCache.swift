@@ -49,7 +49,6 @@ struct FrameCache: Sendable {
   private var history = RecentHistory()
   private var pictures: [Pane: PanePicture] = [:]
   private var inspector: (pane: InspectorPane, glyphs: GlyphSet, cells: CellBuffer)?
-  private var exhibit: ExhibitPicture?
   /// A long run has tens of thousands of milestones, too many to go through in every frame of an animation.
   private var timeline: (position: CachedViewModel.Position, width: Int, view: TimelineView)?
 
@@ -89,27 +88,12 @@ struct FrameCache: Sendable {
     return viewModel
   }
 
-  mutating func picture(of wanted: Exhibit, _ context: RenderContext) -> ExhibitPicture? {
-    if let exhibit, exhibit.exhibit == wanted, exhibit.bookmark == context.source.bookmark { return exhibit }
-    exhibit = context.source.run.map { ExhibitPicture(wanted, of: $0, context) }
-    return exhibit
-  }
-
-  /// Draws a mode's frame with its panes and its timeline. Only the canvas and the cache change.
-  mutating func draw(_ frame: some ModeFrame, _ panes: PanesMode, hidesFuture: Bool, on canvas: inout Canvas, _ context: RenderContext) {
-    let plan = frame.plan
+  mutating func draw(
+    _ pane: Pane, of panes: Panes, isFocused: Bool, _ layout: ScreenLayout, on canvas: inout Canvas, _ context: RenderContext
+  ) {
+    let dependencies = panes.dependencies(of: pane)
     var context = context
-    if !plan.allowsKeyHints { context.ui.showsKeyHints = false }
-    for pane in plan.shownPanes { draw(pane, of: panes, plan.layout, on: &canvas, context) }
-    drawInspector(in: plan.layout.inspector, on: &canvas, context)
-    frame.draw(on: &canvas, context)
-    drawTimeline(of: context.source, hidesFuture: hidesFuture, in: plan.layout.timeline, on: &canvas)
-  }
-
-  private mutating func draw(_ pane: Pane, of panes: PanesMode, _ layout: ScreenLayout, on canvas: inout Canvas, _ context: RenderContext) {
-    let dependencies = panes.contents.dependencies(of: pane)
-    var context = context
-    context.ui.isFocused = pane == panes.focus.pane && panes.focusedView == nil
+    context.ui.isFocused = isFocused
     context.ui.hideAll(but: dependencies.aspects)
     // If the cluster pane is visible, move the messages only there, so that the other panes can be drawn from the cache.
     if pane != .cluster && !layout[.cluster].isEmpty { context.ui.time = nil }
@@ -118,7 +102,7 @@ struct FrameCache: Sendable {
       context.ui.time = BoardDrawing.phaseStart(of: time, afterEventAt: context.cluster.time)
     }
     var key = PaneKey(state: dependencies.state, viewModel: viewModel?.key, ui: context.ui)
-    if pane == .results, panes.contents.results.showsSummary, let summaryKey {
+    if pane == .results, panes.results.showsSummary, let summaryKey {
       key.viewModel = nil
       key.summary = summaryKey
       key.summary?.raceVersion = backgroundRace.version
@@ -146,7 +130,7 @@ struct FrameCache: Sendable {
       scenes: Array(canvas.hosted.pictures[sceneCount...]), tokens: tokens)
   }
 
-  private mutating func drawInspector(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
+  mutating func drawInspector(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
     guard !rect.isEmpty else { return }
     let pane = InspectorPane(context)
     if let inspector, inspector.pane == pane, inspector.glyphs == canvas.glyphs, inspector.cells.size == rect.size {
@@ -156,7 +140,7 @@ struct FrameCache: Sendable {
     inspector = (pane, canvas.glyphs, canvas.buffer.part(rect))
   }
 
-  private mutating func drawTimeline(of source: any EventSource, hidesFuture: Bool, in rect: Rect, on canvas: inout Canvas) {
+  mutating func drawTimeline(of source: any EventSource, hidesFuture: Bool, in rect: Rect, on canvas: inout Canvas) {
     guard !rect.isEmpty else { return }
     let position = CachedViewModel.Position(source)
     if timeline?.position != position || timeline?.width != rect.width {

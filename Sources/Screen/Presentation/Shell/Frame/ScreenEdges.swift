@@ -1,61 +1,58 @@
 import TerminalUI
 
-/// Draws what no dialog dims or covers: a talk's way back, the notice of the stage or a race, and the footer.
+/// What no dialog dims or covers: notices that need more than their line, a mode's way back, and the footer.
 struct ScreenEdges {
-  let screen: ClusterScreen
+  private let modes: ModeStack
+  private let modeContext: ModeContext
   /// The session as the frame shows it.
-  let shown: Session
-  let layout: ScreenLayout
+  private let shown: Session
+  private let layout: ScreenLayout
+  private let refusal: Notice?
+  private let isTyping: Bool
+  private let hasPanes: Bool
+  private let footer: Footer?
+
+  init(of screen: ClusterScreen, shown: Session, layout: ScreenLayout, _ context: RenderContext) {
+    self.shown = shown
+    self.layout = layout
+    modes = screen.modes
+    modeContext = screen.modeContext
+    refusal = screen.input.refusal
+    isTyping = screen.isTyping
+    hasPanes = screen.traits.hasPanes
+    footer = screen.footer(for: shown, context)
+  }
 
   func draw(on canvas: inout Canvas, _ context: RenderContext) {
+    drawNotice(on: &canvas)
+    // Without panes, the web page shows a mode's words itself.
+    for mode in modes.all where hasPanes { mode.drawOnTop(on: &canvas, modeContext, context) }
+    switch footer {
+    case .cover(let keyHints)?: canvas.drawLastLine(keyHints)
+    case .keys(let keyHints, let last)?: canvas.drawKeyBar(keyHints, last: last, in: layout.hints)
+    case .pressedKeys?: shown.presenter.draw(in: layout.hints, on: &canvas, shown.playback.autoplay)
+    case nil: break
+    }
+  }
+
+  private func drawNotice(on canvas: inout Canvas) {
     if canvas.hosted.play != nil {
-      if HostedScreen(screen).hasCoverControls(beside: canvas.hosted) { canvas.hosted.play?.buttons = [] }
-      canvas.hosted.play?.show(screen.input.refusal ?? shown.shownNotice)
-    } else if let refusal = screen.input.refusal {
+      if modeContext.isCovered && canvas.hosted.needsCoverControls(hasDialog: modeContext.hasDialog) { canvas.hosted.play?.buttons = [] }
+      canvas.hosted.play?.show(refusal ?? shown.shownNotice)
+    } else if let refusal {
       // A prompt has the notice line.
-      let line = canvas.bounds.row(canvas.bounds.height - (screen.isTyping ? 3 : 2))
+      let line = canvas.bounds.row(canvas.bounds.height - (isTyping ? 3 : 2))
       canvas.draw(refusal, endingAt: line)
     } else if let problem = longProblem(glyphs: canvas.glyphs) {
       canvas.draw(problem, endingAt: layout.notice)
-    } else if !screen.traits.showsRun, screen.stack.isEmpty, let notice = shown.shownNotice {
+    } else if !modeContext.showsRun, !modeContext.hasDialog, let notice = shown.shownNotice {
       canvas.write(StyledText(" " + notice.text, notice.role).padded(toColumns: layout.notice.width), row: 0, in: layout.notice)
     }
-    if let talk = screen.talk, screen.traits.hasPanes {
-      let isOffScript = screen.hasDialogOrView || talk.isOnDetour(at: shown.bookmark)
-      if isOffScript { talk.drawWayBack(in: canvas.bounds.row(0), isBrief: !screen.traits.showsRun, on: &canvas) }
-      if !screen.isCovered { TalkMode.drawViolation(below: layout.banner, on: &canvas, context) }
-    }
-    if canvas.showsKeyHints && !HostedScreen(screen).hidesFooter { drawFooter(on: &canvas, context) }
   }
 
   /// An error that does not fit the notice line. Its remedy comes last, so it must not be cut.
   private func longProblem(glyphs: GlyphSet) -> Notice? {
-    guard screen.stack.isEmpty, layout.kind != .tiny, let notice = shown.notice, notice.kind == .problem else { return nil }
+    guard !modeContext.hasDialog, layout.kind != .tiny, let notice = shown.notice, notice.kind == .problem else { return nil }
     return glyphs.show(notice.text).columns < layout.notice.width ? nil : notice
-  }
-
-  /// Lists the keys of whatever gets the next one.
-  private func drawFooter(on canvas: inout Canvas, _ context: RenderContext) {
-    if let keyHints = screen.coverKeyHints { return canvas.drawLastLine(keyHints) }
-    let help = KeyHintSpec(.help, label: "help")
-    if let hints = screen.input.number.keyHints(at: shown.bookmark, context.keys) {
-      return canvas.drawKeyBar(hints, last: help, in: layout.hints)
-    }
-    if screen.panes.focusedView != nil && screen.input.pendingLetter == nil {
-      let own = screen.panes.viewKeyHints(in: shown)
-      // A page has its own meanings for the keys that move through time.
-      let hints = screen.traits.showsPage ? own : MainKeyHints.footer(around: own, context)
-      return canvas.drawKeyBar(hints, last: help, in: layout.hints)
-    }
-    if screen.talk?.showsKeys(in: shown) == false { return }
-    if shown.presenter.viewer.showsPressedKeys {
-      shown.presenter.draw(in: layout.hints, on: &canvas, shown.playback.autoplay)
-    } else if let letter = screen.input.pendingLetter {
-      canvas.drawKeyBar(letter.keyHints, in: layout.hints)
-    } else if let footer = context.source.traits.footer {
-      canvas.drawKeyBar(footer, last: footer.contains { $0.actions == [.help] } ? nil : help, in: layout.hints)
-    } else {
-      canvas.drawKeyBar(screen.mode.footer(of: screen, context), last: help, in: layout.hints)
-    }
   }
 }

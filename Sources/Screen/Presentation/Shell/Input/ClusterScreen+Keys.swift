@@ -11,7 +11,7 @@ extension ClusterScreen {
 
   private static let keyHandlers: [KeyHandler] = [
     { $0.quit(by: $1) },
-    { TalkController.turnSlides(by: $1, on: &$0) },
+    { $0.offerToModes(.key($1)) },
     { $0.correctNumber(with: $1) },
     { $0.record($1) },
     { $0.handleInDialog($1) },
@@ -73,7 +73,7 @@ extension ClusterScreen {
     input.note(key, isInDialog: hasDialogOrView || panes.focus.enlargesMessages)
     let isFree = !isCovered && input.pendingLetter == nil
     let shown = KeyPress(key: key, count: isCovered ? nil : input.number.value)
-    session.presenter.handle(shown, in: isFree ? panes.focus.pane : nil, isTyping: isTyping, keyMap)
+    session.presenter.handle(shown, in: isFree ? panes.focus.pane : nil, modeHints: traits.ownKeys, isTyping: isTyping, keyMap)
     return nil
   }
 
@@ -85,18 +85,17 @@ extension ClusterScreen {
     if stack[top].takesCounts && input.number.append(key) { return [] }
     let action = meant ?? keyMap.action(for: key, among: stack[top].keyHints)
     guard let press = takePress(of: key, as: action) else { return [] }
-    let runsFromHelp = key == .enter && stack[top].unwrapped(as: HelpOverlay.self) != nil
-    if runsFromHelp { panes.focus.showsWelcome = false }
+    if key == .enter && stack[top].runsActions { panes.focus.showsWelcome = false }
     let context = context()
     if let actions = stack[top].handle(press, context) { return actions }
-    if action == .help { return [ActionList(self).help()] }
+    if action == .help { return [.showHelp] }
     input.refuse(key, in: stack[top].kind.place, keyMap)
     return []
   }
 
   private mutating func finishMark(with key: KeyEvent) -> [ScreenAction]? { input.pendingLetter.take()?.finish(with: key, in: &session) }
 
-  var isViewFocused: Bool { traits.showsRun && panes.focusedView != nil }
+  var isViewFocused: Bool { showsRun && panes.focusedView != nil }
 
   private mutating func handleInView(_ key: KeyEvent) -> [ScreenAction]? {
     guard isViewFocused, !completesNumber(key) else { return nil }
@@ -107,13 +106,32 @@ extension ClusterScreen {
   }
 
   private mutating func handleInMode(_ key: KeyEvent) -> [ScreenAction]? {
-    guard let actions = mode.handle(key, on: &self) else { return nil }
+    guard let actions = answerOfModeOrPane(to: key) else { return nil }
     input.number.value = nil
     return actions
   }
 
+  /// Returns nil if the key is left to the global table.
+  mutating func answerOfModeOrPane(to key: KeyEvent) -> [ScreenAction]? {
+    if let cover = modes.cover { return handleInCover(key, as: keyMap.action(for: key, among: cover.keyHints)) }
+    let traits = traits
+    if completesNumber(key) && !traits.takesNumberedKeys { return nil }
+    let count = input.number.repeats
+    if traits.ownKeys != nil { return offerToFrontMode(.press(KeyPress(key: key, count: count))) }
+    let context = context()
+    return panes.handle(key, count: count, in: session, context)
+  }
+
+  /// A mode that covers the user's run leaves no key to the global table, which would act on that run.
+  mutating func handleInCover(_ key: KeyEvent, as action: Action?) -> [ScreenAction] {
+    session.notice = nil
+    guard let press = takePress(of: key, as: action) else { return [] }
+    if action == .help { return [.showHelp] }
+    return offerToFrontMode(.press(press)) ?? []
+  }
+
   private mutating func handleInTable(_ key: KeyEvent) -> [ScreenAction] {
-    let action = keyMap.action(for: key, in: panes.focus.pane) ?? lesson?.exerciseActions.first { keyMap.keys(of: $0).contains(key) }
+    let action = keyMap.action(for: key, in: panes.focus.pane) ?? rules.extraActions.first { keyMap.keys(of: $0).contains(key) }
     guard let press = takePress(of: key, as: action) else { return [] }
     guard let action else { return panes.actions(forUnbound: key, in: session) }
     if press.nodes.count > 1 && action.repeatsAtNodes { return [.atNodes(action, press.nodes)] }
@@ -135,7 +153,7 @@ extension ClusterScreen {
 
   private mutating func perform(_ press: KeyPress, tryingPane: Bool = false) {
     guard let action = press.action else { return }
-    if let actions = session.refusal(of: action) ?? lesson?.perform(action, in: &session) { return perform(actions) }
+    if let actions = session.refusal(of: action) ?? offerToModes(.main(action)) { return perform(actions) }
     if action.pausesAutoplay { session.playback.autoplay.pause() }
     if tryingPane, let actions = panes.contents.handle(press, in: panes.focus.pane, context()) { return perform(actions) }
     ScreenKey.all.first { $0.binding.action == action }?.perform(&self, press)

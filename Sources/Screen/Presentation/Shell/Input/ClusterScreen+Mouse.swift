@@ -16,36 +16,8 @@ extension ClusterScreen {
     }
   }
 
-  /// Handles a click on something that the web page has painted or listed. As with cells, an open dialog is in the way.
-  package mutating func click(on name: String) {
-    // A view is in nobody's way, so this can only be its sheet's close button.
-    if name == "beside" && !isCovered { return dispatch(.close) }
-    guard let hit = input.hits.last(where: { $0.target == .beside || $0.target.hostedName == name }) else { return }
-    session.playback.motion = nil
-    supervising { $0.press(hit, at: hit.rect.origin) }
-  }
-
-  /// Presses the web page's button with this name, if the button is still there.
-  package mutating func press(controlNamed name: String) {
-    if let button = PlayAction(rawValue: name) { return press(button) }
-    guard let control = HostedScreen(self).control(named: name) else { return }
-    if control.isBehindDialog { interrupt() }
-    // An open view would take the key of a card's main button for itself.
-    if hasCard && control.isBehindDialog && (control.key == .enter || control.key.isClick) { panes.views = OpenViews() }
-    click(key: control.key)
-  }
-
-  private mutating func press(_ button: PlayAction) {
-    if button == .begin { panes.focus.showsWelcome = false }
-    if button == .leaveTalk { return leaveTalk() }
-    guard hasPlayButtons || mode.timelineEvents(of: self) != nil else { return }
-    session.playback.motion = nil
-    session.notice = nil
-    mode.press(button, on: &self)
-  }
-
   /// A digit that is clicked in a view or a question begins no number.
-  private mutating func click(key: KeyEvent) {
+  mutating func click(key: KeyEvent) {
     handle(key)
     input.number.endIfUsed()
   }
@@ -59,11 +31,18 @@ extension ClusterScreen {
       panes.focus(on: slot)
       if let key = keyMap.keys(of: action).first { press(key) }
     } else {
-      mode.turnWheel(action, over: input.pane(at: position), on: &self)
+      turnWheel(action, over: input.pane(at: position))
     }
   }
 
-  private mutating func press(_ hit: HitArea, at position: Point) {
+  private mutating func turnWheel(_ action: Action, over pane: Pane?) {
+    if let actions = offerToFrontMode(.wheel(action, over: pane, focused: panes.focus.pane)) { return perform(actions) }
+    guard traits.hasPanes else { return }
+    if let pane { panes.focus.pane = pane }
+    perform(action)
+  }
+
+  mutating func press(_ hit: HitArea, at position: Point) {
     input.refusal = nil
     if case .view(let slot) = hit.owner { panes.focus(on: slot) }
     if case .key(let key) = hit.target { return click(key: key) }
@@ -89,8 +68,13 @@ extension ClusterScreen {
     return switch hit.owner {
     case .top(let position): position < stack.count ? stack[position].click(hit.target, context) : nil
     case .view: panes.views.click(hit.target, context)
-    case .main, .pane: mode.click(hit, on: &self)
+    case .main, .pane: offerToFrontMode(.click(hit)) ?? answerOfPicture(to: hit, context)
     }
+  }
+
+  private mutating func answerOfPicture(to hit: HitArea, _ context: RenderContext) -> [ScreenAction] {
+    guard case .pane(let pane) = hit.owner else { return [] }
+    return traits.hasPanes ? panes.click(hit.target, in: pane, context) : ActionMenus.click(hit.target, context)
   }
 
   package mutating func navigate(to event: Int?) { perform(session.scrub(to: event)) }

@@ -1,10 +1,14 @@
+import Explanations
 import Raft
 import Runs
 import TerminalUI
 
 // A number before a key. A view or a question uses a digit at once, and only the next key shows that it began a number.
 extension ClusterScreen {
-  var numberScope: TypedNumber.Scope { stack.isEmpty ? mode.numberScope(of: self) : TypedNumber.Scope(nodes: []) }
+  var numberScope: TypedNumber.Scope {
+    guard stack.isEmpty else { return TypedNumber.Scope(nodes: []) }
+    return modeKeys.numberScope ?? TypedNumber.Scope(nodes: session.run?.nodeIDs ?? [])
+  }
 
   /// Whether the key makes a numbered action, such as `3i` or `40g`. That means the same whatever has the focus.
   func completesNumber(_ key: KeyEvent) -> Bool {
@@ -27,7 +31,7 @@ extension ClusterScreen {
       input.number.use = .view(start)
       return actions
     }
-    guard let actions = mode.answer(with: digit, on: &self) else { return nil }
+    guard traits.ownKeys != nil, let actions = answerOfModeOrPane(to: digit) else { return nil }
     input.number.use = .answer
     return actions
   }

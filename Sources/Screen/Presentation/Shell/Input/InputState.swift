@@ -85,13 +85,3 @@ struct InputState: Sendable {
     return events[min(max(position.x - dragged.rect.x, 0), events.count - 1)]
   }
 }
-
-extension KeyEvent {
-  /// Whether the user pressed a key, as opposed to using the mouse or resizing the terminal.
-  var isTyped: Bool {
-    switch self {
-    case .mouse, .resize: false
-    default: true
-    }
-  }
-}

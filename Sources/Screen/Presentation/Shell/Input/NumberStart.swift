@@ -6,9 +6,9 @@ struct NumberStart: Sendable {
   private let wasFollowingCluster: Bool
   private let playback: Playback
   private let selection: Selection
-  private let panes: PanesMode
+  private let panes: OpenPanes
 
-  init(_ session: Session, _ panes: PanesMode) {
+  init(_ session: Session, _ panes: OpenPanes) {
     place = session.bookmark
     wasFollowingCluster = session.run?.isAtLiveHead == true
     playback = session.playback
@@ -16,7 +16,7 @@ struct NumberStart: Sendable {
     self.panes = panes
   }
 
-  func restore(_ session: inout Session, _ panes: inout PanesMode) -> [ScreenAction] {
+  func restore(_ session: inout Session, _ panes: inout OpenPanes) -> [ScreenAction] {
     panes = self.panes
     session.playback = playback
     session.selection = selection

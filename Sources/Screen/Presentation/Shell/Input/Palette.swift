@@ -40,11 +40,11 @@ extension Palette {
   /// Gives a prompt its history and its completions. Any other dialog is returned as it is.
   static func preparing(_ dialog: AnyDialog, on screen: ClusterScreen) -> AnyDialog {
     guard var prompt = dialog.unwrapped(as: PromptOverlay.self) else { return dialog }
-    let palette = Palette(themeNames: screen.themeNames, course: screen.course)
+    let palette = Palette(themeNames: screen.themeNames, course: screen.session.preferences.course)
     let syntax = PromptOverlay.Syntax(
       completions: palette.completions, usage: { usage(of: $0) }, path: { path(in: $0) }, isComplete: { isComplete($0) })
     prompt.prepare(history: screen.input.histories[prompt.historyName] ?? [], syntax: syntax)
-    prompt.offersStaging = screen.lesson?.isInExercise != true && screen.session.run?.isAtLiveHead == false
+    prompt.offersStaging = !screen.rules.isInExercise && screen.session.run?.isAtLiveHead == false
     return AnyDialog(prompt)
   }
 
@@ -52,8 +52,7 @@ extension Palette {
   static func run(typed line: String, on screen: inout ClusterScreen) {
     let start = screen.cursor
     run(line, on: &screen)
-    guard isStaged(line), let run = screen.session.run else { return }
-    screen.perform(Simulation.openingVerdict(in: run, ifWonAfter: start))
+    if isStaged(line) { screen.dispatch(.showVerdict(ifWonAfter: start)) }
   }
 
   /// Runs lines in order, stopping if one fails or opens a dialog or a file.
@@ -80,7 +79,7 @@ extension Palette {
     } else if let source = screen.session.content.readOnly {
       let names = ScreenVerb.all.filter { $0.isAvailable(source) }.map { $0.name }
       screen.dispatch(.problem("This is \(source.traits.name), which is read-only. Its commands: \(names.joined(separator: ", "))"))
-    } else if screen.lesson?.isInExercise == true && isStaged(line) {
+    } else if screen.rules.isInExercise && isStaged(line) {
       screen.dispatch(StagingOverlay.refusalInExercise)
     } else {
       screen.perform(screen.session.perform(line: line))

@@ -57,7 +57,7 @@ extension KeyBinding {
   }
 
   /// Attaches a handler that moves along a simulation's timeline.
-  func navigatingSimulation(_ go: @escaping @Sendable (inout Simulation) -> [ScreenAction]) -> ScreenKey {
+  func navigatingSimulation(_ go: @escaping @Sendable (inout SimulationState) -> [ScreenAction]) -> ScreenKey {
     onlyInSimulations.navigating { session, _ in session.inSimulation(go) }
   }
 

@@ -10,7 +10,7 @@ import Transcripts
 // Creating a screen, and replacing its run.
 extension ClusterScreen {
   init(_ source: any EventSource, _ preferences: Preferences, title: String?) {
-    self.init(session: Session(source, preferences, title: title), panes: PanesMode(source))
+    self.init(session: Session(source, preferences, title: title), panes: OpenPanes(source))
     dispatch(.followCursor)
   }
 
@@ -23,38 +23,6 @@ extension ClusterScreen {
     session.playback.news.open(run)
   }
 
-  /// Opens a trace of at least one run: at the likely cause of its failure, or else where its test failed, or else at its end.
-  package init(
-    trace runs: [TraceRun], title: String, themeName: String = "dark", themeNames: [String] = ["dark"], isMouseOn: Bool = false,
-    keyMap: KeyMap = .standard
-  ) {
-    let trace = TraceSource(runs, file: title, isLive: false)
-    self.init(trace, Preferences(themeName: themeName, themeNames: themeNames, keyMap: keyMap, isMouseOn: isMouseOn), title: title)
-    if let text = trace.openingNotice(keyMap) { dispatch(.inform(text)) }
-  }
-
-  /// Runs an etcd/raft transcript, and shows its first directive.
-  package init(
-    transcript file: TranscriptFile, themeName: String = "dark", themeNames: [String] = ["dark"], isMouseOn: Bool = false,
-    keyMap: KeyMap = .standard
-  ) throws(TranscriptError) {
-    let preferences = Preferences(themeName: themeName, themeNames: themeNames, keyMap: keyMap, isMouseOn: isMouseOn)
-    self.init(try TranscriptSource(file), preferences, title: file.name)
-  }
-
-  package init(lesson playback: LessonPlayback, themeName: String, themeNames: [String], isMouseOn: Bool, keyMap: KeyMap) {
-    let preferences = Preferences(themeName: themeName, themeNames: themeNames, keyMap: keyMap, isMouseOn: isMouseOn)
-    self.init(lesson: playback, Course.builtInLessons.first { $0.title == playback.lesson.title }, preferences)
-  }
-
-  private init(lesson playback: LessonPlayback, _ item: Course.Item?, _ preferences: Preferences) {
-    self.init(SimulationSource(playback.run), preferences, title: playback.lesson.title)
-    lesson = LessonMode(playback, item, in: &session)
-    // The results could give away the answer to a question.
-    panes.focus.hasResults = false
-    show(stop: 0)
-  }
-
   /// Shows what another screen shows, and keeps the user's settings.
   package mutating func replace(with other: ClusterScreen, origin: RunSource?) {
     let before = self
@@ -63,11 +31,17 @@ extension ClusterScreen {
     session.inheritSettings(from: before.session)
     session.content.simulation?.keys = before.keyMap
     replacementCount = before.replacementCount + 1
-    remember(before.progress)
-    hasNewProgress = hasNewProgress || before.hasNewProgress
+    dispatch(.recallProgress)
     input.histories = before.input.histories
-    // A talk waits while the speaker has only started a cluster to answer a question.
-    if session.title == nil { talk = before.talk?.suspended(from: before.session) } else { dropTalk() }
+    guard session.title == nil else { return closeLastingModes() }
+    // A mode may wait while the user has only started a cluster to answer a question.
+    modes.all += before.modes.all.compactMap { $0.suspended(from: before.session) }
+  }
+
+  /// Shows the introduction until the first key press.
+  package mutating func welcome() {
+    panes.focus.showsWelcome = true
+    closeLastingModes()
   }
 
   mutating func replace(with run: Run, title: String? = nil, origin: RunSource? = nil) {
@@ -96,30 +70,15 @@ extension ClusterScreen {
     replace(with: runner.run, title: scenario.title.isEmpty ? runner.file : scenario.title)
     if case .failed(let failure)? = runner.outcome { return dispatch(.problem(failure.description)) }
     seek(to: runner.script?.savedEvent ?? 0)
-    adopt(runner.script)
+    dispatch(.adoptScript(runner.script))
     if wasAutoplaying { autoplay(true) }
   }
 
   mutating func openScenario(_ name: String) {
-    guard let item = course.item(.scenario, named: name) else { return effects.append(.open(path: ScreenVerb.path(name))) }
+    guard let item = session.preferences.course.item(.scenario, named: name) else {
+      return effects.append(.open(path: ScreenVerb.path(name)))
+    }
     do { try load(scenario: item.text, from: item.file) } catch { return dispatch(.problem(error.description)) }
     if session.live == nil { session.origin = .scenario(name) }
-  }
-
-  /// Replaces the run with a lesson of the course. Its name may be followed by a page.
-  package mutating func openLesson(_ text: String) {
-    let choice: LessonChoice
-    do { choice = try LessonChoice(text, in: course, keyMap) } catch { return dispatch(.problem(error.description)) }
-    if let refusal = session.refusalToReplace { return dispatch(refusal) }
-    let wasAutoplaying = session.playback.autoplay.isRunning
-    replace(with: ClusterScreen(lesson: choice.playback, choice.item, session.preferences), origin: .lesson(choice.item.name))
-    if choice.position > 0 { show(stop: choice.position) } else if isAnimationEnabled { read(.replay) }
-    if wasAutoplaying && reader?.attempt == nil { autoplay(true) }
-  }
-
-  /// Merges in lesson progress from this session or an earlier one.
-  package mutating func remember(_ progress: LessonProgress) {
-    self.progress.add(progress)
-    lesson?.reader.recall(self.progress.solved)
   }
 }

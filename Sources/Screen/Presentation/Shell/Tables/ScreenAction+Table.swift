@@ -7,37 +7,12 @@ import Simulation
 import TerminalUI
 
 extension ClusterScreen {
-  /// Runs `act` as one step, which the talk then follows, an exercise reviews, and the headline tells.
-  mutating func supervising<Result>(_ act: (inout ClusterScreen) -> Result) -> Result {
-    let start = session.beginStep()
-    let exercise = lesson?.reader.stop.exercise
-    let before = exercise == nil ? nil : session.run
-    let runNumber = replacementCount
-    let wasOnSlide = isOnSlide
-    if !isCovered { input.filePrompt = nil }
-    let result = act(&self)
-    session.endStep(reader: reader)
-    let isSameRun = replacementCount == runNumber
-    if isSameRun, let actions = talk?.followStep(from: start.place, wasOnSlide: wasOnSlide, in: &session) {
-      perform(actions)
-      if isOnSlide { session.presenter.forgetKeys() }
-    }
-    if let before, lesson?.reader.stop.exercise == exercise { perform(lesson?.review(since: before, in: &session) ?? []) }
-    panes.keepFollowing(in: &session)
-    if isSameRun { session.tellStep(from: start) }
-    return result
-  }
-
-  mutating func perform(_ actions: [ScreenAction]) {
-    for action in actions { dispatch(action) }
-  }
-
-  /// Hands an action to the part of the screen that it concerns.
+  /// Hands an action to the part of the screen that it concerns, unless a mode takes it.
   mutating func dispatch(_ action: ScreenAction) {
-    if stack.isEmpty && race?.intercept(action, in: &session) == true { return }
+    if let actions = offerToModes(.action(action)) { return perform(actions) }
     switch action {
     case .apply(let input, let times):
-      let offersDrop = panes.focus.pane != .messages && lesson?.reader.attempt == nil
+      let offersDrop = panes.focus.pane != .messages && rules.exercise == nil
       step { $0.apply(input, times: times, offersDrop: offersDrop) }
       playOn()
     case .perform(let command, let fault):
@@ -79,6 +54,7 @@ extension ClusterScreen {
     case .pause: session.playback.pause()
     case .rest: session.playback.rest()
     case .playMovement(let end): if let run = session.run { session.playback.startMovement(to: end, in: run) }
+    case .startAutoplay: perform(session.startAutoplay())
     case .pauseAutoplay: session.playback.autoplay.pause()
     case .resumeAutoplay: perform(session.resumeAutoplay())
     case .endAutoplay: session.playback.autoplay = Autoplay()
@@ -94,13 +70,20 @@ extension ClusterScreen {
     case .showSummary: panes.showSummary()
     case .followCursor: panes.followCursor(in: &session)
     case .showNewest: panes.showNewest(in: &session)
-    case .read(let step): read(step)
-    case .saveProgress: if lesson?.reader.record(in: &progress, origin: origin) == true { hasNewProgress = true }
-    case .handIn(let student): perform(progress.handIn(as: student))
+    case .showNewestIndexes: panes.contents.logs.show(nil)
+    case .closeViews: panes.views = OpenViews()
+    case .showHelp: dispatch(ActionList(self).help())
+    case .inspect(let node, let message): open(InspectorOverlay(node: node, message: message))
+    case .showVerdict(let start): perform(session.run.map { SimulationState.openingVerdict(in: $0, ifWonAfter: start) } ?? [])
+    // Only a mode answers these.
+    case .read, .allowReadingTime, .saveProgress, .recallProgress: break
+    case .handIn(let student): perform(session.progress.handIn(as: student))
+    case .adoptScript(let script): adopt(script)
+    case .leaveTalk: leaveTalk()
     case .returnToScript: returnToScript()
-    case .startRace: race = RaceMode(in: &session)
-    case .inRace(let action): if race != nil { perform(RaceController.handle(.enter, as: action, on: &self)) }
-    case .leaveRace: if race.take() != nil { perform([.pause, .followCursor]) }
+    case .startRace: if let race = RaceMode(in: &session) { modes.open(race) }
+    case .inCover(let action): if !showsRun { perform(handleInCover(.enter, as: action)) }
+    case .closeCover: closeCover()
 
     case .key(let key): press(key)
     case .main(let action): perform(action)
@@ -110,7 +93,7 @@ extension ClusterScreen {
     case .remember(let line, let prompt): input.remember(line, inPrompt: prompt)
 
     case .push(let dialog): if !panes.open(view: dialog) { stack.append(Palette.preparing(dialog, on: self)) }
-    case .openNodeMenu: perform(ActionMenus.ofSelectedNode(context(), task: reader?.attempt?.task))
+    case .openNodeMenu: perform(ActionMenus.ofSelectedNode(context(), task: rules.exercise?.task))
     case .keepForRetry(let prompt): perform(input.keep(filePrompt: prompt, after: session.notice))
     case .close: if stack.popLast() == nil { panes.views.closeFront() }
     case .interrupt: interrupt()
@@ -123,13 +106,5 @@ extension ClusterScreen {
       effects.append(.save(path: path, text: text))
     case .ask(let effect): effects.append(effect)
     }
-  }
-
-  mutating func open(_ dialog: some Dialog) { dispatch(.open(dialog)) }
-  mutating func inSimulation(_ act: (inout Simulation) -> [ScreenAction]) { perform(session.inSimulation(act)) }
-
-  /// Takes a step, which is animated if the user can see it.
-  mutating func step(isWave: Bool = false, _ act: (inout Session) -> [ScreenAction]) {
-    perform(isCovered ? act(&session) : session.animating(isWave: isWave, act))
   }
 }

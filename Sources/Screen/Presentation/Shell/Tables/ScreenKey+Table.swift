@@ -178,7 +178,7 @@ extension ScreenKey {
 
   private static let program: [ScreenKey] = [
     KeyBinding([.character("y")], .share, .program, "share", "Copy a command that opens this same state in another terminal.")
-      .onlyInSimulations.once(share),
+      .onlyInSimulations.once { $0.share() },
     KeyBinding(
       [.character("e")], .export, .program, "export",
       "Export the run (web page, JSON Lines, ShiViz, Mermaid, asciicast, animation) or the screen (SVG, text)."
@@ -201,7 +201,7 @@ extension ScreenKey {
     KeyBinding(
       [.character("?"), .function(1)], .help, .program, "help", HelpText("List every action", "Search the list, or run an action from it.")
     )
-    .once { $0.dispatch(ActionList($0).help()) },
+    .once { $0.dispatch(.showHelp) },
     KeyBinding(
       [.character("q"), .escape], .leave, .program, "quit",
       HelpText("Close the current view", "If none is open, quit (except with Esc). Asks first if there are unsaved changes.")
@@ -210,32 +210,4 @@ extension ScreenKey {
     KeyBinding([.character("Q"), .control("c")], .quit, .program, "quit", "Quit without asking.")
       .once { $0.effects.append(.quit) },
   ]
-
-  private static func share(_ screen: inout ClusterScreen) {
-    if let link = HostedScreen(screen).pageLink {
-      return screen.perform([.ask(.copy(link)), .inform("Copied the link to this page.")])
-    }
-    let token = screen.reader?.attempt?.token(at: screen.cursor)
-    let address = screen.pageAddress
-    let ending = screen.race?.linkEnding ?? ""
-    screen.inSimulation { $0.share(solvedToken: token, address: address, linkEnding: ending) }
-  }
-}
-
-/// The registry of the dialogs and the race, whose keys are apart from the global table.
-package enum Components {
-  static let all: [ComponentKind] = [
-    ActionsOverlay.kind, BranchesOverlay.kind, ComparisonOverlay.kind, ExploreOverlay.kind, GalleryOverlay.kind, HelpOverlay.kind,
-    InspectorOverlay.kind, ProgressOverlay<ChangeSearchJob>.kind, LifeOverlay.kind, RequestsOverlay.kind, ClientHistoryOverlay.kind,
-    ConfirmLeaveOverlay.kind, LinksOverlay.kind, MembersOverlay.kind, MenuOverlay.kind, NewClusterOverlay.kind, PartitionOverlay.kind,
-    PromptOverlay.kind,
-    ConfirmationOverlay.kind,
-    ForecastOverlay.kind, StagingOverlay.kind,
-    RaceMode.kind,
-    RecoveryOverlay.kind, ShareOverlay.kind, TextOverlay.kind, ThemesOverlay.kind, TraceRunsOverlay.kind, WhyNotOverlay.kind,
-    WhyOverlay.kind,
-  ]
-
-  /// The names of all components. Tests use this set to check that every component is tested.
-  package static var names: Set<String> { Set(all.map { $0.place }) }
 }

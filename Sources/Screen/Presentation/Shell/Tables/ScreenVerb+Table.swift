@@ -52,9 +52,9 @@ extension ScreenVerb {
     }.completing { $0.one(of: [("log ", "set a node's log"), ("term ", "set a node's term"), ("vote ", "set a node's vote")]) }.withLogs,
     numbered("goto EVENT", help: "Go to an event.") { $0.dispatch(.seek($1)) },
     performing("hand-in", help: "Save a file with your name and every task that you have solved.") {
-      $0.perform([$0.progress.handInPrompt])
+      $0.perform([$0.session.progress.handInPrompt])
     },
-    performing("help", help: "List every action.") { $0.dispatch(ActionList($0).help()) },
+    performing("help", help: "List every action.") { $0.dispatch(.showHelp) },
     performing("legend", help: "Explain the symbols on the screen.") { $0.dispatch(ActionList($0).help(at: .legend)) },
     naming("lesson NAME [PAGE]", help: "Open a built-in lesson or exercise.") { $0.dispatch(.replaceRun(.lesson($1))) }
       .completing { $0.one(of: $0.course.items(.lesson).map { ($0.name, $0.summary) }) },
@@ -117,53 +117,6 @@ extension ScreenVerb {
     screen.inSimulation { $0.save(to: path(file), title: title, script: script) }
   }
 
-  private static let shrink = ScreenVerb(
-    usage: Shrinking.usage,
-    help: HelpText(
-      "Reduce the run to the few actions behind a condition", "By default, that is the violation or the followed value's outcome.")
-  ) { screen, words in
-    screen.perform(screen.session.shrinking(to: words))
-    return true
-  }.completing { $0.one(of: ($0.run?.happenings ?? []).map { ($0.rawValue, "keep a run in which \(Happening($0).clause())") }) }
-
-  private static let skip = numbered("skip EVENT", help: "Repeat the run without one action, and see what changes.") {
-    $0.perform($0.session.skipping(event: $1))
-  }.completing { typing in
-    guard let run = typing.run else { return [] }
-    // A load's few faults would be lost among its requests.
-    let matches = run.actions.filter { "\($0.event)".hasPrefix(typing.words[0]) }.reversed()
-    let offered = matches.filter { !$0.isRequest } + matches.filter { $0.isRequest }
-    return typing.one(of: offered.prefix(offeredActionCountMax).map { ("\($0.event)", $0.text(using: run.messageNames)) })
-  }
-  private static let offeredActionCountMax: Int = 32
-
-  private static let explore = ScreenVerb(
-    usage: "explore \(explorationBounds.joined(separator: " "))", help: "Search from this state for a schedule that violates an invariant."
-  ) { screen, words in
-    screen.inSimulation { $0.explore(words) }
-    return true
-  }.completing { $0.finished(by: ExploreOptions.settings.map { ("\($0.name)=", $0.help) }) }
-
-  private static let export = ScreenVerb(
-    usage: "export FORMAT [PART] FILE",
-    help: HelpText(
-      summary: "Export the run, or a picture of all or part of the screen",
-      more: [
-        "Formats: \(ScreenExportFormat.all.map { $0.name }.joined(separator: ", ")).",
-        "Parts: \(ScreenPart.allCases.map { $0.rawValue }.joined(separator: ", ")); of an animation, request or run.",
-      ]), keepsLastSpace: true
-  ) { screen, arguments in
-    guard let actions = ExportRequest(arguments)?.actions(on: screen) else { return false }
-    screen.perform(actions)
-    return true
-  }
-  .completing { typing in
-    if typing.words.count == 2 { return typing.finished(by: ExportRequest(typing.words[0])?.choices ?? []) }
-    return typing.one(of: ScreenExportFormat.all.map { ("\($0.name) ", $0.help) })
-  }
-  .completingPath { ExportRequest($0)?.typedPath }
-
   /// The settings of a cluster line, each up to its value.
   private static let clusterWords: [Completion] = ScenarioSettings.all.map { ($0.name + ($0.usage == $0.name ? " " : "="), $0.help) }
-  private static let explorationBounds = (OnwardBounds.Setting.allCases.map { $0.rawValue } + ["states"]).map { "[\($0)=N]" }
 }

@@ -262,7 +262,7 @@ extension ScreenDriver {
     driver.type("G")
     try driver.tap("Next: Leader election")
     #expect(driver.application.origin == .lesson("leader-election"))
-    let progress = driver.application.progress
+    let progress = driver.application.session.progress
     #expect(driver.effects().last == .saveProgress(progress.text) && LessonProgress(text: progress.text) == progress)
     #expect(progress["what-is-a-log"]?.isFinished == true && progress["leader-election"]?.stop == 1)
   }

@@ -26,7 +26,7 @@ struct TranscriptFrame {
   var canvas: Canvas
   /// The first visible line of output.
   let firstLine: Int
-  let transcript: TranscriptSource
+  let transcript: ShownTranscript
   var glyphs: GlyphSet { canvas.glyphs }
 
   private var step: TranscriptStep? { transcript.step }
@@ -49,7 +49,7 @@ struct TranscriptFrame {
     let failed = transcript.steps.count { !$0.passed }
     let left =
       StyledText(" fastraft", .statusBarStrong, .bold)
-      + StyledText("   \(transcript.name)   directive \(transcript.bookmark.event)/\(transcript.steps.count)", .statusBar)
+      + StyledText("   \(transcript.name)   directive \(transcript.event)/\(transcript.steps.count)", .statusBar)
     let right = failed == 0 ? StyledText("all as expected ", .statusBar) : StyledText("\(failed) differ ", .error, .bold)
     Bar(.statusBar, left: glyphs.show(left), right: right).draw(in: rect, glyphs: glyphs, on: &canvas.buffer)
   }

@@ -5,18 +5,7 @@ import Simulation
 import StateSearch
 import TextFormats
 
-// The commands that open a dialog about the run without changing it.
-extension Simulation {
-  /// Handles `:explore`, which searches for a safety violation starting from the current state.
-  func explore(_ words: String) -> [ScreenAction] {
-    let options: ExploreOptions
-    do { options = try ExploreOptions(words: words) } catch { return [.problem("explore \(error.text)")] }
-    if let broken = run.cluster.violations.first {
-      return [.problem("\(broken.checker) was already violated at event \(broken.event). Run :goto \(max(broken.event - 1, 0)) first.")]
-    }
-    return [.pause, .pauseAutoplay, .open(ExploreOverlay(from: run, options))]
-  }
-
+extension SimulationState {
   /// Compares two events on this branch, or this branch with another one given by number or name.
   func compare(_ words: String) -> [ScreenAction] {
     let parts = words.split(separator: " ").map(String.init)
@@ -36,17 +25,4 @@ extension Simulation {
   }
 
   private func show(_ comparison: Comparison) -> [ScreenAction] { [.open(ComparisonOverlay(comparison: comparison)), .clearNotice] }
-
-  /// Copies and shows a link to `address`, or without one a command line, that reproduces the current state.
-  ///
-  /// - Parameter solvedToken: The token to share instead, if the user has just solved an exercise.
-  func share(solvedToken: String?, address: String?, linkEnding: String) -> [ScreenAction] {
-    do {
-      let token: String = if let solvedToken { solvedToken } else { try ShareToken(run).text }
-      let line = address.map { "\($0)#\(token)\(linkEnding)" } ?? "fastraft \(token)"
-      return [.ask(.copy(line)), .open(ShareOverlay(line: line, isLink: address != nil, isSolution: solvedToken != nil))]
-    } catch {
-      return [.problem("\(error)")]
-    }
-  }
 }

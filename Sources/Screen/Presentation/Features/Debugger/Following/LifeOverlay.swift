@@ -22,7 +22,7 @@ struct LifeOverlay: TextDialog {
 
   init() {}
 
-  mutating func fit(to room: Size, over screen: CellBuffer, _ context: RenderContext) {
+  mutating func fit(to room: Size, over screen: () -> CellBuffer, _ context: RenderContext) {
     defer { shownPlace = context.source.bookmark }
     revealed = nil
     guard shownPlace != context.source.bookmark, let lines = context.followed?.life.lines else { return }

@@ -68,7 +68,7 @@ struct ClientHistoryOverlay: TextDialog {
   /// The number of the chart's columns that are in view.
   private func span(in room: Size) -> Int { max(room.width - drawing.gutter, 1) }
 
-  mutating func fit(to room: Size, over screen: CellBuffer, _ context: RenderContext) {
+  mutating func fit(to room: Size, over screen: () -> CellBuffer, _ context: RenderContext) {
     end = max(min(end, drawing.width), span(in: room))
   }
 

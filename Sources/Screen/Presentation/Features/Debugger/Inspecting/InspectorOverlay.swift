@@ -87,7 +87,7 @@ struct InspectorOverlay: ListDialog {
     _ = select(row ?? min(cursor.selected, max(drawing.rows.count - 1, 0)), context)
   }
 
-  mutating func fit(to room: Size, over screen: CellBuffer, _ context: RenderContext) {
+  mutating func fit(to room: Size, over screen: () -> CellBuffer, _ context: RenderContext) {
     guard isRoomy != room.holds(Self.roomySize) else { return }
     isRoomy.toggle()
     follow(context)

@@ -1,7 +1,7 @@
 import Runs
 import Simulation
 
-extension Simulation {
+extension SimulationState {
   /// Runs the commands of a staged election as one action, and opens the verdict if the candidate wins.
   mutating func holdElection(_ commands: [String]) -> [ScreenAction] {
     let start = run.cursor

@@ -91,7 +91,7 @@ struct GalleryOverlay: SearchableList {
     return []
   }
 
-  mutating func fit(to room: Size, over screen: CellBuffer, _ context: RenderContext) {
+  mutating func fit(to room: Size, over screen: () -> CellBuffer, _ context: RenderContext) {
     // A row above the list and a row below it say how much is out of view.
     height = max(min(room.height, Self.heightMax) - Self.summaryRows - 2, 1)
     cursor.saveScrollPosition(count: rowCount(context), height: height)

@@ -1,0 +1,25 @@
+import Narration
+import Runs
+
+extension ScreenVerb {
+  static let shrink = ScreenVerb(
+    usage: Shrinking.usage,
+    help: HelpText(
+      "Reduce the run to the few actions behind a condition", "By default, that is the violation or the followed value's outcome.")
+  ) { screen, words in
+    screen.perform(screen.session.shrinking(to: words))
+    return true
+  }.completing { $0.one(of: ($0.run?.happenings ?? []).map { ($0.rawValue, "keep a run in which \(Happening($0).clause())") }) }
+
+  static let skip = numbered("skip EVENT", help: "Repeat the run without one action, and see what changes.") {
+    $0.perform($0.session.skipping(event: $1))
+  }.completing { typing in
+    guard let run = typing.run else { return [] }
+    // A load's few faults would be lost among its requests.
+    let matches = run.actions.filter { "\($0.event)".hasPrefix(typing.words[0]) }.reversed()
+    let offered = matches.filter { !$0.isRequest } + matches.filter { $0.isRequest }
+    return typing.one(of: offered.prefix(offeredActionCountMax).map { ("\($0.event)", $0.text(using: run.messageNames)) })
+  }
+
+  private static let offeredActionCountMax: Int = 32
+}

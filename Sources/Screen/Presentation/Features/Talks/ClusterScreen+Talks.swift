@@ -1,0 +1,81 @@
+import Lessons
+import Runs
+
+// Presenter mode, which plays a scenario as a talk.
+extension ClusterScreen {
+  var talk: TalkMode? { modes.first(TalkMode.self) }
+  /// Whether a talk's slide is showing, with nothing in front of it.
+  var isOnSlide: Bool { modeContext.isOnSlide }
+
+  /// Turns presenter mode on or off.
+  package mutating func present(_ isOn: Bool) {
+    // The web page has buttons for going between the slides and their run.
+    let resumesTalk = session.presenter.turn(on: isOn, hasSlides: session.script != nil && !isHosted)
+    panes.focus.showsWelcome = false
+    if talk == nil || !isOn { restartTalk() }
+    if resumesTalk && talk?.isOnDetour(at: session.bookmark) == true { returnToScript() }
+    dispatch(isOn ? greeting : .clearNotice)
+  }
+
+  /// Turns presenter mode on for an audience that is already watching, so a talk shows its first slide and no notice.
+  package mutating func presentFromStart() {
+    present(true)
+    guard let talk else { return }
+    if talk.script.savedEvent == nil { show(stop: 0) }
+    session.notice = nil
+  }
+
+  /// Says which scenario the run was made from, so that presenter mode can play it as a talk.
+  package mutating func adopt(_ script: ScenarioScript?) {
+    session.script = script
+    closeLastingModes()
+    guard script?.hasExhibits == true, !session.presenter.isOn else { return restartTalk() }
+    present(true)
+    session.presenter.endsWithTalk = true
+  }
+
+  mutating func leaveTalk() {
+    guard let settings = talk?.reader.recordedRun.settings else { return }
+    present(false)
+    perform([.interrupt, session.confirmingLoss(.startCluster(settings)), .clearNotice])
+  }
+
+  mutating func returnToScript() {
+    guard var resumed = talk else { return }
+    if let run = resumed.suspension.take() {
+      let presenter = session.presenter
+      replace(with: resumed.reader.recordedRun, title: run.title, origin: run.origin)
+      session.presenter = presenter
+      session.script = resumed.script
+      session.content.simulation?.scriptEnd = resumed.script.eventCount
+      modes.open(resumed)
+    }
+    show(stop: resumed.reader.position)
+  }
+
+  private mutating func restartTalk() {
+    session.content.simulation?.scriptEnd = nil
+    modes.close(TalkMode.self)
+    guard var talk = TalkMode(session) else { return }
+    let actions = talk.begin(in: &session)
+    modes.open(talk)
+    perform(actions)
+  }
+
+  private var greeting: ScreenAction {
+    let hasTalk = talk != nil
+    if hasTalk, let warning = session.script?.warnings.first { return .problem("Line \(warning.line): \(warning.message).") }
+    // The web page has buttons for a talk, and its reader may have no keyboard.
+    if hasTalk && session.preferences.isHosted { return .clearNotice }
+    if session.isReadOnly { return .inform("Presenter mode.") }
+    if lesson != nil { return .inform("Presenter mode. Page Down and Page Up turn the pages.") }
+    if hasTalk { return .inform("Presenter mode. Page Down and Page Up turn the slides. \(session.keys.name(of: .leave)) quits.") }
+    return .inform("Presenter mode. Page Down and Page Up step by message delay.")
+  }
+}
+
+extension HostedScreen {
+  /// The index of the talk's current slide, or nil outside a talk.
+  package var slide: Int? { screen.talk.flatMap { $0.isSuspended ? nil : $0.reader.position } }
+  package var slideCount: Int { screen.talk?.reader.stops.count ?? 0 }
+}

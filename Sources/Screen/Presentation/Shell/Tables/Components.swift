@@ -1,0 +1,17 @@
+/// The registry of the dialogs and the race, whose keys are apart from the global table.
+package enum Components {
+  static let all: [ComponentKind] = [
+    ActionsOverlay.kind, BranchesOverlay.kind, ComparisonOverlay.kind, ExploreOverlay.kind, GalleryOverlay.kind, HelpOverlay.kind,
+    InspectorOverlay.kind, ProgressOverlay<ChangeSearchJob>.kind, LifeOverlay.kind, RequestsOverlay.kind, ClientHistoryOverlay.kind,
+    ConfirmLeaveOverlay.kind, LinksOverlay.kind, MembersOverlay.kind, MenuOverlay.kind, NewClusterOverlay.kind, PartitionOverlay.kind,
+    PromptOverlay.kind,
+    ConfirmationOverlay.kind,
+    ForecastOverlay.kind, StagingOverlay.kind,
+    RaceMode.kind,
+    RecoveryOverlay.kind, ShareOverlay.kind, TextOverlay.kind, ThemesOverlay.kind, TraceRunsOverlay.kind, WhyNotOverlay.kind,
+    WhyOverlay.kind,
+  ]
+
+  /// The names of all components. Tests use this set to check that every component is tested.
+  package static var names: Set<String> { Set(all.map { $0.place }) }
+}
