@@ -187,6 +187,7 @@ var testTargets: [Target] {
     Layer.apps.tests("UserFilesTests", ["UserFiles"]),
     Layer.apps.tests("WebScreenTests", ["native-page", "WebScreen"]),
     Layer.screen.tests("ExportsTests", ["Exports", "RandomSchedules", "TestSupport"]),
+    Layer.screen.tests("PicturesTests", ["Pictures"]),
     Layer.screen.tests("PresentationTests", ["Presentation", "TestRuns", "TestSupport", "UserFiles"], exclude: ["Screens"]),
     Layer.screen.tests("TerminalUITests", ["TerminalUI"]),
     Layer.teaching.tests("LessonsTests", ["Lessons", "TestRuns", "TestSupport"]),

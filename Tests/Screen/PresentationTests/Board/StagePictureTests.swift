@@ -107,24 +107,4 @@ import Testing
     driver.command("lesson figure-7")
     #expect(driver.words().contains(/1 2 3 4 5 6 7 8 9 10 11 12/))
   }
-
-  @Test("the rows of the logs keep the selected node, and stay above the footer") func logRows() throws {
-    let view = try run("partition 1 2 | 3 4 5").clusterView()
-    for height in 4...40 {
-      let rows = NodeRows(view, in: Rect(x: 0, y: 0, width: 80, height: height), footerMin: 2, selected: 5)
-      let lines = rows.lines + rows.walls
-      #expect(rows.ids.last == 5)
-      #expect(Set(lines).count == lines.count)
-      #expect(lines.allSatisfy { (rows.header.maxY..<rows.footer.y).contains($0) })
-    }
-  }
-
-  @Test("the views and the bars of a race fill its height", arguments: [false, true]) func race(prefersLogs: Bool) {
-    for height in 18...60 {
-      let layout = RaceLayout(in: Rect(x: 0, y: 0, width: 120, height: height), nodeCount: 5, prefersLogs: prefersLogs)
-      let rects = [layout.boards, layout.logs, layout.bars].filter { !$0.isEmpty }
-      #expect(rects.map(\.y) + [height] == [0] + rects.map(\.maxY))
-      #expect(!(prefersLogs ? layout.logs : layout.boards).isEmpty)
-    }
-  }
 }
