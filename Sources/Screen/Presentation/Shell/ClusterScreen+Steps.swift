@@ -1,3 +1,5 @@
+import Lessons
+
 // A step is all that one key, click or tick of the clock does.
 extension ClusterScreen {
   /// Runs `act` as one step, which the modes then follow, and the headline tells.

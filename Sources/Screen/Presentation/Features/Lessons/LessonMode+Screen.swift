@@ -1,5 +1,6 @@
 import Lessons
 import Runs
+import Simulation
 
 // How a lesson takes its place on the screen.
 extension LessonMode: ScreenMode {

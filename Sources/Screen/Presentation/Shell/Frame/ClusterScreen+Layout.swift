@@ -1,6 +1,7 @@
 import ClusterView
 import Narration
 import Races
+import Raft
 import TerminalUI
 
 // The first half of a frame: everything that changes state.
