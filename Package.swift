@@ -185,7 +185,7 @@ var testTargets: [Target] {
     Layer.apps.tests("FastraftTests", ["fastraft", "fuzz-inputs", "screen-monkey", "terminal-probe", "TestSupport"]),
     Layer.apps.tests("NcursesTerminalTests", ["NcursesTerminal", "UserFiles"]),
     Layer.apps.tests("UserFilesTests", ["UserFiles"]),
-    Layer.apps.tests("WebScreenTests", ["native-page", "WebScreen"]),
+    Layer.apps.tests("WebScreenTests", ["native-page", "TestSupport", "WebScreen"]),
     Layer.screen.tests("ExportsTests", ["Exports", "RandomSchedules", "TestSupport"]),
     Layer.screen.tests("PicturesTests", ["Pictures"]),
     Layer.screen.tests("PresentationTests", ["Presentation", "TestRuns", "TestSupport", "UserFiles"], exclude: ["Screens"]),
@@ -203,16 +203,16 @@ var testTargets: [Target] {
     Layer.simulator.tests(
       "RunsTests", ["Explanations", "Runs", "TestRuns", "TestSupport"], exclude: ["Transcripts"]),
     Layer.simulator.tests("SimulationTests", ["Explanations", "RandomSchedules", "Simulation", "TestSupport"]),
-    Layer.library.tests("RaftCodingTests", ["Raft", "RaftCoding"], exclude: ["Golden"]),
+    Layer.library.tests("RaftCodingTests", ["Raft", "RaftCoding", "TestSupport"], exclude: ["Golden"]),
     Layer.library.tests(
       "RaftObservationTests",
       [
         "RaftObservation", logging, product("InMemoryLogging", of: "swift-log", traits: ["Program", "Observation"]),
         product("MetricsTestKit", of: "swift-metrics", traits: ["Program", "Observation"]),
       ]),
-    Layer.library.tests("RaftRecordingTests", ["RaftRecording", "RandomSchedules", "Runs"]),
+    Layer.library.tests("RaftRecordingTests", ["RaftRecording", "RandomSchedules", "Runs", "TestSupport"]),
     Layer.library.tests("RaftStorageTests", ["Platform", "RaftStorage", "RaftTesting", "TestSupport"]),
-    Layer.library.tests("RaftTests", ["Raft", "RaftTesting", "StoredFields"]),
+    Layer.library.tests("RaftTests", ["Raft", "RaftTesting", "StoredFields", "TestSupport"]),
     Layer.support.tests("TextFormatsTests", ["TextFormats"]),
     .testTarget(name: "RepositoryTests", dependencies: ["BuiltInFiles", "Raft", "TestSupport"], swiftSettings: strict),
   ]

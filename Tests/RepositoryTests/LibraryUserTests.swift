@@ -38,7 +38,7 @@ import Testing
 
   @Test(
     "The documented dependency resolves from git, fetches nothing else, and runs the README's example",
-    .enabled(if: Sample.isFull, "\(Sample.skipReason)"),
+    .fullRunOnly,
     .enabled(if: swift != nil, "there is no swift command"))
   func firstProgram() throws {
     let directory = FileManager.default.temporaryDirectory.appending(path: "library-user-\(UUID().uuidString)")

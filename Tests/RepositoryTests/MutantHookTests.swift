@@ -16,7 +16,7 @@ import Testing
     }
   }
 
-  @Test("A hook compiles to nothing unless the trait Program is enabled", arguments: [true, false])
+  @Test("A hook compiles to nothing unless the trait Program is enabled", .fullRunOnly, arguments: [true, false])
   func hooksNeedTheTrait(hasTrait: Bool) throws {
     let directory = FileManager.default.temporaryDirectory.appending(path: "hooks-\(UUID().uuidString)")
     try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)

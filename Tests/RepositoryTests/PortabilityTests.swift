@@ -26,7 +26,7 @@ struct PortabilityTests {
     "Sources/Apps/UserFiles/Writing/SessionFiles.swift": "the name of the modification time field",
     "Sources/Apps/fastraft/Attach/StreamSocket.swift": "socket constants, and how SIGPIPE is suppressed",
     "Tests/Screen/PresentationTests/Features/Export/PictureExportTests.swift": "where the XML parser is",
-    "Tests/TestSupport/OwnThread.swift": "whether the SDK has the testing library",
+    "Tests/TestSupport/Traits.swift": "whether the SDK has the testing library",
     "Tools/ScreenMonkey/main.swift": "the type of a timer constant",
   ]
   private static let conditions = ["os(", "canImport(", "__APPLE__", "__linux__", "__GLIBC__"]

@@ -4,9 +4,6 @@ import Foundation
 package enum Sample {
   package static let isFull: Bool = ProcessInfo.processInfo.environment["FASTRAFT_FULL"] == "1"
 
-  /// For a slow test that has no smaller form.
-  package static let skipReason: String = "slow; FASTRAFT_FULL=1 runs it"
-
   package static func size(_ sample: Int, full: Int) -> Int { isFull ? full : sample }
 
   /// Returns `count` evenly spaced cases, or all of them in a full run.
@@ -14,4 +11,7 @@ package enum Sample {
     guard !isFull, count < cases.count else { return cases }
     return (0..<count).map { cases[$0 * cases.count / count] }
   }
+
+  /// Returns the last `count` cases, or all of them in a full run.
+  package static func last<Case>(_ count: Int, of cases: [Case]) -> [Case] { isFull ? cases : cases.suffix(count) }
 }

@@ -12,6 +12,12 @@ package enum Seeds {
     return first..<first + count(usual: usual, sample: sample)
   }
 
+  /// For a test whose first few seeds miss some of the cases that it must reach. `sample` lists seeds that reach them all.
+  package static func chosen(usual: Int, sample: [UInt64]) -> [UInt64] {
+    let isOverridden = number("FASTRAFT_SEEDS") != nil || number("FASTRAFT_FIRST_SEED") != nil
+    return Sample.isFull || isOverridden ? Array(range(usual: usual)) : sample
+  }
+
   /// The requested number of cases, for a test that counts something other than seeds. `formerName` is its own, older variable.
   package static func requestedCount(formerName: String) -> Int? {
     (number(formerName) ?? number("FASTRAFT_SEEDS")).map { Int($0) }

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @Suite("An unusable file gets a one-line error with its name, the problem and what is accepted")
@@ -31,7 +32,7 @@ struct BadFileTests {
   func binary() throws {
     try files.write([0x7F, 0x45, 0x4C, 0x46, 2, 1, 1, 0, 0, 0xFF, 0xFE], to: "program")
     try check("program", "program: not a text file; \(expected)")
-    try check(Fastraft.path, "\(Fastraft.path): not a text file; \(expected)")
+    if Sample.isFull { try check(Fastraft.path, "\(Fastraft.path): not a text file; \(expected)") }
   }
 
   @Test("An endless file as a scenario")

@@ -7,7 +7,7 @@ import Testing
 
   private func counts(_ output: String) -> Substring? { output.firstMatch(of: /\d+ distinct states, \d+ transitions, depth \d+/)?.output }
 
-  @Test("A resumed search gives the same result as one in memory, and each shard reports the totals") func resumed() throws {
+  @Test("A resumed search gives the same result as one in memory, and each shard reports the totals", .fullRunOnly) func resumed() throws {
     let files = try TemporaryFiles()
     let kept = search + ["--checkpoints", files.file("work").path]
     #expect(try Fastraft.run(kept + ["--jobs", "2", "--states", "50"]).status == 3)
@@ -20,7 +20,7 @@ import Testing
     }
   }
 
-  @Test("Checkpoints from other cluster settings are rejected", arguments: ["--slow-disks", "--check-quorum"])
+  @Test("Checkpoints from other cluster settings are rejected", arguments: Sample.take(1, of: ["--slow-disks", "--check-quorum"]))
   func otherSettings(option: String) throws {
     let files = try TemporaryFiles()
     let kept = ["explore", "-q", "--nodes", "2", "--ticks", "1", "--steps", "1", "--checkpoints", files.file("work").path]
@@ -28,7 +28,8 @@ import Testing
     #expect(try Fastraft.run(kept).errors.contains("belongs to another search"))
   }
 
-  @Test("Invalid bounds are rejected", arguments: ["--terms=\(Int.max)", "--steps=-1", "--properties=,", "--shard=1/2"])
+  @Test(
+    "Invalid bounds are rejected", arguments: Sample.take(2, of: ["--terms=\(Int.max)", "--steps=-1", "--properties=,", "--shard=1/2"]))
   func refused(option: String) throws { #expect(try Fastraft.run(["explore", option]).status == 64) }
 
   @Test("A checkpoint directory that contains other files is rejected and not modified") func foreign() throws {

@@ -21,7 +21,7 @@ struct ExploreCommandTests {
     let alone = try Fastraft.run(["explore", "--jobs", "1"] + Self.small + extra)
     #expect(alone.errors == "")
     #expect(alone.output.contains(" distinct states, ") && alone.output.contains(" transitions, depth "))
-    for jobs in ["2", "3"] {
+    for jobs in Sample.take(1, of: ["2", "3"]) {
       let together = try Fastraft.run(["explore", "--jobs", jobs] + Self.small + extra)
       #expect(untimed(together.output) == untimed(alone.output), "\(together.output)")
       #expect(together.status == alone.status)
@@ -44,7 +44,7 @@ struct ExploreCommandTests {
     #expect(bounded.output.contains(" states at the step limit were not expanded\nexhausted: no violation\n"))
   }
 
-  @Test("Depth-first search visits the same states, but cannot be exhaustive under a step limit")
+  @Test("Depth-first search visits the same states, but cannot be exhaustive under a step limit", .fullRunOnly)
   func depthFirst() throws {
     let nearest = try Fastraft.run(["explore"] + Self.small)
     let newest = try Fastraft.run(["explore", "--depth-first"] + Self.small)
@@ -57,7 +57,7 @@ struct ExploreCommandTests {
     #expect(together.status == 64)
   }
 
-  @Test("--fine delivers single messages, and saves a counterexample that replays")
+  @Test("--fine delivers single messages, and saves a counterexample that replays", .fullRunOnly)
   func fine() throws {
     let files = try TemporaryFiles()
     let found = files.file("found.fastraft").path
@@ -74,7 +74,7 @@ struct ExploreCommandTests {
     #expect(from.status == 64)
   }
 
-  @Test("Prints Markdown table rows")
+  @Test("Prints Markdown table rows", .fullRunOnly)
   func markdown() throws {
     let table = try Fastraft.run(["explore", "--markdown", "table"] + Self.small).output.split(separator: "\n")
     try #require(table.count == 3)

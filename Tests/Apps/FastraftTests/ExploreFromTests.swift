@@ -67,17 +67,21 @@ struct ExploreFromTests {
 
   @Test(
     "An unsupported scenario is rejected with its line",
-    arguments: [
-      ("# A title\ncluster nodes=3 classic\ncampaign 1\n", ":2: the cluster uses classic Raft; expected the fast track"),
-      ("cluster nodes=3 fast prevote\ncampaign 1\nsettle\n", ":1: the cluster uses pre-vote; expected one without it"),
-      ("cluster nodes=3 fast\ncampaign 2\nsettle\n", ":2: S2 campaigns in term 1; expected S1"),
-      ("cluster nodes=3 fast\ncampaign 1\nsettle\ntransfer 2\n", ":4: a search cannot model this command; expected proposals,"),
-      ("cluster nodes=3 fast\ncampaign 1\nsettle\ncrash 2\n", ":4: S2 is down at the end; expected every node to run"),
-      ("cluster nodes=3 fast\ncampaign 1\n", ":2: at the end S1 is a candidate in term 1,"),
-      ("cluster nodes=3 fast\ncampaign 1\nsettle\ncampaign 2\nsettle\ncampaign 3\nsettle\ncampaign 1\n", "expected --terms of at least 4"),
-      ("cluster nodes=3 fast\ncampaign 1\nsettle\nexpect leader 3\n", ":4: expected leader 3, but "),
-      ("cluster nodes=3 fast\nmarch\n", ":2: "),
-    ])
+    arguments: Sample.take(
+      2,
+      of: [
+        ("# A title\ncluster nodes=3 classic\ncampaign 1\n", ":2: the cluster uses classic Raft; expected the fast track"),
+        ("cluster nodes=3 fast prevote\ncampaign 1\nsettle\n", ":1: the cluster uses pre-vote; expected one without it"),
+        ("cluster nodes=3 fast\ncampaign 2\nsettle\n", ":2: S2 campaigns in term 1; expected S1"),
+        ("cluster nodes=3 fast\ncampaign 1\nsettle\ntransfer 2\n", ":4: a search cannot model this command; expected proposals,"),
+        ("cluster nodes=3 fast\ncampaign 1\nsettle\ncrash 2\n", ":4: S2 is down at the end; expected every node to run"),
+        ("cluster nodes=3 fast\ncampaign 1\n", ":2: at the end S1 is a candidate in term 1,"),
+        (
+          "cluster nodes=3 fast\ncampaign 1\nsettle\ncampaign 2\nsettle\ncampaign 3\nsettle\ncampaign 1\n", "expected --terms of at least 4"
+        ),
+        ("cluster nodes=3 fast\ncampaign 1\nsettle\nexpect leader 3\n", ":4: expected leader 3, but "),
+        ("cluster nodes=3 fast\nmarch\n", ":2: "),
+      ]))
   func refused(text: String, problem: String) throws {
     let files = try TemporaryFiles()
     try files.write(text, to: "start")

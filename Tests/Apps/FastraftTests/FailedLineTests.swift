@@ -14,7 +14,7 @@ import Testing
   @Test(
     "Every subcommand that plays it names the line",
     arguments: ["run", "--plain", "why", "share", "export --format text", "onward --states 1", "explore --from"],
-    ["deliver 99", "expect leader 2"])
+    Sample.take(1, of: ["deliver 99", "expect leader 2"]))
   func reported(command: String, line: String) throws {
     let result = try run(command, failingAt: line)
     #expect(result.errors.contains("half.fastraft:4: ") && result.status != 0, "\(result)")

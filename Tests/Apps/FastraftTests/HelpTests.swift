@@ -38,11 +38,13 @@ struct HelpTests {
 
   @Test(
     "The earlier name of a subcommand or option means the same as the new one",
-    arguments: [
-      (["traces"], ["validate"], "validate: expected files"), (["help", "traces"], ["help", "validate"], "fastraft validate <file>"),
-      (["--classic", "Traces", "x"], ["validate", "--classic", "x"], "require --seeds"),
-      (["attach", "x", "--orders", "y"], ["attach", "x", "--faults", "y"], "expected --faults and --token-file together"),
-    ])
+    arguments: Sample.take(
+      1,
+      of: [
+        (["traces"], ["validate"], "validate: expected files"), (["help", "traces"], ["help", "validate"], "fastraft validate <file>"),
+        (["--classic", "Traces", "x"], ["validate", "--classic", "x"], "require --seeds"),
+        (["attach", "x", "--orders", "y"], ["attach", "x", "--faults", "y"], "expected --faults and --token-file together"),
+      ]))
   func earlierNames(old: [String], new: [String], message: String) throws {
     let (before, now) = (try Fastraft.run(old), try Fastraft.run(new))
     #expect(before.status == now.status && before.output == now.output && before.errors == now.errors)
@@ -76,7 +78,7 @@ struct HelpTests {
     #expect(result.status == 0)
   }
 
-  @Test("Completion scripts are generated", arguments: ["bash", "zsh", "fish"])
+  @Test("Completion scripts are generated", arguments: Sample.last(1, of: ["bash", "zsh", "fish"]))
   func completions(shell: String) throws {
     let result = try Fastraft.run(["--generate-completion-script", shell])
     #expect(result.errors == "")
@@ -87,10 +89,12 @@ struct HelpTests {
   @Test(
     "bash completes options, their values and the subcommand",
     .enabled(if: FileManager.default.isExecutableFile(atPath: "/bin/bash"), "bash is not installed"),
-    arguments: [
-      (["--nod"], "--nodes"), (["lesson", "the-"], "the-fast-track"), (["run", "sub/o"], "sub/own.fastraft"),
-      (["--color", ""], "auto always never 16 256 true"), (["ru"], "run"), (["run", "--li"], "--list"), (["split-"], "split-vote"),
-    ] as [([String], String)])
+    arguments: Sample.take(
+      1,
+      of: [
+        (["--nod"], "--nodes"), (["lesson", "the-"], "the-fast-track"), (["run", "sub/o"], "sub/own.fastraft"),
+        (["--color", ""], "auto always never 16 256 true"), (["ru"], "run"), (["run", "--li"], "--list"), (["split-"], "split-vote"),
+      ] as [([String], String)]))
   func bash(words: [String], expected: String) throws {
     let files = try TemporaryFiles()
     try files.write(try Fastraft.run(["--generate-completion-script", "bash"]).output, to: "completion.bash")

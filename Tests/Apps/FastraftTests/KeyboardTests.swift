@@ -51,7 +51,7 @@ struct KeyboardTests {
   }
 
   @Test(
-    "Escape sequences that are not in terminfo trigger no action", arguments: ["screen-256color", "xterm-256color"])
+    "Escape sequences that are not in terminfo trigger no action", arguments: Sample.take(1, of: ["screen-256color", "xterm-256color"]))
   func sequences(term: String) throws {
     let screen = try LiveScreen(term: "screen-256color", environment: ["TERM": term])
     let terminal = screen.terminal

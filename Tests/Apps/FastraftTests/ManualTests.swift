@@ -49,7 +49,7 @@ import Testing
     }
   }
 
-  @Test("Each example succeeds, or lacks only a terminal")
+  @Test("Each example succeeds, or lacks only a terminal", .fullRunOnly)
   func examples() throws {
     let section = try #require(plain(try page()).firstMatch(of: /(?s)\.SH EXAMPLES\n(.+?)\n\.SH/)).1
     let commands = section.matches(of: /\.TP\nfastraft (.+)/).map { $0.1.split(separator: " ").map(String.init) }

@@ -12,10 +12,10 @@ struct MonkeyTests {
   /// The approximate number of events per seed.
   private static let eventsPerSeed = 1300
   /// The seeds are split among this many processes, which can run at the same time.
-  private static let partCount = 4
+  private static let partCount = Sample.size(1, full: 4)
 
   /// For a long run, set `FASTRAFT_SEEDS=10000000`, which here counts events.
-  private static let eventCount = Seeds.requestedCount(formerName: "FASTRAFT_MONKEY") ?? Sample.size(8_000, full: 200_000)
+  private static let eventCount = Seeds.requestedCount(formerName: "FASTRAFT_MONKEY") ?? Sample.size(1_300, full: 200_000)
   private static let firstSeed = Int(Seeds.requestedFirst(formerName: "FASTRAFT_MONKEY_FIRST") ?? 1)
 
   private func play(seed: Int, seeds: Int, only acts: [Int]? = nil) throws -> Invocation.Result {
@@ -56,7 +56,7 @@ struct MonkeyTests {
 
   @Test(
     "In a terminal, which is restored on exit",
-    .needsTerminal, arguments: [UInt64(1), 2])
+    .needsTerminal, arguments: Sample.take(1, of: [UInt64(1), 2]))
   func terminal(seed: UInt64) throws {
     var state = seed
     func number(_ bound: Int) -> Int {

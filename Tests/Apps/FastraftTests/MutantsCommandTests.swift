@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 @Suite("fastraft mutants", .ownThread) struct MutantsCommandTests {
-  @Test("Prints which checks caught each mutant, and the totals")
+  @Test("Prints which checks caught each mutant, and the totals", .fullRunOnly)
   func table() throws {
     let result = try Fastraft.run(["mutants", "--only", "M1,refusalCountsAsGrant", "--seeds", "1", "--events", "50", "--states", "2000"])
     let lines = result.output.split(separator: "\n").map(String.init)

@@ -1,9 +1,10 @@
 import Foundation
+import TestSupport
 import Testing
 
 @Suite("fastraft onward searches from an event of a scenario")
 struct OnwardCommandTests {
-  @Test("A counterexample is printed step by step, and saved as a scenario that replays")
+  @Test("A counterexample is printed step by step, and saved as a scenario that replays", .fullRunOnly)
   func finds() throws {
     let files = try TemporaryFiles()
     let found = files.file("found.fastraft").path

@@ -140,7 +140,9 @@ struct OpenTraceTests {
     ),
   ]
 
-  @Test("The manual's recipe suits any declaration", .enabled(if: program("go") != nil, "go is not installed"), arguments: declarations)
+  @Test(
+    "The manual's recipe suits any declaration", .enabled(if: program("go") != nil, "go is not installed"),
+    arguments: Sample.take(1, of: declarations))
   func recipe(types: String, vote: String) throws {
     let manual = try SourceTree.text("Documentation/Guides/Traces.md")
     let recipe = try #require(manual.firstMatch(of: /(?s)func \(rf \*Raft\) traceState.*?\n\}\n/)).output

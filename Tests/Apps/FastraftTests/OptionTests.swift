@@ -1,10 +1,11 @@
+import TestSupport
 import Testing
 
 @Suite("Options go to the named subcommand")
 struct OptionTests {
   private let small = ["--user-indexes", "2", "--log", "2", "--terms", "1", "--values", "1", "--quiet"]
 
-  @Test("explore uses --nodes", arguments: [2, 4])
+  @Test("explore uses --nodes", arguments: Sample.take(1, of: [2, 4]))
   func explore(nodes: Int) throws {
     for arguments in [["explore", "--nodes", "\(nodes)"] + small, ["explore"] + small + ["--nodes=\(nodes)"]] {
       let result = try Fastraft.run(arguments)
@@ -44,12 +45,14 @@ struct OptionTests {
 
   @Test(
     "An option that the subcommand does not have is rejected",
-    arguments: [
-      (["run", "fast-commit"], "--seed"), (["lesson", "leader-election"], "--nodes"),
-      (["export", "fast-commit", "--format", "text"], "--plain"),
-      (["share", "fast-commit"], "--nodes"), (["explore"], "--seed"), (["soak"], "--seed"), (["transcript", "x"], "--nodes"),
-      (["config"], "--nodes"),
-    ] as [([String], String)])
+    arguments: Sample.take(
+      1,
+      of: [
+        (["run", "fast-commit"], "--seed"), (["lesson", "leader-election"], "--nodes"),
+        (["export", "fast-commit", "--format", "text"], "--plain"),
+        (["share", "fast-commit"], "--nodes"), (["explore"], "--seed"), (["soak"], "--seed"), (["transcript", "x"], "--nodes"),
+        (["config"], "--nodes"),
+      ] as [([String], String)]))
   func refused(arguments: [String], option: String) throws {
     let more = option == "--plain" ? option : option + "=3"
     for line in [arguments + [more], [more] + arguments] {

@@ -48,14 +48,18 @@ import Testing
   }
 
   @Test func typosGetSuggestions() throws {
-    for (arguments, meant) in [
-      (["rnu", "x"], "run"), (["fast-comit"], "fast-commit"), (["run", "contension"], "contention"), (["lesson", "figure8x"], "figure-8"),
-      (["--plain", "--theme", "ligth"], "light"), (["--color", "nevr"], "never"),
-      (["export", "fast-commit", "--format", "Mermad"], "mermaid"), (["export", "x", "--format=svg", "--part=mesages"], "messages"),
-      (["--names", "papr"], "paper"), (["soak", "--break", "voteForgoten"], "voteForgotten"), (["explore", "--change", "swp"], "swap"),
-      (["soak", "--pass-over", "one-leder"], "one-leader"), (["compare", "--network", "region"], "regions"),
-      (["why", "fast-commit", "--not", "comit 2"], "commit"),
-    ] {
+    for (arguments, meant) in Sample.take(
+      4,
+      of: [
+        (["rnu", "x"], "run"), (["fast-comit"], "fast-commit"), (["run", "contension"], "contention"),
+        (["lesson", "figure8x"], "figure-8"),
+        (["--plain", "--theme", "ligth"], "light"), (["--color", "nevr"], "never"),
+        (["export", "fast-commit", "--format", "Mermad"], "mermaid"), (["export", "x", "--format=svg", "--part=mesages"], "messages"),
+        (["--names", "papr"], "paper"), (["soak", "--break", "voteForgoten"], "voteForgotten"), (["explore", "--change", "swp"], "swap"),
+        (["soak", "--pass-over", "one-leder"], "one-leader"), (["compare", "--network", "region"], "regions"),
+        (["why", "fast-commit", "--not", "comit 2"], "commit"),
+      ])
+    {
       let result = try Fastraft.run(arguments)
       #expect(result.status != 0 && result.errors.hasSuffix("did you mean \"\(meant)\"?\n"), "\(result.errors)")
     }
@@ -68,7 +72,9 @@ import Testing
 
   @Test func letterCaseDoesNotMatter() throws {
     let clean = try run("export", "fast-commit", "--format", "jsonl").output
-    for option in ["--Format", "—format", "–-format"] { #expect(try run("export", "fast-commit", option, "jsonl").output == clean) }
+    for option in Sample.take(1, of: ["--Format", "—format", "–-format"]) {
+      #expect(try run("export", "fast-commit", option, "jsonl").output == clean)
+    }
     #expect(try run("compare", "--network", "Far", "--seeds", "1", "--rounds", "1", "--loss", "0").output.contains("far"))
     #expect(try run("why", "fast-commit", "--not", "Elect S2").status == 0)
     #expect(try run("Run", "-q", "Fast-Commit", "--trace", "-", "--trace-form", "FULL").status == 0)

@@ -53,7 +53,7 @@ import Testing
     #expect(try run("\(root)/bin/fastraft-node", ["--id", "1"]).output == "node --id 1\n")
   }
 
-  @Test("install --no-server needs no fastraft-node, and installs none of its files") func withoutServer() throws {
+  @Test("install --no-server needs no fastraft-node, and installs none of its files", .fullRunOnly) func withoutServer() throws {
     try FileManager.default.removeItem(at: files.file("fastraft-node"))
     let result = try run("install", ["--no-server", "--from", "."])
     #expect(result.status == 0, "\(result.errors)")
@@ -61,7 +61,9 @@ import Testing
     #expect(try contents(of: files.file(".local").path) == expected)
   }
 
-  @Test("The Debian package contains both programs and names its dependencies", .enabled(if: has("dpkg-deb"), "dpkg-deb is not installed"))
+  @Test(
+    "The Debian package contains both programs and names its dependencies", .fullRunOnly,
+    .enabled(if: has("dpkg-deb"), "dpkg-deb is not installed"))
   func debianPackage() throws {
     let made = try run("make-deb", [files.file("fastraft").path], ["DEPENDS": "libc6, libncursesw6"])
     #expect(made.errors == "")

@@ -16,11 +16,14 @@ struct PlainOutputTests {
     let scenario = "cluster nodes=3\ncampaign 1\nsettle\npropose 2 \"\(Self.hostile)\"\nsettle\n"
     try files.write(scenario, to: "hostile.fastraft")
     let path = files.file("hostile.fastraft").path
-    for arguments in [
-      ["run", path], ["export", path, "--format", "mermaid"], ["export", path, "--format", "shiviz"],
-      ["export", path, "--format", "text"], ["export", path, "--format", "svg"], ["export", path, "--format", "jsonl"],
-      ["run", "/nowhere/\(Self.hostile)"], ["--theme", Self.hostile, "x"], ["--\(Self.hostile)"], ["run", "/dev/stdin"],
-    ] {
+    for arguments in Sample.take(
+      4,
+      of: [
+        ["run", path], ["export", path, "--format", "mermaid"], ["export", path, "--format", "shiviz"],
+        ["export", path, "--format", "text"], ["export", path, "--format", "svg"], ["export", path, "--format", "jsonl"],
+        ["run", "/nowhere/\(Self.hostile)"], ["--theme", Self.hostile, "x"], ["--\(Self.hostile)"], ["run", "/dev/stdin"],
+      ])
+    {
       let result = try Fastraft.run(arguments, input: "cluster nodes=3\n\(Self.hostile)\n")
       #expect(isHarmless(result.output), "\(arguments)")
       #expect(isHarmless(result.errors), "\(arguments)")
@@ -43,7 +46,7 @@ struct PlainOutputTests {
 
   @Test(
     "A full disk is reported for every kind of output", .enabled(if: SystemSupport.hasFullDevice, SystemSupport.hasNoFullDevice),
-    arguments: [["--help"], ["--version"], ["--generate-completion-script", "bash"], ["run", "--help"]])
+    arguments: Sample.take(2, of: [["--help"], ["--version"], ["--generate-completion-script", "bash"], ["run", "--help"]]))
   func fullDisk(arguments: [String]) throws {
     let line = ([Fastraft.path] + arguments).map { "'\($0)'" }.joined(separator: " ") + " > /dev/full"
     let result = try Invocation(program: "/bin/sh", arguments: ["-c", line]).run()
@@ -88,7 +91,7 @@ struct PlainOutputTests {
   "bash completes file names with spaces, and executes nothing in them",
   .enabled(if: FileManager.default.isExecutableFile(atPath: "/bin/bash")))
 struct BashCompletionTests {
-  @Test("For the root command and for a subcommand", arguments: [["fastraft", "my"], ["fastraft", "run", "my"]])
+  @Test("For the root command and for a subcommand", arguments: Sample.take(1, of: [["fastraft", "my"], ["fastraft", "run", "my"]]))
   func names(words: [String]) throws {
     let files = try TemporaryFiles()
     try files.write("", to: "my run.fastraft")

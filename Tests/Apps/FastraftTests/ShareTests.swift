@@ -34,7 +34,7 @@ import Testing
     }
   }
 
-  @Test("The built-in lessons pass, and a false claim fails with its file, its line and status 1") func lessons() throws {
+  @Test("The built-in lessons pass, and a false claim fails with its file, its line and status 1", .fullRunOnly) func lessons() throws {
     let all = try fastraft("lesson", "--check")
     #expect(all.status == 0 && all.output.split(separator: "\n").count == 47)
     let file = FileManager.default.temporaryDirectory.appendingPathComponent("lesson-\(UUID().uuidString).lesson")
@@ -67,7 +67,9 @@ import Testing
     #expect(animation.contains("<animate ") && animation.contains("<title>") && animation.contains(": cluster</title>"))
   }
 
-  @Test("A talk is handed out with its captions and exhibits", arguments: ["plain", "html", "text"]) func handout(format: String) throws {
+  @Test("A talk is handed out with its captions and exhibits", arguments: Sample.take(1, of: ["plain", "html", "text"])) func handout(
+    format: String
+  ) throws {
     let talk = "fast-raft-in-ten-minutes"
     let result = format == "plain" ? try fastraft(talk, "--plain") : try fastraft("export", talk, "--format", format)
     #expect(result.status == 0)

@@ -95,7 +95,7 @@ struct StoryTests {
     #expect(try terminal.unrestoredState() == [])
   }
 
-  @Test("opens a scenario and steps through it")
+  @Test("opens a scenario and steps through it", .fullRunOnly)
   func scenario() throws {
     let screen = try LiveScreen("fast-commit")
     try screen.terminal.wait(for: "event 0/")

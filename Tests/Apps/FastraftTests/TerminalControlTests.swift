@@ -102,11 +102,13 @@ struct TerminalControlTests {
 
   @Test(
     "The colour depth is limited by both the option and the terminal",
-    arguments: [
-      ("auto", [:], "indexed256"), ("auto", ["NO_COLOR": "1"], "monochrome"), ("16", ["NO_COLOR": "1"], "ansi16"),
-      ("never", [:], "monochrome"), ("auto", ["TERM": "xterm-ghostty"], "indexed256"), ("auto", ["TERM": "nonsense"], "indexed256"),
-      ("auto", ["TERM": "screen"], "ansi16"), ("auto", ["TERM": "vt100"], "monochrome"), ("always", ["TERM": "vt100"], "monochrome"),
-    ])
+    arguments: Sample.take(
+      3,
+      of: [
+        ("auto", [:], "indexed256"), ("auto", ["NO_COLOR": "1"], "monochrome"), ("16", ["NO_COLOR": "1"], "ansi16"),
+        ("never", [:], "monochrome"), ("auto", ["TERM": "xterm-ghostty"], "indexed256"), ("auto", ["TERM": "nonsense"], "indexed256"),
+        ("auto", ["TERM": "screen"], "ansi16"), ("auto", ["TERM": "vt100"], "monochrome"), ("always", ["TERM": "vt100"], "monochrome"),
+      ]))
   func colors(choice: String, environment: [String: String], depth: String) throws {
     let terminal = try TerminalHarness(environment: environment)
     try terminal.start(probe, "dark", choice)

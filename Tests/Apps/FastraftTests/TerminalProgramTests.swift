@@ -6,7 +6,7 @@ import Testing
 struct TerminalProgramTests {
   @Test(
     "A termination signal ends it with the matching status",
-    arguments: [(SIGTERM, 143), (SIGINT, 130), (SIGHUP, 129), (SIGQUIT, 131)] as [(Int32, Int32)])
+    arguments: Sample.take(2, of: [(SIGTERM, 143), (SIGINT, 130), (SIGHUP, 129), (SIGQUIT, 131)] as [(Int32, Int32)]))
   func signals(signal: Int32, status: Int32) throws {
     let terminal = try LiveScreen("--mouse").terminal
     kill(try terminal.processIdentifier(), signal)

@@ -41,10 +41,12 @@ struct TerminalRestoreTests {
 
   @Test(
     "On a crash, leaving its message readable",
-    arguments: [
-      ("C", Int32(132), "Fatal error: deliberate crash"), ("A", 134, "a buffered line"), ("O", 139, "a buffered line"),
-      ("E", 7, "a buffered line"),
-    ])
+    arguments: Sample.take(
+      2,
+      of: [
+        ("C", Int32(132), "Fatal error: deliberate crash"), ("A", 134, "a buffered line"), ("O", 139, "a buffered line"),
+        ("E", 7, "a buffered line"),
+      ]))
   func crashes(key: String, status: Int32, reason: String) throws {
     let terminal = try started()
     try terminal.press("m", "w", key)

@@ -1,7 +1,8 @@
+import TestSupport
 import Testing
 
 @Suite("fastraft texts") struct TextsTests {
-  @Test("The command is hidden from --help, and lists the program's texts") func listing() throws {
+  @Test("The command is hidden from --help, and lists the program's texts", .fullRunOnly) func listing() throws {
     #expect(try !Fastraft.run(["--help"]).output.contains("\n  texts "))
     let all = try Fastraft.run(["texts"]).output
     let places = [

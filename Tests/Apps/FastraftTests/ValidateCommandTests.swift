@@ -12,7 +12,7 @@ private let checker: [String: String]? = {
 }()
 
 @Suite(
-  "fastraft validate checks runs against the specification", .serialized, .enabled(if: Sample.isFull, "\(Sample.skipReason)"),
+  "fastraft validate checks runs against the specification", .serialized, .fullRunOnly,
   .enabled(if: checker != nil, "TLC or Java is not installed; Specification/check --install fetches TLC"))
 struct ValidateCommandTests {
   /// A scenario that covers a fast commit known only to the leader, its recovery, a read, a restart, a snapshot and joint consensus.

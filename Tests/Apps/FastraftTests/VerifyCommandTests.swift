@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 @Suite("fastraft verify") struct VerifyCommandTests {
-  @Test("distinguishes passed, failed and skipped checks", .enabled(if: Sample.isFull, "\(Sample.skipReason)")) func table() throws {
+  @Test("distinguishes passed, failed and skipped checks", .fullRunOnly) func table() throws {
     let files = try TemporaryFiles()
     try files.write("add-nodes 1\n----\nsomething else\n", to: "wrong.txt")
     let result = try Fastraft.run(["verify", "--seeds", "1", "--etcd", files.directory.path], environment: ["FASTRAFT_TLC": "/nowhere"])

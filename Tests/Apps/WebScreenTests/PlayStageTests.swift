@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @Suite struct PlayStageTests {
@@ -34,7 +35,7 @@ import Testing
     #expect(page.layout == "play")
   }
 
-  @Test(arguments: ["w", "W", "i", "R"]) func aSheetHasOnlyWordsOfTheTerminalsDialog(key: String) throws {
+  @Test(arguments: Sample.take(1, of: ["w", "W", "i", "R"])) func aSheetHasOnlyWordsOfTheTerminalsDialog(key: String) throws {
     let stage = try playing()
     let panes = try PageDriver(columns: 160, rows: 90)
     try panes.press("J")

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @Suite("Actions on a stage play on, and can be taken back") struct PlayingOnTests {
@@ -10,7 +11,7 @@ import Testing
     #expect(page.lead.contains("commits ‘x’"))
   }
 
-  @Test(arguments: ["Collide", "Crash leader", "Partition"], [true, false])
+  @Test(arguments: Sample.take(1, of: ["Collide", "Crash leader", "Partition"]), [true, false])
   func aClientIsAnsweredAfter(action: String, isPatient: Bool) throws {
     let page = try PageDriver(link: "")
     try page.tap(action)
@@ -20,7 +21,7 @@ import Testing
     #expect(["FAST", "classic", "fell back"].contains(page.outcomes.last ?? ""), "\(page.outcomes)")
   }
 
-  @Test(arguments: [true, false]) func theLastPageSurvivesTwoCrashes(isPatient: Bool) throws {
+  @Test(arguments: Sample.take(1, of: [true, false])) func theLastPageSurvivesTwoCrashes(isPatient: Bool) throws {
     let page = try PageDriver(link: Self.lastPage)
     for value in ["x=4", "x=5"] {
       try page.tap("Crash the leader")

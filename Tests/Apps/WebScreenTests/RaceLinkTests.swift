@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @Suite("A link keeps a race") struct RaceLinkTests {
@@ -6,7 +7,7 @@ import Testing
     return [page.lead] + rows.flatMap { row in ["label", "place", "time", "outcome", "note"].compactMap { row[$0] as? String } }
   }
 
-  @Test(arguments: ["F", "Fp}", "PFL", "Fp}KL", "FpLPLnnd", "FpLD", "FpLg", "Fw{r"])
+  @Test(arguments: Sample.take(2, of: ["F", "Fp}", "PFL", "Fp}KL", "FpLPLnnd", "FpLD", "FpLg", "Fw{r"]))
   func itOpensWithTheSameResults(keys: String) throws {
     let page = try PageDriver(link: "")
     try page.send("type", keys)

@@ -1,4 +1,5 @@
 import Presentation
+import TestSupport
 import Testing
 import WebScreen
 
@@ -62,7 +63,9 @@ import WebScreen
     #expect(try page.reloaded().link() == page.link())
   }
 
-  @Test("A reload restores every branch, also after inputs that had no effect", arguments: ["", "contention", "lesson/log-repair"])
+  @Test(
+    "A reload restores every branch, also after inputs that had no effect",
+    arguments: Sample.take(1, of: ["", "contention", "lesson/log-repair"]))
   func reload(fragment: String) throws {
     let page = try PageDriver()
     try page.send("link", fragment)
@@ -88,7 +91,9 @@ import WebScreen
     #expect(other.problems == [] && other.place.prefix(6) == page.place.prefix(6))
   }
 
-  @Test(arguments: ["F", "Fp", "Fp}}", "FpLpK}", "FpLdw", "FpLg", "FpLn"]) func aReloadKeepsAnOpenRace(keys: String) throws {
+  @Test(arguments: Sample.take(2, of: ["F", "Fp", "Fp}}", "FpLpK}", "FpLdw", "FpLg", "FpLn"])) func aReloadKeepsAnOpenRace(keys: String)
+    throws
+  {
     let page = try PageDriver()
     try page.send("view", "panes")
     try page.send("command", "propose 2 x")

@@ -13,7 +13,7 @@ struct PaperRaftTests {
   @Test("A correct implementation gets no false positives, whatever its logging style", arguments: 0..<4)
   func correct(part: UInt64) throws {
     var (committing, accused) = (0, 0)
-    let seeds = Seeds.range(usual: 1000, sample: 64).filter { $0 / 4 % 4 == part }
+    let seeds = Seeds.range(usual: 1000, sample: 16).filter { $0 / 4 % 4 == part }
     for seed in seeds where accused < 4 {
       let raft = PaperRaft(seed: seed, actionCount: 200)
       let style = seed % 4 == 1 ? PrintStyle() : PrintStyle(seed: seed)
@@ -30,7 +30,7 @@ struct PaperRaftTests {
 
   @Test("The report names the rule and the line of a planted bug", arguments: PaperRaft.Bug.allCases)
   func planted(bug: PaperRaft.Bug) throws {
-    let wanted = Sample.size(3, full: 25)
+    let wanted = Sample.size(1, full: 25)
     var shown = 0
     for seed: UInt64 in 1...3000 where shown < wanted {
       let raft = PaperRaft(seed: seed, bug: bug, actionCount: 400)
@@ -56,7 +56,7 @@ struct PaperRaftTests {
 
   @Test("Damaged lines cause no false positives")
   func damaged() throws {
-    for seed: UInt64 in 1...60 {
+    for seed in Seeds.range(usual: 60, sample: 6) {
       var random = SplitMix(seed)
       let lines = PrintStyle().files(of: PaperRaft(seed: seed, actionCount: 200))[0].map { line in
         random.below(40) == 0 ? String(line.text.prefix(24 + random.below(line.text.count - 24))) : line.text
@@ -68,11 +68,11 @@ struct PaperRaftTests {
 
   @Test("A trace that is still being written gets no false positives, wherever it ends")
   func growing() throws {
-    for seed: UInt64 in 1...4 {
+    for seed in Seeds.range(usual: 4, sample: 1) {
       var style = PrintStyle()
       (style.order, style.printsFieldsSeparately, style.truncatesSeparately) = (.shuffledBeforeOutput, true, true)
       var reader = TraceReader(files: ["live"])
-      for line in style.files(of: PaperRaft(seed: seed, actionCount: 90))[0] {
+      for line in style.files(of: PaperRaft(seed: seed, actionCount: Sample.size(50, full: 90)))[0] {
         try reader.read(Array((line.text + "\n").utf8))
         #expect(try reader.runs(isComplete: false).flatMap(\.findings).isEmpty)
       }

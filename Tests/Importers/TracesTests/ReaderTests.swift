@@ -73,7 +73,7 @@ struct ReaderTests {
   }
 
   @Test(
-    "etcd/raft's example passes, and ambiguous receives are reported",
+    "etcd/raft's example passes, and ambiguous receives are reported", .fullRunOnly,
     .enabled(if: TranscriptData.etcd != nil, "etcd/raft's files are not available: set FASTRAFT_ETCD_DATA to a checkout of it"))
   func etcd() throws {
     let text = try #require(TranscriptData.exampleTrace)

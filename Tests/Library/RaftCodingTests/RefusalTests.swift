@@ -1,6 +1,7 @@
 import Foundation
 import Raft
 import RaftCoding
+import TestSupport
 import Testing
 
 @Suite("Malformed input is rejected") struct RefusalTests {
@@ -87,7 +88,8 @@ import Testing
 
   private static let environment = ProcessInfo.processInfo.environment
   /// Set `FASTRAFT_SEEDS`, for example to 10000000, to change the number of fuzz cases.
-  private static let fuzzCount = (environment["FASTRAFT_CODING"] ?? environment["FASTRAFT_SEEDS"]).flatMap(Int.init) ?? 100_000
+  private static let fuzzCount =
+    (environment["FASTRAFT_CODING"] ?? environment["FASTRAFT_SEEDS"]).flatMap(Int.init) ?? Sample.size(10_000, full: 100_000)
 
   @Test("A corrupted encoding is rejected, or decodes to a value that round-trips") func fuzz() {
     var acceptedCount = 0

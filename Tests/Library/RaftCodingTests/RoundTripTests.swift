@@ -1,6 +1,7 @@
 import Foundation
 import Raft
 import RaftCoding
+import TestSupport
 import Testing
 
 @Suite("Round trips") struct RoundTripTests {
@@ -11,7 +12,7 @@ import Testing
       && bytes.count == plain.count + 2 && value.encoded() == bytes
   }
 
-  @Test("Random values of every kind", arguments: 0..<UInt64(8)) func random(part: UInt64) throws {
+  @Test("Random values of every kind", arguments: Sample.take(2, of: Array(0..<UInt64(8)))) func random(part: UInt64) throws {
     for seed in (part * 250)..<(part * 250 + 250) {
       var maker = ValueGenerator(seed: seed)
       let holds = [

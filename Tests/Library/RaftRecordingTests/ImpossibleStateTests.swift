@@ -5,6 +5,7 @@ import RandomSchedules
 import Runs
 import Simulation
 import Synchronization
+import TestSupport
 import Testing
 
 /// Nodes send their complete state to observers. A tampered state with a valid checksum may be rejected, but must never crash the observer.
@@ -12,7 +13,9 @@ import Testing
   /// Set `FASTRAFT_FUZZ=1` to mutate every byte instead of a sample.
   private static let triesAll = ProcessInfo.processInfo.environment["FASTRAFT_FUZZ"] != nil
 
-  @Test("They are rejected or partly replayed, and never trap", arguments: UInt64(1)...6) func states(seed: UInt64) throws {
+  @Test("They are rejected or partly replayed, and never trap", arguments: Sample.take(2, of: Array(UInt64(1)...6))) func states(
+    seed: UInt64
+  ) throws {
     var (refusedCount, followedCount, number) = (0, 0, 0)
     for bytes in observerStreams(seed: seed, fastPath: seed % 3 != 0) {
       let records = StreamRecords(bytes).records

@@ -2,6 +2,7 @@ import Raft
 import RaftRecording
 import Runs
 import Simulation
+import TestSupport
 import Testing
 
 @Suite("The history of a live cluster") struct LiveHistoryTests {
@@ -23,7 +24,9 @@ import Testing
     }
   }
 
-  @Test("It is bounded, and discarding events changes no node and reports no false violation", arguments: UInt64(1)...8)
+  @Test(
+    "It is bounded, and discarding events changes no node and reports no false violation",
+    arguments: Sample.take(2, of: Array(UInt64(1)...8)))
   func bounded(seed: UInt64) throws {
     let (steps, end) = try recording(seed: seed)
     var (run, history) = (Run(settings: end.settings), LiveHistory(byteCountMax: 24 << 10))

@@ -1,6 +1,7 @@
 import Raft
 import RaftRecording
 import Simulation
+import TestSupport
 import Testing
 
 @Suite("Merging recordings") struct MergeTests {
@@ -15,7 +16,7 @@ import Testing
 
   @Test("Every message is sent before it arrives, and every state matches", arguments: [true, false])
   func randomRuns(fastPath: Bool) throws {
-    for seed in UInt64(1)...5 {
+    for seed in Seeds.range(usual: 5, sample: 1) {
       let report = try Self.merge(Self.recordings(RecordedRun(seed: seed, fastPath: fastPath)))
       #expect(report.agrees, "seed \(seed): \(report.nodes.flatMap(\.problems)) \(report.firstUnsent ?? "")")
       #expect(report.matchedCount > 50, "seed \(seed)")

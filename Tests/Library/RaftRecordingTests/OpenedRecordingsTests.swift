@@ -2,6 +2,7 @@ import Raft
 import RaftRecording
 import Runs
 import Simulation
+import TestSupport
 import Testing
 
 @Suite("Recordings opened as simulated runs") struct OpenedRecordingsTests {
@@ -26,7 +27,7 @@ import Testing
 
   @Test("Its nodes end as the real ones did, and no safety property breaks", arguments: [true, false])
   func sameEnd(fastPath: Bool) throws {
-    for seed in UInt64(1)...5 {
+    for seed in Seeds.range(usual: 5, sample: 1) {
       let recorded = try RecordedRun(seed: seed, fastPath: fastPath)
       let run = try Self.open(recorded).run
       #expect(run.cluster.violations.isEmpty, "seed \(seed): \(run.cluster.violations.first.map { "\($0)" } ?? "")")

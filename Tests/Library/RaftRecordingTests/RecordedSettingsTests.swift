@@ -2,6 +2,7 @@ import Raft
 import RaftRecording
 import RandomSchedules
 import Simulation
+import TestSupport
 import Testing
 
 @Suite("Protocol settings in recordings") struct RecordedSettingsTests {
@@ -14,7 +15,7 @@ import Testing
   @Test("A recording carries the fast track's options, and replays with them", arguments: optionSets)
   func fastTrackOptions(options: OptionalSettings, isHashed: Bool) throws {
     var comparedCount = 0
-    for seed in UInt64(1)...5 {
+    for seed in Seeds.range(usual: 5, sample: 1) {
       var schedule = RandomSchedule(seed: seed, options: options)
       schedule.run(eventCount: 300)
       let run = try RecordedRun(settings: schedule.cluster.settings, inputs: schedule.inputs) {
@@ -36,7 +37,7 @@ import Testing
         if let raft = node.raft?.raw { #expect(last[node.id]?.replay.isSame(as: raft) == true, "seed \(seed), node \(node.id)") }
       }
     }
-    #expect(comparedCount > 1000)
+    #expect(comparedCount > Sample.size(100, full: 1000))
   }
 
   @Test("Each optional setting has its own flag in an archived Config", arguments: OptionalSetting.allCases)

@@ -1,6 +1,7 @@
 import Raft
 import RaftRecording
 import Simulation
+import TestSupport
 import Testing
 
 @Suite("Replaying recordings") struct ReplayTests {
@@ -9,7 +10,7 @@ import Testing
     arguments: [true, false])
   func randomRuns(fastPath: Bool) throws {
     var comparedCount = 0
-    for seed in UInt64(1)...5 {
+    for seed in Seeds.range(usual: 5, sample: 1) {
       let run = try RecordedRun(seed: seed, fastPath: fastPath)
       var last: [NodeID: Replayed] = [:]
       for file in try run.files {
@@ -23,7 +24,7 @@ import Testing
         if let raft = node.raft?.raw { #expect(last[node.id]?.replay.isSame(as: raft) == true, "seed \(seed), node \(node.id)") }
       }
     }
-    #expect(comparedCount > 1000)
+    #expect(comparedCount > Sample.size(100, full: 1000))
   }
 
   @Test(

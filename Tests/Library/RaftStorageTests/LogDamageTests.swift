@@ -91,9 +91,9 @@ import Testing
   }
 
   @Test("A flipped byte is refused, unless it is in the last appended record", arguments: Shape.allCases)
-  func flips(shape: Shape) throws { try flipEveryByte(of: file(shaped: shape), masks: [0x01, 0x03, 0x80, 0xFF]) }
+  func flips(shape: Shape) throws { try flipEveryByte(of: file(shaped: shape), masks: Sample.take(1, of: [0x01, 0x03, 0x80, 0xFF])) }
 
-  @Test("The same holds for a log written by f82a46a, and for its image alone") func released() throws {
+  @Test("The same holds for a log written by f82a46a, and for its image alone", .fullRunOnly) func released() throws {
     let directory = try TemporaryDirectory()
     let archive = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../Compatibility/f82a46a/cluster.tar.gz").path
     try #require(try Subprogram.run("tar", ["xzf", archive, "-C", directory.path]).status == 0)

@@ -1,5 +1,6 @@
 import Foundation
 import Raft
+import TestSupport
 import Testing
 
 @testable import RaftStorage
@@ -105,7 +106,7 @@ import Testing
     #expect(throws: LogFileError.self) { try log.reopened() }
   }
 
-  @Test("Splits, snapshots, disk faults and power failures in any order lose nothing", arguments: UInt64(1)...40)
+  @Test("Splits, snapshots, disk faults and power failures in any order lose nothing", arguments: Sample.take(5, of: Array(UInt64(1)...40)))
   func randomSteps(seed: UInt64) throws {
     var (log, expected, state) = (try LogUnderTest(), MemoryStorage(), seed)
     var (draft, preparation): (Snapshot?, (@Sendable () throws -> Void)?) = (nil, nil)

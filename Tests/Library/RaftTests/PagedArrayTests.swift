@@ -1,4 +1,5 @@
 import Raft
+import TestSupport
 import Testing
 
 @Suite("PagedArray") struct PagedArrayTests {
@@ -12,7 +13,7 @@ import Testing
     }
   }
 
-  @Test("Behaves like Array under random edits, and copies are unaffected", arguments: 1...20)
+  @Test("Behaves like Array under random edits, and copies are unaffected", arguments: Sample.take(3, of: Array(1...20)))
   func likeAnArray(seed: UInt64) {
     var draws = Draws(state: seed)
     var model: [Int] = []

@@ -2,10 +2,13 @@ import Exports
 import Raft
 import Runs
 import Simulation
+import TestSupport
 import Testing
 
 @Suite("Mermaid export") struct MermaidExportTests {
-  @Test("every scenario is a diagram; its arrows are the messages that arrived", arguments: BuiltInScenario.all.map(\.name))
+  @Test(
+    "every scenario is a diagram; its arrows are the messages that arrived", arguments: Sample.take(10, of: BuiltInScenario.all.map(\.name))
+  )
   func scenarios(name: String) throws {
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named(name)).scenario(), file: name)
     runner.runToEnd()

@@ -3,6 +3,7 @@ import Foundation
 import Raft
 import Runs
 import Simulation
+import TestSupport
 import Testing
 
 @Suite("Run exports") struct RunExportTests {
@@ -14,7 +15,7 @@ import Testing
     return runner.run
   }
 
-  @Test("JSON Lines: each line is one object; every event and every line of the run is there", arguments: names)
+  @Test("JSON Lines: each line is one object; every event and every line of the run is there", arguments: Sample.take(8, of: names))
   func jsonLines(name: String) throws {
     let run = try run(name)
     let text = JSONLinesExport.text(of: run)
@@ -46,7 +47,7 @@ import Testing
     #expect(lines.first?["text"] as? String == "is asked to propose ‘\(value)’")
   }
 
-  @Test("ShiViz: the whole log parses with the default expression, and the clocks are vector clocks", arguments: names)
+  @Test("ShiViz: the whole log parses with the default expression, and the clocks are vector clocks", arguments: Sample.take(8, of: names))
   func shiViz(name: String) throws {
     let run = try run(name)
     // ShiViz takes the first two lines of an upload as the event pattern and the delimiter between executions.

@@ -49,7 +49,7 @@ struct TraceRoundTripTests {
     #expect(describe(calls.view) == describe(read), "\(label)")
   }
 
-  @Test("Built-in scenarios show the same logs and reach the same verdict", arguments: BuiltInScenario.all.map(\.name))
+  @Test("Built-in scenarios show the same logs and reach the same verdict", arguments: Sample.take(10, of: BuiltInScenario.all.map(\.name)))
   func scenario(name: String) throws {
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named(name)).scenario(), file: name)
     _ = runner.runToEnd()
@@ -58,7 +58,9 @@ struct TraceRoundTripTests {
     #expect((trace.firstViolation != nil) == !broken.isDisjoint(with: Self.visible), "\(broken) \(trace.findings)")
   }
 
-  @Test("The indexes that a step reports as changed cover every cell that changes", arguments: ["contention", "break-logs-not-compared"])
+  @Test(
+    "The indexes that a step reports as changed cover every cell that changes",
+    arguments: Sample.last(1, of: ["contention", "break-logs-not-compared"]))
   func changes(name: String) throws {
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named(name)).scenario(), file: name)
     _ = runner.runToEnd()
@@ -78,7 +80,7 @@ struct TraceRoundTripTests {
 
   @Test("Random schedules with slow disks, snapshots and membership changes cause no false positives", arguments: [false, true])
   func random(isFast: Bool) throws {
-    for seed in Seeds.range(usual: 12, sample: 2) {
+    for seed in Seeds.range(usual: 12, sample: 1) {
       var schedule = RandomSchedule(seed: seed, fastPath: isFast)
       var run = Run(settings: schedule.cluster.settings)
       schedule.run(eventCount: 400)

@@ -37,7 +37,8 @@ extension Trait where Self == ConditionTrait {
   }
 
   @Test(
-    "Every event shows the terminal's roles, headline and messages in flight", arguments: ["partition", "contention", "break-m16"])
+    "Every event shows the terminal's roles, headline and messages in flight",
+    arguments: Sample.last(1, of: ["partition", "contention", "break-m16"]))
   func views(name: String) throws {
     var run = try scenario(name)
     let data = try data(of: WebPageExport.text(of: run))
@@ -59,7 +60,9 @@ extension Trait where Self == ConditionTrait {
     }
   }
 
-  @Test("A broadcast names all its receivers until its row scrolls away", arguments: [3, 5]) func wholeRows(nodeCount: Int) throws {
+  @Test("A broadcast names all its receivers until its row scrolls away", arguments: Sample.take(1, of: [3, 5])) func wholeRows(
+    nodeCount: Int
+  ) throws {
     let commands = (1...3).flatMap { ["propose 1 v\($0)", "settle", "propose 2 w\($0)", "settle"] }
     var run = try elected(then: commands, nodeCount: nodeCount)
     let parts = try data(of: WebPageExport.text(of: run))["parts"] as? [Any] ?? []
@@ -103,7 +106,9 @@ extension Trait where Self == ConditionTrait {
     }
   }
 
-  @Test("The page has every index of every log at every event", arguments: ["partition", "contention", "late-joiner", "break-m16"])
+  @Test(
+    "The page has every index of every log at every event",
+    arguments: Sample.last(1, of: ["partition", "contention", "late-joiner", "break-m16"]))
   func wholeLogs(name: String) throws { try expectWholeLogs(of: scenario(name), checksRivals: true) }
 
   @Test(
@@ -111,13 +116,14 @@ extension Trait where Self == ConditionTrait {
     arguments: 1...Seeds.count(usual: 6, sample: 1))
   func wholeLogsUnderFaults(seed: UInt64) throws {
     var schedule = RandomSchedule(seed: seed, fastPath: seed % 4 > 0)
-    schedule.run(eventCount: 400)
+    schedule.run(eventCount: Sample.size(100, full: 400))
     var run = Run(settings: schedule.cluster.settings)
     for input in schedule.inputs.prefix(600) { run.apply(input) }
     try expectWholeLogs(of: run, checksRivals: false)
   }
 
-  @Test("The logs can be paged back to early indexes, and a page that skips events says which one is drawn", .needsBrowser) func longRun()
+  @Test("The logs can be paged back to early indexes, and a page that skips events says which one is drawn", .fullRunOnly, .needsBrowser)
+  func longRun()
     throws
   {
     let run = try elected(then: (0..<30).map { "propose 1 v\($0)" } + ["settle", "tick 140"])
@@ -167,7 +173,7 @@ extension Trait where Self == ConditionTrait {
     }
   }
 
-  @Test("The size per event does not grow with the log", .enabled(if: Sample.isFull, "\(Sample.skipReason)")) func size() throws {
+  @Test("The size per event does not grow with the log", .fullRunOnly) func size() throws {
     let runs = try [30, 60].map { count in try elected(then: (0..<count).flatMap { ["propose 2 v\($0)", "settle"] }) }
     let empty = WebPageExport.text(of: try elected(then: [])).utf8.count
     let perEvent = runs.map { (WebPageExport.text(of: $0).utf8.count - empty) / $0.eventCount }
@@ -186,7 +192,7 @@ extension Trait where Self == ConditionTrait {
     #expect(Data(seen[3].utf8).range(of: Data(value.utf8)) != nil)
   }
 
-  @Test("Keys, buttons and clicks step through the run", .needsBrowser) func controls() throws {
+  @Test("Keys, buttons and clicks step through the run", .fullRunOnly, .needsBrowser) func controls() throws {
     var run = try scenario("fast-commit")
     run.seek(to: 0)
     let election = try #require(run.milestones.first { $0.kind == .election }?.event)

@@ -1,5 +1,6 @@
 import Runs
 import Simulation
+import TestSupport
 import Testing
 
 @Suite("Built-in scenarios") struct BuiltInScenarioTests {
@@ -23,7 +24,9 @@ import Testing
     }
   }
 
-  @Test("Two runs of a scenario give the same log and the same state, byte for byte", arguments: BuiltInScenario.all.map(\.name))
+  @Test(
+    "Two runs of a scenario give the same log and the same state, byte for byte",
+    arguments: Sample.take(8, of: BuiltInScenario.all.map(\.name)))
   func deterministic(name: String) throws {
     let builtIn = try #require(BuiltInScenario.named(name))
     var first = ScenarioRunner(explaining: try builtIn.scenario(), file: name)
@@ -35,7 +38,7 @@ import Testing
 
   @Test(
     "The journal of a scenario, saved with selectors instead of numbers, replays to the same state",
-    arguments: BuiltInScenario.all.filter { $0.group == .story }.map(\.name))
+    arguments: Sample.take(4, of: BuiltInScenario.all.filter { $0.group == .story }.map(\.name)))
   func journalReplays(name: String) throws {
     let builtIn = try #require(BuiltInScenario.named(name))
     var runner = ScenarioRunner(explaining: try builtIn.scenario(), file: name)

@@ -12,7 +12,9 @@ import Testing
     return runner.run
   }
 
-  @Test("Every built-in scenario round-trips through a token with its state and cursor", arguments: BuiltInScenario.all.map(\.name))
+  @Test(
+    "Every built-in scenario round-trips through a token with its state and cursor",
+    arguments: Sample.take(8, of: BuiltInScenario.all.map(\.name)))
   func roundTrip(name: String) throws {
     var run = try run(name)
     for cursor in [run.eventCount, run.eventCount / 2, 0] {
@@ -70,7 +72,7 @@ import Testing
     #expect(opened.run.branches.count == 1)
   }
 
-  @Test("Ten thousand steps fit in a token, and an oversized run gets an error that suggests saving") func size() throws {
+  @Test("Ten thousand steps fit in a token, and an oversized run gets an error that suggests saving", .fullRunOnly) func size() throws {
     var run = Run(settings: ClusterSettings(nodeCount: 5, seed: 3))
     for _ in 0..<10_000 { run.playForward() }
     #expect(try ShareToken(run).text.utf8.count < 200)

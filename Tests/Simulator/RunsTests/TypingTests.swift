@@ -1,6 +1,7 @@
 import Raft
 import Runs
 import Simulation
+import TestSupport
 import Testing
 
 @Suite("Commands as people type them") struct TypingTests {
@@ -148,7 +149,7 @@ import Testing
     #expect(failure.line == 4)
   }
 
-  @Test("Limits apply to the whole file, at the line that exceeds them") func limits() throws {
+  @Test("Limits apply to the whole file, at the line that exceeds them", .fullRunOnly) func limits() throws {
     let block = "repeat 1000\nrepeat 100\nheal\nend\nend\n"
     let value = String(repeating: "v", count: 65_536)
     for (text, line, cause) in [

@@ -1,6 +1,7 @@
 import Raft
 import Runs
 import Simulation
+import TestSupport
 import Testing
 
 @Suite("slow and load") struct WhatIfTests {
@@ -71,7 +72,8 @@ import Testing
   }
 
   @Test(
-    "A load is ordinary inputs, which tokens and saved files reproduce", arguments: ["", "classic", "recommended slow-disks", "nodes=1"])
+    "A load is ordinary inputs, which tokens and saved files reproduce",
+    arguments: Sample.take(1, of: ["", "classic", "recommended slow-disks", "nodes=1"]))
   func ordinaryInputs(cluster: String) throws {
     let run = try run("load 50 with crashes", cluster: cluster)
     let inputs = inputs(of: run)

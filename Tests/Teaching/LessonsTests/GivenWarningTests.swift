@@ -2,6 +2,7 @@ import Lessons
 import Raft
 import Runs
 import Simulation
+import TestSupport
 import Testing
 
 @Suite("Given states and the election restriction") struct GivenWarningTests {
@@ -44,9 +45,11 @@ import Testing
 
   @Test(
     "Exactly the logs that an exhaustive search reaches pass without an error or a warning",
-    arguments: [
-      ([2, 2, 2], 3), ([3, 3, 3], 3), ([3, 3, 2], 2), ([3, 3, 1], 2), ([4, 4, 4], 2), ([3, 3, 3, 3], 2), ([2, 2, 2, 2, 2], 2),
-    ])
+    arguments: Sample.take(
+      2,
+      of: [
+        ([2, 2, 2], 3), ([3, 3, 3], 3), ([3, 3, 2], 2), ([3, 3, 1], 2), ([4, 4, 4], 2), ([3, 3, 3, 3], 2), ([2, 2, 2, 2, 2], 2),
+      ]))
   func exhaustive(terms: [Int], length: Int) {
     let model = LogModel(terms: terms, lengthMax: length)
     let reachable = model.reachable()

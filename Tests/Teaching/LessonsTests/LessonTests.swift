@@ -3,6 +3,7 @@ import Lessons
 import Raft
 import Runs
 import Simulation
+import TestSupport
 import Testing
 
 @Suite("Lessons") struct LessonTests {
@@ -85,7 +86,7 @@ import Testing
     #expect(unchanged == Self.pagesWithUnchangedAnswers[name, default: []])
   }
 
-  @Test("Falsifying any claim fails the check at its line", arguments: names) func wrongSentence(name: String) throws {
+  @Test("Falsifying any claim fails the check at its line", arguments: Sample.take(3, of: names)) func wrongSentence(name: String) throws {
     let lines = try lines(of: name)
     var (met, changed) = (0, 0)
     for (position, line) in lines.enumerated() where line.hasPrefix("|") {
@@ -107,7 +108,7 @@ import Testing
     #expect(met >= 10 && changed >= 4)
   }
 
-  @Test("Marking the wrong option as right fails the check", arguments: names) func wrongOption(name: String) throws {
+  @Test("Marking the wrong option as right fails the check", arguments: Sample.take(4, of: names)) func wrongOption(name: String) throws {
     let lines = try lines(of: name).filter { !$0.hasPrefix("because ") }
     for (position, line) in lines.enumerated() where line.hasPrefix("- ") {
       // Corrupt the quiz by marking an adjacent option as the correct answer.

@@ -74,7 +74,7 @@ private struct Respeller {
 @Suite("How a file is typed and saved does not change its run") struct RespellingTests {
   /// Settings and commands determine a run, so comparing the parsed scenarios is enough. For seed 1, the test also compares the final
   /// states.
-  @Test(arguments: BuiltInScenario.all.map(\.name)) func scenarios(name: String) throws {
+  @Test(arguments: Sample.take(8, of: BuiltInScenario.all.map(\.name))) func scenarios(name: String) throws {
     let builtIn = try #require(BuiltInScenario.named(name))
     let clean = try builtIn.scenario()
     for seed in 1...Seeds.count(usual: 12, sample: 2) {
@@ -150,7 +150,7 @@ private struct Respeller {
     let delimiters = [
       " ", "\"", "\\", "#", "|", "=", ",", ">", "{", "}", ":", "‘", "’", "“", "”", "'", "\n", "\r", "\t", "\u{0}", "\u{2028}",
     ]
-    for seed in 1...Seeds.count(usual: 300) {
+    for seed in 1...Seeds.count(usual: 300, sample: 60) {
       var dice = Respeller(seed: seed)
       let value = (0..<4).map { _ in dice.one(of: dice.one(of: [Self.awkward, delimiters])) }.joined()
       var run = Run(settings: ClusterSettings(nodeCount: 1))

@@ -21,10 +21,14 @@ import Testing
     for (mode, wait) in expected { #expect(comparison[mode, leader: 0].microseconds == [20_000, wait, wait, wait, wait], "\(mode)") }
   }
 
-  @Test("Waits between AWS regions match the formulas", .enabled(if: awsPairs != nil, "needs ../shared/latency"), arguments: [3, 5, 7])
+  @Test(
+    "Waits between AWS regions match the formulas", .enabled(if: awsPairs != nil, "needs ../shared/latency"),
+    arguments: Sample.take(1, of: [3, 5, 7]))
   func aws(nodeCount: Int) throws { try checkFormulas(RoundTripTable(#require(Self.awsPairs)), nodeCount: nodeCount) }
 
-  @Test("Waits between random points on a map match the formulas", arguments: 3...9) func randomMap(nodeCount: Int) throws {
+  @Test("Waits between random points on a map match the formulas", arguments: Sample.take(2, of: Array(3...9))) func randomMap(
+    nodeCount: Int
+  ) throws {
     let randomness = Randomness(seed: UInt64(nodeCount))
     func coordinate(_ site: Int, _ axis: UInt64) -> Int { Int(randomness.draw(.action, subject: axis, ordinal: UInt64(site), below: 150)) }
     let table = try table(siteCount: 20) { 1 + abs(coordinate($0, 0) - coordinate($1, 0)) + abs(coordinate($0, 1) - coordinate($1, 1)) }
@@ -87,7 +91,8 @@ import Testing
     return try nodes.dropFirst().map { Double(try #require(answers[$0]?.last)) / Double(answers[$0, default: []].count) }
   }
 
-  @Test("With every node writing, each follower waits at most 0.80 of classic Raft's time", arguments: [3, 5, 7], [0, 2000])
+  @Test(
+    "With every node writing, each follower waits at most 0.80 of classic Raft's time", arguments: Sample.take(1, of: [3, 5, 7]), [0, 2000])
   func everyNodeWriting(nodeCount: Int, jitter: Int) throws {
     let classic = try loadedWaits("nodes=\(nodeCount) jitter=\(jitter) classic")
     for settings in ["direct", "tuned direct"] {

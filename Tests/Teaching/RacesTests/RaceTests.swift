@@ -169,7 +169,7 @@ import Testing
     var comparedCount = 0
     var fastCount = 0
     var fallBackCount = 0
-    for seed in 1...Seeds.count(usual: 40) {
+    for seed in 1...Seeds.count(usual: 40, sample: 5) {
       var random = RandomRace(seed: seed)
       while let race = random.next() {
         for row in race.rows {
@@ -193,7 +193,9 @@ import Testing
       #expect(rows.allSatisfy { $0.fast.track != .classic || !$0.fast.fallBacks.isEmpty }, "seed \(seed)")
     }
     // Guard against passing vacuously.
-    #expect(comparedCount > 50 && fastCount > 20 && fallBackCount > 20, "\(comparedCount), \(fastCount) fast, \(fallBackCount)")
+    #expect(comparedCount > Sample.size(3, full: 50))
+    #expect(fastCount > Sample.size(3, full: 20))
+    #expect(fallBackCount > Sample.size(3, full: 20))
   }
 
   @Test("Once the other side of a partition has a leader, a proposal no longer waits for an election") func partitioned() throws {

@@ -1,11 +1,12 @@
 import Raft
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Races
 
 @Suite("The tracks on random networks") struct RandomNetworkTests {
-  @Test("With eager append, no proposer on any network waits longer than in classic Raft", arguments: [3, 4, 5, 7])
+  @Test("With eager append, no proposer on any network waits longer than in classic Raft", arguments: Sample.take(2, of: [3, 4, 5, 7]))
   func worstProposer(nodeCount: Int) throws {
     var ratios: [TrackMode: [Double]] = [:]
     for seed in UInt64(1)...UInt64(24 / nodeCount) {

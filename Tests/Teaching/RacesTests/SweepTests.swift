@@ -2,6 +2,7 @@ import Races
 import Raft
 import Runs
 import Simulation
+import TestSupport
 import Testing
 
 @Suite("The sweep of a race") struct SweepTests {
@@ -26,7 +27,7 @@ import Testing
     #expect(sweep.points[0].winner == .classic)
   }
 
-  @Test("Other seeds do not reverse a verdict") func otherSeeds() throws {
+  @Test("Other seeds do not reverse a verdict", .fullRunOnly) func otherSeeds() throws {
     let sweeps = try [1, 100, 200].map { try sweep(.load, cluster: "seed=\($0)") }
     for position in sweeps[0].points.indices {
       let points = sweeps.map { $0.points[position] }

@@ -1,6 +1,7 @@
 import Races
 import Raft
 import Simulation
+import TestSupport
 import Testing
 
 @Suite("Track comparison") struct TrackComparisonTests {
@@ -64,7 +65,9 @@ import Testing
     #expect(row[.fast].fastCount == 0)
   }
 
-  @Test("Contending proposers back off, and are hardly slower than on the classic track", arguments: NetworkPlan.all, [0, 10])
+  @Test(
+    "Contending proposers back off, and are hardly slower than on the classic track", arguments: Sample.take(1, of: NetworkPlan.all),
+    [0, 10])
   func contended(plan: NetworkPlan, loss: Int) throws {
     let row = compare(plan, .contended, loss: loss, rounds: 12)
     #expect(row[.fast].committedCount == row[.fast].proposalCount)
@@ -89,7 +92,7 @@ import Testing
 
   @Test(
     "With a bare majority alive and no fast quorum, one, four and 64 outstanding proposals are committed in both modes",
-    arguments: [3, 5, 7])
+    arguments: Sample.take(1, of: [3, 5, 7]))
   func bareMajority(nodeCount: Int) {
     for window in DegradedComparison.windows {
       let row = DegradedComparison(nodeCount: nodeCount, downCount: (nodeCount - 1) / 2, window: window, seeds: 1...1)

@@ -13,6 +13,9 @@ import Transcripts
     "random/interaction/interaction-7700236.txt": "its term fell from 2 to 0",
   ]
 
+  /// The sample has every misuse.
+  private static let etcdPaths = Set(EtcdTranscriptTests.paths).union(misuses.keys.filter { $0.hasPrefix("random/") }).sorted()
+
   /// Runs a transcript with and without invariant checks. As soon as a node's halt reason differs between the two runs, returns the reason
   /// from the checked run.
   private func haltReason(_ path: String, at location: URL) throws -> String? {
@@ -33,7 +36,7 @@ import Transcripts
     #expect(try haltReason(path, at: TranscriptData.own.appendingPathComponent(path)) == Self.misuses[path])
   }
 
-  @Test(.enabled(if: TranscriptData.etcd != nil, "etcd/raft's files are not available"), arguments: EtcdTranscriptTests.paths)
+  @Test(.enabled(if: TranscriptData.etcd != nil, "etcd/raft's files are not available"), arguments: etcdPaths)
   func etcd(path: String) throws {
     #expect(try haltReason(path, at: #require(TranscriptData.etcdFile(path))) == Self.misuses[path])
   }

@@ -7,7 +7,11 @@ import Transcripts
   "etcd/raft's own transcripts, and its outputs for random scripts",
   .enabled(if: TranscriptData.etcd != nil, "etcd/raft's files are not available: set FASTRAFT_ETCD_DATA to a checkout of it"))
 struct EtcdTranscriptTests {
-  static let paths = TranscriptData.etcdPaths.filter { $0 != slow }
+  static let paths = allPaths.filter { !isLong($0) } + Sample.take(6, of: allPaths.filter(isLong))
+
+  private static let allPaths = TranscriptData.etcdPaths.filter { $0 != slow }
+
+  private static func isLong(_ path: String) -> Bool { path.hasPrefix("random/interaction/") }
 
   /// A performance case with 400 voters. Its expected output is the placeholder `ok` rather than etcd/raft's real output, so it can never
   /// match.

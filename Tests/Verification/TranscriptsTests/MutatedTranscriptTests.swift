@@ -59,7 +59,9 @@ import Transcripts
 
   private static let followUp = ["stabilize", "tick-election 1", "tick-election 2", "stabilize", "raft-state", "status 1", "raft-log 1"]
 
-  @Test("Extreme numbers never crash an interaction command", arguments: templates) func extreme(template: String) throws {
+  @Test("Extreme numbers never crash an interaction command", arguments: Sample.take(8, of: templates)) func extreme(template: String)
+    throws
+  {
     let setup = ["log-level none", "add-nodes 2 voters=(1,2) index=3", "campaign 1", "stabilize", "propose 1 x", "log-level debug"]
     for number in TranscriptMutator.extremes {
       let directives = setup + [template.replacingOccurrences(of: "N", with: number)] + Self.followUp

@@ -54,7 +54,7 @@ import Trials
 
   @Test(
     "A distant follower of a busy leader waits at most twice as long as in classic Raft",
-    .enabled(if: Sample.isFull, "\(Sample.skipReason)")) func busyLeader() throws
+    .fullRunOnly) func busyLeader() throws
   {
     let classic = try #require(try waitUnderLoad("classic").milliseconds)
     for settings in ["tuned", "tuned yields"] {
@@ -115,11 +115,13 @@ import Trials
 
   @Test(
     "The comparison with classic Raft catches the mutants of rules E4 and E5",
-    arguments: [
-      ("loserAimsAgain", "no outcome"), ("loserAimsAgain", "no-ops"), ("proposalsNeverExpire", "should have expired"),
-      ("expiredProposalHandedOver", "does not match"), ("staleSlotsCountAsFresh", "should have expired"),
-      ("minorityRecovered", "should have expired"),
-    ])
+    arguments: Sample.take(
+      1,
+      of: [
+        ("loserAimsAgain", "no outcome"), ("loserAimsAgain", "no-ops"), ("proposalsNeverExpire", "should have expired"),
+        ("expiredProposalHandedOver", "does not match"), ("staleSlotsCountAsFresh", "should have expired"),
+        ("minorityRecovered", "should have expired"),
+      ]))
   func mutants(name: String, failure: String) throws {
     let mutant = try #require(Mutant.named(name))
     let seed = try #require(
@@ -129,7 +131,7 @@ import Trials
     #expect(DifferentialTrial(seed: seed, nodeCount: 3).failure == nil)
   }
 
-  @Test("A search catches a node that overwrites a stale slot", .enabled(if: Sample.isFull, "\(Sample.skipReason)"))
+  @Test("A search catches a node that overwrites a stale slot", .fullRunOnly)
   func staleSlotOverwritten() throws {
     let mutant = try #require(Mutant.named("staleSlotOverwritten"))
     #expect(MutantTrial.search(mutant, statesMax: 40_000)?.hasPrefix("leader-completeness") == true)

@@ -12,7 +12,7 @@ import Trials
     #expect(Set(Self.searches.map(\.mutant)) == Set(Mutant.all.filter { $0.rule.hasPrefix("E6") }))
   }
 
-  @Test("A search catches the mutant, in a schedule that is safe without it", arguments: Sample.take(2, of: Array(searches.indices)))
+  @Test("A search catches the mutant, in a schedule that is safe without it", arguments: Sample.take(1, of: Array(searches.indices)))
   func mutants(position: Int) throws {
     let search = Self.searches[position]
     var explorer = Explorer(bounds: search.bounds, mutants: [search.mutant], prefix: search.prefix)

@@ -15,7 +15,7 @@ struct ExploreTests {
     return explorer.report
   }
 
-  @Test("With three nodes, two terms, a crash and a compaction, an exhaustive search finds no violation")
+  @Test("With three nodes, two terms, a crash and a compaction, an exhaustive search finds no violation", .fullRunOnly)
   func smallBoundsAreSafe() {
     let report = explore(ExplorationBounds(userIndexMax: 2, indexMax: 3, termMax: 2, valuesPerIndex: 1))
     #expect(report.isExhausted)
@@ -47,7 +47,7 @@ struct ExploreTests {
 
   @Test(
     "With an application that lags while a node joins, an exhaustive search finds no violation",
-    .enabled(if: Sample.isFull, "\(Sample.skipReason)"))
+    .fullRunOnly)
   func slowApplication() {
     var bounds = ExplorationBounds(
       userIndexMax: 2, indexMax: 3, termMax: 2, valuesPerIndex: 1, crashesMax: 1, compactionsMax: 0, change: .promote)
@@ -66,7 +66,7 @@ struct ExploreTests {
 
   @Test(
     "A disabled rule yields a counterexample that is safe with the rule enabled",
-    arguments: [("M2", 8), ("M6", 7), ("M9", 9)])
+    arguments: Sample.take(1, of: [("M2", 8), ("M6", 7), ("M9", 9)]))
   func mutantIsFound(name: String, stepsMax: Int) throws {
     let found = try #require(explore(small, [name]).counterexample)
     #expect(found.schedule.count <= stepsMax)
@@ -76,7 +76,7 @@ struct ExploreTests {
     #expect(harmless.report.counterexample == nil)
   }
 
-  @Test("A missing barrier (M18) yields a counterexample when a node joins")
+  @Test("A missing barrier (M18) yields a counterexample when a node joins", .fullRunOnly)
   func joining() throws {
     let bounds = ExplorationBounds(
       nodeCount: 4, userIndexMax: 3, indexMax: 4, termMax: 2, valuesPerIndex: 2, crashesMax: 0, compactionsMax: 0, change: .promote)
@@ -96,7 +96,7 @@ struct ExploreTests {
     #expect(scenario.text.contains("\nadd 4\n"))
   }
 
-  @Test("Counting a vote from an older term (M7) is caught six steps from a prefix, with four nodes")
+  @Test("Counting a vote from an older term (M7) is caught six steps from a prefix, with four nodes", .fullRunOnly)
   func oldVote() throws {
     let bounds = ExplorationBounds(nodeCount: 4, userIndexMax: 3, indexMax: 4, termMax: 4, crashesMax: 0, compactionsMax: 0)
     let mutant = try #require(Mutant.named("M7"))

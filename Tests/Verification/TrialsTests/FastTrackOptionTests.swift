@@ -60,13 +60,15 @@ import Trials
 
   @Test(
     "Random schedules stay safe and live",
-    arguments: [
-      OptionalSettings([.eager]), OptionalSettings([.avoidStalls]), OptionalSettings([.votesByID]),
-      OptionalSettings([.boundProposals]), unbounded, .tuned,
-    ])
+    arguments: Sample.last(
+      2,
+      of: [
+        OptionalSettings([.eager]), OptionalSettings([.avoidStalls]), OptionalSettings([.votesByID]),
+        OptionalSettings([.boundProposals]), unbounded, .tuned,
+      ]))
   func soak(options: OptionalSettings) {
     var fastCommits = 0
-    for seed in UInt64(1)...12 {
+    for seed in Seeds.range(usual: 12, sample: 5) {
       let result = SoakSeed(seed: seed, eventCount: 600, options: options)
       #expect(result.failure == nil, "seed \(seed)")
       #expect((result.differential != nil) == (options[.eager] && options[.avoidStalls]))
@@ -76,9 +78,9 @@ import Trials
   }
 
   @Test("The fast track commits whatever classic Raft commits") func differential() {
-    let trials = (UInt64(1)...60).map { DifferentialTrial(seed: $0, nodeCount: 3 + Int($0 % 3)) }
+    let trials = Seeds.range(usual: 60, sample: 15).map { DifferentialTrial(seed: $0, nodeCount: 3 + Int($0 % 3)) }
     #expect(trials.compactMap(\.failure) == [])
-    #expect(trials.map(\.comparedCount).reduce(0, +) > 60)
+    #expect(trials.map(\.comparedCount).reduce(0, +) > Sample.size(15, full: 60))
   }
 
   @Test("Without stall avoidance the differential check fails, and the scenario that it saves replays") func differentialFails() throws {
@@ -91,7 +93,7 @@ import Trials
     }
   }
 
-  @Test("A bounded search finds no violation", arguments: [unbounded, .tuned]) func search(options: OptionalSettings) {
+  @Test("A bounded search finds no violation", arguments: Sample.last(1, of: [unbounded, .tuned])) func search(options: OptionalSettings) {
     var bounds = ExplorationBounds(userIndexMax: 3, indexMax: 4, termMax: 2, crashesMax: 0, compactionsMax: 0)
     bounds.options = options
     var explorer = Explorer(bounds: bounds)
@@ -100,7 +102,7 @@ import Trials
     if Sample.isFull { #expect(explorer.report.isExhausted) }
   }
 
-  @Test("A search catches an eager leader that counts votes for other values") func eagerMutant() throws {
+  @Test("A search catches an eager leader that counts votes for other values", .fullRunOnly) func eagerMutant() throws {
     let mutant = try #require(Mutant.named("eagerLeaderCountsAnyVote"))
     #expect(MutantTrial.search(mutant, statesMax: 20_000)?.hasPrefix("leader-completeness") == true)
   }
@@ -125,7 +127,9 @@ import Trials
     #expect(violation.property == .trueRejection && violation.explanation.hasSuffix(explanation), "\(violation)")
   }
 
-  @Test("Differential trials catch the mutants of rule E3", arguments: ["rejectionOverstatesCommit", "compactedRejectionMovesProposal"])
+  @Test(
+    "Differential trials catch the mutants of rule E3",
+    arguments: Sample.take(1, of: ["rejectionOverstatesCommit", "compactedRejectionMovesProposal"]))
   func rejectionMutants(name: String) throws {
     let mutant = try #require(Mutant.named(name))
     let seed = try #require((UInt64(1)...600).first { DifferentialTrial(seed: $0, nodeCount: 3, mutants: [mutant]).failure != nil })

@@ -77,7 +77,7 @@ import Trials
     #expect(snapshot.confState.voters == (avoidsStalls ? [1, 2, 3] : [1, 2]))
   }
 
-  @Test("A search with both rules is safe, although a removed node restores snapshots that do not name it")
+  @Test("A search with both rules is safe, although a removed node restores snapshots that do not name it", .fullRunOnly)
   func search() {
     var bounds = ExplorationBounds(
       nodeCount: 3, userIndexMax: 2, indexMax: 3, termMax: 2, valuesPerIndex: 1, crashesMax: 0, compactionsMax: 1, change: .remove)

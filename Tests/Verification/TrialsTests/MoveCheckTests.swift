@@ -9,7 +9,7 @@ import Trials
 @Suite("Searches, random schedules and timed writes check moves (E10)") struct MoveCheckTests {
   private static let mutants = Mutant.all.filter { $0.rule.hasPrefix("E10") }.map(\.name)
 
-  @Test("A search catches the mutant, and finds nothing in as many states without it", arguments: Sample.take(2, of: mutants))
+  @Test("A search catches the mutant, and finds nothing in as many states without it", arguments: Sample.take(1, of: mutants))
   func searches(name: String) throws {
     let search = try #require(MutantSearch.all.first { $0.mutant.name == name })
     var explorer = Explorer(bounds: search.bounds, mutants: [search.mutant], prefix: search.prefix)
@@ -23,7 +23,7 @@ import Trials
     #expect(sound.report.counterexample == nil)
   }
 
-  @Test("Three nodes are safe in two terms", .enabled(if: Sample.isFull, "\(Sample.skipReason)")) func exhausted() {
+  @Test("Three nodes are safe in two terms", .fullRunOnly) func exhausted() {
     var bounds = ExplorationBounds(userIndexMax: 2, indexMax: 4, termMax: 2, crashesMax: 0, compactionsMax: 0)
     bounds.options = .recommended
     var explorer = Explorer(bounds: bounds)

@@ -8,11 +8,13 @@ import Trials
 @Suite("Detecting mutants") struct MutantTrialTests {
   @Test(
     "Built-in scenarios catch unsafe mutants, and not harmless ones",
-    arguments: [
-      ("M11", "break-m11"), ("M19", "break-m19"), ("M22d-drop", "break-m22d-drop"), ("appendsOfOlderTermsTaken", "break-m25"),
-      ("fastFrontierFalls", "break-m4"), ("proposalsSentOnce", "contention"), ("M3b", nil), ("acknowledgementsCountAsVotes", nil),
-      ("belowCompactedGranted", nil),
-    ] as [(String, String?)])
+    arguments: Sample.take(
+      2,
+      of: [
+        ("M11", "break-m11"), ("M19", "break-m19"), ("M22d-drop", "break-m22d-drop"), ("appendsOfOlderTermsTaken", "break-m25"),
+        ("fastFrontierFalls", "break-m4"), ("proposalsSentOnce", "contention"), ("M3b", nil), ("acknowledgementsCountAsVotes", nil),
+        ("belowCompactedGranted", nil),
+      ] as [(String, String?)]))
   func scenarios(name: String, scenario: String?) throws {
     #expect(MutantTrial.scenarios(try #require(Mutant.named(name))) == scenario)
   }
@@ -28,15 +30,17 @@ import Trials
     }
   }
 
-  @Test("A search reports the violated property and the length of the shortest schedule") func searches() throws {
+  @Test("A search reports the violated property and the length of the shortest schedule", .fullRunOnly) func searches() throws {
     #expect(MutantTrial.search(try #require(Mutant.named("M11")), statesMax: 20_000) == "leader-completeness, 6 steps")
   }
 
   @Test(
     "Unsafe mutants that random schedules miss are caught by their own scenarios",
-    arguments: [
-      "fastDespiteInheritedConfChange", "formerSlotContentWins", "olderWritesCountByIndex", "repeatedGrantWithoutHints",
-    ])
+    arguments: Sample.take(
+      1,
+      of: [
+        "fastDespiteInheritedConfChange", "formerSlotContentWins", "olderWritesCountByIndex", "repeatedGrantWithoutHints",
+      ]))
   func survivors(name: String) throws {
     let mutant = try #require(Mutant.named(name))
     #expect(mutant.verdict == .unsafe && MutantTrial.scenarios(mutant) != nil)

@@ -1,6 +1,7 @@
 import Runs
 import Simulation
 import StateSearch
+import TestSupport
 import Testing
 import Trials
 
@@ -32,7 +33,7 @@ struct OnwardTests {
 
   @Test(
     "Starting shortly before a violation finds a shortest counterexample, which replays",
-    arguments: ["break-m1", "break-m2", "break-m6", "break-m8", "break-m9", "break-m12", "break-m15"])
+    arguments: Sample.take(2, of: ["break-m1", "break-m2", "break-m6", "break-m8", "break-m9", "break-m12", "break-m15"]))
   func findsWhatIsNear(name: String) throws {
     var run = try run(name, eventsBefore: 3)
     var search = OnwardSearch(from: run, bounds: bounds(steps: 3))
@@ -46,7 +47,9 @@ struct OnwardTests {
     #expect(run.cluster.violations.first?.checker == found.violation.checker)
   }
 
-  @Test("With the rule enabled, the same search is exhausted without a violation", arguments: ["break-m2", "break-m9", "break-m12"])
+  @Test(
+    "With the rule enabled, the same search is exhausted without a violation",
+    arguments: Sample.take(1, of: ["break-m2", "break-m9", "break-m12"]))
   func findsNothingWithTheRule(name: String) throws {
     var search = OnwardSearch(from: try run(name, eventsBefore: 3, isBroken: false), bounds: bounds(steps: 3))
     while search.search(transitions: 1_000) {}

@@ -1,6 +1,7 @@
 import Raft
 import Runs
 import Simulation
+import TestSupport
 import Testing
 import Trials
 
@@ -77,7 +78,7 @@ import Trials
 
   @Test(
     "The comparison with classic Raft catches the mutants of rules E7.1 and E7.2",
-    arguments: [("votesNeverExpire", "should have expired"), ("handoversNotHeld", "no outcome")])
+    arguments: Sample.take(1, of: [("votesNeverExpire", "should have expired"), ("handoversNotHeld", "no outcome")]))
   func mutants(name: String, failure: String) throws {
     let mutant = try #require(Mutant.named(name))
     let options = OptionalSettings.tuned.including([mutant].broken)

@@ -31,7 +31,7 @@ import Trials
     #expect(unmet == [], "a guard outcome was never reached")
   }
 
-  @Test("The classic track alone passes the same schedules", arguments: 1...10)
+  @Test("The classic track alone passes the same schedules", arguments: Sample.take(2, of: Array(1...10)))
   func classicSchedules(seed: UInt64) {
     var schedule = RandomSchedule(seed: seed, fastPath: false)
     schedule.run(eventCount: 2000)

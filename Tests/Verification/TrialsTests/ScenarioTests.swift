@@ -1,6 +1,7 @@
 import Exploration
 import Runs
 import Simulation
+import TestSupport
 import Testing
 import Trials
 
@@ -10,7 +11,7 @@ struct ScenarioTests {
 
   @Test(
     "A counterexample becomes a scenario that breaks the property with the mutant, and does not without",
-    arguments: ["M2", "M6", "M9", "M12"])
+    arguments: Sample.last(1, of: ["M2", "M6", "M9", "M12"]))
   func counterexampleBecomesScenario(name: String) throws {
     let mutant = try #require(Mutant.named(name))
     var explorer = Explorer(bounds: bounds, mutants: [mutant])
@@ -52,8 +53,10 @@ struct SoakTests {
   @Test("A seed that breaks a property is shrunk to a scenario that still breaks it")
   func failureIsShrunk() throws {
     let mutant = try #require(Mutant.named("M9"))
+    // The earlier seeds pass.
+    let firstSeed: UInt64 = 217
     let failing = try #require(
-      (1...1000).lazy.map { SoakSeed(seed: $0, eventCount: 300, nodeCount: 4, mutants: [mutant]) }.first {
+      (firstSeed...1000).lazy.map { SoakSeed(seed: $0, eventCount: 300, nodeCount: 4, mutants: [mutant]) }.first {
         if case .violation = $0.failure { true } else { false }
       })
     let scenario = try Scenario.parse(failing.scenarioText(), file: "shrunk")

@@ -1,6 +1,7 @@
 import Exploration
 import Runs
 import Simulation
+import TestSupport
 import Testing
 import Trials
 
@@ -19,7 +20,9 @@ struct ScheduleReaderTests {
     "break-older-terms-committed-by-count", "break-reads-unconfirmed", "break-vote-forgotten",
   ]
 
-  @Test("Each scenario converts to a schedule with the same violation, or the violating line is reported", arguments: names)
+  @Test(
+    "Each scenario converts to a schedule with the same violation, or the violating line is reported", arguments: Sample.take(10, of: names)
+  )
   func read(name: String) throws {
     let scenario = try #require(BuiltInScenario.named(name)).scenario()
     let mutants = scenario.settings.mutants

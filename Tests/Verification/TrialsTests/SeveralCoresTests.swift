@@ -21,10 +21,11 @@ struct SeveralCoresTests {
   func sameReport(mutants: [String]) {
     let bounds = ExplorationBounds(
       userIndexMax: 2, indexMax: 3, termMax: mutants.isEmpty ? 2 : 3, crashesMax: mutants.isEmpty ? 0 : 1, compactionsMax: 0)
-    let alone = explore(bounds, mutants, coreCount: 1, statesMax: 2_000)
+    let statesMax = Sample.size(600, full: 2_000)
+    let alone = explore(bounds, mutants, coreCount: 1, statesMax: statesMax)
     #expect(alone.states > 400)
-    for coreCount in [2, 3] { #expect(explore(bounds, mutants, coreCount: coreCount, statesMax: 2_000) == alone, "\(coreCount)") }
-    #expect(explore(bounds, mutants, coreCount: 2, statesMax: 2_000, slice: 100) == alone)
+    for coreCount in [2, 3] { #expect(explore(bounds, mutants, coreCount: coreCount, statesMax: statesMax) == alone, "\(coreCount)") }
+    #expect(explore(bounds, mutants, coreCount: 2, statesMax: statesMax, slice: 100) == alone)
   }
 
   @Test("A step limit holds on any number of cores, and the unexpanded states are reported")

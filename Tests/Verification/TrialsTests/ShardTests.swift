@@ -49,8 +49,8 @@ import Trials
   }
 
   @Test(
-    "They visit the same states as an in-memory search, however often they are killed",
-    arguments: Sample.take(1, of: [(2, 17), (1, Int.max), (3, .max)]))
+    "They visit the same states as an in-memory search, however often they are killed", .fullRunOnly,
+    arguments: [(2, 17), (1, Int.max), (3, .max)])
   func sameStates(count: Int, writesPerLife: Int) throws {
     var explorer = Explorer(bounds: bounds)
     let shared = try search(count: count, writesPerLife: writesPerLife, explorer.shard)

@@ -32,7 +32,7 @@ struct SingleMessageTests {
   @Test("With a crash and a compaction at any point, the first states searched have no violation")
   func faults() {
     let bounds = ExplorationBounds(userIndexMax: 2, indexMax: 3, termMax: 2)
-    let report = explore(bounds, coreCount: 2, statesMax: 3_000)
+    let report = explore(bounds, coreCount: 2, statesMax: Sample.size(1_000, full: 3_000))
     #expect(!report.isExhausted && report.counterexample == nil && report.frontier > 0)
     for kind in [StepKind.restart, .compact] { #expect(report.stepsByKind[kind.rawValue] > 0, "\(kind)") }
   }

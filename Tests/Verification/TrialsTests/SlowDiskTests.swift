@@ -44,7 +44,7 @@ struct SlowDiskTests {
 
   @Test(
     "In a cluster of three, a leader whose own vote was never durable leads the same term again with a different log",
-    .enabled(if: Sample.isFull, "\(Sample.skipReason)"))
+    .fullRunOnly)
   func secondForm() throws {
     let twice = try #require(explore(bounds(classic: true), Self.withoutRule, [.oneLeader]).counterexample)
     #expect(twice.violation.description.contains("S2 leads term 2 twice, with ‘3x’ at index 3 before a restart and nothing after it"))
@@ -77,7 +77,7 @@ struct SlowDiskTests {
     #expect(runner.run.cluster.violations.contains { $0.checker == checker })
   }
 
-  @Test("With R18 enabled, the search finds no violation", arguments: Sample.take(1, of: [true, false]))
+  @Test("With R18 enabled, the search finds no violation", .fullRunOnly, arguments: [true, false])
   func safe(classic: Bool) {
     var bounds = bounds(classic: classic)
     bounds.userIndexMax = 2
@@ -89,7 +89,7 @@ struct SlowDiskTests {
     for kind in [StepKind.persist, .restart, .answer, .win, .replicate] { #expect(report.stepsByKind[kind.rawValue] > 0, "\(kind)") }
   }
 
-  @Test("Delaying writes at nodes that never crash finds no shorter or different counterexample")
+  @Test("Delaying writes at nodes that never crash finds no shorter or different counterexample", .fullRunOnly)
   func quickDisks() throws {
     var every = bounds(classic: true)
     every.indexMax = 3
@@ -97,17 +97,18 @@ struct SlowDiskTests {
     every.delaysEveryWrite = true
     let found = try #require(explore(every, Self.withoutRule, [.leaderCompleteness]).counterexample)
     #expect(found.schedule.count { $0.step.kind != .persist } >= 8)
-    let safe = explore(every, [], statesMax: Sample.size(500, full: 6_000))
+    let safe = explore(every, [], statesMax: 6_000)
     #expect(safe.counterexample == nil)
   }
 
   @Test("The result is the same on two cores")
   func twoCores() {
     let bounds = bounds(classic: true, crashes: 2)
-    #expect(explore(bounds, [], [.noHalt], jobs: 2, statesMax: 8_000) == explore(bounds, [], [.noHalt], statesMax: 8_000))
+    let statesMax = Sample.size(1_000, full: 8_000)
+    #expect(explore(bounds, [], [.noHalt], jobs: 2, statesMax: statesMax) == explore(bounds, [], [.noHalt], statesMax: statesMax))
   }
 
-  @Test("A single-message search also finds the violation")
+  @Test("A single-message search also finds the violation", .fullRunOnly)
   func singleMessages() throws {
     var bounds = bounds(classic: true)
     bounds.userIndexMax = 2

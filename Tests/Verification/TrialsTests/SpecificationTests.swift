@@ -43,7 +43,7 @@ import Testing
   }
 
   @Test(
-    "The model checker exhausts a small search, and finds a mutant's counterexample", .enabled(if: Sample.isFull, "\(Sample.skipReason)"),
+    "The model checker exhausts a small search, and finds a mutant's counterexample", .fullRunOnly,
     .enabled(if: isCheckable, "TLC or Java is not here: Specification/check --install fetches TLC"))
   func search() throws {
     let result = try Invocation(program: Self.folder.appendingPathComponent("check").path, arguments: ["one-index", "M12"]).run()

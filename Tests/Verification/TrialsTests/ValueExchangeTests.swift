@@ -1,6 +1,7 @@
 import Exploration
 import Runs
 import Simulation
+import TestSupport
 import Testing
 import Trials
 
@@ -31,7 +32,7 @@ struct ValueExchangeTests {
 
   @Test(
     "The reduction finds the same violations, in the same number of steps",
-    arguments: ["M2", "M6", "M9", "M12", "M22c"])
+    arguments: Sample.take(1, of: ["M12", "M2", "M6", "M9", "M22c"]))
   func sameViolations(name: String) {
     let (traded, whole) = (explore(bounds, [name]), explore(bounds, [name], swapsValues: false))
     #expect(traded.counterexample?.violation.property == whole.counterexample?.violation.property)
@@ -40,7 +41,7 @@ struct ValueExchangeTests {
     #expect(traded.states <= whole.states)
   }
 
-  @Test("swapping x and y leads to searches of the same size")
+  @Test("swapping x and y leads to searches of the same size", .fullRunOnly)
   func namesDoNotMatter() {
     // Two votes out of four are not enough to decide an index, so no tie has been broken yet and the two values are still interchangeable.
     let bounds = ExplorationBounds(nodeCount: 4, indexMax: 4, termMax: 2, crashesMax: 0, compactionsMax: 0, stepsMax: 4)

@@ -2,6 +2,7 @@ import Exploration
 import Runs
 import Simulation
 import StateSearch
+import TestSupport
 import Testing
 import Trials
 
@@ -31,7 +32,7 @@ import Trials
     return runner.run.cluster.violations.first?.checker
   }
 
-  @Test("Each membership change is safe with concurrent elections", arguments: PlannedChange.allCases)
+  @Test("Each membership change is safe with concurrent elections", arguments: Sample.take(1, of: PlannedChange.allCases))
   func changes(change: PlannedChange) throws {
     let report = try explore(bounds(change: change))
     #expect(report.isExhausted && report.counterexample == nil)
@@ -44,7 +45,9 @@ import Trials
     #expect(try broken(by: "commitByUnion", within: bounds, behind: "S1 changes the members\nAE1>1≤2→S2\nS1+3x") != nil)
   }
 
-  @Test("A stale read is found from the start", arguments: ["M23", "readsUnconfirmed", "readsBeforeFirstCommit", "readsAtClassicCommit"])
+  @Test(
+    "A stale read is found from the start", .fullRunOnly,
+    arguments: ["M23", "readsUnconfirmed", "readsBeforeFirstCommit", "readsAtClassicCommit"])
   func staleReads(name: String) throws {
     var bounds = bounds(indexes: 3)
     bounds.hasReads = true
@@ -65,10 +68,10 @@ import Trials
     #expect(Explorer(bounds: bounds(nodes: 5, values: 3), prefix: steps).startLog(of: 1) == ["N1", winner])
   }
 
-  @Test("Fixing the order of messages to different nodes reaches every state in fewer steps", arguments: [false, true])
+  @Test("Fixing the order of messages to different nodes reaches every state in fewer steps", arguments: Sample.take(1, of: [false, true]))
   func partialOrder(hasSlowDisks: Bool) throws {
     var bounds = bounds(log: 3)
-    (bounds.stepsMax, bounds.crashesMax, bounds.hasSlowDisks) = (6, 1, hasSlowDisks)
+    (bounds.stepsMax, bounds.crashesMax, bounds.hasSlowDisks) = (Sample.size(4, full: 6), 1, hasSlowDisks)
     let reduced = try explore(bounds, granularity: .singleMessages)
     bounds.triesEveryOrder = true
     let whole = try explore(bounds, granularity: .singleMessages)

@@ -3,6 +3,7 @@ import RandomSchedules
 import Runs
 import Simulation
 import TestRuns
+import TestSupport
 import Testing
 
 @testable import ClusterViewBuilder
@@ -26,7 +27,7 @@ import Testing
   }
 
   @Test("The timeline has the marks that a scan of all milestones finds", arguments: [1, 2, 37, 1000]) func timeline(resolution: Int) {
-    for seed: UInt64 in 1...3 {
+    for seed in Seeds.range(usual: 3, sample: 1) {
       visit(seed: seed) { run in
         for hidesFuture in [false, true] {
           let all = run.milestones.filter { !hidesFuture || $0.event <= run.cursor }

@@ -92,7 +92,7 @@ import Testing
   @Test("The answer names a planted fault in 95% of the stalls that it causes") func planted() throws {
     var stallCount = 0
     var misses: [String] = []
-    for seed in Seeds.range(usual: 150) {
+    for seed in Seeds.range(usual: 150, sample: 30) {
       let planting = Planting(seed: seed)
       var healthy = try planting.run(hasFault: false)
       // A crashed node takes no request.

@@ -54,9 +54,11 @@ import Testing
 
   @Test(
     "Under contention and loss, every forwarded proposal and every skipped index has a true reason",
-    arguments: [
-      "fast", "fast yields", "fast avoid-stalls votes-by-id", "tuned", "fast yields avoid-stalls window=3", "fast direct", "tuned direct",
-    ])
+    arguments: Sample.take(
+      2,
+      of: [
+        "fast", "fast yields", "fast avoid-stalls votes-by-id", "tuned", "fast yields avoid-stalls window=3", "fast direct", "tuned direct",
+      ]))
   func random(settings: String) throws {
     var surpriseCount = 0
     for seed in Seeds.range(usual: 3) {

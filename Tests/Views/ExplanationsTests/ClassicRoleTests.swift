@@ -119,7 +119,7 @@ import Testing
       (settings.preVote, settings.checkQuorum) = (seed % 3 == 0, seed % 2 == 0)
       var run = Run(settings: settings)
       var inputs = RandomInputs(seed: seed)
-      for _ in 0..<120 {
+      for _ in 0..<Sample.size(50, full: 120) {
         run.apply(inputs.next(run.cluster))
         let lines = run.lines(of: run.cursor)
         let whys = lines.compactMap { run.explainWhy(event: $0.event, part: $0.part) }
@@ -137,7 +137,7 @@ import Testing
         cited.formUnion(rules)
       }
     }
-    #expect(cited.count >= 10, "\(cited.map(\.name).sorted())")
+    #expect(cited.count >= Sample.size(5, full: 10), "\(cited.map(\.name).sorted())")
   }
 
   @Test(

@@ -13,7 +13,7 @@ import Testing
 @Suite("The quorum counts of the view") struct CountTests {
   @Test("Election, acknowledgement and commit counts match the delivered messages in random runs") func equalsMessages() {
     var seen = CountWitness.Counts()
-    for seed in 1...Seeds.count(usual: 40) {
+    for seed in 1...Seeds.count(usual: 40, sample: 4) {
       var run = Run(settings: RandomInputs.settings(seed: seed, fastPath: seed % 2 == 0))
       var inputs = RandomInputs(seed: seed)
       var witness = CountWitness()
@@ -26,7 +26,7 @@ import Testing
       }
     }
     // Make sure that the comparisons above were not vacuous.
-    #expect(seen.elections > 100 && seen.entries > 100 && seen.commits > 400, "\(seen)")
+    #expect(seen.elections > 100 && seen.entries > 100 && seen.commits > Sample.size(100, full: 400), "\(seen)")
   }
 
   @Test("Each half of a joint configuration is counted separately, and a queued write is not an acknowledgement")

@@ -242,7 +242,7 @@ private struct ElectionWitness {
   func random(kind: RandomRun.Kind) throws {
     var rowCount = 0
     var jointCount = 0
-    for seed in Seeds.range(usual: 8, sample: kind == .joint ? 6 : 2) {
+    for seed in Seeds.range(usual: 8, sample: 1) {
       var random = RandomRun(kind, seed: seed)
       for _ in 0..<25 + seed * 37 % 110 { random.step() }
       let forecast = ElectionForecast(completing: random.run.cluster)

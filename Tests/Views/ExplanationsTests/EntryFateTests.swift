@@ -55,7 +55,7 @@ import Testing
   @Test("The commands lose the entry, and no commands lose a committed one", arguments: RandomRun.Kind.allCases)
   func random(kind: RandomRun.Kind) throws {
     var verdictCount = 0
-    for seed in Seeds.range(usual: 8, sample: 3) {
+    for seed in Seeds.range(usual: 8, sample: 1) {
       var random = RandomRun(kind, seed: seed)
       for _ in 0..<30 + seed * 37 % 70 { random.step() }
       let cluster = random.run.cluster

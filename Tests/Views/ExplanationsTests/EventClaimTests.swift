@@ -123,11 +123,11 @@ import TextFormats
         )
       ]
     var kinds: [String: Int] = [:]
-    for (cluster, lines) in scenarios where !cluster.contains("break=") {
+    for (cluster, lines) in Sample.take(30, of: scenarios) where !cluster.contains("break=") {
       let run = try Story(cluster, lines.replacing("; ", with: "\n")).run
       for problem in Self.falseClaims(inWhole: run, kinds: &kinds).prefix(2) { Issue.record("\(problem) in \(cluster); \(lines)") }
     }
-    #expect(kinds.count > 100, "\(kinds.count) kinds of claim")
+    #expect(kinds.count > Sample.size(40, full: 100), "\(kinds.count) kinds of claim")
   }
 
   @Test("Claims are exported with their kind and their fields") func statements() throws {

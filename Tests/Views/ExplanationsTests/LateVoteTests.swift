@@ -53,7 +53,7 @@ import Testing
   /// Watches only the messages and the leader's log, not the decisions that the tallies are built from.
   @Test func onRandomRuns() throws {
     var lateCount = 0
-    for seed in 1...Seeds.count(usual: 40) {
+    for seed in 1...Seeds.count(usual: 40, sample: 3) {
       var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 fast seed=\(seed)"))
       for line in ["campaign 1", "settle", "contend 2 x 3 y 4 z"] { try run.perform(line: line) }
       var inputs = RandomInputs(seed: seed)

@@ -139,11 +139,11 @@ struct RandomRun {
 
 /// Set `FASTRAFT_SEEDS=1000` to run 1000 seeds for each cluster configuration.
 @Suite("Claims in random runs") struct RandomClaimTests {
-  @Test("Every claim of every event holds", arguments: RandomRun.Kind.allCases) func events(kind: RandomRun.Kind) {
+  @Test("Every claim of every event holds", arguments: Sample.take(3, of: RandomRun.Kind.allCases)) func events(kind: RandomRun.Kind) {
     var kinds: [String: Int] = [:]
     // The extra seeds cover removals that take effect in the middle of an event, merged and duplicated messages, a leader that crashes as
     // it commits, and a voter that changes its pre-vote.
-    for seed in Array(Seeds.range(usual: 6, sample: 1)) + Sample.take(4, of: [95, 259, 342, 450, 454, 617, 860, 947]) {
+    for seed in Array(Seeds.range(usual: 6, sample: 1)) + Sample.take(1, of: [95, 259, 342, 450, 454, 617, 860, 947]) {
       var random = RandomRun(kind, seed: seed)
       for _ in 1...120 {
         let before = random.run.cluster
@@ -158,13 +158,14 @@ struct RandomRun {
   }
 
   @Test(
-    "Every claim of every why-not answer holds, and removing the named obstacles unblocks the cluster", arguments: RandomRun.Kind.allCases)
+    "Every claim of every why-not answer holds, and removing the named obstacles unblocks the cluster",
+    arguments: Sample.take(3, of: RandomRun.Kind.allCases))
   func questions(kind: RandomRun.Kind) {
     var witness = AnswerWitness()
     var (answers, remedies) = (0, 0)
     // The extra seeds cover advice that depends on timing, a read through a removed leader, an election that needs two campaigns,
     // and a winner that loses its own entry.
-    for seed in Array(Seeds.range(usual: 8, sample: 1)) + [187, 333, 432, 552] {
+    for seed in Array(Seeds.range(usual: 8, sample: 1)) + Sample.take(1, of: [187, 333, 432, 552]) {
       var random = RandomRun(kind, seed: seed)
       for _ in 0..<20 + seed * 37 % 90 { random.step() }
       for subject in random.questions {

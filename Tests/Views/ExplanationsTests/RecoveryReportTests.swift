@@ -74,7 +74,7 @@ import Testing
   @Test("The reports equal the core's own records after every event of random runs") func equalsCore() {
     var recoveredCount = 0
     var previewCount = 0
-    for seed in 1...Seeds.count(usual: 40) {
+    for seed in 1...Seeds.count(usual: 40, sample: 10) {
       var run = Run(settings: RandomInputs.settings(seed: seed))
       var inputs = RandomInputs(seed: seed)
       var witness = ElectionWitness()
@@ -90,8 +90,8 @@ import Testing
       }
     }
     // Make sure that the comparisons above were not vacuous.
-    #expect(recoveredCount > 200)
-    #expect(previewCount > 20)
+    #expect(recoveredCount > Sample.size(20, full: 200))
+    #expect(previewCount > Sample.size(0, full: 20))
   }
 }
 

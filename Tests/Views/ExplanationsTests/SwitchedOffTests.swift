@@ -5,6 +5,7 @@ import Raft
 import Runs
 import Simulation
 import TestRuns
+import TestSupport
 import Testing
 
 /// An explanation must not rely on a safety rule that is disabled.
@@ -128,7 +129,7 @@ import Testing
 
   @Test("With any one rule disabled, every comparison in an explanation is true") func comparisons() throws {
     var comparisonCount = 0
-    for (position, mutant) in Mutant.all.enumerated() {
+    for (position, mutant) in Sample.take(12, of: Array(Mutant.all.enumerated())) {
       let isClassic = mutant.rules.allSatisfy { !mutant.rule.hasPrefix("R") || $0 == .inheritedConfChangesForgotten } && position % 2 == 0
       var settings = ClusterSettings(nodeCount: 3, seed: UInt64(position + 1), fastPath: !isClassic)
       settings.mutants = [mutant]
@@ -142,7 +143,7 @@ import Testing
         for text in why.arithmetic where !Comparison.holds(text) { Issue.record("\(mutant.name): \(text) in \(why.headline)") }
       }
     }
-    #expect(comparisonCount > 300, "\(comparisonCount) comparisons")
+    #expect(comparisonCount > Sample.size(20, full: 300), "\(comparisonCount) comparisons")
   }
 }
 

@@ -12,7 +12,7 @@ import Testing
   @Test("Tallies equal the votes that the cores recorded, after every event of random runs") func equalsRecords() {
     var comparedCount = 0
     var decidedCount = 0
-    for seed in 1...Seeds.count(usual: 40) {
+    for seed in 1...Seeds.count(usual: 40, sample: 5) {
       var run = Run(settings: RandomInputs.settings(seed: seed, fastPath: true))
       var inputs = RandomInputs(seed: seed)
       var witness = VoteWitness()
@@ -28,7 +28,7 @@ import Testing
       }
     }
     // Make sure that the comparisons above were not vacuous.
-    #expect(comparedCount > 200 && decidedCount > 20, "\(comparedCount) tallies, \(decidedCount) of them decided")
+    #expect(comparedCount > Sample.size(50, full: 200) && decidedCount > 20, "\(comparedCount) tallies, \(decidedCount) of them decided")
   }
 }
 

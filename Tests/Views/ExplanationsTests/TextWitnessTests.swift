@@ -25,7 +25,9 @@ import Testing
     }
   }
 
-  @Test("Counts, step-downs, split votes and suggested solutions are correct in random runs", arguments: Kind.allCases) func holds(
+  @Test(
+    "Counts, step-downs, split votes and suggested solutions are correct in random runs", arguments: Sample.isFull ? Kind.allCases : [.fast]
+  ) func holds(
     kind: Kind
   ) {
     var witness = TextWitness()

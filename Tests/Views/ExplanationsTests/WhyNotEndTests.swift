@@ -121,7 +121,7 @@ import Testing
   @Test("Every answer holds in random runs") func random() {
     var witness = AnswerWitness()
     // Seed 196 covers the case in which a voter is about to learn which node is the leader.
-    for seed in [196] + Seeds.range(usual: 4, sample: 1) {
+    for seed in [196] + Seeds.range(usual: 4, sample: 0) {
       var settings = RandomInputs.settings(seed: seed)
       (settings.hasSlowDisks, settings.checkQuorum, settings.preVote) = (seed % 3 == 0, seed % 3 == 1, seed % 5 == 1)
       var run = Run(settings: settings)

@@ -77,7 +77,7 @@ import Testing
 
   // MARK: - Many messages
 
-  @Test("If there are too many sets of messages to try, the search tries delivering all of them", arguments: Sample.take(2, of: [3, 5, 9]))
+  @Test("If there are too many sets of messages to try, the search tries delivering all of them", .fullRunOnly, arguments: [3, 5, 9])
   func manyProposals(nodes: Int) throws {
     let lines = "campaign 1; settle" + "abcdefgh".map { "; propose 1 \($0)" }.joined()
     let commit = try answer("nodes=\(nodes) classic", lines, .commit(index: 9, content: nil))

@@ -126,7 +126,7 @@ import Testing
     var wayCount = 0
     var kinds: [String: Int] = [:]
     // With seeds 76 and 430, a deposed leader can still commit.
-    for seed in [76, 430] + Seeds.range(usual: 12, sample: 1) {
+    for seed in Sample.take(1, of: [76, 430]) + Seeds.range(usual: 12, sample: 0) {
       var run = Run(settings: RandomInputs.settings(seed: seed))
       var inputs = RandomInputs(seed: seed)
       for event in 0..<140 {
@@ -149,7 +149,7 @@ import Testing
         }
       }
     }
-    #expect(wayCount > 90)
+    #expect(wayCount > Sample.size(10, full: 90))
     #expect(kinds.count == 3, "\(kinds)")
   }
 

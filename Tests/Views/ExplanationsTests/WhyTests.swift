@@ -63,7 +63,7 @@ import Testing
   }
 
   @Test(
-    "Every line of every built-in scenario has a well-formed explanation", arguments: Sample.take(12, of: BuiltInScenario.all.map(\.name)))
+    "Every line of every built-in scenario has a well-formed explanation", arguments: Sample.take(4, of: BuiltInScenario.all.map(\.name)))
   func everyLine(name: String) throws {
     let run = try run(name)
     for event in 1...run.eventCount {

@@ -17,8 +17,8 @@ import Testing
 
   @Test("Each item is true, and each change of an outcome, a leader or a log is told in its step and no other") func steps() {
     var kinds: Set<NewsItem.Kind> = []
-    let seeds = Seeds.range(usual: 100, sample: 15)
-    for seed in Array(seeds) + [Self.seedWithDemotedLastCopy] {
+    let seeds = Seeds.range(usual: 100, sample: 1)
+    for seed in Array(seeds) + (Sample.isFull ? [Self.seedWithDemotedLastCopy] : []) {
       let schedule = RandomSchedule.withAnySettings(seed: seed)
       var run = Run(settings: schedule.cluster.settings)
       var inputs = schedule.inputs[...]
@@ -59,7 +59,7 @@ import Testing
   }
 
   @Test("The summary of a load is checked like any other step") func loads() throws {
-    for seed in Seeds.range(usual: 30, sample: 4) {
+    for seed in Seeds.range(usual: 30, sample: 1) {
       var run = try Run("nodes=5 fast drop-when-down seed=\(seed)", "propose 2 x")
       let start = run
       try run.perform(line: "load 20 with crashes")

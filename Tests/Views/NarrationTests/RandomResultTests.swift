@@ -11,7 +11,7 @@ import Testing
 @Suite("The results of random runs") struct RandomResultTests {
   @Test("Every row agrees with a count from the journal, and a lost request stays lost") func rows() {
     var outcomes: Set<RequestResult.Outcome> = []
-    let seeds = Seeds.range(usual: 120, sample: 30)
+    let seeds = Seeds.range(usual: 120, sample: 4)
     for seed in seeds {
       let schedule = RandomSchedule.withAnySettings(seed: seed)
       var run = Run(settings: schedule.cluster.settings)

@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test func aRepeatedLoadEndsAlike() throws {
-    for seed in Seeds.range(usual: 50, sample: 6) {
+    for seed in Seeds.range(usual: 50, sample: 2) {
       let fault = seed % 2 == 0 ? "" : "loss 2>all 20; "
       let spacing = seed % 3 == 0 ? "every 5" : ""
       let run = try Run.opened(seed: seed, isFast: seed % 4 != 0, "\(fault)load 50 \(spacing) with crashes")
@@ -26,7 +26,7 @@ import Testing
     }
   }
 
-  @Test(arguments: BuiltInScenario.all.map { $0.name }) func aScenarioIsRepeatedAndSavedExactly(name: String) throws {
+  @Test(arguments: Sample.take(10, of: BuiltInScenario.all.map { $0.name })) func aScenarioIsRepeatedAndSavedExactly(name: String) throws {
     let run = try Run.passing(try #require(BuiltInScenario.named(name)).text)
     for copy in [repeated(run), try Run.passing(run.sessionText())] {
       #expect(copy.eventCount == run.eventCount)
@@ -103,7 +103,7 @@ import Testing
 
   @Test func aLoadShrinksToAFewActions() throws {
     var counts: [Int] = []
-    for seed in Seeds.range(usual: 50, sample: 6) {
+    for seed in Seeds.range(usual: 50, sample: 3) {
       let run = try Run.opened(seed: seed, "load 50 with crashes")
       let text = try Shrinking(run, words: "recovered", followedEvent: nil).finished().sessionText()
       #expect(text.contains("\nexpect recovered\n"))
@@ -131,7 +131,7 @@ import Testing
     let run = try Run.opened("load 50 with crashes")
     let outcomes = run.outcomes
     #expect(Set(outcomes).count >= 4)
-    for outcome in Set(outcomes).sorted() {
+    for outcome in Sample.take(1, of: Set(outcomes).sorted()) {
       let request = run.cluster.requestHistory.records[try #require(outcomes.firstIndex(of: outcome))]
       var shrunk = try Shrinking(run, words: "", followedEvent: request.event).finished()
       try shrunk.perform(line: "wait 3s")

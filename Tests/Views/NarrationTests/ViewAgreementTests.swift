@@ -23,7 +23,7 @@ import Testing
   }
 
   @Test mutating func onRunsOfEverydayKeys() throws {
-    for seed in Array(Seeds.range(usual: 2000, sample: 24)) + Self.hardSeeds {
+    for seed in Array(Seeds.range(usual: 2000, sample: 2)) + Sample.take(4, of: Self.hardSeeds) {
       var user = try EverydayRun(seed: seed)
       let start = user.run.cursor
       for _ in 0..<3 + seed % 13 { user.pressKey() }

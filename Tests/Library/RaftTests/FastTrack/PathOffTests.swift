@@ -1,9 +1,10 @@
 import Raft
+import TestSupport
 import Testing
 
 /// R17: with the fast track disabled, a node ignores all fast-track messages and fields.
 @Suite("With the fast track disabled") struct PathOffTests {
-  @Test("Fast-track messages and fields have no effect on any Ready", arguments: 0..<20)
+  @Test("Fast-track messages and fields have no effect on any Ready", arguments: Sample.take(1, of: Array(0..<20)))
   func changesNothing(_ block: UInt64) throws {
     for seed in (block * 50)..<(block * 50 + 50) {
       var twins = try Twins(seed: seed)

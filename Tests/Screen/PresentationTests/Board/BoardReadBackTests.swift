@@ -14,7 +14,7 @@ import Testing
 
   @Test("every drawn message exists, and every other one in the network is counted") func randomStates() throws {
     var fates: Set<String> = []
-    for seed in Array(Seeds.range(usual: 200, sample: 18)) + Self.seedsWithCrowdedNoteLine {
+    for seed in Array(Seeds.range(usual: 200, sample: 1)) + Sample.take(1, of: Self.seedsWithCrowdedNoteLine) {
       let nodeCount = 1 + Int(seed % 9)
       let track = ["fast", "classic", "direct", "fast prevote"][Int(seed % 4)]
       var run = Run(settings: try ScenarioSettings.parse("cluster nodes=\(nodeCount) seed=\(seed) \(track)"))

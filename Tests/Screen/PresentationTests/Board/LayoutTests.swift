@@ -1,5 +1,6 @@
 import Presentation
 import TerminalUI
+import TestSupport
 import Testing
 
 @Suite("The main screen at every size") struct LayoutTests {
@@ -28,7 +29,7 @@ import Testing
     }
   }
 
-  @Test("the board has a row for every node", arguments: 1...9) func rows(nodes: Int) throws {
+  @Test("the board has a row for every node", arguments: Sample.last(3, of: Array(1...9))) func rows(nodes: Int) throws {
     let driver = try ScreenDriver(nodes: nodes)
     for isSplit in nodes > 1 ? [false, true] : [false] {
       if isSplit { driver.press(.character("|"), .enter) }
@@ -39,7 +40,7 @@ import Testing
     }
   }
 
-  @Test("explanations leave the logs visible", arguments: ["w", "W", "R", "i"]) func explanations(key: String) throws {
+  @Test("explanations leave the logs visible", arguments: Sample.take(1, of: ["w", "W", "R", "i"])) func explanations(key: String) throws {
     let driver = try ScreenDriver()
     driver.type("P5l")
     func logs(of driver: ScreenDriver, _ width: Int, _ height: Int) -> [Character?] {

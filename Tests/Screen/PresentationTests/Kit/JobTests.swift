@@ -4,6 +4,7 @@ import Raft
 import Runs
 import Simulation
 import TerminalUI
+import TestSupport
 import Testing
 
 @testable import Presentation
@@ -23,7 +24,7 @@ import Testing
     return nil
   }
 
-  @Test(arguments: ["/zebra", "ehtml a", "ejsonl a", "eshiviz a", "etrace a", "easciicast a", "eanimation a"])
+  @Test(arguments: Sample.take(2, of: ["/zebra", "ehtml a", "ejsonl a", "eshiviz a", "etrace a", "easciicast a", "eanimation a"]))
   func progressIsShownAndEscCancels(keys: String) {
     driver.type(":play 2600\n" + keys + "\n")
     let place = driver.application.run.bookmark
@@ -36,7 +37,7 @@ import Testing
     #expect(driver.application.run.bookmark == place)
   }
 
-  @Test func aSearchGoesOnIntoTheNextSection() {
+  @Test(.fullRunOnly) func aSearchGoesOnIntoTheNextSection() {
     driver.type(":play 4100\npzebra\n")
     let proposal = driver.application.cursor
     driver.type("g/zebra\n")
@@ -57,7 +58,9 @@ import Testing
     #expect(savedText()?.utf8.count { $0 == UInt8(ascii: "\n") } == driver.application.eventCount + 1)
   }
 
-  @Test(arguments: [("request", false), ("run", true)]) func anAnimationPlaysItsSpan(span: String, hasElection: Bool) throws {
+  @Test(arguments: Sample.take(1, of: [("request", false), ("run", true)])) func anAnimationPlaysItsSpan(span: String, hasElection: Bool)
+    throws
+  {
     driver.type("pmilk\n:settle\neanimation \(span)\n\n")
     #expect(savedText() == nil)
     driver.wait(1000)

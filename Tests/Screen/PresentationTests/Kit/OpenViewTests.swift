@@ -2,6 +2,7 @@ import Raft
 import Runs
 import Simulation
 import TerminalUI
+import TestSupport
 import Testing
 
 @testable import Presentation
@@ -11,7 +12,7 @@ import Testing
 
   private var words: String { driver.words() }
 
-  @Test(arguments: ["i", "w", "W", "R"]) func aViewChangesNoStepOrAction(key: String) {
+  @Test(arguments: Sample.take(1, of: ["i", "w", "W", "R"])) func aViewChangesNoStepOrAction(key: String) {
     let plain = ScreenDriver.opening()
     driver.type(key)
     let name = driver.application.topOverlayName

@@ -1,5 +1,6 @@
 import Raft
 import Runs
+import TestSupport
 import Testing
 
 @testable import Presentation
@@ -7,7 +8,7 @@ import Testing
 @Suite("Long commands run between frames") struct LongCommandTests {
   private let driver = ScreenDriver.opening()
 
-  @Test(arguments: ["play 8001", "step 8500", "wait 45s"]) func theResultIsThatOfOneCommand(line: String) throws {
+  @Test(arguments: Sample.take(1, of: ["play 8001", "step 8500", "wait 45s"])) func theResultIsThatOfOneCommand(line: String) throws {
     var expected = driver.application.run
     driver.command(line)
     #expect(driver.words().contains("Esc cancel"))
@@ -30,7 +31,7 @@ import Testing
     #expect(driver.application.run.stateDigest() == expected.run.stateDigest())
   }
 
-  @Test func aLongRunIsSavedAndOpened() throws {
+  @Test(.fullRunOnly) func aLongRunIsSavedAndOpened() throws {
     driver.command("load 500")
     driver.wait(30)
     let run = driver.application.run

@@ -3,6 +3,7 @@ import Presentation
 import Runs
 import Simulation
 import TerminalUI
+import TestSupport
 import Testing
 
 @Suite("A simulation plays at a pace that an audience can follow") struct PaceTests {
@@ -14,7 +15,7 @@ import Testing
     return driver
   }
 
-  @Test("two message delays take about two seconds, and the commit stays for two", arguments: [true, false])
+  @Test("two message delays take about two seconds, and the commit stays for two", arguments: Sample.take(1, of: [true, false]))
   func commit(isAnimated: Bool) throws {
     let driver = playingProposal(isAnimated: isAnimated)
     var frames: [(time: Int, showsCommit: Bool)] = []

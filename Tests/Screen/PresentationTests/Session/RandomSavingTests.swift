@@ -36,7 +36,7 @@ import Testing
   @Test func theFileIsShortAndGivesTheSameEvents() throws {
     var lineCount = 0
     var partCount = 0
-    for seed in Seeds.range(usual: 1000, sample: 24) {
+    for seed in Seeds.range(usual: 1000, sample: 6) {
       var settings = ClusterSettings(nodeCount: seed % 7 == 0 ? 7 : 5, seed: seed, fastPath: seed % 4 != 0)
       settings.hasSlowDisks = seed % 5 == 0
       let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))

@@ -2,6 +2,7 @@ import Presentation
 import Runs
 import Simulation
 import TerminalUI
+import TestSupport
 import Testing
 
 @Suite("Stepping by message delay") struct WaveTests {
@@ -107,7 +108,8 @@ import Testing
   }
 
   @Test(
-    "Going back and forth visits the same events", arguments: ["p\n", "P", "p\nK", ":crash 4\n:crash 5\no\n"], ["fast", "fast direct"])
+    "Going back and forth visits the same events", arguments: Sample.take(2, of: ["p\n", "P", "p\nK", ":crash 4\n:crash 5\no\n"]),
+    ["fast", "fast direct"])
   func backAndForth(opening: String, cluster: String) throws {
     let driver = try presenter(cluster)
     driver.type(opening)
@@ -163,7 +165,7 @@ import Testing
     }
   }
 
-  @Test("An audience sees no message numbers, type names or commands", arguments: ["l", "L", "}"])
+  @Test("An audience sees no message numbers, type names or commands", arguments: Sample.take(1, of: ["l", "L", "}"]))
   func audience(key: String) throws {
     let driver = try presenter()
     driver.type("P")

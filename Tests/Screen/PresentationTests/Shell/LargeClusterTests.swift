@@ -2,6 +2,7 @@ import Explanations
 import Presentation
 import Runs
 import Simulation
+import TestSupport
 import Testing
 
 /// Regression tests for bugs that the random UI tester, screen-monkey, found.
@@ -15,7 +16,7 @@ import Testing
     #expect(record.facts == [.impossible(reason: "a simulated cluster can only have the nodes S1 to S9")])
   }
 
-  @Test("Ticks cannot pile up messages without bound, and W does not search a huge backlog") func pile() throws {
+  @Test("Ticks cannot pile up messages without bound, and W does not search a huge backlog", .fullRunOnly) func pile() throws {
     let driver = try ScreenDriver(nodes: 9)
     driver.command("tick 100000")
     #expect(driver.shows("stopped after 816 events: 10016 messages and writes are waiting"))

@@ -4,6 +4,7 @@ import Presentation
 import Runs
 import Simulation
 import TerminalUI
+import TestSupport
 import Testing
 
 /// A screen driver with a mouse. Clicks target text in the last frame.
@@ -52,7 +53,7 @@ struct Pointer {
     return Pointer(driver: driver)
   }
 
-  @Test("every hint in the last line does what its key does", arguments: [0, 1, 2, 3])
+  @Test("every hint in the last line does what its key does", arguments: Sample.take(1, of: [0, 1, 2, 3]))
   func hints(tabs: Int) throws {
     let tabKeys = Array(repeating: KeyEvent.tab, count: tabs)
     let model = try pointer()
@@ -279,7 +280,7 @@ struct Pointer {
 
   @Test("a click anywhere, at any moment and size, leaves a screen that still takes commands")
   func anywhere() throws {
-    for keys in ["", "?", "c", "T", "M", ":de", "F", "v", "I", "w", "B"] {
+    for keys in Sample.take(4, of: ["", "?", "c", "T", "M", ":de", "F", "v", "I", "w", "B"]) {
       for size in [Size(width: 80, height: 24), Size(width: 30, height: 8)] {
         let driver = try ScreenDriver()
         driver.type(keys)

@@ -65,7 +65,7 @@ import Testing
     #expect(Set(numbered) == Set(Self.keys.map { KeyEvent.character($0) }))
   }
 
-  @Test(arguments: Surrounding.allCases) func sameAsOnTheBareBoard(surrounding: Surrounding) throws {
+  @Test(arguments: Sample.take(4, of: Surrounding.allCases)) func sameAsOnTheBareBoard(surrounding: Surrounding) throws {
     for seed in Seeds.range(usual: 5, sample: 1) {
       var run = Run(settings: ClusterSettings(seed: seed))
       for line in ["campaign 1", "settle", "crash 1", "campaign 5", "settle", "propose 2 x", "step \(4 + seed % 4)"] {

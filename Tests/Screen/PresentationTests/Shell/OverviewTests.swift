@@ -12,7 +12,7 @@ import Testing
   private static let size = Size(width: 80, height: 24)
 
   @Test("It draws the same screen as the complete one, on random runs") func frames() throws {
-    for seed in Seeds.range(usual: 6, sample: 3) {
+    for seed in Seeds.range(usual: 6, sample: 1) {
       var options: OptionalSettings = []
       let bits = (seed &* 0x9E37_79B9_7F4A_7C15) >> 40
       for (position, setting) in OptionalSetting.allCases.enumerated() { options[setting] = bits >> position & 1 == 1 }
@@ -22,7 +22,7 @@ import Testing
       var cache = FrameCache()
       for input in schedule.inputs {
         _ = run.apply(input)
-        if run.cursor % 10 == 0 { try requireSameFrames(of: run, cache: &cache) }
+        if run.cursor % Sample.size(40, full: 10) == 0 { try requireSameFrames(of: run, cache: &cache) }
       }
     }
   }

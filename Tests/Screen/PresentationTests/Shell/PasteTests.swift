@@ -38,7 +38,7 @@ import Testing
   }
 
   /// `fastraft-bench loading` measures how long this takes.
-  @Test("100 KB of text can be pasted or typed", .enabled(if: Sample.isFull, "\(Sample.skipReason)"))
+  @Test("100 KB of text can be pasted or typed", .fullRunOnly)
   func long() throws {
     let text = String(repeating: "The quick brown fox. ", count: 5000)
     let driver = try ScreenDriver()

@@ -1,6 +1,7 @@
 import Runs
 import Simulation
 import TerminalUI
+import TestSupport
 import Testing
 import UserFiles
 
@@ -270,7 +271,7 @@ import UserFiles
 
   @Test("ASCII mode draws only ASCII", arguments: Moment.allCases)
   func ascii(_ moment: Moment) throws {
-    for (width, height) in Self.sizes {
+    for (width, height) in Sample.take(1, of: Self.sizes) {
       let driver = try driver(at: moment)
       let text = driver.picture(width, height, glyphs: .ascii)
       let foreign = text.filter { !$0.isASCII }
@@ -280,7 +281,7 @@ import UserFiles
 
   @Test("every size from zero to huge is drawn without a crash")
   func sizes() throws {
-    for moment in [Moment.contention, .help, .links, .palette] {
+    for moment in Sample.take(1, of: [Moment.contention, .help, .links, .palette]) {
       let driver = try driver(at: moment)
       for width in [0, 1, 2, 5, 19, 20, 21, 40, 79, 80, 109, 110, 179, 180, 300] {
         for height in [0, 1, 2, 3, 5, 10, 23, 24, 31, 32, 49, 50, 80] {
@@ -291,7 +292,7 @@ import UserFiles
     }
   }
 
-  @Test("every overlay survives a resize to zero and back", arguments: Moment.allCases)
+  @Test("every overlay survives a resize to zero and back", arguments: Sample.take(12, of: Moment.allCases))
   func resizing(_ moment: Moment) throws {
     let driver = try driver(at: moment)
     let before = driver.picture(80, 24)

@@ -1,5 +1,6 @@
 import Exploration
 import Raft
+import TestSupport
 import Testing
 import Trials
 
@@ -12,7 +13,9 @@ import Trials
     "RawNode<MemoryStorage>", "Replica", "RaftLog", "FastProposer", "ProgressTracker", "SelfApprovedSlots",
   ]
 
-  @Test("Changing a field changes the fingerprint, at either search granularity", arguments: [Granularity.macroSteps, .singleMessages])
+  @Test(
+    "Changing a field changes the fingerprint, at either search granularity",
+    arguments: Sample.take(1, of: [Granularity.macroSteps, .singleMessages]))
   func fields(granularity: Granularity) throws {
     var bounds = ExplorationBounds(userIndexMax: 3, indexMax: 4, termMax: 2, valuesPerIndex: 2, crashesMax: 1, compactionsMax: 1)
     bounds.hasSlowDisks = true

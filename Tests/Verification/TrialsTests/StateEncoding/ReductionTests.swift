@@ -13,7 +13,7 @@ import Trials
 
   private static let stepsMax = ProcessInfo.processInfo.environment["FASTRAFT_STEPS"].flatMap(Int.init) ?? Sample.size(3, full: 4)
 
-  @Test(arguments: Mode.allCases) func sameStates(mode: Mode) throws {
+  @Test(arguments: Sample.take(1, of: Mode.allCases)) func sameStates(mode: Mode) throws {
     var bounds = ExplorationBounds(
       userIndexMax: mode == .laterLeader ? 3 : 2, indexMax: 4, stepsMax: Self.stepsMax, change: mode == .swap ? .swap : nil)
     (bounds.isClassic, bounds.hasSlowDisks, bounds.keepsFingerprints) = (mode == .classic, mode == .slowDisks, true)

@@ -2,6 +2,7 @@ import Exploration
 import Raft
 import Runs
 import Simulation
+import TestSupport
 import Testing
 import Trials
 
@@ -47,7 +48,7 @@ import Trials
     return Set(fields.map(\.name))
   }
 
-  @Test(arguments: [Granularity.macroSteps, .singleMessages]) func fields(granularity: Granularity) throws {
+  @Test(arguments: Sample.take(1, of: [Granularity.macroSteps, .singleMessages])) func fields(granularity: Granularity) throws {
     var bounds = ExplorationBounds(userIndexMax: 3, indexMax: 5, termMax: 3, valuesPerIndex: 2, crashesMax: 2, compactionsMax: 1)
     // Votes from older terms are stored only when this mutant is enabled.
     let mutants = Mutant.all.filter { [$0].broken == [.votesOfOlderTermsCount] }

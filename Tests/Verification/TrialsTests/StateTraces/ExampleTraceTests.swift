@@ -7,7 +7,7 @@ import Testing
   "State traces compared with the one that etcd/raft recorded",
   .enabled(if: TranscriptData.exampleTrace != nil, "etcd/raft's example is not here: set FASTRAFT_ETCD_DATA to a checkout of it"))
 struct ExampleTraceTests {
-  @Test("Five nodes start, and one is elected, with the same events and the same states")
+  @Test("Five nodes start, and one is elected, with the same events and the same states", .fullRunOnly)
   func sameStart() throws {
     var cluster = try TracedCluster(5)
     try cluster.at(2) { try $0.campaign() }

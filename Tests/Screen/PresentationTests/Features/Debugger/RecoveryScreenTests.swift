@@ -2,6 +2,7 @@ import Raft
 import Runs
 import Simulation
 import TerminalUI
+import TestSupport
 import Testing
 
 @testable import Presentation
@@ -82,7 +83,7 @@ import Testing
     #expect(driver.application.run.cluster.node(2)?.logEntry(at: 2).map(EntryValue.init) == .text("y"))
   }
 
-  @Test func aGroupOfQuorumsIsAlikeAtOneIndexOnly() throws {
+  @Test(.fullRunOnly) func aGroupOfQuorumsIsAlikeAtOneIndexOnly() throws {
     let driver = try ScreenDriver(nodes: 9)
     for line in ["propose 2 a to 3 4 5", "propose 6 b to 7 8", "propose 3 c to 4 9", "crash 1"] { driver.command(line) }
     driver.type("R")

@@ -81,7 +81,9 @@ import Testing
     #expect(run.cluster.requests.count < 100)
   }
 
-  @Test(arguments: ["truncated", "truncated S1", "stop when a log is truncated"]) func theHelpPlaysUntilAHappening(search: String) {
+  @Test(arguments: Sample.take(1, of: ["truncated", "truncated S1", "stop when a log is truncated"])) func theHelpPlaysUntilAHappening(
+    search: String
+  ) {
     driver.type(":isolate 1\n1p\n2t:settle\nC?/\(search)\n")
     #expect(driver.noticeText.contains("truncated from S1's log"))
   }

@@ -55,7 +55,7 @@ import Testing
   /// Counts the tags in a page. User text must not add any, so a higher count reveals injected markup.
   private func tagCount(_ page: String) -> Int { page.utf8.count { $0 == UInt8(ascii: "<") } }
 
-  @Test(arguments: delimiters.indices) func runFormats(seed: Int) throws {
+  @Test(arguments: Sample.take(3, of: Array(delimiters.indices))) func runFormats(seed: Int) throws {
     let value = text(seed: seed)
     let (awkward, plain) = (try run(value), try run("x"))
     for format in ExportFormat.allCases {
@@ -82,7 +82,7 @@ import Testing
     #expect(tagCount(pages[0]) == tagCount(pages[1]))
   }
 
-  @Test(arguments: Sample.take(4, of: Array(delimiters.indices))) func pictures(seed: Int) throws {
+  @Test(arguments: Sample.take(2, of: Array(delimiters.indices))) func pictures(seed: Int) throws {
     let value = text(seed: seed)
     let run = try run(value)
     let screen = ClusterScreen(run: run, scenarioTitle: value)

@@ -16,7 +16,7 @@ import Testing
     return try page(of: "# Long\nteaches patience\npage Start\ncampaign 1\nsettle\n| {S1|leader} leads.\n" + pages.joined()).utf8.count
   }
 
-  @Test(.enabled(if: Sample.isFull, "\(Sample.skipReason)")) func theFileGrowsInProportionToThePages() throws {
+  @Test(.fullRunOnly) func theFileGrowsInProportionToThePages() throws {
     let none = try byteCount(pageCount: 0)
     let few = try byteCount(pageCount: 3)
     let many = try byteCount(pageCount: 30)

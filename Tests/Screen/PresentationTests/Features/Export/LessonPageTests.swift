@@ -7,7 +7,7 @@ import Simulation
 import TestSupport
 import Testing
 
-@Suite("Web pages of lessons and races", .ownThread, .enabled(if: Browser.path != nil, Comment(rawValue: Browser.skipReason)))
+@Suite("Web pages of lessons and races", .ownThread, .fullRunOnly, .enabled(if: Browser.path != nil, Comment(rawValue: Browser.skipReason)))
 struct LessonPageTests {
   @Test("A lesson draws the messages in flight, asks a question and reveals the answer") func lesson() throws {
     let text = """

@@ -11,7 +11,7 @@ import Testing
 @Suite struct LessonSceneTests {
   @Test(
     "An exported lesson has the scenes of the web page",
-    arguments: Set(Sample.take(3, of: Course.builtInLessons.map(\.name)) + ["contention-and-fall-back"]).sorted())
+    arguments: Set(Sample.take(1, of: Course.builtInLessons.map(\.name)) + ["contention-and-fall-back"]).sorted())
   func equalsTheStage(name: String) throws {
     let driver = ScreenDriver.opening()
     driver.application.isHosted = true

@@ -1,6 +1,7 @@
 import Runs
 import Simulation
 import TerminalUI
+import TestSupport
 import Testing
 
 @testable import Presentation
@@ -20,24 +21,32 @@ import Testing
     #expect((actions + commands).filter { !names.contains($0) } == onlyInOtherSources)
   }
 
-  @Test(arguments: [
-    ("crash", "Crash any node"), ("kill", "Crash"), ("take a server down", "Crash any node"), ("kill the leader", "Crash the leader"),
-    ("collide", "24P"), ("conflict", "24P"), ("colliding", "24P"), ("make S2 and S5 collide", "25P"), ("new", ":new"),
-    ("start over", ":new"), ("start a classic cluster of three", ":new"), ("restart", "Restart any node"), ("direct", ":direct"),
-    ("show a direct commit", ":direct"), ("classic", "the classic track"), ("fast and classic together", "Race the fast track"),
-    ("split brain", "Partition"), ("snapshot", ":snapshot"), ("X", "Restart S2"), ("classic quorum", "classic quorum"),
-  ])
+  @Test(
+    arguments: Sample.take(
+      2,
+      of: Sample.take(
+        4,
+        of: [
+          ("crash", "Crash any node"), ("kill", "Crash"), ("take a server down", "Crash any node"), ("kill the leader", "Crash the leader"),
+          ("collide", "24P"), ("conflict", "24P"), ("colliding", "24P"), ("make S2 and S5 collide", "25P"), ("new", ":new"),
+          ("start over", ":new"), ("start a classic cluster of three", ":new"), ("restart", "Restart any node"), ("direct", ":direct"),
+          ("show a direct commit", ":direct"), ("classic", "the classic track"), ("fast and classic together", "Race the fast track"),
+          ("split brain", "Partition"), ("snapshot", ":snapshot"), ("X", "Restart S2"), ("classic quorum", "classic quorum"),
+        ])))
   func everydayWordsFindTheAction(words: String, first: String) throws {
     let driver = ScreenDriver.opening()
     driver.type("?/" + words)
     #expect(try selectedLine(driver).contains(first))
   }
 
-  @Test(arguments: [
-    ("?\n\n", ["propose 2 x"]), ("?/crash S4 and S5\n", ["crash 4", "crash 5"]), ("?/crash\n3\n", ["crash 3"]), ("?4x", ["crash 4"]),
-    ("?/collide\n3 5\n", ["propose 3 x", "propose 5 y"]), ("?/collide\n\n", ["propose 2 x", "propose 4 y"]),
-    ("?/snapshot\n3\n", ["snapshot 3"]), ("?/crash 4 7\n", []), ("?/crash\nnobody\n", []), ("?/zzzz\n", []),
-  ])
+  @Test(
+    arguments: Sample.take(
+      4,
+      of: [
+        ("?\n\n", ["propose 2 x"]), ("?/crash S4 and S5\n", ["crash 4", "crash 5"]), ("?/crash\n3\n", ["crash 3"]), ("?4x", ["crash 4"]),
+        ("?/collide\n3 5\n", ["propose 3 x", "propose 5 y"]), ("?/collide\n\n", ["propose 2 x", "propose 4 y"]),
+        ("?/snapshot\n3\n", ["snapshot 3"]), ("?/crash 4 7\n", []), ("?/crash\nnobody\n", []), ("?/zzzz\n", []),
+      ]))
   func enterRunsTheSelection(keys: String, commands: [String]) {
     #expect(ScreenDriver.opening().commands(of: keys) == commands)
   }

@@ -49,7 +49,8 @@ import Testing
   }
 
   @Test(
-    ":given accepts every state of a scenario, and keeps its logs", arguments: ["contention", "leader-dies-after-fast-commit", "partition"])
+    ":given accepts every state of a scenario, and keeps its logs",
+    arguments: Sample.take(1, of: ["contention", "leader-dies-after-fast-commit", "partition"]))
   func given(name: String) throws {
     let screen = try driver("open \(name)").application
     func logs(_ screen: ClusterScreen) -> [[String]] {
@@ -57,7 +58,7 @@ import Testing
         ["\(node.term)"] + node.cells.map { "\($0.value) \($0.term ?? 0) \($0.state == .committed)" }
       }
     }
-    for event in stride(from: 0, through: screen.eventCount, by: 3) {
+    for event in stride(from: 0, through: screen.eventCount, by: Sample.size(12, full: 3)) {
       var (before, after) = (screen, screen)
       before.seek(to: event)
       after.seek(to: event)

@@ -176,7 +176,7 @@ extension ScreenDriver {
     #expect(!driver.picture(80, 24).contains("client: y") && !driver.picture(80, 24).contains("▶ arrived"))
   }
 
-  @Test("Nodes keep one shape through a lesson, once it has messages", arguments: Sample.take(2, of: BuiltInLesson.all.map(\.name)))
+  @Test("Nodes keep one shape through a lesson, once it has messages", arguments: Sample.take(1, of: BuiltInLesson.all.map(\.name)))
   func shapes(name: String) throws {
     let driver = try ScreenDriver(lesson: name)
     for (width, height) in [(80, 24), (100, 30), (120, 36), (180, 50)] {

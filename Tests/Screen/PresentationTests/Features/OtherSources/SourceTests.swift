@@ -1,6 +1,7 @@
 import Exports
 import Runs
 import TerminalUI
+import TestSupport
 import Testing
 import Traces
 import Transcripts
@@ -61,7 +62,7 @@ import Transcripts
         "crash 1", "export html race r",
       ]
     let inputs = KeyBinding.table.flatMap(\.keys).map { [$0] } + lines.map { (":" + $0).map(KeyEvent.character) + [.enter] }
-    for keys in inputs {
+    for keys in Sample.take(30, of: inputs) {
       for opening in [[], [KeyEvent.tab]] {
         var screen = start
         for key in opening + keys { screen.handle(key) }

@@ -109,7 +109,7 @@ struct TraceScreenTests {
     #expect(try picture(screen(text, keys: "63k"), 80, 24).contains("server-1  follower"))
   }
 
-  @Test("Any key works at any size", arguments: [(1, 1), (80, 24), (120, 36), (210, 60)])
+  @Test("Any key works at any size", arguments: Sample.isFull ? [(1, 1), (80, 24), (120, 36), (210, 60)] : [(80, 24)])
   func anyKey(width: Int, height: Int) throws {
     var runner = ScenarioRunner(scenario: try #require(BuiltInScenario.named("break-m25")).scenario(), file: "m25")
     _ = runner.runToEnd()

@@ -5,6 +5,7 @@ import Presentation
 import Runs
 import Simulation
 import TerminalUI
+import TestSupport
 import Testing
 import UserFiles
 
@@ -101,7 +102,7 @@ import UserFiles
     #expect(picture.contains("▸S3"))
   }
 
-  @Test("A large load shows its progress, can be cancelled, and is one action") func largeLoad() throws {
+  @Test("A large load shows its progress, can be cancelled, and is one action", .fullRunOnly) func largeLoad() throws {
     var expected = driver.application.run
     driver.command("load 601")
     driver.wait(1)
@@ -158,7 +159,7 @@ import UserFiles
     #expect(picture.contains(/paused +\d{3} ms/))
   }
 
-  @Test("One key charts the race by load, and exports the chart") func sweep() throws {
+  @Test("One key charts the race by load, and exports the chart", .fullRunOnly) func sweep() throws {
     driver.type("F")
     #expect(picture.contains("w when it wins"))
     driver.type("w")

@@ -83,7 +83,7 @@ import Testing
     #expect(all.contains("S2 and S3 vote for S1"))
   }
 
-  @Test(arguments: ["K", ".", "p\n", "K}}}", ":crash 3\n:settle\n", "F", "?", "KR", ":new nodes=3\np\n"])
+  @Test(arguments: Sample.take(3, of: ["K", ".", "p\n", "K}}}", ":crash 3\n:settle\n", "F", "?", "KR", ":new nodes=3\np\n"]))
   func theNextClickReturnsFromADetour(keys: String) throws {
     let driver = try talk()
     driver.press(.pageDown, .pageDown)
@@ -227,7 +227,7 @@ import Testing
     return try talk(text)
   }
 
-  @Test(arguments: ["", "5\n", "9\n", "10\n", "G"]) func savingKeepsTheSlides(keys: String) throws {
+  @Test(arguments: Sample.last(1, of: ["", "5\n", "9\n", "10\n", "G"])) func savingKeepsTheSlides(keys: String) throws {
     let driver = builtInTalk()
     driver.type(keys)
     let saved = try reopened(driver).application
@@ -311,7 +311,7 @@ import Testing
     let all = slides(of: builtInTalk())
     let actions = ["K", ".", "p\n", "P", "3x", "3t", "f", "o\n", "|\n", ":settle\n", ":drop all\n", ":new nodes=3\n\n", "F", "R"]
     let others = ["u", "u", "}", "}}}", "{", "L", "H", "l", "h", "g", "G", "\t", "E", "w", "W", "?", "\n", " ", "4", "m", "<", "B", "X"]
-    for seed in Seeds.range(usual: 200, sample: 6) {
+    for seed in Seeds.range(usual: 200, sample: 1) {
       let randomness = Randomness(seed: seed)
       var ordinal: UInt64 = 0
       func draw(below count: Int) -> Int {

@@ -21,6 +21,11 @@
   extension SuiteTrait where Self == OwnThread {
     package static var ownThread: Self { OwnThread() }
   }
+
+  extension Trait where Self == ConditionTrait {
+    /// For a slow test that has no smaller form. See ``Sample``.
+    package static var fullRunOnly: Self { .enabled(if: Sample.isFull, "slow; FASTRAFT_FULL=1 runs it") }
+  }
 #else
   // A plain `swift build` compiles this target too, perhaps with an SDK that lacks the testing library.
 #endif
