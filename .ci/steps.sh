@@ -84,24 +84,11 @@ await() {
   conclude "$1" "$status"
 }
 
-# swift_tests NAME SECONDS OPTION...: runs the README's test command as a step.
+# swift_tests NAME SECONDS OPTION...: runs the README's test command as a step, and records the skipped tests and the times.
 swift_tests() {
   local name=$1 seconds=$2 status=0
   shift 2
   step "$name" "$seconds" Tools/test "$@" || status=$?
-  conclude_swift_tests "$name" "$status"
-}
-
-# await_swift_tests NAME: waits for a background step that runs the README's test command.
-await_swift_tests() {
-  local status=0
-  await "$1" || status=$?
-  conclude_swift_tests "$1" "$status"
-}
-
-# conclude_swift_tests NAME STATUS: records the skipped tests and the times of the last run of Tools/test, and returns its status.
-conclude_swift_tests() {
-  local name=$1 status=$2
   grep -aE '(Test|Suite) .* skipped(:|\.)' .build/test.log >>"$work/skipped" || true
   LC_ALL=C sed -nE "/ Test run /d; s/^[^ ]+ +Test (.*) (passed|failed) after ([0-9.]+) seconds.*/\3\t$name\t\1/p" .build/test.log \
     >>"$work/tests"

@@ -15,7 +15,7 @@ jobs:
       image: swift:6.3-bookworm
       # Reaps the node processes that the tests orphan.
       options: --init
-    timeout-minutes: 150
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v5
       - name: Get etcd/raft's test data
