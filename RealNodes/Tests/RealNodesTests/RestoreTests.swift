@@ -90,6 +90,7 @@ import Testing
       ("cd5349e2", PortBlock.compatibilityClusterPort), ("0fb69db9", PortBlock.secondCompatibilityClusterPort),
       ("a8df16e9", PortBlock.thirdCompatibilityClusterPort), ("a613b046", PortBlock.fourthCompatibilityClusterPort),
       ("849b64a3", PortBlock.fifthCompatibilityClusterPort), ("58aa11c8", PortBlock.sixthCompatibilityClusterPort),
+      ("38823c13", PortBlock.seventhCompatibilityClusterPort),
     ])
   func released(commit: String, port: Int) async throws {
     try await ServerProcesses.with(port: port) { servers in
@@ -118,7 +119,7 @@ import Testing
       var etagsInBackup = expected.etags
       // From 0.5 on, the backup was taken before the last write, which repeats the key's value.
       if commit == "a8df16e9" { etagsInBackup["direct"] = "\"67\"" }
-      if ["a613b046", "849b64a3", "58aa11c8"].contains(commit) { etagsInBackup["direct"] = "\"69\"" }
+      if ["a613b046", "849b64a3", "58aa11c8", "38823c13"].contains(commit) { etagsInBackup["direct"] = "\"69\"" }
       try await expectKeys(at: 1, etags: etagsInBackup)
     }
   }
@@ -129,6 +130,7 @@ import Testing
     arguments: [
       ("a8df16e9", PortBlock.thirdCompatibilityClusterPort, 5...5), ("a613b046", PortBlock.fourthCompatibilityClusterPort, 5...6),
       ("849b64a3", PortBlock.fifthCompatibilityClusterPort, 5...6), ("58aa11c8", PortBlock.sixthCompatibilityClusterPort, 5...6),
+      ("38823c13", PortBlock.seventhCompatibilityClusterPort, 5...6),
     ])
   func directCommitAndRemovedNodes(commit: String, port: Int, removed: ClosedRange<Int>) async throws {
     try await ServerProcesses.with(founderCount: 4, port: port) { servers in
@@ -167,6 +169,7 @@ import Testing
     arguments: [
       ("a613b046", PortBlock.fourthCompatibilityClusterPort), ("849b64a3", PortBlock.fifthCompatibilityClusterPort),
       ("58aa11c8", PortBlock.sixthCompatibilityClusterPort),
+      ("38823c13", PortBlock.seventhCompatibilityClusterPort),
     ])
   func survivor(commit: String, port: Int) async throws {
     struct ExpectedPair: Decodable {

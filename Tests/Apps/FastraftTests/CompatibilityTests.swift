@@ -83,6 +83,8 @@ import Testing
         ("849b64a3", "data", "pair-data", 233, [480, 331, 137], [18, 11, 4]),
         ("58aa11c8", "data", "fastraft-data", 2040, [1602, 1451, 1259, 658, 136, 119], [54, 45, 38, 20, 4, 4]),
         ("58aa11c8", "data", "pair-data", 228, [478, 328, 134], [17, 11, 4]),
+        ("38823c13", "data", "pair-data", 232, [331, 480, 136], [11, 18, 4]),
+        ("38823c13", "data", "fastraft-data", 1987, [1728, 1249, 1234, 642, 131, 119], [58, 38, 39, 20, 4, 4]),
       ]))
   func recordings(release: String, archive: String, folder: String, arrivedCount: Int, inputCounts: [Int], comparedCounts: [Int]) throws {
     _ = try unpack(folder, of: release, archive: archive)
@@ -111,7 +113,7 @@ import Testing
   @Test(
     "Tokens with optional settings replay unchanged",
     arguments: Sample.last(
-      1, of: [("cd5349e2", 5), ("0fb69db9", 8), ("a8df16e9", 13), ("a613b046", 21), ("849b64a3", 23), ("58aa11c8", 23)]))
+      1, of: [("cd5349e2", 5), ("0fb69db9", 8), ("a8df16e9", 13), ("a613b046", 21), ("849b64a3", 23), ("58aa11c8", 23), ("38823c13", 23)]))
   func tokensWithSettings(release: String, count: Int) throws {
     struct Expected: Decodable {
       struct Token: Decodable {
@@ -147,6 +149,7 @@ import Testing
         ("a613b046", "recommended.lesson"),
         ("849b64a3", "homework.lesson"), ("849b64a3", "commit-a-value"), ("849b64a3", "recommended.lesson"),
         ("58aa11c8", "homework.lesson"), ("58aa11c8", "commit-a-value"), ("58aa11c8", "recommended.lesson"),
+        ("38823c13", "homework.lesson"), ("38823c13", "commit-a-value"), ("38823c13", "recommended.lesson"),
       ]))
   func handIn(release: String, lesson: String) throws {
     try unpackLooseFiles(of: release)
@@ -154,7 +157,9 @@ import Testing
     #expect(try output(of: ["lesson", source, "--grade", files.file("hand-in.txt").path]).contains("Zoë Example: solved page 1"))
   }
 
-  @Test("A released progress file gives the same hand-in", arguments: Sample.last(1, of: ["a8df16e9", "a613b046", "849b64a3", "58aa11c8"]))
+  @Test(
+    "A released progress file gives the same hand-in",
+    arguments: Sample.last(1, of: ["a8df16e9", "a613b046", "849b64a3", "58aa11c8", "38823c13"]))
   func progress(release: String) throws {
     try unpackLooseFiles(of: release)
     let solved = SolvedTasks(storedText: try String(contentsOf: files.file("progress"), encoding: .utf8))
@@ -164,7 +169,10 @@ import Testing
   @Test(
     "A trace that a released build exported still passes its checks",
     arguments: Sample.last(
-      1, of: [("cd5349e2", 569), ("0fb69db9", 578), ("a8df16e9", 576), ("a613b046", 572), ("849b64a3", 577), ("58aa11c8", 577)]))
+      1,
+      of: [
+        ("cd5349e2", 569), ("0fb69db9", 578), ("a8df16e9", 576), ("a613b046", 572), ("849b64a3", 577), ("58aa11c8", 577), ("38823c13", 570),
+      ]))
   func trace(release: String, eventCount: Int) throws {
     try unpackLooseFiles(of: release)
     #expect(

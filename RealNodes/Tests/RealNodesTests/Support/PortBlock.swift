@@ -16,12 +16,14 @@ enum PortBlock {
   static let fifthCompatibilityClusterPort = 21_840
   /// The same for the two clusters of release 0.8.
   static let sixthCompatibilityClusterPort = 21_860
+  /// The same for the two clusters of release 0.9.
+  static let seventhCompatibilityClusterPort = 31_860
 
   private static let size = 320
   private static let firstPorts = stride(from: 10_000, to: 32_000, by: size).filter { first in
     [
       compatibilityClusterPort, secondCompatibilityClusterPort, thirdCompatibilityClusterPort, fourthCompatibilityClusterPort,
-      fifthCompatibilityClusterPort, sixthCompatibilityClusterPort,
+      fifthCompatibilityClusterPort, sixthCompatibilityClusterPort, seventhCompatibilityClusterPort,
     ]
     .allSatisfy { abs(first - $0) >= size }
   }
