@@ -55,6 +55,7 @@ extension Config: StateArchivable {
     visit(&guardsGrantedCommit)
     visit(&appliesAfterTermIsDurable)
     visit(&movesLosers)
+    visit(&disablesFastProposals)
   }
 
   private mutating func serializeLimits(through archive: inout some StateArchive) {

@@ -44,7 +44,7 @@ public struct Config: Hashable, Sendable {
   /// Reads are linearizable as long as no node ticks more than 10% faster than the leader. **A paused leader breaks that bound.** See
   /// <doc:ReadsAndLeases>.
   public var usesTimedLeases: Bool = false
-  /// Whether followers drop proposals instead of forwarding them to the leader.
+  /// Whether followers drop proposals instead of forwarding them to the leader, or sending them on the fast track.
   public var disableProposalForwarding = false
   /// Whether the leader accepts configuration changes that appear incompatible with the current configuration. This setting cannot be
   /// combined with the fast track.
@@ -145,6 +145,9 @@ public struct Config: Hashable, Sendable {
   /// Whether the node follows rule R19, which only asynchronous writes need. It is false in etcd/raft's transcripts, and in recordings of
   /// release 0.8 and earlier.
   package var appliesAfterTermIsDurable: Bool = true
+  /// Whether ``disableProposalForwarding`` also stops fast proposals. It is false in recordings of release 0.9 and earlier, and is cleared
+  /// where it has no effect.
+  package var disablesFastProposals: Bool = true
   /// Whether the node is replaying a recording with redacted payloads. If so, the node cannot compute the digests of the original payloads.
   package var hasRedactedPayloads: Bool = false
   /// Fast track: the maximum number of this node's fast proposals in flight. Further proposals use the classic track (rule L6).
@@ -239,6 +242,7 @@ extension Config {
     let canMove: Bool = config.commitsDirectly && appendsEagerly && avoidsStalls && boundsProposals
     if !canMove { config.movesLosers = false }
     if !asyncStorageWrites { config.appliesAfterTermIsDurable = false }
+    if !(enableFastPath && disableProposalForwarding) { config.disablesFastProposals = false }
     // Use a limit of at least 1 byte, which delivers one entry at a time. A limit of 0 would block every entry.
     if committedSizePerReadyMax == 0 { config.committedSizePerReadyMax = max(sizePerMessageMax, 1) }
     if uncommittedEntriesSizeMax == 0 { config.uncommittedEntriesSizeMax = .max }

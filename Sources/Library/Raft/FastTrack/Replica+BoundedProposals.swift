@@ -16,8 +16,6 @@ extension Replica {
   }
 
   /// Appends the entries or forwards them to the leader. Returns nil if this node is the leader and cannot accept proposals right now.
-  ///
-  /// ``Config/disableProposalForwarding`` does not apply, because the node has already accepted these proposals and sent them to its peers.
   private mutating func submitClassic(_ entries: [Entry]) -> ProposalReceipt? {
     guard var leadership: Boxed<Leadership> = takeLeadership() else {
       var message = Message(kind: .propose, to: leader, from: id, entries: entries)

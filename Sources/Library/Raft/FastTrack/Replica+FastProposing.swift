@@ -7,7 +7,8 @@ extension Replica {
   ///   content IDs that follow it, in order.
   mutating func propose(_ entries: consuming [Entry]) throws(RaftError) -> ProposalReceipt {
     if let haltReason { throw .halted(haltReason) }
-    if fastPath && role != .leader {
+    let onlyLeaderProposes: Bool = config.disableProposalForwarding && config.disablesFastProposals
+    if fastPath && role != .leader && !onlyLeaderProposes {
       let reason: ClassicReason? = reasonForClassic(count: entries.count)
       // A fast proposal would target an index above the stale entries, and the leader would have to fill the gap with no-ops (rule E5).
       if reason == nil && !hasStaleSlots && !(config.avoidsStalls && mayBeLagging()) { return .fast(proposeFast(entries)) }

@@ -14,6 +14,7 @@
     public var track: TrackChoice {
       if !config.raft.enableFastPath { return TrackChoice(isFast: false, reason: "the fast track is off") }
       if node.basicStatus.softState.role == .leader { return TrackChoice(isFast: false, reason: "a leader appends its own proposals") }
+      if config.raft.disableProposalForwarding { return TrackChoice(isFast: false, reason: "only the leader may propose") }
       var choice: TrackChoice = config.forcesFastTrack ? TrackChoice(isFast: true, reason: "the fast track is forced") : chooser.choice
       choice.isDirect = asksForDirectCommits
       return choice

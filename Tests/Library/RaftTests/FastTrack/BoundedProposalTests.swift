@@ -26,9 +26,9 @@ import Testing
     #expect(tuned == expected)
   }
 
-  @Test("A loser commits once through the leader, and the tracker follows it", arguments: [false, true], [false, true])
-  func handsOver(isAsync: Bool, disablesForwarding: Bool) throws {
-    var cluster = try cluster { ($0.asyncStorageWrites, $0.disableProposalForwarding) = (isAsync, disablesForwarding) }
+  @Test("A loser commits once through the leader, and the tracker follows it", arguments: [false, true])
+  func handsOver(isAsync: Bool) throws {
+    var cluster = try cluster { $0.asyncStorageWrites = isAsync }
     var (tracker, outcomes) = (ProposalTracker(), [ProposalOutcome]())
     cluster.onReady = { if $0 == 3 { outcomes += tracker.outcomes(in: $1).map(\.1) } }
     try cluster[1].propose([1])
