@@ -57,6 +57,53 @@ import Testing
     }
   }
 
+  @Test("A voter that missed an addition elects the new node, which listens at another spelling of its address") func alias() async throws {
+    try await ServerProcesses.with { servers in
+      try await servers.start(1...3)
+      try await servers.leader()
+      try await servers.stop(3)
+      try await servers.start(4, withID: 4, peers: ["--join", servers.address(of: 4).replacing("127.0.0.1", with: "localhost")])
+      try await servers.retryUntilOK(2, "members/4", put: servers.address(of: 4))
+      try await eventually("the removal") { try await servers.request("DELETE", 2, "members/1").status == 404 }
+      try await servers.retryUntilOK(4, "keys/key", put: "value")
+      for node in 1...2 { await servers.kill(node) }
+      try await eventually("no leader") { try await servers.status(of: 4).leader == 0 }
+      try await servers.start(3)
+      #expect(try await servers.retryUntilOK(3, "keys/key") == "value")
+    }
+  }
+
+  @Test("A sole node reports its move, and stores it before the cluster grows") func soleNode() async throws {
+    try await ServerProcesses.with(founderCount: 1) { servers in
+      let moved = servers.address(of: 11)
+      try await servers.start(1)
+      try await servers.retryUntilOK(1, "keys/key", put: "value")
+      try await servers.stop(1)
+      try await servers.start(1, members: "1=\(moved)")
+      try await servers.leader(of: 1...1)
+      try #require(try await servers.status(of: 1).unstoredAddresses == ["1": moved])
+
+      try await servers.start(2...3)
+      for node in 2...3 { try await servers.retryUntilOK(1, "members/\(node)", put: servers.address(of: node)) }
+      try await servers.stop(1)
+      try await servers.retryUntilOK(2, "keys/key", put: "later")
+      try await servers.start(1, members: "1=\(moved)")
+      #expect(try await servers.retryUntilOK(1, "keys/key") == "later")
+      for node in 1...3 { #expect(try await servers.status(of: node).unstoredAddresses == [:]) }
+    }
+  }
+
+  @Test("A sole node keeps an address that reaches it by another name") func soleAlias() async throws {
+    try await ServerProcesses.with(founderCount: 1) { servers in
+      let alias = servers.address(of: 1).replacing("127.0.0.1", with: "localhost")
+      try await servers.start(1...2)
+      try await servers.retryUntilOK(1, "members/1", put: alias)
+      try await servers.retryUntilOK(1, "members/2", put: servers.address(of: 2))
+      #expect(try await servers.retryUntilOK(2, "status").contains(alias))
+      #expect(try await servers.status(of: 1).unstoredAddresses == [:])
+    }
+  }
+
   @Test("Two voters store a move, whichever of them leads", arguments: [1, 2]) func twoVoters(leader: Int) async throws {
     try await ServerProcesses.with(founderCount: 2) { servers in
       await servers.use(["--allow-faults"])

@@ -127,7 +127,7 @@ import Testing
     try await servers.end()
   }
 
-  @Test("Outsiders stop a node that has served only if they outnumber it, and never for good") func outnumbered() async throws {
+  @Test("Outsiders never stop a node that has served") func outsiders() async throws {
     let founder = try await servers.start(1, members: 1...1)
     for id: NodeID in 2...3 {
       try await servers.start(id, members: nil, mayCampaign: false)
@@ -139,16 +139,24 @@ import Testing
     let recreated = try await servers.start(1, members: 1...1)
     #expect(try await recreated.propose([2]) == 1)
 
-    try await servers.start(2, members: nil)
-    try await eventually("the first witness") { await recreated.hasJudged(2) }
+    for id: NodeID in 2...3 {
+      try await servers.start(id, members: nil)
+      try await eventually("the witness") { await recreated.hasJudged(id) }
+    }
     #expect(try await recreated.propose([3]) == 2)
-    try await servers.start(3, members: nil)
-    try await eventually("the second witness") { await recreated.problem?.contains("nodes [2, 3] remember") == true }
-    await #expect(throws: DataLossError.self) { try await servers.stop(1) }
-
-    for id: NodeID in 2...3 { try await servers.stop(id) }
-    #expect(try await servers.start(1, members: 1...1).propose([4]) == 3)
     try await servers.end()
+  }
+
+  @Test("A wiped node stops although its witness listens at another spelling of its address") func witnessByAlias() async throws {
+    try await ServerProcesses.with(founderCount: 2) { servers in
+      try await servers.start(1...2)
+      try await servers.leader(of: 1...2)
+      for node in 1...2 { await servers.kill(node) }
+      try FileManager.default.removeItem(at: servers.data(of: 1))
+      try await servers.start(2, withID: 2, peers: ["--join", servers.address(of: 2).replacing("127.0.0.1", with: "localhost")])
+      try await servers.start(1)
+      #expect(try await servers.exitStatus(of: 1) == 65)
+    }
   }
 
   @Test("The only voter waits for witnesses at every start") func soleVoterWaits() async throws {

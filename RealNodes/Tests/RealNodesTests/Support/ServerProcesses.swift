@@ -78,9 +78,9 @@ actor ServerProcesses {
     processes[node] = try Shell.start(command + options, log: directory.appending(path: "\(node).txt"))
   }
 
-  /// Starts a process with `--join` and the ID `id`. It has the directory and the ports of `node`.
-  func start(_ node: Int, withID id: Int) throws {
-    let places = ["--data", data(of: node).path, "--join", address(of: node)]
+  /// Starts a process with the ID `id`, and the directory and the ports of `node`. `peers` takes the place of its `--join`.
+  func start(_ node: Int, withID id: Int, peers: [String]? = nil) throws {
+    let places = ["--data", data(of: node).path] + (peers ?? ["--join", address(of: node)])
     processes[node] = try Shell.start([program.path, "--id", "\(id)"] + places + options, log: directory.appending(path: "\(node).txt"))
   }
 

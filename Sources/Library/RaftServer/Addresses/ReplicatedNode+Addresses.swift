@@ -1,17 +1,17 @@
 #if RealNodes
   import Raft
 
-  /// Decides at which addresses a peer may take part. A copy of a node's directory looks exactly like a node that has moved, and only an
-  /// operator knows which it is. The rules are listed under "Addresses" in Documentation/Internals/NodeIdentity.md.
+  /// Gathers the evidence for an ``AddressCheck``.
   extension ReplicatedNode {
     /// The members that last called this node from another address than the one in the log, each with that address. Such a member has moved
-    /// without a membership change, or is a copy.
+    /// without a membership change, or is a copy. A sole voter lists itself if the address in the log does not reach it.
     public var unstoredAddresses: [NodeID: String] {
       var addresses: [NodeID: String] = [:]
       for (peer, evidence) in addressEvidence {
         guard let call: Handshake = evidence.strayCall, let stored: String = state.cluster.addresses[peer] else { continue }
         if !evidence.locates(call, at: stored) { addresses[peer] = call.address }
       }
+      addresses[config.raft.id] = unstoredOwnAddress
       return addresses
     }
 
@@ -23,37 +23,37 @@
       [state.cluster.addresses[peer], config.members[peer], requestedAddress(of: peer)].compactMap(\.self)
     }
 
-    func addAddressEvidence(to credentials: inout Credentials) {
-      if node.basicStatus.softState.role == .leader { credentials.flags.insert(.leader) }
-      guard let listeningAddress, let stored: String = state.cluster.addresses[config.raft.id] else { return }
-      if stored == listeningAddress { credentials.addressIndex = state.appliedIndex } else { credentials.flags.insert(.unstoredAddress) }
+    private func addressCheck(of peer: NodeID) -> AddressCheck {
+      let hasLeader: Bool = node.basicStatus.softState.leader != nil
+      return AddressCheck(
+        given: givenAddresses(of: peer), evidence: addressEvidence[peer] ?? AddressEvidence(), appliedIndex: state.appliedIndex,
+        isCatchingUp: isCatchingUp, hearsLeader: hasLeader && node.replica.electionElapsed < config.raft.electionTicks,
+        remembersPeer: identity.peers[peer] != nil)
     }
 
+    func isNamed(_ peer: Handshake) -> Bool { addressCheck(of: peer.from).names(peer) }
+
     func peerAnswered(_ reply: Handshake, at address: String) {
-      guard givenAddresses(of: reply.from).contains(address) else { return }
+      let check: AddressCheck = addressCheck(of: reply.from)
+      guard check.given.contains(address) || check.addressInNewerLog(of: reply) == address else { return }
       addressEvidence[reply.from, default: AddressEvidence()].respondents[address] = reply.runID
       if address == state.cluster.addresses[reply.from] { addressEvidence[reply.from]?.strayCall = nil }
     }
 
-    func checkAddress(of caller: Handshake) throws {
+    func acceptedAddress(of caller: Handshake) throws -> String {
       let peer: NodeID = caller.from
-      if let stored: String = state.cluster.addresses[peer] {
-        addressEvidence[peer, default: AddressEvidence()].strayCall = caller.address == stored ? nil : caller
+      let stored: String? = state.cluster.addresses[peer]
+      if let stored { addressEvidence[peer, default: AddressEvidence()].strayCall = caller.address == stored ? nil : caller }
+      let check: AddressCheck = addressCheck(of: peer)
+      if let address: String = check.acceptedAddress(of: caller) { return address }
+      // The transport calls the stored address. If the caller answers at another that counts, its next call succeeds.
+      let candidates: [String?] = check.given + [check.addressInNewerLog(of: caller)]
+      for case let address? in Set(candidates) where address != stored {
+        Task { [connections] in await connections?.probe(address, for: peer) }
       }
-      if isAddressGiven(of: caller) { return }
       throw PeerRejection(
         "node \(peer) listens at \(caller.address), and has not answered at an address that node \(config.raft.id) was given; "
           + "if it has moved, send its new address to node \(config.raft.id) (PUT /members/\(peer)); if it is a copy, stop it")
-    }
-
-    private func isAddressGiven(of caller: Handshake) -> Bool {
-      guard let credentials: Credentials = caller.nodeCredentials else { return false }
-      let isStoredInNewerLog: Bool = credentials.addressIndex > state.appliedIndex
-      if isStoredInNewerLog || credentials.flags.contains(.leader) { return true }
-      let given: [String] = givenAddresses(of: caller.from)
-      if given.isEmpty { return !credentials.flags.contains(.unstoredAddress) }
-      let evidence: AddressEvidence = addressEvidence[caller.from] ?? AddressEvidence()
-      return given.contains { evidence.locates(caller, at: $0) }
     }
 
     /// Alternates between a peer's address in the log and another that the operator has given, so that a cluster can reconnect after its
@@ -80,10 +80,11 @@
 
     /// Calls the stored address of each member that seems to have moved. The connection may only be bypassing the member's proxy.
     func reviewStrayCalls() {
-      guard now % (10 * config.raft.electionTicks) == 0 else { return }
+      guard now % (10 * config.raft.electionTicks) == 1 else { return }
+      Task { await self.testOwnAddress() }
       addressEvidence = addressEvidence.filter { state.members.names($0.key) }
       let unstored: [NodeID: String] = unstoredAddresses
-      for (peer, stored) in state.cluster.addresses {
+      for (peer, stored) in state.cluster.addresses where peer != config.raft.id {
         if unstored[peer] == nil {
           addressEvidence[peer]?.strayCall = nil
         } else {

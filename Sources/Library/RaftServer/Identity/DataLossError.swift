@@ -10,13 +10,14 @@
     static func ownState(of node: NodeID, evidence: String) -> DataLossError {
       DataLossError(
         description: "node \(node) has lost acknowledged state: \(evidence). If its real data directory still exists, start the node from "
-          + "that directory. Otherwise remove node \(node) from the cluster, and add a node with a new id and an empty directory")
+          + "that directory. Otherwise remove node \(node) from the cluster, and add a node with a new id and an empty directory. If most "
+          + "nodes have stopped, restore a backup made from one of their directories")
     }
 
-    /// The error for a node that several nodes outside its cluster remember with another directory.
-    static func outnumbered(_ node: NodeID, by witnesses: [NodeID]) -> DataLossError {
-      let loss: DataLossError = ownState(of: node, evidence: "nodes \(witnesses) remember this node with a different data directory")
-      return DataLossError(description: "\(loss). If those nodes are left over from an earlier cluster, stop them and restart this node")
+    /// The error for a new node that a peer outside its cluster remembers with another directory.
+    static func doubtedFounding(of node: NodeID, evidence: String) -> DataLossError {
+      let loss: DataLossError = ownState(of: node, evidence: evidence)
+      return DataLossError(description: "\(loss). If that peer is left over from an earlier cluster, stop it and restart this node")
     }
 
     /// The error that a node reports when the leader's log is missing an entry that the node has committed.

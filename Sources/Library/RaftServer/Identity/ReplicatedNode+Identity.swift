@@ -2,50 +2,36 @@
   import Raft
 
   extension ReplicatedNode {
-    /// Lets the transport call the node synchronously. Both run on the same executor.
-    struct Verifier: AddressVerifier {
-      weak var node: ReplicatedNode?
+    /// Whether this directory has never taken part in an election.
+    var isUnused: Bool { node.basicStatus.hardState.term <= 1 }
 
-      func credentials(for peer: NodeID) -> String { node?.assumeIsolated { $0.credentials(for: peer).text } ?? "none" }
-
-      func check(_ credentials: String?, of peer: NodeID) throws {
-        guard let node else { throw ServerError.notRunning }
-        try node.assumeIsolated { if let credentials { _ = try $0.check(credentials, of: peer) } else { try $0.checkLegacy(peer) } }
-      }
-
-      func accept(_ credentials: String, of peer: NodeID) throws {
-        guard let node else { throw ServerError.notRunning }
-        try node.assumeIsolated { try $0.accept(credentials, of: peer) }
-      }
-
-      func connectionRefused(by peer: NodeID, reason: String) { node?.assumeIsolated { $0.connectionRefused(by: peer, reason: reason) } }
-
-      func foreignPeerRefused(_ peer: NodeID, credentials: String) {
-        guard let credentials = Credentials(credentials) else { return }
-        node?.assumeIsolated { $0.weighForeignPeer(peer, credentials) }
-      }
-
-      func listens(at address: String) { node?.assumeIsolated { $0.listeningAddress = address } }
-
-      func peerAnswered(_ reply: Handshake, at address: String) { node?.assumeIsolated { $0.peerAnswered(reply, at: address) } }
-
-      func checkAddress(of caller: Handshake) throws {
-        guard let node else { throw ServerError.notRunning }
-        try node.assumeIsolated { try $0.checkAddress(of: caller) }
-      }
+    /// The voters besides this node. Until the first entries are applied, these are the configured members.
+    var otherVoters: Set<NodeID> {
+      let applied: [NodeID] = state.members.voters + state.members.votersOutgoing
+      return Set(applied.isEmpty ? Array(config.members.keys) : applied).subtracting([config.raft.id])
     }
 
-    private func credentials(for peer: NodeID) -> Credentials {
+    private var identityCheck: IdentityCheck {
+      IdentityCheck(
+        id: config.raft.id, identity: identity, generation: state.cluster.generation, origin: origin, otherVoters: otherVoters,
+        isUnused: isUnused, hasForgottenCluster: node.storage.lastIndex() == 0 && !identity.peers.isEmpty && peerLevels.isEmpty)
+    }
+
+    func credentials(for peer: NodeID) -> Credentials {
       var credentials: Credentials = identity.credentials(for: peer)
       if runs.confirmedAt == nil { credentials.flags.insert(.provisionalRun) }
       if config.raft.enableFastPath { credentials.flags.insert(.fastTrack) }
       if state.cluster.generation ?? 0 > 0 { credentials.flags.insert(.hasGeneration) }
       if isRemoved { credentials.flags.insert(.removed) }
-      addAddressEvidence(to: &credentials)
+      if node.basicStatus.softState.role == .leader { credentials.flags.insert(.leader) }
+      credentials.origin = origin
+      if let listeningAddress, let stored: String = state.cluster.addresses[config.raft.id] {
+        credentials.addAddress(stored: stored, listening: listeningAddress, appliedIndex: state.appliedIndex)
+      }
       return credentials
     }
 
-    private func checkLegacy(_ peer: NodeID) throws {
+    func checkLegacy(_ peer: NodeID) throws {
       if identity.peers[peer] != nil || state.cluster.stateMachineVersion > 0 || state.cluster.generation != nil {
         throw PeerRejection(
           "node \(peer) has gone back to peer protocol 1, or the cluster no longer supports that protocol; upgrade node \(peer)")
@@ -53,25 +39,45 @@
       legacyPeers.insert(peer)
     }
 
-    private func check(_ text: String, of peer: NodeID) throws -> Credentials {
+    /// Throws unless `peer` may connect. It can stop this node only if `isNamed`, or if this node is new and alone.
+    @discardableResult
+    func check(_ text: String, of peer: NodeID, isNamed: Bool) throws -> Credentials {
       // The peer shows the latest reason to its operator, so keep giving the real one while this node stops.
       if let refusal: StartupError = failure as? StartupError { throw refusal }
       if phase == .ended || failure != nil { throw ServerError.notRunning }
       guard let credentials = Credentials(text) else { throw PeerRejection("node \(peer) sent malformed credentials") }
       try checkTrack(of: peer, credentials)
-      try checkRestore(of: peer, credentials)
-      // Check the peer's identity first, so that a peer with the wrong data directory cannot stop this node by reporting a false data loss.
-      if let objection: String = identity.objection(to: credentials.sender, of: peer) { throw PeerRejection(objection) }
-      try checkWitness(peer, credentials)
-      if let memory: Credentials.Memory = credentials.receiver, let evidence: String = identity.rollback(accordingTo: memory, of: peer) {
-        throw stop(havingLostState: evidence)
+      if state.cluster.generation != nil && credentials.level < 2 {
+        throw PeerRejection("this cluster was restored by a later release; upgrade node \(peer)")
       }
+      try obey(identityCheck.verdict(on: peer, credentials, isNamed: isNamed), on: peer)
       if credentials.sender.stateMachineVersion < state.cluster.stateMachineVersion {
         throw PeerRejection(
           "node \(peer) supports state machine version \(credentials.sender.stateMachineVersion), but the cluster uses "
             + "\(state.cluster.stateMachineVersion); upgrade node \(peer)")
       }
       return credentials
+    }
+
+    /// Considers a peer that was refused for its ``ClusterID``.
+    func weighForeignPeer(_ peer: NodeID, _ text: String, isNamed: Bool) {
+      guard phase != .ended, failure == nil, let credentials = Credentials(text) else { return }
+      guard let verdict: IdentityCheck.Verdict = identityCheck.stop(byForeign: peer, credentials, isNamed: isNamed) else { return }
+      try? obey(verdict, on: peer)
+    }
+
+    private func obey(_ verdict: IdentityCheck.Verdict, on peer: NodeID) throws {
+      switch verdict {
+      case .accept: return
+      case .refuse(let reason):
+        _ = refusals.add(reason, of: peer, at: now)
+        throw PeerRejection(reason)
+      case .refuseDirectory(let reason): throw PeerRejection(reason, presentsCredentials: true)
+      case .stopForGood(let evidence): stop(havingLostState: evidence)
+      case .stopFounding(let evidence): fail(DataLossError.doubtedFounding(of: config.raft.id, evidence: evidence))
+      case .stopLeftBehind: fail(DataLossError.clusterState(leader: peer, index: storedCommit))
+      }
+      throw failure ?? ServerError.notRunning
     }
 
     /// Rule R17: all nodes must agree on whether the fast track is on. If a node that is joining disagrees, it is the one that is wrong.
@@ -81,25 +87,13 @@
       let reason: String = "node \(classic) runs classic Raft (--classic) and node \(fast) does not; all nodes need the same setting"
       // Earlier releases let such nodes meet. Raft keeps that safe, so a cluster that already runs this way may go on.
       if identity.peers[peer] != nil && node.storage.lastIndex() > 0 { return logger.warning("\(reason)") }
-      if node.storage.lastIndex() == 0 { fail(StartupError(settings: reason)) }
+      if node.storage.lastIndex() == 0 && peerLevels.isEmpty { fail(StartupError(settings: reason)) }
       throw PeerRejection(reason)
     }
 
-    /// Until both nodes know their generation, the cluster ID cannot tell two restores of one backup apart. A peer that remembers another
-    /// directory for this node then belongs to the other restore.
-    private func checkRestore(of peer: NodeID, _ credentials: Credentials) throws {
-      guard let generation: UInt64 = state.cluster.generation else { return }
-      if credentials.level < 2 { throw PeerRejection("this cluster was restored by a later release; upgrade node \(peer)") }
-      if generation > 0 && credentials.flags.contains(.hasGeneration) { return }
-      if identity.isOtherDirectory(rememberedIn: credentials) || identity.objection(to: credentials.sender, of: peer) != nil {
-        weighPeerOfOtherRestore(peer, credentials)
-        throw PeerRejection("nodes \(config.raft.id) and \(peer) belong to different restores of the same backup")
-      }
-    }
-
     /// Records the identity from a peer's handshake.
-    private func accept(_ text: String, of peer: NodeID) throws {
-      let credentials: Credentials = try check(text, of: peer)
+    func accept(_ text: String, of peer: NodeID) throws {
+      let credentials: Credentials = try check(text, of: peer, isNamed: false)
       let known: Credentials.Identity? = identity.peers[peer]?.identity
       // A provisional run outranks an older one only while a handshake of that older run can still be on its way.
       let recent: Credentials.Identity? = runs.peers[peer].flatMap { now - $0.tick < 10 * config.raft.electionTicks ? $0.identity : nil }
@@ -113,6 +107,7 @@
         (sender.runNumber, sender.runID) = (known?.runNumber ?? 0, known?.runID ?? 0)
       }
       remember(sender, of: peer)
+      if origin == nil && !hasLeadersEntries { joinedOrigin = credentials.origin }
       runs.peers = runs.peers.filter { identity.peers[$0.key] != nil }
       peerLevels = peerLevels.filter { identity.peers[$0.key] != nil }
       peerLevels[peer] = credentials.level
@@ -129,7 +124,7 @@
       saveIdentity()
     }
 
-    private func connectionRefused(by peer: NodeID, reason: String) {
+    func connectionRefused(by peer: NodeID, reason: String) {
       let duration: Int = refusals.add(reason, of: peer, at: now)
       // The peer would have dropped a dead connection by now, so the other process is alive.
       if duration >= 20 * config.raft.electionTicks, runs.confirmedAt == nil, reason.hasPrefix(Handshake.duplicateReply(to: config.raft.id))
@@ -198,14 +193,11 @@
       }
     }
 
-    @discardableResult
-    func stop(havingLostState evidence: String) -> DataLossError {
+    func stop(havingLostState evidence: String) {
       identity.evidenceOfLoss = evidence
       // Save the evidence of data loss. A failed write can be ignored, because the peers will reject this node after a restart anyway.
       disk.runAndWait { [bytes = identity.encoded] in try $0.saveMetadata(bytes, mustSync: true) }
-      let error: DataLossError = .ownState(of: config.raft.id, evidence: evidence)
-      fail(error)
-      return error
+      fail(DataLossError.ownState(of: config.raft.id, evidence: evidence))
     }
   }
 #endif

@@ -5,6 +5,14 @@
 
   /// The checks that a node makes before its first write, so that a start that is refused changes nothing.
   extension ReplicatedNode {
+    /// Whether the election timer is held so that witnesses can connect first. See ``ServerConfig/startupWaitTicks``.
+    var isAwaitingWitnesses: Bool {
+      if now > config.startupWaitTicks || node.basicStatus.softState.leader != nil { return false }
+      // Even a used directory may be a copy from before the cluster grew.
+      if otherVoters.isEmpty { return true }
+      return isUnused && !otherVoters.allSatisfy { identity.peers[$0] != nil || legacyPeers.contains($0) }
+    }
+
     /// Reads the node's identity from storage, or creates one. Then records this start of the node as a new run in the identity's history.
     static func beginRun(on storage: Store, config: ServerConfig) throws -> StorageIdentity {
       var identity: StorageIdentity = try storage.metadata.isEmpty ? StorageIdentity() : StorageIdentity(decoding: storage.metadata)

@@ -29,7 +29,7 @@
     /// Whether the node's cluster has a generation (see ``GenerationEntry``). The identity is then saved in format 2, which differs only in
     /// its number, so that releases that would skip the generation entry refuse the storage.
     var isRestored: Bool = false
-    /// The leader's commit index when it first reached this node's empty log. It is 0 for a founding member.
+    /// The leader's commit index when it first reached this node. It is 0 for a member that took part from the start.
     var joinIndex: LogIndex = 0
 
     init() {}

@@ -28,6 +28,8 @@
           throw MembershipRefusal(reason: .unsafe, description: "\(step.change.node) is not a valid node id")
         }
       }
+      try await storeOwnMove(before: steps)
+      try requireRunning()
       // The cluster may need a moved member to elect the leader that can store its address.
       requestedSteps += steps
       defer { for step in steps { withdraw(step) } }

@@ -56,11 +56,10 @@
 
     private func interpret(_ reply: [UInt8], on channel: any Channel) -> ProbeResult? {
       if reply.elementsEqual(Handshake.unknownVersionReply.utf8) { return nil }
-      if peer == shared.node && reply.elementsEqual(Handshake.ownIDReply(of: peer).utf8) { return .expectedNode }
+      if peer == shared.node && reply.elementsEqual(Handshake.ownCallReply.utf8) { return .expectedNode }
       guard let handshake = Handshake(decoding: reply) else { return .other("the reply is \(quotedText(reply))") }
       if handshake.from != peer { return .other("node \(handshake.from) does") }
-      do { try shared.check(handshake, on: channel) } catch { return .other("\(error)") }
-      shared.addressVerifier?.peerAnswered(handshake, at: address)
+      do { try shared.check(handshake, called: address, on: channel) } catch { return .other("\(error)") }
       return .expectedNode
     }
   }

@@ -3,7 +3,7 @@
   /// cluster, a dot and the generation follow once the node knows it.
   struct ClusterID: Hashable, Sendable {
     var name: String
-    /// The hash of the founding members. It is empty on a joining node until the node has received the first entry or a snapshot.
+    /// The hash of the founding members. It is empty on a joining node until the first peer has connected.
     var founders: String
 
     init(name: String, founders: String) { (self.name, self.founders) = (name, founders) }
@@ -15,6 +15,16 @@
     }
 
     var text: String { founders.isEmpty ? name : "\(name)#\(founders)" }
+
+    /// Takes the founders that the node has read from its log, unless they say less than it knows from its first peer.
+    mutating func learn(founders stored: String) {
+      if !founders.utf8.starts(with: stored.utf8) { founders = stored }
+    }
+
+    /// Commits a joining node to the cluster of its first peer, before it acknowledges anything.
+    mutating func join(_ other: ClusterID) {
+      if founders.isEmpty { founders = other.founders }
+    }
 
     /// Explains why `other` identifies a different cluster. Returns nil if the two IDs may identify the same cluster.
     func mismatch(with other: ClusterID) -> String? {

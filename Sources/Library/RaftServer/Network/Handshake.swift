@@ -18,8 +18,8 @@
     /// The start of the reply to a second process that claims to be `node`. The exact text is part of the protocol.
     static func duplicateReply(to node: NodeID) -> String { "node \(node) is already running at " }
 
-    /// The reply of `node` to a handshake that claims to come from `node` itself.
-    static func ownIDReply(of node: NodeID) -> String { "it claims to be node \(node), which is this node" }
+    /// The reply to a process that has called itself.
+    static let ownCallReply: String = "this node has called its own address"
 
     var cluster: String
     var from: NodeID
@@ -59,11 +59,16 @@
   /// Why a connection to a peer is closed.
   struct PeerRejection: Error, CustomStringConvertible {
     let description: String
+    /// Whether the caller gets this node's handshake before the reason, so that it can see that it has lost its directory.
+    let presentsCredentials: Bool
 
     /// The reason for a connection on which only one side uses TLS.
     static let tlsMismatch: String = "only one of the two nodes uses TLS; give every node a certificate, or none"
 
-    init(_ description: String) { self.description = description }
+    init(_ description: String, presentsCredentials: Bool = false) {
+      self.description = description
+      self.presentsCredentials = presentsCredentials
+    }
 
     /// Describes a connection's error, in plain words if it is a failure of TLS.
     static func explaining(_ error: any Error) -> String { TLSFailure.explanation(of: error) ?? "\(error)" }

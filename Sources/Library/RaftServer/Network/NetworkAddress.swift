@@ -44,6 +44,9 @@
       } catch let error as IOError { throw SystemError("listen at", description, number: error.errnoCode) }
     }
 
+    /// Whether the host stands for every interface, so that no other machine can call it.
+    var isWildcard: Bool { host == "0.0.0.0" || host == "::" }
+
     /// Throws unless the host is a loopback address. This resolves the host name, so it may block.
     func requireLoopback() throws {
       guard try resolve().isLoopback else { throw ServerError.unprotectedAddress(description) }

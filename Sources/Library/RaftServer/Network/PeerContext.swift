@@ -9,7 +9,7 @@
     let address: NetworkAddress
     let options: TCPTransport.Options
     let logger: Logger
-    var founders: String = ""
+    var cluster: ClusterID
     var limits = ConnectionLimits()
     /// Checks the peers' credentials. If it is nil, the transport uses only version 1 of the handshake, which has no credentials.
     var verifier: (any PeerVerifier)?
@@ -17,11 +17,10 @@
 
     init(node: NodeID, address: NetworkAddress, options: TCPTransport.Options, logger: Logger) {
       (self.node, self.address, self.options, self.logger) = (node, address, options, logger)
+      cluster = ClusterID(name: options.cluster, founders: "")
     }
 
     var addressVerifier: (any AddressVerifier)? { verifier as? any AddressVerifier }
-
-    private var cluster: ClusterID { ClusterID(name: options.cluster, founders: founders) }
 
     /// Starts a look-up, unless an earlier one is still running or valid.
     func lookUp(_ target: NetworkAddress, on eventLoop: any EventLoop) -> HostLookup {
@@ -32,27 +31,41 @@
     }
 
     func handshake(to peer: NodeID, isLegacy: Bool) -> Handshake {
-      Handshake(
+      var handshake = Handshake(
         cluster: cluster.text, from: node, to: peer, address: address.description,
         credentials: isLegacy ? nil : verifier?.credentials(for: peer))
+      if handshake.encoded.count > Handshake.byteCountMax, var credentials: Credentials = handshake.nodeCredentials {
+        credentials.alias = nil
+        handshake.credentials = credentials.text
+      }
+      return handshake
     }
 
-    /// Throws unless the sender of `handshake` may exchange messages with this node.
-    func check(_ handshake: Handshake, on channel: any Channel) throws {
+    /// Throws unless the sender of `handshake` may exchange messages with this node. If it is a reply, `called` is where it came from.
+    func check(_ handshake: Handshake, called: String? = nil, on channel: any Channel) throws {
       if let mismatch: String = cluster.mismatch(with: ClusterID(handshake.cluster)) {
         reportForeignPeer(handshake, on: channel)
         throw PeerRejection(mismatch)
       }
       if handshake.to != node { throw PeerRejection("it is trying to reach node \(handshake.to); this is node \(node)") }
-      if handshake.from == node { throw PeerRejection(Handshake.ownIDReply(of: node)) }
+      if handshake.from == node {
+        let isOwnCall: Bool = handshake.runID != nil && handshake.runID == self.handshake(to: node, isLegacy: false).runID
+        throw PeerRejection(isOwnCall ? Handshake.ownCallReply : "it claims to be node \(node), which is this node")
+      }
       try checkCertificate(of: handshake.from, on: channel)
-      try verifier?.check(handshake.credentials, of: handshake.from)
+      if let addressVerifier {
+        if let called { addressVerifier.peerAnswered(handshake, at: called) }
+        try addressVerifier.check(handshake)
+      } else {
+        try verifier?.check(handshake.credentials, of: handshake.from)
+      }
     }
 
     private func reportForeignPeer(_ handshake: Handshake, on channel: any Channel) {
       let isForThisNode: Bool = ClusterID(handshake.cluster).name == cluster.name && handshake.to == node && handshake.from != node
       let isAuthentic: Bool = options.security?.permits(.node(handshake.from), on: channel) ?? true
       guard isForThisNode, isAuthentic, let credentials: String = handshake.credentials else { return }
+      if let addressVerifier { return addressVerifier.foreignPeerRefused(handshake) }
       verifier?.foreignPeerRefused(handshake.from, credentials: credentials)
     }
 

@@ -15,12 +15,16 @@
     }
 
     private let peer: NodeID
+    private let address: String
     private let shared: PeerContext
     /// The callback for the peer's reply. It is nil after it has been called, and on a connection that expects no handshake.
     private var onReply: ((Reply) -> Void)?
 
-    init(peer: NodeID, shared: PeerContext, onReply: ((Reply) -> Void)?) {
-      (self.peer, self.shared, self.onReply) = (peer, shared, onReply)
+    init(peer: NodeID, address: String, shared: PeerContext, onReply: ((Reply) -> Void)?) {
+      self.peer = peer
+      self.address = address
+      self.shared = shared
+      self.onReply = onReply
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
@@ -32,7 +36,7 @@
       do {
         if let onReply, let handshake = Handshake(decoding: bytes), let credentials: String = handshake.credentials {
           if handshake.from != peer { throw PeerRejection("expected node \(peer), found node \(handshake.from)") }
-          try shared.check(handshake, on: context.channel)
+          try shared.check(handshake, called: address, on: context.channel)
           try shared.verifier?.accept(credentials, of: peer)
           try KeepAlive.start(on: context.channel, with: handshake, shared: shared)
           return onReply(.accepted(handshake))

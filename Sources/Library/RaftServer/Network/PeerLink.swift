@@ -171,9 +171,10 @@
 
     private func configure(_ channel: any Channel, to address: String, isLegacy: Bool) throws {
       try shared.options.security?.protect(channel, isServer: false)
-      let onReply: (PeerDialer.Reply) -> Void = { [weak self] in self?.handle($0, from: address) }
+      let onReply: (PeerDialer.Reply) -> Void = { [weak self] in self?.handle($0) }
       try channel.pipeline.syncOperations.addHandler(ByteToMessageHandler(FrameDecoder(byteCountMax: Handshake.byteCountMax)))
-      try channel.pipeline.syncOperations.addHandler(PeerDialer(peer: peer, shared: shared, onReply: isLegacy ? nil : onReply))
+      let dialer = PeerDialer(peer: peer, address: address, shared: shared, onReply: isLegacy ? nil : onReply)
+      try channel.pipeline.syncOperations.addHandler(dialer)
     }
 
     private func startHandshake(on channel: any Channel, to address: String, isLegacy: Bool) {
@@ -202,13 +203,12 @@
       noteFailure(at: address, reason: isOverdue ? timeout : "the handshake fails")
     }
 
-    private func handle(_ reply: PeerDialer.Reply, from address: String) {
+    private func handle(_ reply: PeerDialer.Reply) {
       guard case .handshaking(let channel) = state else { return }
       switch reply {
       case .legacy: isNextAttemptLegacy = true
       case .accepted(let handshake):
         peerRunID = handshake.runID
-        shared.addressVerifier?.peerAnswered(handshake, at: address)
         channel.sendFrame([])
         open(channel, isLegacy: false)
       }

@@ -18,7 +18,8 @@
     private let shared: PeerContext
     /// Throws if the transport has no room for the peer.
     private let admit: (Handshake) throws -> Void
-    private let onOpen: (Handshake) -> Void
+    /// Also gets the address at which to call the peer back, if an ``AddressVerifier`` has accepted one.
+    private let onOpen: (Handshake, String?) -> Void
     private let deliver: @Sendable (TransportEvent) -> Void
     private var state: State = .awaitingHandshake
     private var peer: NodeID = noNode
@@ -27,7 +28,7 @@
     private var messages: [Message] = []
 
     init(
-      shared: PeerContext, admit: @escaping (Handshake) throws -> Void, onOpen: @escaping (Handshake) -> Void,
+      shared: PeerContext, admit: @escaping (Handshake) throws -> Void, onOpen: @escaping (Handshake, String?) -> Void,
       deliver: @escaping @Sendable (TransportEvent) -> Void
     ) {
       (self.shared, self.admit, self.onOpen, self.deliver) = (shared, admit, onOpen, deliver)
@@ -47,11 +48,13 @@
         case .awaitingHandshake: try answerHandshake(Array(frame.readableBytesView), on: context.channel)
         case .awaitingConfirmation(let handshake, let credentials):
           if frame.readableBytes > 0 { throw PeerRejection("expected an empty frame to complete the handshake") }
+          // A joining node may have committed to another cluster since its reply.
+          try shared.check(handshake, on: context.channel)
           // This follows the reply, because two nodes behind proxies each need the other's reply to pass the check.
-          try shared.addressVerifier?.checkAddress(of: handshake)
+          let address: String? = try shared.addressVerifier?.acceptedAddress(of: handshake)
           try shared.verifier?.accept(credentials, of: peer)
           try KeepAlive.start(on: context.channel, with: handshake, shared: shared)
-          open(handshake)
+          open(handshake, acceptedAddress: address)
         case .open(isLegacy: false) where frame.readableBytes == 0: break  // A keep-alive.
         case .open: messages.append(try message(decoding: frame))
         case .closed: break
@@ -75,17 +78,21 @@
         throw PeerRejection(Handshake.unknownVersionReply)
       }
       peer = handshake.from
-      try shared.check(handshake, on: channel)
+      do { try shared.check(handshake, on: channel) } catch let rejection as PeerRejection where rejection.presentsCredentials {
+        channel.sendFrame(shared.handshake(to: peer, isLegacy: false).encoded)
+        throw rejection
+      }
       try admit(handshake)
-      guard let credentials: String = handshake.credentials else { return open(handshake) }
+      guard let credentials: String = handshake.credentials else { return open(handshake, acceptedAddress: nil) }
       state = .awaitingConfirmation(handshake, credentials: credentials)
       channel.sendFrame(shared.handshake(to: peer, isLegacy: false).encoded)
     }
 
-    private func open(_ handshake: Handshake) {
+    private func open(_ handshake: Handshake, acceptedAddress: String?) {
       state = .open(isLegacy: handshake.credentials == nil)
       timeout?.cancel()
-      onOpen(handshake)
+      shared.cluster.join(ClusterID(handshake.cluster))
+      onOpen(handshake, acceptedAddress)
     }
 
     private func message(decoding frame: ByteBuffer) throws -> Message {

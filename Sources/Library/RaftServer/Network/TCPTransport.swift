@@ -27,6 +27,14 @@
       public init() {}
     }
 
+    /// An incoming connection that has completed the handshake.
+    private struct Caller {
+      let channel: any Channel
+      let handshake: Handshake
+      /// Where the peer may be called back, if an ``AddressVerifier`` has accepted an address.
+      let acceptedAddress: String?
+    }
+
     private let group: MultiThreadedEventLoopGroup
     private let eventLoop: any EventLoop
     // The remaining properties are confined to the event loop.
@@ -36,8 +44,7 @@
     private var deliver: (@Sendable (TransportEvent) -> Void)?
     private var listener: (any Channel)?
     private var incoming: [ObjectIdentifier: any Channel] = [:]
-    /// The incoming connections that have completed the handshake, each with its peer's handshake.
-    private var incomingByPeer: [NodeID: (channel: any Channel, handshake: Handshake)] = [:]
+    private var incomingByPeer: [NodeID: Caller] = [:]
     /// Peers that are known only from their handshake, or have been removed. They are forgotten when they disconnect.
     private var handshakeOnlyPeers: Set<NodeID> = []
 
@@ -81,7 +88,8 @@
       incoming[ObjectIdentifier(channel)] = channel
       channel.closeFuture.whenComplete { _ in self.incoming[ObjectIdentifier(channel)] = nil }
       try shared.options.security?.protect(channel, isServer: true)
-      let receiver = PeerReceiver(shared: shared, admit: admit, onOpen: { self.register($0, on: channel) }, deliver: deliver)
+      let onOpen: (Handshake, String?) -> Void = { self.register(Caller(channel: channel, handshake: $0, acceptedAddress: $1)) }
+      let receiver = PeerReceiver(shared: shared, admit: admit, onOpen: onOpen, deliver: deliver)
       try channel.pipeline.syncOperations.addHandler(ByteToMessageHandler(FrameDecoder(byteCountMax: shared.options.frameByteCountMax)))
       try channel.pipeline.syncOperations.addHandler(receiver)
     }
@@ -100,16 +108,18 @@
     ///
     /// A joining node learns its peers' addresses from their handshakes. To bound the number of such peers, a peer that is known only from
     /// its handshake is forgotten when it disconnects.
-    private func register(_ handshake: Handshake, on channel: any Channel) {
-      let peer: NodeID = handshake.from
-      incomingByPeer.updateValue((channel, handshake), forKey: peer)?.channel.close(promise: nil)
+    private func register(_ caller: Caller) {
+      let peer: NodeID = caller.handshake.from
+      let channel: any Channel = caller.channel
+      incomingByPeer.updateValue(caller, forKey: peer)?.channel.close(promise: nil)
       if addresses[peer] == nil {
+        let address: String = caller.acceptedAddress ?? caller.handshake.address
         handshakeOnlyPeers.insert(peer)
-        addresses[peer] = handshake.address
-        open(peer, handshake.address)
+        addresses[peer] = address
+        open(peer, address)
       }
-      links[peer]?.updateAddresses { $0.announce(checkedAddress(of: peer)) }
-      links[peer]?.reconnect(unlessConnectedTo: handshake.runID)
+      links[peer]?.updateAddresses { $0.announce(caller.acceptedAddress) }
+      links[peer]?.reconnect(unlessConnectedTo: caller.handshake.runID)
       // The peer is up, so skip the backoff.
       links[peer]?.connect()
       channel.closeFuture.whenComplete { _ in
@@ -120,15 +130,8 @@
       }
     }
 
-    /// The address that a connected peer has announced, if an ``AddressVerifier`` has accepted it.
-    private func checkedAddress(of peer: NodeID) -> String? {
-      guard let handshake: Handshake = incomingByPeer[peer]?.handshake else { return nil }
-      let isChecked: Bool = handshake.credentials != nil && shared.addressVerifier != nil
-      return isChecked ? handshake.address : nil
-    }
-
     /// Sets the cluster ID, which is used to reject foreign peers.
-    public func setFounders(_ founders: String) { onEventLoop { self.shared.founders = founders } }
+    public func setFounders(_ founders: String) { onEventLoop { self.shared.cluster.learn(founders: founders) } }
 
     /// Checks every new connection with `verifier`.
     public func setVerifier(_ verifier: any PeerVerifier) {
@@ -148,7 +151,7 @@
       guard let deliver, peer != shared.node else { return }
       if let link: PeerLink = links[peer] { return link.updateAddresses { $0.store(address) } }
       links[peer] = PeerLink(to: peer, at: address, shared: shared, eventLoop: eventLoop, deliver: deliver)
-      links[peer]?.updateAddresses { $0.announce(checkedAddress(of: peer)) }
+      links[peer]?.updateAddresses { $0.announce(incomingByPeer[peer]?.acceptedAddress) }
     }
 
     private func onEventLoop(_ body: @escaping @Sendable () -> Void) {

@@ -12,6 +12,7 @@
     var stateMachineVersion: UInt16 = 0
     /// Nil unless the cluster was restored from a backup. It is then 0 until a ``GenerationEntry`` has been applied.
     var generation: UInt64?
+    var origin: Origin?
 
     /// What follows the cluster's name in a ``ClusterID``.
     var id: String { generation.flatMap { $0 > 0 ? "\(founders).\(String($0, radix: 16))" : nil } ?? founders }
@@ -23,6 +24,7 @@
       parts += awaitingPromotion.sorted().map { "promote=\($0)" }
       if stateMachineVersion > 0 { parts.append("version=\(stateMachineVersion)") }
       if let generation { parts.append("generation=\(generation)") }
+      if let origin { parts.append("origin=\(origin.number)") }
       return Array(parts.joined(separator: ",").utf8)
     }
 
@@ -42,6 +44,7 @@
         case "promote": if let node = NodeID(words[1]) { awaitingPromotion.insert(node) }
         case "version": stateMachineVersion = UInt16(words[1]) ?? 0
         case "generation": generation = UInt64(words[1])
+        case "origin": origin = UInt64(words[1]).flatMap { Origin($0) }
         default: if let node = NodeID(words[0]) { addresses[node] = words[1] }
         }
       }

@@ -9,6 +9,7 @@
         if writes.rejection == nil {
           try submitPending()
           while node.hasReady() { try process(node.ready()) }
+          if owesOrigin { try proposeOrigin() }
           reads.resume(upTo: state.appliedIndex)
           startSnapshotIfDue()
         }
@@ -40,6 +41,8 @@
       } else if state.cluster.generation == 0 {
         proposals.lastRefusal = "the restored cluster has not chosen its generation yet"
         if leader == status.id { proposeGeneration() }
+      } else if owesOrigin {
+        proposals.lastRefusal = "the leader has only just been elected"
       } else if writes.isSyncing {
         // Hold proposals back while a sync is in progress, so that they form the next batch. Don't wait until the disk is idle, because
         // other nodes' proposals can keep it busy indefinitely.
@@ -136,6 +139,7 @@
         logger.notice("the restored cluster has the ID \(state.cluster.id)")
         scheduleWork()
       }
+      state.takeOrigin(in: entry.data)
       state.skip(entry.index)
     }
 

@@ -66,8 +66,10 @@
     var identity: StorageIdentity
     var runs = ProvisionalRuns()
     var refusals: PeerRefusals
-    /// The peers that remember this node with another directory, but are not voters of its cluster.
-    var outsideWitnesses: Set<NodeID> = []
+    /// The origin of the first peer that had one, if this node's log had no leader's entries then.
+    var joinedOrigin: Origin?
+    /// The latest term in which this node, as the leader, has made sure that its log has an origin.
+    var originTerm: Term = 0
     /// The index at which this node last learned that it was not a member. See ``isRemoved``.
     var removalIndex: LogIndex?
     /// Initially true, so that the identity is written a second time soon after startup. Otherwise the identity could be the last record in
@@ -85,6 +87,7 @@
     /// The address that this node announces, if the transport has reported one.
     var listeningAddress: String?
     var addressEvidence: [NodeID: AddressEvidence] = [:]
+    var ownAddressTest: OwnAddressTest?
     /// The steps of the membership changes that callers are waiting for, oldest first.
     var requestedSteps: [MembershipStep] = []
     var nextUpgradeAt: Int = 0

@@ -51,6 +51,12 @@
       return true
     }
 
+    /// Applies `data` if it is the first ``Origin``, or a late one.
+    mutating func takeOrigin(in data: [UInt8]) {
+      guard let origin = Origin(entryData: data), cluster.origin == nil || origin.isLate else { return }
+      cluster.origin = origin
+    }
+
     mutating func changeMembers(to members: ConfState, by change: ConfChangeV2, _ update: ClusterInfo, at index: LogIndex) {
       (appliedIndex, membershipIndex, self.members) = (index, index, members)
       cluster.apply(update, of: change, members: members)

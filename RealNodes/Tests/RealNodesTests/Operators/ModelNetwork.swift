@@ -1,0 +1,141 @@
+import Raft
+
+@testable import RaftServer
+
+/// Connects model nodes as the transport does, and replicates their logs in atomic steps.
+final class ModelNetwork {
+  struct Violation: Error, Equatable {
+    enum Kind { case twoHistories, stopped, stalled }
+
+    let kind: Kind
+    let detail: String
+  }
+
+  let fixes: Set<IdentityFix>
+  private(set) var nodes: [ModelNode] = []
+  private var historyCount = 0
+
+  init(fixes: Set<IdentityFix>) { self.fixes = fixes }
+
+  var running: [ModelNode] { nodes.filter(\.isRunning) }
+
+  /// Every port has two spellings.
+  func node(at address: String) -> ModelNode? {
+    let port = address.split(separator: ":").last
+    return running.first { $0.listening.split(separator: ":").last == port }
+  }
+
+  func newHistory() -> Int {
+    historyCount += 1
+    return historyCount
+  }
+
+  func start(_ id: NodeID, at listening: String, members: [NodeID: String], directory: ModelDirectory = ModelDirectory()) -> ModelNode {
+    nodes = running + [ModelNode(id, listening: listening, members: members, directory: directory, fixes: fixes)]
+    return nodes[nodes.count - 1]
+  }
+
+  /// Runs until a round changes nothing, twice in a row. A probe takes effect only in the round after it.
+  func settle() throws {
+    var quietCount = 0
+    while quietCount < 2 {
+      let before = summary
+      for node in running { dialAll(from: node) }
+      for node in running { node.hearsLeader = false }
+      for node in running.sorted(by: { $0.isLeader && !$1.isLeader }) { try lead(node) }
+      quietCount = summary == before ? quietCount + 1 : 0
+    }
+  }
+
+  private var summary: [[Int]] { running.map { [$0.directory.log.count, $0.directory.term, $0.callers.count, $0.hearsLeader ? 1 : 0] } }
+
+  private func dialAll(from caller: ModelNode) {
+    caller.callers = caller.callers.filter { $0.value.node.isRunning }
+    for peer in Set(caller.directory.addresses.keys).union(caller.callers.keys).sorted() where peer != caller.id {
+      let addresses = [caller.directory.addresses[peer], caller.members[peer], caller.callers[peer]?.acceptedAddress]
+      let targets = Set(addresses.compactMap(\.self)).sorted()
+      if targets.contains(where: { node(at: $0)?.callers[caller.id]?.node === caller }) { continue }
+      for address in targets where caller.isRunning { dial(peer, at: address, from: caller) }
+    }
+  }
+
+  /// Exchanges the first two frames. Returns the node that answered, if each side has accepted the other's.
+  private func greet(_ peer: NodeID, at address: String, from caller: ModelNode) -> ModelNode? {
+    guard let callee = node(at: address), callee.id == peer else { return nil }
+    let verdict = callee.judge(caller.handshake(to: peer))
+    if case .refuseDirectory = verdict { _ = caller.judge(callee.handshake(to: caller.id), called: address) }
+    guard verdict == .accept, !isDuplicate(caller, at: callee) else { return nil }
+    return caller.judge(callee.handshake(to: caller.id), called: address) == .accept ? callee : nil
+  }
+
+  private func isDuplicate(_ caller: ModelNode, at callee: ModelNode) -> Bool {
+    guard let connected = callee.callers[caller.id]?.node, connected.isRunning else { return false }
+    return caller.listening != connected.listening && caller.listening != callee.directory.addresses[caller.id]
+  }
+
+  private func dial(_ peer: NodeID, at address: String, from caller: ModelNode) {
+    let hello = caller.handshake(to: peer)
+    guard let callee = greet(peer, at: address, from: caller) else { return }
+    caller.accept(callee.handshake(to: caller.id))
+    let check = callee.addressCheck(of: caller.id)
+    if let accepted = check.acceptedAddress(of: hello) {
+      callee.accept(hello)
+      callee.callers[caller.id] = ModelNode.Caller(node: caller, acceptedAddress: accepted)
+    } else if let claimed = check.addressInNewerLog(of: hello) {
+      _ = greet(caller.id, at: claimed, from: callee)
+    }
+  }
+
+  /// The members that `leader` is connected to in both directions.
+  func followers(of leader: ModelNode) -> [ModelNode] {
+    let peers = leader.directory.addresses.keys.sorted().compactMap { leader.callers[$0]?.node }
+    return peers.filter { $0.isRunning && $0.callers[leader.id]?.node === leader }
+  }
+
+  private func lead(_ node: ModelNode) throws {
+    let supporters = followers(of: node).filter { follower in
+      let isFree = !follower.hearsLeader && follower.directory.log.count <= node.directory.log.count
+      return node.directory.voters.contains(follower.id) && isFree
+    }
+    let mayLead = node.directory.voters.contains(node.id) && !node.hearsLeader
+    guard mayLead, 1 + supporters.count > node.directory.voters.count / 2 else {
+      node.isLeader = false
+      return
+    }
+    if !node.isLeader { takeOffice(node) }
+    try replicate(from: node)
+    for learner in followers(of: node) where !node.directory.voters.contains(learner.id) {
+      if let address = node.directory.addresses[learner.id] { try commit(.voter(learner.id, address), at: node) }
+    }
+  }
+
+  private func takeOffice(_ node: ModelNode) {
+    node.isLeader = true
+    node.directory.term += 1
+    node.directory.history = node.directory.history ?? newHistory()
+    if node.directory.generation == 0 { node.directory.append(.generation(UInt64(newHistory()))) }
+    let owesOrigin = node.directory.origin == nil && node.directory.generation == nil
+    if owesOrigin && fixes.contains(.origins) { node.directory.append(.origin(Origin(isLate: false))) }
+  }
+
+  func commit(_ entry: ModelDirectory.Entry, at leader: ModelNode) throws {
+    leader.directory.append(entry)
+    try replicate(from: leader)
+  }
+
+  private func replicate(from leader: ModelNode) throws {
+    leader.hearsLeader = true
+    for follower in followers(of: leader) {
+      let history = follower.directory.history ?? leader.directory.history
+      guard history == leader.directory.history, leader.directory.log.starts(with: follower.directory.log) else {
+        throw Violation(kind: .twoHistories, detail: "node \(follower.id) at \(follower.listening) follows \(leader.listening)")
+      }
+      for entry in leader.directory.log.dropFirst(follower.directory.log.count) { follower.directory.append(entry) }
+      follower.directory.founders = leader.directory.founders
+      follower.directory.history = history
+      follower.directory.term = leader.directory.term
+      follower.isLeader = false
+      follower.hearsLeader = true
+    }
+  }
+}

@@ -1,0 +1,146 @@
+import Raft
+
+@testable import RaftServer
+
+/// The fixes that a test can switch off, to show that it would notice their absence.
+enum IdentityFix: CaseIterable {
+  case strangersStopNobody, origins, joinersCommit
+}
+
+/// A node's directory. Every entry of its log is committed and applied.
+struct ModelDirectory {
+  enum Entry: Equatable {
+    case founder(NodeID, String)
+    case learner(NodeID, String)
+    case voter(NodeID, String)
+    case removal(NodeID)
+    case origin(Origin)
+    case generation(UInt64)
+    case write(Int)
+  }
+
+  var identity = StorageIdentity()
+  var founders = ""
+  /// Which founding, restore or copy the log descends from. Only the test knows this.
+  var history: Int?
+  var term = 1
+  private(set) var log: [Entry] = []
+  private(set) var addresses: [NodeID: String] = [:]
+  private(set) var voters: Set<NodeID> = []
+  private(set) var origin: Origin?
+  private(set) var generation: UInt64?
+
+  mutating func append(_ entry: Entry) {
+    log.append(entry)
+    switch entry {
+    case .founder(let id, let address), .voter(let id, let address):
+      addresses[id] = address
+      voters.insert(id)
+    case .learner(let id, let address): addresses[id] = address
+    case .removal(let id):
+      addresses[id] = nil
+      voters.remove(id)
+    case .origin(let chosen): origin = chosen
+    case .generation(let chosen): generation = chosen
+    case .write: break
+    }
+  }
+}
+
+/// A process that makes its handshakes with the real identity code, without sockets.
+final class ModelNode {
+  struct Caller {
+    let node: ModelNode
+    let acceptedAddress: String
+  }
+
+  let id: NodeID
+  let listening: String
+  let members: [NodeID: String]
+  var directory: ModelDirectory
+  var callers: [NodeID: Caller] = [:]
+  var isLeader = false
+  var hearsLeader = false
+  var isRunning = true
+  private(set) var stopVerdict: IdentityCheck.Verdict?
+  private let fixes: Set<IdentityFix>
+  private var joinedCluster = ClusterID(name: "test", founders: "")
+  private var joinedOrigin: Origin?
+  private var evidence: [NodeID: AddressEvidence] = [:]
+  private var hasMetPeer = false
+
+  init(_ id: NodeID, listening: String, members: [NodeID: String], directory: ModelDirectory, fixes: Set<IdentityFix>) {
+    self.id = id
+    self.listening = listening
+    self.members = members
+    self.directory = directory
+    self.fixes = fixes
+    if directory.log.isEmpty && !members.isEmpty {
+      self.directory.founders = ClusterInfo.founders(members)
+      for (member, address) in members.sorted(by: { $0.key < $1.key }) { self.directory.append(.founder(member, address)) }
+    }
+    self.directory.identity.beginRun(at: Watermark(), stateMachineVersion: 0)
+  }
+
+  private var cluster: ClusterID {
+    var info = ClusterInfo(founders: directory.founders)
+    info.generation = directory.generation
+    var cluster = joinedCluster
+    cluster.learn(founders: info.id)
+    return cluster
+  }
+
+  private var identityCheck: IdentityCheck {
+    IdentityCheck(
+      id: id, identity: directory.identity, generation: directory.generation, origin: directory.origin ?? joinedOrigin,
+      otherVoters: directory.voters.subtracting([id]), isUnused: directory.term <= 1,
+      hasForgottenCluster: directory.log.isEmpty && !directory.identity.peers.isEmpty && !hasMetPeer)
+  }
+
+  func addressCheck(of peer: NodeID) -> AddressCheck {
+    AddressCheck(
+      given: [directory.addresses[peer], members[peer]].compactMap(\.self), evidence: evidence[peer] ?? AddressEvidence(),
+      appliedIndex: LogIndex(directory.log.count), isCatchingUp: directory.log.isEmpty, hearsLeader: hearsLeader,
+      remembersPeer: directory.identity.peers[peer] != nil)
+  }
+
+  func handshake(to peer: NodeID) -> Handshake {
+    var credentials = directory.identity.credentials(for: peer)
+    if isLeader { credentials.flags.insert(.leader) }
+    if directory.generation ?? 0 > 0 { credentials.flags.insert(.hasGeneration) }
+    if directory.log.last == .removal(id) { credentials.flags.insert(.removed) }
+    credentials.origin = directory.origin ?? joinedOrigin
+    if let stored = directory.addresses[id] {
+      credentials.addAddress(stored: stored, listening: listening, appliedIndex: LogIndex(directory.log.count))
+    }
+    return Handshake(cluster: cluster.text, from: id, to: peer, address: listening, credentials: credentials.text)
+  }
+
+  /// Judges a call, or the reply to a call to `called`, and stops if the verdict says so.
+  func judge(_ peer: Handshake, called: String? = nil) -> IdentityCheck.Verdict {
+    guard let credentials = peer.nodeCredentials else { return .refuse("malformed") }
+    let isForeign = cluster.mismatch(with: ClusterID(peer.cluster)) != nil
+    if let called, !isForeign { evidence[peer.from, default: AddressEvidence()].respondents[called] = peer.runID }
+    let isNamed = addressCheck(of: peer.from).names(peer) || !fixes.contains(.strangersStopNobody)
+    let verdict =
+      isForeign
+      ? identityCheck.stop(byForeign: peer.from, credentials, isNamed: isNamed) ?? .refuse("foreign")
+      : identityCheck.verdict(on: peer.from, credentials, isNamed: isNamed)
+    switch verdict {
+    case .accept, .refuse, .refuseDirectory: break
+    case .stopForGood, .stopFounding, .stopLeftBehind:
+      stopVerdict = verdict
+      isRunning = false
+    }
+    return verdict
+  }
+
+  func accept(_ peer: Handshake) {
+    guard let credentials = peer.nodeCredentials else { return }
+    directory.identity.remember(credentials.sender, of: peer.from, members: ConfState())
+    hasMetPeer = true
+    guard fixes.contains(.joinersCommit) else { return }
+    joinedCluster.join(ClusterID(peer.cluster))
+    if directory.history == nil && joinedOrigin == nil { joinedOrigin = credentials.origin }
+  }
+}

@@ -1,0 +1,246 @@
+import Raft
+
+@testable import RaftServer
+
+/// Takes random actions on model clusters, mistakes included, and checks after each that no intact cluster has been harmed.
+struct ModelOperator {
+  enum Action: CaseIterable {
+    case write, stop, restart, add, addByAlias, reuseID, remove, move, wipe, restore
+    case copy, storeMovesOfCopies, replaceAll, found, foundAgain, addUsedNode, addToTwoClusters
+  }
+
+  private final class Cluster {
+    let founders: [NodeID: String]
+    /// The latest process of each member that has its own directory.
+    var members: [NodeID: ModelNode] = [:]
+    var removedIDs: [NodeID] = []
+
+    init(founders: [NodeID: String]) { self.founders = founders }
+
+    var all: [ModelNode] { members.sorted { $0.key < $1.key }.map(\.value) }
+    var leader: ModelNode? { all.first { $0.isRunning && $0.isLeader } }
+  }
+
+  /// The actions that had an effect.
+  private(set) var taken: [Action] = []
+  private let network: ModelNetwork
+  private var random: SeededNumbers
+  private var clusters: [Cluster] = []
+  private var wholeCopy: [ModelNode] = []
+  private var count = 10
+
+  init(seed: UInt64, fixes: Set<IdentityFix>) {
+    network = ModelNetwork(fixes: fixes)
+    random = SeededNumbers(state: seed)
+  }
+
+  mutating func run(actionCount: Int) throws {
+    try found()
+    for _ in 0..<actionCount {
+      guard let action = Action.allCases.randomElement(using: &random), let cluster = clusters.randomElement(using: &random) else { return }
+      taken.append(action)
+      if try !take(action, on: cluster) { taken.removeLast() }
+      try network.settle()
+      for cluster in clusters { try check(cluster) }
+    }
+  }
+
+  private func check(_ cluster: Cluster) throws {
+    if let stopped = cluster.all.first(where: { $0.stopVerdict != nil }) {
+      throw ModelNetwork.Violation(kind: .stopped, detail: "node \(stopped.id): \(String(describing: stopped.stopVerdict))")
+    }
+    let running = cluster.all.filter(\.isRunning)
+    guard let newest = cluster.all.map(\.directory).max(by: { $0.log.count < $1.log.count }) else { return }
+    let hasMajority = running.count { newest.voters.contains($0.id) } > newest.voters.count / 2
+    if hasMajority, let stalled = running.first(where: { !$0.hearsLeader }) {
+      throw ModelNetwork.Violation(kind: .stalled, detail: "node \(stalled.id) at \(stalled.listening) has no leader")
+    }
+  }
+
+  private mutating func next() -> Int {
+    count += 1
+    return count
+  }
+
+  private mutating func newAddress() -> String { "host:\(next())" }
+
+  /// Returns whether the action was possible.
+  private mutating func take(_ action: Action, on cluster: Cluster) throws -> Bool {
+    guard let member = cluster.all.randomElement(using: &random) else { return false }
+    switch action {
+    case .stop: member.isRunning = false
+    case .restart: for node in cluster.all where node === member || !node.isRunning { restart(node, in: cluster) }
+    case .wipe: return wipe(member, in: cluster)
+    case .copy: copy(cluster)
+    case .storeMovesOfCopies: return try storeMovesOfCopies()
+    case .restore: try restore(cluster, from: member)
+    case .found where clusters.count < 3: try found()
+    case .foundAgain: return try foundAgain(cluster)
+    default: return try cluster.leader.map { try change(action, on: cluster, leader: $0, member: member) } ?? false
+    }
+    return true
+  }
+
+  private mutating func change(_ action: Action, on cluster: Cluster, leader: ModelNode, member: ModelNode) throws -> Bool {
+    let other = clusters.first { $0 !== cluster && $0.leader != nil }
+    switch action {
+    case .write: try network.commit(.write(next()), at: leader)
+    case .add, .addByAlias: try add(NodeID(next()), to: cluster, byAlias: action == .addByAlias)
+    case .reuseID:
+      guard let id = cluster.removedIDs.popLast(), leader.directory.addresses[id] == nil else { return false }
+      try add(id, to: cluster, byAlias: false, isMistake: true)
+    case .remove: return try remove(member.id, from: cluster)
+    case .move: return try move(member, in: cluster)
+    case .replaceAll: return try replaceAll(in: cluster)
+    case .addUsedNode:
+      guard let used = clusters.filter({ $0 !== cluster }).flatMap(\.all).first(where: { leader.directory.addresses[$0.id] == nil })
+      else { return false }
+      try network.commit(.learner(used.id, used.listening), at: leader)
+    case .addToTwoClusters:
+      guard let otherLeader = other?.leader else { return false }
+      let id = NodeID(next())
+      let address = newAddress()
+      for leader in [leader, otherLeader] { try network.commit(.learner(id, address), at: leader) }
+      let joiner = network.start(id, at: address, members: [:])
+      try network.settle()
+      clusters.first { $0.leader?.directory.history == joiner.directory.history }?.members[id] = joiner
+    default: return false
+    }
+    return true
+  }
+
+  private mutating func found() throws {
+    var founders: [NodeID: String] = [:]
+    for id in 1...(Bool.random(using: &random) ? 1 : 3) { founders[NodeID(id)] = newAddress() }
+    try found(founders)
+  }
+
+  private mutating func found(_ founders: [NodeID: String], directory: () -> ModelDirectory = { ModelDirectory() }) throws {
+    let cluster = Cluster(founders: founders)
+    for (id, address) in founders.sorted(by: { $0.key < $1.key }) {
+      network.node(at: address)?.isRunning = false
+      cluster.members[id] = network.start(id, at: address, members: founders, directory: directory())
+    }
+    try network.settle()
+    // A new sole founder cannot tell whether it was wiped, so any witness may keep it from starting.
+    if case .stopFounding? = cluster.all.first?.stopVerdict { return }
+    clusters.append(cluster)
+    if let leader = cluster.leader { try network.commit(.write(next()), at: leader) }
+  }
+
+  /// Founds a cluster with the options of one that has left those addresses.
+  private mutating func foundAgain(_ cluster: Cluster) throws -> Bool {
+    let inUse = clusters.flatMap(\.all).flatMap { [$0.listening] + $0.directory.addresses.values }
+    guard !cluster.founders.values.contains(where: inUse.contains) else { return false }
+    try found(cluster.founders)
+    return true
+  }
+
+  private func restart(_ node: ModelNode, in cluster: Cluster) {
+    node.isRunning = false
+    cluster.members[node.id] = network.start(node.id, at: node.listening, members: node.members, directory: node.directory)
+  }
+
+  private mutating func add(_ id: NodeID, to cluster: Cluster, byAlias: Bool, isMistake: Bool = false) throws {
+    guard let leader = cluster.leader else { return }
+    let address = newAddress()
+    let joiner = network.start(id, at: byAlias ? address.replacing("host", with: "name") : address, members: [:])
+    try network.commit(.learner(id, address), at: leader)
+    try network.settle()
+    if !isMistake { cluster.members[id] = joiner }
+  }
+
+  /// Whether the running voters other than `id` are a majority of `voters`, as the leader requires before a change.
+  private func keepsMajority(_ cluster: Cluster, of voters: Set<NodeID>, without id: NodeID) -> Bool {
+    cluster.all.count { $0.isRunning && $0.id != id && voters.contains($0.id) } > voters.count / 2
+  }
+
+  private mutating func remove(_ id: NodeID, from cluster: Cluster) throws -> Bool {
+    guard let leader = cluster.leader, keepsMajority(cluster, of: leader.directory.voters.subtracting([id]), without: id) else {
+      return false
+    }
+    try network.commit(.removal(id), at: leader)
+    if Bool.random(using: &random) { cluster.members[id]?.isRunning = false }
+    cluster.members[id] = nil
+    cluster.removedIDs.append(id)
+    try network.settle()
+    return true
+  }
+
+  /// Replaces the members twice, so that nobody is left who has met one of them.
+  private mutating func replaceAll(in cluster: Cluster) throws -> Bool {
+    guard cluster.all.allSatisfy(\.isRunning) else { return false }
+    for _ in 1...2 {
+      let former = cluster.all
+      try add(NodeID(next()), to: cluster, byAlias: false)
+      for node in former where try remove(node.id, from: cluster) { node.isRunning = false }
+    }
+    return true
+  }
+
+  private mutating func move(_ node: ModelNode, in cluster: Cluster) throws -> Bool {
+    guard let voters = cluster.leader?.directory.voters, keepsMajority(cluster, of: voters, without: node.id) else { return false }
+    let address = newAddress()
+    node.isRunning = false
+    try network.settle()
+    guard let leader = cluster.leader else { return true }
+    try network.commit(.voter(node.id, address), at: leader)
+    var members = node.members
+    if !members.isEmpty { members[node.id] = address }
+    cluster.members[node.id] = network.start(node.id, at: address, members: members, directory: node.directory)
+    return true
+  }
+
+  /// A peer that has never met the node could not notice, which is a documented limit.
+  private func wipe(_ node: ModelNode, in cluster: Cluster) -> Bool {
+    let others = cluster.all.filter { $0 !== node }
+    guard !others.isEmpty, others.allSatisfy({ $0.directory.identity.peers[node.id] != nil }) else { return false }
+    node.isRunning = false
+    cluster.members[node.id] = nil
+    _ = network.start(node.id, at: node.listening, members: node.members)
+    return true
+  }
+
+  /// Starts copies of some or all directories, with only new addresses in their options.
+  private mutating func copy(_ cluster: Cluster) {
+    let isWhole = Bool.random(using: &random)
+    let history = network.newHistory()
+    var members: [NodeID: String] = [:]
+    for node in cluster.all { members[node.id] = newAddress() }
+    for node in wholeCopy { node.isRunning = false }
+    var copies: [ModelNode] = []
+    for node in cluster.all where isWhole || Bool.random(using: &random) {
+      var directory = node.directory
+      directory.history = history
+      copies.append(network.start(node.id, at: members[node.id] ?? "", members: members, directory: directory))
+    }
+    wholeCopy = isWhole ? copies : []
+  }
+
+  /// If only some nodes were copied, storing their addresses would really be a move.
+  private func storeMovesOfCopies() throws -> Bool {
+    guard let leader = wholeCopy.first(where: \.isLeader), network.followers(of: leader).count == wholeCopy.count - 1 else { return false }
+    for node in wholeCopy where leader.isRunning && leader.isLeader {
+      try network.commit(.voter(node.id, node.listening), at: leader)
+      try network.settle()
+    }
+    return true
+  }
+
+  private mutating func restore(_ cluster: Cluster, from survivor: ModelNode) throws {
+    var members: [NodeID: String] = [:]
+    for node in cluster.all {
+      members[node.id] = node.listening
+      node.isRunning = false
+    }
+    clusters.removeAll { $0 === cluster }
+    let founders = ClusterInfo.founders(members, salt: Array("\(survivor.directory.log.count)".utf8))
+    try found(members) {
+      var directory = ModelDirectory()
+      directory.founders = founders
+      for (id, address) in members.sorted(by: { $0.key < $1.key }) { directory.append(.founder(id, address)) }
+      directory.append(.generation(0))
+      return directory
+    }
+  }
+}
