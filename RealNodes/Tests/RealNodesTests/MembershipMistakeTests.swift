@@ -25,6 +25,17 @@ import Testing
     try await servers.end()
   }
 
+  @Test("A removed node that still runs does not take the place of a new member with its ID") func lingeringNode() async throws {
+    let servers = try makeNodes(requestTimeoutTicks: 400)
+    let node = try await servers.start(1, members: 1...1)
+    try await servers.start(2, members: nil)
+    try await eventually("the addition") { (try? await node.changeMembership([.add(2, at: servers.address(of: 2))])) != nil }
+    try await node.changeMembership([.remove(2)])
+    await #expect(throws: MembershipRefusal.self) { try await node.changeMembership([.add(2, at: servers.address(of: 9))]) }
+    #expect(await node.members.voters == [1])
+    try await servers.end()
+  }
+
   @Test("A removal ends an addition that is still waiting") func waitingAddition() async throws {
     let servers = try makeNodes(requestTimeoutTicks: 400)
     let node = try await servers.start(1, members: 1...1)

@@ -81,8 +81,8 @@ final class ModelNetwork {
     if let accepted = check.acceptedAddress(of: hello) {
       callee.accept(hello)
       callee.callers[caller.id] = ModelNode.Caller(node: caller, acceptedAddress: accepted)
-    } else if let claimed = check.addressInNewerLog(of: hello) {
-      _ = greet(caller.id, at: claimed, from: callee)
+    } else {
+      for case let address? in check.given + [check.addressInNewerLog(of: hello)] { _ = greet(caller.id, at: address, from: callee) }
     }
   }
 
@@ -119,7 +119,7 @@ final class ModelNetwork {
   }
 
   func commit(_ entry: ModelDirectory.Entry, at leader: ModelNode) throws {
-    leader.directory.append(entry)
+    leader.apply(entry)
     try replicate(from: leader)
   }
 
@@ -130,7 +130,7 @@ final class ModelNetwork {
       guard history == leader.directory.history, leader.directory.log.starts(with: follower.directory.log) else {
         throw Violation(kind: .twoHistories, detail: "node \(follower.id) at \(follower.listening) follows \(leader.listening)")
       }
-      for entry in leader.directory.log.dropFirst(follower.directory.log.count) { follower.directory.append(entry) }
+      for entry in leader.directory.log.dropFirst(follower.directory.log.count) { follower.apply(entry) }
       follower.directory.founders = leader.directory.founders
       follower.directory.history = history
       follower.directory.term = leader.directory.term

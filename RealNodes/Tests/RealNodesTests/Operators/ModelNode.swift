@@ -135,6 +135,11 @@ final class ModelNode {
     return verdict
   }
 
+  func apply(_ entry: ModelDirectory.Entry) {
+    directory.append(entry)
+    if case .learner(let member, _) = entry { callers[member] = nil }
+  }
+
   func accept(_ peer: Handshake) {
     guard let credentials = peer.nodeCredentials else { return }
     directory.identity.remember(credentials.sender, of: peer.from, members: ConfState())

@@ -87,8 +87,14 @@ struct ModelOperator {
     case .write: try network.commit(.write(next()), at: leader)
     case .add, .addByAlias: try add(NodeID(next()), to: cluster, byAlias: action == .addByAlias)
     case .reuseID:
-      guard let id = cluster.removedIDs.popLast(), leader.directory.addresses[id] == nil else { return false }
-      try add(id, to: cluster, byAlias: false, isMistake: true)
+      guard cluster.all.allSatisfy(\.isRunning), let id = cluster.removedIDs.popLast(), leader.directory.addresses[id] == nil else {
+        return false
+      }
+      // A founder's first address stays in the others' options, so the manual forbids leaving a process there.
+      if let address = cluster.founders[id], network.node(at: address)?.id == id { network.node(at: address)?.isRunning = false }
+      try add(id, to: cluster, byAlias: false)
+      // A member that remembers the ID keeps the new node from starting.
+      if case .stopFounding? = cluster.members[id]?.stopVerdict { cluster.members[id] = nil }
     case .remove: return try remove(member.id, from: cluster)
     case .move: return try move(member, in: cluster)
     case .replaceAll: return try replaceAll(in: cluster)
@@ -141,13 +147,13 @@ struct ModelOperator {
     cluster.members[node.id] = network.start(node.id, at: node.listening, members: node.members, directory: node.directory)
   }
 
-  private mutating func add(_ id: NodeID, to cluster: Cluster, byAlias: Bool, isMistake: Bool = false) throws {
+  private mutating func add(_ id: NodeID, to cluster: Cluster, byAlias: Bool) throws {
     guard let leader = cluster.leader else { return }
     let address = newAddress()
     let joiner = network.start(id, at: byAlias ? address.replacing("host", with: "name") : address, members: [:])
     try network.commit(.learner(id, address), at: leader)
     try network.settle()
-    if !isMistake { cluster.members[id] = joiner }
+    cluster.members[id] = joiner
   }
 
   /// Whether the running voters other than `id` are a majority of `voters`, as the leader requires before a change.

@@ -12,7 +12,7 @@ import Testing
     var taken: Set<ModelOperator.Action> = []
     for seed in first..<first + count {
       var model = ModelOperator(seed: seed, fixes: Set(IdentityFix.allCases))
-      do { try model.run(actionCount: actionCount) } catch { Issue.record("seed \(seed): \(error) after \(model.taken)") }
+      do { try model.run(actionCount: actionCount) } catch { Issue.record("seed \(seed): \(error) after \(model.taken.map { "\($0)" })") }
       taken.formUnion(model.taken)
       // The real nodes of other tests need this thread too.
       await Task.yield()

@@ -145,6 +145,8 @@
 
     func connectionFailure(of peer: NodeID) -> String? { connections?.connectionFailure(of: peer) }
 
+    func disconnect(_ peer: NodeID) { connections?.disconnect(peer) }
+
     func probe(_ address: String, for node: NodeID) async -> ProbeResult? { await connections?.probe(address, for: node) }
   }
 #endif

@@ -118,6 +118,7 @@
         let removed: [NodeID] = formerMembers.filter { !state.members.names($0) }
         if removed.contains(config.raft.id) { removalIndex = max(removalIndex ?? 0, entry.index) }
         if !removed.isEmpty { signal(.removed(index: entry.index, request: note.request), to: removed) }
+        if entry.index > identity.joinIndex { disconnectPredecessors(ofMembersNotIn: formerMembers) }
         updateTransport(since: former)
         logger.info("the voters are \(state.members.voters) and the learners are \(state.members.learners)")
         for member in removed { peerDelays[member] = nil }
@@ -128,6 +129,11 @@
         logger.warning("skipped an invalid membership change: \(error)")
         state.skip(entry.index)
       }
+    }
+
+    /// A removed node may still be connected, and must not take the place of a new member with its ID.
+    private func disconnectPredecessors(ofMembersNotIn former: [NodeID]) {
+      for member in state.members.learners where !former.contains(member) && peerLevels[member] != nil { connections?.disconnect(member) }
     }
 
     func updateTransport(since former: ClusterInfo) {

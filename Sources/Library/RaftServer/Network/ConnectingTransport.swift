@@ -9,6 +9,9 @@
     /// Why the attempts to connect to `peer` fail, or nil if none has failed since the last connection. Called on the transport's executor.
     func connectionFailure(of peer: NodeID) -> String?
 
+    /// Closes the connections to and from `peer`, and forgets its address.
+    func disconnect(_ peer: NodeID)
+
     /// Tests an address without disturbing the connections. Returns nil if the transport or the peer cannot tell.
     func probe(_ address: String, for node: NodeID) async -> ProbeResult?
   }

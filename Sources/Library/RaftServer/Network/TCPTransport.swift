@@ -209,6 +209,13 @@
 
     func connectionFailure(of peer: NodeID) -> String? { links[peer]?.failure }
 
+    func disconnect(_ peer: NodeID) {
+      onEventLoop { [self] in
+        incomingByPeer.removeValue(forKey: peer)?.channel.close(promise: nil)
+        forget(peer)
+      }
+    }
+
     func probe(_ address: String, for node: NodeID) async -> ProbeResult? {
       // Version 1 of the handshake has no reply, and would replace the peer's real connection.
       let hasVerifier: Bool? = try? await eventLoop.submit { self.shared.verifier != nil }.get()
