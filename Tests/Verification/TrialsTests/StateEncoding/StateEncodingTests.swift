@@ -142,7 +142,7 @@ struct StateEncodingTests {
 
   /// Whether the test mutates the fields of `type` one by one. This applies to the project's structs that have no encoding of their own.
   private static func isFlattened(_ type: Any.Type) -> Bool {
-    String(reflecting: type).hasPrefix("Raft") && !(type is any StateEncodable.Type) && !(type is any Collection.Type)
+    String(reflecting: type).starts(with: ownModule) && !(type is any StateEncodable.Type) && !(type is any Collection.Type)
       && !NotEncoded.wholes.contains { typeName(type).hasPrefix($0) }
   }
 

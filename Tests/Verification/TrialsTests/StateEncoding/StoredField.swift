@@ -1,7 +1,10 @@
 import StoredFields
 
 /// A type's name without its module, such as `Replica` or `FastProposer.Pending`.
-func typeName(_ type: Any.Type) -> String { String(reflecting: type).replacing(/Raft[A-Za-z]*\./, with: "") }
+func typeName(_ type: Any.Type) -> String { String(reflecting: type).replacing(ownModule, with: "") }
+
+/// The prefix of a type's name in the modules whose state is encoded.
+var ownModule: Regex<Substring> { /(?:Raft|Simulation|Runs|StateSearch|Exploration|RandomSchedules|Trials)\./ }
 
 /// A stored field's name in the source. Boxed fields are stored with a leading underscore.
 func fieldName(_ stored: String) -> String { String(stored.trimmingPrefix("_")) }
