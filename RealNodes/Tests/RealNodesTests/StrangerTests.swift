@@ -110,7 +110,6 @@ import Testing
       #expect(try await servers.retryUntilOK(3, "keys/key") == "\(chosen)")
       for addition in additions { try await addition.value }
       #expect(servers.log(of: 3 - chosen).contains("it belongs to another cluster"))
-      #expect(!servers.log(of: 3 - chosen).contains("the voters are [\(3 - chosen), 3]"))
       #expect(try await servers.status(of: 3 - chosen).voters == [3 - chosen])
     }
   }

@@ -66,7 +66,7 @@ final class PrometheusMetrics: MetricsFactory {
     "raft_sync_duration_seconds": "The time to write to the log and sync it.",
     "raft_term": "The current term.",
     "raft_unapplied_entries": "Entries that are committed but not yet applied.",
-    "raft_unstored_addresses": "Members that last called this node from another address than the one in the log.",
+    "raft_unstored_addresses": "Members that last called this node from another address than the one in the log, or a moved sole voter.",
   ]
 
   private let families: Mutex<[String: Family]> = Mutex([:])
