@@ -90,8 +90,7 @@ struct ModelOperator {
       guard cluster.all.allSatisfy(\.isRunning), let id = cluster.removedIDs.popLast(), leader.directory.addresses[id] == nil else {
         return false
       }
-      // A founder's first address stays in the others' options, so the manual forbids leaving a process there.
-      if let address = cluster.founders[id], network.node(at: address)?.id == id { network.node(at: address)?.isRunning = false }
+      stopFormerFounder(id, of: cluster)
       try add(id, to: cluster, byAlias: false)
       // A member that remembers the ID keeps the new node from starting.
       if case .stopFounding? = cluster.members[id]?.stopVerdict { cluster.members[id] = nil }
@@ -101,6 +100,7 @@ struct ModelOperator {
     case .addUsedNode:
       guard let used = clusters.filter({ $0 !== cluster }).flatMap(\.all).first(where: { leader.directory.addresses[$0.id] == nil })
       else { return false }
+      stopFormerFounder(used.id, of: cluster)
       try network.commit(.learner(used.id, used.listening), at: leader)
     case .addToTwoClusters:
       guard let otherLeader = other?.leader else { return false }
@@ -113,6 +113,12 @@ struct ModelOperator {
     default: return false
     }
     return true
+  }
+
+  /// A founder's first address stays in the others' options, so the manual forbids leaving a process there once its ID has another.
+  private func stopFormerFounder(_ id: NodeID, of cluster: Cluster) {
+    guard let address = cluster.founders[id], let node = network.node(at: address) else { return }
+    if !clusters.contains(where: { $0.members[id] === node }) { node.isRunning = false }
   }
 
   private mutating func found() throws {
