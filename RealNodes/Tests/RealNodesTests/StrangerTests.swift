@@ -12,6 +12,19 @@ import Testing
     try await eventually("the removal") { try await servers.request("DELETE", node, "members/\(id)").status == 404 }
   }
 
+  /// Leaves only the last of `successors`, which has met no founder, and wipes the founders.
+  private func replace(_ founders: ClosedRange<Int>, by successors: ClosedRange<Int>, _ servers: ServerProcesses) async throws {
+    var former = Array(founders)
+    for node in successors {
+      try await servers.start(node)
+      try await servers.retryUntilOK(former[0], "members/\(node)", put: servers.address(of: node))
+      for id in former { try await remove(id, at: node, servers) }
+      for id in former { await servers.kill(id) }
+      former = [node]
+    }
+    for node in founders { try files.removeItem(at: servers.data(of: node)) }
+  }
+
   @Test("Copies of a cluster's directories leave the original alone, while its nodes restart", arguments: [[1, 2, 3], [1, 2]])
   func copiedCluster(copied: [Int]) async throws {
     try await ServerProcesses.with { servers in
@@ -71,15 +84,7 @@ import Testing
     try await ServerProcesses.with(founderCount: founderCount) { servers in
       try await servers.start(1...founderCount)
       try await servers.retryUntilOK(1, "keys/key", put: "first")
-      var former = Array(1...founderCount)
-      for node in 3...4 {
-        try await servers.start(node)
-        try await servers.retryUntilOK(former[0], "members/\(node)", put: servers.address(of: node))
-        for id in former { try await remove(id, at: node, servers) }
-        for id in former { await servers.kill(id) }
-        former = [node]
-      }
-      for node in 1...founderCount { try files.removeItem(at: servers.data(of: node)) }
+      try await replace(1...founderCount, by: 3...4, servers)
       try await servers.start(1...founderCount)
       try await servers.retryUntilOK(1, "keys/key", put: "second")
 
@@ -88,6 +93,57 @@ import Testing
       #expect(try await servers.status(of: 4).voters == [4])
       #expect(try await servers.retryUntilOK(4, "keys/key") == "first")
       #expect(try await servers.retryUntilOK(1, "keys/key") == "second")
+    }
+  }
+
+  @Test("Founders wait if an earlier cluster adds one of them before their first election", arguments: [false, true])
+  func addedFounder(isRestored: Bool) async throws {
+    try await ServerProcesses.with(founderCount: 4) { servers in
+      let backup = servers.directory.appending(path: "backup").path
+      if isRestored {
+        try await servers.start(9, withID: 9, peers: members(9...9, plus: 0, servers))
+        try await servers.retryUntilOK(9, "keys/key", put: "backup")
+        try await servers.stop(9)
+        try #require(try await servers.run(["--id", "9", "--data", servers.data(of: 9).path, "--backup", backup]).status == 0)
+      }
+      func startFounders(_ nodes: ClosedRange<Int>) async throws {
+        for node in nodes where isRestored {
+          let place = ["--id", "\(node)", "--data", servers.data(of: node).path, "--members", servers.members(1...4)]
+          try #require(try await servers.run(place + ["--restore", backup]).status == 0)
+        }
+        try await servers.start(nodes)
+      }
+      func problem(of node: Int) async throws -> String { try await servers.status(of: node).problem ?? "" }
+
+      try await startFounders(1...3)
+      try await servers.retryUntilOK(1, "keys/key", put: "first")
+      try await startFounders(4...4)
+      try await servers.retryUntilOK(4, "keys/key")
+      try await replace(1...4, by: 5...6, servers)
+
+      // Two of four founders connect, but cannot elect a leader.
+      try await startFounders(1...2)
+      try await eventually("the founders' connection") {
+        let problems = [try await problem(of: 1), try await problem(of: 2)]
+        return problems.count { $0.contains("node 3 is not") && !$0.contains("node 1 is not") && !$0.contains("node 2 is not") } == 2
+      }
+      try await servers.retryUntilOK(6, "members/1", put: servers.address(of: 1))
+      #expect(try await servers.retryUntilOK(1, "keys/key") == "first")
+      // While node 1 replays the log, it may tell node 2 of its predecessor's removal.
+      try await eventually("node 2 hears of the earlier cluster") {
+        let text = try await problem(of: 2)
+        return text.contains("already founded") || text.contains("not a member")
+      }
+
+      // The other three are a majority, and only node 2 can warn them.
+      try await servers.stop(1)
+      try await startFounders(3...4)
+      for node in 3...4 { try await servers.retryUntilOK(node, "status") }
+      try #require(try await servers.request("PUT", 3, "keys/key", "second").status == 503)
+      for node in 3...4 { #expect(try await problem(of: node).contains("already founded")) }
+      try await servers.start(1)
+      try await servers.retryUntilOK(6, "members/2", put: servers.address(of: 2))
+      for node in [1, 2, 6] { #expect(try await servers.retryUntilOK(node, "keys/key") == "first") }
     }
   }
 

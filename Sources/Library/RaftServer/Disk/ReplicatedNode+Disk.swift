@@ -65,7 +65,7 @@
       if responses.isEmpty || phase == .ended || failure != nil { return }
       send(responses.filter { $0.to != config.raft.id })
       for response in responses where response.to == config.raft.id {
-        if !interceptSignal(response) { try? node.step(response) }
+        if !interceptSignal(response) { step(response) }
       }
     }
 

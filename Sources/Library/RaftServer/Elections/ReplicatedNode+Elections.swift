@@ -5,6 +5,8 @@
     /// The configured election timeout.
     var electionTimeout: Duration { config.tick * config.raft.electionTicks }
 
+    var mayCampaign: Bool { !hasPredecessorsVote && !awaitsFirstEntries }
+
     /// Passes a tick on to Raft, unless the node is paused or its election timeout has grown.
     func tickRaft() {
       // A lease is measured in ticks, so it would never expire at a paused leader.
@@ -12,14 +14,15 @@
       let isPaused: Bool = diskProblem != nil || isAwaitingWitnesses
       if isPaused && !mayHoldLease { return }
       // The node must not campaign, but its leader's lease must still expire, so that it can vote.
-      if hasPredecessorsVote { return node.tickQuiesced() }
+      if !mayCampaign { return node.tickQuiesced() }
       let factor: Int = elections.factor
       if elections.allowsTick(of: node) { node.tick() }
       if elections.factor > factor { logger.warning("\(electionProblems.joined(separator: "; "))") }
     }
 
-    /// That elections keep failing, and the known causes. Empty if none has failed.
+    /// That this node holds no elections, or that they keep failing, and the known causes.
     var electionProblems: [String] {
+      if awaitsFirstEntries { return ["a peer's cluster is already founded, so this node waits for that cluster's leader"] }
       let count: Int = elections.failureCount
       if count == 0 { return [] }
       let failures: String = count == 1 ? "an election has failed" : "\(count) elections in a row have failed"

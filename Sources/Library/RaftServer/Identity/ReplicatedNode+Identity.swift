@@ -107,7 +107,7 @@
         (sender.runNumber, sender.runID) = (known?.runNumber ?? 0, known?.runID ?? 0)
       }
       remember(sender, of: peer)
-      if origin == nil && !hasLeadersEntries { joinedOrigin = credentials.origin }
+      adoptOrigin(from: credentials)
       runs.peers = runs.peers.filter { identity.peers[$0.key] != nil }
       peerLevels = peerLevels.filter { identity.peers[$0.key] != nil }
       peerLevels[peer] = credentials.level

@@ -14,6 +14,8 @@
     /// Checks the peers' credentials. If it is nil, the transport uses only version 1 of the handshake, which has no credentials.
     var verifier: (any PeerVerifier)?
     private var lookups: [NetworkAddress: HostLookup] = [:]
+    /// The connections on which this node has presented no origin.
+    private var channelsWithoutOrigin: [ObjectIdentifier: any Channel] = [:]
 
     init(node: NodeID, address: NetworkAddress, options: TCPTransport.Options, logger: Logger) {
       (self.node, self.address, self.options, self.logger) = (node, address, options, logger)
@@ -21,6 +23,9 @@
     }
 
     var addressVerifier: (any AddressVerifier)? { verifier as? any AddressVerifier }
+
+    /// The origin that this node presents.
+    var origin: Origin? { handshake(to: node, isLegacy: false).nodeCredentials?.origin }
 
     /// Starts a look-up, unless an earlier one is still running or valid.
     func lookUp(_ target: NetworkAddress, on eventLoop: any EventLoop) -> HostLookup {
@@ -39,6 +44,24 @@
         handshake.credentials = credentials.text
       }
       return handshake
+    }
+
+    /// Sends this node's handshake on a connection that is meant to carry messages.
+    func greet(_ peer: NodeID, on channel: any Channel, isLegacy: Bool) {
+      channel.sendFrame(handshake(to: peer, isLegacy: isLegacy).encoded)
+      guard origin == nil else { return }
+      let key = ObjectIdentifier(channel)
+      channelsWithoutOrigin[key] = channel
+      channel.closeFuture.assumeIsolated().whenComplete { _ in self.channelsWithoutOrigin[key] = nil }
+    }
+
+    /// Records a peer's credentials. If this node adopts the peer's origin, its other connections close, because they may lead to another
+    /// cluster. They are checked against that origin when they reopen.
+    func accept(_ credentials: String, of peer: NodeID, on channel: any Channel) throws {
+      let former: Origin? = origin
+      try verifier?.accept(credentials, of: peer)
+      if origin == former { return }
+      for other in channelsWithoutOrigin.values where other !== channel { other.close(promise: nil) }
     }
 
     /// Throws unless the sender of `handshake` may exchange messages with this node. If it is a reply, `called` is where it came from.

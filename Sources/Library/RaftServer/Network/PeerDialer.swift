@@ -37,7 +37,7 @@
         if let onReply, let handshake = Handshake(decoding: bytes), let credentials: String = handshake.credentials {
           if handshake.from != peer { throw PeerRejection("expected node \(peer), found node \(handshake.from)") }
           try shared.check(handshake, called: address, on: context.channel)
-          try shared.verifier?.accept(credentials, of: peer)
+          try shared.accept(credentials, of: peer, on: context.channel)
           try KeepAlive.start(on: context.channel, with: handshake, shared: shared)
           return onReply(.accepted(handshake))
         }

@@ -180,16 +180,19 @@
     private func startHandshake(on channel: any Channel, to address: String, isLegacy: Bool) {
       if case .closed = state { return channel.close(promise: nil) }
       state = .handshaking(channel)
-      channel.sendFrame(shared.handshake(to: peer, isLegacy: isLegacy).encoded)
+      shared.greet(peer, on: channel, isLegacy: isLegacy)
       if isLegacy { open(channel, isLegacy: true) }
       let start: NIODeadline = .now()
       let deadline: NIODeadline = start + TimeAmount(shared.limits.handshake)
       let timeout: Scheduled<Void> = eventLoop.scheduleTask(deadline: deadline) { [bound] in
         if case .handshaking = bound.value.state { channel.close(promise: nil) }
       }
-      channel.closeFuture.whenComplete { [bound] _ in
+      channel.closeFuture.whenComplete { [bound, origin = shared.origin] _ in
         timeout.cancel()
-        bound.value.noteUnfinishedHandshake(at: address, isOverdue: NIODeadline.now() >= deadline)
+        // A node that adopts an origin ends its other handshakes itself.
+        if bound.value.shared.origin == origin {
+          bound.value.noteUnfinishedHandshake(at: address, isOverdue: NIODeadline.now() >= deadline)
+        }
         // Reset the backoff only if the connection stayed open for a while, because a peer may close every connection immediately.
         if NIODeadline.now() - start > PeerLink.longestDelay { bound.value.delay = PeerLink.firstDelay }
         bound.value.reconnectLater()

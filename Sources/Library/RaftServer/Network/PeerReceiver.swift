@@ -52,7 +52,7 @@
           try shared.check(handshake, on: context.channel)
           // This follows the reply, because two nodes behind proxies each need the other's reply to pass the check.
           let address: String? = try shared.addressVerifier?.acceptedAddress(of: handshake)
-          try shared.verifier?.accept(credentials, of: peer)
+          try shared.accept(credentials, of: peer, on: context.channel)
           try KeepAlive.start(on: context.channel, with: handshake, shared: shared)
           open(handshake, acceptedAddress: address)
         case .open(isLegacy: false) where frame.readableBytes == 0: break  // A keep-alive.
@@ -85,7 +85,7 @@
       try admit(handshake)
       guard let credentials: String = handshake.credentials else { return open(handshake, acceptedAddress: nil) }
       state = .awaitingConfirmation(handshake, credentials: credentials)
-      channel.sendFrame(shared.handshake(to: peer, isLegacy: false).encoded)
+      shared.greet(peer, on: channel, isLegacy: false)
     }
 
     private func open(_ handshake: Handshake, acceptedAddress: String?) {

@@ -62,7 +62,7 @@
     /// - Throws: ``ServerError/notRunning``; `RaftError` if the node has halted.
     public func campaign() throws {
       try requireRunning()
-      if hasPredecessorsVote { return }
+      guard mayCampaign else { return }
       try node.campaign()
       scheduleWork()
     }

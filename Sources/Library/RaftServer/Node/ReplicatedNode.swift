@@ -293,6 +293,9 @@
     }
 
     func step(_ message: Message) {
+      // The node may have been a candidate when it adopted an origin.
+      let isVote: Bool = message.kind == .voteResponse || message.kind == .preVoteResponse
+      if isVote && awaitsFirstEntries { return }
       do { try node.step(message) } catch { logger.debug("message rejected: \(error)", metadata: ["raft.peer": "\(message.from)"]) }
     }
 
