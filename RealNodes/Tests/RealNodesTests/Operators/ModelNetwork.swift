@@ -49,7 +49,7 @@ final class ModelNetwork {
 
   private var summary: [[Int]] { running.map { [$0.directory.log.count, $0.directory.term, $0.callers.count, $0.hearsLeader ? 1 : 0] } }
 
-  private func dialAll(from caller: ModelNode) {
+  func dialAll(from caller: ModelNode) {
     caller.callers = caller.callers.filter { $0.value.node.isRunning }
     for peer in Set(caller.directory.addresses.keys).union(caller.callers.keys).sorted() where peer != caller.id {
       let addresses = [caller.directory.addresses[peer], caller.members[peer], caller.callers[peer]?.acceptedAddress]
@@ -76,14 +76,22 @@ final class ModelNetwork {
   private func dial(_ peer: NodeID, at address: String, from caller: ModelNode) {
     let hello = caller.handshake(to: peer)
     guard let callee = greet(peer, at: address, from: caller) else { return }
-    caller.accept(callee.handshake(to: caller.id))
+    accept(callee.handshake(to: caller.id), at: caller)
     let check = callee.addressCheck(of: caller.id)
     if let accepted = check.acceptedAddress(of: hello) {
-      callee.accept(hello)
+      accept(hello, at: callee)
       callee.callers[caller.id] = ModelNode.Caller(node: caller, acceptedAddress: accepted)
     } else {
       for case let address? in check.given + [check.addressInNewerLog(of: hello)] { _ = greet(caller.id, at: address, from: callee) }
     }
+  }
+
+  private func accept(_ peer: Handshake, at node: ModelNode) {
+    let former = node.joinedOrigin
+    node.accept(peer)
+    guard node.joinedOrigin != former, fixes.contains(.adoptersReconnect) else { return }
+    node.callers = [:]
+    for other in running where other.callers[node.id]?.node === node { other.callers[node.id] = nil }
   }
 
   /// The members that `leader` is connected to in both directions.
@@ -97,7 +105,7 @@ final class ModelNetwork {
       let isFree = !follower.hearsLeader && follower.directory.log.count <= node.directory.log.count
       return node.directory.voters.contains(follower.id) && isFree
     }
-    let mayLead = node.directory.voters.contains(node.id) && !node.hearsLeader
+    let mayLead = node.directory.voters.contains(node.id) && !node.hearsLeader && node.mayCampaign
     guard mayLead, 1 + supporters.count > node.directory.voters.count / 2 else {
       node.isLeader = false
       return
@@ -114,8 +122,7 @@ final class ModelNetwork {
     node.directory.term += 1
     node.directory.history = node.directory.history ?? newHistory()
     if node.directory.generation == 0 { node.directory.append(.generation(UInt64(newHistory()))) }
-    let owesOrigin = node.directory.origin == nil && node.directory.generation == nil
-    if owesOrigin && fixes.contains(.origins) { node.directory.append(.origin(Origin(isLate: false))) }
+    if node.directory.origin == nil && fixes.contains(.origins) { node.directory.append(.origin(Origin(isLate: false))) }
   }
 
   func commit(_ entry: ModelDirectory.Entry, at leader: ModelNode) throws {

@@ -4,7 +4,7 @@ import Raft
 
 /// The fixes that a test can switch off, to show that it would notice their absence.
 enum IdentityFix: CaseIterable {
-  case strangersStopNobody, origins, joinersCommit
+  case strangersStopNobody, origins, joinersCommit, adoptersReconnect, adoptersWait
 }
 
 /// A node's directory. Every entry of its log is committed and applied.
@@ -65,7 +65,7 @@ final class ModelNode {
   private(set) var stopVerdict: IdentityCheck.Verdict?
   private let fixes: Set<IdentityFix>
   private var joinedCluster = ClusterID(name: "test", founders: "")
-  private var joinedOrigin: Origin?
+  private(set) var joinedOrigin: Origin?
   private var evidence: [NodeID: AddressEvidence] = [:]
   private var hasMetPeer = false
 
@@ -81,6 +81,8 @@ final class ModelNode {
     }
     self.directory.identity.beginRun(at: Watermark(), stateMachineVersion: 0)
   }
+
+  var mayCampaign: Bool { joinedOrigin == nil || directory.history != nil || !fixes.contains(.adoptersWait) }
 
   private var cluster: ClusterID {
     var info = ClusterInfo(founders: directory.founders)

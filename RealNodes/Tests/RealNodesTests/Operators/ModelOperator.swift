@@ -45,7 +45,17 @@ struct ModelOperator {
     }
   }
 
+  /// Whether `node` has exited by rule 4, because its cluster has lost a voter, and another was founded at that voter's address.
+  private func isLeftBehind(_ node: ModelNode, in cluster: Cluster) -> Bool {
+    guard node.stopVerdict == .stopLeftBehind else { return false }
+    let lostVoters = node.directory.voters.filter { cluster.members[$0] == nil }
+    return lostVoters.contains { voter in
+      clusters.contains { $0 !== cluster && $0.founders[voter] == node.directory.addresses[voter] && $0.leader?.id == voter }
+    }
+  }
+
   private func check(_ cluster: Cluster) throws {
+    cluster.members = cluster.members.filter { !isLeftBehind($0.value, in: cluster) }
     if let stopped = cluster.all.first(where: { $0.stopVerdict != nil }) {
       throw ModelNetwork.Violation(kind: .stopped, detail: "node \(stopped.id): \(String(describing: stopped.stopVerdict))")
     }
@@ -129,6 +139,7 @@ struct ModelOperator {
 
   private mutating func found(_ founders: [NodeID: String], directory: () -> ModelDirectory = { ModelDirectory() }) throws {
     let cluster = Cluster(founders: founders)
+    let earlierOrigins = Set(network.running.compactMap { $0.directory.origin ?? $0.joinedOrigin })
     for (id, address) in founders.sorted(by: { $0.key < $1.key }) {
       network.node(at: address)?.isRunning = false
       cluster.members[id] = network.start(id, at: address, members: founders, directory: directory())
@@ -136,13 +147,17 @@ struct ModelOperator {
     try network.settle()
     // A new sole founder cannot tell whether it was wiped, so any witness may keep it from starting.
     if case .stopFounding? = cluster.all.first?.stopVerdict { return }
+    // An earlier cluster with the same ID may have a founder's address in its log. Whoever it reaches first is no part of the new one.
+    let remaining = cluster.members.filter { !($0.value.joinedOrigin.map(earlierOrigins.contains) ?? false) }
+    if remaining.count < founders.count && cluster.leader == nil { return }
+    cluster.members = remaining
     clusters.append(cluster)
     if let leader = cluster.leader { try network.commit(.write(next()), at: leader) }
   }
 
-  /// Founds a cluster with the options of one that has left those addresses.
+  /// Founds a cluster with the options of one whose processes have left those addresses.
   private mutating func foundAgain(_ cluster: Cluster) throws -> Bool {
-    let inUse = clusters.flatMap(\.all).flatMap { [$0.listening] + $0.directory.addresses.values }
+    let inUse = clusters.flatMap(\.all).map(\.listening)
     guard !cluster.founders.values.contains(where: inUse.contains) else { return false }
     try found(cluster.founders)
     return true

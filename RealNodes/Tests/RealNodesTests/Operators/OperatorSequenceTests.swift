@@ -1,5 +1,8 @@
 import Foundation
+import Raft
 import Testing
+
+@testable import RaftServer
 
 @Suite("Seeded sequences of operators' actions", .serialized) struct OperatorSequenceTests {
   private let actionCount = 25
@@ -17,7 +20,8 @@ import Testing
       // The real nodes of other tests need this thread too.
       await Task.yield()
     }
-    #expect(taken == Set(ModelOperator.Action.allCases))
+    // One replayed seed is too short to take every action.
+    if count > 1 { #expect(taken == Set(ModelOperator.Action.allCases)) }
   }
 
   @Test(
@@ -32,5 +36,37 @@ import Testing
       return false
     }
     #expect(isFound)
+  }
+
+  /// Shrunk from seed 20532. An earlier cluster adds the first of three new founders, which have already met. Returns the founders.
+  private func addFounderToEarlierCluster(fixes: Set<IdentityFix>) throws -> [ModelNode] {
+    let network = ModelNetwork(fixes: fixes)
+    let members: [NodeID: String] = [1: "host:1", 2: "host:2", 3: "host:3"]
+    var directory = ModelNode(1, listening: "host:1", members: members, directory: ModelDirectory(), fixes: fixes).directory
+    directory.identity = StorageIdentity()
+    directory.append(.voter(4, "host:4"))
+    for id in members.keys.sorted() { directory.append(.removal(id)) }
+    directory.append(.learner(1, "host:1"))
+    let earlier = network.start(4, at: "host:4", members: [:], directory: directory)
+    try network.settle()
+    let founders = members.sorted { $0.key < $1.key }.map { network.start($0.key, at: $0.value, members: members) }
+    for node in founders { network.dialAll(from: node) }
+    try network.settle()
+    #expect(founders[0].directory.history == earlier.directory.history)
+    return founders
+  }
+
+  @Test("Founders wait if an earlier cluster adds one of them before their first election") func addedFounder() throws {
+    let founders = try addFounderToEarlierCluster(fixes: Set(IdentityFix.allCases))
+    #expect(founders.dropFirst().allSatisfy { $0.directory.history == nil })
+  }
+
+  @Test(
+    "Without either rule for an adopted origin, that founder gets two histories", arguments: [IdentityFix.adoptersReconnect, .adoptersWait])
+  func addedFounder(without fix: IdentityFix) {
+    let violation = #expect(throws: ModelNetwork.Violation.self) {
+      try addFounderToEarlierCluster(fixes: Set(IdentityFix.allCases).subtracting([fix]))
+    }
+    #expect(violation?.kind == .twoHistories)
   }
 }
