@@ -27,6 +27,7 @@ struct ModelOperator {
   private var random: SeededNumbers
   private var clusters: [Cluster] = []
   private var wholeCopy: [ModelNode] = []
+  private var copiedHistories: Set<Int?> = []
   private var count = 10
 
   init(seed: UInt64, fixes: Set<IdentityFix>) {
@@ -157,7 +158,9 @@ struct ModelOperator {
 
   /// Founds a cluster with the options of one whose processes have left those addresses.
   private mutating func foundAgain(_ cluster: Cluster) throws -> Bool {
-    let inUse = clusters.flatMap(\.all).map(\.listening)
+    // A copy has its original's origin, so a new node that both call can follow both. That is a documented limit.
+    let copies = network.running.filter { copiedHistories.contains($0.directory.history) }
+    let inUse = clusters.flatMap(\.all).map(\.listening) + copies.flatMap(\.directory.addresses.values)
     guard !cluster.founders.values.contains(where: inUse.contains) else { return false }
     try found(cluster.founders)
     return true
@@ -232,6 +235,7 @@ struct ModelOperator {
   private mutating func copy(_ cluster: Cluster) {
     let isWhole = Bool.random(using: &random)
     let history = network.newHistory()
+    copiedHistories.insert(history)
     var members: [NodeID: String] = [:]
     for node in cluster.all { members[node.id] = newAddress() }
     for node in wholeCopy { node.isRunning = false }
