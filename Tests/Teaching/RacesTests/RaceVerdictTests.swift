@@ -79,8 +79,15 @@ import Testing
     if judged.count == 1 { return ["Over 1 of \(values.count) requests, \(verdict)"] + rest }
     let slowerCount = zip(waits(judged)[0], waits(judged)[1]).count { $0 > $1 + 4000 }
     let among = rest.isEmpty ? "" : " of the other \(judged.count)"
-    let subject = [0: "None\(among) was", 1: "1\(among) was"][slowerCount] ?? "\(slowerCount)\(among) were"
-    rest.append(subject + " over 4 ms slower on the fast track.")
+    func subject(_ count: Int) -> String { "\(count)\(among) " + (count == 1 ? "was" : "were") }
+    // Where none is slower, the sentence sums up the verdicts that stand under the bars.
+    let tieCount = race.rows.count { judged.contains($0.tag) && $0.verdict == "It is a tie." }
+    if slowerCount > 0 {
+      rest.append(subject(slowerCount) + " over 4 ms slower on the fast track.")
+    } else {
+      let unanimous = [0: "Each\(among) was faster on the fast track.", judged.count: "Each\(among) was a tie."]
+      rest.append(unanimous[tieCount] ?? subject(judged.count - tieCount) + " faster on the fast track, and \(tieCount) tied.")
+    }
     rest.append((among.isEmpty ? "Worst: " : "Their worst: ") + both(waits(judged).compactMap { $0.max() }))
     let scope = judged.count == values.count ? "" : "\(judged.count) of "
     return ["Over \(scope)\(values.count) requests, \(verdict)"] + rest

@@ -175,7 +175,7 @@ extension Race {
 
   /// Repeats an input of the original run in both clusters.
   mutating func transfer(_ original: RaceInput, retries: Bool = true) {
-    if original.isAutomatic { return }
+    if original.isLeftToLanes { return }
     if original.isOmitted { return omissions.append("event \(original.event) acts on a single message") }
     prepareLanes(for: original.input)
     fastLane.transfer(original, action: actionCount, retries: retries)

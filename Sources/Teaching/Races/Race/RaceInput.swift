@@ -6,9 +6,9 @@ import Simulation
 typealias RaceInput = RunAction
 
 extension RunAction {
-  /// The actions of a run up to an event, without its deliveries. The run must be at the end of its branch.
+  /// The actions of a run up to an event, without those that are left to the lanes. The run must be at the end of its branch.
   static func all(in run: Run, after start: Int = 0, through end: Int) -> [RunAction] {
-    var actions = run.actions.filter { $0.event > start && $0.event <= end && !$0.isAutomatic }
+    var actions = run.actions.filter { $0.event > start && $0.event <= end && !$0.isLeftToLanes }
     let isLoad = run.hasManyRequests()
     let firstFault = actions.first { !$0.isProposal && $0.event > 1 }?.event ?? .max
     // A request follows idle time if the earlier ones have their answers. Outside a load, a fault may still be playing out.
@@ -26,10 +26,14 @@ extension RunAction {
     return actions
   }
 
-  var isAutomatic: Bool { input.isAutomatic }
+  /// Each lane delivers its own messages, and keeps to its own track however the run switches between them.
+  var isLeftToLanes: Bool { input.isAutomatic || switchesFastTrack != nil }
+
+  /// Whether the fast track is on after the input. Nil for any input but that switch.
+  var switchesFastTrack: Bool? { if case .fastProposals(let isOn) = input { isOn } else { nil } }
 
   /// Whether the input acts on a message that the clusters of a race need not have.
-  var isOmitted: Bool { !isAutomatic && !isProposal && link == nil && Command(for: input).verb.isForOneRun }
+  var isOmitted: Bool { !isLeftToLanes && !isProposal && link == nil && Command(for: input).verb.isForOneRun }
 
   var isProposal: Bool { proposer != nil }
 

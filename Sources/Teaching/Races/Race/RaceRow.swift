@@ -42,11 +42,14 @@ package struct RaceRow: Hashable, Sendable {
   /// rounded first, so that the numbers on the screen add up. Nil if either cluster waited for an election or a retry, or has not answered.
   package var marginMicroseconds: Int64? {
     guard !hasWaited, let one = fast.microsecondsAtProposer, let other = classic.microsecondsAtProposer else { return nil }
-    // A difference that jitter can explain is a tie. If both answers took the same number of message delays, allow for jitter in each of
-    // those delays. Otherwise, allow for jitter in only one.
-    let messageCount: Int = delaysAhead == 0 ? max(fastProgress.answeredAfter ?? 1, 1) : 1
-    let isTie = max(one, other) - min(one, other) <= jitterMicroseconds * UInt64(messageCount)
+    let isTie = max(one, other) - min(one, other) <= tieMicrosecondsMax
     return isTie ? 0 : precision.roundedDown(other) - precision.roundedDown(one)
+  }
+
+  /// The largest difference that jitter can explain: that of each message delay if both answers took as many, and otherwise that of one.
+  var tieMicrosecondsMax: UInt64 {
+    let messageCount = delaysAhead == 0 ? max(fastProgress.answeredAfter ?? 1, 1) : 1
+    return jitterMicroseconds * UInt64(messageCount)
   }
 
   /// Names the fast-track cluster as a winner. A direct commit by acknowledgements can win without the fast track.

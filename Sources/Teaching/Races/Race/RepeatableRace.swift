@@ -190,6 +190,14 @@ package struct RepeatableRace: Sendable {
     row.originalEvent.flatMap { event in finishedOrigin.cluster.requestHistory.records.firstIndex { $0.event == event } }
   }
 
+  /// The lane that sends a proposal the way the original run did. Nil if the fast track was off but commits were direct, as in neither lane.
+  package func laneLikeOriginal(of row: RaceRow) -> CommitTrack? {
+    guard let event = row.originalEvent else { return nil }
+    let lastSwitch = finishedOrigin.actions.last { $0.event < event && $0.switchesFastTrack != nil }
+    guard lastSwitch?.switchesFastTrack == false else { return .fast }
+    return origin.settings.options[.direct] ? nil : .classic
+  }
+
   /// The proposals that are still to be repeated.
   package var pendingProposalCount: Int { pending.count { $0.original?.isProposal == true } }
 

@@ -10,6 +10,7 @@ package struct WaitComparison: Sendable {
   package let classicWaits: [UInt64]
   private let requestCount: Int
   private let slowerCount: Int
+  private let fasterCount: Int
   /// The requests that both lanes answered, but one only after an election or a repair. How long that takes is chance.
   private let interrupted: [RaceRow]
   /// The requests that at least one lane has not answered.
@@ -26,6 +27,7 @@ package struct WaitComparison: Sendable {
     classicWaits = judged.map { $0.classicProgress.microseconds }.sorted()
     requestCount = rows.count
     slowerCount = judged.count { $0.fastProgress.microseconds > $0.classicProgress.microseconds + $0.jitterMicroseconds }
+    fasterCount = judged.count { $0.classicProgress.microseconds > $0.fastProgress.microseconds + $0.tieMicrosecondsMax }
     interrupted = answered.filter { $0.isInterrupted }
     unanswered = rows.filter { !$0.isAnswered }
     jitter = rows[0].jitterMicroseconds
@@ -67,12 +69,19 @@ package struct WaitComparison: Sendable {
     guard let fast = fastWaits.last, let classic = classicWaits.last else { return sentences }
     // The verdict has said all there is about a single request.
     if fastWaits.count == 1 { return sentences }
-    let margin = jitter == 0 ? "" : "over \(milliseconds(jitter)) "
     let isRest = !sentences.isEmpty
-    let amount = (slowerCount == 0 ? "None" : "\(slowerCount)") + (isRest ? " of the other \(fastWaits.count)" : "")
-    let subject = amount + (slowerCount > 1 ? " were" : " was")
-    sentences.append("\(subject) \(margin)slower on the fast track.")
+    sentences.append(tally(among: isRest ? " of the other \(fastWaits.count)" : ""))
     return sentences + ["\(isRest ? "Their worst" : "Worst"): fast \(precision.text(fast)), classic \(precision.text(classic))."]
+  }
+
+  /// How many requests lost on the fast track, or else how many won.
+  private func tally(among scope: String) -> String {
+    func subject(_ count: Int) -> String { "\(count)\(scope) \(count == 1 ? "was" : "were")" }
+    let margin = jitter == 0 ? "" : "over \(milliseconds(jitter)) "
+    if slowerCount > 0 { return "\(subject(slowerCount)) \(margin)slower on the fast track." }
+    if fasterCount == 0 { return "Each\(scope) was a tie." }
+    if fasterCount == fastWaits.count { return "Each\(scope) was faster on the fast track." }
+    return "\(subject(fasterCount)) faster on the fast track, and \(fastWaits.count - fasterCount) tied."
   }
 
   /// What stands in for the verdict until every request has ended. It has no full stop.

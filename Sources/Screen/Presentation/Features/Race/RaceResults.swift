@@ -47,18 +47,19 @@ struct RaceResults {
     // Under other rules, a difference is what the race is meant to show.
     guard mode.script.options.rules == nil else { return nil }
     guard let original = mode.script.originalResult(of: row), original.outcome != .waiting else { return nil }
-    guard let fast = mode.race.result(of: row, on: .fast), fast.committedAfter != nil else { return nil }
-    guard fast.isAnswered else { return original.committedAfter == fast.committedAfter ? nil : original }
-    if original.outcome != fast.outcome || original.committedAfter != fast.committedAfter { return original }
+    guard let lane = mode.script.laneLikeOriginal(of: row) else { return nil }
+    guard let raced = mode.race.result(of: row, on: lane), raced.committedAfter != nil else { return nil }
+    guard raced.isAnswered else { return original.committedAfter == raced.committedAfter ? nil : original }
+    if original.outcome != raced.outcome || original.committedAfter != raced.committedAfter { return original }
     guard original.isAnswered else { return nil }
-    return original.answeredAfter != fast.answeredAfter || differsInTime(original, from: row) ? original : nil
+    return original.answeredAfter != raced.answeredAfter || differsInTime(original, from: row, on: lane) ? original : nil
   }
 
   /// The same delays can take a different time, if a timer was on the way.
-  private func differsInTime(_ original: RequestResult, from row: RaceRow) -> Bool {
+  private func differsInTime(_ original: RequestResult, from row: RaceRow, on lane: CommitTrack) -> Bool {
     guard mode.script.options == RaceOptions(for: mode.script.origin.settings) else { return false }
     let own = original.steps.reduce(0) { $0 + $1.microseconds }
-    let raced = row.fastProgress.microseconds
+    let raced = (lane == .fast ? row.fastProgress : row.classicProgress).microseconds
     return max(own, raced) - min(own, raced) > row.jitterMicroseconds * UInt64(original.steps.count)
   }
 
