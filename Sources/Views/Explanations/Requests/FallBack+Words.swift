@@ -1,5 +1,6 @@
 import Raft
 import Simulation
+import TextFormats
 
 extension FallBack {
   private static let valueLengthMax: Int = 12
@@ -12,7 +13,7 @@ extension FallBack {
   package var wordings: [String] {
     switch cause {
     case .leaderProposed: return ["it was proposed at the leader"]
-    case .notOpenToProposer(let reason): return [Self.words(for: reason)]
+    case .notOpenToProposer(let reason): return Self.wordings(for: reason)
     case .firstProposal: return ["a node's first proposal goes through the leader", "it was its node's first proposal"]
     case .unproven: return ["its node had yet to see a proposal commit without rivals", "its node had not proposed alone yet"]
     case .lostIndex(let index, let winner):
@@ -49,16 +50,16 @@ extension FallBack {
     }
   }
 
-  private static func words(for reason: ClassicReason) -> String {
+  private static func wordings(for reason: ClassicReason) -> [String] {
     switch reason {
-    case .off: "the fast track was switched off"
-    case .gateClosed: "its node lacked the leader's no-op"
-    case .windowFull: "too many values were waiting for the leader"
-    case .proposalsFull: "too many proposals were in flight"
-    case .confChange: "it changes the membership"
-    case .noLeader: "its node knew no leader"
-    case .contention(_, caution: 1): "other nodes were proposing too"
-    case .contention: "its node was avoiding another collision"
+    case .off: ["the fast track was switched off"]
+    case .gateClosed: ["its node lacked the leader's no-op"]
+    case .windowFull: ["too many values were waiting for the leader"]
+    case .proposalsFull: ["too many proposals were in flight"]
+    case .confChange: ["it changes the membership"]
+    case .noLeader: ["its node knew no leader"]
+    case .contention(_, let caution):
+      ["its node needed a quiet period first: \(counted(caution, "proposal")) without rivals", "its node needed a quiet period"]
     }
   }
 

@@ -1,0 +1,68 @@
+import Presentation
+import Runs
+import TestSupport
+import Testing
+
+@Suite("A live demo ends well") struct RaceAfterDemoTests {
+  private static let modes: [String] = ["fast", "tuned", "direct", "recommended"]
+  private static let demos: [String] = [
+    "fp\n}}}}fp\n}}}", "1p\n}}}f1p\n}}}", "3p\n}}}f2p\n}}}}f3p\n}}}", "fp\n}}}}", "p\n}}}f", "ffp\n}}}}}p\n}}}}}",
+    "p\n}}}fp\n}}}}1p\n}}}",
+  ]
+
+  private func presenting(_ cluster: String) throws -> ScreenDriver {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + cluster)).run))
+    driver.application.present(true)
+    return driver
+  }
+
+  private func expectNoComplaint(_ driver: ScreenDriver, _ demo: String) {
+    let picture = driver.picture(160, 60)
+    #expect(picture.contains("Classic Raft"))
+    #expect(!picture.contains("our run differed") && !picture.contains("a race cannot repeat"), "\(demo)\n\(picture.suffix(2600))")
+  }
+
+  @Test(arguments: modes, [3, 5, 7]) func theReadmesDemo(mode: String, nodeCount: Int) throws {
+    let driver = try presenting("nodes=\(nodeCount) \(mode)")
+    driver.type("p\n}}}fp\n}}}}")
+    for key in ["F", "r", "r"] {
+      driver.type(key)
+      expectNoComplaint(driver, key)
+      #expect(driver.shows("Each was faster on the fast track."))
+    }
+  }
+
+  @Test func loneRequestsOnEitherTrackAreRepeatedAlike() throws {
+    for seed in Seeds.chosen(usual: 84, sample: [1, 2, 3, 4]) {
+      let nodeCount = [3, 5, 7][Int(seed % 3)]
+      let cluster = "nodes=\(nodeCount) seed=\(seed) \(Self.modes[Int(seed % 4)])"
+      let keys = Self.demos[Int(seed) % Self.demos.count]
+      let driver = try presenting(cluster)
+      driver.type(keys + "F")
+      expectNoComplaint(driver, "\(cluster): \(keys.debugDescription)")
+    }
+  }
+
+  @Test func aClassicRequestIsComparedWithTheClassicLane() throws {
+    let driver = try presenting("fast")
+    driver.type("fp\n")
+    driver.command("delay 2>1 by 200")
+    driver.command("settle")
+    driver.type("F")
+    #expect(driver.shows("Your run differed: classic"))
+  }
+
+  @Test func afterACollisionANodeSaysThatItNeedsAQuietPeriod() throws {
+    let driver = try presenting("recommended")
+    driver.type("P")
+    driver.command("settle")
+    for (node, reason) in [
+      (2, "quiet period"), (2, "counted the votes"), (3, "quiet period"), (3, "quiet period"), (3, "counted the votes"),
+    ] {
+      driver.type("\(node)p\n")
+      driver.command("settle")
+      let latest = driver.picture(160, 60).split(separator: "\n").last { $0.contains("answered") }
+      #expect(latest?.contains(reason) == true, "\(latest ?? "")")
+    }
+  }
+}
