@@ -49,6 +49,7 @@ extension Run {
     view.fastTrack = fastTrackState
     view.network = network(linkView)
     view.messages = messages.views(in: cluster.network)
+    if settings.isRecorded { view.messages = Self.withOneHeartbeatPerLink(view.messages) }
     let start = fanCountMax.map { history.start(ofLastFans: $0, in: cluster) } ?? 0
     let ended: [MessageView] = history.messages[start...].map { messages.view(of: $0) }
     view.lostMessages = ended.filter { $0.endedIn == cursor && $0.status == .lost }
@@ -72,6 +73,12 @@ extension Run {
     view.isRepairingLog = logs.isRepairing
     view.violatedProperty = cluster.violations.first?.checker
     return view
+  }
+
+  /// A real leader goes on sending heartbeats to a node that cannot take them. The first on each link stands for the rest.
+  private static func withOneHeartbeatPerLink(_ messages: [MessageView]) -> [MessageView] {
+    var links: Set<Link> = []
+    return messages.filter { !$0.isRoutine || links.insert(Link(from: $0.from, to: $0.to)).inserted }
   }
 
   /// Returns the delivered and lost messages and the notable events, from event `first` up to the cursor.

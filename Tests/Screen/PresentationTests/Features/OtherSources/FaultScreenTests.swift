@@ -129,4 +129,14 @@ import Testing
     "Malformed fault commands are rejected",
     arguments: ["", "cut", "cut 1-1", "cut 0>1", "loss 1>2 101", "latency 1>2 -1", "crash 1 2", "propose 1 a\nheal"])
   func malformed(line: String) { #expect(FaultCommand(line) == nil) }
+
+  @Test(arguments: [false, true]) func heartbeatsThatCannotArriveTakeOneRow(isDead: Bool) {
+    let death = isDead ? [RecordedStep(node: 3, time: 0, event: .ends(RecordedStep.crashReason))] : []
+    let ticks = (1...30).map { RecordedStep(node: 1, time: $0 * 50_000, event: .takes([.tick, .ready, .advance])) }
+    _ = driver.application.follow(death + ticks, LiveState(lagMilliseconds: 0, missingInputCount: 0, acceptsFaults: true))
+    #expect(driver.application.run.cluster.network.messages.count { $0.message.to == 3 } > 10)
+    driver.type("E")
+    let rows = driver.picture(120, 36).split(separator: "\n").filter { $0.contains("MsgHeartbeat") }
+    #expect((1...2).contains(rows.count), "\(rows)")
+  }
 }
