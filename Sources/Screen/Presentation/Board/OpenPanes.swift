@@ -151,7 +151,7 @@ struct OpenPanes: Sendable {
   func leave(by key: KeyEvent, isStillClosing: Bool, in session: Session) -> [ScreenAction] {
     if key == .escape { return focus.pane == .messages ? [.clearNotice, .focus(.cluster)] : [.clearNotice] }
     guard session.unsavedCount > 0 else { return [.ask(.quit)] }
-    return [.open(ConfirmLeaveOverlay(opening: nil, unsavedCount: session.unsavedCount, lesson: nil, ignoresQuitKey: isStillClosing))]
+    return [.open(ConfirmLeaveOverlay(opening: nil, unsavedCount: session.unsavedCount, ignoresQuitKey: isStillClosing))]
   }
 
   /// Answers a key that is bound to nothing in the focused pane.

@@ -20,8 +20,10 @@ struct Presenter: Hashable, Sendable {
     "Toggle presenter mode, which shows a large cluster, the results, one sentence and the keys you press.")
 
   var isOn = false
-  /// Whether opening a talk turned the mode on, rather than the user. It stays set while they explore the talk's run.
-  var endsWithTalk: Bool = false
+  /// Whether what is open turned the mode on, rather than the user. It stays set while they turn the mode off to explore the run.
+  var endsWithRun: Bool = false
+  /// The label of the key that turns the mode on again, while they explore.
+  var wayBackLabel: String?
   /// The most recent keys, oldest first.
   private(set) var keys: [ShownKey] = []
 
@@ -34,17 +36,9 @@ struct Presenter: Hashable, Sendable {
 
   var viewer: ViewerTraits { isOn ? .audience : .user }
 
-  /// Turns the mode on or off. Returns whether a talk's reader is going between its slides and its run.
-  mutating func turn(on isOn: Bool, hasSlides: Bool) -> Bool {
-    let isToggled = isOn != self.isOn
-    self = Presenter(isOn: isOn, endsWithTalk: endsWithTalk && isToggled && hasSlides)
-    return endsWithTalk
-  }
-
-  /// The key that leads back from a talk's run.
   func wayBack(in session: Session) -> [KeyHintSpec] {
-    let exploresTalk = endsWithTalk && !isOn && session.script != nil
-    return exploresTalk ? [KeyHintSpec(.present, label: "slides")] : []
+    guard let wayBackLabel, session.script != nil else { return [] }
+    return [KeyHintSpec(.present, label: wayBackLabel)]
   }
 
   /// Records a key before it is dispatched.

@@ -1,7 +1,15 @@
 import TerminalUI
 
-/// Asks for confirmation before the user discards unsaved changes or leaves a lesson.
+/// Asks for confirmation before the user discards unsaved changes or leaves a mode.
 struct ConfirmLeaveOverlay: TextDialog {
+  /// What a mode says and offers in the place of saving.
+  struct Alternative: Sendable {
+    let lines: [StyledText]
+    let action: Action
+    let hint: String
+    let button: String
+  }
+
   static let place = "the quit confirmation"
   static let allKeyHints = [
     KeyHintSpec(.quitAnyway, label: "quit"), KeyHintSpec(.saveFirst, label: "save first"), KeyHintSpec(.stay, label: "cancel"),
@@ -16,8 +24,7 @@ struct ConfirmLeaveOverlay: TextDialog {
   /// The action to perform if the user confirms, or nil to quit.
   let opening: ScreenAction?
   let unsavedCount: Int
-  /// The title of the open lesson, if any.
-  var lesson: String?
+  var alternative: Alternative?
   /// Whether only Enter confirms, and not the key that opened the dialog.
   var ignoresQuitKey: Bool = false
   let shape: DialogShape = .text(width: 66)
@@ -25,7 +32,7 @@ struct ConfirmLeaveOverlay: TextDialog {
 
   var keyHints: [KeyHintSpec] {
     var keyHints = Self.allKeyHints
-    if lesson != nil { keyHints[1] = KeyHintSpec(.gallery, label: "contents") }
+    if let alternative { keyHints[1] = KeyHintSpec(alternative.action, label: alternative.hint) }
     if ignoresQuitKey { keyHints[0] = KeyHintSpec(.choose, label: "quit") }
     if opening != nil { keyHints[0] = KeyHintSpec(.choose, label: "open") }
     if case .startCluster? = opening { keyHints[0] = KeyHintSpec(.choose, label: "start without saving") }
@@ -34,10 +41,9 @@ struct ConfirmLeaveOverlay: TextDialog {
 
   func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
     let leaving: [ScreenAction] = [.close, opening ?? .ask(.quit)]
-    return [
-      .quitAnyway: leaving, .choose: leaving,
-      .saveFirst: [.close, .open(savePrompt)], .gallery: [.close, .main(.gallery)],
-    ]
+    var outcomes: [Action: [ScreenAction]] = [.quitAnyway: leaving, .choose: leaving, .saveFirst: [.close, .open(savePrompt)]]
+    if let action = alternative?.action { outcomes[action] = [.close, .main(action)] }
+    return outcomes
   }
 
   private var savePrompt: PromptOverlay {
@@ -47,9 +53,7 @@ struct ConfirmLeaveOverlay: TextDialog {
   }
 
   private var lines: [StyledText] {
-    if let lesson {
-      return [StyledText("You are leaving the lesson \"\(lesson)\".", .text), StyledText("Your progress is saved.", .explanation)]
-    }
+    if let alternative { return alternative.lines }
     let isOne = unsavedCount == 1
     return [
       StyledText("You have \(unsavedCount) unsaved change\(isOne ? "" : "s").", .text), StyledText(),
@@ -58,9 +62,10 @@ struct ConfirmLeaveOverlay: TextDialog {
   }
 
   func content(in room: Size, _ context: RenderContext) -> DialogContent {
-    DialogContent(
-      title: opening == nil || lesson != nil ? "Leave?" : "Leave this run?", body: lines.map { .row($0) },
-      buttons: [(.stay, "Cancel"), (.gallery, "Contents"), (.saveFirst, "Save first"), (.quitAnyway, "Leave"), (.choose, "Leave")])
+    let offer = (alternative?.action ?? .saveFirst, alternative?.button ?? "Save first")
+    return DialogContent(
+      title: opening == nil ? "Leave?" : "Leave this run?", body: lines.map { .row($0) },
+      buttons: [(.stay, "Cancel"), offer, (.quitAnyway, "Leave"), (.choose, "Leave")])
   }
 }
 

@@ -77,10 +77,16 @@ struct LessonMode: Sendable {
   /// Esc returns to the page. The other key asks before it quits.
   func leave(by key: KeyEvent, isStillClosing: Bool, in session: Session) -> [ScreenAction] {
     guard key == .escape else {
-      return [.open(ConfirmLeaveOverlay(opening: nil, unsavedCount: 0, lesson: session.title, ignoresQuitKey: isStillClosing))]
+      let contents = session.title.map(Self.offerOfContents)
+      return [.open(ConfirmLeaveOverlay(opening: nil, unsavedCount: 0, alternative: contents, ignoresQuitKey: isStillClosing))]
     }
     // Only the notice tells a paused lesson from one that has stopped playing.
     return session.playback.autoplay.isOn ? [.focus(.lesson)] : [.clearNotice, .focus(.lesson)]
+  }
+
+  private static func offerOfContents(leaving title: String) -> ConfirmLeaveOverlay.Alternative {
+    let lines = [StyledText("You are leaving the lesson \"\(title)\".", .text), StyledText("Your progress is saved.", .explanation)]
+    return ConfirmLeaveOverlay.Alternative(lines: lines, action: .gallery, hint: "contents", button: "Contents")
   }
 
   /// Has the exercise judge what the reader has done in the step.

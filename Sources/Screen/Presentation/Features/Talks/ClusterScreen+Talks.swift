@@ -10,7 +10,10 @@ extension ClusterScreen {
   /// Turns presenter mode on or off.
   package mutating func present(_ isOn: Bool) {
     // The web page has buttons for going between the slides and their run.
-    let resumesTalk = session.presenter.turn(on: isOn, hasSlides: session.script != nil && !isHosted)
+    let hasSlides = session.script != nil && !isHosted
+    let resumesTalk = hasSlides && session.presenter.endsWithRun && isOn != session.presenter.isOn
+    session.presenter = Presenter(isOn: isOn, endsWithRun: resumesTalk)
+    if resumesTalk && !isOn { session.presenter.wayBackLabel = "slides" }
     panes.focus.showsWelcome = false
     if talk == nil || !isOn { restartTalk() }
     if resumesTalk && talk?.isOnDetour(at: session.bookmark) == true { returnToScript() }
@@ -31,7 +34,7 @@ extension ClusterScreen {
     closeLastingModes()
     guard script?.hasExhibits == true, !session.presenter.isOn else { return restartTalk() }
     present(true)
-    session.presenter.endsWithTalk = true
+    session.presenter.endsWithRun = true
   }
 
   mutating func leaveTalk() {

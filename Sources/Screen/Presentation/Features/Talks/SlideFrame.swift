@@ -44,7 +44,7 @@ struct SlideFrame: ModeFrame {
   }
 
   /// Someone who has merely opened a talk needs its keys. A speaker's audience does not.
-  private var showsKeys: Bool { input.session.presenter.endsWithTalk && input.context.ui.showsKeyHints && !input.hasDialog }
+  private var showsKeys: Bool { input.session.presenter.endsWithRun && input.context.ui.showsKeyHints && !input.hasDialog }
 
   func draw(on canvas: inout Canvas, _ context: RenderContext) {
     let layout = plan.layout

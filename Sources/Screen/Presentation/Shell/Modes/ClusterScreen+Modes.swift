@@ -43,7 +43,7 @@ extension ClusterScreen {
   /// Closes the modes that would outlast their run, and ends presenter mode if one of them turned it on.
   mutating func closeLastingModes() {
     modes.all = modes.all.filter { $0.suspended(from: session) == nil }
-    if session.presenter.endsWithTalk { session.presenter = Presenter() }
+    if session.presenter.endsWithRun { session.presenter = Presenter() }
   }
 
   /// Offers Esc or the quit key to what is open, from the front to the back.
