@@ -34,13 +34,18 @@ import Testing
     ("match_index", "match index", "figure-2"), ("no-op", "no-op", "what-is-a-log"), ("noop", "no-op", "figure-8"),
     ("Figure 2", "persistent state", "figure-2"), ("votedFor", "vote", "figure-2"), ("prevLogTerm", "preceding entry", "figure-2"),
     ("InstallSnapshot", "snapshot", "snapshots"), ("MsgVote", "vote request", "leader-election"),
-    ("why are cluster sizes odd?", "cluster size", "replication-and-commit"),
+    ("why are cluster sizes odd?", "cluster size", "replication-and-commit"), ("fast quorum size", "fast quorum", "quorum-arithmetic"),
+    ("heartbeat frequency", "heartbeat", "raft-in-ten-minutes"),
   ])
   func aSearchFindsATermAndAPage(text: String, term: String, lesson: String) {
     let rows = Self.search.rows(matching: text)
     #expect(rows.contains { $0.term?.word == term })
     #expect(rows.contains { $0.page?.lesson.name == lesson })
     #expect(rows.first { !$0.isHeading }?.item?.kind != .scenario)
+  }
+
+  @Test(arguments: ["truncate", "truncated", "log truncation"]) func truncationLeadsToLogRepair(text: String) {
+    #expect(Self.search.rows(matching: text).first { !$0.isHeading }?.item?.name == "log-repair")
   }
 
   @Test func theTermThatWasNamedComesFirst() {

@@ -36,7 +36,7 @@ struct ContentsSearch: Sendable {
     "heartbeat": ["ping", "keepalive"],
     "crash": ["outage", "reboot", "kill"],
     "lose": ["data loss", "durability"],
-    "repair": ["rollback", "rolled back", "gap", "diverge", "out of sync"],
+    "repair": ["rollback", "rolled back", "gap", "diverge", "out of sync", "truncate", "truncating", "truncation"],
     "reads": ["consistency", "dirty read"],
     "membership": ["add a server", "add a node", "remove a server", "scaling", "reconfiguration"],
     "snapshot": ["checkpoint", "garbage collection"],
@@ -44,6 +44,8 @@ struct ContentsSearch: Sendable {
     "contention": ["concurrent", "race condition"],
     "delays": ["performance", "speed"],
   ]
+
+  private static let termWordCountMax: Int = 3
 
   /// In the order of the results. The scenarios come last, because most of them show a rule that is switched off.
   private let sections: [(title: String, candidates: [Candidate])]
@@ -74,8 +76,24 @@ struct ContentsSearch: Sendable {
     }
   }
 
-  /// The matches under their headings, the best first in each section.
+  /// The matches under their headings, the best first in each section. If no text has all the words, it looks for the term among them.
   func rows(matching text: String) -> [ContentsRow] {
+    let rows = rows(matchingAllOf: text)
+    guard rows.isEmpty, let term = Self.longestTerm(in: text) else { return rows }
+    return self.rows(matchingAllOf: term.word)
+  }
+
+  private static func longestTerm(in text: String) -> Glossary.Entry? {
+    let words = text.unicodeScalars.split { $0 == " " || $0 == "?" }.map { String($0) }
+    for count in (1...termWordCountMax).reversed() where count <= words.count {
+      for start in 0...(words.count - count) {
+        if let term = Glossary.entry(for: words[start..<start + count].joined(separator: " ")) { return term }
+      }
+    }
+    return nil
+  }
+
+  private func rows(matchingAllOf text: String) -> [ContentsRow] {
     let term = Glossary.entry(for: text)
     // Where the user has typed another name, a lesson uses the paper's for a message, and otherwise the glossary's.
     let paperName = MessageNames.kind(text).map { MessageNames.paper.name(of: $0) }
