@@ -24,6 +24,9 @@ struct LogChanges: Hashable, Sendable {
 
   var removedValues: [String] { removals.map { $0.value.displayText } }
 
+  /// The event in which the node last removed the value.
+  func lastRemoval(of value: EntryValue, at node: NodeID) -> Int? { removals.last { $0.node == node && $0.value == value }?.event }
+
   mutating func add(_ record: EventRecord, commit: CommitRecord?) {
     let event = record.number
     if let commit { commits.append(Commit(node: commit.committedBy, index: commit.index, event: event)) }

@@ -34,7 +34,7 @@ extension Run {
 
     var view = ClusterView()
     view.nodes = logs.nodes(members)
-    let clients = cluster.clients(values)
+    let clients = cluster.clients(values, history.board.logs)
     for position in view.nodes.indices { view.nodes[position].client = clients[view.nodes[position].id] }
     for position in view.nodes.indices where view.nodes[position].role == .unknown {
       if hasCrashedRealNode(view.nodes[position].id, upTo: cursor) { view.nodes[position].role = .crashed }

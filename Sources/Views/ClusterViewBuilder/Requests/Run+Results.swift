@@ -70,7 +70,7 @@ extension Cluster {
   }
 
   /// The client to draw at each node: one that is waiting, or else one whose request ended since the latest request was made.
-  func clients(_ values: ValueNames) -> [NodeID: ClientView] {
+  func clients(_ values: ValueNames, _ logs: LogChanges) -> [NodeID: ClientView] {
     var clients: [NodeID: ClientView] = [:]
     guard let latestEvent = requestHistory.records.last?.event else { return clients }
     let records = requestHistory.records
@@ -89,7 +89,8 @@ extension Cluster {
       } else if request.commit == nil && request.loss != nil && !isStillAtItsNode(request) {
         state = .lost
       }
-      let isRecent = request.answer?.event ?? request.event >= latestEvent
+      let endEvent = request.answer?.event ?? logs.lastRemoval(of: request.value, at: request.node) ?? request.event
+      let isRecent = endEvent >= latestEvent
       guard state == .waiting || (isRecent && clients[request.node] == nil) else { continue }
       clients[request.node] = ClientView(label: request.label(values.label(request.value.displayText)), state: state)
     }
