@@ -37,6 +37,18 @@ export class Card {
 
   /** `card` is null if there is none. `link` leads to its lesson. */
   show(card, link) {
+    const root = element("card");
+    const hadFocus = root.contains(document.activeElement);
+    this.fill(card, link);
+    const hasFocus = !root.hidden && root.contains(document.activeElement);
+    if (!hadFocus || hasFocus) return;
+    // The button that had the focus is gone, as an answer is once it has been given.
+    const onward = root.hidden ? null : root.querySelector(".primary");
+    if (onward) onward.focus({ preventScroll: true });
+    else focusScreen();
+  }
+
+  fill(card, link) {
     element("card").hidden = card === null;
     element("heading").hidden = card === null;
     element("progress").hidden = card === null || card.pageCount < 2;
