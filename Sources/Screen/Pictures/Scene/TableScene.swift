@@ -31,13 +31,14 @@ package struct TableScene {
     let coloursByTerm = view.hasBareTerms || stage.coloursByTerm
     let showsTerms = view.columns.indices.map { stage.spellsTerms || view.hasSeveralTerms(at: $0) }
     let showsProgress = stage.showsProgress && view.leader != nil
+    let isClassic = view.fastTrack == .unsupported || view.fastTrack == .switchedOff
     var rows: [TablePicture.Row] = []
     for node in nodes {
       var cells: [SceneCell] = []
       for (position, cell) in node.cells.enumerated() {
         let index = view.columns[position].index
         let spelling = EntrySpelling(label: labels[cell.value], bareTerm: cell.bareTerm(at: index), showsTerm: showsTerms[position])
-        var box = cell.sceneCell(spelling, coloursByTerm: coloursByTerm, isClassic: view.fastTrack == .unsupported)
+        var box = cell.sceneCell(spelling, coloursByTerm: coloursByTerm, isClassic: isClassic)
         box.isPointedAt = highlights.contains(.cell(node.id, index))
         box.target = .cell(node.id, index)
         box.isFresh = cell.committedIn > stepStart
