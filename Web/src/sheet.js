@@ -1,4 +1,4 @@
-// An explanation or a confirmation, as HTML. Sources/Apps/WebScreen/HostedPartsEncoder.swift describes the data.
+// An explanation, a confirmation or a form, as HTML. Sources/Apps/WebScreen/HostedPartsEncoder.swift describes the data.
 import { keepFocusOut, showButtons } from "./buttons.js";
 import { create, element, focusScreen, setText } from "./dom.js";
 import { createSpan } from "./spans.js";
@@ -67,11 +67,29 @@ export class Sheet {
         continue;
       }
       table = null;
+      if (line.options.length > 0) {
+        blocks.push(this.fieldOf(line));
+        continue;
+      }
       const text = plainText(line.cells[0]);
       if (text.trim() !== "") blocks.push(this.paragraphOf(line, { spaced: followsGap, indented: /^\s/.test(text) }));
       followsGap = text.trim() === "";
     }
     return blocks;
+  }
+
+  /** A row of a form. */
+  fieldOf({ cells, options, isSelected }) {
+    const buttons = options.map(([name, label, isChosen]) => {
+      const button = create("button", { onclick: () => this.pick(name) }, label);
+      button.dataset.name = name;
+      button.setAttribute("aria-pressed", Boolean(isChosen));
+      return button;
+    });
+    const title = plainText(cells[0]).replace(MARGIN, "").trim();
+    const field = create("fieldset", {}, create("legend", {}, title), ...buttons);
+    field.setAttribute("aria-current", isSelected);
+    return field;
   }
 
   paragraphOf(line, classes) {

@@ -91,7 +91,7 @@ async function readLesson(browser) {
 
 async function proposeInNewCluster(browser) {
   for (const selector of ["#menu", "#new-cluster"]) await browser.click(selector);
-  await browser.shows("#text", /New cluster/);
+  await browser.shows("#sheet", /New cluster/);
   await browser.press(`3${ENTER}`);
   await browser.shows("#controls", /Crash leader/);
   await browser.click("#view");

@@ -64,12 +64,14 @@ struct HostedPartsEncoder {
     ])
   }
 
-  /// A line of a list has an entry. Any other has cells, which are lists of spans as in a lesson's card.
+  /// A line of a list has an entry. Any other has cells, which are lists of spans as in a lesson's card. The chosen one of its
+  /// options is a primary button.
   private static func json(of line: HostedDialog.Line, _ appearance: Appearance) -> String {
     let entry = line.entry.map { ("entry", json(of: $0)) }
     return JSONText.object([
       ("kind", JSONText.string(line.kind.rawValue)), entry ?? ("cells", JSONText.array(line.cells.map(appearance.json(of:)))),
       ("target", JSONText.string(line.targetName)), ("isSelected", line.isSelected ? "true" : "false"),
+      ("options", JSONText.array(line.options.map { buttonJSON(name: $0.targetName, label: $0.label, isPrimary: $0.isChosen) })),
     ])
   }
 

@@ -37,4 +37,34 @@ import Testing
     for typed in ["zz", text] { try page.send("search", typed) }
     #expect(page.listed.dropFirst().first?.contains(lesson) == true, "\(page.listed)")
   }
+
+  @Test func theClientOfAnOverwrittenWriteGetsNoAnswer() throws {
+    let page = try PageDriver(link: "lesson/raft-in-ten-minutes/19")
+    let clients = page.objects("nodes", of: "cluster").compactMap { $0["client"] as? [String: Any] }
+    #expect(clients.map { "\($0["text"] ?? ""), \($0["state"] ?? "")" } == ["client: x=2, no answer"])
+  }
+
+  @Test(arguments: [("useFastTrack", "leader-approved"), ("useClassicTrack", "not known to be committed")])
+  func theLegendUsesTheWordsOfTheChosenTrack(control: String, meaning: String) throws {
+    let page = try PageDriver(link: "")
+    try page.send("control", control)
+    try page.send("type", ":propose 1 x")
+    try page.press("Enter")
+    let cells = page.objects("rows", of: "logs").flatMap { $0["cells"] as? [[String: Any]] ?? [] }
+    #expect(Set(cells.compactMap { $0["meaning"] as? String }).subtracting(["", "committed"]) == [meaning])
+  }
+
+  @Test func aNewClusterIsAFormOfButtons() throws {
+    let page = try PageDriver(link: "", columns: 46, rows: 24)
+    try page.send("type", ":new")
+    try page.press("Enter")
+    var options: [[Any]] { (page.dialog["lines"] as? [[String: Any]] ?? []).flatMap { $0["options"] as? [[Any]] ?? [] } }
+    for label in ["3", "Classic Raft"] { try page.send("pick", "\(try #require(options.first { "\($0[1])" == label })[0])") }
+    #expect(options.filter { "\($0[2])" == "1" }.map { "\($0[1])" } == ["3", "Classic Raft"])
+    #expect(!page.sheetText.contains("arrow keys"))
+    let buttons = try #require(page.dialog["buttons"] as? [[Any]])
+    #expect(buttons.map { "\($0[1])" } == ["Cancel", "Start"])
+    try page.send("pick", "\(buttons[1][0])")
+    #expect(page.objects("nodes", of: "cluster").count == 3)
+  }
 }

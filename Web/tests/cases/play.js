@@ -164,6 +164,24 @@ export const cases = {
     await until(async () => (await tab.texts("#spoken"))[0].endsWith("S5 is selected."));
   },
 
+  async "the focus goes on from an answer"(open) {
+    const tab = await open("#lesson/raft-in-ten-minutes/13", { view: "stage" });
+    await tabTo(tab, "nobody");
+    await tab.press("Enter");
+    await until(() => tab.run(() => document.activeElement.matches("#card .primary")));
+  },
+
+  async "a phone has a form for a new cluster"(open) {
+    const tab = await play(open, UPRIGHT_PHONE);
+    await tab.menu("New cluster…");
+    await tab.click("3", "recommended");
+    assert.deepEqual(await tab.texts("#sheet [aria-pressed=true]"), ["3", "Fast Raft", "off", "recommended"]);
+    assert.deepEqual(await cutButtons(tab), []);
+    await tab.click("Start");
+    await until(async () => (await tab.texts("#sheet")).length === 0);
+    assert.doesNotMatch(await tab.text(), /S4/);
+  },
+
   async "a phone has a field that searches the lessons"(open) {
     const tab = await open("", { device: UPRIGHT_PHONE, view: "stage" });
     await tab.click("Lessons");

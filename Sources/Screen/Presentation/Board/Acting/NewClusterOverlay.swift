@@ -41,7 +41,7 @@ struct NewClusterOverlay: FormDialog {
 
   /// The position of the choice in each field.
   private var chosen: [Int]
-  let shape: DialogShape = .grid(width: 64)
+  let shape: DialogShape = .form(width: 64)
   var cursor = ListCursor()
 
   /// - Parameter settings: The cluster whose choices the form starts with.
@@ -81,8 +81,13 @@ struct NewClusterOverlay: FormDialog {
 
   func content(in room: Size, _ context: RenderContext) -> DialogContent {
     let fields = Self.fields.indices.map { line(ofField: $0, context.ui.glyphs) }
-    let help = StyledText(Self.fields[cursor.selected].help, .explanation)
-    return DialogContent(title: "New cluster", header: fields, footer: [.blank, .row(help), .row(StyledText(command: command))])
+    var help = DialogLine.row(StyledText(Self.fields[cursor.selected].help, .explanation))
+    if cursor.selected == Self.nodesField {
+      help.textBesideButtons = StyledText("A cluster usually has an odd number of nodes.", .explanation)
+    }
+    return DialogContent(
+      title: "New cluster", header: fields, footer: [.blank, help, .row(StyledText(command: command))],
+      buttons: [(.close, "Cancel"), (.choose, "Start")])
   }
 
   private func line(ofField row: Int, _ glyphs: GlyphSet) -> DialogLine {
@@ -90,7 +95,8 @@ struct NewClusterOverlay: FormDialog {
     let isSelected = row == cursor.selected
     let title = StyledText((isSelected ? glyphs.pointer : " ") + field.title, .text, .bold).padded(toColumns: Self.titleColumns)
     guard activeFields.contains(row) else { return .row(title + StyledText(" only in Fast Raft", .dim)) }
-    var line = DialogLine.row(title)
+    var line = DialogLine(kind: .options(labels: field.choices.map { $0.label }, chosen: chosen[row]), cells: [title])
+    line.isSelected = isSelected
     for (column, choice) in field.choices.enumerated() {
       let isChosen = column == chosen[row]
       let label = isChosen ? StyledText("[\(choice.label)]", .match, .bold) : StyledText(" \(choice.label) ")

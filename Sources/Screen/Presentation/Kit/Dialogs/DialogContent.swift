@@ -42,6 +42,8 @@ enum DialogShape: Equatable {
   case table(height: Int)
   /// Lines that are aligned in columns of characters.
   case grid(width: Int)
+  /// Rows of options.
+  case form(width: Int)
   /// Text without side borders, which the mouse would select with it.
   case copyable
   case list
@@ -58,7 +60,7 @@ enum DialogShape: Equatable {
     switch self {
     case .view, .table: .logs
     case .menu, .prompt, .name: .visible
-    case .text, .grid, .copyable, .list, .contents: .dimmed
+    case .text, .grid, .form, .copyable, .list, .contents: .dimmed
     }
   }
 }

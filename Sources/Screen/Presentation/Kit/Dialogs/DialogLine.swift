@@ -8,6 +8,8 @@ struct DialogLine: Sendable {
     case tabs(selected: Int)
     /// A line that is cut rather than wrapped.
     case row
+    /// A row with a title, and then a cell and a link for each option.
+    case options(labels: [String], chosen: Int)
     /// The lines of a table. Their cells are padded to the widths of the columns.
     case tableHeader, tableRow
     /// A blank line that is left out unless everything fits.

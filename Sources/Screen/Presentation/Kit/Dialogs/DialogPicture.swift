@@ -32,6 +32,7 @@ extension Canvas {
       hosted.dialog = page
       for button in page.buttons { hit(.empty, .key(button.key)) }
       for target in page.lines.compactMap({ $0.target }) { hit(.empty, target) }
+      for target in page.lines.flatMap({ $0.options }).compactMap({ $0.target }) { hit(.empty, target) }
     }
   }
 }

@@ -30,7 +30,7 @@ struct DialogPlacement {
   var room: Size {
     var width = screen.width
     switch shape {
-    case .text(let wanted), .grid(let wanted), .contents(let wanted): width = min(wanted, width)
+    case .text(let wanted), .grid(let wanted), .form(let wanted), .contents(let wanted): width = min(wanted, width)
     case .view: return Size(width: max(min(width, Self.viewWidthMax) - Self.frame.width, 1), height: screen.height - Self.frame.height)
     case .table(let height): width = placeWithLogs(height: height).box.width
     case .copyable: width += Self.frame.width
@@ -50,7 +50,8 @@ struct DialogPlacement {
     case .view: return (screen, nil)
     case .copyable: return (textBox(width: .max, height: size.height), nil)
     case .table(let height): return placeWithLogs(height: height)
-    case .grid(let width), .contents(let width): return (screen.centered(Size(width: width, height: size.height)), nil)
+    case .grid(let width), .form(let width), .contents(let width):
+      return (screen.centered(Size(width: width, height: size.height)), nil)
     case .list: return (screen.centered(size), nil)
     case .menu: return (Self.menuBox(size, beside: nil, in: screen), nil)
     case .prompt(let width): return (promptBox(width: width, height: lines.height), nil)

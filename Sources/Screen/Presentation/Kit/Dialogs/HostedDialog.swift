@@ -19,10 +19,20 @@ package struct HostedDialog: Hashable, Sendable {
     package var entry: Entry?
     package let isSelected: Bool
     let target: HitArea.Target?
+    /// The buttons that follow the text in a row of a form.
+    package var options: [Option] = []
 
     /// The name that the page sends back for a click. Empty if the line takes none.
     package var targetName: String { target?.hostedName ?? "" }
-    var plainText: String { entry?.label ?? cells.map { $0.plain }.joined() }
+    var plainText: String { entry?.label ?? (cells.map { $0.plain } + options.filter { $0.isChosen }.map { $0.label }).joined() }
+  }
+
+  package struct Option: Hashable, Sendable {
+    package let label: String
+    package let isChosen: Bool
+    let target: HitArea.Target?
+
+    package var targetName: String { target?.hostedName ?? "" }
   }
 
   /// The parts of a row in a list.

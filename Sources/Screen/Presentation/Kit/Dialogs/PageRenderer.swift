@@ -13,7 +13,7 @@ struct PageRenderer {
   init?(_ shape: DialogShape, _ backdrop: Backdrop, on canvas: Canvas) {
     guard canvas.isHosted else { return nil }
     switch shape {
-    case .text, .view, .table:
+    case .text, .view, .table, .form:
       guard canvas.showsSheets else { return nil }
       kind = backdrop == .logs ? .beside : .front
     case .menu(let subject):
@@ -52,6 +52,11 @@ struct PageRenderer {
     case .paragraph, .row: break
     case .tableHeader: hosted.kind = .header
     case .tableRow: hosted.kind = .row
+    case .options(let labels, let chosen):
+      hosted.cells = [line.cells[0]]
+      hosted.options = line.links.indices.map {
+        HostedDialog.Option(label: labels[$0], isChosen: $0 == chosen, target: line.links[$0].target)
+      }
     case .tabs(let selected):
       return line.links.enumerated().map { position, link in
         HostedDialog.Line(cells: [StyledText(line.cells[position].plain)], isSelected: position == selected, target: link.target)

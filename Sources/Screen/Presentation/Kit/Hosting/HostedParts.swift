@@ -43,6 +43,7 @@ extension HitArea.Target {
     case .cell(let node, let index): PictureElement.cell(node, index).sceneName
     case .message(let number): PictureElement.message(number).sceneName
     case .choice(let row): "choice \(row)"
+    case .link(let row, let column): "link \(row) \(column)"
     case .key(let key): "key \(KeyName.text(key))"
     default: nil
     }
