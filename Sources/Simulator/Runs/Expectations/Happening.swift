@@ -6,7 +6,7 @@ import TextFormats
 package struct Happening: Hashable, Sendable {
   /// The raw value is the word in commands.
   package enum Kind: String, CaseIterable, Hashable, Sendable {
-    case recovered, overwritten, truncated, retried, lost, duplicated
+    case recovered, overwritten, truncated, retried, moved, lost, duplicated
     case splitVote = "split-vote"
     case elected
   }
@@ -71,6 +71,7 @@ extension Happening {
     case .truncated where tag == nil: saying(log, or: "log") + " truncated"
     case .truncated: "\(value) truncated from \(log ?? "a log")"
     case .retried: "\(value) retried" + place("by")
+    case .moved: "\(value) moved" + place("by")
     case .lost: "\(value) lost" + place("after a request at")
     case .duplicated: "\(value) committed twice" + place("after a request at")
     case .splitVote: saying(nil, or: "vote") + " split" + place("in a campaign of")
@@ -94,9 +95,10 @@ extension Happening.Kind {
     case .overwritten: "a node has given up a value in its log or a slot, because the leader's log differs"
     case .truncated: "a follower has dropped leader-approved entries from the end of its log"
     case .retried: "a proposer has sent a value again, because another value took its index"
+    case .moved: "a leader has appended a value at a later index, because another value took its own"
     case .lost: "a request can no longer succeed. The node is the one that got the request"
     case .duplicated: "a request has been committed at a second index. The node is the one that got the request"
-    case .splitVote: "no candidate could win a term. The node is one of the candidates"
+    case .splitVote: "no candidate could win a term with the voters in its reach. The node is one of the candidates"
     case .elected: "a node has won an election"
     }
   }

@@ -26,6 +26,7 @@ struct Occurrence: Hashable, Sendable {
         if !gone.isEmpty { add(.overwritten, at: [node], gone.map { dropped[$0] }) }
       case .replaced(let node, _, let old, _): add(.overwritten, at: [node], [old])
       case .retried(let node, let value, _, _): add(.retried, at: [node], [value])
+      case .moved(let node, let value, _, _): add(.moved, at: [node], [value])
       case .lost(let request, let value): add(.lost, at: [state.requestHistory.records[request].node], [value])
       case .duplicated(let index, let value, _): add(.duplicated, at: state.commits[index]?.request.map { [$0.client] } ?? [], [value])
       case .voteSplit(let split): add(.splitVote, at: split.shares.map { $0.candidate })

@@ -1,12 +1,6 @@
 import Raft
 
 extension Cluster {
-  /// Tallies the votes for a candidate in a term, separately for each half of a joint configuration. A voter counts as a rejection if it
-  /// voted for another node or has moved to a higher term.
-  package func votes(for candidate: NodeID, in term: Term, ignoring fresh: [NodeID] = []) -> QuorumCount? {
-    votes(for: candidate, in: term, ignoring: fresh, hardStates)
-  }
-
   /// The term and vote of each node, in the order of `nodes`.
   private var hardStates: [HardState] {
     nodes.indices.map { position in
@@ -16,44 +10,51 @@ extension Cluster {
     }
   }
 
-  private func votes(for candidate: NodeID, in term: Term, ignoring fresh: [NodeID], _ states: [HardState]) -> QuorumCount? {
+  /// Tallies the votes for a candidate in the highest term. An absent voter counts against it.
+  private func votes(for candidate: NodeID, in term: Term, _ states: [HardState], without absent: [NodeID]) -> QuorumCount? {
     let core = running(candidate) ?? nodes.lazy.compactMap { $0.raft }.first
     return core?.replica.count { voter in
-      guard let position = position(of: voter), !fresh.contains(voter) else { return nil }
-      let state = states[position]
-      if state.term < term || state.term == term && state.vote == nil { return nil }
-      return state.term == term && state.vote == candidate
+      if let position = position(of: voter), states[position].term == term, let vote = states[position].vote { return vote == candidate }
+      return absent.contains(voter) ? false : nil
     }
   }
 
-  /// Records a split vote if the votes cast in this event made the term unwinnable.
+  /// Records a split vote once no candidate can win the highest term with the voters that the candidates can reach.
   mutating func noteSplitVote() {
-    // Skip split vote detection if a protocol rule is disabled, because the usual vote count then does not predict who can win.
-    guard settings.recordsDecisions, settings.mutants.isEmpty else { return }
-    var term: Term = 0
-    var fresh: [NodeID] = []
-    for case .decision(let node, let decision) in draft.facts {
-      switch decision {
-      case .voteGranted(_, let voted, preVote: false, _, _, _), .campaignStarted(let voted, preVote: false, _):
-        if voted > term { fresh = [] }
-        if voted >= term { fresh.append(node) }
-        term = max(term, voted)
-      default: break
-      }
-    }
-    guard term > leaderTermLast, !isWinnable(term, ignoring: []), isWinnable(term, ignoring: fresh) else { return }
-    let shares = nodes.compactMap { node -> SplitVote.Share? in
-      guard let count = votes(for: node.id, in: term), !count.agreeing.isEmpty else { return nil }
-      return SplitVote.Share(candidate: node.id, count: count)
-    }
-    draft.add(.voteSplit(SplitVote(term: term, shares: shares)))
-  }
-
-  private func isWinnable(_ term: Term, ignoring fresh: [NodeID]) -> Bool {
+    // With a broken rule, the usual count does not predict who can win.
+    guard settings.recordsDecisions, settings.mutants.isEmpty, draft.facts.contains(where: { $0.maySplitVote }) else { return }
     let states = hardStates
-    func canWin(_ position: Int) -> Bool { votes(for: nodes[position].id, in: term, ignoring: fresh, states)?.isOutOfReach == false }
-    // Start with a node that voted for itself. Such a node can usually still win, in which case the other nodes need not be checked.
-    let first = nodes.indices.first { states[$0].term == term && states[$0].vote == nodes[$0].id }
-    return first.map(canWin) == true || nodes.indices.contains(where: canWin)
+    guard let term = states.map({ $0.term }).max(), term > max(leaderTermLast, splitTermLast) else { return }
+    let ids = nodes.map { $0.id }
+    func isWinnable(without absent: [NodeID]) -> Bool {
+      ids.contains { votes(for: $0, in: term, states, without: absent)?.isOutOfReach == false }
+    }
+    let shares = ids.compactMap { id -> SplitVote.Share? in
+      guard let count = votes(for: id, in: term, states, without: []), !count.agreeing.isEmpty else { return nil }
+      return SplitVote.Share(candidate: id, count: count)
+    }
+    guard shares.count > 1 else { return }
+    var split = SplitVote(term: term, shares: shares)
+    if isWinnable(without: []) {
+      // Without a quorum in reach, a lone candidate would fail too.
+      let hopefuls = shares.map { $0.candidate }.filter { node($0).map(reachesQuorum) == true }
+      let present = hopefuls.flatMap(reach)
+      let count = shares[0].count
+      let voters = Set(count.incoming.voters + (count.outgoing?.voters ?? []))
+      split.absentVoters = voters.subtracting(count.agreeing + count.opposing + present).sorted()
+      if hopefuls.isEmpty || isWinnable(without: split.absentVoters) { return }
+    }
+    splitTermLast = term
+    draft.add(.voteSplit(split))
+  }
+}
+
+extension Fact {
+  fileprivate var maySplitVote: Bool {
+    switch self {
+    case .decision(_, .voteGranted(_, _, preVote: false, _, _, _)), .decision(_, .campaignStarted(_, preVote: false, _)): true
+    case .crashed, .linksCut: true
+    default: false
+    }
   }
 }

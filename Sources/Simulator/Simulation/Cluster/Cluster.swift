@@ -37,6 +37,8 @@ package struct Cluster: Sendable {
   var laggingFollowers = LaggingFollowers()
   /// The index of the latest membership change that any node has applied.
   var lastMembershipIndex: LogIndex = 0
+  /// The last term whose vote was reported as split.
+  var splitTermLast: Term = 0
   /// Kept only with timed leases.
   var recentTicks = RecentTicks()
   package private(set) var activity = RecentActivity()

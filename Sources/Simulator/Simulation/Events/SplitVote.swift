@@ -12,4 +12,6 @@ package struct SplitVote: Hashable, Sendable {
   package var term: Term
   /// The votes that each candidate received, sorted by candidate ID.
   package var shares: [Share]
+  /// The voters that could still decide the term, but are down or cut off.
+  package var absentVoters: [NodeID] = []
 }

@@ -220,3 +220,10 @@ extension ClassicReason {
     }
   }
 }
+
+package func plural(_ noun: String) -> String { noun.hasSuffix("reply") ? noun.dropLast() + "ies" : noun + "s" }
+
+extension SplitVote {
+  /// What nobody can win, such as `term 2 without S1`.
+  package var contest: String { "term \(term)" + (absentVoters.isEmpty ? "" : " without \(nodeNames(absentVoters))") }
+}

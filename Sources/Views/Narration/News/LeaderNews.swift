@@ -47,7 +47,7 @@ struct LeaderNews {
   private var splitVotes: [NewsItem] {
     step.milestones { if case .voteSplit(let split) = $0 { split } else { nil } }.reversed().map { found in
       let split = found.value
-      let cause = "nobody can win term \(split.term)"
+      let cause = "nobody can win \(split.contest)"
       let candidates = Subject(split.shares.map { $0.candidate })
       var item = NewsItem(.splitVote, event: found.event, .election, "The vote is split", cause: cause, nodes: candidates.nodes)
       item.term = split.term

@@ -24,8 +24,6 @@ struct Subject {
   func owning(_ noun: String) -> String { isOne ? "\(names)'s \(noun)" : "the \(plural(noun)) of \(names)" }
 }
 
-func plural(_ noun: String) -> String { noun.hasSuffix("reply") ? noun.dropLast() + "ies" : noun + "s" }
-
 /// ` after 2 delays`, or nothing if there were none.
 func after(delays: Int?) -> String {
   guard let delays, delays > 0 else { return "" }

@@ -37,9 +37,10 @@ struct ShrinkGoal: Sendable {
     case .waiting: throw CommandFailure(.impossible, "\(value.newsName) has no outcome yet. Play on, or say what to keep.")
     case .lost: return goal(.lost)
     case .retried: return goal(.retried)
+    case .moved: return goal(.moved)
     case .recovered: return goal(.recovered)
     case .read: return ShrinkGoal(.read(.id(request.node), key: value.tag, value: request.readValue))
-    case .fast, .direct, .classic, .fellBack, .moved, .delayed:
+    case .fast, .direct, .classic, .fellBack, .delayed:
       var commit = ShrinkGoal(.committed(CommitExpectation(index: nil, tag: value.tag, track: end.commits.track(of: request.index))))
       commit.clause = "\(value.newsName) \(outcome.predicates.singular)"
       commit.isMet = { trial in

@@ -42,6 +42,7 @@ enum NotEncoded {
     "Cluster.diskFaults": record, "Cluster.activity": record, "Cluster.recentTicks": record,
     "Cluster.elections": record, "Cluster.summaries": record, "Cluster.laggingFollowers": record,
     "Cluster.lastMembershipIndex": record,
+    "Cluster.splitTermLast": record,
     "Cluster.clientHistory": record, "Cluster.requestHistory": record,
     "Cluster.invariants": record, "Cluster.newestLeader": record, "Cluster.draft": record, "Cluster.cause": record,
   ]

@@ -79,7 +79,15 @@ extension Transition {
         || record.facts.contains { if case .decision(node, .roleChanged(summary.role, summary.term, _)) = $0 { true } else { false } }
     case .leaderLastIndex(let leader, let last): return after.node(leader)?.lastLogIndex == last
     case .voteSplit(let split):
-      return after.nodes.allSatisfy { after.votes(for: $0.id, in: split.term)?.isOutOfReach != false }
+      func canWin(_ candidate: SimulatedNode) -> Bool {
+        let count = candidate.raft?.replica.count { voter in
+          guard let state = after.node(voter)?.currentHardState else { return false }
+          if state.term == split.term, let vote = state.vote { return vote == candidate.id }
+          return split.absentVoters.isEmpty || after.reach(of: candidate.id).contains(voter)
+        }
+        return count?.isReached == true
+      }
+      return !after.nodes.contains(where: canWin)
         && split.shares.allSatisfy { share in share.count.agreeing.allSatisfy { after.node($0)?.currentHardState.vote == share.candidate } }
     case .readAnswered(let answer):
       return state(answer.request.node) {

@@ -158,7 +158,7 @@ extension EventWording {
       return "\(nodeName(share.candidate)) has \(isJoint ? halves : counted(share.count.agreeing.count, "vote"))"
     }
     let needed: String = isJoint ? "" : split.shares.prefix(1).map { "; \($0.count.incoming.needed) are needed" }.joined()
-    let text: String = "no candidate can win term \(split.term): \(shares.joined(separator: isJoint ? "; " : ", "))\(needed)"
+    let text: String = "no candidate can win \(split.contest): \(shares.joined(separator: isJoint ? "; " : ", "))\(needed)"
     return line(nil, text, .election, isJoint ? .jointQuorums : .oneVote)
   }
 
