@@ -72,6 +72,16 @@ import Testing
     #expect(skipped.revision?.summary.hasPrefix("Without the crash of S1, ‘x’ commits fast instead of being recovered.") == true)
   }
 
+  @Test func anUnrelatedReadIsNotBlamed() throws {
+    var chanceCount = 0
+    for seed in Seeds.range(usual: 20, sample: 3) {
+      let summary = try Run.opened(seed: seed, "read 3 k; settle; wait 2s; load 20 every 20").skipping("read").revision?.summary ?? ""
+      #expect(!summary.contains("instead of"), "seed \(seed): \(summary)")
+      if summary.contains("not with every draw") { chanceCount += 1 }
+    }
+    #expect(chanceCount > 0)
+  }
+
   @Test func aCrashStillCatchesItsProposal() throws {
     for seed in Seeds.range(usual: 20) {
       let run = try Run.opened(seed: seed, "propose 2 x; settle; propose 3 y; deliver all; crash 1; settle")

@@ -43,6 +43,13 @@ package struct ActionRepeater: Sendable {
     self.init(moves, from: start, at: time, playsOn: original.cluster.hasFinishedWork)
   }
 
+  /// The same repetition with other message delays. Its run cannot be replayed, so only its last state is of use.
+  package func redrawn(_ number: Int) -> ActionRepeater {
+    var trial = self
+    trial.run.cluster.redrawDelays(number)
+    return trial
+  }
+
   package var percentDone: Int { position * 100 / max(moves.count, 1) }
 
   /// Applies the next event. Returns nil once there is none.

@@ -23,6 +23,12 @@ extension Cluster {
   /// Whether a command has made the link slower than usual.
   package func isSlowed(_ link: Link) -> Bool { network.ownLatencyMicroseconds(on: link) ?? 0 > settings.usualLatency(on: link) }
 
+  /// Draws the delays of later messages anew, differently for each number. No input does this, so it is only for trials.
+  package mutating func redrawDelays(_ number: Int) {
+    let ids = nodes.map { $0.id }
+    network.skipDraws(UInt64(number) << 32, on: ids.flatMap { from in ids.map { Link(from: from, to: $0) } })
+  }
+
   /// Sets a node's clock rate as a percentage of normal.
   mutating func setClock(_ id: NodeID, percent: Int) {
     guard let position = knownPosition(of: id) else { return }

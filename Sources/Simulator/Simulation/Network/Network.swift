@@ -96,6 +96,11 @@ extension Network {
     insert(item)
   }
 
+  /// Gives the later messages on these links other random delays and losses.
+  mutating func skipDraws(_ count: UInt64, on links: [Link]) {
+    for link in links { carried[link] += count }
+  }
+
   /// Removes and returns a message so that it can be delivered or dropped.
   package mutating func take(_ number: MessageNumber) -> InFlightMessage? {
     position(of: number).map { messages.remove(at: $0) }

@@ -18,11 +18,16 @@ struct BranchComparer {
   private struct Fate: Equatable {
     let hasSucceeded: Bool
     let isLost: Bool
+    /// Whether a new leader took the value over.
+    let isKept: Bool
+    let hasLostIndex: Bool
     let readValue: String?
 
     init(_ request: RequestRecord) {
       hasSucceeded = request.commit != nil || request.answer != nil
       isLost = request.loss != nil
+      isKept = request.keptBy != nil
+      hasLostIndex = request.lostIndex != nil
       readValue = request.readValue
     }
   }
@@ -117,7 +122,7 @@ struct BranchComparer {
     return sentences.joined(separator: " ")
   }
 
-  /// A request ends alike if it has the same fate, whichever way it got there.
+  /// A request ends alike if it has the same fate, on whichever track.
   private var requestTopics: (differing: [Comparison.Topic], alike: [Comparison.Topic]) {
     let keys = ends.map(Self.requestKeys)
     let positions = keys.map { own in Dictionary(keepingFirst: own.indices.map { (own[$0], $0) }) }
@@ -159,7 +164,8 @@ struct BranchComparer {
     let statement: String
     switch result.outcome {
     case .lost: statement = "Lost"
-    case .waiting: statement = result.isStranded ? "Stranded" : "Still waiting"
+    case .waiting where result.isStranded: statement = "Stranded"
+    case .waiting: statement = request.keptBy.map { "Kept by the new leader \(nodeName($0)), and still waiting" } ?? "Still waiting"
     case .read: statement = "Answered" + after(delays: result.answeredAfter)
     default:
       let isFast = end.cluster.commits.track(of: request.index) == .fast

@@ -14,7 +14,15 @@ package struct WhatIf: Reviser {
   /// The run at the end of the branch whose actions are repeated.
   private let original: Run
   private let lastSharedEvent: Int
+  /// The repetitions with and without the change, before their first events.
+  private let changed: ActionRepeater
+  private let unchanged: ActionRepeater
+  /// The one that is under way: first the new branch, and then trials with other message delays.
   private var repeater: ActionRepeater
+  private var branch: (repeater: ActionRepeater, changes: OutcomeChanges)?
+
+  /// An outcome that is a toss-up both ways survives so many more draws once in 256 times.
+  private static let drawCount: Int = 4
 
   /// Leaves out the action of an event.
   package init(skipping event: Int, in run: Run) throws(CommandFailure) {
@@ -25,7 +33,10 @@ package struct WhatIf: Reviser {
     origin = run.bookmark
     original = run.moved(to: run.eventCount)
     lastSharedEvent = event - 1
-    repeater = ActionRepeater(repeating: original, after: event - 1, skipping: event, from: run.moved(to: event - 1))
+    let start = run.moved(to: event - 1)
+    changed = ActionRepeater(repeating: original, after: event - 1, skipping: event, from: start)
+    unchanged = ActionRepeater(repeating: original, after: event - 1, from: start)
+    repeater = changed
   }
 
   /// Adds the actions that the user left behind by going back and acting.
@@ -43,7 +54,9 @@ package struct WhatIf: Reviser {
     origin = run.bookmark
     original = left
     lastSharedEvent = min(branch.forkEvent, run.cursor)
-    repeater = ActionRepeater(repeating: left, after: lastSharedEvent, from: run)
+    changed = ActionRepeater(repeating: left, after: lastSharedEvent, from: run)
+    unchanged = ActionRepeater(repeating: left, after: lastSharedEvent, from: left.moved(to: lastSharedEvent))
+    repeater = changed
   }
 
   private static func failure(toSkip event: Int, in run: Run) -> CommandFailure {
@@ -55,25 +68,42 @@ package struct WhatIf: Reviser {
     return CommandFailure(.impossible, "Event \(event) is not an action. \(advice)")
   }
 
-  package var progressText: String { "Repeating the actions: \(repeater.percentDone)%" }
+  package var progressText: String {
+    (branch == nil ? "Repeating the actions" : "Trying other message delays") + ": \(repeater.percentDone)%"
+  }
   package var bestSoFar: Run? { nil }
 
   package mutating func advance() -> Run? {
-    for _ in 0..<Self.eventsPerPiece where repeater.advance() == nil { return result }
+    for _ in 0..<Self.eventsPerPiece where repeater.advance() == nil {
+      if let run = finishRepetition() { return run }
+    }
     return nil
   }
 
-  private var result: Run {
+  /// Notes how the repetition has ended, and starts the next one if a difference is still in doubt.
+  private mutating func finishRepetition() -> Run? {
+    func event(for old: Int) -> Int? { old <= lastSharedEvent ? old : repeater.newEvents[old] }
+    let end = repeater.run.cluster
+    var changes = branch?.changes ?? OutcomeChanges(from: original.cluster, to: end, newEvent: event)
+    if branch != nil { changes.add(RunEnding(end, original: original.cluster, event: event)) }
+    let shown = branch?.repeater ?? repeater
+    branch = (shown, changes)
+    let draw = changes.newEndings.count
+    guard changes.hasDifference && draw <= Self.drawCount else { return result(of: shown, changes) }
+    repeater = (changes.awaitsOldEnding ? unchanged : changed).redrawn(draw)
+    return nil
+  }
+
+  private func result(of repeater: ActionRepeater, _ changes: OutcomeChanges) -> Run {
     var run = repeater.run
-    let changes = OutcomeChanges(from: original.cluster, to: run.cluster) { $0 <= lastSharedEvent ? $0 : repeater.newEvents[$0] }
-    let clauses = changes.clauses + omissions
+    let clauses = changes.clauses + omissions(of: repeater)
     let sentences = ["\(premise), \(clauses[0])."] + clauses.dropFirst().map { $0.asSentence + "." }
     let summary = sentences.joined(separator: " ")
     run.revision = Revision(command: command, origin: origin, source: original.branch, lastEvent: run.cursor, summary: summary)
     return run
   }
 
-  private var omissions: [String] {
+  private func omissions(of repeater: ActionRepeater) -> [String] {
     guard let first = repeater.omitted.first?.name(using: original.messageNames) else { return [] }
     let otherCount = repeater.omitted.count - 1
     let subject = otherCount == 0 ? "\(first) is" : "\(first) and \(counted(otherCount, "more action")) are"
