@@ -45,8 +45,10 @@ package struct ResultSummary: Hashable, Sendable {
   package let requestCount: Int
   /// The median wait of the answered requests, in microseconds.
   package let medianWait: UInt64?
-  /// The sentences that compare the requests with classic Raft, or say how far that has come.
-  package var comparison: [String] = []
+  /// The sentence that compares the requests with classic Raft, or says how far that has come.
+  package var verdict: String?
+  /// The table behind the verdict: its heading, and a row for each class of requests.
+  package var comparison: [[String]] = []
 
   package init(groups: [OutcomeGroup], slowest: Slowest?, medianWait: UInt64?) {
     self.groups = groups.filter { $0.count > 0 }

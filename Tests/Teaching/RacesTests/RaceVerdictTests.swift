@@ -56,41 +56,36 @@ import Testing
   }
 
   /// What the manual says that the comparison of these lanes is.
-  private func expectedSentences(of race: Race) -> [String] {
+  private func expectedComparison(of race: Race) -> (verdict: String, table: [[String]]) {
     let lanes = [observations(of: race.fast), observations(of: race.classic)]
     let values = lanes[0].keys.sorted()
-    let answered = values.filter { value in lanes.allSatisfy { $0[value]?.wait != nil } }
-    let apart = answered.filter { value in lanes.contains { $0[value]?.isInterrupted == true } }
-    let judged = answered.filter { !apart.contains($0) }
     func waits(_ values: [String]) -> [[UInt64]] { lanes.map { lane in values.compactMap { lane[$0]?.wait } } }
-    func means(_ values: [String]) -> [UInt64] { waits(values).map { $0.reduce(0, +) / UInt64(values.count) } }
-    func both(_ times: [UInt64]) -> String { "fast \(times[0] / 1000) ms, classic \(times[1] / 1000) ms." }
-    var rest: [String] = []
-    let lostCounts = lanes.map { lane in lane.values.count { $0.wait == nil } }
-    if lostCounts != [0, 0] {
-      rest.append("Requests lost: fast \(lostCounts[0]), classic \(lostCounts[1]).")
+    func mean(_ waits: [UInt64]) -> UInt64 { waits.reduce(0, +) / UInt64(waits.count) }
+    let apart = values.filter { value in lanes.contains { $0[value]?.isInterrupted == true && $0[value]?.wait != nil } }
+    let failed = values.filter { value in !apart.contains(value) && lanes.contains { $0[value]?.wait == nil } }
+    let judged = values.filter { !apart.contains($0) && !failed.contains($0) }
+    let slower = judged.filter { waits([$0])[0][0] > waits([$0])[1][0] + 4000 }
+    let hasFailures = waits(values).contains { $0.count < values.count }
+    let troubles = (apart.isEmpty ? [] : ["outage"]) + (failed.isEmpty ? [] : ["failure"])
+    let classes = [
+      ("fast keeps up", judged.filter { !slower.contains($0) }), ("fast is slower", slower),
+      (troubles.joined(separator: " or "), apart + failed),
+    ]
+    let table = classes.filter { !$0.1.isEmpty }.map { name, members in
+      let cells = waits(members).flatMap { own in
+        let times = own.max().map { ["\(mean(own) / 1000) ms", "\($0 / 1000) ms"] } ?? ["", ""]
+        return times + (hasFailures ? ["\(members.count - own.count)"] : [])
+      }
+      return [name, "\(members.count)"] + cells
     }
-    if !apart.isEmpty { rest.append("\(apart.count) met an outage: mean " + both(means(apart))) }
-    if judged.isEmpty { return ["Over \(values.count) requests, there is no winner."] + rest }
-    let mean = means(judged)
-    var verdict = "the means tie: " + both(mean)
-    if mean[0] + 4000 < mean[1] { verdict = "the fast track wins: mean \(mean[0] / 1000) ms against \(mean[1] / 1000) ms." }
-    if mean[1] + 4000 < mean[0] { verdict = "classic Raft wins: mean \(mean[1] / 1000) ms against \(mean[0] / 1000) ms." }
-    if judged.count == 1 { return ["Over 1 of \(values.count) requests, \(verdict)"] + rest }
-    let slowerCount = zip(waits(judged)[0], waits(judged)[1]).count { $0 > $1 + 4000 }
-    let among = rest.isEmpty ? "" : " of the other \(judged.count)"
-    func subject(_ count: Int) -> String { "\(count)\(among) " + (count == 1 ? "was" : "were") }
-    // Where none is slower, the sentence sums up the verdicts that stand under the bars.
-    let tieCount = race.rows.count { judged.contains($0.tag) && $0.verdict == "It is a tie." }
-    if slowerCount > 0 {
-      rest.append(subject(slowerCount) + " over 4 ms slower on the fast track.")
-    } else {
-      let unanimous = [0: "Each\(among) was faster on the fast track.", judged.count: "Each\(among) was a tie."]
-      rest.append(unanimous[tieCount] ?? subject(judged.count - tieCount) + " faster on the fast track, and \(tieCount) tied.")
-    }
-    rest.append((among.isEmpty ? "Worst: " : "Their worst: ") + both(waits(judged).compactMap { $0.max() }))
-    let scope = judged.count == values.count ? "" : "\(judged.count) of "
-    return ["Over \(scope)\(values.count) requests, \(verdict)"] + rest
+    if judged.isEmpty { return ("Over \(values.count) requests, there is no winner", table) }
+    let means = waits(judged).map(mean)
+    var verdict = "the means tie: fast \(means[0] / 1000) ms, classic \(means[1] / 1000) ms"
+    if means[0] + 4000 < means[1] { verdict = "the fast track wins: mean \(means[0] / 1000) ms against \(means[1] / 1000) ms" }
+    if means[1] + 4000 < means[0] { verdict = "classic Raft wins: mean \(means[1] / 1000) ms against \(means[0] / 1000) ms" }
+    let omitted = troubles.map { $0 + "s" }
+    let scope = omitted.isEmpty ? "Over \(values.count) requests" : "Without " + omitted.joined(separator: " and ")
+    return ("\(scope), \(verdict)", table)
   }
 
   @Test func theRaceAndTheResultsAgreeWithASumOfTheWaits() throws {
@@ -105,11 +100,13 @@ import Testing
       background.finish(run)
       let script = finishedRace(of: run)
       let report = RaceReport(script)
-      let expected = expectedSentences(of: script.race)
-      #expect(report.headline + ". " + report.detail == expected.joined(separator: " "), "seed \(seed)")
+      let expected = expectedComparison(of: script.race)
+      #expect(report.headline == expected.verdict, "seed \(seed)")
+      #expect(report.comparison.map { Array($0.table.dropFirst()) } == expected.table, "seed \(seed)")
       tones.insert(report.tone)
       guard run.hasManyRequests() else { continue }
-      #expect(background.sentences(for: run) == expected, "seed \(seed)")
+      #expect(background.comparison(for: run)?.sentence == expected.verdict + ".", "seed \(seed)")
+      #expect(background.comparison(for: run)?.table == report.comparison?.table, "seed \(seed)")
       let ownWaits = run.cluster.requestHistory.records.map { request in request.answer.map { $0.time - request.time } }
       let repeatsTheRun = report.rows.map(\.fast.microsecondsAtProposer) == ownWaits
       #expect(repeatsTheRun, "seed \(seed)")
@@ -119,8 +116,8 @@ import Testing
 
   @Test func unansweredRequestsAreNotHidden() throws {
     let report = RaceReport(finishedRace(of: try run(seed: 1, "load 10", "propose 3 x", "crash 3", "settle")))
-    #expect(report.headline.hasPrefix("Over 10 of 11 requests"))
-    #expect(report.detail.hasPrefix("Unanswered: fast 1, classic 1."))
+    #expect(report.headline.hasPrefix("Without outages, "))
+    #expect(report.detail.contains("1 met an outage. Unanswered: fast 1, classic 1."))
   }
 
   @Test func aLaterElectionDoesNotChangeTheVerdict() throws {

@@ -236,7 +236,10 @@ struct ExportCommand: ParsableCommand {
     case .run(.mermaid): return MermaidExport.export(run, events: (from ?? 1)...max(run.cursor, 1), names: names)
     case .run(let format): return format.export(run, title: title, names: names)
     case .token: return ExportedText(try ShareCommand.token(of: run) + "\n")
-    case .screen(let format): return try picture(of: makeScreen(run, title: title), as: format)
+    case .screen(let format):
+      var screen = makeScreen(run, title: title)
+      if format == .text { screen.showSummaryOfLoad() }
+      return try picture(of: screen, as: format)
     }
   }
 

@@ -20,6 +20,7 @@ package struct ResultSummaryDrawing {
   private let hasFastTrack: Bool
 
   private static let widths: (name: Int, count: Int, share: Int, mean: Int) = (9, 6, 6, 8)
+  private static let gapWidthMax: Int = 2
   private static let widthForLongTitle: Int = 48
 
   package init(_ summary: ResultSummary, hasFastTrack: Bool) {
@@ -36,10 +37,34 @@ package struct ResultSummaryDrawing {
     return parts.joined(separator: ", ")
   }
 
-  /// The comparison with classic Raft, or else the run's own waits. Empty if there is neither.
-  package var sentences: [String] {
-    guard summary.comparison.isEmpty, let mean = summary.meanWait, let slowest = summary.slowest else { return summary.comparison }
-    return ["mean \(durationText(mean)), slowest \(durationText(slowest.microseconds))"]
+  /// The comparison with classic Raft, or else the run's own waits.
+  package var sentence: String? {
+    guard summary.verdict == nil, let mean = summary.meanWait, let slowest = summary.slowest else { return summary.verdict }
+    return "mean \(durationText(mean)), slowest \(durationText(slowest.microseconds))"
+  }
+
+  /// The table behind the verdict. It is left out if it does not fit, because a part of it would not add up.
+  package func comparisonLines(in size: Size) -> [StyledText] {
+    let table = summary.comparison
+    guard let heading = table.first, table.count <= size.height else { return [] }
+    let widths = heading.indices.map { column in table.map { $0[column].columns }.max() ?? 0 }
+    let spare = size.width - widths.reduce(0, +)
+    let gapWidth = min(spare / (widths.count - 1), Self.gapWidthMax)
+    guard gapWidth > 0 else { return [] }
+    let gap = String(repeating: " ", count: gapWidth)
+    let lines = table.map { row in
+      row.indices.map { row[$0].padded(toColumns: widths[$0], $0 == 0 ? .left : .right) }.joined(separator: gap)
+    }
+    return [StyledText(lines[0], .dim)] + lines.dropFirst().map { StyledText($0) }
+  }
+
+  /// The rows of that table as sentences, for where text has no columns.
+  var comparisonSentences: [String] {
+    guard let heading = summary.comparison.first else { return [] }
+    return summary.comparison.dropFirst().map { row in
+      let figures = row.indices.dropFirst(2).filter { !row[$0].isEmpty }.map { "\(heading[$0]) \(row[$0])" }
+      return "\(row[0]): \(row[1]); \(figures.joined(separator: ", "))"
+    }
   }
 
   /// - Parameter size: The pane's interior.

@@ -126,8 +126,9 @@ extension ResultSummaryDrawing {
   /// The same for the web page's painter.
   package func scene(rowCountMax: Int) -> ScenePicture {
     let axis = summary.medianWait.flatMap { WaitAxis(median: $0, width: WaitAxis.sceneWidth) }
-    let notes = summary.comparison.prefix(max(rowCountMax / 2, 1)).map { ResultsPicture.Row.note(SceneText(text: $0, ink: .text)) }
-    let remark = notes.isEmpty ? sentences.joined() : ""
+    let classes = comparisonSentences.count < rowCountMax / 2 ? comparisonSentences : []
+    let notes = (summary.verdict.map { [$0] + classes } ?? []).map { ResultsPicture.Row.note(SceneText(text: $0, ink: .text)) }
+    let remark = notes.isEmpty ? sentence ?? "" : ""
     let outcomes = rows(countMax: rowCountMax - notes.count).map { row -> ResultsPicture.Row in
       var mean = row.waits.isEmpty ? "" : ", mean \(row.meanText)"
       if !row.classicText.isEmpty { mean += "; classic \(row.classicText)" }

@@ -102,14 +102,13 @@ package struct BackgroundRace: Sendable {
 
 extension BackgroundRace {
   /// The comparison of the requests up to the cursor, or the progress toward it.
-  package func sentences(for run: Run) -> [String] {
+  package func comparison(for run: Run) -> (sentence: String, table: [[String]])? {
     guard isComplete else {
       let madeCount = race?.proposalCount ?? 0
       let writeCount = max(madeCount + queue.count { $0.isProposal }, run.cluster.requests.count)
-      return [WaitComparison.progress(madeCount, of: writeCount) + "."]
+      return (WaitComparison.progress(madeCount, of: writeCount) + ".", [])
     }
-    guard let comparison = WaitComparison(rows.filter { $0.originalEvent ?? 0 <= run.cursor }) else { return [] }
-    return [comparison.verdict + "."] + comparison.details
+    return WaitComparison(rows.filter { $0.originalEvent ?? 0 <= run.cursor }).map { ($0.verdict + ".", $0.table) }
   }
 
   /// What each request waits in classic Raft, in microseconds. Nil for a read, and for a write that is not answered there.

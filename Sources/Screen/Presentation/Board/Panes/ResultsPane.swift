@@ -15,7 +15,9 @@ struct ResultsPane: PaneContent {
   /// So few requests are followed one by one, even if their rows have to scroll.
   static let followedCountMax: Int = Run.fewRequestsMax
   /// The height of a summary with every usual outcome, and its comparison.
-  static let summaryHeight: Int = 12
+  static let summaryHeight: Int = 13
+  /// The table of the comparison leaves this many lines to the outcomes.
+  private static let outcomesHeightMin: Int = 3
   /// A lower pane has only rows.
   static let heightForTitle: Int = 4
   /// The least height at which the web page can paint the results.
@@ -182,26 +184,16 @@ struct ResultsPane: PaneContent {
     }
     drawTitle(drawing.title, [], in: rect, on: &canvas, context)
     var room = Self.room(in: rect, context)
-    var texts = Self.footer(of: drawing.sentences, in: room.size)
+    var texts = drawing.sentence.map { StyledText($0, .text, .bold).wrapped(toColumns: max(room.width, 1)) } ?? []
     if context.ui.viewer.showsSuggestions, summary.slowest != nil, let last = texts.popLast() {
       let place = context.ui.isFocused ? "" : " in this pane"
       let hint = StyledText("\(context.keys.name(of: .choose))\(place) follows the slowest", .dim)
       texts.append(StyledText.joining([last, hint], within: room.width, canvas.glyphs))
     }
+    texts += drawing.comparisonLines(in: Size(width: room.width, height: room.height - texts.count - Self.outcomesHeightMin))
     let footer = room.takeBottom(texts.count)
     for (row, line) in drawing.lines(in: room.size, glyphs: canvas.glyphs).enumerated() { canvas.write(line, row: row, in: room) }
     for (row, line) in texts.enumerated() { canvas.write(line, row: row, in: footer) }
     canvas.hit(footer, .choice(0))
-  }
-
-  /// The first sentence, and as many more as fit in half of the pane.
-  private static func footer(of sentences: [String], in size: Size) -> [StyledText] {
-    var lines: [StyledText] = []
-    for last in sentences.indices {
-      let longer = StyledText(sentences[...last].joined(separator: " ")).wrapped(toColumns: max(size.width, 1))
-      if last > 0 && longer.count > size.height / 2 { break }
-      lines = longer
-    }
-    return lines
   }
 }

@@ -107,6 +107,10 @@ struct ScreenExport {
 extension ClusterScreen {
   /// The events that a screen recording covers by default.
   package var recordedEvents: ClosedRange<Int> { session.source.recordedEvents }
+  /// Gives a load's summary its room, as `:load` does.
+  package mutating func showSummaryOfLoad() {
+    if session.run?.hasManyRequests() == true { panes.showSummary() }
+  }
   package func canExport(_ part: ScreenPart) -> Bool { ScreenExport(self).has(part) }
   /// Returns a web page of the race between the fast track and classic Raft, or nil if the source is read-only.
   package func racePage() -> String? { ScreenExport(self).racePage() }

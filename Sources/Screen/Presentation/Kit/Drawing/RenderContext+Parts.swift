@@ -9,7 +9,9 @@ extension RenderContext {
     var view = cluster
     if case .resultSummary = part, let run = source.run {
       view.resultSummary = run.resultSummary(reusing: answeredResults, classicWaits: backgroundRace.classicWaits(for: run))
-      view.resultSummary?.comparison = backgroundRace.sentences(for: run)
+      let comparison = backgroundRace.comparison(for: run)
+      view.resultSummary?.verdict = comparison?.sentence
+      view.resultSummary?.comparison = comparison?.table ?? []
     } else {
       source.add(part, to: &view)
     }

@@ -65,7 +65,8 @@ import UserFiles
     driver.command("load 50")
     #expect(picture.contains(/FAST +\d+ +\d+% +3\d ms +4\d ms/))
     #expect(picture.contains(/at leader +\d+ +\d+% +2\d ms +2\d ms/))
-    let comparison = try #require(driver.words().firstMatch(of: /Over 50 requests, .*? Worst: fast \d+ ms, classic \d+ ms/))
+    let comparison = try #require(driver.words().firstMatch(of: /Over 50 requests, .*? ms\./))
+    #expect(picture.contains(/fast keeps up +\d+ +3\d ms/))
     driver.type("F")
     #expect(driver.words().contains(comparison.0))
     #expect(picture.contains(/delay 1 .* delay 4/))
@@ -150,7 +151,7 @@ import UserFiles
     driver.command("load 30 with crashes")
     driver.type("F")
     #expect(picture.contains("commits: fast 29/30, classic 22/30"))
-    #expect(driver.words().contains("Requests lost: fast 1, classic 8."))
+    #expect(driver.words().contains("Unanswered: fast 1, classic 8."))
   }
 
   @Test("A race with a slow node comes to an end, although a heartbeat is always in flight") func raceWithSlowNode() {
