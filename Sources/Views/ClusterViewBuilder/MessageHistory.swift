@@ -75,7 +75,7 @@ package struct MessageHistory: Hashable, Sendable {
       index -= 1
     }
     for record in run.records(max(first, 1)...last) {
-      var found: [Note] = record.facts.compactMap { Self.note(for: $0, of: record.input, in: run) }
+      var found: [Note] = record.facts.compactMap { Self.note(for: $0, of: record, in: run) }
       found += commits[record.number].map { Self.notes(for: $0, in: run.cluster) } ?? []
       found += record.violations.prefix(1).map { Note(kind: .violation, text: "Violated: \($0.checker)") }
       for var note in found {
@@ -143,7 +143,7 @@ package struct MessageHistory: Hashable, Sendable {
     }
   }
 
-  private static func note(for fact: Fact, of input: Input, in run: Run) -> Note? {
+  private static func note(for fact: Fact, of record: EventRecord, in run: Run) -> Note? {
     switch fact {
     case .requested(let request, let value): proposal(value, at: request.client)
     case .recorded(let node, .proposed(let values)): values.first.map { proposal($0, at: node) }
@@ -155,10 +155,12 @@ package struct MessageHistory: Hashable, Sendable {
     case .restarted(let node, _): Note(kind: .restart, node: node, text: "\(nodeName(node)) restarts")
     case .joined(let node): Note(kind: .restart, node: node, text: "\(nodeName(node)) starts")
     case .linksCut(let links): Note(kind: .cut, text: run.splitsCluster(links) ? "the network splits" : "links are cut", links: links)
-    case .linksHealed(let links): Note(kind: .heal, text: input == .heal ? "links are healed" : reconnection(of: links), links: links)
-    case .denied(let node, .noLeader): Note(kind: .other, node: node, text: "\(nodeName(node)) has no leader for the request")
+    case .linksHealed(let links):
+      Note(kind: .heal, text: record.input == .heal ? "links are healed" : reconnection(of: links), links: links)
+    case .denied(let node, .noLeader):
+      Note(kind: .other, node: node, text: "\(nodeName(node)) has no leader for \(record.facts.requestName)")
     case .denied(let node, .handingOver), .denied(let node, .removed), .denied(let node, .tailFull):
-      Note(kind: .other, node: node, text: "\(nodeName(node)) drops the request")
+      Note(kind: .other, node: node, text: "\(nodeName(node)) drops \(record.facts.requestName)")
     case .diskFailed(let fault):
       Note(kind: .other, node: fault.node, text: "\(nodeName(fault.node))'s disk \(fault.kind == .wiped ? "is wiped" : "loses writes")")
     case .direct(let node, let step): note(for: step, at: node, in: run.cluster)

@@ -69,7 +69,7 @@ import Testing
     let view = run.clusterView()
     #expect(run.lines(of: run.cursor).map(\.kind) == [.neutral, .refused])
     #expect(run.latestNews?.headline.lead == "‘x’ is lost: S2 dropped it: it knew no leader.")
-    #expect(view.sequence.compactMap(\.note).last?.text == "S2 has no leader for the request")
+    #expect(view.sequence.compactMap(\.note).last?.text == "S2 has no leader for ‘x’")
   }
 
   @Test("The diagram shows a wipe, and a changed partition is not called healed") func notes() throws {

@@ -82,7 +82,8 @@ extension EventContextTests {
       line: "forgets that S1 is the leader",
       present: ["until it hears from a leader again"], absent: ["may vote"]),
     Case(
-      lines: "campaign 1; settle; forget-leader 2; read 2 k", line: "drops the request", present: ["does not know of a leader in term 1"],
+      lines: "campaign 1; settle; forget-leader 2; read 2 k", line: "drops the read of ‘k’",
+      present: ["does not know of a leader in term 1"],
       absent: ["election"]),
     Case(
       lines: "campaign 1; settle; crash 3; restart 3", line: "is a follower in term 1",
@@ -123,7 +124,7 @@ extension EventContextTests {
     // When a leader drops a proposal because of its size limit, the explanation says which entries use up the limit.
     Case(
       cluster: "nodes=3 classic message=0 uncommitted=10 slow-disks",
-      lines: "campaign 1; settle; apply 1 off; propose 1 abcdef; settle; propose 1 gh", line: "drops the proposal",
+      lines: "campaign 1; settle; apply 1 off; propose 1 abcdef; settle; propose 1 gh", line: "drops ‘gh’",
       present: ["are committed but not applied", "(fix: `apply 1 on`)"], absent: ["uncommitted"]),
     // Explanations of log compaction.
     Case(lines: "campaign 1; settle; snapshot 2; compact 2", line: "compacts its log", present: ["only applied entries are compacted"]),

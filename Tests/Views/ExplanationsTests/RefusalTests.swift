@@ -21,18 +21,18 @@ import Testing
   }
 
   static let cases = [
-    Case("nodes=3 classic", "propose 2 x", "drops the request: it does not know of a leader in term 0", .throughLeader),
-    Case("nodes=3 classic", "read 2 k", "drops the request: it does not know of a leader in term 0", .throughLeader),
-    Case("nodes=3 classic", "campaign 1\npropose 1 x", "drops the request: it does not know of a leader in term 1", .throughLeader),
+    Case("nodes=3 classic", "propose 2 x", "drops ‘x’: it does not know of a leader in term 0", .throughLeader),
+    Case("nodes=3 classic", "read 2 k", "drops the read of ‘k’: it does not know of a leader in term 0", .throughLeader),
+    Case("nodes=3 classic", "campaign 1\npropose 1 x", "drops ‘x’: it does not know of a leader in term 1", .throughLeader),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\ntransfer 2\npropose 1 x",
-      "drops the proposal: it is transferring leadership to S2", .leadershipTransfer),
+      "drops ‘x’: it is transferring leadership to S2", .leadershipTransfer),
     Case(
       "nodes=3 classic uncommitted=20", "campaign 1\nsettle\npropose 1 first-long-value\npropose 1 second-long-value",
-      "drops the proposal: 20 bytes are uncommitted, and another 21 would exceed the limit of 20", nil),
+      "drops ‘second…value’: 20 bytes are uncommitted, and another 21 would exceed the limit of 20", nil),
     Case(
       "nodes=3 classic leads-when-removed", "campaign 1\nsettle\nremove 1\ndeliver all\ndeliver all\ndeliver all\npropose 1 x",
-      "drops the proposal: it is still the leader but has been removed from the cluster", nil),
+      "drops ‘x’: it is still the leader but has been removed from the cluster", nil),
     Case("nodes=3 classic", "campaign 1\nsettle\ncampaign 1", "does not campaign: it is already the leader of term 1", nil),
     Case(
       "nodes=3 classic learners=1", "campaign 1\nsettle\ncampaign 4", "cannot campaign: it is a learner",

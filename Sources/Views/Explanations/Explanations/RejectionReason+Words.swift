@@ -4,25 +4,25 @@ import TextFormats
 
 extension RejectionReason {
   /// Returns the event-log text for the rejection, the rule that requires it, and a sentence that explains that rule.
-  func words(at node: NodeID, event: Int = 0) -> (text: String, rule: Rule?, principle: String) {
+  func words(at node: NodeID, event: Int = 0, request: String = "the request") -> (text: String, rule: Rule?, principle: String) {
     func blaming(_ faults: [DiskFault]) -> String { faults.isEmpty ? "" : "; " + list(faults.map { $0.summaryText(in: event) }) }
     let unapplied: String =
       "A node uses its old configuration until it has applied the change, and a majority of the old voters may no longer be a quorum."
     let members: String = "Only the members of a node's configuration count toward its quorums or can be elected."
     switch self {
     case .noLeader(let term):
-      return ("drops the request: it does not know of a leader in term \(term)", .throughLeader, "The client has to retry.")
+      return ("drops \(request): it does not know of a leader in term \(term)", .throughLeader, "The client has to retry.")
     case .handingOver(let successor):
       let principle: String = "A successor needs the whole log before it can be elected. New entries would keep it from catching up."
-      return ("drops the proposal: it is transferring leadership to \(nodeName(successor))", .leadershipTransfer, principle)
-    case .removed: return ("drops the proposal: it is still the leader but has been removed from the cluster", nil, "")
+      return ("drops \(request): it is transferring leadership to \(nodeName(successor))", .leadershipTransfer, principle)
+    case .removed: return ("drops \(request): it is still the leader but has been removed from the cluster", nil, "")
     case .tailFull(let bytes, let committed, _, let proposed, let limit):
       let state: String = committed == 0 ? "uncommitted" : committed == bytes ? "committed but not applied" : "not yet committed or applied"
       let cause: String =
         bytes + proposed > limit
         ? "\(bytes) bytes are \(state), and another \(proposed) would exceed the limit of \(limit)"
         : "its self-approved entries must be appended first and do not fit. \(bytes) bytes are \(state), and the limit is \(limit)"
-      return ("drops the proposal: \(cause)", nil, "Entries use memory until they are applied. The client may retry later.")
+      return ("drops \(request): \(cause)", nil, "Entries use memory until they are applied. The client may retry later.")
     case .leads(let term): return ("does not campaign: it is already the leader of term \(term)", nil, "")
     case .promotionUnapplied(let leader):
       let text: String = "cannot campaign: it is a voter in \(nodeName(leader))'s configuration, but has not applied that change yet"
@@ -87,5 +87,23 @@ extension TransferRefusal {
     case .underWay: .underWay(successor)
     case .alreadyLeader, .noLeader: nil
     }
+  }
+}
+
+extension [Fact] {
+  /// Names what an event brought to a node, from its client or in a message, such as `‘x’` or `the read of ‘k’`.
+  package var requestName: String {
+    for fact in self {
+      switch fact {
+      case .requested(_, let value): return FallBack.label(value)
+      case .readAsked(let read): return "the read of " + FallBack.label(.text(read.key))
+      case .memberAsked, .jointAsked, .leaveAsked: return "the membership change"
+      case .delivered(let item) where item.message.kind == .readIndex: return "a read from \(nodeName(item.message.from))"
+      case .delivered(let item) where item.message.kind == .propose && !item.message.entries.isEmpty:
+        return list(item.message.entries.map { FallBack.label(EntryValue($0)) })
+      default: break
+      }
+    }
+    return "the request"
   }
 }
