@@ -161,7 +161,8 @@ extension Session {
   mutating func tellStep(from start: StepStart) {
     guard !playback.news.isCurrent(at: bookmark), let run else { return }
     var first = run.branch == start.place.branch ? start.place.event : run.cursor
-    if run.branch >= start.branchCount { first = run.branches[run.branch].forkEvent }
+    // The step's first events may repeat those of the old branch, and so come before the fork.
+    if run.branch >= start.branchCount { first = min(run.branches[run.branch].forkEvent, start.place.event) }
     playback.news.tell(since: run.bookmark == start.place ? run.cursor : first, in: run)
   }
 

@@ -60,25 +60,38 @@ struct ProgressNews {
     }
   }
 
+  private struct Holding {
+    let holders: [NodeID]
+    let isWritten: Bool
+    let value: EntryValue
+    let index: LogIndex
+  }
+
   /// Who holds the values that nodes have self-approved during the step.
   private var holdings: [NewsItem] {
     let filled = step.facts { fact, _ -> (index: LogIndex, content: ContentID)? in
       guard case .decision(let node, .slotFilled(let index, let content, let proposer, _, _)) = fact, node != proposer else { return nil }
       return step.isCommitted(index) ? nil : (index, content)
     }
-    let held = Group.groups(of: filled) { $0.content == $1.content && $0.index == $1.index }.compactMap { group in
+    let held = Group.groups(of: filled) { $0.content == $1.content && $0.index == $1.index }.flatMap { group -> [Occurrence<Holding>] in
       let slot = group.first
-      let holders = cluster.nodes.filter { $0.isAlive && $0.entry(at: slot.index)?.content == slot.content }.map { $0.id }
-      let holding = cluster.values.value(of: slot.content).map { (holders: holders, value: $0, index: slot.index) }
-      return holders.isEmpty ? nil : holding.map { Occurrence(event: group.lastEvent, value: $0) }
+      guard let value = cluster.values.value(of: slot.content) else { return [] }
+      let holders = cluster.nodes.filter { $0.isAlive && $0.entry(at: slot.index)?.content == slot.content }
+      return [true, false].compactMap { isWritten in
+        let ids = holders.filter { $0.hasWritten(slot.content, at: slot.index) == isWritten }.map { $0.id }
+        let holding = Holding(holders: ids, isWritten: isWritten, value: value, index: slot.index)
+        return ids.isEmpty ? nil : Occurrence(event: group.lastEvent, value: holding)
+      }
     }
-    let groups = Group.groups(of: held) { $0.holders == $1.holders }
+    let groups = Group.groups(of: held) { $0.holders == $1.holders && $0.isWritten == $1.isWritten }
     guard let event = groups.map({ $0.lastEvent }).max() else { return [] }
     let clauses = groups.prefix(Self.clauseCountMax).map { group in
       let subject = Subject(group.first.holders)
+      let values = group.values.map { $0.value }.newsNames
+      guard group.first.isWritten else { return "\(subject.says("have", one: "has")) yet to write \(values) to disk" }
       let isAll = subject.nodes.count == cluster.nodes.count && subject.nodes.count > 2
       let start = isAll ? "All \(subject.nodes.count) nodes now hold" : subject.says("now hold")
-      return "\(start) \(group.values.map { $0.value }.newsNames)"
+      return "\(start) \(values)"
     }
     var item = NewsItem(.holding, event: event, .fastTrack, clauses.joined(separator: "; ") + ".")
     item.nodes = Subject(groups.flatMap { $0.first.holders }).nodes
@@ -209,5 +222,11 @@ struct ProgressNews {
 
   private func committedValue(at index: LogIndex) -> EntryValue? {
     cluster.commits[index].flatMap { $0.entry.isClientsValue ? $0.value : nil }
+  }
+}
+
+extension SimulatedNode {
+  fileprivate func hasWritten(_ content: ContentID, at index: LogIndex) -> Bool {
+    waitingWrites.isEmpty || disk.entry(at: index)?.content == content || disk.slots.contains { $0.index == index && $0.content == content }
   }
 }

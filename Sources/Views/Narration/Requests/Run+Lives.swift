@@ -12,6 +12,11 @@ extension Run {
     (0..<requestCount).contains(row) ? cluster.requestHistory.records[row].event : nil
   }
 
+  /// The membership changes that were asked for up to the cursor.
+  package var membershipChanges: [RequestLife.ID] {
+    Set(milestones.map { $0.event }.filter { $0 <= cursor && input(of: $0)?.membershipEntry != nil }).sorted()
+  }
+
   /// The request behind a node's entry, which may be self-approved or compacted.
   package func requestID(at index: LogIndex, of id: NodeID) -> RequestLife.ID? {
     guard let node = cluster.node(id) else { return nil }
@@ -19,7 +24,7 @@ extension Run {
     guard entry.kind.isConfChange else {
       return ApplicationCommand.request(in: entry.data).flatMap(cluster.requestHistory.record)?.event
     }
-    let alike = milestones.map { $0.event }.filter { $0 <= cursor && input(of: $0)?.membershipEntry?.data == entry.data }
+    let alike = membershipChanges.filter { input(of: $0)?.membershipEntry?.data == entry.data }
     return alike.last { LifeReader($0, in: self)?.isCopy(entry) == true }
   }
 

@@ -106,7 +106,7 @@ extension EventWording {
       + "\(counted(toCommit, "matching vote")) for a fast commit."
     var math: [String] = ["\(votes) of \(toChoose) to choose", "\(share) of \(toCommit) for a fast commit"]
     var rule: Rule? = .r4
-    if settings.mayAppendEagerly {
+    if settings.mayAppendEagerly || explainer.uses(.eager, at: node) {
       needs = "A fast commit needs \(counted(toCommit, "matching vote"))."
       math = [math[1]]
       rule = .r5
