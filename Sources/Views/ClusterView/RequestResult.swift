@@ -12,7 +12,7 @@ package struct RequestResult: Hashable, Sendable {
     case moved
     case retried
     case recovered
-    /// The value took the fast way, but only after an outage had ended.
+    /// The value took the fast way, but its client waited through an outage or an election.
     case delayed
     case read
     case lost
@@ -48,6 +48,8 @@ package struct RequestResult: Hashable, Sendable {
   /// Whether a timer after that many delays led to the commit.
   package var isCommittedByTimer: Bool = false
   package var isAnswered: Bool = false
+  /// Whether the reasons begin with a wait that was longer than any message's.
+  package var hasPause: Bool = false
   /// The ways to give the reason for the outcome, longest first.
   package var reasons: [String] = []
   /// How long the client has waited, until its answer or until now. Empty for a lost request.
@@ -63,7 +65,7 @@ package struct RequestResult: Hashable, Sendable {
   package var delayCount: Int { steps.count { !$0.isTimer } }
   package var answeredAfter: Int? { isAnswered ? delayCount : nil }
 
-  /// The ways to name both counts, longest first.
+  /// The ways to name both counts, longest first. Empty until there is an outcome.
   package var counts: [String] {
     let hasWaited = steps.contains { $0.isTimer }
     let timer = hasWaited ? " and a timer" : ""
@@ -77,14 +79,15 @@ package struct RequestResult: Hashable, Sendable {
     case (let committed?, nil):
       return ["committed after \(Self.delays(committed)), not answered", "committed \(committed), unanswered"]
     case (nil, let answered?): return ["answered after \(Self.delays(answered))\(timer)", "answered \(answered)"]
-    case (nil, nil): return [outcome == .lost ? "never answered" : "\(Self.delays(delayCount)) so far"]
+    case (nil, nil): return outcome == .lost ? ["never answered"] : []
     }
   }
 
   /// The whole row as a line of text.
   package var text: String {
     let time = timeText.isEmpty ? "" : " (\(timeText))"
-    return "\(label) at \(place): \(word), \(counts[0]); \(reasons.first ?? "")\(time)"
+    let cost = counts.first.map { ", " + $0 } ?? ""
+    return "\(label) at \(place): \(word)\(cost); \(reasons.first ?? "")\(time)"
   }
 
   private static func delays(_ count: Int) -> String { count == 1 ? "1 delay" : "\(count) delays" }

@@ -18,9 +18,9 @@ struct EverydayRun {
   private(set) var run: Run
   private var state: UInt64
 
-  init(seed: UInt64) throws {
+  init(seed: UInt64, cluster: String? = nil) throws {
     state = seed &* 0x9E37_79B9_7F4A_7C15
-    run = try Run("seed=\(seed) drop-when-down " + Self.clusters[Int(seed % 5)], "")
+    run = try Run("seed=\(seed) drop-when-down " + (cluster ?? Self.clusters[Int(seed % 5)]), "")
     for line in Self.openings[Int(seed % 4)] { perform(line) }
   }
 
@@ -30,7 +30,14 @@ struct EverydayRun {
   }
 
   /// A key can be refused, as when its node is down.
-  private mutating func perform(_ line: String) { _ = try? run.perform(line: line) }
+  mutating func perform(_ line: String) { _ = try? run.perform(line: line) }
+
+  /// The usual demo: one or two proposals, and a crash on their way.
+  mutating func proposeAndCrash() {
+    for _ in 0...draw(below: 2) { perform("propose \(1 + draw(below: run.settings.nodeCount)) v\(run.requestCount)") }
+    for _ in 0..<draw(below: 16) { perform("step") }
+    perform(draw(below: 3) > 0 ? "crash leader" : "crash \(1 + draw(below: run.settings.nodeCount))")
+  }
 
   mutating func pressKey() {
     let node = 1 + draw(below: run.settings.nodeCount)

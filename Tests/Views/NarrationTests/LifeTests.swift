@@ -22,7 +22,7 @@ import Testing
     ("nodes=5 classic", "read 3 k; drop all; propose 1 a; settle", "answered after 4 delays"),
     ("nodes=3 recommended", "remove 3; settle; propose 3 x; settle; play 100", "S3 is not a member, so it is not told"),
     ("nodes=3 classic slow-disks", "stall 2 on; stall 3 on; propose 1 x; play 20", "the disks of S2 and S3 are stalled"),
-    ("nodes=3 classic slow-disks", "stall 2 on; stall 3 on; propose 1 x; play 200", "1 delay so far"),
+    ("nodes=3 classic slow-disks", "stall 2 on; stall 3 on; propose 1 x; play 200", "waiting; S1 has no majority"),
     ("nodes=3 classic", "propose 2 x; deliver all MsgProp; crash 2", "its append is in flight to S3"),
     ("nodes=3 classic", "propose 1 x to none; crash 1; campaign 2 with 3; deliver all MsgApp", "lost, never answered"),
     ("nodes=5 fast", "propose 2 x; deliver all; deliver all", "its commit notice is in flight to S2"),

@@ -45,6 +45,9 @@ import Testing
 
   @Test(arguments: [
     ("nodes=3 classic slow-disks", "propose 1 x", "crash 1", "S1 had not written ‘x’ to disk."),
+    ("nodes=5 fast", "crash 1; campaign 2; campaign 3; deliver 2>4", "deliver 3>5", "The vote is split: nobody can win term 2 without S1"),
+    ("nodes=5 fast", "isolate 1; campaign 2; campaign 3; deliver 2>4", "deliver 3>5", "nobody can win term 2 without S1"),
+    ("nodes=5 fast slow-disks", "stall 3 on; propose 2 x", "deliver 2>3", "S2 and S3 have yet to write ‘x’ to disk"),
     ("nodes=5 fast", "add 6", "settle", "A majority is now 4 of 6 voters, and a fast quorum 5."),
     ("nodes=5 fast", "", "propose 2 \"one\\ntwo\"", "‘one two’"),
     ("nodes=3 fast", "isolate 3; remove 3; play 150; heal", "play until leader none", "from S3, which does not know that it was removed"),
@@ -64,6 +67,25 @@ import Testing
   ])
   func whyNot(cluster: String, script: String, index: Int, phrase: String) throws {
     #expect(try Run(cluster, script).whyNot(.commit(index: LogIndex(index), content: nil)).lines.joined().contains(phrase))
+  }
+
+  @Test(arguments: [
+    ("fast", "campaign 2; campaign 3; deliver 2>4; deliver 3>5; crash 1", "split-vote"),
+    ("recommended", "contend 2 x 4 y; settle", "moved"),
+  ])
+  func happening(mode: String, script: String, word: String) throws {
+    var run = try Run("nodes=5 " + mode, "")
+    #expect(throws: CommandFailure.self) { try run.perform(line: "expect " + word) }
+    try run.perform(lines: script + "; expect " + word)
+  }
+
+  @Test func branchesThatKeepAValueAndLeaveItBehindDiffer() throws {
+    var run = try Run("nodes=5 fast", "propose 2 x to 3; crash 1")
+    let fork = run.cursor
+    try run.perform(lines: "campaign 2 with 3 4")
+    run.seek(to: fork)
+    try run.perform(lines: "restart 1; campaign 4 with 1 5")
+    #expect(run.compare(branch: 0)?.conclusion == "The leaders differ, and the only request ends differently.")
   }
 
   @Test func branchesThatCommitAValueByDifferentRoutesEndAlike() throws {

@@ -48,7 +48,7 @@ struct ReasonExperiment {
     return leader.logEntries(from: 1).contains { $0.index <= reach && $0.isWrite(write) }
   }
 
-  // MARK: Timers, disks and lag
+  // MARK: Timers, disks and no-ops
 
   /// Whether the request stays where it is while no clock ticks. Nil unless the reason names a timer.
   var isTimerNeeded: Bool? {
@@ -71,14 +71,6 @@ struct ReasonExperiment {
       return nil
     }
     return leader.role == .leader && leader.replica.log.termOrZero(at: leader.replica.log.committed) < leader.term
-  }
-
-  /// Whether each named node lacks an entry that the leader has.
-  var areNodesBehind: Bool? {
-    guard let match = reason.firstMatch(of: /[^;:]+ must catch up/), let leader = cluster.leader.flatMap(cluster.node) else { return nil }
-    return nodes(in: match.0).allSatisfy {
-      cluster.node($0)?.disk.entry(at: leader.lastLogIndex) != leader.logEntry(at: leader.lastLogIndex)
-    }
   }
 
   // MARK: Leaders and rivals

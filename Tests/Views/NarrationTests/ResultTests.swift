@@ -28,7 +28,7 @@ import Testing
     ),
     ("fast", "propose 2 x; crash 1; settle", "x at S2: recovered, committed after 5 delays"),
     ("classic", "propose 2 x; drop all", "x at S2: lost, never answered; it never reached S1"),
-    ("fast", "crash 3; crash 4; crash 5; propose 2 x; step 9", "x at S2: waiting, "),
+    ("fast", "crash 3; crash 4; crash 5; propose 2 x; step 9", "x at S2: waiting; "),
     ("fast", "read 2 k; settle", "read k at S2: read, answered after 4 delays; the key has no value"),
     ("fast", "read 2 k; crash 2", "read k at S2: lost, never answered; S2 crashed with it"),
   ])

@@ -37,8 +37,7 @@ import Testing
   @Test(arguments: [
     ("timer", "nodes=5 fast", "propose 1 x; drop all"),
     ("disk", "nodes=3 classic slow-disks", "propose 1 x; deliver all"),
-    ("lag", "nodes=3 classic drop-when-down", "crash 3; propose 1 x; settle; crash 2; propose 1 y; restart 3; play 40"),
-    ("no-op", "nodes=3 classic", "propose 1 x; deliver all; crash 1; campaign 2; play 20"),
+    ("no-op", "nodes=3 classic", "propose 1 x; deliver all; crash 1; campaign 2; play until elected"),
   ])
   mutating func onRarerCauses(claim: String, cluster: String, script: String) throws {
     try checkViews(of: try Run(cluster, script), since: 0)
@@ -151,7 +150,6 @@ import Testing
     check("in flight", experiment.areMessagesReal, text)
     check("timer", experiment.isTimerNeeded, text)
     check("disk", experiment.areDisksNeeded, text)
-    check("lag", experiment.areNodesBehind, text)
     check("no-op", experiment.isNoOpOpen, text)
     check("fault", experiment.doesRepairHelp, text)
     check("majority", experiment.isMajorityMissing, text)

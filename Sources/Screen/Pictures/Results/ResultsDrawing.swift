@@ -67,11 +67,12 @@ package struct ResultsDrawing {
       line.append(result.timeText.padded(toColumns: timeWidth, .right) + "  ")
       line.append(result.word.padded(toColumns: Self.outcomeWidth), result.outcome.style)
       if isDouble { return doubleLines(of: result, startingWith: line, indent: indent) }
-      if width >= Self.widthForCounts {
+      if width >= Self.widthForCounts && !result.counts.isEmpty {
         line.append(fitting(result.counts, Self.countsWidth - 1).padded(toColumns: Self.countsWidth), .text)
       }
       // Where nothing went wrong, the counts say more than the reason.
-      let prefersCounts = width < Self.widthForCounts && result.isAnswered && [.fast, .classic].contains(result.outcome)
+      let isPlain = result.isAnswered && !result.hasPause && [.fast, .classic].contains(result.outcome)
+      let prefersCounts = width < Self.widthForCounts && isPlain
       return [line + StyledText(fitting(prefersCounts ? result.counts : result.reasons, width - line.columns), .dim)]
     }
   }
@@ -79,7 +80,7 @@ package struct ResultsDrawing {
   private func doubleLines(of result: RequestResult, startingWith line: StyledText, indent: Int) -> [StyledText] {
     let margin = StyledText().padded(toColumns: width < Self.widthForOneLine ? 1 : indent)
     let rest = width - margin.columns
-    guard width >= Self.widthForOneLine else { return [line, margin + StyledText(fitting(result.reasons, rest), .text)] }
+    if width < Self.widthForOneLine || result.counts.isEmpty { return [line, margin + StyledText(fitting(result.reasons, rest), .text)] }
     return [
       line + StyledText(fitting(result.reasons, width - line.columns), .text), margin + StyledText(fitting(result.counts, rest), .dim),
     ]

@@ -4,9 +4,12 @@ import Raft
 extension RequestHistory {
   /// What the client of a request has waited for, until its answer or until now. Empty for a lost request.
   package func wait(ofRequestAt position: Int, in cluster: Cluster) -> DelayPath {
-    if let answer = records[position].answer { return answer.path }
-    guard let request = open.last(where: { $0.position == position }), !request.isLost else { return DelayPath() }
-    return request.delays.path
+    records[position].loss == nil ? chain(ofRequestAt: position) : DelayPath()
+  }
+
+  /// The same, but a lost write keeps the delays before its loss.
+  package func chain(ofRequestAt position: Int) -> DelayPath {
+    records[position].answer?.path ?? open.last { $0.position == position }?.delays.path ?? DelayPath()
   }
 
   /// The number of the delay that is under way, for the request that waits for the next message to arrive. Nil if none waits for one.

@@ -26,7 +26,7 @@ package struct RequestHistory: Sendable {
   mutating func note(_ record: inout EventRecord, isNotable: Bool, in cluster: Cluster, horizon: CommitHorizon) {
     chains.note(record)
     for fact in record.facts { note(fact, of: &record, in: cluster) }
-    if record.changes.contains(.fault) || record.changes.contains(.heal) { noteOutages(record, in: cluster) }
+    if record.changes.contains(.fault) || record.changes.contains(.heal) { noteOutages(in: cluster) }
     if record.changes.contains(.commitFast) || record.changes.contains(.commitClassic) { noteCommits(of: &record, in: cluster) }
     if isNotable {
       noteAnswers(of: &record, in: cluster)
@@ -145,10 +145,8 @@ extension RequestHistory {
     votes = CountedVotes()
     guard let log = cluster.running(leader)?.replica.log else { return }
     for request in open {
-      guard !request.isCommitted else {
-        records[request.position].isAnswerAfterElection = true
-        continue
-      }
+      records[request.position].hasMetElection = true
+      if request.isCommitted { continue }
       let index = records[request.position].index
       let isKept = log.entry(at: index).flatMap { ApplicationCommand.request(in: $0.data) }.map { .write($0) == request.subject }
       records[request.position].keptBy = isKept == true ? leader : nil
@@ -176,11 +174,11 @@ extension RequestHistory {
     return RequestRecord.Mishap(cause: .compacted(index), node: compactor, event: record.number)
   }
 
-  private mutating func noteOutages(_ record: EventRecord, in cluster: Cluster) {
+  private mutating func noteOutages(in cluster: Cluster) {
     let cutOff = cluster.nodes.map { $0.id }.filter(cluster.lacksQuorum)
-    for place in open.indices where !open[place].isCommitted {
+    for place in open.indices {
       let lacksQuorum = cutOff.contains(open[place].node)
-      if open[place].lacksQuorum && !lacksQuorum { records[open[place].position].outageEnd = RequestRecord.OutageEnd(record.input) }
+      if open[place].lacksQuorum && !lacksQuorum { records[open[place].position].hasRegainedQuorum = true }
       open[place].lacksQuorum = lacksQuorum
     }
   }
@@ -311,16 +309,6 @@ extension Cluster {
       guard network.messages[position].sentByEvent == record.number else { continue }
       remaining -= 1
       if let delay = history.delay(of: network.messages[position], in: self) { network.setCount(.sinceRequest(delay), at: position) }
-    }
-  }
-}
-
-extension RequestRecord.OutageEnd {
-  fileprivate init(_ repair: Input) {
-    switch repair {
-    case .restart(let node): self = .restart(node)
-    case .stallDisk(let node, _): self = .diskResumed(node)
-    default: self = .networkRepair
     }
   }
 }

@@ -103,7 +103,7 @@ struct CausalChains: Sendable {
   }
 
   private mutating func noteDelivery(of item: InFlightMessage, in record: EventRecord) {
-    let step = DelayPath.Step(message: item.message.kind, event: record.number, time: record.time)
+    let step = DelayPath.Step(delivering: item, in: record)
     links.append(ChainLink(step: step, previous: cause(ofSending: item.originalNumber)))
     setCause(links.count - 1, at: place(of: item.message.to), in: record)
   }
@@ -119,7 +119,7 @@ struct CausalChains: Sendable {
   private mutating func cause(at node: NodeID, in record: EventRecord) -> Position? {
     let place = place(of: node)
     if nodes[place].currentEvent == record.number { return nodes[place].current }
-    let step = DelayPath.Step(message: nil, event: record.number, time: record.time)
+    let step = DelayPath.Step(timerIn: record)
     let isTimer = if case .tick = record.input { true } else { false }
     links.append(ChainLink(step: step, previous: nil, isAction: !isTimer))
     setCause(links.count - 1, at: place, in: record)

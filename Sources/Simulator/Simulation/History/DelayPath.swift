@@ -8,6 +8,9 @@ package struct DelayPath: Hashable, Sendable {
     package let event: Int
     /// When the message arrived or the timer fired, in microseconds.
     package let time: UInt64
+    /// When the message set out. For a timer, and for a message that was held up, the same as the arrival.
+    package let startEvent: Int
+    package let startTime: UInt64
   }
 
   package var steps: [Step] = []
@@ -24,6 +27,19 @@ package struct DelayPath: Hashable, Sendable {
     guard let last = steps.last, let replaced = counted.steps.last else { return counted }
     guard last.message != nil, replaced.message != nil, last.event > replaced.event else { return counted }
     return DelayPath(steps: counted.steps.dropLast() + [last])
+  }
+}
+
+extension DelayPath.Step {
+  init(delivering item: InFlightMessage, in record: EventRecord) {
+    let isOnTime = record.time <= item.dueAt
+    self.init(
+      message: item.message.kind, event: record.number, time: record.time, startEvent: isOnTime ? item.sentByEvent : record.number,
+      startTime: isOnTime ? item.sentAt : record.time)
+  }
+
+  init(timerIn record: EventRecord) {
+    self.init(message: nil, event: record.number, time: record.time, startEvent: record.number, startTime: record.time)
   }
 }
 

@@ -48,13 +48,6 @@ package struct RequestRecord: Sendable {
     case diskFault(NodeID)
   }
 
-  /// What gave the client's node a quorum again, after the request had been without one.
-  package enum OutageEnd: Sendable {
-    case restart(NodeID)
-    case diskResumed(NodeID)
-    case networkRepair
-  }
-
   package let subject: Subject
   /// The value that is written, or the key that is read.
   package let value: EntryValue
@@ -77,12 +70,13 @@ package struct RequestRecord: Sendable {
   package internal(set) var loss: Loss?
   /// The new leader that had the uncommitted value in its log when it was elected.
   package internal(set) var keptBy: NodeID?
-  /// Whether a new leader was elected between the commit and the answer.
-  package internal(set) var isAnswerAfterElection: Bool = false
+  /// Whether a leader was elected before the answer.
+  package internal(set) var hasMetElection: Bool = false
   /// The track of the count by which the client's node committed the value directly, if it did.
   package internal(set) var directTrack: CommitTrack?
   package internal(set) var mishap: Mishap?
-  package internal(set) var outageEnd: OutageEnd?
+  /// Whether the client's node was without a quorum until a repair.
+  package internal(set) var hasRegainedQuorum: Bool = false
   /// What a read returned. Nil if the key has no value.
   package internal(set) var readValue: String?
 

@@ -316,7 +316,7 @@ extension RaceLane {
 
   private func wait(of submission: Submission, _ result: ProposalResult, hasTimer: Bool) -> RaceWait? {
     if submission.sawProposerDown { return .restart }
-    let wasRepaired = hasTimer && record(ofAttempt: submission.attempts[0])?.outageEnd != nil
+    let wasRepaired = hasTimer && record(ofAttempt: submission.attempts[0])?.hasRegainedQuorum == true
     if wasRepaired && !needsLeader(submission, result) { return .quorum }
     if submission.sawElection || needsLeader(submission, result) {
       let isCutOff: Bool =

@@ -1,6 +1,7 @@
 import ClusterView
 import Explanations
 import Raft
+import Runs
 import Simulation
 
 /// Builds the row of the results for a request: its outcome, its cost and the reason.
@@ -18,14 +19,17 @@ package struct ResultBuilder {
   private var name: String { nodeName(request.node) }
   private var commit: CommitRecord? { request.commit == nil ? nil : cluster.commits[request.index] }
 
-  package func result(label: String, status: RequestStatus) -> RequestResult {
+  /// - Parameter pause: The longest wait of an answered request, in words.
+  package func result(label: String, status: RequestStatus, pause: String?) -> RequestResult {
     var result = RequestResult(label: label, place: name)
     result.outcome = outcome
     result.isStranded = status.isStranded
     result.committedAfter = request.commit?.path.count
     result.isCommittedByTimer = request.commit?.path.steps.last.map { $0.message == nil } ?? false
     result.isAnswered = request.answer != nil
-    result.reasons = withSecondCommit(reasons(for: status))
+    result.hasPause = pause != nil
+    let causes = reasons(for: status)
+    result.reasons = withSecondCommit(pause.map { pause in causes.map { "\(pause); \($0)" } + [pause] } ?? causes)
     if result.outcome != .lost { result.timeText = durationText((request.answer?.time ?? cluster.time) - request.time) }
     let path = cluster.requestHistory.wait(ofRequestAt: position, in: cluster)
     var start = request.time
@@ -42,12 +46,8 @@ package struct ResultBuilder {
   package var outcome: RequestResult.Outcome { request.outcome(in: cluster.commits) }
 
   /// Why a committed value did not simply take the fast track, longest first. Empty if it did, or if nothing offered it.
-  package var detour: [String] {
-    if let lostIndex {
-      guard request.keptBy != nil else { return joined(lostIndex.wordings, outage?.last) }
-      // An election takes far longer than a retry.
-      return lostIndex.wordings.map { $0 + ", and waited for an election" } + ["it waited for an election"]
-    }
+  package var route: [String] {
+    if let lostIndex = request.lostIndex { return lostIndex.wordings }
     if let leader = request.keptBy {
       let name = nodeName(leader)
       let wasReported = request.fallBacks.contains { $0.cause == .recovered(by: leader) }
@@ -59,14 +59,10 @@ package struct ResultBuilder {
       }
       return forwarding.wordings.map { "\($0); \(kept)" } + forwarding.wordings
     }
-    if let move = request.move(in: cluster.commits) { return joined(move.wordings, outage?.last) }
-    // The last cause is the one that says what became of the votes.
+    if let move = request.move(in: cluster.commits) { return move.wordings }
     let isFast = commit?.track == .fast || request.directTrack == .fast
-    if isFast { return outage ?? earlierIndex }
-    guard let causes = request.fallBacks.last?.wordings else { return outage ?? [] }
-    // An outage explains the wait, but not the track.
-    guard let wait = outage?.last else { return causes }
-    return causes.map { "\($0); \(wait)" }
+    // The last cause is the one that says what became of the votes.
+    return isFast ? earlierIndex : request.fallBacks.last?.wordings ?? []
   }
 
   private var earlierIndex: [String] {
@@ -74,27 +70,11 @@ package struct ResultBuilder {
     return isAwaited ? ["it waited for index \(request.awaitedIndex)"] : []
   }
 
-  private var lostIndex: FallBack? { request.lostIndex }
-
-  /// Says what ended the outage that the request sat out, longest first. The wait may have gone on until a timer fired.
-  private var outage: [String]? {
-    guard let end = request.outageEnd, request.satOutAnOutage else { return nil }
-    let repair =
-      switch end {
-      case .restart(let node): "\(nodeName(node)) restarted"
-      case .diskResumed(let node): "\(nodeName(node))'s disk resumed"
-      case .networkRepair: "a link was repaired"
-      }
-    return ["it had no quorum until \(repair)", "no quorum until \(repair)"]
-  }
-
   private func reasons(for status: RequestStatus) -> [String] {
     switch status {
     case .answered where request.isRead:
-      return joined([request.readValue.map { "it returned \(FallBack.label(.text($0)))" } ?? "the key has no value"], outage?.last)
-    case .answered:
-      guard let lateAnswer else { return commitReasons }
-      return commitReasons.map { "\($0); \(lateAnswer)" } + [lateAnswer]
+      return [request.readValue.map { "it returned \(FallBack.label(.text($0)))" } ?? "the key has no value"]
+    case .answered: return commitReasons
     case .lost(let reason): return [reason]
     case .waiting(let cause), .stranded(let cause): return cause.wordings
     case .committed(let cause): return withMissingAnswer(commitReasons, cause)
@@ -103,26 +83,19 @@ package struct ResultBuilder {
 
   /// How a committed value got there, longest first.
   package var commitReasons: [String] {
-    switch outcome {
-    case .fast:
-      let votes = "\(voteCount) votes were enough"
-      return earlierIndex.isEmpty ? [votes] : earlierIndex.map { "\(votes), but \($0)" } + earlierIndex
-    case .direct:
+    let route = route
+    if request.directTrack != nil && [.direct, .delayed].contains(outcome) {
       let counted = "\(name) counted the \(request.directTrack == .fast ? "votes" : "acks") itself"
       // Where only one fits, it is the reason that the commit was not fast.
-      return detour.isEmpty ? [counted] : detour.map { "\(counted); \($0)" } + detour
-    default:
-      let route = detour.isEmpty ? [classicRoute] : detour
-      // Where only one fits, an outage has cost more than the track.
-      if let wait = outage?.last, route.last != wait { return route + [wait] }
-      return route == earlierIndex ? route : joined(route, earlierIndex.first)
+      return route.isEmpty ? [counted] : route.map { "\(counted); \($0)" } + route
     }
-  }
-
-  /// Adds a remark to each reason, for where there is room.
-  private func joined(_ reasons: [String], _ remark: String?) -> [String] {
-    guard let remark else { return reasons }
-    return reasons.map { "\($0); \(remark)" } + reasons
+    if [.fast, .delayed].contains(outcome) {
+      let votes = "\(voteCount) votes were enough"
+      return route.isEmpty ? [votes] : route.map { "\(votes), but \($0)" } + route
+    }
+    let ways = route.isEmpty ? [classicRoute] : route
+    guard let wait = earlierIndex.first, ways != earlierIndex else { return ways }
+    return ways.map { "\($0); \(wait)" } + ways
   }
 
   private var voteCount: String {
@@ -136,13 +109,8 @@ package struct ResultBuilder {
     let wordings = cause.wordings
     let both = reasons.suffix(1).flatMap { reason in wordings.map { "\(reason); \($0)" } }
     // Where only one fits, an answer that is simply on its way matters less.
-    if case .messages(.commit, _, _, false) = cause { return both + reasons.suffix(1) }
+    if case .commitNotice = cause { return both + reasons.suffix(1) }
     return both + wordings.suffix(1).flatMap { ["no answer: " + $0, $0] }
-  }
-
-  private var lateAnswer: String? {
-    if case .crash? = request.mishap?.cause, request.mishap?.node == request.node { return "\(name) answered only after a restart" }
-    return request.isAnswerAfterElection ? "the answer came after an election" : nil
   }
 
   private func withSecondCommit(_ reasons: [String]) -> [String] {
@@ -164,6 +132,23 @@ extension RequestRecord {
     return isFastProposal ? .fellBack : .classic
   }
 
-  /// A fault that was over before any timer fired cost nothing.
-  fileprivate var satOutAnOutage: Bool { outageEnd != nil && (commit ?? answer)?.path.hasTimer == true }
+  /// A fault or an election that was over before any timer fired cost nothing.
+  fileprivate var satOutAnOutage: Bool {
+    let hasTimer = commit?.path.hasTimer == true || answer?.path.hasTimer == true
+    guard hasTimer else { return false }
+    if case .crash? = mishap?.cause, answer != nil { return true }
+    return hasRegainedQuorum || hasMetElection
+  }
+}
+
+extension Run {
+  /// Such as `it waited 1.1 s for a leader`: the longest wait in a request's life, unless the row gives it anyway.
+  ///
+  /// - Parameter stage: Where to stop, if not at the answer.
+  package func pauseText(ofRequestAt position: Int, until stage: RequestRecord.Stage? = nil) -> String? {
+    let request = cluster.requestHistory.records[position]
+    guard let stage = stage ?? request.answer, let pause = longestPause(of: request, until: stage) else { return nil }
+    guard let awaited = pause.cause.awaited, pause.cause != .earlierIndex(request.awaitedIndex) else { return nil }
+    return "it waited \(durationText(pause.microseconds)) for \(awaited)"
+  }
 }

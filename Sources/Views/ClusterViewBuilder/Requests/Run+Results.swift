@@ -18,7 +18,8 @@ extension Run {
     let labels = ValueLabels(builders.map { $0.request.value.displayText }, length: ValueNames.labelLength)
     return builders.map { builder in
       let label = builder.request.label(labels[builder.request.value.displayText])
-      return builder.result(label: label, status: finder.status(ofRequestAt: builder.position))
+      let status = finder.status(ofRequestAt: builder.position)
+      return builder.result(label: label, status: status, pause: pauseText(ofRequestAt: builder.position))
     }
   }
 

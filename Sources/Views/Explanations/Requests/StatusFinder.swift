@@ -2,7 +2,7 @@ import Raft
 import Runs
 import Simulation
 
-/// Finds the status of requests. It checks what ``WaitFinder`` reads from the present against rehearsals, which all requests share.
+/// Finds the status of requests. It tries what ``WaitFinder`` reads from the present in rehearsals, which all requests share.
 package struct StatusFinder {
   /// With more messages and writes waiting, a rehearsal would hold up the screen.
   private static let waitingCountMax: Int = 500
@@ -10,51 +10,60 @@ package struct StatusFinder {
   let cluster: Cluster
   /// For some inputs, the state at the end of each tick after them, as far as it has been asked for.
   private var futures: [[Input]: [Cluster]] = [:]
+  /// The inputs that deliver all that is under way, and so lead to the first of the futures without inputs.
+  private(set) var deliveries: [Input] = []
 
   package init(_ cluster: Cluster) { self.cluster = cluster }
 
-  private var canRehearse: Bool { !cluster.settings.isRecorded && cluster.waitingCount <= Self.waitingCountMax }
+  var canRehearse: Bool { !cluster.settings.isRecorded && cluster.waitingCount <= Self.waitingCountMax }
 
   package mutating func status(ofRequestAt position: Int) -> RequestStatus {
     let record = cluster.requestHistory.records[position]
     if record.answer != nil { return .answered }
     if record.commit == nil, let loss = record.loss { return .lost(reason: cluster.words(for: loss, of: record)) }
     let request = TrackedRequest(record)
-    let cause = WaitFinder(request, in: cluster).cause
-    if request.isCommitted { return .committed(checked(cause, ofRequestAt: position)) }
-    if canRehearse, !record.isRead, let stranding = stranding(of: request, at: position, cause) { return .stranded(stranding) }
-    return .waiting(checked(cause, ofRequestAt: position))
+    if request.isCommitted { return .committed(triedCause(of: request)) }
+    if canRehearse, !record.isRead, let stranding = stranding(of: request, at: position) { return .stranded(stranding) }
+    return .waiting(triedCause(of: request))
   }
 
-  /// The status of a value that a node holds. Without a record of its request, only the present is read.
+  /// The status of a value that a node holds.
   mutating func status(of entry: Entry, at node: NodeID) -> RequestStatus {
     if let position = cluster.requestPosition(of: entry) { return status(ofRequestAt: position) }
     var request = TrackedRequest(change: entry, at: node)
     request.index = entry.index
-    return .waiting(WaitFinder(request, in: cluster).cause)
+    return status(ofChange: request)
   }
 
-  /// Leaves out the faults of a cause if repairing them would not help, a new leader if none would come, and a needless heartbeat.
-  package mutating func checked(_ cause: WaitCause, ofRequestAt position: Int) -> WaitCause {
+  package mutating func status(ofChange request: TrackedRequest) -> RequestStatus {
+    let cause = triedCause(of: request)
+    return request.isCommitted ? .committed(cause) : .waiting(cause)
+  }
+
+  /// Lets time pass with a blocker in place, and replaces it if the request succeeds anyway.
+  private mutating func triedCause(of request: TrackedRequest) -> WaitCause {
+    let cause = presentCause(of: request)
     guard canRehearse else { return cause }
-    if case .successor(let former, _) = cause, !getsSuccessor(of: former, forRequestAt: position) {
-      return .obstructed(Obstruction(need: .majority(leader: former), faults: [], hub: former))
+    if case .obstructed(var obstruction) = cause {
+      if firstTick(after: [], where: request.hasSucceeded) != nil { return succeedsWithoutElection(request) ? .timer : .election }
+      if obstruction.need != .answer && !isWorthRepairing(obstruction, for: request) { obstruction.faults = [] }
+      return .obstructed(obstruction)
     }
-    if case .heartbeat = cause, !needsHeartbeat(requestAt: position) { return .otherTraffic }
-    guard case .obstructed(var obstruction) = cause else { return cause }
-    if !isWorthRepairing(obstruction, forRequestAt: position) { obstruction.faults = [] }
-    return .obstructed(obstruction)
+    if cause.needsElection && succeedsWithoutElection(request) { return .timer }
+    guard case .successor(let former, _) = cause, !getsSuccessor(of: former, at: request.node) else { return cause }
+    return .obstructed(Obstruction(need: .majority(leader: former), faults: [], hub: former))
   }
 
-  private mutating func needsHeartbeat(requestAt position: Int) -> Bool {
-    let nextTick = cluster.nextTickAt
-    let excluded = cluster.network.messages.filter { $0.isHeartbeat || $0.dueAt >= nextTick }
-    let isOver = endOfWait(for: .answer, ofRequestAt: position)
-    return firstTick(after: excluded.map { .drop($0.number) }, atMost: 0, where: isOver) == nil
+  private mutating func succeedsWithoutElection(_ request: TrackedRequest) -> Bool {
+    let ids = cluster.nodes.map { $0.id }
+    let links = ids.flatMap { from in ids.filter { $0 != from }.map { Link(from: from, to: $0) } }
+    let leaderTerm = cluster.leaderTermLast
+    // A sole voter is elected without any message.
+    let end = firstTick(after: [.block(links, .vote)]) { request.hasSucceeded(in: $0) || $0.leaderTermLast > leaderTerm }
+    return end?.state.leaderTermLast == leaderTerm
   }
 
-  private mutating func getsSuccessor(of former: NodeID, forRequestAt position: Int) -> Bool {
-    let node = cluster.requestHistory.records[position].node
+  private mutating func getsSuccessor(of former: NodeID, at node: NodeID) -> Bool {
     let end = firstTick(after: []) { state in
       guard let leader = state.running(node)?.leader else { return false }
       return leader != noNode && leader != former
@@ -64,7 +73,7 @@ package struct StatusFinder {
 
   // MARK: Stranded values
 
-  private mutating func stranding(of request: TrackedRequest, at position: Int, _ cause: WaitCause) -> WaitCause? {
+  private mutating func stranding(of request: TrackedRequest, at position: Int) -> WaitCause? {
     if let leader = cluster.actingLeader.flatMap(cluster.node), request.logIndex(at: leader, in: cluster) != nil { return nil }
     let copies = Whereabouts(of: request, in: cluster)
     let isForwarded = copies.messages.contains { $0.message.kind == .propose }
@@ -83,8 +92,10 @@ package struct StatusFinder {
       guard let removed = carriers.first(where: { end.progress(of: $0, at: reference) == nil }) else { return nil }
       return removed == request.node && cluster.isRemoved(removed) ? .notMember(removed) : .removedCarrier(removed)
     }
+    let cause = WaitFinder(request, in: cluster).cause
     switch cause {
-    case .staleLeader, .stranded, .strayMessage: return cause
+    case .staleLeader, .stranded: return cause
+    case .strayMessage where copies.messages.allSatisfy({ cluster.network.status(of: $0) != .inFlight }): return cause
     case .obstructed(var obstruction) where obstruction.need == .majority(leader: obstruction.hub):
       obstruction.faults = []
       return .obstructed(obstruction)
@@ -115,7 +126,8 @@ package struct StatusFinder {
   // MARK: Faults
 
   /// Whether the wait ends sooner without the named faults, with the others either all in place or all repaired.
-  private mutating func isWorthRepairing(_ obstruction: Obstruction, forRequestAt position: Int) -> Bool {
+  private mutating func isWorthRepairing(_ obstruction: Obstruction, for request: TrackedRequest) -> Bool {
+    guard let position = request.position(in: cluster) else { return true }
     let faults = cluster.faults
     let named = Self.repairs(of: faults.filter(obstruction.names))
     let others = Self.repairs(of: faults.filter { !obstruction.names($0) })
@@ -187,6 +199,7 @@ package struct StatusFinder {
     }
     if previous != nil { rehearsal.apply(.tick(nil)) }
     rehearsal.run(until: { _ in false }, next: next)
+    if previous == nil && inputs.isEmpty { deliveries = rehearsal.inputs }
     futures[inputs, default: []].append(rehearsal.state)
   }
 }

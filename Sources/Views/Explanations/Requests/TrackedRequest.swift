@@ -31,6 +31,30 @@ package struct TrackedRequest: Sendable {
     self.node = node
   }
 
+  /// The position of its record. A membership change has none.
+  func position(in cluster: Cluster) -> Int? {
+    let records = cluster.requestHistory.records
+    switch subject {
+    case .write(let id): return records.indices.last { records[$0].subject == .write(id) }
+    case .read(let number): return records.indices.last { records[$0].subject == .read(number: number) }
+    case .change: return nil
+    }
+  }
+
+  /// The same request in another state of its run.
+  func found(in cluster: Cluster) -> TrackedRequest {
+    if let position = position(in: cluster) { return TrackedRequest(cluster.requestHistory.records[position]) }
+    var change = self
+    change.isCommitted = cluster.commits[index].map { isCopy($0.entry) } == true
+    return change
+  }
+
+  /// Whether a later state has taken the request to its commit, or from there to its answer.
+  func hasSucceeded(in later: Cluster) -> Bool {
+    if case .read = subject { return position(in: later).flatMap { later.requestHistory.records[$0].answer } != nil }
+    return isCommitted ? later.running(node)?.knownCommit ?? 0 >= index : found(in: later).isCommitted
+  }
+
   package func isCopy(_ entry: Entry) -> Bool {
     switch subject {
     case .write(let id): return entry.isClientsValue && ApplicationCommand.request(in: entry.data) == id

@@ -5,8 +5,9 @@ extension WaitCause {
   /// The cause without what it expects to happen next, which may not.
   package var fact: String {
     switch self {
-    case .successor(let leader, let isCutOff): nodeName(leader) + (isCutOff ? " is cut off from the majority" : " has no majority")
     case .resend: "it is not on its way to the leader"
+    case .noLeader: "there is no leader"
+    case .messages(let kind, _, _, _, let isOnSlowLinks): "the \(kind.waitNoun) is in flight" + (isOnSlowLinks ? " on a slow link" : "")
     // The fault may be older than this wait.
     case .obstructed(let obstruction) where obstruction.need == .answer: "it waits because " + wordings[0]
     default: wordings[0]
@@ -16,21 +17,25 @@ extension WaitCause {
   /// The ways to give the cause, longest first.
   package var wordings: [String] {
     switch self {
-    case .messages(let errand, let receivers, let count, let isOnSlowLinks):
-      let start = count == 1 ? "its \(errand.rawValue) is" : "its \(errand.plural) are"
+    case .messages(let kind, let receivers, let count, let isOwn, let isOnSlowLinks):
+      let noun = count == 1 ? kind.waitNoun : plural(kind.waitNoun)
+      let start = isOwn ? "its \(noun) \(count == 1 ? "is" : "are")" : "it waits for the \(noun)"
       let whole = "\(start) in flight to \(nodeNames(receivers))"
       return isOnSlowLinks ? ["\(whole) on a slow link", "\(start) on a slow link"] : [whole, "\(start) in flight"]
+    case .commitNotice(let node): return ["its commit notice is in flight to \(nodeName(node))", "its commit notice is in flight"]
     case .disks(let nodes): return ["it waits for a disk write at \(nodeNames(nodes))", "it waits for a disk"]
     case .obstructed(let obstruction): return obstruction.wordings
-    case .noLeader(let candidates):
-      if candidates.isEmpty { return ["there is no leader until a node times out", "there is no leader"] }
-      return ["there is no leader; \(subject(candidates, "is", "are")) campaigning", "there is no leader"]
-    case .successor: return ["it waits for a new leader, because \(fact)", "it waits for a new leader"]
+    case .noLeader: return ["there is no leader until a node times out", fact]
+    case .election: return ["it waits for a new leader"]
+    case .timer: return ["it waits for a timer"]
+    case .successor(let leader, let isCutOff):
+      let lack = nodeName(leader) + (isCutOff ? " is cut off from the majority" : " has no majority")
+      return ["it waits for a new leader, because \(lack)", "it waits for a new leader"]
     case .staleLeader(let node, let hasSuccessor):
       let name = nodeName(node)
-      guard hasSuccessor else { return ["too many voters have left the term of the leader \(name)", "voters have left \(name)'s term"] }
+      let wait = "it waits for a new leader"
+      guard hasSuccessor else { return ["\(wait), because too many voters have left the term of the leader \(name)", wait] }
       return ["\(name) is a stale leader, without a majority", "\(name) is a stale leader"]
-    case .catchUp(let nodes): return ["\(nodeNames(nodes)) must catch up first"]
     case .heartbeat(let leader): return ["it waits for \(nodeName(leader))'s heartbeat round", "it waits for a heartbeat round"]
     case .otherTraffic: return ["it waits for other messages or writes", "it waits for other traffic"]
     case .resend(let node): return ["it waits for \(nodeName(node))'s timer to send it again", "it waits to be sent again"]
@@ -67,12 +72,41 @@ extension WaitCause {
   }
 }
 
-extension WaitCause.Errand {
-  fileprivate var plural: String {
+extension WaitCause {
+  /// What ended the wait, as in "it waited for …". Nil for messages, and for a lost index, which a row tells anyway.
+  package var awaited: String? {
     switch self {
-    case .confirmation: "heartbeat replies"
-    case .readIndex: "read indexes"
-    default: rawValue + "s"
+    case .messages, .commitNotice, .otherTraffic, .disks, .rival: nil
+    case .noLeader: "a leader"
+    case .election, .successor, .staleLeader, .transfer, .laterTerm: "a new leader"
+    case .obstructed(let obstruction): obstruction.awaited
+    case .heartbeat, .noOp: "a heartbeat"
+    case .moreVotes: "more votes"
+    case .earlierIndex(let index), .contestedIndex(let index): "index \(index)"
+    case .timer, .resend: "a timer"
+    case .handover, .stranded, .strayMessage, .abandoned, .removedCarrier, .givingUp: "a leader to take it"
+    case .notMember(let node): "\(nodeName(node)) to hear of it"
+    }
+  }
+}
+
+extension MessageKind {
+  fileprivate var waitNoun: String {
+    switch self {
+    case .propose, .readIndex: "forwarded request"
+    case .fastProposal: "proposal"
+    case .fastVote: "vote"
+    case .append: "append"
+    case .appendResponse: "ack"
+    case .heartbeat: "heartbeat"
+    case .heartbeatResponse: "heartbeat reply"
+    case .readIndexResponse: "read index"
+    case .snapshot: "snapshot"
+    case .vote: "vote request"
+    case .voteResponse: "election vote"
+    case .preVote: "pre-vote request"
+    case .preVoteResponse: "pre-vote"
+    default: "message"
     }
   }
 }
@@ -80,15 +114,25 @@ extension WaitCause.Errand {
 extension Obstruction {
   fileprivate var wordings: [String] {
     let causes = clauses.joined(separator: ", and ")
-    let consequence =
-      switch need {
-      case .majority(let leader): "\(nodeName(leader)) has no majority"
-      case .election: "no leader can be elected"
-      case .delivery: "it cannot reach the leader"
-      case .answer: "its client cannot be answered"
-      }
-    if faults.isEmpty { return [consequence] }
-    return need == .answer ? [causes] : ["\(consequence): \(causes)", causes]
+    let consequence: String
+    switch need {
+    case .majority(let leader): consequence = "\(nodeName(leader)) has no majority"
+    case .link(let leader): consequence = "\(nodeName(leader)) is cut off from the majority"
+    case .election: consequence = "no leader can be elected"
+    case .delivery: consequence = "it cannot reach the leader"
+    case .answer: return [causes]
+    }
+    return faults.isEmpty ? [consequence] : ["\(consequence): \(causes)", causes]
+  }
+
+  fileprivate var awaited: String {
+    switch (need, faults.first) {
+    case (.majority, _), (.election, _): "a majority"
+    case (_, .down(let node)?): "\(nodeName(node)) to restart"
+    case (_, .stalledDisk(let node)?): "\(nodeName(node))'s disk"
+    case (_, .pausedApplication(let node)?): "\(nodeName(node))'s application"
+    default: "the network"
+    }
   }
 
   /// One clause for each kind of fault.

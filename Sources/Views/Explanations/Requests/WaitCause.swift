@@ -3,25 +3,20 @@ import Simulation
 
 /// What a request is waiting for at one moment.
 package enum WaitCause: Hashable, Sendable {
-  /// What a message does for the request.
-  package enum Errand: String, Hashable, Sendable {
-    case forward = "forwarded request"
-    case proposal, vote, append, ack, heartbeat
-    case confirmation = "heartbeat reply"
-    case readIndex = "read index"
-    case commit = "commit notice"
-  }
-
-  case messages(Errand, to: [NodeID], count: Int, isOnSlowLinks: Bool)
+  /// `isOwn` says that they carry the request, or answer a message that did.
+  case messages(MessageKind, to: [NodeID], count: Int, isOwn: Bool, isOnSlowLinks: Bool)
+  case commitNotice(to: NodeID)
   case disks([NodeID])
   case obstructed(Obstruction)
-  case noLeader(candidates: [NodeID])
+  case noLeader
+  /// A new leader will finish the request, although the present faults stay.
+  case election
+  /// A timer will finish the request, without an election or a repair.
+  case timer
   /// The leader has no majority, and the client's side can elect another.
   case successor(of: NodeID, isCutOff: Bool)
   /// The leader on the client's side still acts as one, although too many voters have moved to a later term.
   case staleLeader(NodeID, hasSuccessor: Bool)
-  /// The leader must bring these logs up to the request's index first.
-  case catchUp([NodeID])
   /// The leader repeats what is missing with its next heartbeat.
   case heartbeat(leader: NodeID)
   /// What is already under way settles the request, although none of it is the request's own.
@@ -52,12 +47,30 @@ package enum WaitCause: Hashable, Sendable {
   case notMember(NodeID)
   /// The client's node is in a later term, and ignores the leader.
   case laterTerm(NodeID, leader: NodeID)
+
+  /// Whether the request needs only what is already under way.
+  package var isTravel: Bool {
+    switch self {
+    case .messages, .commitNotice, .otherTraffic, .disks: true
+    default: false
+    }
+  }
+
+  /// Whether it says that the request needs a new leader.
+  var needsElection: Bool {
+    switch self {
+    case .noLeader, .successor, .staleLeader(_, hasSuccessor: false): true
+    default: false
+    }
+  }
 }
 
 /// The faults that keep a request from its next step.
 package struct Obstruction: Hashable, Sendable {
   enum Need: Hashable, Sendable {
     case majority(leader: NodeID)
+    /// From the leader to the majority, which is on the client's side.
+    case link(leader: NodeID)
     case election
     case delivery
     case answer

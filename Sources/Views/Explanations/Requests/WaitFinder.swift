@@ -1,7 +1,7 @@
 import Raft
 import Simulation
 
-/// Finds what an unanswered request is waiting for, by following it from its copies to its next step.
+/// Finds what an unanswered request lacks for its next step. It ignores the messages in flight, which ``StatusFinder`` tries on a copy.
 package struct WaitFinder {
   let request: TrackedRequest
   let cluster: Cluster
@@ -17,13 +17,13 @@ package struct WaitFinder {
     if let read = request.pendingRead(in: cluster) { return cause(of: read) }
     if request.isCommitted { return causeOfLearning(request.index) }
     if let leading = leader.flatMap(cluster.node), let index = request.logIndex(at: leading, in: cluster) {
-      let cause = travel(.vote, decisiveVotes(at: index, to: leading.id)) ?? causeOfCommitting(index, at: leading.id)
+      let cause = causeOfCommitting(index, at: leading.id)
       guard case .obstructed = cause else { return cause }
       return succession(of: leading.id) ?? cause
     }
     let copies = Whereabouts(of: request, in: cluster)
     let forwards = copies.messages.filter { $0.message.kind == .propose }
-    if let cause = travel(.forward, forwards) ?? staleLeadership { return cause }
+    if let staleLeadership { return staleLeadership }
     let isOnlyInMessages = copies.holders.isEmpty && copies.handovers.isEmpty && copies.proposal == nil
     if isOnlyInMessages, let item = forwards.first ?? copies.messages.first { return cause(ofLastCopyIn: item) }
     guard let leader else { return causeOfElecting }
@@ -45,7 +45,6 @@ package struct WaitFinder {
 
   private func cause(ofLastCopyIn item: InFlightMessage) -> WaitCause {
     let receiver = item.message.to
-    if item.message.kind == .fastProposal, let cause = travel(.proposal, [item]) { return cause }
     guard item.message.kind == .propose, receiver == leader else { return .strayMessage(to: receiver) }
     let faults = blockers(on: item.link, [.propose]) + holds(on: [item])
     return obstruction(.delivery, faults, around: receiver) ?? .strayMessage(to: receiver)
@@ -55,24 +54,15 @@ package struct WaitFinder {
     if let holder = copies.handovers.first { return .handover(holder) }
     if let cause = succession(of: leader) { return cause }
     let lastIndex = cluster.node(leader)?.lastLogIndex ?? 0
-    if request.index <= lastIndex, let cause = cause(ofMovingAt: leader, copies) { return cause }
+    if request.index <= lastIndex && isToBeMoved(by: leader) { return causeOfResending(.fastProposal, to: leader) }
     if copies.proposal != nil && request.index <= lastIndex { return cause(ofRetryingFrom: request.index) }
     if let target = cluster.replica(of: leader)?.transferee, target != noNode, undecidedIndex(at: leader) != nil {
       return missingMajority(at: leader) ?? .transfer(from: leader, to: target)
     }
-    let current = copies.messages.filter { item in !item.message.reject && item.message.entries.contains { $0.index > lastIndex } }
-    let proposals = current.filter { $0.message.kind == .fastProposal }
-    let votes = current.filter { $0.message.kind == .fastVote && $0.message.to == leader }
-    // A slow link is to blame only if nothing quicker is on its way.
-    let isQuick = { (item: InFlightMessage) in !cluster.isSlowed(item.link) }
-    if let cause = travel(.proposal, proposals.filter(isQuick)) ?? travel(.vote, votes.filter(isQuick)) { return cause }
-    if let cause = travel(.proposal, proposals) ?? travel(.vote, votes) { return cause }
-    let writers = copies.diskQueues.filter(cluster.canWrite)
-    if !writers.isEmpty { return .disks(writers) }
     if let index = undecidedIndex(at: leader) {
       if let cause = missingMajority(at: leader) { return cause }
       if index > lastIndex + 1 { return .earlierIndex(lastIndex + 1) }
-      return .moreVotes(leader: leader, hasHeldMessages: current.contains { $0.isHeld })
+      return .moreVotes(leader: leader, hasHeldMessages: copies.messages.contains { $0.isHeld })
     }
     guard copies.proposal != nil else { return .stranded(holders: copies.holders, leader: leader) }
     return causeOfResending(.fastProposal, to: leader)
@@ -84,13 +74,10 @@ package struct WaitFinder {
     return tallies.first { tally in tally.decided == nil && tally.candidates.contains { request.isCopy($0.entry) } }?.index
   }
 
-  /// Set if the value has lost its index, and this leader will move it when it arrives (rule E10).
-  private func cause(ofMovingAt leader: NodeID, _ copies: Whereabouts) -> WaitCause? {
-    let term = cluster.running(leader)?.term
-    let proposals = copies.messages.filter { $0.message.kind == .fastProposal && $0.message.to == leader && $0.message.moveTerm == term }
-    if let cause = travel(.proposal, proposals) { return cause }
+  /// Whether this leader will move the value when it arrives (rule E10).
+  private func isToBeMoved(by leader: NodeID) -> Bool {
     let pending = cluster.replica(of: request.node)?.proposer.pending.first { request.isCopy($0.entry) }
-    return pending?.move.term == term ? causeOfResending(.fastProposal, to: leader) : nil
+    return pending?.move.term == cluster.running(leader)?.term
   }
 
   private func cause(ofRetryingFrom index: LogIndex) -> WaitCause {
@@ -108,17 +95,6 @@ package struct WaitFinder {
     return obstruction(.delivery, faults, around: leader) ?? .resend(request.node)
   }
 
-  /// The votes in flight, if they complete a fast quorum.
-  private func decisiveVotes(at index: LogIndex, to leader: NodeID) -> [InFlightMessage] {
-    guard cluster.settings.fastPath, let tally = cluster.tally(at: index, of: leader) else { return [] }
-    let counted = (tally.candidates.first { $0.content == tally.decided }?.voters ?? []) + [leader]
-    let votes = cluster.network.messages.filter { item in
-      guard item.message.kind == .fastVote, item.message.to == leader, !counted.contains(item.sender) else { return false }
-      return isMoving(item) && request.isCarried(by: item.message, in: cluster)
-    }
-    return Set(counted + votes.map { $0.sender }).count >= tally.fastQuorum ? votes : []
-  }
-
   // MARK: Until the client's node knows of a commit
 
   private func causeOfLearning(_ index: LogIndex) -> WaitCause {
@@ -127,15 +103,6 @@ package struct WaitFinder {
     guard let own = cluster.running(node) else {
       return isRemoved ? .notMember(node) : .obstructed(Obstruction(need: .answer, faults: [.down(node)], hub: node))
     }
-    let notices = cluster.network.messages.filter { item in
-      item.message.to == node && item.message.term >= own.term && item.message.announcesCommit(of: index)
-    }
-    var lastIndex = own.replica.log.lastIndex
-    for item in cluster.network.messages where item.message.to == node && item.message.kind == .append && isMoving(item) {
-      if item.message.index <= lastIndex { lastIndex = max(lastIndex, item.message.index + LogIndex(item.message.entries.count)) }
-    }
-    let acceptable = notices.filter { $0.message.kind != .append || $0.message.index <= lastIndex }
-    if let cause = travel(.commit, acceptable) { return cause }
     guard let leader, let leading = cluster.running(leader) else { return causeOfElecting }
     if isRemoved { return .notMember(node) }
     if let cause = succession(of: leader) { return cause }
@@ -144,37 +111,23 @@ package struct WaitFinder {
     if let cause = obstruction(.answer, blockers(on: link, [isMatched ? .heartbeat : .append]), around: leader) { return cause }
     if leading.knownCommit < index { return causeOfCommitting(index, at: leader) }
     if own.term > leading.term { return .laterTerm(node, leader: leader) }
-    if isMatched { return causeOfAnnouncing(index, at: leader) }
+    if isMatched { return .heartbeat(leader: leader) }
     let faults = blockers(of: node) + blockers(on: link.reversed, [.appendResponse, .heartbeatResponse])
-    if let cause = obstruction(.answer, faults, around: leader) { return cause }
-    let replies = cluster.network.messages.filter { $0.link == link.reversed && $0.message.kind == .appendResponse }
-    if let cause = travel(.ack, replies.filter { !$0.message.reject && $0.message.index >= index }) { return cause }
-    return isCatchingUp(node, with: leader) ? .catchUp([node]) : causeOfAnnouncing(index, at: leader)
-  }
-
-  /// A leader announces a fast commit again when it also has a majority of acks, which may be before its next heartbeat.
-  private func causeOfAnnouncing(_ index: LogIndex, at leader: NodeID) -> WaitCause {
-    let cause = causeOfCommitting(index, at: leader)
-    if case .noOp = cause { return cause }
-    guard case .messages(_, _, _, false) = cause else { return .heartbeat(leader: leader) }
-    return cause
+    return obstruction(.answer, faults, around: leader) ?? .heartbeat(leader: leader)
   }
 
   // MARK: Reads
 
   private func cause(of read: ReadRequest) -> WaitCause {
     if let index = read.index { return causeOfApplying(index) }
-    let carriers = cluster.network.messages.filter { $0.message.carries(read) }
-    if let cause = travel(.readIndex, carriers.filter { $0.message.kind == .readIndexResponse }) { return cause }
     if let staleLeadership { return staleLeadership }
-    guard let leader else { return travel(.forward, carriers) ?? causeOfElecting }
+    guard let leader else { return causeOfElecting }
     let returnPath = blockers(on: Link(from: leader, to: read.node), [.readIndexResponse])
     if let round = cluster.round(confirming: read, at: leader) { return cause(ofCollecting: .confirmations(round: round), at: leader) }
     if let index = cluster.index(holding: read, at: leader) { return causeOfCommitting(index, at: leader) }
     if cluster.isPostponed(read, at: leader), let committed = cluster.replica(of: leader)?.log.committed {
       return causeOfCommitting(committed + 1, at: leader)
     }
-    if let cause = travel(.forward, carriers) { return cause }
     let knowsLeader = cluster.replica(of: read.node)?.leader == leader
     let resending = causeOfResending(.readIndex, to: leader)
     let canAsk = knowsLeader && resending == .resend(read.node)

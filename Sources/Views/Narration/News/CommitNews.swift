@@ -44,7 +44,11 @@ struct CommitNews {
 
   private func detour(of commit: CommitRecord) -> String? {
     guard !commit.isDirect, let position = commit.requestPosition else { return nil }
-    return ResultBuilder(cluster: cluster, position: position).detour.last
+    let builder = ResultBuilder(cluster: cluster, position: position)
+    // The route explains why a commit is not fast. Any other cause is taken for that of the wait.
+    let explainsTrack = cluster.settings.fastPath && commit.track != .fast && builder.request.lostIndex == nil
+    let pause = explainsTrack ? nil : step.run.pauseText(ofRequestAt: position, until: builder.request.commit)
+    return pause ?? builder.route.last
   }
 
   private func circumstances(of commit: CommitRecord, hasDetour: Bool) -> String {

@@ -81,8 +81,7 @@ struct ValueNews {
       let read = request(found.value)
       let sentence = "\(nodeName(read.node)) answers the read of \(read.value.newsName)\(cost(ofAnswering: [read]))."
       var item = NewsItem(.read, event: found.event, .commit, sentence, about: Subject([read.node]))
-      let result = ResultBuilder(cluster: cluster, position: found.value).result(label: "", status: .answered)
-      item.reasons = result.reasons.prefix(1).map { $0.asSentence + "." }
+      item.reasons = step.run.results(found.value..<found.value + 1)[0].reasons.prefix(1).map { $0.asSentence + "." }
       item.requests = [found.value]
       return item
     }
@@ -124,8 +123,11 @@ struct ValueNews {
       "\(subject.says("answer")) \(subject.own("client")) for \(writes.map { $0.value }.newsNames)\(cost(ofAnswering: writes))."
     var item = NewsItem(.answer, event: group.lastEvent, .commit, sentence, about: subject)
     item.requests = group.values
+    guard writes.count == 1 else { return item }
     let result = ResultBuilder(cluster: cluster, position: group.first)
-    if writes.count == 1, let committed = result.request.commit?.path.count, let reason = result.commitReasons.last {
+    if let pause = step.run.pauseText(ofRequestAt: group.first) {
+      item.reasons = [pause.asSentence + "."]
+    } else if let committed = result.request.commit?.path.count, let reason = result.commitReasons.last {
       item.reasons = ["The commit took \(counted(committed, "delay")): \(reason)."]
     }
     return item

@@ -14,11 +14,8 @@ package struct LifeReader: Sendable {
   private var cluster: Cluster
   private var request: TrackedRequest
   private var steps = LifeSteps()
-  private var waits: LifeWaits
   /// Nil once the request is answered or lost.
   private var cause: WaitCause?
-  /// The causes that have been rehearsed since the last action or milestone, each with what is left of it.
-  private var checkedCauses: [WaitCause: WaitCause] = [:]
   /// The last event that has been searched for a second commit.
   private var searchedEvent: Int
 
@@ -42,7 +39,6 @@ package struct LifeReader: Sendable {
     branch = run.branch
     startTime = record.time
     searchedEvent = id
-    waits = LifeWaits(startingAt: record, in: run)
     read(record)
     readRest(of: run)
   }
@@ -60,8 +56,8 @@ package struct LifeReader: Sendable {
   }
 
   private mutating func readRest(of run: Run) {
+    let isWaiting = cause != nil
     while cause != nil, let input = run.input(of: cluster.eventCount + 1) {
-      if cluster.time(after: input) > cluster.time { checkCause() }
       var diskQueues: [NodeID] = []
       if case .crash = input { diskQueues = Whereabouts(of: request, in: cluster).diskQueues }
       read(cluster.apply(input), formerDiskQueues: diskQueues)
@@ -69,7 +65,10 @@ package struct LifeReader: Sendable {
     if request.isCommitted && run.eventCount > searchedEvent { readSecondCommits(in: run) }
     searchedEvent = run.eventCount
     life.steps = steps.all
-    life.waits = waits.listed(under: life.steps)
+    if isWaiting {
+      let reader = WaitReader(request, events: life.id...cluster.eventCount, startTime: startTime, in: run, last: cluster)
+      life.list(reader.waits, of: run)
+    }
     life.rivals = steps.rivals
     notePending()
     rewordLoss(in: run)
@@ -84,15 +83,13 @@ package struct LifeReader: Sendable {
 
   /// The life ends with the same words as the row.
   private mutating func notePending() {
-    life.pending = cause.map { .waiting($0) }
-    guard cause != nil, let row = life.row else { return }
     var finder = StatusFinder(cluster)
-    life.pending = finder.status(ofRequestAt: row)
+    life.pending = nil
+    if cause == nil { return }
+    life.pending = life.row.map { finder.status(ofRequestAt: $0) } ?? finder.status(ofChange: request)
   }
 
   private mutating func read(_ record: EventRecord, formerDiskQueues: [NodeID] = []) {
-    let checked = cause.map { checkedCauses[$0] ?? $0 }
-    waits.pass(to: record, waitingFor: checked, lastStepEvent: steps.lastEvent)
     let sendsOnlyHeartbeats = record.context.sent.allSatisfy { $0.kind == .heartbeat || $0.kind == .heartbeatResponse }
     let awaitsHeartbeat = request.isCommitted || request.pendingRead(in: cluster) != nil
     if record.isRoutine && sendsOnlyHeartbeats && !awaitsHeartbeat { return }
@@ -102,20 +99,9 @@ package struct LifeReader: Sendable {
     let former = cause
     cause = event.isLast ? nil : WaitFinder(request, in: cluster).cause
     event.changesCause = cause != former
-    if event.changesCause, let cause, case .heartbeat = cause { checkedCauses[cause] = nil }
-    // While the same faults stand, the wait is one wait, even once it is too late to repair them.
-    let isSameObstruction = if case .obstructed? = cause { !event.changesCause } else { false }
-    if !isSameObstruction && (record.isUsersAction || !record.developments.isEmpty) { checkedCauses = [:] }
     if request.index != 0 && life.indexes.last != request.index { life.indexes.append(request.index) }
     life.messages.formUnion(event.messages(following: life.messages))
     steps.read(event, at: record.time - startTime, messages: life.messages)
-  }
-
-  /// Rehearses a cause in the state in which time is first charged to it.
-  private mutating func checkCause() {
-    guard let cause, let row = life.row, checkedCauses[cause] == nil else { return }
-    var finder = StatusFinder(cluster)
-    checkedCauses[cause] = finder.checked(cause, ofRequestAt: row)
   }
 
   /// A second commit can come long after the answer, so the milestones are searched instead of replayed.

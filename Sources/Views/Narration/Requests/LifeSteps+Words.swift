@@ -41,7 +41,7 @@ extension LifeSteps {
     if let commit = event.commit {
       let track = commit.track == .fast ? " on the fast track" : ""
       let cost = after(delays: event.result?.request.commit?.path.count)
-      let detour = event.result?.outcome == .fellBack ? event.result?.detour.last : nil
+      let detour = event.result?.outcome == .fellBack ? event.result?.route.last : nil
       add(.commit, "\(nodeName(commit.committedBy)) commits it" + track + cost + (detour.map { ", not fast: \($0)" } ?? ""))
     }
     let name = nodeName(event.request.node)

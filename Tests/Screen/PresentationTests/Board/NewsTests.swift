@@ -50,7 +50,7 @@ import Testing
   @Test(arguments: [
     ("recommended move-losers off", "p\n}}}}", "a node's first proposal goes through the leader"),
     ("recommended", "p\n}}", "S2 counted the votes itself"), ("recommended", "P}}}}", "so the leader moved it"),
-    ("fast nodes=4", "34x2p\n}}}}3X}}}}}", "it had no quorum until S3 restarted"),
+    ("fast nodes=4", "34x2p\n}}}}3X}}}}}", "it waited 163 ms for a majority"),
     ("fast", ":isolate 1\n:campaign 2\n}}:read 1 k\n", "S1 is a stale leader, without a majority"),
     ("fast", "|\n1p\n}}}}", "S1 has no majority"),
   ])

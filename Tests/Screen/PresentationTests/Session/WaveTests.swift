@@ -1,3 +1,5 @@
+import ClusterView
+import ClusterViewBuilder
 import Presentation
 import Runs
 import Simulation
@@ -37,8 +39,8 @@ import Testing
       let buffer = driver.application.frame(size: Size(width: 120, height: 36), glyphs: .unicode)
       let bold = String(buffer.row(4).map { $0.style.attributes.contains(.bold) ? $0.character : " " })
       let title = bold.firstMatch(of: #/delay (\d+)(?: of (\w+))? +$/#)
-      let rows = picture.matches(of: #/\n (\w+) S\d .* (\d+) delays? so far/#)
-      if let title, let soFar = rows.first(where: { $0.1 == title.2 ?? $0.1 }).flatMap({ Int($0.2) }) {
+      let rows = driver.application.run.results(0..<2).filter { $0.outcome == .waiting }
+      if let title, let soFar = rows.first(where: { $0.label[...] == title.2 ?? $0.label[...] })?.delayCount {
         #expect(Int(title.1) == soFar + 1, "\(picture)")
         if picture.contains("~") || picture.contains("retries it") { retryCount += 1 }
       }
@@ -51,7 +53,7 @@ import Testing
     let driver = try presenter("fast nodes=3")
     driver.type("3o\n}}")
     #expect(banner(driver).contains("S1's heartbeats for the read arrive."))
-    #expect(driver.picture(80, 24).contains("2 delays so far"))
+    #expect(driver.application.run.results(0..<1)[0].delayCount == 2)
   }
 
   @Test func aRestartIsNotAnnouncedAgainWhileHeartbeatsTravel() throws {

@@ -12,8 +12,9 @@ import Testing
     ("|\n2p\n}}}3t}}}}4p\n}}}}}}W", "Then ‘x’ commits"),
     ("345x2p\n:wait 1000\n3X:settle\nF", "both lanes waited for a repair"),
     (":cut 2-1\n2p\n}}}}}C}}}}}}F", "The fast track wins"),
-    ("345x2p\n}}}3XLLL", "delays: no quorum until S3 restarted"),
-    ("24PK}1X:campaign 3 with 1 2\nq", "3 delays so far"),
+    ("345x2p\n}}}3XLLL", "ms for a majority"),
+    ("K24t}}u234t", "S2, S3 and S4 start an election"),
+    (":add 6\n*", "The life of the change that makes S6 a voter"),
     ("1p\n}K3t}}", "it waits for S3's no-op"),
   ])
   func after(keys: String, text: String) {

@@ -245,7 +245,7 @@ struct Pointer {
     let pointer = try pointer("F")
     pointer.click("p propose")
     #expect(pointer.picture().contains(":propose"))
-    pointer.click(" S4 ", offset: 1)
+    pointer.click(" S4     ", offset: 1)
     pointer.driver.type("E")
     #expect(pointer.picture().contains("▸S4"))
     pointer.click("q back")

@@ -1,0 +1,71 @@
+import Raft
+import Simulation
+
+// Nothing blocks a request that the messages in flight will advance.
+extension StatusFinder {
+  /// What the request waits for while no timer fires.
+  mutating func presentCause(of request: TrackedRequest) -> WaitCause {
+    let lack = WaitFinder(request, in: cluster).cause
+    if cluster.awaitsTick { return lack }
+    // A recording cannot be rehearsed, and never rests.
+    if cluster.settings.isRecorded && !moving.contains(where: { request.owns($0, in: cluster) }) { return lack }
+    guard canRehearse, let later = firstTick(after: [], atMost: 0, where: { _ in true })?.state else { return ownTravel(of: request) }
+    let position = request.position(in: later)
+    let record = position.map { later.requestHistory.records[$0] }
+    let hasEnded = request.hasSucceeded(in: later) || record?.loss != nil
+    if !hasEnded && WaitFinder(request.found(in: later), in: later).cause == lack { return lack }
+    let nextStage = request.isCommitted ? nil : record?.commit
+    let chain = nextStage?.path ?? position.map(later.requestHistory.chain)
+    guard let step = chain?.steps.first(where: { $0.event > cluster.eventCount }) else { return ownTravel(of: request) }
+    guard case .deliver(let number) = deliveries[step.event - cluster.eventCount - 1], let item = cluster.network.message(number) else {
+      return ownTravel(of: request)
+    }
+    let isNotice = request.isCommitted && item.link.to == request.node && item.message.announcesCommit(of: request.index)
+    if isNotice && !cluster.isSlowed(item.link) { return .commitNotice(to: request.node) }
+    let isOwn = request.owns(item, in: cluster)
+    switch lack {
+    case .noOp where MessageKind.replication.contains(item.message.kind): return lack
+    case .rival where !isOwn, .earlierIndex where !isOwn: return lack
+    default: return travel(of: item, for: request)
+    }
+  }
+
+  /// For when no recorded chain says which message matters.
+  private func ownTravel(of request: TrackedRequest) -> WaitCause {
+    if let item = moving.first(where: { request.owns($0, in: cluster) }) { return travel(of: item, for: request) }
+    let writers = cluster.nodes.filter { $0.isWriting }.map { $0.id }
+    return writers.isEmpty ? .otherTraffic : .disks(writers)
+  }
+
+  private var moving: [InFlightMessage] { cluster.network.messages.filter { cluster.network.status(of: $0) == .inFlight } }
+
+  /// Names a message together with those that were sent with it, or that go to the same node for the same purpose.
+  private func travel(of item: InFlightMessage, for request: TrackedRequest) -> WaitCause {
+    let isOwn = request.owns(item, in: cluster)
+    let alike = moving.filter { other in
+      guard other.message.kind == item.message.kind, other.sentByEvent == item.sentByEvent || other.link.to == item.link.to else {
+        return false
+      }
+      return request.owns(other, in: cluster) == isOwn && cluster.isSlowed(other.link) == cluster.isSlowed(item.link)
+    }
+    let links = Set(alike.map { $0.link })
+    let receivers = Set(links.map { $0.to }).sorted()
+    return .messages(item.message.kind, to: receivers, count: links.count, isOwn: isOwn, isOnSlowLinks: cluster.isSlowed(item.link))
+  }
+}
+
+extension TrackedRequest {
+  /// Whether a message takes the request toward its commit.
+  fileprivate func owns(_ item: InFlightMessage, in cluster: Cluster) -> Bool {
+    if isCommitted { return false }
+    let message = item.message
+    switch message.kind {
+    case .propose, .readIndex, .readIndexResponse, .fastProposal, .fastVote, .append: return isCarried(by: message, in: cluster)
+    case .appendResponse:
+      let held = cluster.node(message.to).flatMap { logIndex(at: $0, in: cluster) }
+      return !message.reject && message.index >= held ?? .max
+    case .heartbeat, .heartbeatResponse: return !message.context.isEmpty && item.sentByEvent >= pendingRead(in: cluster)?.event ?? .max
+    default: return false
+    }
+  }
+}

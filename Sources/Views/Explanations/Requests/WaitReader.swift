@@ -1,0 +1,150 @@
+import Raft
+import Runs
+import Simulation
+
+/// A part of a request's time with one cause.
+package struct RequestWait: Sendable {
+  package var events: ClosedRange<Int>
+  package var microseconds: UInt64
+  package let cause: WaitCause
+}
+
+/// Divides a request's time with hindsight: into the travel of the messages on its recorded chain, and the pauses between them.
+package struct WaitReader {
+  private struct Moment {
+    let event: Int
+    let time: UInt64
+  }
+
+  package private(set) var waits: [RequestWait] = []
+  private let run: Run
+  private let request: TrackedRequest
+  /// The request's answer or loss, or the last event that is known.
+  private let end: Int
+  /// The events of its commit and its answer, as far as it has come.
+  private let successes: [Int]
+  /// Where the last wait ends.
+  private var reached: Moment
+  private var lastState: Cluster?
+
+  /// - Parameter last: A state in which the request has ended, or else the last one that is known.
+  package init(_ request: TrackedRequest, events: ClosedRange<Int>, startTime: UInt64, in run: Run, last: Cluster) {
+    self.run = run
+    self.request = request
+    end = events.upperBound
+    reached = Moment(event: events.lowerBound, time: startTime)
+    let position = request.position(in: last)
+    let answer = position.flatMap { last.requestHistory.records[$0].answer }
+    let commitEvent = request.isCommitted ? last.commits[request.index]?.event : nil
+    successes = [commitEvent, answer?.event].compactMap { $0 }
+    for step in position.map(last.requestHistory.chain)?.steps ?? [] where step.event > reached.event && step.event <= end {
+      if step.startTime > reached.time { addPauses(until: step.startEvent) }
+      guard let kind = step.message else { continue }
+      let cause = WaitCause.messages(kind, to: [], count: 1, isOwn: true, isOnSlowLinks: isOnSlowLink(step))
+      add(cause, until: Moment(event: step.event, time: step.time))
+    }
+    if answer?.time != reached.time { addPauses(until: end) }
+  }
+
+  private mutating func isOnSlowLink(_ step: DelayPath.Step) -> Bool {
+    let usual = run.settings.latencyMicroseconds + run.settings.jitterMicroseconds
+    guard step.time - step.startTime > usual, case .deliver(let number)? = run.input(of: step.event) else { return false }
+    let state = state(after: step.event - 1)
+    return state.network.message(number).map { state.isSlowed($0.link) } == true
+  }
+
+  /// A fault, a repair, a change of leader or members, and the commit each begin a new wait.
+  private mutating func addPauses(until last: Int) {
+    guard reached.event < last else { return }
+    let events = reached.event + 1...last
+    let changes = run.milestones(in: events).filter { $0.development.changesQuorum }.map { $0.event }
+    let turns = Set(changes + successes + [last])
+    for event in events where turns.contains(event) || isIntervention(event) { addPause(until: event) }
+  }
+
+  private func isIntervention(_ event: Int) -> Bool {
+    switch run.input(of: event) {
+    case .deliver?, .tick?, .persist?, .propose?, .put?, .read?, nil: false
+    default: true
+    }
+  }
+
+  /// The cause is read just before the pause ends. If messages are under way by then, the time before the last tick is a pause of its own.
+  private mutating func addPause(until last: Int) {
+    var parts: [(cause: WaitCause, end: Moment)] = []
+    var next: Int? = last
+    while let event = next, let input = run.input(of: event) {
+      let state = state(after: event - 1)
+      let moment = Moment(event: event, time: state.time(after: input))
+      guard moment.time > reached.time else { break }
+      let present = request.found(in: state)
+      var finder = StatusFinder(state)
+      let cause = finder.presentCause(of: present)
+      parts.append((withHindsight(cause, at: event), moment))
+      next = cause.isTravel ? (reached.event + 1..<event).last { run.input(of: $0) == .tick(nil) } : nil
+    }
+    for part in parts.reversed() { add(part.cause, until: part.end) }
+    reached = Moment(event: last, time: reached.time)
+  }
+
+  /// A fault that nobody repaired, and a leader that never came, did not keep the request from its next success.
+  private func withHindsight(_ cause: WaitCause, at event: Int) -> WaitCause {
+    let success = successes.first { $0 >= event }
+    let rest = event...max(success ?? end, event)
+    let hasElection = run.milestones(in: rest).contains { if case .elected = $0.development { true } else { false } }
+    let hasEndedByItself = success != nil && !rest.contains(where: isIntervention)
+    switch cause {
+    case .obstructed where hasEndedByItself: return hasElection ? .election : .timer
+    case .successor(let leader, let isCutOff) where !hasElection && !hasEndedByItself:
+      return .obstructed(Obstruction(need: isCutOff ? .link(leader: leader) : .majority(leader: leader), faults: [], hub: leader))
+    default: return cause.needsElection && success != nil && !hasElection ? .timer : cause
+    }
+  }
+
+  private mutating func add(_ cause: WaitCause, until moment: Moment) {
+    let microseconds = moment.time - min(reached.time, moment.time)
+    let start = reached.event
+    reached = Moment(event: moment.event, time: reached.time + microseconds)
+    guard microseconds > 0 else { return }
+    // Messages that were sent in vain do not interrupt a wait.
+    guard let last = waits.lastIndex(where: { !$0.cause.isTravel }), waits[last].cause == cause else {
+      return waits.append(RequestWait(events: start...moment.event, microseconds: microseconds, cause: cause))
+    }
+    waits[last].microseconds = waits[last...].reduce(microseconds) { $0 + $1.microseconds }
+    waits[last].events = waits[last].events.lowerBound...moment.event
+    waits.removeSubrange((last + 1)...)
+  }
+
+  /// Goes on from the last state if that saves events.
+  private mutating func state(after event: Int) -> Cluster {
+    var state = run.checkpoint(upTo: event)
+    if let lastState, (state.eventCount...event).contains(lastState.eventCount) { state = lastState }
+    while state.eventCount < event, let input = run.input(of: state.eventCount + 1) { state.apply(input) }
+    lastState = state
+    return state
+  }
+}
+
+extension Development {
+  fileprivate var changesQuorum: Bool {
+    switch self {
+    case .elected, .steppedDown, .crashed, .membershipChanged: true
+    default: false
+    }
+  }
+}
+
+extension Run {
+  /// The longest wait in the life of a request up to its commit or its answer, unless that is for messages.
+  package func longestPause(of record: RequestRecord, until stage: RequestRecord.Stage) -> RequestWait? {
+    let delays = stage.path.steps.map { $0.time - $0.startTime }
+    let isMostlyTravel = stage.time - record.time <= delays.reduce(delays.max() ?? 0, +)
+    if isMostlyTravel && !stage.path.hasTimer { return nil }
+    // Without a fault or an election, only a collision can hold it up. Its record says that, and a load has too many to replay.
+    let isDisturbed = record.hasMetElection || milestones(in: 1...stage.event).contains { $0.kind == .fault }
+    guard isDisturbed else { return nil }
+    let reader = WaitReader(TrackedRequest(record), events: record.event...stage.event, startTime: record.time, in: self, last: cluster)
+    let longest = reader.waits.max { $0.microseconds < $1.microseconds }
+    return longest?.cause.isTravel == false ? longest : nil
+  }
+}

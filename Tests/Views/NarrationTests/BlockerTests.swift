@@ -1,0 +1,86 @@
+import ClusterView
+import ClusterViewBuilder
+import Narration
+import Raft
+import Runs
+import Simulation
+import TestSupport
+import Testing
+
+@Suite("A blocker is tried before it is named") struct BlockerTests {
+  private static let modes: [String] = ["classic", "fast", "recommended"]
+
+  private var triedKinds: Set<BlockerExperiment.Kind> = []
+
+  @Test mutating func noRequestFinishesWhileItsBlockerStays() throws {
+    for seed in Seeds.chosen(usual: 2000, sample: [2, 3, 10]) {
+      var user = try EverydayRun(seed: seed, cluster: "nodes=\(seed % 7 == 0 ? 3 : 5) " + Self.modes[Int(seed % 3)])
+      var journal = JournalCount()
+      var states = [Cluster(settings: user.run.settings)]
+      user.proposeAndCrash()
+      for _ in 0..<3 + seed % 5 {
+        try follow(user.run, &journal, &states)
+        checkRows(of: user.run, journal, seed: seed)
+        user.pressKey()
+      }
+      user.perform("wait 2s")
+      try follow(user.run, &journal, &states)
+      checkRows(of: user.run, journal, seed: seed)
+      try checkLives(of: user.run, journal, states, seed: seed)
+    }
+    #expect(triedKinds.isSuperset(of: [.fault, .leader, .timer]))
+  }
+
+  private func follow(_ run: Run, _ journal: inout JournalCount, _ states: inout [Cluster]) throws {
+    while var cluster = states.last, cluster.eventCount < run.cursor {
+      journal.add(cluster.apply(try #require(run.input(of: cluster.eventCount + 1))), after: cluster)
+      states.append(cluster)
+    }
+  }
+
+  private mutating func check(_ reason: String, _ fate: JournalCount.Fate, in cluster: Cluster, _ place: String) {
+    let experiment = BlockerExperiment(reason: reason, fate: fate, cluster: cluster)
+    if let kind = experiment.kind { triedKinds.insert(kind) }
+    if experiment.isRefuted { Issue.record("\(place), event \(cluster.eventCount), S\(fate.request.node): \(reason)") }
+  }
+
+  private mutating func checkRows(of run: Run, _ journal: JournalCount, seed: UInt64) {
+    for (row, fate) in zip(run.results(0..<run.requestCount), journal.fates) where !row.isAnswered && row.outcome != .lost {
+      // A committed value's row tells its route first.
+      let blocker = fate.commit == nil ? row.reasons[0] : String(row.reasons[0].split(separator: "; ").last ?? "")
+      check(blocker, fate, in: run.cluster, "seed \(seed), row")
+    }
+  }
+
+  private mutating func checkLives(of run: Run, _ journal: JournalCount, _ states: [Cluster], seed: UInt64) throws {
+    for (position, final) in journal.fates.enumerated() where final.answer != nil {
+      let life = try #require(run.life(of: final.request.event))
+      for wait in life.waits where !wait.isTravel {
+        let event = wait.events.upperBound - 1
+        var fate = final
+        if fate.commit?.event ?? 0 > event { fate.commit = nil }
+        check(wait.cause, fate, in: states[event], "seed \(seed), life")
+      }
+      guard let longest = life.longestWait.map({ life.waits[$0] }), longest.cause.contains(/leader|majority|down|cut off/) else { continue }
+      let row = run.results(position..<position + 1)[0]
+      #expect(row.reasons[0].hasPrefix("it waited \(durationText(longest.microseconds)) for"), "seed \(seed): \(row.text)")
+      if longest.microseconds >= 1_000_000 { #expect(![.fast, .direct].contains(row.outcome), "seed \(seed): \(row.text)") }
+    }
+  }
+
+  @Test(arguments: [
+    ("recommended", "propose 2 x; deliver all MsgFastProp; crash 1", "waiting; its votes are in flight to S2"),
+    (
+      "fast", "propose 2 x; deliver all MsgFastProp; crash 1; campaign 2; deliver all MsgVote; crash 3 4",
+      "waiting; it waits for the election votes in flight to S2"
+    ),
+    ("fast", "contend 2 y 4 x; step 10; crash 1; settle", " s for a leader; it lost index 2 to"),
+    ("fast", "propose 2 x; play until committed any x; crash 1; drop all; settle", "delayed, committed after 2 delays"),
+    ("fast", "propose 2 x; play until committed any x; crash 2; wait 2s; restart 2; settle", " s for S2 to restart"),
+  ])
+  func row(mode: String, script: String, phrase: String) throws {
+    let run = try Run("nodes=5 seed=1 drop-when-down " + mode, script)
+    let texts = run.results(0..<run.requestCount).map(\.text)
+    #expect(texts.contains { $0.contains(phrase) }, "\(texts)")
+  }
+}
