@@ -119,6 +119,35 @@ struct InputDecoderTests {
     }
   }
 
+  private func keysAfterPauses(_ pieces: [String]) -> [KeyEvent] {
+    var decoder = InputDecoder()
+    var keys: [KeyEvent] = []
+    for piece in pieces {
+      decoder.feed(piece.utf8)
+      while decoder.timeoutMilliseconds != nil { decoder.handleTimeout() }
+      while let key = decoder.next() { keys.append(key) }
+    }
+    return keys
+  }
+
+  @Test(arguments: ["X", "P", "]", "^", "_", "[", "O", "Xll", "[1;5", "[M", "[[", "O5"])
+  func anIncompleteSequenceBecomesItsKeys(rest: String) {
+    let typed: [KeyEvent] = [.escape] + rest.map { .character($0) }
+    #expect(keysAfterPauses(["\u{1B}" + rest, "?"]) == typed + [.character("?")])
+    if rest != "[M" { #expect(keysAfterPauses(["\u{1B}" + rest + "\r"]) == typed + [.enter]) }
+  }
+
+  @Test func theRestOfAStalledPasteIsNotKeys() {
+    #expect(keysAfterPauses(["\u{1B}[200~crash ", "Quickly\u{1B}[201~", "?"]) == [.paste("crash "), .paste("Quickly"), .character("?")])
+    #expect(keysAfterPauses(["\u{1B}[200~crash", "?"]) == [.paste("crash"), .character("?")])
+  }
+
+  @Test func anEscapeBeforeAClickOrAPasteIsAKey() {
+    let click = KeyEvent.mouse(MouseEvent(.press(.left), at: Point(x: 0, y: 0)))
+    #expect(keysAfterPauses(["\u{1B}\u{1B}[<0;1;1M"]) == [.escape, click])
+    #expect(keysAfterPauses(["\u{1B}\u{1B}[200~a\u{1B}[201~"]) == [.escape, .paste("a")])
+  }
+
   @Test("Terminal reports are parsed")
   func reports() {
     var decoder = InputDecoder()

@@ -34,7 +34,7 @@ extension InputDecoder {
     takeScalar(scalar.value)
   }
 
-  private mutating func addLatin() {
+  mutating func addLatin() {
     let letters = bytes
     bytes.removeAll(keepingCapacity: true)
     for letter in letters where letter >= 0xA0 { takeScalar(UInt32(letter)) }

@@ -3,7 +3,7 @@ import TerminalUI
 // Decoding of the body of an escape sequence.
 extension InputDecoder {
   /// The maximum number of bytes to store for an escape sequence. No key sends a longer one. Further bytes are consumed but not stored.
-  private static let bytesKept = 64
+  static let bytesKept = 64
 
   mutating func takeControlSequence(_ byte: UInt8) {
     guard isInside(byte) else { return }
@@ -18,7 +18,8 @@ extension InputDecoder {
       return
     }
     if bytes.elementsEqual("\u{1B}[200~".utf8) {
-      bytes.removeAll(keepingCapacity: true)
+      if hasAlt { add(.escape) }
+      rest()
       state = .paste
       return
     }
@@ -42,6 +43,8 @@ extension InputDecoder {
   }
 
   private mutating func finish(_ key: KeyEvent?) {
+    // A mouse report has its own bit for Alt, so an extra Escape before it was a key.
+    if hasAlt, case .mouse? = key { add(.escape) }
     if let key { add(key.with(hasAlt ? .alt : [])) }
     rest()
   }
@@ -58,9 +61,8 @@ extension InputDecoder {
   mutating func takeString(_ byte: UInt8) {
     if isStringEnding {
       if byte == 0x5C { return endString() }
-      rest()
-      begin(.escape(before: 0))
-      return takeAfterEscape(byte, before: 0)
+      restart(with: 0x1B)
+      return take(byte)
     }
     switch byte {
     case 0x1B: bytes.append(byte)

@@ -9,9 +9,8 @@ import TerminalUI
 ///                   └──any other──► Alt + character
 /// ```
 ///
-/// An escape sequence (ECMA-48, section 5.4) is always consumed in full, however slowly it arrives and however it is split. Unknown
-/// sequences are dropped rather than misread as keystrokes. A lone Escape is distinguished from the start of a sequence by a timeout; see
-/// ``handleTimeout()``.
+/// A complete escape sequence (ECMA-48, section 5.4) is consumed in full, however it is split, and dropped if it is unknown. One that stays
+/// incomplete was typed, as Escape and a quick `X` are, so it becomes those keys; see ``handleTimeout()``.
 package struct InputDecoder: Sendable {
   /// The kind of input being parsed.
   enum State: Hashable, Sendable {
@@ -43,6 +42,8 @@ package struct InputDecoder: Sendable {
   private var taken = 0
   /// Whether the decoder just emitted an Escape key that may really have been the start of a delayed sequence.
   private var didEscapeTimeOut = false
+  /// Whether a paste has just timed out, so that more of it may still arrive.
+  private var didPasteTimeOut: Bool = false
   /// Whether the last read returned only an Escape or a Ctrl-C, which suggests that the user is trying to cancel.
   private var endsWithCancelKey = false
   /// Whether a query was sent. The first press of Escape resets this, so that a terminal that never answers delays only that press.
@@ -73,11 +74,17 @@ package struct InputDecoder: Sendable {
     switch state {
     case .escape: 25
     case .heldEscape: 500
-    // Without a timeout, an unterminated paste or string would swallow all further input.
-    case .paste: endsWithCancelKey ? 1000 : nil
-    case .string: endsWithCancelKey && isStringEnding ? 1000 : nil
-    default: nil
+    case .paste: 1000
+    case .controlSequence, .singleShift, .string, .mouse: sequenceTimeoutMilliseconds
+    case .ground: bytes.isEmpty ? nil : 500
     }
+  }
+
+  private var sequenceTimeoutMilliseconds: Int {
+    if isReportDue { return 1000 }
+    // Escape and one character are most likely two keys, and the user's next key must not join them.
+    let hasOnlyIntroducer = bytes.count == 2 && payload.isEmpty
+    return hasOnlyIntroducer ? 100 : 500
   }
 
   /// Decodes a chunk of input from a single read.
@@ -87,7 +94,9 @@ package struct InputDecoder: Sendable {
       // reported as a key press.
       begin(.escape(before: 0))
     }
+    if didPasteTimeOut && SequenceStart.continuesPaste(piece) { state = .paste }
     didEscapeTimeOut = false
+    didPasteTimeOut = false
     endsWithCancelKey = piece.count == 1 && (piece.first == 0x1B || piece.first == 0x03)
     for byte in piece { take(byte) }
   }
@@ -103,14 +112,18 @@ package struct InputDecoder: Sendable {
       for _ in 0...before { add(.escape) }
       didEscapeTimeOut = true
       rest()
-    case .string where isStringEnding:
-      rest()
-      add(.escape)
+    case .controlSequence, .singleShift, .string, .mouse:
+      let endsWithEscape = isStringEnding
+      releaseAsKeys()
+      if endsWithEscape { add(.escape) }
     case .paste where endsWithCancelKey:
       let last = bytes.popLast()
       endPaste()
       add(last == 0x03 ? .control("c") : .escape)
-    default: break
+    case .paste:
+      endPaste()
+      didPasteTimeOut = true
+    case .ground: addLatin()
     }
   }
 
@@ -154,9 +167,19 @@ package struct InputDecoder: Sendable {
     hasAlt = false
   }
 
-  /// Abandons the current sequence and handles `byte` from the ground state.
-  mutating func restart(with byte: UInt8) {
+  /// Turns an incomplete sequence into the keys that it was. Nobody has typed one that is too long to be stored.
+  mutating func releaseAsKeys() {
+    let afterEscape = state == .string ? [bytes[1]] + payload : Array(bytes.dropFirst())
+    let escapeCount = hasAlt ? 2 : 1
     rest()
+    guard afterEscape.count < Self.bytesKept - 1 else { return }
+    for _ in 0..<escapeCount { add(.escape) }
+    for byte in afterEscape { take(byte) }
+  }
+
+  /// Ends the current sequence as keys, and then handles `byte`.
+  mutating func restart(with byte: UInt8) {
+    releaseAsKeys()
     take(byte)
   }
 }

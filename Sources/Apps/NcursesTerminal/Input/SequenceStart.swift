@@ -15,6 +15,13 @@ enum SequenceStart {
     }
   }
 
+  /// Whether the input after a timed-out paste is more of it. The rest of a paste must not run as keys.
+  static func continuesPaste(_ piece: some Collection<UInt8>) -> Bool {
+    let characterBytesMax = 4
+    let isText = piece.count > characterBytesMax && piece.first != 0x1B
+    return isText || piece.starts(with: "\u{1B}[201~".utf8)
+  }
+
   private static func isControlSequence(_ bytes: ArraySlice<UInt8>) -> Bool {
     let parameters = bytes.prefix { (0x20...0x3F).contains($0) }
     let end = bytes.dropFirst(parameters.count).first
