@@ -57,8 +57,8 @@ size_t terminal_restore_bytes(const char *name, char *bytes, size_t capacity) {
     // Older terminfo entries don't say how to disable the mouse. This is the sequence that ncurses uses for them.
     add("\033[?1000l");
   }
-  // Also disable motion reporting, which is on while a button is held. See terminal_report_movements.
-  if (has_string("kmous")) add("\033[?1002l");
+  // Also disable motion reporting and SGR reports, which input.c enables.
+  if (has_string("kmous")) add("\033[?1002l\033[?1006l");
   if (supports_ansi()) add("\033[?2004l");
   add(tigetstr("rmkx"));
   add(tigetstr("rmacs"));

@@ -6,15 +6,18 @@
 #include <term.h>
 #include <unistd.h>
 
+static bool has_xterm_mouse(void) {
+  const char *prefix = tigetstr("kmous");
+  return prefix && prefix != (char *)-1 && strncmp(prefix, "\033[", 2) == 0;
+}
+
 // ncurses enables only click reporting. Motion reporting is enabled just while a button is held, so that the terminal is otherwise in the
 // state that ncurses expects when the process is suspended. Terminals that don't support motion reporting ignore the request.
 static bool is_dragging;
 
 void terminal_report_movements(bool is_on) {
   if (is_on == is_dragging) return;
-  const char *prefix = tigetstr("kmous");
-  bool is_xterm = prefix && prefix != (char *)-1 && strncmp(prefix, "\033[", 2) == 0;
-  if (is_on && !is_xterm) return;
+  if (is_on && !has_xterm_mouse()) return;
   is_dragging = is_on;
   putp(is_on ? "\033[?1002h" : "\033[?1002l\033[?1000h");
   fflush(stdout);
@@ -23,6 +26,10 @@ void terminal_report_movements(bool is_on) {
 void terminal_mouse(bool is_on) {
   terminal_report_movements(false);
   mousemask(is_on ? ALL_MOUSE_EVENTS : 0, NULL);
+  // The older reports end at column 223, and the terminfo entries of tmux and screen don't ask for SGR reports.
+  if (!has_xterm_mouse()) return;
+  putp(is_on ? "\033[?1006h" : "\033[?1006l");
+  fflush(stdout);
 }
 
 size_t terminal_read(uint8_t *bytes, size_t capacity) {

@@ -62,7 +62,7 @@ package final class Terminal {
       exit_signals_release()
       throw .cannotBeSetUp(kind.name)
     }
-    exit_signals_watch_terminal("\u{1B}[?2004l", "\u{1B}[?2004h")
+    exit_signals_watch_terminal("\u{1B}[?2004l\u{1B}[?1006l", "\u{1B}[?2004h")
     return signalPipe
   }
 
