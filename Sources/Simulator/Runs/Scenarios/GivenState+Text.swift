@@ -8,7 +8,7 @@ extension GivenState {
     var reader = TokenReader(words, usage: "given log NODE ENTRIES, given term NODE TERM or given vote NODE NODE")
     if reader.take("log") {
       let node: NodeID = try reader.nodeID()
-      logs[node] = try GivenLogReader.log(of: Array(words.suffix(reader.remainingWords.count)))
+      setLog(try GivenLogReader.log(of: Array(words.suffix(reader.remainingWords.count))), of: node)
       return .log(node)
     }
     let isTerm: Bool = reader.take("term")
@@ -27,6 +27,14 @@ extension GivenState {
     }
     try reader.end()
     return isTerm ? .term(node) : .vote(node)
+  }
+
+  /// An index and a term determine an entry, so one that is given by its term alone has the value that any log gives it.
+  private mutating func setLog(_ given: Log, of node: NodeID) {
+    var log = given
+    for other in logs.keys.sorted() { log.takeValues(from: self.log(of: other)) }
+    logs[node] = log
+    for other in logs.keys.sorted() { logs[other]?.takeValues(from: log) }
   }
 
   /// Applies the text after `given` to this state, replacing the log, term or vote that it sets.
@@ -57,6 +65,16 @@ extension GivenState {
     }
     for slot in log.slots { words.append(slot.map { "(\(GivenLogReader.text(of: $0)))" } ?? "..") }
     return words.isEmpty ? "empty" : words.joined(separator: " ")
+  }
+}
+
+extension GivenState.Log {
+  fileprivate mutating func takeValues(from other: GivenState.Log) {
+    for offset in entries.indices where other.holds(term: entries[offset].term, at: offset) {
+      let entry = entries[offset]
+      let known = other.entries[offset].value
+      if known != entry.value && entry.value == GivenState.value(at: offset + 1, term: entry.term) { entries[offset].value = known }
+    }
   }
 }
 
