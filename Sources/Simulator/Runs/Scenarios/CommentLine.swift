@@ -13,12 +13,17 @@ struct CommentLine {
   /// False for an empty line, and for an underline or a row of dashes.
   var hasWords: Bool { text.contains { $0.isLetter || $0.isNumber } }
 
-  /// Whether it starts with a bullet, or with a number such as `2.` or `2)`.
+  /// Later letters are the usual values, as in `(x)`.
+  private static let listLetters: [String] = ["a", "b", "c", "d", "e", "f", "g", "h", "i", "ii", "iii", "iv"]
+
+  /// Whether it starts with a bullet, or with a label such as `2.`, `b)` or `(ii)`.
   var isListItem: Bool {
-    let marker = text.unicodeScalars.prefix { $0 != " " }
-    let sign = String(String.UnicodeScalarView(marker.drop { ("0"..."9").contains($0) }))
-    let isNumbered = sign.unicodeScalars.count < marker.count
-    return (isNumbered ? [".", ")"] : ["-", "*", "+", "•", "–"]).contains(sign)
+    var marker = Array(text.unicodeScalars.prefix { $0 != " " })[...]
+    if ["-", "*", "+", "•", "–"].contains(SourceText.string(marker)) { return true }
+    guard let sign = marker.popLast(), sign == "." || sign == ")" else { return false }
+    if sign == ")" && marker.first == "(" { marker.removeFirst() }
+    let isNumber = !marker.isEmpty && marker.allSatisfy(ScalarScanner.isDigit)
+    return isNumber || Self.listLetters.contains(SourceText.string(marker).lowercased())
   }
 
   /// Whether it is a command that has been commented out. `Heal`, `settle.` and `crash the leader` are also valid, but read as prose.
