@@ -28,7 +28,7 @@ enum Main {
         let text = Fastraft.fullMessage(for: error)
         if text.isEmpty { return }
         let isForShell = arguments.first.map { $0.hasPrefix("--generate-completion-script") || $0.hasPrefix("---completion") } ?? false
-        if !isForShell { return try Output.line(text) }
+        if !isForShell { return try Output.write(text + "\n") }
         return try Output.document(CompletionScript.withScenarios(text) + "\n")
       }
       if let code = error as? ExitCode { exit(code.rawValue) }

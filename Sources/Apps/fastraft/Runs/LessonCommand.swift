@@ -153,8 +153,8 @@ struct LessonCommand: ParsableCommand {
   private func printText(of playback: LessonPlayback, names: MessageNames) throws {
     try Output.line(playback.lesson.title)
     for (position, stop) in playback.stops.enumerated() {
-      try Output.line("\n\(position + 1). \(stop.title)")
-      for line in stop.printedLines(using: names) { try Output.line(line) }
+      try Output.write("\n\(position + 1). \(stop.title)\n")
+      for line in stop.printedLines(using: names) { try Output.write(line + "\n") }
     }
   }
 }

@@ -8,8 +8,11 @@ enum Output {
   /// The character set for output. It is ASCII if `--ascii` was given or the locale requires it, and Unicode otherwise.
   static let glyphs = hasASCIIOnly ? GlyphSet.ascii : .unicode
 
-  /// Writes a line to standard output, and throws if that fails.
-  static func line(_ text: String) throws { try write(text + "\n") }
+  /// Writes one line to standard output, and throws if that fails. A line break, which a value may contain, is written as `\n`.
+  static func line(_ text: String) throws {
+    let parts = text.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+    try write(parts.map { String(decoding: $0, as: UTF8.self) }.joined(separator: "\\n") + "\n")
+  }
 
   static func write(_ text: String) throws { try send(glyphs.plain(text)) }
 
