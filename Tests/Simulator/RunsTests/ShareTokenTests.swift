@@ -81,7 +81,7 @@ import Testing
       run.apply(.tick(3))
     }
     let error = #expect(throws: ShareTokenError.self) { try ShareToken(run) }
-    guard case .tooLarge(let count)? = error else { return }
+    guard case .tooLarge(let count?)? = error else { return }
     #expect(count > 4096)
     #expect(error?.description.contains(":save FILE") == true)
   }

@@ -32,14 +32,17 @@ extension Run {
       let inputs = try meant(self)
       let waitingCountMax = max(InputLimits.waitingMessages, cluster.waitingCount)
       for (count, input) in inputs.enumerated() {
-        if cluster.waitingCount > waitingCountMax {
-          let reason = "\(cluster.waitingCount) messages and writes are waiting. Use play to deliver them while the clocks tick"
-          throw CommandFailure(.unsettled, "stopped after \(counted(count, "event")): \(reason)")
-        }
+        try checkWaitingCount(atMost: waitingCountMax, afterEvents: count)
         apply(input)
       }
       return PerformResult(eventCount: inputs.count, note: inputs.count == 1 ? nil : counted(inputs.count, "event"))
     }
+  }
+
+  func checkWaitingCount(atMost limit: Int, afterEvents count: Int) throws(CommandFailure) {
+    guard cluster.waitingCount > limit else { return }
+    let reason = "\(cluster.waitingCount) messages and writes are waiting. Use play to deliver them while the clocks tick"
+    throw CommandFailure(.unsettled, "stopped after \(counted(count, "event")): \(reason)")
   }
 }
 

@@ -29,8 +29,9 @@ extension Run {
   }
 
   /// Goes to the next occurrence. Only new events count against the limit, unless `isLimitStrict`.
-  mutating func play(untilNext happening: Happening, eventCountMax: Int, isLimitStrict: Bool) throws(CommandFailure) -> String {
-    let start = cursor
+  mutating func play(
+    untilNext happening: Happening, since start: Int, eventCountMax: Int, isLimitStrict: Bool
+  ) throws(CommandFailure) -> String {
     let last = (isLimitStrict ? start : eventCount) + eventCountMax
     var found = try firstOccurrence(of: happening, after: start)
     seek(to: min(found?.event ?? eventCount, last))

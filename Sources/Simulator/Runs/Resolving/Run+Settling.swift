@@ -40,12 +40,15 @@ extension Run {
 
   /// Plays until a state holds, or until the next time that something happens. Without a count, a search in vain changes nothing,
   /// unless it has found a safety violation.
-  mutating func play(until expectation: Expectation, count: Int?) throws(CommandFailure) -> String {
+  ///
+  /// - Parameter earlierStart: The event from which `count` counts, if this goes on with an earlier search.
+  mutating func play(until expectation: Expectation, count: Int?, since earlierStart: Int? = nil) throws(CommandFailure) -> String {
     let before = self
+    let start = earlierStart ?? cursor
     let limit = count ?? Self.eventsUntilMax
     do throws(CommandFailure) {
-      guard case .happened(let happening) = expectation else { return try play(until: expectation, eventCountMax: limit) }
-      return try play(untilNext: happening, eventCountMax: limit, isLimitStrict: count != nil)
+      guard case .happened(let happening) = expectation else { return try play(until: expectation, since: start, eventCountMax: limit) }
+      return try play(untilNext: happening, since: start, eventCountMax: limit, isLimitStrict: count != nil)
     } catch {
       let hasFoundViolation = cluster.violations.contains { $0.event > before.eventCount }
       if count == nil && !hasFoundViolation { self = before }
@@ -54,8 +57,7 @@ extension Run {
   }
 
   /// Runs events in order of simulated time until the expectation holds. Throws if it does not hold within `eventCountMax` events.
-  private mutating func play(until expectation: Expectation, eventCountMax: Int) throws(CommandFailure) -> String {
-    let start = cursor
+  private mutating func play(until expectation: Expectation, since start: Int, eventCountMax: Int) throws(CommandFailure) -> String {
     while true {
       switch check(expectation) {
       case .holds(let seen): return "after \(counted(cursor - start, "event")): \(seen)"

@@ -3,21 +3,25 @@ import Simulation
 
 /// Encodes the inputs of a branch compactly. Consecutive inputs that `Run.stepForward()` or `Run.playForward()` would choose anyway are
 /// stored as just a count. Messages are identified by their position in the delivery queue.
-struct JournalWriter {
-  private var writer = ByteWriter()
+struct JournalWriter: Sendable {
   private var pending: (steps: CountedSteps, count: UInt64)?
 
-  package var bytes: [UInt8] { writer.bytes }
+  private(set) var bytes: [UInt8] = []
 
   /// Encodes all inputs of the run's current branch.
   mutating func write(_ run: Run) {
     var replay = run
     replay.seek(to: 0)
-    while let input = replay.input(of: replay.cursor + 1) {
+    write(replaying: &replay, through: run.eventCount)
+  }
+
+  /// Encodes the inputs after the cursor, up to an event or the end of the branch.
+  mutating func write(replaying replay: inout Run, through last: Int) {
+    while replay.cursor < last, let input = replay.input(of: replay.cursor + 1) {
       write(input, replay)
       replay.stepForward()
     }
-    flush()
+    if replay.isAtHead { flush() }
   }
 
   private mutating func write(_ input: Input, _ run: Run) {
@@ -35,8 +39,10 @@ struct JournalWriter {
 
   private mutating func flush() {
     guard let pending else { return }
+    var writer = ByteWriter()
     writer.write(byte: pending.steps.rawValue)
     writer.write(number: pending.count)
+    bytes += writer.bytes
     self.pending = nil
   }
 
@@ -45,8 +51,7 @@ struct JournalWriter {
       var record = InputRecord(network: network)
       return verb.encode(input, &record) ? (verb.codes[record.codePosition], record.writer.bytes) : nil
     }
-    writer.write(byte: code)
-    for byte in bytes { writer.write(byte: byte) }
+    self.bytes += [code] + bytes
   }
 }
 

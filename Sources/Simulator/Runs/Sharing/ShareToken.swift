@@ -28,15 +28,19 @@ package struct ShareToken: Hashable, Sendable {
 
   /// Encodes a run with the given state digest. Tests use this initializer to supply an incorrect digest.
   package init(_ run: Run, digest: UInt64) throws(ShareTokenError) {
+    var journal = JournalWriter()
+    journal.write(run)
+    try self.init(run, digest: digest, journal: journal.bytes)
+  }
+
+  init(_ run: Run, digest: UInt64, journal: [UInt8]) throws(ShareTokenError) {
     var writer = ByteWriter()
     writer.write(number: Self.formatVersion)
     writer.write(number: Self.behaviourVersion)
     writer.write(text: run.settings.header)
     writer.write(number: UInt64(run.cursor))
     writer.write(number: digest)
-    var journal = JournalWriter()
-    journal.write(run)
-    writer.write(bytes: journal.bytes)
+    writer.write(bytes: journal)
     text = Self.text(of: writer.bytes)
     if text.utf8.count > Self.characterCountMax { throw .tooLarge(characterCount: text.utf8.count) }
   }
@@ -149,7 +153,8 @@ package struct ShareToken: Hashable, Sendable {
 }
 
 package enum ShareTokenError: Error, Hashable, Sendable, CustomStringConvertible {
-  case tooLarge(characterCount: Int)
+  /// The count is nil if the encoding stopped at the limit.
+  case tooLarge(characterCount: Int?)
   case notAToken
   /// The token is truncated or altered.
   case damaged
@@ -157,7 +162,9 @@ package enum ShareTokenError: Error, Hashable, Sendable, CustomStringConvertible
 
   package var description: String {
     switch self {
-    case .tooLarge(let count):
+    case .tooLarge(nil):
+      "the run is too long for a token: over \(ShareToken.characterCountMax) characters; save it as a file instead (:save FILE)"
+    case .tooLarge(let count?):
       "the run is too long for a token: \(count) characters, at most \(ShareToken.characterCountMax); save it as a file instead (:save FILE)"
     case .notAToken: "no share token found; expected text that contains fastraft1."
     case .damaged: "the share token is incomplete or damaged; expected the whole token"

@@ -26,7 +26,7 @@ struct QuietNews {
   /// A commit index can rise over entries whose commit is no news.
   private var raisedCommits: String? {
     var nodes: [NodeID] = []
-    for record in step.run.records(step.start + 1...step.run.cursor) {
+    for record in step.outerRecords {
       for case .decision(let node, .frontiersLearned) in record.facts { nodes.append(node) }
       for case .decision(let node, .committedClassic) in record.facts { nodes.append(node) }
     }

@@ -15,7 +15,7 @@ struct StateNews {
   let step: StepFacts
 
   var items: [NewsItem] {
-    let records = step.run.records(step.start + 1...step.run.cursor)
+    let records = step.outerRecords
     if records.allSatisfy({ $0.isRoutine && $0.touched.isEmpty }) { return [] }
     let changes = roleChanges(in: records) + logChanges(in: records)
     return Group.groups(of: changes) { $0.change == $1.change }.map { group in

@@ -21,6 +21,13 @@ struct StepFacts {
     records = run.records(max(start, run.cursor - Run.eventsShownBefore) + 1...run.cursor)
   }
 
+  /// All events of the step or, of a very long one, the first and the last. Replaying a long wait would stop the screen.
+  var outerRecords: [EventRecord] {
+    let countPerEnd = 2048
+    guard run.cursor - start > 2 * countPerEnd else { return run.records(start + 1...run.cursor) }
+    return run.records(start + 1...start + countPerEnd) + run.records(run.cursor - countPerEnd + 1...run.cursor)
+  }
+
   /// Collects something from each milestone that has it.
   func milestones<Value>(_ extract: (Development) -> Value?) -> [Occurrence<Value>] {
     milestones.compactMap { milestone in extract(milestone.development).map { Occurrence(event: milestone.event, value: $0) } }

@@ -1,25 +1,39 @@
+import Raft
 import Runs
 
 extension ClusterScreen {
   /// Copies a link to the page, or a token that opens this state.
   mutating func share() {
     if let link = HostedScreen(self).pageLink { return perform([.ask(.copy(link)), .inform("Copied the link to this page.")]) }
-    let token = solvedToken
-    let address = pageAddress
-    let ending = raceLinkEnding
-    inSimulation { $0.share(solvedToken: token, address: address, linkEnding: ending) }
+    let form = ShareForm(address: pageAddress, linkEnding: raceLinkEnding)
+    if let solvedToken { return perform(form.actions(sharing: solvedToken, isSolution: true)) }
+    inSimulation { ShareJob(form: form, writer: ShareTokenWriter($0.run)).start() }
   }
 }
 
-extension SimulationState {
-  /// Copies and shows a link to `address`, or without one a command line, that reproduces the current state.
-  ///
-  /// - Parameter solvedToken: The token to share instead, if the user has just solved an exercise.
-  fileprivate func share(solvedToken: String?, address: String?, linkEnding: String) -> [ScreenAction] {
+/// A link to `address` or, without one, a command line.
+private struct ShareForm: Sendable {
+  let address: String?
+  let linkEnding: String
+
+  func actions(sharing token: String, isSolution: Bool) -> [ScreenAction] {
+    let line = address.map { "\($0)#\(token)\(linkEnding)" } ?? "fastraft \(token)"
+    return [.ask(.copy(line)), .open(ShareOverlay(line: line, isLink: address != nil, isSolution: isSolution))]
+  }
+}
+
+/// Makes the token of the current state, and then copies and shows it.
+private struct ShareJob: Job {
+  let name: String = "sharing"
+  let form: ShareForm
+  @Boxed var writer: ShareTokenWriter
+
+  var progressText: String { "Sharing: \(writer.progressText)" }
+
+  mutating func advance() -> [ScreenAction]? {
     do {
-      let token: String = if let solvedToken { solvedToken } else { try ShareToken(run).text }
-      let line = address.map { "\($0)#\(token)\(linkEnding)" } ?? "fastraft \(token)"
-      return [.ask(.copy(line)), .open(ShareOverlay(line: line, isLink: address != nil, isSolution: solvedToken != nil))]
+      guard let token = try writer.advance(eventCount: LongCommand.eventsPerPiece) else { return nil }
+      return form.actions(sharing: token.text, isSolution: false)
     } catch {
       return [.problem("\(error)")]
     }
