@@ -22,6 +22,13 @@ package enum UserPath {
     }
   }
 
+  /// Whether opening or reading the path could wait for another program or for the keyboard.
+  package static func isPipeOrDevice(_ path: String, environment: (String) -> String?) -> Bool {
+    var entry = stat()
+    guard stat(expanded(path, environment: environment), &entry) == 0 else { return false }
+    return entry.st_mode & S_IFMT != S_IFREG && entry.st_mode & S_IFMT != S_IFDIR
+  }
+
   /// Returns `$XDG_CONFIG_HOME/fastraft` or else `~/.config/fastraft`, or nil if neither `XDG_CONFIG_HOME` nor `HOME` is set.
   static func configurationDirectory(environment: (String) -> String?) -> String? {
     let configured: String? = environment("XDG_CONFIG_HOME").flatMap { $0.hasPrefix("/") ? $0 : nil }

@@ -49,6 +49,7 @@ struct RunScenario: ParsableCommand {
     if files.isEmpty && !list { throw ValidationError("run: expected a scenario file, the name of a built-in scenario, or --list") }
     if trace != nil && files.count != 1 { throw ValidationError("run --trace: expected one scenario, because a trace covers one cluster") }
     if traceForm != nil && trace == nil { throw ValidationError("run --trace-form requires --trace") }
+    if let trace, !tracesToStandardOutput { try TextFile.checkWritable(trace) }
     if list { try printList() }
     var hasFailed = false
     for name in files {

@@ -16,13 +16,28 @@ package struct OutputFile: Hashable, Sendable {
   /// The reason why the file can't be created, or nil if it can. An existing pipe or device is not an error: it is written to directly.
   package var obstacle: OutputFileError? {
     var entry = stat()
-    guard lstat(path, &entry) == 0 else { return path.hasSuffix("/") ? .isDirectory : nil }
+    guard lstat(path, &entry) == 0 else {
+      let isAbsent = errno == ENOENT
+      if path.hasSuffix("/") { return .isDirectory }
+      return isAbsent && isFolderWritable ? nil : .refused
+    }
     guard stat(path, &entry) == 0 else { return .danglingSymlink }
     return switch entry.st_mode & S_IFMT {
     case S_IFDIR: .isDirectory
     case S_IFREG: .exists
     default: nil
     }
+  }
+
+  /// The reason why the file can't be written even if it may be replaced.
+  package var obstacleToReplacing: OutputFileError? {
+    guard obstacle == .exists else { return obstacle }
+    return access(path, W_OK) == 0 ? nil : .refused
+  }
+
+  private var isFolderWritable: Bool {
+    let folder = path.utf8.lastIndex(of: UInt8(ascii: "/")).map { String(decoding: path.utf8[...$0], as: UTF8.self) }
+    return access(folder ?? ".", W_OK | X_OK) == 0
   }
 
   /// Creates the file and writes `text` to it. Deletes the new file if the write fails. If the path is a pipe or a device, writes to it

@@ -128,6 +128,7 @@ struct ExportCommand: ParsableCommand {
   }
 
   func run() throws {
+    try TextFile.checkNew(output)
     if let lesson: LessonPlayback = try LessonSource.playback(ifLesson: file) { return try exportLesson(lesson) }
     let start: Start
     do { start = try Start(file: file, settings: ClusterSettings()) } catch {

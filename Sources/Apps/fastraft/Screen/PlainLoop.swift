@@ -54,11 +54,12 @@ struct PlainLoop {
   private mutating func perform(_ line: String, number: Int) throws -> Bool {
     let before = run.cursor
     var holds = true
-    let words = line.split(whereSeparator: \.isWhitespace).map(String.init)
+    let bare = SourceText.trimmed(Token.withoutPrefix(line))
+    let words = bare.split(whereSeparator: \.isWhitespace).map(String.init)
     if words.first?.lowercased() == "why" { return try explain(Array(words.dropFirst()), number: number) }
     if words.first?.lowercased() == "follow" { return try follow(words.dropFirst().joined(separator: " "), number: number) }
     if let name = words.first, let verb = PlainRevisionVerb(rawValue: name.lowercased()) {
-      return try perform(verb, SourceText.trimmed(String(SourceText.trimmed(line).dropFirst(name.count))), number: number)
+      return try perform(verb, SourceText.trimmed(String(bare.dropFirst(name.count))), number: number)
     }
     if SourceText.trimmed(line).isEmpty {
       run.stepForward()

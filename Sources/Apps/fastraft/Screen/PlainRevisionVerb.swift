@@ -1,4 +1,5 @@
 import Narration
+import Presentation
 import Runs
 import TextFormats
 
@@ -25,12 +26,21 @@ enum PlainRevisionVerb: String {
       run.go(to: revision.origin)
       return ["Undid \(revision.command)."]
     case .save:
-      let title = start.title ?? ""
-      let text = start.script?.sessionText(of: run, title: title) ?? run.sessionText(title: title)
-      if argument.isEmpty { return SourceText.lines(of: text).dropLast() }
-      do { try TextFile.writeNew(argument, text) } catch { throw CommandFailure(.impossible, "\(error)") }
-      return ["Saved \(argument)"]
+      if argument.isEmpty { return SourceText.lines(of: Self.text(of: run, from: start)).dropLast() }
+      let path = TypedPath(argument).path
+      do {
+        try TextFile.checkNew(path)
+        let text = Self.text(of: run, from: start)
+        try Scenario.checkSaved(text, file: path)
+        try TextFile.writeNew(path, text)
+      } catch { throw CommandFailure(.impossible, "\(error)") }
+      return ["Saved \(path)"]
     }
+  }
+
+  private static func text(of run: Run, from start: Start) -> String {
+    let title = start.title ?? ""
+    return start.script?.sessionText(of: run, title: title) ?? run.sessionText(title: title)
   }
 
   private func event(_ word: String) throws(CommandFailure) -> Int {

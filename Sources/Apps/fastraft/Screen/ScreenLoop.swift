@@ -95,7 +95,7 @@ struct ScreenLoop {
       // Skip frames while input is waiting, so that painting never delays key handling.
       let isBusy = terminal.hasWaitingInput || pollResult == .changedWithMorePending
       if isDirty && (!isBusy || ContinuousClock.now - painted >= Self.frameDelayMax) {
-        terminal.paint(application.frame(size: terminal.size, glyphs: terminal.glyphs))
+        paint()
         isDirty = false
         painted = ContinuousClock.now
       }
@@ -112,6 +112,8 @@ struct ScreenLoop {
         terminal.redraw()
         isDirty = true
       case .key(let key):
+        // A click goes to what the last frame drew, which must not predate the keys before it.
+        if isDirty, case .mouse(let mouse) = key, case .press = mouse.action { paint() }
         application.handle(key)
         isDirty = true
       case .background(let background):
@@ -124,6 +126,7 @@ struct ScreenLoop {
         throw ExitCode(signal.exitStatus)
       }
       performEffects()
+      checkDestination()
       listWantedFolder()
       updateAutosave()
     }
@@ -133,10 +136,22 @@ struct ScreenLoop {
     if let copied { try Output.line(copied) }
   }
 
+  private mutating func paint() { terminal.paint(application.frame(size: terminal.size, glyphs: terminal.glyphs)) }
+
   /// How long the loop may sleep. External events are polled often enough to appear immediate.
   private var wakeAfterMilliseconds: Int? {
     let next = application.wakeAfterMilliseconds
     return feed == nil ? next : min(next ?? 50, pollResult == .changedWithMorePending ? 1 : 50)
+  }
+
+  /// Refuses a file, or asks whether to replace it, before the long work that would fill it.
+  private mutating func checkDestination() {
+    guard let name = application.takeDestination() else { return }
+    do {
+      try TextFile.checkOrdinary(name)
+      try TextFile.checkWritable(name)
+      if try TextFile.output(name).obstacle == .exists { application.askToReplace(destination: name) }
+    } catch { application.refuseDestination(because: "\(error)") }
   }
 
   private mutating func listWantedFolder() {
@@ -193,6 +208,7 @@ struct ScreenLoop {
 
   private mutating func use(theme name: String) {
     do {
+      if !library.names.contains(name) { try TextFile.checkOrdinary(name) }
       theme = try library.theme(named: name)
       terminal.setTheme(theme)
       application.adopted(theme: name)
@@ -201,6 +217,7 @@ struct ScreenLoop {
 
   private mutating func save(_ name: String, _ text: String, isReplacing: Bool = false) {
     do {
+      try TextFile.checkOrdinary(name)
       let file = try TextFile.output(name)
       if !isReplacing && file.obstacle == .exists { return application.askToReplace(file: name, with: text) }
       if isReplacing { try TextFile.replace(name, text) } else { try TextFile.writeNew(name, text) }
@@ -213,6 +230,7 @@ struct ScreenLoop {
 
   private mutating func open(_ path: String) {
     do {
+      try TextFile.checkOrdinary(path)
       let text = try TextFile.read(path, expected: "a scenario file or the name of a built-in scenario")
       try application.open(scenario: text, from: path)
     } catch { application.report(problem: "\(error)") }

@@ -67,6 +67,17 @@ enum TextFile {
     throw failure(name, obstacle)
   }
 
+  /// Throws if the file could be neither created nor replaced.
+  static func checkWritable(_ name: String) throws {
+    if let obstacle = try output(name).obstacleToReplacing { throw failure(name, obstacle) }
+  }
+
+  /// Throws for a pipe or a device. The screen cannot wait for one, because it would take no keys meanwhile.
+  static func checkOrdinary(_ name: String) throws {
+    guard UserPath.isPipeOrDevice(name, environment: environment) else { return }
+    throw Failure.unusable("\(name): is a pipe or a device; expected an ordinary file")
+  }
+
   /// Writes a search result to a file. If a file with this name already has different contents, adds a number to the name.
   ///
   /// - Returns: The name that was used.

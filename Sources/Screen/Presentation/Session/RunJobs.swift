@@ -2,7 +2,7 @@ import Raft
 import Runs
 import Simulation
 
-/// Runs a long `load`, `play`, `step` or `wait`.
+/// Runs a long `load`, `play`, `step`, `tick` or `wait`.
 struct CommandJob: Job {
   /// Boxed, because an action carries it; ``ScreenContent`` says why.
   @Boxed var work: LongCommand
@@ -38,9 +38,13 @@ struct SaveJob: Job {
   let path: String
   var writer: SessionWriter
 
+  var destination: String? { path }
   var progressText: String { "Saving \(path): \(writer.event) events" }
 
   mutating func advance() -> [ScreenAction]? {
-    writer.advance(eventCount: LongCommand.eventsPerPiece) ? [.saveRun(path: path, text: writer.finish())] : nil
+    guard writer.advance(eventCount: LongCommand.eventsPerPiece) else { return nil }
+    let text = writer.finish()
+    do { try Scenario.checkSaved(text, file: path) } catch { return [.problem(error.message)] }
+    return [.saveRun(path: path, text: text)]
   }
 }

@@ -11,6 +11,7 @@ extension ClusterScreen {
       start: start.place, wasOnSlide: before.isOnSlide, exercise: exercise, runBefore: exercise == nil ? nil : session.run)
     let runNumber = replacementCount
     if !isCovered { input.filePrompt = nil }
+    if stack.isEmpty { input.replaceableFile = nil }
     let result = act(&self)
     let after = modeContext
     session.endStep(isPageMoving: after.rules.page?.isMoving == true)

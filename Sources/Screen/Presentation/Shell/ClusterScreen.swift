@@ -74,7 +74,24 @@ package struct ClusterScreen: Sendable {
 
   package mutating func takeAutosaveUpdate() -> AutosaveUpdate { session.takeAutosaveUpdate() }
   package mutating func offer(unsavedSession path: String) { dispatch(Autosave.offerToResume(from: path)) }
-  package mutating func askToReplace(file path: String, with text: String) { open(ConfirmationOverlay(replacing: path, with: text)) }
+  package mutating func askToReplace(file path: String, with text: String) {
+    open(ConfirmationOverlay(replacing: path, by: [.ask(.replace(path: path, text: text))]))
+  }
+
+  /// The file that a long job has just begun to fill. A front end that has files checks it now, so that a refusal comes before the work.
+  package mutating func takeDestination() -> String? { input.uncheckedDestination.take() }
+
+  /// Holds that job until the user has agreed.
+  package mutating func askToReplace(destination path: String) {
+    guard let job = stack.popLast() else { return }
+    open(ConfirmationOverlay(replacing: path, by: [.allowReplacing(path), .push(job)]))
+  }
+
+  /// Ends that job.
+  package mutating func refuseDestination(because problem: String) {
+    _ = stack.popLast()
+    report(problem: problem)
+  }
 
   /// Reports that an effect failed.
   package mutating func report(problem: String) {

@@ -78,9 +78,10 @@ package struct LineEditor: Hashable, Sendable {
     }
   }
 
-  /// Inserts pasted text at the cursor, replacing line breaks with spaces.
+  /// Inserts pasted text at the cursor, replacing line breaks and tabs with spaces.
   private mutating func insert(pasted text: String) {
-    let line = text.split(whereSeparator: { $0.isNewline }).joined(separator: " ").filter { !$0.unicodeScalars.allSatisfy(Self.isControl) }
+    let spaced = text.split(whereSeparator: { $0.isNewline }).joined(separator: " ").map { $0 == "\t" ? " " : $0 }
+    let line = spaced.filter { !$0.unicodeScalars.allSatisfy(Self.isControl) }
     guard let first = line.first else { return }
     insert(first)
     let rest = Array(line.dropFirst())

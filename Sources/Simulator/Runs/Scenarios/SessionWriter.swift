@@ -1,5 +1,6 @@
 import Raft
 import Simulation
+import TextFormats
 
 /// Writes the lines of a saved run: its actions with the steps or waits between them, its place, and what it has led to.
 package struct SessionWriter: Sendable {
@@ -83,10 +84,23 @@ package struct SessionWriter: Sendable {
   private var outcome: [Expectation] {
     if event == 0 { return [] }
     let cluster = finder.replay.cluster
-    let commits = cluster.commits.records.filter { $0.request != nil }.sorted { $0.index < $1.index }
+    // A put's key and value together may be longer than an expectation can name.
+    let named = cluster.commits.records.filter { $0.request != nil && $0.tag.utf8.count <= InputLimits.valueBytes }
+    let commits = named.sorted { $0.index < $1.index }
     return [.leader(cluster.leader.map(NodeSelector.id))]
       + commits.map { .committed(CommitExpectation(index: $0.index, tag: $0.tag, track: $0.track)) }
       + cluster.violations.map { .violation($0.checker) }
+  }
+}
+
+extension Scenario {
+  /// Throws if the text of a saved run could not be opened again, because it is beyond the limits of a file.
+  package static func checkSaved(_ text: String, file: String) throws(CommandFailure) {
+    let lead = "Not saved, because the file could not be opened again"
+    if text.utf8.count > InputLimits.fileBytes {
+      throw CommandFailure(.impossible, "\(lead): it would be larger than \(InputLimits.fileBytes >> 20) MiB")
+    }
+    do throws(ScenarioError) { _ = try parse(text, file: file) } catch { throw CommandFailure(.impossible, "\(lead): \(error)") }
   }
 }
 

@@ -72,6 +72,17 @@ extension Token {
     return words
   }
 
+  /// The line without what ``commandWords(of:)`` drops before its first word, for a command that reads its own arguments.
+  package static func withoutPrefix(_ line: String) -> String {
+    var rest = Scalars(withoutBackticks(line).unicodeScalars)
+    while true {
+      rest = rest.drop { SourceText.isSpace($0) || SourceText.isInvisible($0) || $0 == ":" }
+      let word = rest.prefix { !SourceText.isSpace($0) }
+      guard Token(string(word)).isLinePrefix else { return string(rest) }
+      rest = rest.dropFirst(word.count)
+    }
+  }
+
   /// Removes the Markdown backticks around a whole line.
   private static func withoutBackticks(_ line: String) -> String {
     guard line.unicodeScalars.drop(while: SourceText.isSpace).first == "`" else { return line }

@@ -1,5 +1,6 @@
 import Raft
 import Runs
+import Simulation
 import TestSupport
 import Testing
 
@@ -18,6 +19,31 @@ import Testing
     driver.wait(100)
     try expected.perform(line: line)
     #expect(driver.application.run.stateDigest() == expected.stateDigest())
+  }
+
+  @Test(arguments: Sample.take(2, of: ["tick 3000", "play 9000 until leader 3", "step 1500 at 2", "play 4500 until elected", "tick 150"]))
+  func piecesAddUpToTheCommandAndItsOutcome(line: String) throws {
+    var whole = driver.application.run
+    let command = try #require(try Command.parse(line))
+    var work = try #require(try LongCommand(command, in: whole))
+    while work.outcome == nil { work.advance() }
+    let outcome = Result { () throws(CommandFailure) in try whole.perform(command) }
+    #expect(work.outcome == outcome)
+    #expect(work.run.stateDigest() == whole.stateDigest())
+  }
+
+  @Test func aTokenThatIsMadeInPiecesIsTheSame() throws {
+    driver.type("p\n:play 300\nx40h")
+    let run = driver.application.run
+    var writer = ShareTokenWriter(run)
+    var token: ShareToken?
+    while token == nil { token = try writer.advance(eventCount: 7) }
+    #expect(try token == ShareToken(run))
+  }
+
+  @Test func aRunBeyondAFilesLimitsIsNotSaved() {
+    let line = "propose 2 \(String(repeating: "v", count: 65_536))\n"
+    #expect(throws: CommandFailure.self) { try Scenario.checkSaved(String(repeating: line, count: 65), file: "a") }
   }
 
   @Test func aLoadInAnOpenedScenarioShowsProgress() throws {

@@ -2,6 +2,7 @@ import Raft
 import Runs
 import Simulation
 import TerminalUI
+import TextFormats
 
 /// A text prompt at the bottom of the screen. A menu of completions appears above it.
 struct PromptOverlay: PromptDialog {
@@ -115,16 +116,16 @@ struct PromptOverlay: PromptDialog {
     }
   }
 
-  private var typedPath: String? {
-    if case .fileName = kind { return editor.text }
-    return syntax?.path(editor.text)
+  private var typedPath: TypedPath? {
+    if case .fileName = kind { return TypedPath(editor.text) }
+    return syntax?.path(editor.text).map { TypedPath($0) }
   }
 
   private var updatesMenu: Bool { menu.selection == nil && editor.length <= Self.completedLengthMax }
 
   /// The folder whose names the menu lacks.
   var wantedFolder: String? {
-    guard updatesMenu, let folder = typedPath.map(FolderListing.folder) else { return nil }
+    guard updatesMenu, let folder = typedPath.map({ FolderListing.folder(of: $0.path) }) else { return nil }
     return folder == listing?.folder ? nil : folder
   }
 
@@ -138,6 +139,10 @@ struct PromptOverlay: PromptDialog {
   }
 
   mutating func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
+    if press.key == .enter || press.key == .tab, let lengthProblem {
+      problem = lengthProblem
+      return []
+    }
     if press.key == .tab, case .propose(let node) = kind, offersStaging, let run = context.source.run {
       return [.close, .open(StagingOverlay(at: node, proposing: answer, in: run))]
     }
@@ -145,6 +150,15 @@ struct PromptOverlay: PromptDialog {
     if case .paste(let text) = press.key, kind == .command, let question = question(pasted: text) { return [.close, .open(question)] }
     return nil
   }
+
+  /// A saved run could not be opened with a longer key or value.
+  private var lengthProblem: String? {
+    guard node != nil, answer.utf8.count > InputLimits.valueBytes else { return nil }
+    return "This is too long: \(answer.utf8.count) bytes; expected at most \(InputLimits.valueBytes)."
+  }
+
+  /// Whether an arrow key would move among the completions. Otherwise it would replace the text with an earlier line.
+  func movesInMenu(_ key: KeyEvent) -> Bool { menu.selection != nil || (key == .down && kind == .command && !editor.isRecalling) }
 
   /// Returns false if the key is left to the editor.
   private mutating func handleInMenu(_ key: KeyEvent) -> Bool {
@@ -194,7 +208,11 @@ struct PromptOverlay: PromptDialog {
   mutating func edit(_ press: KeyPress) {
     problem = nil
     closeMenu()
+    let wasEmpty = editor.length == 0
     _ = editor.handle(press.key)
+    // The prompt has its own colon.
+    let mayHavePrefix = editor.length > 1 || press.key == .character(":")
+    if kind == .command && wasEmpty && mayHavePrefix && !editor.isRecalling { editor.replace(with: editor.text.asCommandLine) }
   }
 
   /// Asks for confirmation before running a multi-line paste, because the user may not know what is in the clipboard. Returns nil for a
@@ -228,7 +246,7 @@ struct PromptOverlay: PromptDialog {
   }
 
   private func run(_ line: String) -> [ScreenAction] {
-    let words = line.utf8.split(separator: UInt8(ascii: " "))
+    let words = line.asCommandLine.utf8.split(separator: UInt8(ascii: " "))
     let verb = words.first.map { String(decoding: $0, as: UTF8.self).lowercased() }
     let lacksArguments = words.count == 1 && syntax?.usage(line) != nil && syntax?.isComplete(line) == false
     guard verb == "save" || verb == "export" || lacksArguments else { return [.line(line)] }

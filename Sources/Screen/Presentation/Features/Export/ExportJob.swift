@@ -8,6 +8,7 @@ private struct ExportJob<Export: StepwiseExport>: Job {
   let warning: String?
   var writtenCount: Int = 0
 
+  var destination: String? { path }
   var progressText: String { "Exporting \(path): \(100 * writtenCount / max(export.stepCount, 1))%" }
 
   mutating func advance() -> [ScreenAction]? {

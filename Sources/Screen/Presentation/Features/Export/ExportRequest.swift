@@ -39,7 +39,7 @@ struct ExportRequest {
   /// Returns the actions that write the file, ask for its name, or say why it cannot be written.
   func actions(on screen: ClusterScreen) -> [ScreenAction] {
     let source = screen.session.source
-    let path = ScreenVerb.path(ScreenVerb.trimmed((typedPath ?? "")[...]))
+    let path = TypedPath(ScreenVerb.trimmed((typedPath ?? "")[...])).path
     if path.isEmpty { return [.open(namePrompt(on: screen))] }
     if let mismatch = FileExtension.mismatch(of: path, with: format == .animation ? format.fileExtension : format.name) {
       return [.problem("Not saved: \(mismatch). End the name with .\(format.fileExtension).")]

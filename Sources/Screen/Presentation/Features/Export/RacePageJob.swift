@@ -10,6 +10,7 @@ struct RacePageJob: Job {
   let names: MessageNames
   let path: String
 
+  var destination: String? { path }
   var progressText: String { "Exporting \(path): \(script.backlog) requests and faults to go" }
 
   mutating func advance() -> [ScreenAction]? {

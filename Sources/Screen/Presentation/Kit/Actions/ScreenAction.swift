@@ -42,6 +42,10 @@ indirect enum ScreenAction: Sendable {
   case finishCommand(Boxed<LongCommand>)
   case finishOpening(Boxed<ScenarioRunner>)
   case saveRun(path: String, text: String)
+  /// Have the executable check the file that the job in the top dialog is going to fill.
+  case checkDestination(String)
+  /// Let that job overwrite its file.
+  case allowReplacing(String)
   /// Run the commands that the "why not" dialog advised.
   case followAdvice(WhyNot.Advice)
   /// Run the commands of a staged election, and show the verdict.

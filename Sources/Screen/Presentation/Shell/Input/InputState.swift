@@ -33,6 +33,10 @@ struct InputState: Sendable {
   var histories: [String: [String]] = [:]
   /// The prompt of the file that is being written.
   var filePrompt: AnyDialog?
+  /// The file that a job has begun to fill, until the executable has checked it.
+  var uncheckedDestination: String?
+  /// The file that the user has allowed the running job to overwrite.
+  var replaceableFile: String?
   /// The clickable areas of the last frame.
   var hits: [HitArea] = []
   var hosted = HostedParts()
@@ -68,6 +72,11 @@ struct InputState: Sendable {
     guard var prompt = filePrompt.take()?.unwrapped(as: PromptOverlay.self) else { return [] }
     prompt.problem = problem
     return [.open(prompt)]
+  }
+
+  func applyingConsent(to effect: ScreenEffect) -> ScreenEffect {
+    guard case .save(let path, let text) = effect, path == replaceableFile else { return effect }
+    return .replace(path: path, text: text)
   }
 
   /// The topmost clickable area at a position, which is the one drawn last.

@@ -68,7 +68,8 @@ extension Palette {
     }
   }
 
-  private static func run(_ line: String, on screen: inout ClusterScreen) {
+  private static func run(_ typed: String, on screen: inout ClusterScreen) {
+    let line = typed.asCommandLine
     if let name = line.split(separator: " ").first, let verb = ScreenVerb.named(name), verb.isAvailable(screen.session.source) {
       // Pass the argument as typed, because a file name can contain consecutive spaces.
       let arguments = line[name.endIndex...]
@@ -82,7 +83,7 @@ extension Palette {
     } else if screen.rules.isInExercise && isStaged(line) {
       screen.dispatch(StagingOverlay.refusalInExercise)
     } else {
-      screen.perform(screen.session.perform(line: line))
+      screen.perform(screen.session.perform(line: typed))
     }
   }
 

@@ -46,8 +46,8 @@ package struct ScreenVerb: Sendable {
 
   static func trimmed(_ text: Substring) -> String { String(text.drop { $0 == " " }.reversed().drop { $0 == " " }.reversed()) }
 
-  /// Removes shell-style quotes from a file name.
-  static func path(_ text: String) -> String {
+  /// Removes the quotes around a value.
+  static func unquoted(_ text: String) -> String {
     guard text.count > 1, let first = text.first, first == text.last, first == "\"" || first == "'" else { return text }
     return String(text.dropFirst().dropLast())
   }
@@ -139,6 +139,17 @@ extension ScreenVerb {
 }
 
 extension String {
+  /// A pasted line as it would be typed: without a prompt or a bullet before it, and with plain spaces between its first words.
+  var asCommandLine: String {
+    var scalars = Array(Token.withoutPrefix(self).unicodeScalars)
+    // What follows a quote is the user's text.
+    for position in scalars.indices {
+      if "\"'“‘".unicodeScalars.contains(scalars[position]) { break }
+      if SourceText.isSpace(scalars[position]) { scalars[position] = " " }
+    }
+    return SourceText.string(scalars[...])
+  }
+
   /// Splits the text at the spaces after its first word. Without any, there is no rest.
   var firstWordAndRest: (word: String, rest: String?) {
     let scalars = unicodeScalars.drop { $0 == " " }

@@ -76,7 +76,7 @@ extension ClusterScreen {
 
   mutating func openScenario(_ name: String) {
     guard let item = session.preferences.course.item(.scenario, named: name) else {
-      return effects.append(.open(path: ScreenVerb.path(name)))
+      return effects.append(.open(path: TypedPath(name).path))
     }
     do { try load(scenario: item.text, from: item.file) } catch { return dispatch(.problem(error.description)) }
     if session.live == nil { session.origin = .scenario(name) }

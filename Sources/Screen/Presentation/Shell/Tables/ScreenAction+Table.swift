@@ -100,10 +100,12 @@ extension ClusterScreen {
     case .export(let effect, let warning):
       session.content.simulation?.autosave.isSaving = false
       exportWarning = warning
-      effects.append(effect)
+      effects.append(input.applyingConsent(to: effect))
     case .saveRun(let path, let text):
       session.content.simulation?.autosave.isSaving = true
-      effects.append(.save(path: path, text: text))
+      effects.append(input.applyingConsent(to: .save(path: path, text: text)))
+    case .checkDestination(let path): if path != input.replaceableFile { input.uncheckedDestination = path }
+    case .allowReplacing(let path): input.replaceableFile = path
     case .ask(let effect): effects.append(effect)
     }
   }

@@ -40,7 +40,7 @@ extension ScreenVerb {
     explore.inSimulations, export,
     faultVerb("fail", help: "Make a real node's next disk write fail, which stops the node."),
     ScreenVerb(usage: "follow [VALUE]", help: "Follow a value, a read or a membership change through the run.") {
-      $0.dispatch($0.session.following(name: path($1)))
+      $0.dispatch($0.session.following(name: unquoted($1)))
       return true
     }.inSimulations,
     performing("gallery", help: "Browse the built-in scenarios and lessons.") { $0.open(GalleryOverlay()) },
@@ -99,7 +99,7 @@ extension ScreenVerb {
     }.completingPath().inSimulations,
     shrink.repeatingActions, skip.repeatingActions,
     ScreenVerb(usage: "theme NAME", help: "Switch to another theme.") { screen, name in
-      if name.isEmpty { screen.perform(.theme) } else { screen.effects.append(.theme(name)) }
+      if name.isEmpty { screen.perform(.theme) } else { screen.effects.append(.theme(TypedPath(name).path)) }
       return true
     }.completing { $0.one(of: $0.themeNames.map { ($0, "switch to the \($0) theme") }) },
     performing("tour", help: "Watch a 60-second tour.") {
@@ -114,7 +114,7 @@ extension ScreenVerb {
     screen.exportWarning = nil
     let title = screen.title ?? ""
     let script = screen.session.script
-    screen.inSimulation { $0.save(to: path(file), title: title, script: script) }
+    screen.inSimulation { $0.save(to: TypedPath(file).path, title: title, script: script) }
   }
 
   /// The settings of a cluster line, each up to its value.

@@ -16,6 +16,7 @@ struct ConfirmationOverlay: TextDialog {
   /// The actions to perform if the user confirms.
   let screenActions: [ScreenAction]
   let shape: DialogShape = .text(width: 66)
+  let holdsWork: Bool = true
   var cursor = ListCursor()
 
   init(_ title: String, _ lines: [String], yes answer: String, _ screenActions: [ScreenAction]) {
@@ -26,9 +27,9 @@ struct ConfirmationOverlay: TextDialog {
   }
 
   /// Asks whether to overwrite an existing file.
-  init(replacing path: String, with text: String) {
+  init(replacing path: String, by actions: [ScreenAction]) {
     let lines: [String] = ["\(path) already exists.", "Its contents will be overwritten."]
-    self.init("Replace the file?", lines, yes: "replace", [.ask(.replace(path: path, text: text))])
+    self.init("Replace the file?", lines, yes: "replace", actions)
   }
 
   var keyHints: [KeyHintSpec] { [KeyHintSpec(.confirm, label: answer)] + Self.allKeyHints.dropFirst() }

@@ -5,6 +5,8 @@ protocol Job: Sendable {
   /// Such as `search`.
   var name: String { get }
   var progressText: String { get }
+  /// The file that the job fills, if any.
+  var destination: String? { get }
   /// What to keep if the user stops the job now.
   var partialResult: [ScreenAction]? { get }
   /// Does a few tens of milliseconds of work. Once all is done, returns what the screen should do.
@@ -12,6 +14,7 @@ protocol Job: Sendable {
 }
 
 extension Job {
+  var destination: String? { nil }
   var partialResult: [ScreenAction]? { nil }
 
   /// A job of up to this many pieces is over too soon to need a dialog.
@@ -23,7 +26,7 @@ extension Job {
     for _ in 0..<instantPieceCountMax {
       if let result = job.advance() { return result }
     }
-    return [.open(ProgressOverlay(job: job))]
+    return [.open(ProgressOverlay(job: job))] + (destination.map { [.checkDestination($0)] } ?? [])
   }
 }
 
