@@ -25,7 +25,10 @@ struct PanesFrame: ModeFrame {
   func draw(on canvas: inout Canvas, _ context: RenderContext) {
     let layout = plan.layout
     statusLine.draw(in: layout.status, on: &canvas)
-    if layout.kind == .tiny { return canvas.drawSizeNotice(in: layout.notice) }
+    if layout.kind == .tiny {
+      guard let notice = input.session.shownNotice, !notice.isBareCommand else { return canvas.drawSizeNotice(in: layout.notice) }
+      return canvas.draw(notice, in: layout.notice)
+    }
     if input.focus.showsWelcome {
       WelcomePanel.draw(in: layout.lower, context, on: &canvas)
     } else {

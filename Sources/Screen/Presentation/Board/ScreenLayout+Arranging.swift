@@ -85,13 +85,15 @@ extension ScreenLayout {
     kind = Kind(size, prefersLargePictures: needs.prefersLargePictures)
     let isUpright = kind == .tiny && needs.canStackPanes && size.holds(Self.uprightSizeMin)
     if isUpright { kind = .stage }
-    status = free.takeTop(1)
     if kind == .tiny {
+      if size.holds(Self.sizeForFooter) { hints = free.takeBottom(1) }
       notice = free.takeBottom(1)
+      status = free.takeTop(1)
       takeViews(from: &free, needs)
       self[.cluster] = free
       return
     }
+    status = free.takeTop(1)
     takeLastLines(from: &free)
     if needs.prefersLargePictures && !isUpright {
       banner = free.takeTop(size.height >= Self.heightForTallBanner ? Self.tallBannerRows : 1)

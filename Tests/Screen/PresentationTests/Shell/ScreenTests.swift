@@ -329,9 +329,9 @@ import UserFiles
   func small() throws {
     let driver = try ScreenDriver()
     let text = driver.picture(40, 10)
-    #expect(text.contains("80x24"))
+    #expect(text.contains("79x22"))
     #expect(text.contains("S5"))
-    #expect(driver.picture(20, 5).contains("needs 80x24; q quits"))
-    #expect(driver.picture(5, 3).contains("80x24"))
+    #expect(driver.picture(20, 5).contains("needs 79x22; q quits"))
+    #expect(driver.picture(5, 3).contains("79x22"))
   }
 }

@@ -42,6 +42,7 @@ struct NewClusterOverlay: FormDialog {
   /// The position of the choice in each field.
   private var chosen: [Int]
   let shape: DialogShape = .form(width: 64)
+  let holdsWork: Bool = true
   var cursor = ListCursor()
 
   /// - Parameter settings: The cluster whose choices the form starts with.

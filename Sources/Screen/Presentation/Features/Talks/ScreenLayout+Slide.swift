@@ -2,7 +2,7 @@ import Pictures
 import TerminalUI
 
 extension ScreenLayout {
-  private static let slideSizeMin = Size(width: 44, height: 24)
+  private static let slideSizeMin = Size(width: 44, height: sizeMin.height)
 
   /// Lays out a talk's screen. `status` is its header. Returns nil if the screen is too small.
   init?(slide needs: Requirements, headerRows: Int) {

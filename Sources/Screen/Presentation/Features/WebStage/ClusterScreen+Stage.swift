@@ -15,6 +15,7 @@ extension ClusterScreen {
   package mutating func click(on name: String) {
     // A view is in nobody's way, so this can only be its sheet's close button.
     if name == "beside" && !isCovered { return dispatch(.close) }
+    if name == "beside" && input.hosted.dialog != nil { return supervising { $0.cancelDialog() } }
     guard let hit = input.hits.last(where: { $0.target == .beside || $0.target.hostedName == name }) else { return }
     session.playback.motion = nil
     supervising { $0.press(hit, at: hit.rect.origin) }

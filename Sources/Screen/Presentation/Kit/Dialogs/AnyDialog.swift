@@ -12,6 +12,7 @@ struct AnyDialog: Sendable {
   var kind: ComponentKind { box.kind }
   var keyHints: [KeyHintSpec] { box.keyHints }
   var isTyping: Bool { box.isTyping }
+  var holdsWork: Bool { box.holdsWork }
   var takesCounts: Bool { box.takesCounts }
   var runsActions: Bool { box.runsActions }
   var backdrop: Backdrop { box.backdrop }
@@ -38,6 +39,7 @@ private class DialogBox: @unchecked Sendable {
   var kind: ComponentKind { fatalError("abstract") }
   var keyHints: [KeyHintSpec] { fatalError("abstract") }
   var isTyping: Bool { fatalError("abstract") }
+  var holdsWork: Bool { fatalError("abstract") }
   var takesCounts: Bool { fatalError("abstract") }
   var runsActions: Bool { fatalError("abstract") }
   var backdrop: Backdrop { fatalError("abstract") }
@@ -62,6 +64,7 @@ private final class TypedDialogBox<Wrapped: Dialog>: DialogBox, @unchecked Senda
   override var kind: ComponentKind { Wrapped.kind }
   override var keyHints: [KeyHintSpec] { dialog.keyHints }
   override var isTyping: Bool { dialog.isTyping }
+  override var holdsWork: Bool { dialog.holdsWork }
   override var takesCounts: Bool { dialog.takesCounts }
   override var runsActions: Bool { dialog.runsActions }
   override var backdrop: Backdrop { dialog.backdrop }

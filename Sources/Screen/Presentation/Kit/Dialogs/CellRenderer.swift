@@ -22,6 +22,7 @@ struct CellRenderer {
     if let chosen = content.chosenNodes { takeOverNodes(marking: chosen, on: &canvas) }
     if layout.isPrompt {
       canvas.buffer.fill(layout.footer)
+      canvas.hit(layout.box, .nothing)
       if !layout.body.isEmpty { canvas.cover(layout.body) }
     } else {
       drawFrame(on: &canvas)

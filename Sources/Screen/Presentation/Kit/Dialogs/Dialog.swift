@@ -15,6 +15,8 @@ protocol Dialog: Sendable {
   /// The actions that are available now, most useful first.
   var keyHints: [KeyHintSpec] { get }
   var isTyping: Bool { get }
+  /// Whether closing it would lose typed text, choices or work, so that only Esc or a button may.
+  var holdsWork: Bool { get }
   /// Whether digits before a key are a repeat count.
   var takesCounts: Bool { get }
   /// Whether Enter acts on the main screen, and so dismisses the welcome.
@@ -59,6 +61,7 @@ extension Dialog {
   static var bindings: [KeyBinding] { [] }
   var keyHints: [KeyHintSpec] { Self.allKeyHints }
   var isTyping: Bool { false }
+  var holdsWork: Bool { isTyping || wakeAfterMilliseconds != nil }
   var takesCounts: Bool { false }
   var runsActions: Bool { false }
   var wakeAfterMilliseconds: Int? { nil }

@@ -22,7 +22,11 @@ struct DialogPlacement {
   }
 
   private var dock: Rect? { context.dialogDock }
-  var noticeLine: Rect { context.ui.layout?.notice ?? screen.row(screen.height - 2) }
+  /// A layout that has no room for notices still has to show a prompt.
+  var noticeLine: Rect {
+    if let line = context.ui.layout?.notice, !line.isEmpty { return line }
+    return screen.row(screen.height - (screen.size.holds(ScreenLayout.sizeForFooter) ? 2 : 1))
+  }
   /// The screen without its status line and its footer.
   private var middle: Rect { screen.rows(1, count: screen.height - 2) }
 

@@ -5,7 +5,7 @@ import TerminalUI
 extension Canvas {
   /// A narrow border, or one with a legend, has room for only these.
   static let tabCountMin: Int = 3
-  static let widthForAllTabs: Int = 80
+  static let widthForAllTabs: Int = ScreenLayout.sizeMin.width
   /// The most columns that the tabs take from the line above the results.
   static let tabsWidth: Int = " Tab: Cluster Messages Results ──".count
 
@@ -39,7 +39,8 @@ extension Canvas {
   mutating func drawSizeNotice(in rect: Rect) {
     let size: Size = buffer.size
     let quit: String = "\(keys.name(of: .leave)) quits"
-    let forms: [String] = ["This terminal is \(size.width)x\(size.height). fastraft needs 80x24; \(quit)", "needs 80x24; \(quit)", "80x24"]
+    let needed = "\(ScreenLayout.sizeMin.width)x\(ScreenLayout.sizeMin.height)"
+    let forms = ["This terminal is \(size.width)x\(size.height). fastraft needs \(needed); \(quit)", "needs \(needed); \(quit)", needed]
     write(StyledText(forms.first { $0.columns <= size.width } ?? "", .warning), row: 0, in: rect)
   }
 }

@@ -4,7 +4,7 @@ import TerminalUI
 /// Where each part of the screen goes. A part that is not shown has an empty rectangle.
 struct ScreenLayout: Hashable, Sendable {
   enum Kind: Hashable, Sendable {
-    /// Shows only the board, for terminals smaller than 80×24.
+    /// Shows only the board, for terminals smaller than ``ScreenLayout/sizeMin``.
     case tiny
     /// Shows the board above one other pane at most.
     case compact
@@ -16,7 +16,7 @@ struct ScreenLayout: Hashable, Sendable {
     case single
 
     init(_ size: Size, prefersLargePictures: Bool) {
-      if !size.holds(Size(width: 80, height: 24)) {
+      if !size.holds(ScreenLayout.sizeMin) {
         self = .tiny
       } else if prefersLargePictures {
         self = .stage
@@ -27,6 +27,11 @@ struct ScreenLayout: Hashable, Sendable {
       }
     }
   }
+
+  /// What is left of 80×24 beside tmux's status lines or a pane's border.
+  static let sizeMin = Size(width: 79, height: 22)
+  /// A smaller screen has no footer, and its last line is the notice line.
+  static let sizeForFooter = Size(width: 40, height: 12)
 
   var kind: Kind = .tiny
   private var panes: [Rect] = Pane.allCases.map { _ in .empty }

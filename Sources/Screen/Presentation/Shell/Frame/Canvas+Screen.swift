@@ -5,7 +5,7 @@ extension Canvas {
 
   /// Draws the key hints of a dialog or a race on the last line of the screen.
   mutating func drawLastLine(_ keyHints: [KeyHintSpec]) {
-    guard bounds.width >= 40, bounds.height >= 12 else { return }
+    guard bounds.size.holds(ScreenLayout.sizeForFooter) else { return }
     let help: KeyHintSpec? = keyHints.contains { $0.actions == [.help] } ? KeyHintSpec(.help, label: "help") : nil
     drawKeyBar(keyHints.filter { $0.actions != [.help] }, last: help, in: bounds.row(bounds.height - 1))
   }

@@ -24,9 +24,19 @@ extension ClusterScreen {
 
   /// Handles a key press, mouse event or paste.
   package mutating func handle(_ key: KeyEvent) {
+    if let second = keyAfterEscape(in: key) {
+      handle(.escape)
+      return handle(second)
+    }
     // This may move the cursor, which must not count as a part of the key's step.
     if key.isTyped { resolveUsedDigits(before: keyMap.meant(key)) }
     supervising { $0.receive(key) }
+  }
+
+  /// A terminal sends Esc and a quick second key as it sends Alt with that key. A line editor has its own uses for Alt.
+  private func keyAfterEscape(in key: KeyEvent) -> KeyEvent? {
+    guard case .alt(let character) = key, !isHosted, !isTyping, keyMap.actionsByKey[key] == nil else { return nil }
+    return .character(character)
   }
 
   /// Whether key presses are treated as text input.
@@ -87,7 +97,9 @@ extension ClusterScreen {
     guard let press = takePress(of: key, as: action) else { return [] }
     if key == .enter && stack[top].runsActions { panes.focus.showsWelcome = false }
     let context = context()
-    if let actions = stack[top].handle(press, context) { return actions }
+    // Only the key that the footer names ends work that is under way.
+    let isStrayCancel = stack[top].wakeAfterMilliseconds != nil && action == .close && key != keyMap.keys(of: .close).first
+    if !isStrayCancel || meant != nil, let actions = stack[top].handle(press, context) { return actions }
     if action == .help { return [.showHelp] }
     input.refuse(key, in: stack[top].kind.place, keyMap)
     return []

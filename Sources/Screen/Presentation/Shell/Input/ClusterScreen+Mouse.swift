@@ -26,7 +26,7 @@ extension ClusterScreen {
     input.number.endIfUsed()
     if let dialog = stack.last {
       let hasRows = dialog.keyHints.contains { $0.actions.contains(action) }
-      if hasRows || dialog.unwrapped(as: PromptOverlay.self)?.kind == .command { perform(handleInDialog(key, as: action) ?? []) }
+      if hasRows || dialog.unwrapped(as: PromptOverlay.self)?.movesInMenu(key) == true { perform(handleInDialog(key, as: action) ?? []) }
     } else if case .view(let slot)? = input.hit(at: position)?.owner {
       panes.focus(on: slot)
       if let key = keyMap.keys(of: action).first { press(key) }
@@ -56,11 +56,16 @@ extension ClusterScreen {
     case .pane(let pane): if traits.hasPanes { panes.focus.pane = pane }
     case .action(let action): perform(action)
     case .beside:
-      guard let actions = stack.last?.keyHints.flatMap({ $0.actions }) else { return }
-      perform(handleInDialog(.escape, as: actions.first { $0 == .close || $0 == .stay }) ?? [])
+      guard let dialog = stack.last else { return }
+      if dialog.holdsWork { dispatch(.refuseKey("Press Esc to leave \(dialog.kind.place).")) } else { cancelDialog() }
     case .node, .cell, .message, .write, .choice, .link: perform(answerOfOwner(to: hit) ?? [])
     case .key, .nothing: break
     }
+  }
+
+  mutating func cancelDialog() {
+    guard let actions = stack.last?.keyHints.flatMap({ $0.actions }) else { return }
+    perform(handleInDialog(.escape, as: actions.first { $0 == .close || $0 == .stay }) ?? [])
   }
 
   private mutating func answerOfOwner(to hit: HitArea) -> [ScreenAction]? {

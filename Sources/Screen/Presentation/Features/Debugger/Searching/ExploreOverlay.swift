@@ -20,6 +20,7 @@ struct ExploreOverlay: TextDialog {
   /// The steps that lead to the safety violation that was found, written as simulation commands.
   private var schedule: [OnwardReport.Counterexample.StepText] = []
   let shape: DialogShape = .text(width: 92)
+  let holdsWork: Bool = true
   var cursor = ListCursor()
 
   init(from run: Run, _ options: ExploreOptions) {
