@@ -23,9 +23,7 @@ struct OpenPanes: Sendable {
   /// The view that has the keys.
   var focusedView: AnyDialog? { focus.isOnViews ? views.front : nil }
 
-  func viewKeyHints(in session: Session) -> [KeyHintSpec] {
-    focus.isOnViews ? views.keyHints(isPlaying: session.playback.isRunning || session.playback.autoplay.isOn) : []
-  }
+  var viewKeyHints: [KeyHintSpec] { focus.isOnViews ? views.keyHints : [] }
 
   /// Returns false if the dialog is not a view.
   mutating func open(view: AnyDialog) -> Bool {

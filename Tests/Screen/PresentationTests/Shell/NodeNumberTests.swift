@@ -38,7 +38,7 @@ extension ScreenDriver {
     ("99999999999t", "There is no S1000000."),
     ("6p", "There is no S6."), ("22P", "22 must name different nodes"), ("27P", "27 must name different nodes"),
     ("4X", "S4 is already running. Press 4x"), ("3x", "S3 is already down. Press 3X"), ("3p", "S3 is down"), ("3o", "S3 is down"),
-    ("23P", "S3 is down"), ("jp", "S3 is down and cannot take a value. Press X"),
+    ("23P", "S3 is down"),
   ])
   func aBadNodeChangesNothing(keys: String, notice: String) {
     let driver = ScreenDriver.opening()

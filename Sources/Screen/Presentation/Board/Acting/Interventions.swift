@@ -18,21 +18,22 @@ struct Interventions {
   /// The repeat count for small steps such as ticks, capped at 1000.
   var cappedRepeatCount: Int { min(repeats ?? 1, 1000) }
 
-  /// Prompts for a value to propose at the selected node.
+  /// Prompts for a value to propose.
   var valuePrompt: [ScreenAction] {
-    whileRunning(.open(PromptOverlay(.propose(selectedNode), suggestion: run.suggestedValue)), "is down and cannot take a value")
+    let prompt = PromptOverlay(.propose(runningNode), suggestion: run.suggestedValue)
+    return whileRunning(runningNode, .open(prompt), "is down and cannot take a value")
   }
 
-  /// Prompts for a key to read at the selected node.
+  /// Prompts for a key to read.
   var readKeyPrompt: [ScreenAction] {
-    let prompt = PromptOverlay(.read(selectedNode), suggestion: run.firstKey(at: selectedNode) ?? "k")
-    return whileRunning(.open(prompt), "is down and cannot serve a read")
+    let prompt = PromptOverlay(.read(runningNode), suggestion: run.firstKey(at: runningNode) ?? "k")
+    return whileRunning(runningNode, .open(prompt), "is down and cannot serve a read")
   }
 
-  /// The selected node or, if it is down and the user has named none, the first running follower.
-  var candidate: NodeID {
+  /// The selected node or, if it is down and the user has named none, the first running follower, or else the leader.
+  var runningNode: NodeID {
     guard namedNodes.isEmpty && !isRunning(selectedNode) else { return selectedNode }
-    return run.runningFollowers.first ?? selectedNode
+    return run.runningFollowers.first ?? run.leaderID ?? selectedNode
   }
 
   /// The selected node or, if it is running and the user has named none, the first that is down.
@@ -42,19 +43,19 @@ struct Interventions {
   }
 
   var campaign: [ScreenAction] {
-    [isRunning(candidate) ? .apply(.campaign(candidate)) : refusal(at: candidate, "is down and cannot start an election")]
+    whileRunning(runningNode, .apply(.campaign(runningNode)), "is down and cannot start an election")
   }
 
-  var crash: [ScreenAction] { whileRunning(.apply(.crash(selectedNode, .now)), "is already down") }
+  var crash: [ScreenAction] { whileRunning(selectedNode, .apply(.crash(selectedNode, .now)), "is already down") }
 
   var restart: [ScreenAction] {
     guard isRunning(nodeToRestart) else { return [.apply(.restart(nodeToRestart))] }
     return [.problem("\(nodeName(selectedNode)) is already running. Press \(keyText(of: .crash, at: selectedNode)) to crash it.")]
   }
 
-  /// Returns `action` if the selected node is running, and otherwise a notice with `problem`.
-  private func whileRunning(_ action: ScreenAction, _ problem: String) -> [ScreenAction] {
-    [isRunning(selectedNode) ? action : refusal(at: selectedNode, problem)]
+  /// Returns `action` if the node is running, and otherwise a notice with `problem`.
+  private func whileRunning(_ node: NodeID, _ action: ScreenAction, _ problem: String) -> [ScreenAction] {
+    [isRunning(node) ? action : refusal(at: node, problem)]
   }
 
   private func refusal(at node: NodeID, _ problem: String) -> ScreenAction {

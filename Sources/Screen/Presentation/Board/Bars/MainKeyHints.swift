@@ -12,9 +12,9 @@ enum MainKeyHints {
 
   /// They keep their places, whatever happens in the run.
   private static let main: [KeyHintSpec] = [
-    KeyHintSpec(.nextWave, label: "next"), KeyHintSpec(.previousWave, label: "back"), KeyHintSpec(.propose, label: "propose"),
-    KeyHintSpec(.killLeader, label: "crash leader"), KeyHintSpec(.partition, label: "partition"), KeyHintSpec(.nextPane, label: "messages"),
-    KeyHintSpec(.forward, label: "step"), KeyHintSpec(.playPause, label: "play"), KeyHintSpec(.why, label: "why"),
+    KeyHintSpec(.nextWave, label: "next"), KeyHintSpec(.previousWave, label: "back"), KeyHintSpec(.playPause, label: "play"),
+    KeyHintSpec(.propose, label: "propose"), KeyHintSpec(.killLeader, label: "crash leader"), KeyHintSpec(.nextPane, label: "messages"),
+    KeyHintSpec(.partition, label: "partition"), KeyHintSpec(.forward, label: "step"), KeyHintSpec(.why, label: "why"),
   ]
 
   /// Returns the focused pane's keys, followed by the main ones.
@@ -34,11 +34,14 @@ enum MainKeyHints {
 
   /// The footer while a message is selected on the board.
   static var besideMessageCard: [KeyHintSpec] {
-    main.map { $0.actions == [.nextPane] ? KeyHintSpec(fixed: "Esc", label: "deselect") : $0 }
+    main.flatMap { (hint: KeyHintSpec) -> [KeyHintSpec] in
+      guard hint.actions == [.killLeader] else { return hint.actions == [.nextPane] ? [] : [hint] }
+      return [KeyHintSpec(.nextPane, label: "pane"), KeyHintSpec(fixed: "Esc", label: "deselect"), hint]
+    }
   }
 
-  /// The keys that apply only now, most urgent first.
-  static func occasional(_ context: RenderContext) -> [KeyHintSpec] {
+  /// The keys that undo the cluster's faults.
+  static func repairs(_ context: RenderContext) -> [KeyHintSpec] {
     guard let run = context.source.run else { return [] }
     let view = context.cluster
     var hints: [KeyHintSpec] = []
@@ -47,6 +50,14 @@ enum MainKeyHints {
     // A second candidate would only disturb an election that is under way.
     let isElecting = run.messagesInFlight.contains { [.preVote, .preVoteResponse, .vote, .voteResponse].contains($0.message.kind) }
     if view.leader == nil && !isElecting { hints.append(KeyHintSpec(.campaign, label: "elect")) }
+    return hints
+  }
+
+  /// The keys that apply only now, most urgent first.
+  static func occasional(_ context: RenderContext) -> [KeyHintSpec] {
+    guard let run = context.source.run else { return [] }
+    let view = context.cluster
+    var hints = repairs(context)
     if run.branches.count > 1 { hints.append(KeyHintSpec(.branches, label: "branches")) }
     // Once there is a result, the next question is how classic Raft would have done.
     let canRace = view.fastTrack != .unsupported && !run.settings.isRecorded
@@ -60,10 +71,9 @@ enum MainKeyHints {
   /// The footer under a view: its own keys, among those that move through time.
   static func footer(around own: [KeyHintSpec], _ context: RenderContext) -> [KeyHintSpec] {
     let play = KeyHintSpec(.playPause, label: context.ui.isPlaying ? "pause" : "play")
-    let steps = [KeyHintSpec(.forward, label: "step"), KeyHintSpec(.back, label: "back"), play]
-    guard context.source.traits.isSimulated else { return own + steps }
-    let first = context.ui.isPlaying ? play : KeyHintSpec(.nextWave, label: "next delay")
-    let hints = footer(after: [first] + own + steps.filter { $0.actions != first.actions }, in: .cluster)
+    let steps = [KeyHintSpec(.forward, label: "step"), KeyHintSpec(.back, label: "back")]
+    guard context.source.traits.isSimulated else { return own + steps + [play] }
+    let hints = footer(after: [KeyHintSpec(.nextWave, label: "next"), play] + own + steps, in: .cluster)
     // The focus may be past the messages.
     let usesTab = own.contains { $0.actions.contains(.nextPane) }
     return usesTab ? hints : hints.filter { $0.actions != [.nextPane] }

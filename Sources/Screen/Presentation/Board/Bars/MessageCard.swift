@@ -21,7 +21,7 @@ struct MessageCard {
     let view = context.cluster
     let groups = view.sequence.lazy.compactMap { $0.group }
     let message = groups.flatMap { $0.messages }.first { $0.number == context.ui.selectedMessage }
-    var keys = [KeyHintSpec.rows("earlier messages"), Self.list, KeyHintSpec(.nextPane, label: "votes")]
+    var keys = [KeyHintSpec.rows("earlier messages"), Self.list]
     if let message {
       canvas.write(fields(of: message, in: view), row: 0, in: room)
       keys = message.status.isPending ? Self.keys : [KeyHintSpec(.deliver, label: "go to it")] + Self.keys.suffix(3)

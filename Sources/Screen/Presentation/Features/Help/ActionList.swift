@@ -13,6 +13,11 @@ struct ActionList {
     ":direct",
     ":new", "undo", "why", ":slow", ":load",
   ]
+  /// The keys of the help's first screen, most useful first. It shows as many as fit.
+  private static let basics: [String] = [
+    "propose", "next-wave", "previous-wave", "play-pause", "#crash", "partition", "why", "undo", "command", "leave", "kill-leader",
+    "#contend", "race", "forward", "back", "next-pane", "inspect", "legend",
+  ]
   private static let groups: [KeyBinding.Group] = [.cluster, .network, .time, .view, .program]
 
   private let screen: ClusterScreen
@@ -27,7 +32,7 @@ struct ActionList {
     keys = screen.keyMap
     traits = screen.session.source.traits
     let viewSection = screen.panes.focusedView.map {
-      HelpSection(title: "In \($0.kind.place)", keyHints: screen.panes.viewKeyHints(in: screen.session))
+      HelpSection(title: "In \($0.kind.place)", keyHints: screen.panes.viewKeyHints)
     }
     let paneSection = HelpSection(title: "In this pane", keyHints: screen.panes.keyHints, isFirst: false)
     section = viewSection ?? screen.modeKeys.help ?? paneSection
@@ -46,6 +51,19 @@ struct ActionList {
     }
     let own = HelpRow.rows(for: ownHints, in: section.title, keys)
     return section.isFirst ? own + first + rest : first + own + rest
+  }
+
+  /// The keys of the focused view, pane or mode, those that the cluster's state calls for, and then the basic ones.
+  private func firstScreen(from rows: [HelpRow]) -> [HelpRow] {
+    let paneActions = section.isFirst ? [] : section.keyHints.filter { $0.place != .help }.flatMap { $0.actions }
+    let sourceActions = (traits.footer ?? []).flatMap { $0.actions }.filter { $0 != .help }
+    let repairs = MainKeyHints.repairs(screen.context()).flatMap { $0.actions }
+    var chosen = section.isFirst ? rows.filter { $0.section == section.title } : []
+    for name in (paneActions + sourceActions + repairs).map({ $0.name }) + Self.basics {
+      guard let row = rows.first(where: { Self.essentialName(of: $0) == name }), !row.label.isEmpty else { continue }
+      if !chosen.contains(where: { $0.label == row.label }) { chosen.append(row) }
+    }
+    return chosen
   }
 
   private static func essentialName(of row: HelpRow) -> String {
@@ -106,9 +124,11 @@ struct ActionList {
     return screen.session.interventions(for: KeyPress(key: .enter, action: action)).flatMap { intervene($0).first }
   }
 
-  /// The node that a key acts on. Restarting prefers the only node that is down to the selected one.
+  /// The node that a key acts on. Restarting prefers one that is down, and a request one that is running.
   private func node(in preview: ScreenAction?) -> NodeID {
     if case .apply(.restart(let node), _)? = preview { return node }
+    if case .apply(.campaign(let node), _)? = preview { return node }
+    if case .push(let dialog)? = preview, let node = dialog.unwrapped(as: PromptOverlay.self)?.node { return node }
     return screen.session.selection.node
   }
 
@@ -153,7 +173,10 @@ extension ActionList {
       return .open(HelpOverlay(dialog: name, keyHints, keys))
     }
     let nodes = screen.session.run?.nodeIDs ?? []
-    return .open(HelpOverlay(rows + HelpRow.legend + HelpRow.glossary, nodes: nodes, at: part, term: term))
+    let rows = rows
+    var help = HelpOverlay(rows + HelpRow.legend + HelpRow.glossary, nodes: nodes, at: part, term: term)
+    if part == .actions { help.begin(with: firstScreen(from: rows), title: section.isFirst ? section.title : "Keys for now") }
+    return .open(help)
   }
 
   /// Explains a glossary term or a rule.

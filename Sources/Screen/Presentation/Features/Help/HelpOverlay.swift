@@ -8,7 +8,7 @@ import TerminalUI
 import TextFormats
 
 /// One list of every action, followed by the symbols that are on the screen and the glossary. It can be searched, and Enter runs the
-/// selected action. Over a dialog, it lists that dialog's keys.
+/// selected action. It opens on one screen of the keys that matter now. Over a dialog, it lists that dialog's keys.
 struct HelpOverlay: SearchableList {
   static let place: String = "the help"
   static let allKeyHints: [KeyHintSpec] =
@@ -22,12 +22,17 @@ struct HelpOverlay: SearchableList {
   /// Nearly every page would match a shorter search.
   private static let courseSearchLengthMin: Int = 3
   private static let relatedCountMax: Int = 9
+  /// The first screen's heading, and its last row, which leads to the whole list.
+  private static let firstScreenExtraRows: Int = 2
 
   private let rows: [HelpRow]
   /// The dialog whose keys are listed, if any.
   private let dialog: String?
   /// The nodes that a number can name.
   private let nodes: [NodeID]
+  /// The rows of the first screen. Empty once the user has gone on to the whole list.
+  private var firstRows: [HelpRow] = []
+  private var firstTitle: String = ""
   /// The rows that are listed now, with their headings.
   private var lines: [HelpRow] = []
   let shape: DialogShape = .grid(width: 96)
@@ -57,9 +62,34 @@ struct HelpOverlay: SearchableList {
     listAll { _ in true }
   }
 
+  mutating func begin(with rows: [HelpRow], title: String) {
+    firstRows = rows
+    firstTitle = title
+    listFirstScreen(rowCount: rows.count)
+    jump(to: 1)
+  }
+
+  private var isOnFirstScreen: Bool { !firstRows.isEmpty && searchText == nil }
+
+  private func leadsToWholeList(_ row: Int) -> Bool { isOnFirstScreen && row == lines.count - 1 }
+
+  private mutating func listFirstScreen(rowCount: Int) {
+    let heading = HelpRow(kind: .heading, section: firstTitle, label: "", text: "")
+    let rest = HelpRow(
+      kind: .action([]), section: "", label: "…", text: "All keys and commands", detail: "List every action, the symbols and the glossary.")
+    lines = [heading] + firstRows.prefix(max(rowCount, 1)) + [rest]
+    cursor.selected = min(cursor.selected, lines.count - 1)
+  }
+
+  private mutating func listEveryAction() -> [ScreenAction] {
+    listAll { $0.part == .actions }
+    return []
+  }
+
   var keyHints: [KeyHintSpec] {
     let enter =
       switch selection?.part {
+      case .actions? where leadsToWholeList(cursor.selected): "list"
       case .actions?: selection?.opensPrompt == true ? "fill in" : "run"
       case .lessons?: "open"
       default: "close"
@@ -68,7 +98,10 @@ struct HelpOverlay: SearchableList {
     var keyHints = Self.allKeyHints
     keyHints[1].label = enter
     if selection?.part != .actions { keyHints[1] = KeyHintSpec(.choose, label: enter, place: .help) }
-    if selection?.part == .glossary, let tab = keyHints.firstIndex(where: { $0.actions == [.nextPane] }) { keyHints[tab].label = "actions" }
+    if let tab = keyHints.firstIndex(where: { $0.actions == [.nextPane] }) {
+      if selection?.part == .glossary { keyHints[tab].label = "actions" }
+      if isOnFirstScreen { keyHints[tab].label = "all keys" }
+    }
     if !relatedTerms.isEmpty { keyHints.insert(KeyHintSpec(fixed: "1-9", label: "related term"), at: 1) }
     return dialog == nil ? keyHints : keyHints.filter { $0.actions != [.nextPane] }
   }
@@ -83,6 +116,7 @@ struct HelpOverlay: SearchableList {
 
   /// Lists every row, and scrolls to the first one that is wanted.
   private mutating func listAll(selecting isWanted: (HelpRow) -> Bool) {
+    firstRows = []
     lines = []
     for row in rows {
       if case .symbol(let entry) = row.kind, absentSigns?.contains(entry.sign) == true { continue }
@@ -95,8 +129,14 @@ struct HelpOverlay: SearchableList {
   private mutating func jump(to position: Int) { cursor = ListCursor(selected: position, offset: position - 1) }
 
   func rowCount(_ context: RenderContext) -> Int { lines.count }
-  func isChosenByClick(_ row: Int) -> Bool { row == cursor.selected && (selection?.part == .actions || selection?.part == .lessons) }
-  func choose(_ context: RenderContext) -> [ScreenAction] { selection.map { [.close] + $0.screenActions } ?? [] }
+  func isChosenByClick(_ row: Int) -> Bool {
+    if leadsToWholeList(row) { return true }
+    return row == cursor.selected && (selection?.part == .actions || selection?.part == .lessons)
+  }
+  mutating func choose(_ context: RenderContext) -> [ScreenAction] {
+    if leadsToWholeList(cursor.selected) { return listEveryAction() }
+    return selection.map { [.close] + $0.screenActions } ?? []
+  }
 
   mutating func select(_ row: Int, _ context: RenderContext) -> [ScreenAction] {
     if lines[row].isHeading { return [] }
@@ -117,6 +157,7 @@ struct HelpOverlay: SearchableList {
   mutating func beginSearch(_ context: RenderContext) { searchedPart = selection?.part ?? .actions }
 
   mutating func search(_ context: RenderContext) {
+    if isOnFirstScreen { return begin(with: firstRows, title: firstTitle) }
     guard let searchText else { return listAll { [searchedPart] in $0.part == searchedPart } }
     let course = courseRows(matching: searchText, context)
     lines = HelpSearch(searchText, among: nodes).results(in: rows, preferring: searchedPart, course: course)
@@ -137,6 +178,7 @@ struct HelpOverlay: SearchableList {
   mutating func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
     if isTyping { return nil }
     if let digit = press.digit { return handle(digit: digit, press.key) }
+    if isOnFirstScreen && (press.action == .nextPane || press.action == .pageDown) { return listEveryAction() }
     switch press.action {
     case .pageDown: return move(by: max(height - 1, 1), context)
     case .pageUp: return move(by: -max(height - 1, 1), context)
@@ -171,7 +213,10 @@ struct HelpOverlay: SearchableList {
 // The content.
 extension HelpOverlay {
   /// Besides its rows, the box has the search line, a heading, and a rule above the description.
-  private func boxHeight(in room: Size) -> Int { min(Self.heightMax, room.height, rows.count + Self.detailRows + 3) }
+  private func boxHeight(in room: Size) -> Int {
+    let rowCount = isOnFirstScreen ? firstRows.count + 1 : rows.count
+    return min(Self.heightMax, room.height, rowCount + Self.detailRows + 3)
+  }
 
   mutating func fit(to room: Size, over screen: () -> CellBuffer, _ context: RenderContext) {
     if absentSigns == nil && selection?.part != .actions { leaveOutSymbols(absentFrom: screen(), context.ui.glyphs) }
@@ -179,6 +224,7 @@ extension HelpOverlay {
     let belowSearch = boxHeight(in: room) - 1
     // A definition needs most of the box.
     height = max(selection.part == .glossary ? belowSearch / 4 + 1 : belowSearch - Self.detailRows - 1, 1)
+    if isOnFirstScreen { listFirstScreen(rowCount: height - Self.firstScreenExtraRows) }
   }
 
   func content(in room: Size, _ context: RenderContext) -> DialogContent {

@@ -267,12 +267,12 @@ struct RaceMode: Sendable {
     case .rowUp: session.selection.move(by: -1, among: race.fast.nodeIDs)
     case .propose:
       script.skipToLastStep()
-      perform(.propose(node, race.fast.suggestedValue), in: &session)
+      perform(.propose(.id(interventions().runningNode), race.fast.suggestedValue), in: &session)
     case .contend: contend(at: press.nodes, in: &session)
     case .killLeader: perform(.crash([.leader], .now), in: &session)
     case .restart: perform(.restart([.id(interventions().nodeToRestart)]), in: &session)
     case .crash: perform(.crash([node], .now), in: &session)
-    case .campaign: perform(.campaign(.id(interventions().candidate)), in: &session)
+    case .campaign: perform(.campaign(.id(interventions().runningNode)), in: &session)
     case .heal: perform(.heal(), in: &session)
     case .loseMore:
       script.change { $0.lossPermille = Self.next(after: $0.lossPermille, in: Self.losses) }

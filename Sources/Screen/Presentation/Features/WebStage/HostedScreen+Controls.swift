@@ -17,7 +17,7 @@ extension HostedScreen {
     if let letter = screen.input.pendingLetter { return maker.controls(for: letter.keyHints) }
     if screen.panes.focusedView != nil && screen.hostedParts.dialog == nil {
       let step = session.isReadOnly ? KeyHintSpec(.forward, label: "step") : KeyHintSpec(.nextWave, label: "next delay")
-      return maker.dialogControls(for: screen.panes.viewKeyHints(in: session) + [step])
+      return maker.dialogControls(for: screen.panes.viewKeyHints + [step])
     }
     guard screen.showsRun else { return [] }
     return screen.frontMode?.controls(maker, in: session, screen.modeContext) ?? controlsOfPanes(maker)

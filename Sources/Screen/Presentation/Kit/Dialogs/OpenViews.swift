@@ -46,18 +46,17 @@ struct OpenViews: Sendable {
     items.firstIndex { $0.slot == slot }.map { items.remove(at: $0) }
   }
 
-  /// The front view's keys. Space scrolls while there is more to read, and otherwise plays and pauses.
-  func keyHints(isPlaying: Bool) -> [KeyHintSpec] {
+  /// The front view's keys. Playing comes first, because it keeps its key under every view.
+  var keyHints: [KeyHintSpec] {
     guard let item = items.last else { return [] }
-    if item.hasMoreBelow && !isPlaying { return item.dialog.keyHints }
-    return item.dialog.keyHints.filter { $0.actions != [.pageDown] }
+    let own = item.dialog.keyHints.filter { item.hasMoreBelow || $0.actions != [.pageDown] }
+    return [KeyHintSpec(.playPause, label: "play or pause", place: .help)] + own
   }
 
   /// Returns nil if the key is left to the screen.
   mutating func handle(_ key: KeyEvent, count: Int?, _ context: RenderContext) -> [ScreenAction]? {
-    let isPlayKey = context.keys.keys(of: .playPause).contains(key)
-    let hints = isPlayKey ? keyHints(isPlaying: context.ui.isPlaying) : front?.keyHints ?? []
-    let press = KeyPress(key: key, action: context.keys.action(for: key, among: hints), count: count)
+    if context.keys.keys(of: .playPause).contains(key) { return nil }
+    let press = KeyPress(key: key, action: context.keys.action(for: key, among: front?.keyHints ?? []), count: count)
     guard !isEmpty, press.action != nil || press.digit != nil else { return nil }
     return items[items.count - 1].dialog.handle(press, context)
   }
@@ -84,7 +83,7 @@ struct OpenViews: Sendable {
       items[position].hasMoreBelow = false
       if case .cells(var layout) = picture {
         items[position].hasMoreBelow = layout.hasMoreBelow
-        layout.frameHints = keyHints(isPlaying: context.ui.isPlaying)
+        layout.frameHints = keyHints
         picture = .cells(layout)
       }
       views.append(ViewPicture(picture: picture, slot: items[position].slot, isFocused: hasKeys && position == items.count - 1))

@@ -37,8 +37,9 @@ extension KeyBinding {
   static let common = [
     KeyBinding(onTop: [.enter], .choose, "Choose the selected item or the default action."),
     KeyBinding(onTop: [.escape, .character("q")], .close, "Close the dialog."),
-    KeyBinding(onTop: [.character(" "), .pageDown], .pageDown, "Scroll down one page."),
-    KeyBinding(onTop: [.pageUp], .pageUp, "Scroll up one page."),
+    KeyBinding(
+      onTop: [.character(" "), .pageDown, .control("d")], .pageDown, "Scroll down one page. In a view beside the board, Space plays."),
+    KeyBinding(onTop: [.pageUp, .control("u")], .pageUp, "Scroll up one page."),
     KeyBinding(onTop: [.character("h"), .left], .columnLeft, "Go to the previous column of the link matrix, or to the previous election."),
     KeyBinding(onTop: [.character("l"), .right], .columnRight, "Go to the next column of the link matrix, or to the next election."),
   ]

@@ -15,7 +15,7 @@ extension ClusterScreen {
     let help = KeyHintSpec(.help, label: "help")
     if let hints = input.number.keyHints(at: shown.bookmark, context.keys) { return .keys(hints, last: help) }
     if panes.focusedView != nil && input.pendingLetter == nil {
-      let own = panes.viewKeyHints(in: shown)
+      let own = panes.viewKeyHints
       // A page has its own meanings for the keys that move through time.
       return .keys(traits.showsPage ? own : MainKeyHints.footer(around: own, context), last: help)
     }

@@ -177,14 +177,14 @@ import Testing
     }
   }
 
-  @Test("Space scrolls a long explanation to the rule at its end")
+  @Test("Page Down scrolls a long explanation to the rule at its end")
   func longReasons() throws {
     let driver = try ScreenDriver()
     driver.type("p")
     driver.press(.enter)
     driver.type("7lw")
     #expect(!driver.picture(80, 24).contains("Rule R5 (fast commit)"))
-    driver.type("    ")
+    driver.press(.pageDown, .pageDown, .pageDown, .pageDown)
     #expect(driver.picture(80, 24).contains("Rule R5 (fast commit)"))
     driver.type("j")
     #expect(driver.picture(80, 24).contains("Why, event 33"))
@@ -192,7 +192,7 @@ import Testing
     driver.press(.escape)
     driver.type("KtW")
     #expect(!driver.picture(80, 24).contains("Rule R8 (comparing logs)"))
-    driver.type("    ")
+    driver.press(.pageDown, .pageDown, .pageDown, .pageDown)
     #expect(driver.picture(80, 24).contains("Rule R8 (comparing logs)"))
   }
 
