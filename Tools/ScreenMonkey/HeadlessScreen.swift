@@ -11,25 +11,28 @@ struct HeadlessScreen {
   private var decoder = InputDecoder()
   private var answers = 0
   private(set) var eventCount = 0
+  /// Whether the frame predates the last key.
+  private var isDirty: Bool = true
+  /// Whether a click on the last line, which has the labelled buttons, is left out.
+  private var avoidsFooter: Bool = false
+  private var autosave: String?
+  /// The first broken promise.
+  private(set) var problem: String?
 
   init(_ model: ClusterScreen) { self.model = model }
 
   mutating func perform(_ action: MonkeyAction) {
     switch action {
     case .press(let keys): for key in keys { handle(key) }
-    case .send(let pieces):
+    case .send(let pieces, let pausesBetween):
       for piece in pieces {
-        decoder.feed(piece)
-        takeKeys()
-        if decoder.timeoutMilliseconds != nil { decoder.handleTimeout() }
-        takeKeys()
+        send(piece)
+        if pausesBetween { pause() }
       }
-      // Recover from any unterminated sequence as a user would, by pressing Escape and waiting.
-      for _ in 0..<3 {
-        decoder.feed([0x1B])
-        decoder.handleTimeout()
-      }
-      takeKeys()
+      pause()
+      checkDecoder()
+    case .disturbPrompt(let opener, let disturbances): disturbPrompt(openedBy: opener, with: disturbances)
+    case .propose(let value): for key in [.character("p"), .paste(value), .enter] as [KeyEvent] { handle(key) }
     case .command(let line):
       handle(.character(":"))
       for character in line { handle(.character(character)) }
@@ -42,25 +45,61 @@ struct HeadlessScreen {
     case .wait(let milliseconds):
       // Like the real event loop, never sleep past the model's next wake-up.
       let step = min(model.wakeAfterMilliseconds ?? milliseconds, milliseconds)
-      _ = model.elapse(milliseconds: step)
+      elapse(milliseconds: step)
     case .draw: draw()
     }
+  }
+
+  private mutating func elapse(milliseconds: Int) {
+    _ = model.elapse(milliseconds: milliseconds)
+    answerRequests()
+  }
+
+  private mutating func send(_ bytes: [UInt8]) {
+    decoder.feed(bytes)
+    takeKeys()
+  }
+
+  private mutating func pause() {
+    while decoder.timeoutMilliseconds != nil { decoder.handleTimeout() }
+    takeKeys()
   }
 
   private mutating func takeKeys() {
     while let key = decoder.next() { handle(key) }
   }
 
-  mutating func draw() {
+  @discardableResult
+  mutating func draw() -> CellBuffer {
     let picture = model.frame(size: size, glyphs: answers % 2 == 0 ? .unicode : .ascii)
     precondition(picture.size == size)
+    isDirty = false
+    return picture
   }
 
   mutating func handle(_ key: KeyEvent) {
+    if case .mouse(let mouse) = key, case .press = mouse.action {
+      if avoidsFooter && mouse.position.y == size.height - 1 { return }
+      if isDirty { draw() }
+    }
     eventCount += 1
+    isDirty = true
     model.handle(key)
+    answerRequests()
+  }
+
+  private mutating func answerRequests() {
     for effect in model.takeEffects() { answer(effect) }
-    _ = model.takeAutosaveUpdate()
+    if let path = model.takeDestination() {
+      answers += 1
+      if answers % 3 == 0 { model.askToReplace(destination: path) }
+      if answers % 3 == 1 { model.refuseDestination(because: "\(path): cannot be written") }
+    }
+    switch model.takeAutosaveUpdate() {
+    case .nothing: autosave = nil
+    case .whole(_, let text): autosave = text
+    case .more(let text): autosave? += text
+    }
   }
 
   private mutating func answer(_ effect: ScreenEffect) {
@@ -69,12 +108,15 @@ struct HeadlessScreen {
     case .quit, .mouse, .saveProgress, .copy, .fault: break
     case .theme(let name): if answers % 5 == 0 { model.report(problem: "no theme \(name)") } else { model.adopted(theme: name) }
     case .save(let path, let text):
+      if model.isSavingRun { checkOpening(text) }
       switch answers % 3 {
       case 0: model.askToReplace(file: path, with: text)
       case 1: model.report("saved \(path)")
       default: model.report(problem: "\(path): cannot be written")
       }
-    case .replace(let path, _): model.report("saved \(path)")
+    case .replace(let path, let text):
+      if model.isSavingRun { checkOpening(text) }
+      model.report("saved \(path)")
     case .picture(let path, let format, let part):
       _ = model.picture(format, of: part, size: size, glyphs: .unicode, theme: Theme(name: "plain"))
       model.report("saved \(path)")
@@ -84,5 +126,63 @@ struct HeadlessScreen {
         model.report(problem: "\(error)")
       }
     }
+  }
+}
+
+// The promises that hold whatever came before.
+extension HeadlessScreen {
+  private static let typedWord: String = "zq7k"
+  private static let sizeForTypedWord = Size(width: 8, height: 1)
+
+  private mutating func fail(_ text: String) { problem = problem ?? text }
+
+  private mutating func checkDecoder() {
+    var copy = decoder
+    copy.feed("?".utf8)
+    if copy.next() != .character("?") { fail("the keyboard is dead") }
+  }
+
+  mutating func closeEverything() {
+    handle(.escape)
+    // Each Escape must close at least one dialog, and dialogs should never nest this deeply.
+    for _ in 0..<40 where model.topOverlayName != nil { handle(.escape) }
+    if let name = model.topOverlayName { fail("Escape does not close \(name)") }
+  }
+
+  mutating func checkHelp() {
+    send(Array("?".utf8))
+    if model.topOverlayName != "the help" { fail("? does not open the help") }
+    handle(.escape)
+  }
+
+  private mutating func disturbPrompt(openedBy opener: Character, with disturbances: [MonkeyAction]) {
+    closeEverything()
+    handle(.character(opener))
+    guard model.topOverlayName == "a prompt" else { return }
+    for letter in Self.typedWord { handle(.character(letter)) }
+    avoidsFooter = true
+    for action in disturbances { perform(action) }
+    avoidsFooter = false
+    handle(.home)
+    let isShown = draw().picture().contains(Self.typedWord)
+    if !isShown && size.holds(Self.sizeForTypedWord) { fail("the typed text is not on the screen of \(size)") }
+    handle(.escape)
+  }
+
+  /// Saves the run, which ``answer(_:)`` then opens.
+  mutating func checkSaving() {
+    if let autosave { checkOpening(autosave) }
+    // A trace or a transcript has no run to save.
+    guard model.simulatedRun != nil else { return }
+    perform(.command("save monkey.fastraft"))
+    while model.topOverlayName == "a long command" { elapse(milliseconds: 1) }
+  }
+
+  private mutating func checkOpening(_ text: String) {
+    do {
+      var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "saved"), file: "saved")
+      runner.runToEnd()
+      if case .failed(let failure)? = runner.outcome { fail("a saved run fails: \(failure)") }
+    } catch { fail("a saved run does not open: \(error)") }
   }
 }

@@ -4,9 +4,13 @@ import TerminalUI
 enum MonkeyAction {
   case press([KeyEvent])
   /// Raw terminal input, split into the chunks in which it arrives.
-  case send([[UInt8]])
+  case send([[UInt8]], pausesBetween: Bool)
   case command(String)
   case paste(String)
+  /// Opens a prompt, types a word, and then does things that must not lose it.
+  case disturbPrompt(opener: Character, [MonkeyAction])
+  /// Pastes a value into the prompt of `p`, and proposes it.
+  case propose(pasted: String)
   case resize(Size)
   case wait(milliseconds: Int)
   /// Renders a frame, which lays out the elements that later mouse clicks can hit.

@@ -30,16 +30,18 @@ struct MonkeyRun {
       if chosen?.contains(number) == false { continue }
       if isVerbose { printUnbuffered("  \(number): \(action)") }
       headless.perform(action)
-      if number % 50 == 49, let problem = check(&headless) { return (headless.eventCount, problem) }
+      if number % 50 == 49 { check(&headless) }
+      if let problem = headless.problem { return (headless.eventCount, problem) }
     }
     headless.draw()
-    return (headless.eventCount, check(&headless))
+    check(&headless)
+    headless.checkSaving()
+    return (headless.eventCount, headless.problem)
   }
 
-  private func check(_ headless: inout HeadlessScreen) -> String? {
-    // Each Escape must close at least one dialog, and dialogs should never nest this deeply.
-    for _ in 0..<40 where headless.model.topOverlayName != nil { headless.handle(.escape) }
-    return headless.model.topOverlayName.map { "Escape does not close \($0)" }
+  private func check(_ headless: inout HeadlessScreen) {
+    headless.closeEverything()
+    headless.checkHelp()
   }
 
   private func start(_ random: inout SeededGenerator) -> (name: String, screen: ClusterScreen) {

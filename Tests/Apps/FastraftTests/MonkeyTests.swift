@@ -4,7 +4,7 @@ import Testing
 
 /// Sends random keys, pastes, clicks, resizes, malformed sequences and commands to every kind of screen. The test runs in a child process
 /// that prints each seed, so that a crash can be reproduced from its seed and reduced to a minimal list of actions.
-@Suite("Random input causes no crash, hang or dialog that cannot be closed", .ownThread)
+@Suite("Random input causes no crash or hang, and loses no key, typed text or saved run", .ownThread)
 struct MonkeyTests {
   private static let program = TerminalHarness.builtProgram("screen-monkey")
   private static let transcripts = SourceTree.root.appending(path: "Tests/Verification/TranscriptsTests/Transcripts/interaction").path
@@ -68,13 +68,13 @@ struct MonkeyTests {
     try terminal.wait(for: " event ")
     for _ in 0..<30 where try !terminal.hasEnded() {
       if number(5) == 0 { try terminal.resize(width: 1 + number(180), height: 1 + number(60)) }
-      // Skip keys that quit or suspend the program, because later input would go to the shell.
-      let bytes = (0..<60).flatMap { _ -> [UInt8] in
+      let all = (0..<60).flatMap { _ -> [UInt8] in
         let byte = UInt8(number(127))
         if number(12) == 0 { return [0x1B, [0x5B, 0x4F, 0x5D, 0x50][number(4)], UInt8(0x30 + number(10)), UInt8(0x40 + number(60))] }
-        return [0x03, 0x1A, 0x51, 0x71].contains(byte) ? [] : [byte]
+        return [byte]
       }
-      try terminal.send(bytes: bytes)
+      // Skip keys that quit or suspend the program, because later input would go to the shell.
+      try terminal.send(bytes: all.filter { ![0x03, 0x1A, 0x51, 0x71].contains($0) })
     }
     #expect(try !terminal.hasEnded(), "seed \(seed)")
     // Ctrl-C must quit even if a dialog is open or an escape sequence is incomplete.

@@ -143,7 +143,7 @@ extension TerminalHarness {
     if try String(contentsOf: file("modes-before"), encoding: .utf8) != String(contentsOf: file("modes-after"), encoding: .utf8) {
       unrestoredState.append("modes")
     }
-    let flags = ["alternate_on", "cursor_flag", "mouse_any_flag", "keypad_flag", "keypad_cursor_flag"]
+    let flags = ["alternate_on", "cursor_flag", "mouse_any_flag", "mouse_sgr_flag", "keypad_flag", "keypad_cursor_flag"]
     let values = try tmux("display-message", "-p", flags.map { "#{\($0)}" }.joined(separator: " ")).split { $0 == " " || $0 == "\n" }
     for (flag, value) in zip(flags, values) where value != (flag == "cursor_flag" ? "1" : "0") {
       unrestoredState.append("\(flag) \(value)")
@@ -183,6 +183,25 @@ extension TerminalHarness {
     try text.write(to: file("clipboard"), atomically: true, encoding: .utf8)
     try tmux("load-buffer", file("clipboard").path)
     try tmux("paste-buffer", "-p")
+  }
+
+  /// Clicks as tmux passes a click on: in the format that the program has asked for. Columns and rows count from 1.
+  func click(column: Int, row: Int) throws {
+    if try tmux("display-message", "-p", "#{mouse_sgr_flag}").hasPrefix("1") {
+      return try send(bytes: Array("\u{1B}[<0;\(column);\(row)M\u{1B}[<0;\(column);\(row)m".utf8))
+    }
+    let place = [column, row].map { UInt8(min($0 + 32, 255)) }
+    try send(bytes: [0x1B, 0x5B, 0x4D, 32] + place + [0x1B, 0x5B, 0x4D, 35] + place)
+  }
+
+  /// Clicks on the lowest line that has some text, once there is one.
+  func click(_ text: String) throws {
+    let place: (column: Int, row: Int) = try poll("“\(text)” to appear") {
+      let lines = try screen().split(separator: "\n", omittingEmptySubsequences: false)
+      guard let row = lines.lastIndex(where: { $0.contains(text) }), let range = lines[row].firstRange(of: text) else { return nil }
+      return (lines[row][..<range.lowerBound].count + 1, row + 1)
+    }
+    try click(column: place.column, row: place.row)
   }
 
   /// The cursor's row, starting at 0.
