@@ -12,6 +12,13 @@ import Testing
     try #require(run.requestID(named: name).flatMap(run.life)).lines.map(\.plainText).joined(separator: "\n")
   }
 
+  @Test(arguments: [3, 5, 7]) func votesThatOnlyAProposerCountedAreNotMissing(seed: Int) throws {
+    let run = try Run("nodes=5 seed=\(seed) recommended", "contend 2 x 3 y; deliver all MsgFastProp; crash 1; wait 100ms")
+    let reasons = run.results(0..<2).flatMap(\.reasons)
+    #expect(reasons.contains { $0.contains("a collision split the votes") }, "\(reasons)")
+    #expect(!reasons.contains { $0.contains("no vote came") }, "\(reasons)")
+  }
+
   @Test(arguments: [
     ("slow 4 300; slow 5 300; ", "", "S4 and S5 were slow"),
     ("crash 5; slow 4 300; ", "", "S4 was slow"),

@@ -10,11 +10,18 @@ struct CountedVotes: Sendable {
   }
 
   private var votes: [Vote] = []
+  /// The votes that have reached any node. A proposer counts copies of which a crashed leader knows nothing.
+  private var deliveredVotes: [Vote] = []
   /// The votes that were dropped, or whose proposals were.
   private var droppedVotes: [Vote] = []
 
   mutating func add(_ voter: NodeID, for content: ContentID, at index: LogIndex) {
     votes.append(Vote(voter: voter, content: content, index: index))
+  }
+
+  mutating func noteDelivery(of message: Message) {
+    guard message.kind == .fastVote, !message.reject else { return }
+    deliveredVotes += message.entries.map { Vote(voter: message.from, content: $0.content, index: $0.index) }
   }
 
   mutating func noteDrop(of message: Message) {
@@ -24,6 +31,7 @@ struct CountedVotes: Sendable {
 
   mutating func forget(through index: LogIndex) {
     votes.removeAll { $0.index <= index }
+    deliveredVotes.removeAll { $0.index <= index }
     droppedVotes.removeAll { $0.index <= index }
   }
 
@@ -35,7 +43,7 @@ struct CountedVotes: Sendable {
     let voters = replica.tracker.config.voters.incoming.voters.ids
     let needed = QuorumSize.fast(voters: voters.count)
     let leader = commit.isDirect ? replica.leader : counter
-    let cast = votes.filter { $0.index == commit.index }
+    let cast = (commit.isDirect ? votes + deliveredVotes : votes).filter { $0.index == commit.index }
     // The leader supports the value that it has chosen, whichever it voted for.
     let supporters = voters.filter { voter in voter == leader || cast.contains { $0.voter == voter && $0.content == commit.entry.content } }
     let missing = voters.filter { voter in voter != leader && !cast.contains { $0.voter == voter } }

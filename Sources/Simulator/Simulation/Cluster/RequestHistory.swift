@@ -25,6 +25,7 @@ package struct RequestHistory: Sendable {
   /// - Parameter record: Gets the requests that the event committed, answered and lost.
   mutating func note(_ record: inout EventRecord, isNotable: Bool, in cluster: Cluster, horizon: CommitHorizon) {
     chains.note(record)
+    if case .delivered(let item)? = record.facts.first { votes.noteDelivery(of: item.message) }
     for fact in record.facts { note(fact, of: &record, in: cluster) }
     if record.changes.contains(.fault) || record.changes.contains(.heal) { noteOutages(in: cluster) }
     if record.changes.contains(.commitFast) || record.changes.contains(.commitClassic) { noteCommits(of: &record, in: cluster) }

@@ -16,7 +16,11 @@ extension StatusFinder {
     if !hasEnded && WaitFinder(request.found(in: later), in: later).cause == lack { return lack }
     let nextStage = request.isCommitted ? nil : record?.commit
     let chain = nextStage?.path ?? position.map(later.requestHistory.chain)
-    guard let step = chain?.steps.first(where: { $0.event > cluster.eventCount }) else { return ownTravel(of: request) }
+    guard let step = chain?.steps.first(where: { $0.event > cluster.eventCount }) else {
+      // Other traffic may decide the index elsewhere, but it brings the request no further.
+      if case .obstructed = lack, !request.hasSucceeded(in: later) { return lack }
+      return ownTravel(of: request)
+    }
     guard case .deliver(let number) = deliveries[step.event - cluster.eventCount - 1], let item = cluster.network.message(number) else {
       return ownTravel(of: request)
     }
