@@ -83,11 +83,10 @@ struct StoryTests {
     try terminal.resize(width: 80, height: 24)
     try terminal.wait(for: "Tab messages  ? help")
     try terminal.resize(width: 40, height: 10)
-    try terminal.wait(for: "79x22")
     for node in ["S1 LEAD", "S5 "] { try terminal.wait(for: node) }
     // The program must survive terminal sizes that are too small for its layout.
     for (width, height) in [(12, 2), (1, 1), (40, 10)] { try terminal.resize(width: width, height: height) }
-    try terminal.wait(for: "79x22")
+    try terminal.wait(for: "S1 LEAD ")
     try terminal.resize(width: 200, height: 60)
     let _: Bool = try terminal.poll("the same screen as before") { try terminal.screen() == before ? true : nil }
     try terminal.press("Q")

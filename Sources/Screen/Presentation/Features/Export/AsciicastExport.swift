@@ -5,7 +5,7 @@ import TerminalUI
 
 /// Writes an asciicast that steps through events, with a marker at each milestone.
 struct AsciicastExport: StepwiseExport {
-  static let stepsPerPiece: Int = 16
+  static let stepsPerPiece: Int = 2
   /// Enough for at least 15 minutes of playback.
   private static let eventCountMax: Int = 3000
 

@@ -12,6 +12,8 @@ struct SlideHeader {
   private static let heightShare: Int = 4
   /// The rows that a caption leaves to the pictures and the headline.
   private static let rowsBelowMin: Int = 21
+  /// On a low screen, the pictures give up these rows.
+  private static let textRowCountMin: Int = 2
   private static let readerHints: [KeyHintSpec] = [
     KeyHintSpec(.previousPage, label: "back"), KeyHintSpec(.nextPage, label: "next"), KeyHintSpec(.present, label: "explore"),
     KeyHintSpec(.leave, label: "quit"),
@@ -34,7 +36,8 @@ struct SlideHeader {
     lines = measure.lines(of: caption)
     number = "\(talk.reader.position + 1) of \(count)"
     numberWidthMax = "\(count) of \(count)".columns
-    let usual = min(measure.textRowCount, size.height / Self.heightShare, size.height - Self.rowsBelowMin - 1)
+    let spare = max(size.height - Self.rowsBelowMin - 1, Self.textRowCountMin)
+    let usual = min(measure.textRowCount, size.height / Self.heightShare, spare)
     textRowCount = scrolls ? usual : max(usual, lines.count - 1)
     let mayBeLarge = allowsLargeText && measure.glyphs.hasHalfBlocks && size.holds(Self.largeSizeMin)
     let isLarge = mayBeLarge && measure.hasLargeHeading
