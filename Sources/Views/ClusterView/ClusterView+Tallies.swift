@@ -1,89 +1,114 @@
 import Raft
 
 extension ClusterView {
-  /// The counts that one node keeps of some indexes.
-  package struct IndexTallies {
-    package let counter: NodeID
-    package var byIndex: [LogIndex: VoteTally] = [:]
+  /// The counts that decide what happens next, and those that ended after an event. Elections come first, and then the oldest index.
+  ///
+  /// - Parameter withSecondCounts: Whether an index also gets the other count that can commit it.
+  package func currentTallies(since start: Int, withSecondCounts: Bool = false) -> [VoteTally] {
+    let current = tallies.filter { isCurrent($0, since: start) }
+    let others = current.filter { $0.purpose == .election || $0.purpose == .other }
+    let entries = current.filter { $0.purpose == .fastTrack || $0.purpose == .replication }
+    let counts = EntryTallies(entries, since: start)
+    let deciding = counts.deciding.flatMap { [$0] + (withSecondCounts ? counts.secondCounts(beside: $0) : []) }
+    return others + deciding.sorted { $0.firstIndex < $1.firstIndex }
   }
 
-  /// The tallies that are open, or that were decided after an event. Nil if nobody is counting.
-  ///
-  /// - Parameters:
-  ///   - preferred: The nodes to choose from if several count. Otherwise it is a proposer that has just committed, or the one with the
-  ///     highest term.
-  ///   - keepsChoices: Whether the count behind a leader's choice stays for its step even if there were no rivals.
-  package func indexTallies(of indexes: [LogIndex], since start: Int, preferring preferred: [NodeID], keepsChoices: Bool) -> IndexTallies? {
-    let current = tallies.filter { tally in
-      guard keepsChoices || tally.isWorthShowing else { return false }
-      return tally.isCurrent(since: start) && indexes.contains { tally.indexes?.contains($0) == true }
-    }
-    let counters = nodes.filter { node in
-      let hasSteppedDown = node.role == .follower
-      return node.isRunning && current.contains { $0.counter == node.id && (!hasSteppedDown || $0.proposer != nil) }
-    }
-    let chosen = preferred.first { id in counters.contains { $0.id == id } }
-    let latest = counters.max { ($0.term, $0.role == .leader ? 1 : 0) < ($1.term, $1.role == .leader ? 1 : 0) }
-    let proposer = current.lazy.compactMap { $0.proposer }.first { id in counters.contains { $0.id == id } }
-    guard let counter = chosen ?? proposer ?? latest?.id else { return nil }
+  private func isCurrent(_ tally: VoteTally, since start: Int) -> Bool {
+    guard !tally.options.isEmpty, nodes.contains(where: { $0.id == tally.counter && $0.isRunning }) else { return false }
+    return tally.outcome == .open || tally.decidedIn > start
+  }
+}
 
-    var own = Self.currentPhase(of: current.filter { $0.counter == counter })
-    let isBusy = indexes.count { index in own.contains { $0.indexes?.contains(index) == true } } > 1
-    // Beside another count, the votes of a choice would seem to be still needed.
-    if isBusy && !keepsChoices { own.removeAll { $0.isSpent && $0.purpose == .fastTrack } }
-    var result = IndexTallies(counter: counter)
-    for index in indexes {
-      result.byIndex[index] = Self.deciding(among: own.filter { $0.indexes?.contains(index) == true }, since: start)
+/// An index can be counted in several ways at once. This chooses the count that matters, for each leader.
+private struct EntryTallies {
+  private let start: Int
+  private let commits: [VoteTally]
+  private let atProposers: [VoteTally]
+  private let votes: [VoteTally]
+  private let acks: [VoteTally]
+
+  init(_ tallies: [VoteTally], since start: Int) {
+    self.start = start
+    // A commit is counted twice if the proposer and the leader both reach it. The proposer's count answers the client.
+    let ended = tallies.filter { $0.outcome != .open }
+    commits = Self.merging(
+      ended.filter { tally in
+        tally.proposer != nil || !ended.contains { $0.proposer != nil && $0.indexes == tally.indexes }
+      })
+    let open = tallies.filter { tally in tally.outcome == .open && !ended.contains { $0.indexes == tally.indexes } }
+    atProposers = open.filter { $0.proposer != nil }
+    votes = open.filter { $0.proposer == nil && $0.purpose == .fastTrack }
+    acks = open.filter { $0.proposer == nil && $0.purpose == .replication }
+  }
+
+  /// Indexes that one acknowledgement has committed together share the tally of the last.
+  private static func merging(_ commits: [VoteTally]) -> [VoteTally] {
+    var merged: [VoteTally] = []
+    for tally in commits.sorted(by: { $0.firstIndex > $1.firstIndex }) {
+      guard let later = merged.last, let end = later.indexes?.upperBound, later.firstIndex == tally.firstIndex + 1,
+        later.decidedIn == tally.decidedIn, later.purpose == .replication, tally.purpose == .replication
+      else {
+        merged.append(tally)
+        continue
+      }
+      merged[merged.count - 1].indexes = tally.firstIndex...end
+      merged[merged.count - 1].title = "index \(tally.firstIndex)-\(end)"
     }
+    return merged
+  }
+
+  var deciding: [VoteTally] {
+    let decidingVotes = votes.filter(decides)
+    let decidingAcks = acks.filter { tally in
+      let count = decidingVotes.count { $0.counter == tally.counter && tally.covers($0.firstIndex) }
+      return count < tally.indexes?.count ?? 0
+    }
+    var result = commits + (decidingVotes + decidingAcks).map { proposersCount(insteadOf: $0) ?? $0 }
+    // A proposer goes on counting when its leader has gone.
+    for tally in atProposers where !result.contains(where: { $0.covers(tally.firstIndex) }) { result.append(tally) }
     return result
   }
 
-  /// The tally that decides the same index as another does, which may be that one.
-  package func currentTally(like tally: VoteTally, since start: Int) -> VoteTally {
-    guard let index = tally.indexes?.lowerBound, let counter = tally.counter else { return tally }
-    let current = indexTallies(of: [index], since: start, preferring: [counter], keepsChoices: true)?.byIndex[index]
-    guard let current, current.counter == counter, tally.proposer == nil else { return tally }
-    return current
-  }
-
-  /// A new leader's reports give way once its first appends are acknowledged.
-  private static func currentPhase(of tallies: [VoteTally]) -> [VoteTally] {
-    let reports = tallies.filter { $0.purpose == .election }
-    let others = tallies.filter { $0.purpose != .election }
-    return reports.isEmpty || others.contains { $0.hasReplies } ? others : reports
+  /// The leader's count beside a proposer's, or the acknowledgements beside votes that can do no more.
+  func secondCounts(beside tally: VoteTally) -> [VoteTally] {
+    guard tally.outcome == .open, tally.proposer != nil || (tally.isSpent && tally.options.count == 1) else { return [] }
+    let atLeaders = tally.proposer == nil ? acks : votes.filter(decides) + acks
+    return atLeaders.filter { $0.indexes == tally.indexes && $0.options[0].label == tally.options[0].label }.prefix(1).map { $0 }
   }
 
   /// Votes give way to acknowledgements after the step of the leader's choice, unless they can still commit the value.
-  private static func deciding(among tallies: [VoteTally], since start: Int) -> VoteTally? {
-    if let decided = tallies.first(where: { $0.outcome != .open }) { return decided }
-    guard let acks = tallies.first(where: { $0.purpose == .replication }) else { return tallies.first }
-    guard let votes = tallies.first(where: { $0.purpose == .fastTrack && $0.fastQuorum != nil }) else { return acks }
-    if votes.obstacle == nil && !votes.isSpent { return votes.has(.inFlight) || !acks.hasReplies ? votes : acks }
-    return votes.decidedIn > start && !acks.has(.counted) ? votes : acks
+  private func decides(_ tally: VoteTally) -> Bool {
+    guard let acks = acks.first(where: { $0.counter == tally.counter && $0.covers(tally.firstIndex) }) else { return true }
+    guard tally.fastQuorum != nil else { return false }
+    // An eager leader has chosen without counting.
+    let wasCounted = tally.options.count > 1 || tally.has(.counted)
+    if tally.obstacle != nil || tally.isSpent { return wasCounted && tally.decidedIn > start && !acks.has(.counted) }
+    return tally.has(.inFlight) || !(acks.has(.counted) || acks.has(.inFlight))
+  }
+
+  /// Without a rival, the proposer has the same replies as soon as the leader, and needs no word from it.
+  private func proposersCount(insteadOf tally: VoteTally) -> VoteTally? {
+    guard tally.options.count == 1, tally.obstacle == nil else { return nil }
+    return atProposers.first { direct in
+      let isSame = direct.indexes == tally.indexes && direct.options[0].label == tally.options[0].label
+      return isSame && direct.purpose == tally.purpose && direct.reservations.isEmpty
+    }
   }
 }
 
 extension VoteTally {
-  /// Whether the leader has made its choice from these votes or reports, and they can do no more.
+  package var firstIndex: LogIndex { indexes?.lowerBound ?? 0 }
+
+  package func covers(_ index: LogIndex) -> Bool { indexes?.contains(index) == true }
+
+  /// Whether this counts what the voters of an election have at one index.
+  package var countsReports: Bool { purpose == .election && indexes != nil }
+
+  /// Whether the leader has made its choice from these votes, and they can do no more.
   package var isSpent: Bool {
-    if purpose == .election { return outcome != .open }
     guard outcome == .open, let chosen = options.first(where: { $0.isChosen }) else { return false }
     // A vote for a rival is final, even while it is in flight.
     let opponents = options.filter { !$0.isChosen }.flatMap { $0.marks }.filter { [.counted, .inFlight, .late].contains($0.value) }
     return obstacle != nil || chosen.marks.count - opponents.count < fastQuorum ?? 0
-  }
-
-  /// A choice is of interest only among rivals, and reports only once another node has made one.
-  fileprivate var isWorthShowing: Bool {
-    if isSpent { return options.count { !$0.isAbsence } > 1 }
-    return purpose != .election || hasReplies
-  }
-
-  fileprivate var hasReplies: Bool { has(.counted) || has(.inFlight) }
-
-  /// A proposer's own count is news only when it commits.
-  fileprivate func isCurrent(since start: Int) -> Bool {
-    guard counter != nil, !options.isEmpty else { return false }
-    return outcome == .open ? proposer == nil : decidedIn > start
   }
 }

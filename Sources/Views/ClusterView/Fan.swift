@@ -54,6 +54,12 @@ package struct Fan: Hashable, Sendable {
     for position in wires.indices { wires[position].notes.removeAll(where: isRemoved) }
   }
 
+  /// Whether the two are parts of one broadcast, or replies of one kind that are both in flight.
+  package func belongs(with other: Fan) -> Bool {
+    let areTogether = isReply ? has(.inFlight) && other.has(.inFlight) : first.sentIn == other.first.sentIn
+    return areTogether && first.sharesFan(with: other.first)
+  }
+
   package func has(_ status: MessageView.Status) -> Bool {
     wires.indices.contains { wires[$0].message.status == status }
   }
@@ -66,7 +72,7 @@ package struct Fan: Hashable, Sendable {
     contains { $0.status == .received && other.hasMessage(sentIn: $0.endedIn) }
   }
 
-  func hasMessage(endedIn event: Int) -> Bool {
+  package func hasMessage(endedIn event: Int) -> Bool {
     wires.indices.contains { wires[$0].message.endedIn == event } || riders.indices.contains { riders[$0].endedIn == event }
   }
 

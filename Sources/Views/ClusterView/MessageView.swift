@@ -37,8 +37,8 @@ package struct MessageView: Hashable, Sendable {
     package var purpose: Purpose
     /// Whether `verb` is the message name from an imported trace. If so, `kind` is only an approximation and is not shown.
     package var isForeign: Bool = false
-    /// The number of other values that were proposed earlier for the same log index.
-    package var rivalRank: Int = 0
+    /// Which of the colours for values on the fast track the value has.
+    package var colourNumber: Int = 0
     /// The one word that stands for the message where there is little room, such as `x` or `ack`.
     package var word: String
     package var isRefusal: Bool = false

@@ -95,13 +95,13 @@ package struct RemovedEntry: Hashable, Sendable {
   package let index: LogIndex
   package let value: String
   /// Nil if the entry was leader-approved.
-  package let rivalRank: Int?
+  package let colourNumber: Int?
   package let event: Int
 
-  package init(index: LogIndex, value: String, rivalRank: Int?, event: Int) {
+  package init(index: LogIndex, value: String, colourNumber: Int?, event: Int) {
     self.index = index
     self.value = value
-    self.rivalRank = rivalRank
+    self.colourNumber = colourNumber
     self.event = event
   }
 }
@@ -147,8 +147,8 @@ package struct LogCell: Hashable, Sendable {
   package var term: Term?
   /// Whether the cell's contents are known. An imported trace may omit an entry's term, or may not report whether the entry exists.
   package var isKnown: Bool = true
-  /// The number of other values that were proposed earlier for the same log index.
-  package var rivalRank: Int = 0
+  /// Which of the colours for values on the fast track the value has.
+  package var colourNumber: Int = 0
   /// Whether the entry is on disk. False while its write is waiting for a slow disk.
   package var isDurable: Bool = true
   /// The event in which the node learned of the commit, if that is recent. Otherwise 0.

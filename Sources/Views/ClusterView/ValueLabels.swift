@@ -63,3 +63,9 @@ package struct ValueLabels: Sendable {
     return "…" + String(text.dropFirst(position - 1).prefix(length - 2)) + "…"
   }
 }
+
+/// The colours that tell open values apart on the fast track.
+package enum ValueColour {
+  /// With more open values than this, colours repeat.
+  package static let count: Int = 5
+}

@@ -25,8 +25,8 @@ package struct VoteTally: Hashable, Sendable {
     package var label: String
     /// The state of each voter's vote. Non-voters have no entry.
     package var marks: [NodeID: Mark]
-    /// The number of other values that were proposed earlier for the same log index.
-    package var rivalRank: Int = 0
+    /// Which of the colours for values on the fast track the value has.
+    package var colourNumber: Int = 0
     /// Whether this value or candidate lost to another one.
     package var hasLost: Bool = false
     /// Whether the leader has put this value in its log.
@@ -55,6 +55,8 @@ package struct VoteTally: Hashable, Sendable {
     package var isReached: Bool
     /// Whether the number would mislead without its unit, as for one half of a joint quorum.
     package var needsUnit: Bool = false
+    /// The voters, if they are one half of a joint configuration. Otherwise empty.
+    package var half: [NodeID] = []
 
     package init(_ count: Int, of needed: Int, _ unit: String, plural: String? = nil, to effect: String, isReached: Bool) {
       self.count = count
@@ -102,14 +104,18 @@ package struct VoteTally: Hashable, Sendable {
   package var indexes: ClosedRange<LogIndex>?
   /// The number of equal votes that commit fast, even if no value can get them any more. Nil if votes do not decide the index.
   package var fastQuorum: Int?
-  /// An index that has to be filled or committed before this one can commit.
+  /// The number of votes that can still arrive, if nodes that are down or cut off are the obstacle.
+  package var reachableCount: Int?
+  /// The ways to say why a full tally would commit nothing, longest first.
+  package var reservations: [String] = []
+  /// The later index with which this one commits.
   package var awaitedIndex: LogIndex?
   /// The node that keeps the count. Nil in a trace, which reports only what the nodes store.
   package var counter: NodeID?
-  /// The event of the commit, the win or the leader's choice. 0 before that.
+  /// The event of the commit, the election's end or the leader's choice. 0 before that.
   package var decidedIn: Int = 0
-  /// The number of votes from which the leader chooses a value.
-  package var classicQuorum: Int?
+  /// The number of votes that the leader needs to choose a value. Nil if it has chosen, or waits for none.
+  package var votesToChoose: Int?
   /// The number of equal reports from which a new leader must keep a value.
   package var reportQuorum: Int?
 

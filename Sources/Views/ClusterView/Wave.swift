@@ -4,13 +4,11 @@ import Raft
 ///
 /// A message belongs to the wave in which it arrives, so its effects are always in a later one. Until then, it stays with the one that sent it.
 package struct Wave: Hashable, Sendable {
-  /// The idle time before the wave, in microseconds. 0 if it was too short to mention.
-  package var pause: UInt64 = 0
-  package var notesBefore: [BoardNote] = []
+  var notesBefore: [BoardNote] = []
   /// In the order in which they were sent.
   package var fans: [Fan] = []
   /// The crashes of the wave's senders.
-  package internal(set) var notesAfter: [BoardNote] = []
+  var notesAfter: [BoardNote] = []
 
   package var notes: [BoardNote] { notesBefore + notesAfter }
 
@@ -52,7 +50,7 @@ package struct BoardNote: Hashable, Sendable {
   }
 }
 
-/// The message delays that one request has waited for. They number the waves.
+/// The message delays that one request has waited for. They are the columns of its picture.
 package struct RequestDelays: Hashable, Sendable {
   /// The request's position in the results.
   package let position: Int
@@ -63,6 +61,8 @@ package struct RequestDelays: Hashable, Sendable {
   package var index: LogIndex = 0
   /// The event that ended each delay.
   package var arrivals: [Int] = []
+  /// The delays, counted from 1, that began only when a timer fired.
+  package var delaysAfterTimer: [Int] = []
   package var isWaiting: Bool = false
   package var commitEvent: Int?
   package var answerEvent: Int?
@@ -73,15 +73,8 @@ package struct RequestDelays: Hashable, Sendable {
     self.event = event
   }
 
-  /// Which of the request's delays a wave is, counted from 1.
-  package func number(of wave: Wave) -> Int? {
-    for fan in wave.fans {
-      let ended = arrivals.lastIndex { arrival in fan.hasMessage(endedIn: arrival) }
-      if let ended { return ended + 1 }
-    }
-    let isUnderWay = isWaiting && wave.fans.contains { $0.contains(where: isAwaited) }
-    return isUnderWay ? arrivals.count + 1 : nil
-  }
+  /// Whether one of the fan's messages may end the delay that is under way.
+  package func awaits(_ fan: Fan) -> Bool { isWaiting && fan.contains(where: isAwaited) }
 
   /// Whether one of the fan's messages ended a delay.
   package func waited(for fan: Fan) -> Bool { arrivals.contains(where: fan.hasMessage(endedIn:)) }

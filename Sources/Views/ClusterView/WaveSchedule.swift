@@ -11,7 +11,7 @@ struct WaveSchedule {
     let position: Int
   }
 
-  /// The waves with their pauses and notes, but no fans.
+  /// The waves with their notes, but no fans.
   private(set) var waves: [Wave] = [Wave()]
   /// For each message, the wave that it was sent with.
   private(set) var sentWith: [Int]
@@ -27,7 +27,7 @@ struct WaveSchedule {
   private var lastArrival: (event: Int, node: NodeID, position: Int)?
   private var lastActiveTime: UInt64?
 
-  /// The shortest idle time that is worth a column.
+  /// The shortest idle time that ends a wave.
   private static let pauseMicrosecondsMin: UInt64 = 200_000
 
   private var last: Int { waves.count - 1 }
@@ -108,7 +108,6 @@ struct WaveSchedule {
     guard time >= idleSince + Self.pauseMicrosecondsMin else { return }
     separateWave()
     if !waves[last].isEmpty { startWave() }
-    waves[last].pause += time - idleSince
   }
 
   private mutating func separateWave() {

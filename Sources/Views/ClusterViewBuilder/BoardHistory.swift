@@ -89,6 +89,7 @@ package struct BoardHistory: Hashable, Sendable {
 
   private mutating func add(_ decision: Decision, at node: NodeID, of record: EventRecord) {
     switch decision {
+    case .campaignStarted(_, preVote: true, _) where !record.isTimer: add(.timeout, "asks", at: node, record)
     case .campaignStarted: add(.timeout, record.isTimer ? "times out" : "campaigns", at: node, record)
     case .fastProposalRepeated where record.isTimer: add(.other, "resends", at: node, record)
     case .roleChanged(.leader, _, _): add(.election, "wins", at: node, record)

@@ -35,11 +35,12 @@ struct DirectTallyBuilder {
     }
     var tally = emptyTally(at: wait.index, of: id, track, count)
     var option = VoteTally.Option(label: values.label(Explainer(cluster).value(of: entry).displayText), marks: marks)
-    if track == .fast { option.rivalRank = values.rivalRank(of: entry.content, at: wait.index) }
+    if track == .fast { option.colourNumber = values.colours.number(of: entry.content) }
     tally.options = [option]
     // It is normal for the append to be outstanding while copies are too.
     if let obstacle = wait.obstacle, obstacle != .releaseNotReceived || count.isReached {
       tally.note = Self.counter(id) + "; " + Self.note(for: obstacle)
+      tally.reservations = [Self.note(for: obstacle), "it cannot commit it yet"]
     }
     return tally
   }

@@ -45,15 +45,17 @@ struct FastTallyBuilder {
     var tally = VoteTally(index: record.index, purpose: .fastTrack)
     tally.fastQuorum = record.fastQuorum
     tally.counter = leader.id
-    tally.classicQuorum = record.classicQuorum
-    if record.index > leader.log.lastIndex + 1 { tally.awaitedIndex = leader.log.lastIndex + 1 }
+    if record.index > leader.log.lastIndex + 1 { tally.reservations = Self.waiting(for: leader.log.lastIndex + 1) }
     let explainer = Explainer(cluster)
     let voters: [NodeID] = record.candidates.flatMap { $0.voters } + leader.tracker.config.voters.voters.ids
     let chosen: Entry? = leader.log.entry(at: record.index)
     let isSplit: Bool = cluster.isFastVoteSplit(at: record.index, of: leader.id)
     let decision = chosen.flatMap { history.choice(of: $0.content, at: record.index, by: leader.id) }
     tally.decidedIn = decision?.event ?? 0
-    let candidates: [Candidate] = candidates(of: record, votedAfterChoice: decision?.laterVoters ?? [])
+    // The value that was proposed first is at the top, so that rows do not swap places as votes arrive.
+    let candidates: [Candidate] = candidates(of: record, votedAfterChoice: decision?.laterVoters ?? []).sorted {
+      values.colours.order(of: $0.content) < values.colours.order(of: $1.content)
+    }
     let ownVote = leader.leadership?.fast.possibleEntries.tally(at: record.index)?.vote(of: leader.id)
     tally.options = candidates.map { candidate in
       let isChosen = candidate.content == chosen?.content
@@ -61,15 +63,14 @@ struct FastTallyBuilder {
       if !isChosen { markLateVotes(for: candidate, in: &marks) }
       if marks[leader.id] == .own, let ownVote, ownVote != candidate.content { marks[leader.id] = .holding }
       var option = VoteTally.Option(label: values.label(explainer.value(of: candidate.entry).displayText), marks: marks)
-      option.rivalRank = values.rivalRank(of: candidate.content, at: record.index)
+      option.colourNumber = values.colours.number(of: candidate.content)
       option.isChosen = isChosen
       return option
     }
-    // List the value that was proposed first at the top, so that rows do not swap places as votes arrive.
-    tally.options.sort { $0.rivalRank < $1.rivalRank }
     if candidates.isEmpty {
       let label: String = leader.slots.entry(at: record.index).map(values.label) ?? ""
       tally.options = [VoteTally.Option(label: label, marks: Dictionary(keepingFirst: voters.map { ($0, .missing) }))]
+      tally.options[0].colourNumber = leader.slots.entry(at: record.index).map { values.colours.number(of: $0.content) } ?? 0
     }
     if let choice = decision?.choice, let winner = tally.options.first(where: { $0.isChosen }), candidates.count > 1 {
       tally.reasons = reason(for: choice, among: candidates).map { ["\(winner.label) \($0)", "it \($0)"] } ?? []
@@ -87,15 +88,19 @@ struct FastTallyBuilder {
     let decided: ContentID? = record.decided ?? chosen?.content
     // Show a threshold only while it decides what happens next.
     let isOpen: Bool = leader.fastTrackClosedReason == nil
-    if !isOpen { tally.fastQuorum = nil }
+    if let reason = leader.fastTrackClosedReason {
+      tally.fastQuorum = nil
+      tally.reservations = ["the fast track is closed: " + reason.words, "the fast track is closed"]
+    }
     let hasFastQuorum: Bool = record.candidates.first?.voters.count ?? 0 >= record.fastQuorum
     let canChoose: Bool = record.voteCount >= record.classicQuorum
     if isOpen && cluster.votesToChoose(at: record.index, of: leader) > 0 && (canChoose || decided == nil) {
       tally.thresholds = [
         VoteTally.Threshold(record.voteCount, of: record.classicQuorum, "vote", to: "choose a value", isReached: canChoose)
       ]
+      if decided == nil && !canChoose { tally.votesToChoose = record.classicQuorum }
     }
-    if isOpen && !hasFastQuorum { tally.obstacle = obstacle(to: record, isSplit: isSplit) }
+    if isOpen && !hasFastQuorum { addObstacle(to: &tally, record, isSplit: isSplit) }
     // A later vote for the chosen value still counts, for as long as it can lead to a fast commit.
     if tally.isSpent, let winner = candidates.first(where: { $0.content == chosen?.content }) {
       for position in tally.options.indices where tally.options[position].isChosen {
@@ -111,10 +116,12 @@ struct FastTallyBuilder {
     let next = leader.log.knownCommit + 1
     if hasFastQuorum && record.index > next {
       tally.note = "index \(next) has to commit first"
-      tally.awaitedIndex = next
+      tally.reservations = Self.waiting(for: next)
     }
     return tally
   }
+
+  private static func waiting(for index: LogIndex) -> [String] { ["index \(index) has to commit first", "index \(index) comes first"] }
 
   private func markLateVotes(for candidate: Candidate, in marks: inout [NodeID: VoteTally.Mark]) {
     for voter in candidate.afterChoice where voter != leader.id { marks[voter] = .late }
@@ -136,8 +143,7 @@ struct FastTallyBuilder {
   }
 
   /// Says why no value can reach a fast quorum any more, if none can.
-  private func obstacle(to record: FastTally, isSplit: Bool) -> String? {
-    if isSplit { return "too split to commit fast" }
+  private func addObstacle(to tally: inout VoteTally, _ record: FastTally, isSplit: Bool) {
     let voted = record.candidates.flatMap { $0.voters }
     let arriving = votes.filter { vote in vote.entries.contains { $0.index == record.index } }.map { $0.from }
     let absent = leader.tracker.config.voters.incoming.voters.ids.filter { voter in
@@ -145,14 +151,16 @@ struct FastTallyBuilder {
       return !voted.contains(voter) && (isGone || cluster.isUnreachable(voter, from: leader.id))
     }
     let presentCount = leader.tracker.config.voters.incoming.voters.count - absent.count
-    if presentCount < record.fastQuorum {
+    if !isSplit && presentCount < record.fastQuorum {
       let state = absent.allSatisfy { cluster.running($0) == nil } ? "up" : "in reach"
-      return "fast needs \(record.fastQuorum); \(presentCount) \(presentCount == 1 ? "is" : "are") \(state)"
+      tally.obstacle = "fast needs \(record.fastQuorum); \(presentCount) \(presentCount == 1 ? "is" : "are") \(state)"
+      tally.reachableCount = presentCount
+      return
     }
     // The leader supports whichever value it chooses.
     let opponentCounts = record.candidates.map { candidate in voted.count { $0 != leader.id && !candidate.voters.contains($0) } }
     let isOutOfReach = presentCount - (opponentCounts.min() ?? 0) < record.fastQuorum
-    return isOutOfReach ? "too split to commit fast" : nil
+    if isSplit || isOutOfReach { tally.obstacle = "too split to commit fast" }
   }
 
   /// The values with counted votes, followed by those that have only votes in flight. Only a voter's first vote counts.

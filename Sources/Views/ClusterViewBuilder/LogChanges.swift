@@ -64,8 +64,8 @@ struct LogChanges: Hashable, Sendable {
       let value = removal.value.displayText
       let isBack = indexes.contains(removal.index) && node.cells[Int(removal.index - indexes.lowerBound)].value == value
       if isBack { continue }
-      let rank = removal.wasSelfApproved ? values.rivalRank(ofValue: removal.value, at: removal.index) : nil
-      node.removedEntries.append(RemovedEntry(index: removal.index, value: value, rivalRank: rank, event: removal.event))
+      let colour = removal.wasSelfApproved ? values.colours.number(ofValue: removal.value) : nil
+      node.removedEntries.append(RemovedEntry(index: removal.index, value: value, colourNumber: colour, event: removal.event))
     }
   }
 }

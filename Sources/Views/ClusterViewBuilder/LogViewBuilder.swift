@@ -93,7 +93,7 @@ struct LogViewBuilder {
     }
     cell.value = held.text
     cell.term = held.isSelfApproved ? nil : entry.term
-    cell.rivalRank = held.isSelfApproved ? values.rivalRank(of: entry.content, at: entry.index) : 0
+    cell.colourNumber = held.isSelfApproved ? values.colours.number(of: entry.content) : 0
     cell.isDurable = !node.waitingWrites.contains { $0.storageWrite.contains(entry, isSelfApproved: held.isSelfApproved) }
     return cell
   }

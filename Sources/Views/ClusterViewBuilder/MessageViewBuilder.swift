@@ -125,7 +125,7 @@ package struct MessageViewBuilder {
     case .append, .fastProposal, .fastVote:
       content.value = values.label(entries)
       content.detail = Self.indexes(of: entries)
-      if message.kind != .append, let last = entries.last { content.rivalRank = values.rivalRank(of: last.content, at: last.index) }
+      if message.kind != .append, let last = entries.last { content.colourNumber = values.colours.number(of: last.content) }
     // This reply acknowledges nothing. It tells a stale leader about the new term.
     case .appendResponse where message.index == 0 && !message.reject:
       (content.verb, content.detail, content.purpose) = ("reply", "term \(message.term)", .other)

@@ -80,7 +80,12 @@ struct QuorumTallyBuilder {
       if counted != last {
         tally.awaitedIndex = counted
         for position in tally.thresholds.indices { tally.thresholds[position].needsUnit = true }
-        tally.note = "term \(replica.log.termOrZero(at: last)) entry: waits for a term \(replica.term) entry to commit"
+        let term = replica.log.termOrZero(at: last)
+        tally.note = "term \(term) entry: waits for a term \(replica.term) entry to commit"
+        tally.reservations = [
+          "it is from term \(term), so it commits only with index \(counted)", "from term \(term): commits only with index \(counted)",
+          "old term: waits for index \(counted)", "waits for index \(counted)",
+        ]
       }
       return tally
     }
@@ -93,6 +98,7 @@ struct QuorumTallyBuilder {
     if let round = cluster.lastReadRound {
       var tally: VoteTally = tally(of: round.request, round.count, marks: round.count.marks(at: cluster.leader))
       tally.outcome = .reached("confirmed")
+      tally.decidedIn = round.event
       found.append((round.event, tally))
     }
     return found
@@ -147,6 +153,7 @@ struct QuorumTallyBuilder {
     var tally = VoteTally(title: "pre-vote", purpose: .election)
     tally.options = [VoteTally.Option(label: nodeName(node.id), marks: marks(count, at: node.id) { $0.kind == .preVoteResponse })]
     tally.options[0].node = node.id
+    tally.counter = node.id
     tally.thresholds = count.thresholds("pre-vote", "pre-votes", to: "campaign")
     return tally
   }
@@ -168,6 +175,7 @@ struct QuorumTallyBuilder {
       return (event, tally)
     case .lost(let event, let reason):
       tally.outcome = .failed("lost")
+      tally.decidedIn = event
       tally.thresholds = []
       tally.note = RecoveryReporter.words(for: reason)
       return (event, tally)
@@ -178,6 +186,7 @@ struct QuorumTallyBuilder {
     var tally = VoteTally(title: "read", purpose: .other)
     tally.options = [VoteTally.Option(label: values.label(request.key), marks: marks)]
     tally.options[0].node = cluster.leader
+    tally.counter = cluster.leader
     tally.thresholds = count.thresholds("ack", "acks", to: "confirm the read")
     return tally
   }
@@ -201,6 +210,7 @@ extension QuorumCount {
     func threshold(_ half: Half, _ noun: String, _ plural: String?) -> VoteTally.Threshold {
       var threshold = VoteTally.Threshold(half.agreeing.count, of: half.needed, noun, plural: plural, to: effect, isReached: half.isReached)
       threshold.needsUnit = outgoing != nil
+      if outgoing != nil { threshold.half = half.voters }
       return threshold
     }
     guard let outgoing else { return [threshold(incoming, noun, plural)] }

@@ -96,7 +96,7 @@ struct ReportTallyBuilder {
       }
       var option = VoteTally.Option(label: label ?? "empty", marks: Dictionary(keepingFirst: marks))
       option.isAbsence = content == nil
-      option.rivalRank = content.map { values.rivalRank(of: $0, at: index) } ?? 0
+      option.colourNumber = content.map(values.colours.number) ?? 0
       option.hasLost = chosen != nil && content != chosen
       return option
     }

@@ -27,7 +27,6 @@ extension Run {
     let newest = (0..<requestCount).suffix(Self.numberedRequestCount)
     let requests = Set(history.requests.suffix(Self.numberedRequestCount)).union(newest)
     view.requestDelays = requests.sorted().map { cluster.delays(ofRequestAt: $0, values) }
-
   }
 
   /// What has ended of the last round of heartbeats, if nothing else has happened since.
@@ -60,6 +59,10 @@ extension Cluster {
     delays.isWaiting = request.answer == nil && request.loss == nil
     let path = requestHistory.wait(ofRequestAt: position, in: self)
     delays.arrivals = path.steps.filter { $0.message != nil }.map { $0.event }
+    var count = 0
+    for step in path.steps {
+      if step.message == nil { delays.delaysAfterTimer.append(count + 1) } else { count += 1 }
+    }
     return delays
   }
 }

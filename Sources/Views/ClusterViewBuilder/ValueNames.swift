@@ -8,8 +8,7 @@ import TextFormats
 package struct ValueNames {
   private let labels: ValueLabels
   private let registry: ValueRegistry
-  /// The values proposed on the fast track for each index, in order.
-  private var proposals: [LogIndex: [ContentID]] = [:]
+  let colours: ValueColours
 
   private(set) var valuesByLabel: [String: String] = [:]
 
@@ -19,7 +18,6 @@ package struct ValueNames {
   package init(history: MessageHistory, cluster: Cluster, window: LogWindow) {
     registry = cluster.values
     var values: [String] = history.notes.compactMap { $0.value }
-    var proposed: [(number: MessageNumber, index: LogIndex, content: ContentID)] = []
     var recent: [[UInt8]] = []
     func add(_ item: InFlightMessage) {
       let entries: [Entry] = item.message.entries
@@ -31,18 +29,13 @@ package struct ValueNames {
         if recent.count == Self.recentCountMax { recent.removeLast() }
         recent.insert(data, at: 0)
       }
-      guard item.message.kind == .fastProposal else { return }
-      for entry in entries { proposed.append((item.number, entry.index, entry.content)) }
     }
     let ended = history.messages
     for position in ended.indices where !ended[position].item.message.entries.isEmpty { add(ended[position].item) }
     let inFlight: [InFlightMessage] = cluster.network.messages
     for position in inFlight.indices where !inFlight[position].message.entries.isEmpty { add(inFlight[position]) }
     values += window.texts + history.board.logs.removedValues
-    for entry in window.selfApproved { proposed.append((.max, entry.index, entry.content)) }
-    for (_, index, content) in proposed.sorted(by: { $0.number < $1.number }) where proposals[index]?.contains(content) != true {
-      proposals[index, default: []].append(content)
-    }
+    colours = ValueColours(cluster, selfApproved: window.selfApproved.map { $0.content })
     labels = ValueLabels(values, length: Self.labelLength)
     for value in values { valuesByLabel[label(value)] = value }
   }
@@ -65,11 +58,4 @@ package struct ValueNames {
     guard entries.count > 2, let first = entries.first, let last = entries.last else { return entries.map(label).joined(separator: ",") }
     return label(first) == label(last) ? "\(entries.count) entries" : "\(label(first))…\(label(last))"
   }
-
-  func rivalRank(ofValue value: EntryValue, at index: LogIndex) -> Int {
-    proposals[index]?.firstIndex { registry.value(of: $0) == value } ?? 0
-  }
-
-  /// The number of other values that were proposed for the index before this one.
-  func rivalRank(of content: ContentID, at index: LogIndex) -> Int { proposals[index].map { $0.firstIndex(of: content) ?? $0.count } ?? 0 }
 }

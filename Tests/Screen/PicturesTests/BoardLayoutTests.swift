@@ -24,7 +24,8 @@ import Testing
   @Test("the rows of the logs keep the selected node, and stay above the footer") func logRows() {
     let view = ClusterView.partitioned
     for height in 4...40 {
-      let rows = NodeRows(view, in: Rect(x: 0, y: 0, width: 80, height: height), footerMin: 2, selected: 5)
+      let rows = NodeRows(
+        view, in: Rect(x: 0, y: 0, width: 80, height: height), NodeRows.Limits(headerMax: 3, footerMin: 2, stepMax: 10), selected: 5)
       let lines = rows.lines + rows.walls
       #expect(rows.ids.last == 5)
       #expect(Set(lines).count == lines.count)
@@ -32,10 +33,12 @@ import Testing
     }
   }
 
-  @Test("the views and the bars of a race fill its height", arguments: [false, true]) func race(prefersLogs: Bool) {
+  @Test("the pictures of a race fill its height", arguments: [false, true]) func race(prefersLogs: Bool) {
     for height in 18...60 {
-      let layout = RaceLayout(in: Rect(x: 0, y: 0, width: 120, height: height), nodeCount: 5, prefersLogs: prefersLogs)
-      let rects = [layout.boards, layout.logs, layout.bars].filter { !$0.isEmpty }
+      let layout = RaceLayout(
+        in: Rect(x: 0, y: 0, width: 120, height: height), nodeCount: 5, prefersLogs: prefersLogs,
+        resultsHeight: false ? RaceLayout.summaryHeight : nil)
+      let rects = [layout.boards, layout.logs, layout.results].filter { !$0.isEmpty }
       #expect(rects.map(\.y) + [height] == [0] + rects.map(\.maxY))
       #expect(!(prefersLogs ? layout.logs : layout.boards).isEmpty)
     }

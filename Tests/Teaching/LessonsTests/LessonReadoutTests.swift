@@ -19,7 +19,6 @@ import Testing
   @Test(arguments: [
     ("classic", "propose 1 x; drop all; campaign 2; deliver all; deliver all; | It wins.", "Votes for S2: S2 S3; against: S1"),
     ("classic", "propose 2 x; settle; | {3|delays}", "Committed after 3 message delays"),
-    ("classic", "propose 2 x; deliver all; show delays; | Hello.", "Message delays so far: 1"),
     ("classic", "propose 1 x; point messages; show contents; | Hello.", "Preceding entry: index 1, term 1"),
     ("classic", "learner 4; settle; | {S4|members learners}", "Voters: S1 S2 S3; learners: S4"),
     ("classic", "latency 1-3 50; show latency; | Hello.", "S1 to S2: 10 ms; to S3: 50 ms"),

@@ -4,11 +4,12 @@ import ClusterView
 package enum SemanticColor: String, Hashable, Sendable, CaseIterable {
   case text, quiet, frame, leader, conflict, election, committed, rival
   case rival2 = "rival-2"
+  case term5 = "term-5"
   case selfApproved = "self"
 
-  init(_ purpose: MessageView.Purpose, rivalRank: Int) {
+  init(_ purpose: MessageView.Purpose, colourNumber: Int) {
     switch purpose {
-    case .fastTrack: self = [.selfApproved, .rival, .rival2][rivalRank % 3]
+    case .fastTrack: self = [.selfApproved, .rival, .rival2, .text, .term5][colourNumber % ValueColour.count]
     case .replication: self = .leader
     case .election: self = .election
     case .other: self = .text
@@ -28,7 +29,7 @@ package enum SemanticColor: String, Hashable, Sendable, CaseIterable {
 }
 
 extension MessageView.Content {
-  var ink: SemanticColor { SemanticColor(purpose, rivalRank: rivalRank) }
+  var ink: SemanticColor { SemanticColor(purpose, colourNumber: colourNumber) }
 
   /// The message's summary followed by its detail, such as `append x, index 2`.
   var fullText: String { detail.isEmpty ? summary : "\(summary), \(detail)" }

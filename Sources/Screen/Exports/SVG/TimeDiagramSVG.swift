@@ -119,6 +119,7 @@ package struct TimeDiagramSVG {
       case .committed: .committedFast
       case .rival: .rival
       case .rival2: .rival2
+      case .term5: .term5
       case .selfApproved: .selfApproved
       }
     return (theme.resolve(Style(role), at: .trueColor).foreground.trueColor ?? ground.foreground).svgColor

@@ -122,7 +122,7 @@ struct ViewEncoder {
       let count = tally.standing(of: option) ?? "\(option.count) of \(option.marks.count)"
       let (result, ink): (String, SemanticColor) =
         switch tally.outcome {
-        case .open: (count, SemanticColor(tally.purpose, rivalRank: option.rivalRank))
+        case .open: (count, SemanticColor(tally.purpose, colourNumber: option.colourNumber))
         case .reached(let word): (option.hasLost ? "" : word, .committed)
         case .failed(let word): (word, .quiet)
         }

@@ -10,14 +10,13 @@ package struct BoardDrawing {
   package var contents: BoardContents
   /// The simulated time while messages move. Nil for a still picture.
   package var time: UInt64?
-  /// The news that the headline tells. Its messages get their room first.
+  /// The news that the headline tells. The messages and tallies are chosen to explain it.
   package var subject: NewsItem?
   /// The figures that a lesson states under the board.
   package var readouts: [String] = []
   /// Set if the user has chosen how the kinds of messages are named.
   package var nameOfKind: ((MessageKind) -> String)?
 
-  private static let largeNodeWidth: Int = 28
   /// Keeps the nodes near their messages.
   private static let widthMaxWithoutLogs: Int = 80
 
@@ -31,25 +30,24 @@ package struct BoardDrawing {
   ///
   /// - Parameter step: The distance from one node to the next.
   package static func height(nodeCount: Int, step: Int) -> Int {
-    NodeRows.fullHeaderHeight + max(nodeCount - 1, 0) * step + 1 + NodeRows.fullFooterHeight
+    let extraTallyCount = max(step - 2, 0)
+    return NodeRows.fullHeaderHeight + max(nodeCount - 1, 0) * step + 1 + NodeRows.fullFooterHeight + extraTallyCount
   }
 
   /// More fans than a board of this width can draw, beside its nodes and logs.
-  package static func fanCountMax(width: Int) -> Int { width / 2 / WaveSelection.fanWidthMin }
+  package static func fanCountMax(width: Int) -> Int { width / 2 / FanShape.bareWidth }
 
   /// The earliest time at which the board looks as it does at `time`, apart from its tokens.
   package static func phaseStart(of time: UInt64, afterEventAt start: UInt64) -> UInt64 { time <= start ? start : start + 1 }
 
   package func draw(in rect: Rect, on canvas: inout PictureCanvas) {
     guard !rect.isEmpty else { return }
-    // A long text takes the empty row first.
-    let keepsRow = look.stage?.readoutRows ?? 0 > 0
-    let yieldsRow = keepsRow && contents.coveredRows > 0
-    let lines = ReadoutLayout(readouts, keepsRow: keepsRow && !yieldsRow, in: rect, nodeCount: view.nodes.count, glyphs: canvas.glyphs)
+    let lines = ReadoutLayout(readouts, in: rect, nodeCount: view.nodes.count, glyphs: canvas.glyphs)
     for (row, line) in lines.rows.enumerated() { canvas.buffer.write(line, row: row, aligned: .center, in: lines.area) }
 
     var board = self
-    board.contents.coveredRows += lines.extraCount - (yieldsRow ? 1 : 0)
+    // The nodes are placed as if every page of the lesson had one row of readouts.
+    board.contents.coveredRows += lines.area.height - (look.stage?.readoutRows ?? 0 > 0 ? 1 : 0)
     board.drawPicture(in: lines.picture, on: &canvas)
   }
 
@@ -57,11 +55,9 @@ package struct BoardDrawing {
     let hasTable = contents.hasLogs || contents.hasStores
     if contents.hasMessages && hasTable && rect.width < BoardLayout.fullWidthMin {
       drawStacked(in: rect, on: &canvas)
-    } else if look.traits.fillsRoom && !hasTable && view.network.sides.isEmpty && view.waves.allSatisfy({ $0.fans.isEmpty }) {
-      drawNodesAlone(in: rect, on: &canvas)
     } else {
-      let isAlone = !hasTable && look.stage?.keepsSecondPlace != true
-      let size = Size(width: isAlone ? Self.widthMaxWithoutLogs : rect.width, height: rect.height)
+      let isAlone = !hasTable && look.stage?.sharesWidth != true
+      let size = Size(width: isAlone ? max(Self.widthMaxWithoutLogs, rect.width * 2 / 3) : rect.width, height: rect.height)
       drawRows(in: rect.centered(size), on: &canvas)
     }
   }
@@ -76,8 +72,9 @@ package struct BoardDrawing {
       var upper = self
       upper.contents.coveredRows = 0
       upper.contents.hasLogs = false
+      upper.contents.hasTallies = false
       upper.contents.hasStores = false
-      upper.look.stage?.keepsSecondPlace = false
+      upper.look.stage?.sharesWidth = false
       let lowerHeight = min(room.height / 2, Self.height(nodeCount: view.nodes.count, step: 1))
       upper.drawRows(in: free.takeTop(room.height - lowerHeight), on: &canvas)
       lower.contents.hasBadges = false
@@ -85,36 +82,33 @@ package struct BoardDrawing {
     lower.drawRows(in: free, on: &canvas)
   }
 
-  /// Before the first message, a lesson has nothing to show but the nodes.
-  private func drawNodesAlone(in room: Rect, on canvas: inout PictureCanvas) {
-    let values = BoardValues(view, length: Self.largeNodeWidth, glyphs: canvas.glyphs)
-    let badges = NodeBadges(view: view, look: look, contents: contents, values: values, glyphs: canvas.glyphs)
-    let nodes = NodeColumn(badges: badges, layout: BoardLayout(view, look, contents, in: room))
-    nodes.drawLarge(in: room.centered(Size(width: min(Self.largeNodeWidth, room.width / 3), height: room.height)), on: &canvas)
-  }
-
   private func drawRows(in room: Rect, on canvas: inout PictureCanvas) {
     let layout = BoardLayout(view, look, contents, in: room)
     let length = (layout.logs?.entries ?? EntrySize(view, look, contents, boardWidth: room.width)).valueLength
     let values = BoardValues(view, length: length, glyphs: canvas.glyphs)
     let logs = layout.logs.map { LogsDrawing(view, look, layout.rows, $0, values) }
-    let counters = (subject?.nodes ?? []) + [look.selectedNode].compactMap { $0 }
-    let tallies = logs.map { TalliesDrawing($0, layout, preferring: contents.hasTallies && view.nodes.count > 1 ? counters : nil) }
+    let story = WaveStory(view, look, among: layout.rows.ids, about: subject)
+    let counts = BoardTallies(view, look, contents, about: subject, request: story.request, values: values)
+    func tallies(in area: Rect) -> TalliesDrawing {
+      TalliesDrawing(counts, view, valueLength: length, nameWidth: layout.nameWidth, in: area)
+    }
     var badges = NodeBadges(view: view, look: look, contents: contents, values: values, glyphs: canvas.glyphs)
-    badges.counts = tallies?.undrawnCounts ?? [:]
+    badges.countersWithRows = tallies(in: layout.tallies).counters
     let nodes = NodeColumn(badges: badges, layout: layout)
     let partition = PartitionDrawing(view: view, layout: layout)
 
-    var line = NoteLine(layout, sharesHeader: tallies?.isInHeader == true)
+    var line = NoteLine(layout)
     line.add(situation(layout.rows) + partition.note)
-    let waves = contents.hasMessages ? waves(layout, values, canvas.glyphs) : nil
-    waves?.drawing.drawBackground(on: &canvas)
+    let waves = contents.hasMessages ? waves(of: story, layout, values, canvas.glyphs) : nil
+    waves?.drawBackground(on: &canvas)
     partition.drawWalls(on: &canvas)
     if let waves { draw(waves, nodes, on: &canvas) }
     line.add(nodes.draw(on: &canvas))
     logs?.draw(on: &canvas)
     if logs != nil {
-      canvas.write(firstOf: [StyledText("log index", .dim)], aligned: .right, in: layout.nodes.row(layout.rows.header.height - 1))
+      // On a low board, the notes share this line.
+      let title = layout.rows.header.height == 1 && waves != nil ? "index" : "log index"
+      canvas.write(firstOf: [StyledText(title, .dim)], aligned: .right, in: layout.nodes.row(layout.rows.header.height - 1))
     }
     if contents.hasStores, let stores = view.stores {
       let table = StoresTable(
@@ -122,11 +116,21 @@ package struct BoardDrawing {
       table.draw(layout.rows, in: layout.stores, on: &canvas)
     }
     partition.drawCaptions(on: &canvas)
-    let legend = BoardLegend(view, look, contents, logs: logs, hasLateMarks: tallies?.hasLateMarks == true, glyphs: canvas.glyphs)
-    let legendEnd = legend.draw(layout, on: &canvas)
-    tallies?.draw(after: legendEnd, on: &canvas)
-    line.draw(UndrawnMessages(waves?.drawing.leftOut ?? [], in: view), on: &canvas)
+    let usual = tallies(in: layout.tallies)
+    let leftOut = look.traits.showsAsides ? LeftOut(waves?.leftOut ?? [], tallyCount: usual.leftOutCount, in: view) : nil
+    line.draw(leftOut?.forms ?? [], on: &canvas)
+    let needsMoreRows = usual.leftOutCount > 0 && leftOut == nil
+    let drawing = needsMoreRows && canvas.isBlank(layout.lineAboveTallies) ? tallies(in: layout.tallestTallies) : usual
+    drawing.draw(on: &canvas)
+    if let place = layout.legend(belowTallyCount: drawing.rowCount) {
+      let explainsMessages = waves.map { look.traits.legend == .always || !$0.slots.isEmpty } ?? false
+      var legend = BoardLegend(view, contents, logs: logs, glyphs: canvas.glyphs)
+      if explainsMessages { legend.addFates(in: view, spellsBlocked: usesPaperNames) }
+      legend.draw(in: place, on: &canvas)
+    }
   }
+
+  private var usesPaperNames: Bool { look.traits.prefersPaperNames && view.fastTrack == .unsupported }
 
   private func situation(_ rows: NodeRows) -> [StyledText] {
     var notes: [StyledText] = []
@@ -138,19 +142,22 @@ package struct BoardDrawing {
     return notes
   }
 
-  private func waves(_ layout: BoardLayout, _ values: BoardValues, _ glyphs: GlyphSet) -> BoardWaves {
+  private func waves(of story: WaveStory, _ layout: BoardLayout, _ values: BoardValues, _ glyphs: GlyphSet) -> WavesDrawing {
     // The paper's names are long, so a lesson's last fan may touch the nodes.
     let margin = look.traits.fillsRoom && !layout.rows.needsLetters ? 0 : 1
     var style = WaveStyle(
       glyphs: glyphs, values: values, width: layout.waves.width - margin, hasTwoLabelLines: layout.rows.header.height > 1)
-    if layout.rows.step > 1 { style.nodesWithSpareLine = layout.rows.ids.dropLast(layout.rows.hasFullFooter ? 0 : 1) }
-    style.usesPaperNames = look.traits.prefersPaperNames && view.fastTrack == .unsupported
+    if layout.rows.step > 1 { style.nodesWithSpareLine = layout.rows.ids }
+    style.usesPaperNames = usesPaperNames
+    style.committedValue = view.committedValue
     style.nameOfKind = nameOfKind
     style.hasTitles = layout.rows.header.height == NodeRows.fullHeaderHeight
-    return BoardWaves(view, look, layout, style, subject: subject)
+    let slots = WaveLayout(story, style, from: layout.waves.x).slots
+    return WavesDrawing(slots, view, look, layout.rows, style, span: layout.waves.x..<layout.waves.maxX)
   }
 
-  private func draw(_ waves: BoardWaves, _ nodes: NodeColumn, on canvas: inout PictureCanvas) {
+  private func draw(_ waves: WavesDrawing, _ nodes: NodeColumn, on canvas: inout PictureCanvas) {
+    if waves.style.hasTitles { WaveTitles(slots: waves.slots).draw(in: waves.rows.header.row(0), on: &canvas) }
     let isMoving = look.isPlaying || time ?? 0 > view.time
     waves.draw(at: isMoving ? time : nil, on: &canvas)
     nodes.drawNames(on: &canvas)

@@ -12,21 +12,25 @@ struct BoardLayout {
   let tables: Rect
   private(set) var logs: LogFrame?
   private(set) var stores: Rect = .empty
+  private let legendRule: PictureTraits.Legend
 
   /// A narrower board abbreviates its nodes, and has its logs below if there is room.
   static let fullWidthMin: Int = 70
   /// A lesson's wide logs abbreviate the nodes below this width.
   private static let widthForWideLogs: Int = 100
+  private static let tallyRowsBeforeMargin: Int = 4
   private static let nameWidthMax: Int = 12
   /// What a lesson's tables leave to its messages: a request and its replies. Wide logs leave one fan.
   private static let lessonWavesWidth: Int = 24
-  /// Without waves, the legend needs a margin to stay clear of the tallies.
-  private static let legendMargin: Int = 10
+  /// An audience sees the subject's index and the one before it.
+  private static let audienceColumnCount: Int = 2
 
   init(_ view: ClusterView, _ look: ClusterLook, _ contents: BoardContents, in room: Rect) {
     let hasTitles = contents.hasMessages && look.traits.numbersDelays
     let headerMax = NodeRows.fullHeaderHeight - (hasTitles ? 0 : 1)
-    rows = NodeRows(view, in: room, headerMax: headerMax, footerMin: 2, coveredRows: contents.coveredRows, selected: look.selectedNode)
+    let limits = NodeRows.Limits(headerMax: headerMax, footerMin: 2, stepMax: look.traits.stepMax)
+    rows = NodeRows(view, in: room, limits, coveredRows: contents.coveredRows, selected: look.selectedNode)
+    legendRule = look.traits.legend
     nameWidth = min(view.nodes.reduce(0) { max($0, $1.name.columns) }, Self.nameWidthMax)
 
     let isWide = contents.hasMessages && (look.stage?.widensLogs == true || (contents.hasLogs && contents.hasStores))
@@ -37,14 +41,13 @@ struct BoardLayout {
     let start: Int
     if contents.hasMessages {
       let free = max(room.width - nameWidth - 2 - labelWidth, 0)
-      let hasTables = contents.hasLogs || contents.hasStores || look.stage?.keepsSecondPlace == true
+      let hasTables = contents.hasLogs || contents.hasStores || look.stage?.sharesWidth == true
       let tablesWidth = hasTables ? Self.tablesWidth(of: free, entries, look, isWide: isWide) : LogFrame.foldWidth
       waves = room.columns(nameWidth + 2, count: free - tablesWidth)
       start = waves.maxX - room.x
     } else {
       waves = .empty
-      let needsMargin = !isShort && !entries.isTermOnly && !contents.hasStores
-      start = 1 + (needsMargin ? Self.legendMargin : 0)
+      start = 1
     }
     nodes = room.columns(start, count: labelWidth)
     tables = room.columns(start + labelWidth)
@@ -58,14 +61,34 @@ struct BoardLayout {
     if isWide { return max(min(free - (entries.isTermOnly ? "AppendEntries " : "InstallSnapshot ").count, free * 4 / 5), 0) }
     var count = max(columnCount(in: free / 2), LogFrame.countMin)
     if look.traits.fillsRoom { count = min(count, columnCount(in: free - lessonWavesWidth)) }
+    if let length = look.stage?.logLength, length > 0 { count = min(count, max(length, audienceColumnCount)) }
+    if look.traits.showsFewIndexes { count = audienceColumnCount }
     return min(LogFrame.foldWidth + max(count, 1) * entries.pitch, free)
   }
 
   /// The screen column at which a text that is not about an index must end.
   var textEnd: Int { logs == nil ? tables.maxX : nodes.maxX + LogFrame.foldWidth }
 
-  /// The rows of the legend and the tallies.
-  var footer: Rect { rows.footer.rows(rows.hasFullFooter ? 1 : 0, count: NodeRows.fullFooterHeight - 1) }
+  /// The rows of the tallies and the legend.
+  private var footer: Rect { rows.footer.rows(rows.hasLineUnderNodes ? 1 : 0).columns(1) }
+
+  private var keepsRowForLegend: Bool { legendRule == .always && rows.hasFullFooter }
+
+  /// A high footer leaves a line empty above the tallies.
+  var tallies: Rect {
+    let area = footer.rows(0, count: footer.height - (keepsRowForLegend ? 1 : 0))
+    return area.rows(area.height > Self.tallyRowsBeforeMargin ? 1 : 0)
+  }
+
+  /// The tallies may take this line too while nothing else is on it.
+  var lineAboveTallies: Rect { rows.footer.rows(0, count: tallies.y - rows.footer.y) }
+  var tallestTallies: Rect { rows.footer.rows(0, count: tallies.maxY - rows.footer.y).columns(1) }
+
+  /// Nil if there is no legend, or if the tallies have taken its line.
+  func legend(belowTallyCount count: Int) -> Rect? {
+    guard legendRule != .never, !footer.isEmpty, keepsRowForLegend || count < tallies.height else { return nil }
+    return footer.row(footer.height - 1)
+  }
 
   /// The part of a screen row from the left margin to a screen column.
   func line(_ y: Int, upTo end: Int) -> Rect { Rect(x: rows.header.x + 1, y: y, width: end - rows.header.x - 1, height: 1) }

@@ -12,6 +12,7 @@ struct NodeBadges {
     var isEssential: Bool = false
     /// The form for a board that has no line under its nodes.
     var inPlaceOfRole: StyledText?
+    var isOfClient: Bool = false
   }
 
   let view: ClusterView
@@ -19,8 +20,8 @@ struct NodeBadges {
   let contents: BoardContents
   let values: BoardValues
   let glyphs: GlyphSet
-  /// The counts that the tallies leave out.
-  var counts: [NodeID: [StyledText]] = [:]
+  /// The nodes whose count needs no badge.
+  var countersWithRows: [NodeID] = []
 
   private static let timerWidth: Int = 9
   /// Leaves room for a waiting client.
@@ -44,7 +45,6 @@ struct NodeBadges {
     for fault in faults(of: node).map({ StyledText($0, .fault) }) {
       badges.append(Badge(forms: [fault], isEssential: true, inPlaceOfRole: node.role == .follower ? fault : nil))
     }
-    if let count = counts[node.id] { badges.append(Badge(forms: count)) }
     badges += latencies(to: node)
     let timer = showsTimer(of: node) ? timer(of: node) : nil
     // Without a leader, the timers say who goes next.
@@ -54,25 +54,17 @@ struct NodeBadges {
     return badges
   }
 
-  /// The count that the node keeps as a candidate, or to confirm a read. In a lesson, a winner keeps it for that page.
+  /// A candidate's votes, if the tallies have no row for it.
   private func ballots(of node: NodeView) -> [Badge] {
-    guard contents.hasBallots, node.isRunning, node.role != .follower else { return [] }
-    for tally in view.tallies {
+    guard contents.hasTallies, node.role == .candidate || node.role == .preCandidate, !countersWithRows.contains(node.id) else { return [] }
+    for tally in view.tallies where tally.purpose == .election && tally.outcome == .open {
       guard let option = tally.options.first(where: { $0.node == node.id }) else { continue }
-      let count = TallyMeter(tally: tally).count(of: option)
-      let votes = counted(option.count, "vote")
-      if tally.decidedIn > look.stepStart && look.traits.keepsOutcomes {
-        return [Badge(forms: [StyledText(votes + ": enough", .candidate, .bold)])]
+      guard let needed = tally.thresholds.first?.needed, tally.thresholds.count == 1 else {
+        return [Badge(forms: [StyledText(counted(option.count, "vote"), .candidate, .bold)], isEssential: true)]
       }
-      guard tally.outcome == .open else { continue }
-      guard tally.purpose == .election else { return [Badge(forms: [StyledText("read: " + count)], isEssential: true)] }
-      var forms = [count]
-      var brief: StyledText?
-      if let needed = tally.thresholds.first?.needed, tally.thresholds.count == 1 {
-        forms.insert("\(votes), needs \(needed)", at: 0)
-        brief = StyledText("\(node.role.words.last ?? "") \(option.count)/\(needed)", .candidate, .bold)
-      }
-      return [Badge(forms: forms.map { StyledText($0, .candidate, .bold) }, isEssential: true, inPlaceOfRole: brief)]
+      let text = StyledText("\(option.count) of \(counted(needed, "vote"))", .candidate, .bold)
+      let brief = StyledText("\(node.role.words.last ?? "") \(option.count)/\(needed)", .candidate, .bold)
+      return [Badge(forms: [text], isEssential: true, inPlaceOfRole: brief)]
     }
     return []
   }
@@ -112,14 +104,14 @@ struct NodeBadges {
       case .answered: StyledText("\(value) \(glyphs.tick)", .committedFast, .bold)
       case .lost: StyledText("\(value) lost", .fault)
       }
-    guard client.state == .waiting else { return Badge(forms: [StyledText("client: ", .dim) + state, state]) }
+    guard client.state == .waiting else { return Badge(forms: [StyledText("client: ", .dim) + state, state], isOfClient: true) }
     let brief = state + StyledText(" waits", .dim)
     var forms = [StyledText("client waits: ", .dim) + state, brief]
     if !client.earlierLabels.isEmpty {
       let earlier = client.earlierLabels.map { values[$0] + ", " }.joined()
       forms.insert(StyledText(earlier, .text, .bold) + state + StyledText(" wait", .dim), at: 0)
     }
-    return Badge(forms: forms, inPlaceOfRole: node.role == .follower ? brief : nil)
+    return Badge(forms: forms, inPlaceOfRole: node.role == .follower ? brief : nil, isOfClient: true)
   }
 
   private func site(of node: NodeView) -> Badge? {
@@ -128,7 +120,7 @@ struct NodeBadges {
   }
 
   private func timer(of node: NodeView) -> Badge? {
-    let sharesLine = node.client?.state == .waiting && look.traits.choosesDetails
+    let sharesLine = node.client?.state == .waiting && look.traits.choosesDetails && look.showsClient(of: node)
     guard let bar = node.timerBar(width: sharesLine ? Self.shortTimerWidth : Self.timerWidth, role: .dim) else { return nil }
     let isUrgent = node.role == .follower && (view.leader == nil || !look.traits.choosesDetails)
     return Badge(forms: sharesLine ? [bar] : [StyledText("timer ", .dim) + bar, bar], inPlaceOfRole: isUrgent ? bar : nil)
@@ -136,7 +128,7 @@ struct NodeBadges {
 
   private func vote(of node: NodeView) -> Badge? {
     let isContested = view.nodes.count { $0.role == .candidate && $0.term == node.term } > 1
-    guard contents.hasBallots, isContested, node.role == .follower, let vote = node.vote else { return nil }
+    guard contents.hasTallies, isContested, node.role == .follower, let vote = node.vote else { return nil }
     let text = StyledText("voted " + view.name(of: vote), .candidate)
     return Badge(forms: [text], isEssential: true, inPlaceOfRole: text)
   }

@@ -28,33 +28,36 @@ struct NodeColumn {
     for (node, y) in zip(view.nodes[rows.positions], rows.lines) {
       let label = Rect(x: layout.nodes.x, y: y, width: layout.nodes.width, height: 1)
       if rows.needsLetters { canvas.write(StyledText(view.sideLetter(of: node.id), .linkCut, .bold), at: Point(x: label.x - 1, y: y)) }
-      let rolePlace = drawLabel(of: node, in: label, on: &canvas)
+      let rolePlace = drawLabel(of: node, in: rows.block(around: label), on: &canvas)
       var own = badges.badges(of: node)
       for place in badgeLines(below: y, on: canvas) { draw(&own, in: place, on: &canvas) }
-      if rows.step == 1 { replaceRole(of: node, in: rolePlace, with: &own, on: &canvas) }
-      overflow += own.filter { $0.isEssential }.map { StyledText(node.name + ": ") + $0.forms[0] }
+      let isAboveWall = rows.step == 2 && rows.walls.contains(y + 1)
+      if rows.step == 1 || isAboveWall { replaceRole(of: node, in: rolePlace, with: &own, on: &canvas) }
+      drawHalf(of: node, before: label, on: &canvas)
+      overflow += own.filter { $0.isEssential || (isAboveWall && $0.isOfClient) }.map { StyledText(node.name + ": ") + $0.forms[0] }
     }
     return overflow
   }
 
-  private func badgeLines(below y: Int, on canvas: PictureCanvas) -> [Rect] {
-    guard rows.step > 1 else { return [] }
-    let end = y == rows.lines.last ? min(y + 2, rows.footer.maxY) : y + rows.step
-    // A word under the last wave may reach below the name.
-    let underName = Rect(x: layout.nodes.x - 1, y: y + 1, width: roleOffset, height: 1)
-    let isShort = layout.nodes.width - roleOffset < "candidate t1".count
-    let x = layout.nodes.x + (isShort && canvas.isFree(underName) ? 1 : roleOffset)
-    return (y + 1..<end).map { Rect(x: x, y: $0, width: layout.textEnd - x, height: 1) }
+  /// Says at the end of a node's lifeline to which voters of a joint configuration it belongs.
+  private func drawHalf(of node: NodeView, before label: Rect, on canvas: inout PictureCanvas) {
+    guard !view.outgoingVoters.isEmpty, !layout.waves.isEmpty else { return }
+    let halves = [("old", view.outgoingVoters), ("new", view.voters ?? [])].filter { $0.1.contains(node.id) }
+    guard let word = halves.count == 2 ? "both" : halves.first?.0 else { return }
+    let end = label.x - (rows.needsLetters ? 1 : 0)
+    let place = canvas.vacancy(from: Point(x: end - word.count - 1, y: label.y), upTo: end)
+    if place.width > word.count { canvas.write(StyledText(" " + word, .milestone), row: 0, in: place) }
   }
 
-  /// Draws the nodes as blocks that fill `area`, with their badges to the right.
-  func drawLarge(in area: Rect, on canvas: inout PictureCanvas) {
-    let margin = rows.step > 3 || rows.ids.count == 1 ? 1 : 0
-    for (node, y) in zip(view.nodes[rows.positions], rows.lines) {
-      _ = drawLabel(of: node, in: area.rows(y - margin - area.y, count: 1 + 2 * margin), on: &canvas)
-      var own = badges.badges(of: node)
-      draw(&own, in: Rect(x: area.maxX + 2, y: y, width: rows.header.maxX - area.maxX - 2, height: 1), on: &canvas)
-    }
+  private func badgeLines(below y: Int, on canvas: PictureCanvas) -> [Rect] {
+    guard rows.step > 1 else { return [] }
+    let first = y + rows.margin + 1
+    let end = y == rows.lines.last ? min(first + 1, rows.footer.maxY) : y + rows.step - rows.margin
+    // A word under the last wave may reach below the name.
+    let underName = Rect(x: layout.nodes.x - 1, y: first, width: roleOffset, height: 1)
+    let isShort = layout.nodes.width - roleOffset < "candidate t1".count
+    let x = layout.nodes.x + (isShort && canvas.isFree(underName) ? 1 : roleOffset)
+    return (first..<max(end, first)).filter { !rows.walls.contains($0) }.map { Rect(x: x, y: $0, width: layout.textEnd - x, height: 1) }
   }
 
   /// Draws a node's label in the middle row of a block, and returns the place of its role.

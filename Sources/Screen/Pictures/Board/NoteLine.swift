@@ -5,24 +5,23 @@ struct NoteLine {
   private let place: Rect
   private var notes: [StyledText] = []
 
-  /// - Parameter sharesHeader: Whether the tallies begin above the nodes.
-  init(_ layout: BoardLayout, sharesHeader: Bool) {
+  init(_ layout: BoardLayout) {
     let rows = layout.rows
     let hasBadges = rows.step > 1
-    if rows.hasFullFooter && !(hasBadges && layout.waves.isEmpty) {
+    if rows.hasLineUnderNodes && !(hasBadges && layout.waves.isEmpty) {
       place = layout.line(rows.footer.y, upTo: hasBadges ? layout.nodes.x + layout.nameWidth : layout.textEnd - 1)
     } else {
       let start = layout.waves.isEmpty ? rows.header.x + 1 : layout.nodes.x
-      let end = sharesHeader && rows.header.height < NodeRows.fullHeaderHeight ? layout.textEnd : layout.tables.maxX
-      place = Rect(x: start, y: rows.header.y, width: end - start, height: 1)
+      place = Rect(x: start, y: rows.header.y, width: layout.tables.maxX - start, height: 1)
     }
   }
 
   mutating func add(_ texts: [StyledText]) { notes += texts }
 
   /// Comes last, and leaves alone what the line already has, such as a word under the last node.
-  func draw(_ undrawn: UndrawnMessages, on canvas: inout PictureCanvas) {
-    let counts = undrawn.forms
+  ///
+  /// - Parameter counts: The ways to count what is left out, longest first.
+  func draw(_ counts: [StyledText], on canvas: inout PictureCanvas) {
     if counts.isEmpty && notes.isEmpty { return }
     let free = longestFreePart(on: canvas)
     let reserved = counts.last.map { $0.columns + 2 } ?? 0
@@ -31,16 +30,7 @@ struct NoteLine {
       text = canvas.glyphs.show(first).cut(toColumns: free.width - reserved, canvas.glyphs)
     }
     canvas.buffer.write(text, row: 0, in: free)
-    let fillsLine = !free.isEmpty && counts.last?.columns == free.width
-    let rest = free.columns(text.isEmpty ? 0 : text.columns + 2)
-    canvas.write(firstOf: counts, in: fillsLine ? nudged(rest, on: canvas) : rest)
-  }
-
-  /// Moves a place left into blank cells, so that its text does not read as part of the label after it.
-  private func nudged(_ rect: Rect, on canvas: PictureCanvas) -> Rect {
-    let margin = (rect.x - 3)..<rect.x
-    let isBlank = margin.allSatisfy { $0 >= canvas.bounds.x && canvas.buffer[$0, rect.y].character == " " }
-    return isBlank ? Rect(x: rect.x - 1, y: rect.y, width: rect.width, height: 1) : rect
+    canvas.write(firstOf: counts, in: free.columns(text.isEmpty ? 0 : text.columns + 2))
   }
 
   private static let fragmentWidthMin: Int = "VIOLATED…".count
@@ -53,7 +43,7 @@ struct NoteLine {
     let before = line.columns(0, count: first - 1)
     let after = line.columns(last + 3)
     let isInFooter = after.maxX < canvas.bounds.maxX
-    guard isInFooter else { return before }
+    guard isInFooter else { return line.columns(0, count: first - 2) }
     let between = zip(taken, taken.dropFirst()).map { left, right in line.columns(0, count: right - 2).columns(left + 3) }
     return ([before, after] + between).max { $0.width < $1.width } ?? before
   }

@@ -25,12 +25,17 @@ struct PartitionDrawing {
       guard let below = rows.lines.firstIndex(where: { $0 > y }) else { continue }
       let upper = verdict(at: rows.ids[below - 1])
       let lower = verdict(at: rows.ids[below])
-      let caption = StyledText(upper == lower ? " ↑↓ \(upper) " : " ↑ \(upper) ↓ \(lower) ", .linkCut)
+      var words = upper == lower ? "↑↓ \(upper)" : "↑ \(upper) ↓ \(lower)"
+      // Arrows would make three sides of the two.
+      if rows.enclosedLines != nil { words = "\(view.list(side(of: rows.ids[below]))): \(lower)" }
+      let caption = StyledText(" \(words) ", .linkCut)
       let end = layout.tables.width > caption.columns ? layout.tables.maxX : layout.nodes.x
       let place = Rect(x: end - caption.columns, y: y, width: caption.columns, height: 1)
       if canvas.isFree(place) { canvas.write(caption, row: 0, in: place) }
     }
   }
+
+  private func side(of node: NodeID) -> [NodeID] { view.network.sides.first { $0.nodes.contains(node) }?.nodes ?? [] }
 
   private func verdict(at node: NodeID) -> String {
     view.network.sides.contains { $0.hasQuorum && $0.nodes.contains(node) } ? "quorum" : "no quorum"

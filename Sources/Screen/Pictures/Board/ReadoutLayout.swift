@@ -6,12 +6,10 @@ struct ReadoutLayout {
   private(set) var picture: Rect
   private(set) var area: Rect = .empty
   private(set) var rows: [StyledText] = []
-  /// The rows beyond the one that every page of the lesson keeps.
-  private(set) var extraCount: Int = 0
 
   private static let gap: String = "    "
 
-  init(_ readouts: [String], keepsRow: Bool, in room: Rect, nodeCount: Int, glyphs: GlyphSet) {
+  init(_ readouts: [String], in room: Rect, nodeCount: Int, glyphs: GlyphSet) {
     picture = room
     for readout in readouts where !readout.isEmpty {
       let text = glyphs.show(StyledText(readout, .milestone, .bold))
@@ -21,8 +19,6 @@ struct ReadoutLayout {
         rows += text.wrapped(toColumns: max(room.width, 1))
       }
     }
-    let keptCount = keepsRow ? 1 : 0
-    area = picture.takeBottom(min(max(rows.count, keptCount), max(room.height - nodeCount - 1, 0)))
-    extraCount = max(area.height - keptCount, 0)
+    area = picture.takeBottom(min(rows.count, max(room.height - nodeCount - 1, 0)))
   }
 }

@@ -27,5 +27,11 @@ extension ClusterView {
     return track == .fast ? ("FAST", .committedFast) : ("classic", .committedClassic)
   }
 
+  /// The value that some node knows to be committed at an index, if the index is in view or a recent request has it.
+  func committedValue(at index: LogIndex) -> String? {
+    let cell = position(of: index).flatMap { position in nodes.lazy.map { $0.cells[position] }.first { $0.state == .committed } }
+    return cell?.value ?? requestDelays.last { $0.index == index && $0.commitEvent != nil }?.label
+  }
+
   private func terms(at position: Int) -> [Term] { nodes.compactMap { $0.cells[position].term } }
 }

@@ -30,7 +30,9 @@ struct LogBlock {
     let room = size.width - 2 * brackets.open.count
     let name = term.isEmpty ? label : label + " " + term
     let sign = glyphs.show(sign)
-    let forms = sign.isEmpty ? [name] : [name + " " + sign, name + sign]
+    var forms = sign.isEmpty ? [name] : [name + " " + sign, name + sign]
+    // The values or terms show a conflict anyway.
+    if cell.state == .conflict && !cell.isViolation { forms.append(name) }
     if let form = forms.first(where: { $0.columns <= room }) {
       // The space stands for the bracket, so that the value stays in its place.
       let margin = brackets.open.isEmpty && form.columns < room && !size.isTermOnly ? " " : ""
@@ -44,7 +46,7 @@ struct LogBlock {
   func style(isRunning: Bool, coloursByTerm: Bool, stepStart: Int) -> Style {
     if cell.isViolation { return Style(.error, [.bold, .reverse]) }
     if !isRunning { return Style(.crashed) }
-    if cell.isSelfApproved { return .selfApprovedBlock(rivalRank: cell.rivalRank) }
+    if cell.isSelfApproved { return .selfApprovedBlock(colourNumber: cell.colourNumber) }
     if cell.state == .committed { return cell.committedIn > stepStart ? .block(.committedFast) : Style(.committedFast) }
     let termRole = coloursByTerm ? cell.term?.role : nil
     return .block(termRole ?? .leaderApproved)

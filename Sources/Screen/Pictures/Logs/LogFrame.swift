@@ -12,6 +12,8 @@ struct EntrySize {
   /// The boards from which an entry has room for `[no-op t1]`, and for `[hello world]`.
   private static let widths: [(board: Int, entry: Int)] = [(150, 13), (110, 10)]
   private static let lessonWidthMax: Int = 14
+  /// An audience's entries take this part of the board's width.
+  private static let audienceShare: Int = 11
   private static let spelledWidthMax: Int = 37
   /// So many entries that were given by their terms alone make a figure.
   private static let figureCountMin: Int = 5
@@ -25,10 +27,11 @@ struct EntrySize {
       let valueLength = view.nodes.flatMap { $0.cells }.reduce(0) { max($0, $1.value.columns) }
       longest = min(valueLength + "[ t\(view.term)]".count, Self.spelledWidthMax, boardWidth / 2)
     }
+    if look.traits.showsFewIndexes { longest = max(longest, boardWidth / Self.audienceShare) }
     width = isTermOnly ? "t4✓".count : max(usual, longest)
   }
 
-  /// An entry and its node's mark.
+  /// An entry and the gap after it.
   var pitch: Int { width + 1 }
   var valueLength: Int { max(width - "[]".count, BoardValues.lengthMin) }
 }

@@ -37,18 +37,12 @@ struct LogsDrawing {
 
   func cell(of node: NodeView, at index: LogIndex) -> LogCell { view.position(of: index).map { node.cells[$0] } ?? LogCell(.empty) }
 
-  /// The values that a column has just lost, if no line under the entries can name them.
-  func unplacedTrace(at index: LogIndex) -> [StyledText] {
-    guard rows.step == 1 else { return [] }
-    let overwriters = view.nodes.filter { cell(of: $0, at: index).hasEntry }
-    return overwriters.lazy.compactMap { $0.removedEntry(at: index, after: look.stepStart) }.first.map(trace) ?? []
-  }
-
-  /// For a column whose entries have no room for a pointer beside them.
-  func repeatPointer(atTitleOf column: Int, on canvas: inout PictureCanvas) {
-    guard view.nodes.contains(where: { look.highlights.contains(.cell($0.id, indexes[column])) }) else { return }
-    let place = frame.place(column, y: rows.header.maxY - 1)
-    canvas.point(at: place.x..<place.maxX, in: canvas.bounds.row(place.y))
+  /// Above an index: the value that it has just lost, if no line under the entries can name it, and otherwise how it was committed.
+  private func remarks(at index: LogIndex) -> [StyledText] {
+    let overwriters = rows.step == 1 ? view.nodes.filter { cell(of: $0, at: index).hasEntry } : []
+    if let removed = overwriters.lazy.compactMap({ $0.removedEntry(at: index, after: look.stepStart) }).first { return trace(of: removed) }
+    guard !look.traits.showsFewIndexes, let track = view.position(of: index).flatMap(view.track) else { return [] }
+    return [StyledText(track.word, track.role)]
   }
 
   private func drawTitles(on canvas: inout PictureCanvas) {
@@ -63,13 +57,15 @@ struct LogsDrawing {
         forms = [" +\(view.lastIndex - index)→", "→", ""].map { number + StyledText($0, .warning) }
       }
       canvas.write(firstOf: forms, aligned: .center, in: frame.place(column, y: y))
+      if rows.header.height > 1 { canvas.write(firstOf: remarks(at: index), aligned: .center, in: frame.place(column, y: y - 1)) }
     }
   }
 
   private func drawEntry(of node: NodeView, column: Int, y: Int, on canvas: inout PictureCanvas) {
     let place = frame.place(column, y: y)
     guard let position = view.position(of: indexes[column]) else { return }
-    let cell = node.cells[position]
+    var cell = node.cells[position]
+    if cell.state == .conflict && !look.traits.marksConflicts { cell.state = cell.isSelfApproved ? .selfApproved : .leaderApproved }
     canvas.hit(place, .cell(node.id, indexes[column]))
     if cell.state == .compacted { return }
     if look.highlights.contains(.cell(node.id, indexes[column])) { canvas.point(at: place.x..<place.maxX, in: canvas.bounds.row(y)) }
@@ -88,13 +84,14 @@ struct LogsDrawing {
     let block = LogBlock(cell: cell, size: frame.entries, glyphs: canvas.glyphs)
     let hasRoomForTerm = block.hasRoom(for: term, after: label)
     let style = block.style(isRunning: node.isRunning, coloursByTerm: coloursByTerm, stepStart: look.stepStart)
+    if style.attributes.contains(.reverse) { canvas.buffer.fill(rows.block(around: place), style) }
     canvas.buffer.write(block.text(label: label, term: hasRoomForTerm ? term : ""), style, row: 0, in: place)
     guard needsTerm && !hasRoomForTerm && rows.step > 1 else { return }
     let differsOnlyInTerm = view.nodes.contains {
       $0.cells[position].value == cell.value && $0.cells[position].term ?? cell.term != cell.term
     }
     if differsOnlyInTerm {
-      canvas.write(firstOf: [StyledText(term, style.role)], aligned: .center, in: frame.place(column, y: y + 1))
+      canvas.write(firstOf: [StyledText(term, style.role)], aligned: .center, in: frame.place(column, y: y + rows.margin + 1))
     }
   }
 
@@ -109,11 +106,11 @@ struct LogsDrawing {
     guard let removed = node.removedEntry(at: indexes[column], after: look.stepStart) else { return }
     let isOverwritten = cell(of: node, at: indexes[column]).hasEntry
     if isOverwritten && rows.step == 1 { return }
-    canvas.write(firstOf: trace(of: removed), aligned: .center, in: frame.place(column, y: isOverwritten ? y + 1 : y))
+    canvas.write(firstOf: trace(of: removed), aligned: .center, in: frame.place(column, y: isOverwritten ? y + rows.margin + 1 : y))
   }
 
   private func trace(of removed: RemovedEntry) -> [StyledText] {
-    let role = removed.rivalRank.map(MessageView.Purpose.fastTrack.role) ?? .leaderApproved
+    let role = removed.colourNumber.map(MessageView.Purpose.fastTrack.role) ?? .leaderApproved
     let givenPrefix = "\(removed.index)."
     let isBareTerm = coloursByTerm && removed.value.hasPrefix(givenPrefix)
     let name = isBareTerm ? "t" + removed.value.dropFirst(givenPrefix.count) : values[removed.value]
@@ -124,7 +121,7 @@ struct LogsDrawing {
   private func drawSnapshot(of node: NodeView, y: Int, on canvas: inout PictureCanvas) {
     let covered = indexes.prefix { cell(of: node, at: $0).state == .compacted }
     guard let last = covered.last else { return }
-    var block = frame.place(0, y: y)
+    var block = indexes[0] > 1 ? foldPlace(y: y) : frame.place(0, y: y)
     block.width = frame.place(covered.count - 1, y: y).maxX - block.x
     let goesOn = cell(of: node, at: last + 1).state == .compacted
     let forms = (goesOn ? [] : ["snapshot up to index \(last)", "snapshot to \(last)"]) + ["snapshot", "snap", "sn."]
@@ -140,7 +137,7 @@ struct LogsDrawing {
   /// A fold hides no difference: a node that lags says how far it has got.
   private func drawFold(of node: NodeView, y: Int, on canvas: inout PictureCanvas) {
     let last = indexes[0] - 1
-    guard last > 0 else { return }
+    guard last > 0, cell(of: node, at: indexes[0]).state != .compacted else { return }
     var place = foldPlace(y: y)
     if node.commitIndex >= last {
       return canvas.write(

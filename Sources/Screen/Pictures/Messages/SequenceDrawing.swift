@@ -160,7 +160,7 @@ package struct SequenceDrawing {
       let direction: Int = side[0].column < hub ? -1 : 1
       let reach: Int = side.map { abs($0.column - hub) }.max() ?? 0
       let solid: Int = side.filter { $0.message.status == .received }.map { abs($0.column - hub) }.max() ?? 0
-      let stroke = group.content.rivalRank > 0 ? "═" : "─"
+      let stroke = group.content.colourNumber > 0 ? "═" : "─"
       func rule(_ symbol: String, over length: Int) {
         let start = row.x + (direction > 0 ? hub + 1 : hub - length)
         canvas.rule(symbol, style, over: (start..<start + length).clamped(to: row.x..<row.maxX), y: row.y)

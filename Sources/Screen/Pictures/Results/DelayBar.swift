@@ -68,7 +68,7 @@ struct DelayBar {
       let isCommit = number == result.committedAfter && !result.isCommittedByTimer
       let isLast = number == count
       let isAfterCommit = result.committedAfter.map { number > $0 } ?? false
-      let role = isAfterCommit ? .committedFast : purpose.role(rivalRank: 0)
+      let role = isAfterCommit ? .committedFast : purpose.role(colourNumber: 0)
       var text = StyledText("\(number)".padded(toColumns: max(width(of: step) - 1, "\(number)".columns), .center), role, [.bold, .reverse])
       if isCommit {
         text += commit

@@ -15,16 +15,22 @@ extension VotesDrawing {
     return .tally(picture)
   }
 
-  /// The board's sentence, such as `Index 2: S1 needs 4 votes`.
+  /// The board's sentence, such as `Index 2: S1 has 2 of 4 votes to commit it fast`.
   private func title(of tally: VoteTally) -> String {
-    guard let counter = tally.counter, let indexes = tally.indexes else { return "Votes: \(tally.title)" }
-    let meter = TallyMeter(tally: tally)
-    let subject = indexes.count == 1 ? "Index \(indexes.lowerBound)" : "Indexes \(indexes.lowerBound)-\(indexes.upperBound)"
-    return "\(subject): \(meter.openings(of: view.name(of: counter))[0]) \(meter.demands[0])"
+    guard tally.counter != nil else { return "Votes: \(tally.title)" }
+    let rows = TallyRow.rows(of: tally, in: view) { $0 }
+    let chosen = tally.options.first { $0.isChosen }?.label
+    let leading = rows.first { $0.supports[0].label == chosen } ?? rows.max { $0.supports[0].counted.count < $1.supports[0].counted.count }
+    guard let row = leading else { return "Votes: \(tally.title)" }
+    let sentence = row.sentences.first { $0.columns <= Self.sentenceLengthMax } ?? row.sentences[0]
+    let value = rows.count > 1 ? ", " + row.supports[0].label : ""
+    return row.title.prefix(1).uppercased() + row.title.dropFirst() + "\(value): \(sentence)"
   }
 
+  private static let sentenceLengthMax: Int = 42
+
   private func row(of option: VoteTally.Option, in tally: VoteTally) -> TallyPicture.Option {
-    let ink = tally.purpose.role(rivalRank: option.rivalRank)
+    let ink = tally.purpose.role(colourNumber: option.colourNumber)
     var voters: [SceneCell] = []
     // The votes that count come first, so that they reach towards the thresholds.
     for mark in [VoteTally.Mark.own, .counted, .holding, .inFlight, .late, .missing, .refused, .unreachable] {
@@ -113,7 +119,7 @@ package struct ResultsScene {
       number += 1
       let isAfterCommit = result.committedAfter.map { number > $0 } ?? false
       var delay = ResultsPicture.Step(
-        text: "\(number)", look: SceneLook(.filled, isAfterCommit ? .committedFast : purpose.role(rivalRank: 0)))
+        text: "\(number)", look: SceneLook(.filled, isAfterCommit ? .committedFast : purpose.role(colourNumber: 0)))
       delay.isCommit = number == result.committedAfter
       if isTimeScale { delay.length = step.microseconds }
       steps.append(delay)

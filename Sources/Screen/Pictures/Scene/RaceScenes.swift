@@ -4,11 +4,9 @@ import TerminalUI
 // The comparisons of the two tracks, for the web page's painter.
 
 extension ResultPairs {
-  /// - Parameter opening: The lines above the first pair.
-  package func scene(title: String, remark: String = "", opening: [StyledText] = []) -> ScenePicture {
+  package func scene(title: String, remark: String = "") -> ScenePicture {
     var scene = ResultsScene(title: title, isTimeScale: isTimeScale)
     scene.remark = remark
-    for line in opening { scene.add(note: line) }
     for pair in pairs {
       scene.add(pair.results)
       for note in pair.notes where !note.isEmpty { scene.add(note: note) }

@@ -121,7 +121,7 @@ extension LogCell {
     if isViolation { return (.filled, .error, "!!", "unsafe") }
     switch state {
     case .empty, .compacted: return (.faint, .dim, "", "")
-    case .selfApproved: return (.dashed, MessageView.Purpose.fastTrack.role(rivalRank: rivalRank), "", "self-approved")
+    case .selfApproved: return (.dashed, MessageView.Purpose.fastTrack.role(colourNumber: colourNumber), "", "self-approved")
     case .leaderApproved:
       let termInk = coloursByTerm ? term?.role : nil
       return (.outlined, termInk ?? .leaderApproved, "", isClassic ? "not known to be committed" : "leader-approved")

@@ -6,10 +6,7 @@ import TerminalUI
 package struct BoardContents: Hashable, Sendable {
   package var hasMessages: Bool = true
   package var hasLogs: Bool = true
-  /// Whether the indexes have their tallies.
   package var hasTallies: Bool = true
-  /// Whether the candidates have theirs.
-  package var hasBallots: Bool = true
   package var hasStores: Bool = false
   /// False if another board on the screen already says how the nodes are.
   package var hasBadges: Bool = true

@@ -14,8 +14,7 @@ package struct ClusterLook {
   package var stepStart: Int = .max
   /// The last index to show, if the user has scrolled the logs.
   package var lastIndex: LogIndex?
-  /// Whether the votes or reports behind a leader's choice stay for their step, even without rivals.
-  package var keepsChoices: Bool = false
+  package var traits: PictureTraits
   var highlights: Set<Highlight> = []
   var stage: StageLook?
 
@@ -23,10 +22,11 @@ package struct ClusterLook {
     self.selectedNode = selectedNode
     self.highlights = highlights
     self.stage = stage
-    keepsChoices = hasText
+    traits = stage?.traits ?? .freePlay
   }
 
-  var traits: PictureTraits { stage?.traits ?? .freePlay }
+  /// Whether the picture has come to rest under a text, which speaks of what has happened and not of the next wave.
+  var restsOnSubject: Bool { stage?.isAtRest == true && !isPlaying }
   /// Whether a page or a slide discusses the picture.
   var hasText: Bool { stage?.firstEvent != nil }
   var showsTerms: Bool { stage?.showsTerms ?? true }
@@ -47,7 +47,7 @@ package struct ClusterLook {
   }
 
   func showsClient(of node: NodeView) -> Bool {
-    guard let stage, !traits.choosesDetails else { return true }
+    guard let stage, !traits.choosesDetails else { return traits.showsAsides }
     return stage.clientStates.contains { $0 == node.client?.state }
   }
 

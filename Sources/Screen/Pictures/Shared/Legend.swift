@@ -40,16 +40,14 @@ package enum Legend {
         LegendEntry("1st", "The first of the rival proposals or candidates to reach the node."),
         LegendEntry("+vote", "The proposer's own vote goes to the leader beside its proposal."),
         LegendEntry("+✓", "A second append follows on the same wires, with the commit index."),
-        LegendEntry("✓ at 3", sign: "✓ at", "An append that carries only the commit index."),
-        LegendEntry("▶ slow", "The message was sent with an earlier wave."),
-        LegendEntry("reports", sign: " report", "Voters report their entries. The winner must keep a value that has this many."),
-        LegendEntry("x ●●○", sign: " has ", "A tally: the sum of the marks beside the entries of that index."),
-        LegendEntry("no fast", "The fast quorum is out of reach.", Style(.warning)),
+        LegendEntry("x ✓", sign: "append", "An append that only announces the commit of x."),
+        LegendEntry("⋮", "Columns are left out here.", Style(.dim)),
+        LegendEntry("S1 S2▷ ·┃", sign: "┃", "A tally: counted, in flight, still missing, and the finishing line."),
       ]),
     Group(
       title: "Logs",
       entries: [
-        LegendEntry("( x )", sign: "self-", "Self-approved: accepted directly from a proposer.", .selfApprovedBlock(rivalRank: 0)),
+        LegendEntry("( x )", sign: "self-", "Self-approved: accepted directly from a proposer.", .selfApprovedBlock(colourNumber: 0)),
         LegendEntry("[ x t1 ]", sign: "[", "Leader-approved: appended by the leader of term 1.", .block(.leaderApproved)),
         LegendEntry(
           " x t1 ✓ ", sign: "committed", "An entry that this node knows to be committed.", Style(.committedFast)),
@@ -74,7 +72,7 @@ package enum Legend {
       entries: [
         LegendEntry("●───▶", sign: "received", "A received message. A broadcast is drawn on a single row."),
         LegendEntry("○┄┄┄▷", sign: "○ ▷", "A message in flight."),
-        LegendEntry("═══", sign: "══●", "A second value that competes for the same index.", Style(.rival)),
+        LegendEntry("═══", sign: "══●", "A value that was proposed while another was open.", Style(.rival)),
         LegendEntry("×", "A lost message.", Style(.linkCut)),
         LegendEntry("ø", "Blocked or unreachable: a link is cut or a node is down.", Style(.linkCut)),
         LegendEntry("↓", sign: "waited", "Waited for a restart or a healed link. It goes on in a later row.", Style(.linkCut)),

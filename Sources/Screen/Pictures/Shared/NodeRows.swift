@@ -11,6 +11,8 @@ struct NodeRows {
   private(set) var lines: [Int] = []
   /// The distance from one node to the next.
   let step: Int
+  /// The rows that a node's label and its entries take above and below its line.
+  let margin: Int
   /// The screen rows that divide the sides of a partition. Empty if walls cannot divide them.
   private(set) var walls: [Int] = []
   /// Whether the sides of a partition need letters, because walls alone do not tell them apart.
@@ -23,26 +25,34 @@ struct NodeRows {
   /// A wave's title, and the two lines of a fan's label.
   static let fullHeaderHeight: Int = 3
   private static let fewNodesCount: Int = 5
-  private static let stepMax: Int = 4
-  /// The line under the last node, and three for the legend and the tallies.
+  /// From this distance on, nodes and entries are three rows high.
+  private static let stepForBlocks: Int = 6
+  /// The line under the last node, two for the tallies, and the legend.
   static let fullFooterHeight: Int = 4
 
+  struct Limits {
+    let headerMax: Int
+    /// The rows that the footer keeps before the nodes are spread at all.
+    let footerMin: Int
+    let stepMax: Int
+    /// The rows that the footer keeps before they are spread further.
+    var footerWanted: Int = NodeRows.fullFooterHeight
+  }
+
   /// - Parameters:
-  ///   - footerMin: The rows that the footer keeps before the nodes are spread at all.
   ///   - coveredRows: The rows that the footer has lost for now.
   ///   - selected: The node that stays in view if not all fit.
-  init(
-    _ view: ClusterView, in room: Rect, headerMax: Int = fullHeaderHeight, footerMin: Int, coveredRows: Int = 0, selected: NodeID?
-  ) {
+  init(_ view: ClusterView, in room: Rect, _ limits: Limits, coveredRows: Int = 0, selected: NodeID?) {
     let count = min(view.nodes.count, max(room.height - 1, 0))
     let selectedPosition = view.nodes.firstIndex { $0.id == selected } ?? 0
     let first = min(max(selectedPosition + 1 - count, 0), view.nodes.count - count)
     positions = first..<first + count
     ids = view.nodes[positions].map { $0.id }
 
-    var spacing = Spacing(nodeCount: count, height: room.height + coveredRows, headerMax: headerMax, footerMin: footerMin)
-    if spacing.height > room.height { spacing = Spacing(nodeCount: count, height: room.height, headerMax: headerMax, footerMin: footerMin) }
+    var spacing = Spacing(nodeCount: count, height: room.height + coveredRows, limits)
+    if spacing.height > room.height { spacing = Spacing(nodeCount: count, height: room.height, limits) }
     step = spacing.step
+    margin = spacing.margin
     header = room.rows(0, count: spacing.headerHeight)
     footer = room.rows(spacing.height)
 
@@ -50,34 +60,43 @@ struct NodeRows {
     isEnclosure = view.network.sides.count == 2 && borders.count == 2
     needsLetters = !view.network.sides.isEmpty && !isEnclosure && borders.count != view.network.sides.count - 1
     for row in ids.indices {
-      lines.append(header.maxY + row * step)
+      lines.append(header.maxY + margin + row * step)
       if borders.contains(row) { walls.append(lines[row] - step / 2) }
     }
   }
 
-  /// Whether the line under the last node is free of the legend and the tallies.
   var hasFullFooter: Bool { footer.height >= Self.fullFooterHeight }
+
+  /// Whether the footer's first line is kept for the last node's badges and for notes.
+  var hasLineUnderNodes: Bool { hasFullFooter || step > 1 }
 
   /// The screen rows of a box around one side, from wall to wall.
   var enclosedLines: ClosedRange<Int>? { isEnclosure ? walls[0]...walls[1] : nil }
+
+  /// A part of a node's line, with the margins above and below it.
+  func block(around line: Rect) -> Rect { Rect(x: line.x, y: line.y - margin, width: line.width, height: 1 + 2 * margin) }
 
   func line(of node: NodeID) -> Int? { ids.firstIndex(of: node).map { lines[$0] } }
 
   private struct Spacing {
     let step: Int
+    let margin: Int
     let headerHeight: Int
     /// Of the header and the nodes.
     let height: Int
 
-    init(nodeCount: Int, height room: Int, headerMax: Int, footerMin: Int) {
+    init(nodeCount: Int, height room: Int, _ limits: Limits) {
       let gapCount = max(nodeCount - 1, 0)
       let spare = room - nodeCount
       // A few nodes are worth spreading even at the cost of the titles.
-      let reserve = (nodeCount > fewNodesCount ? headerMax + 1 : min(headerMax, 2)) + footerMin
-      let roomyStep = 1 + (spare - headerMax - fullFooterHeight) / max(gapCount, 1)
-      step = spare - reserve < gapCount ? 1 : min(max(roomyStep, 2), stepMax)
-      let nodesHeight = nodeCount + (step - 1) * gapCount
-      headerHeight = min(max(room - nodesHeight - footerMin, 1), headerMax)
+      let reserve = (nodeCount > fewNodesCount ? limits.headerMax + 1 : min(limits.headerMax, 2)) + limits.footerMin
+      func roomyStep(margin: Int) -> Int {
+        min(1 + (spare - 2 * margin - limits.headerMax - limits.footerWanted) / max(gapCount, 1), limits.stepMax)
+      }
+      margin = roomyStep(margin: 1) >= stepForBlocks ? 1 : 0
+      step = spare - reserve < gapCount ? 1 : max(roomyStep(margin: margin), 2)
+      let nodesHeight = nodeCount + (step - 1) * gapCount + 2 * margin
+      headerHeight = min(max(room - nodesHeight - limits.footerMin, 1), limits.headerMax)
       height = headerHeight + nodesHeight
     }
   }

@@ -48,6 +48,20 @@ package struct PictureCanvas: Sendable {
     return (line.x..<line.maxX).allSatisfy { buffer[$0, line.y].character == " " || buffer[$0, line.y].style.role == .linkCut }
   }
 
+  /// The cells from a point on that hold nothing but a lifeline.
+  func vacancy(from start: Point, upTo end: Int) -> Rect {
+    guard bounds.contains(start) else { return .empty }
+    let vacant = [" ", "┄"].compactMap { glyphs.show($0).first }
+    var x = start.x
+    while x < min(end, bounds.maxX) && vacant.contains(buffer[x, start.y].character) { x += 1 }
+    return Rect(x: start.x, y: start.y, width: x - start.x, height: 1)
+  }
+
+  func isBlank(_ rect: Rect) -> Bool {
+    let area = rect.intersection(bounds)
+    return (area.y..<area.maxY).allSatisfy { y in (area.x..<area.maxX).allSatisfy { buffer[$0, y].character == " " } }
+  }
+
   /// Writes a text that is known to fit.
   mutating func write(_ text: StyledText, at point: Point) {
     buffer.write(glyphs.hasHalfBlocks ? text : glyphs.show(text), row: point.y, column: point.x, in: bounds)

@@ -28,7 +28,9 @@ package struct StageLook: Hashable, Sendable {
   package var isAtRest: Bool = false
   /// The rows to keep for readouts even if this page has fewer, so that the nodes stay in their places.
   package var readoutRows: Int = 0
-  /// Whether a cluster that is alone on its page is as wide as it would be beside another picture.
+  /// Whether some page has a picture beside the cluster, for which the board keeps room on all of them.
+  package var sharesWidth: Bool = false
+  /// Whether the web page's ring is as wide as it would be beside another picture.
   package var keepsSecondPlace: Bool = false
   package var widensLogs: Bool = false
   /// Whether entries are written with their terms. If not, only those are that differ in their terms.

@@ -10,8 +10,8 @@ extension Style {
   /// Without colour, only self-approved entries are filled.
   static func block(_ role: StyleRole) -> Style { Style(role, [.reverse, .plainWithoutColor]) }
 
-  static func selfApprovedBlock(rivalRank: Int) -> Style {
-    Style(MessageView.Purpose.fastTrack.role(rivalRank: rivalRank), .reverse)
+  static func selfApprovedBlock(colourNumber: Int) -> Style {
+    Style(MessageView.Purpose.fastTrack.role(colourNumber: colourNumber), .reverse)
   }
 }
 
@@ -46,9 +46,9 @@ extension NodeView.Role {
 }
 
 extension MessageView.Purpose {
-  package func role(rivalRank: Int) -> StyleRole {
+  package func role(colourNumber: Int) -> StyleRole {
     switch self {
-    case .fastTrack: [.selfApproved, .rival, .rival2][rivalRank % 3]
+    case .fastTrack: [.selfApproved, .rival, .rival2, .text, .term5][colourNumber % ValueColour.count]
     case .replication: .leaderApproved
     case .election: .candidate
     case .other: .message
@@ -57,7 +57,7 @@ extension MessageView.Purpose {
 }
 
 extension MessageView.Content {
-  package var role: StyleRole { purpose.role(rivalRank: rivalRank) }
+  package var role: StyleRole { purpose.role(colourNumber: colourNumber) }
 }
 
 extension MessageView.Status {

@@ -70,7 +70,7 @@ package struct VotesDrawing {
 
   /// Formats the votes for one value or candidate. Uses a second line if the label doesn't fit before the per-node vote symbols.
   private func rows(_ option: VoteTally.Option, of tally: VoteTally, title: String, _ columns: VoteColumns) -> [StyledText] {
-    let role: StyleRole = tally.outcome == .open ? tally.purpose.role(rivalRank: option.rivalRank) : .text
+    let role: StyleRole = tally.outcome == .open ? tally.purpose.role(colourNumber: option.colourNumber) : .text
     let paddedTitle = StyledText(title.padded(toColumns: columns.titleWidth), .dim)
     let head = glyphs.show(paddedTitle + StyledText(option.label, role, .bold))
     var marks = StyledText()
@@ -121,8 +121,9 @@ package struct VotesDrawing {
   /// The first tally and those that compete with it, such as the tallies of the candidates in one term.
   var contest: [VoteTally] {
     guard let first = view.tallies.first else { return [] }
-    let current = view.currentTally(like: first, since: stepStart)
-    guard current == first else { return [current] }
+    let isOfEntry = first.indexes != nil && !first.countsReports
+    let current = isOfEntry ? view.currentTallies(since: stepStart).first { $0.covers(first.firstIndex) && !$0.countsReports } : nil
+    if let current, current != first { return [current] }
     return [first]
       + view.tallies.dropFirst().filter {
         $0.title == first.title && $0.purpose == first.purpose && ($0.indexes == nil || $0.counter == first.counter)

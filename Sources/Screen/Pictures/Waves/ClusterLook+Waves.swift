@@ -31,20 +31,14 @@ extension ClusterLook {
       }
     }
     guard let firstEvent = stage?.firstEvent else { return waves }
-    // The page says when time passes.
-    for place in waves.indices { waves[place].pause = 0 }
-    // A lone node has no messages to divide its past into waves.
-    if nodes.count == 1 {
-      for place in waves.indices { waves[place].notesBefore.removeAll { $0.event <= firstEvent } }
-    }
     return Array(waves[start(ofPageAfter: firstEvent, in: waves)...])
   }
 
   /// The numbers of the messages that a lesson's page is about, besides those that it points at:
   /// those that change the leader or commit an entry or, on a page with nothing else, its bookkeeping.
-  func topics(among waves: [Wave]) -> [Int] {
+  func topics(among fans: [Fan]) -> [Int] {
     guard let stage, let firstEvent = stage.firstEvent else { return [] }
-    let own = waves.flatMap { $0.fans }.filter { $0.continues(after: firstEvent) }
+    let own = fans.filter { $0.continues(after: firstEvent) }
     if own.allSatisfy({ $0.isBookkeeping }) { return own.prefix(2).map { $0.first.number } }
     guard stage.isAtRest else { return [] }
     let changes = own.filter { fan in fan.notes.contains { $0.kind == .election || $0.kind == .stepDown } }

@@ -2,37 +2,82 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Draws the wires of one fan.
+/// Draws the wires of one fan, with arms as long as its place allows.
 struct FanDrawing {
   let shape: FanShape
-  let rows: NodeRows
+  private let rows: NodeRows
   /// The screen column of the fan's left edge.
-  let x: Int
-  /// Added to every style: bold for what is in flight, and dim for earlier waves.
-  let weight: Attributes
+  private let x: Int
+  private let trunkX: Int
+  /// The length of the wire between the trunk and an arrowhead.
+  private let reach: Int
+  /// What stands at the sender of a broadcast.
+  private let opening: StyledText
+  /// Added to every style: bold for what is in flight.
+  private let weight: Attributes
 
-  private var trunkX: Int { x + shape.trunk }
+  private static let reachMax: Int = 3
+  /// A word between the rows may reach under a node's name.
+  private static let overhang: Int = 3
+
+  init(_ shape: FanShape, _ rows: NodeRows, x: Int, width: Int) {
+    self.shape = shape
+    self.rows = rows
+    self.x = x
+    weight = shape.fan.has(.inFlight) ? .bold : []
+    let trunkMax = max(width - max(shape.fateWidth + 2, shape.reasonWidth), 1)
+    opening = shape.openings.first { $0.columns < trunkMax } ?? StyledText()
+    let trunk = min(max(width / 4, max(shape.answerWidth, opening.columns) + 1), trunkMax)
+    trunkX = x + trunk
+    reach = min(trunkMax - trunk, max(width / 8, 1), Self.reachMax)
+  }
+
+  private func start(of sender: FanShape.End) -> StyledText {
+    let text = sender.text.isEmpty ? opening : sender.text
+    return text.columns <= trunkX - x ? text : StyledText()
+  }
 
   func draw(selectedMessage: Int?, on canvas: inout PictureCanvas) {
     drawTrunk(on: &canvas)
     for end in shape.senders {
       guard let y = rows.line(of: end.node) else { continue }
-      let wire = String(repeating: "─", count: shape.trunk - end.text.columns)
-      // Only the wires recede, so that the words stay legible.
-      let answer = weight == .dim ? end.text : weighted(end.text)
-      canvas.write(answer + weighted(StyledText(wire, shape.role)), at: Point(x: x, y: y))
+      let text = start(of: end)
+      let wire = StyledText(String(repeating: "─", count: trunkX - x - text.columns), end.message.content.role)
+      canvas.write(weighted(text + wire), at: Point(x: x, y: y))
     }
     for end in shape.receivers {
       guard let y = rows.line(of: end.node) else { continue }
-      canvas.write(weighted(end.text) + emphasized(end.remark), at: Point(x: trunkX + 1, y: y))
-      canvas.write(emphasized(end.deed), at: Point(x: trunkX + 1, y: y + 1))
+      let wire = StyledText(String(repeating: "─", count: reach), end.message.status.isStopped ? .dim : shape.role)
+      // In some fonts, an arrowhead is wider than its cell.
+      canvas.write(weighted(wire + end.text) + " ", at: Point(x: trunkX + 1, y: y))
     }
     for end in shape.fan.isReply ? shape.senders : shape.receivers {
       guard let y = rows.line(of: end.node) else { continue }
-      let width = shape.fan.isReply ? shape.trunk : end.text.columns
+      let width = shape.fan.isReply ? trunkX - x : reach + end.text.columns
       let arm = Rect(x: shape.fan.isReply ? x : trunkX, y: y, width: width + 1, height: 1)
       if end.message.status.isPending { canvas.hit(arm, .message(end.message.number)) }
       if end.message.number == selectedMessage { canvas.buffer.select(arm) }
+    }
+  }
+
+  /// Writes what each receiver did after its arrow, or else on the line below. It comes after all wires, and takes the room they leave.
+  ///
+  /// - Parameter end: The screen column at which the lifelines end.
+  func drawDeeds(upTo end: Int, spareLines: [NodeID], on canvas: inout PictureCanvas) {
+    for receiver in shape.receivers where !receiver.deeds.isEmpty {
+      guard let y = rows.line(of: receiver.node) else { continue }
+      let beside = canvas.vacancy(from: Point(x: trunkX + reach + receiver.text.columns + 2, y: y), upTo: end + 1)
+      var below = canvas.vacancy(from: Point(x: trunkX + 1, y: y + 1), upTo: end + Self.overhang)
+      if !spareLines.contains(receiver.node) { below = .empty }
+      let touchesWord = below.maxX < canvas.bounds.maxX && !below.isEmpty && canvas.buffer[below.maxX, below.y].character.isLetter
+      if touchesWord { below.width -= 1 }
+      for deed in receiver.deeds {
+        // On the row, a word needs a space before the next wire.
+        let place = deed.columns < beside.width ? beside : below
+        guard deed.columns <= place.width else { continue }
+        canvas.buffer.write(emphasized(deed) + " ", row: 0, in: place)
+        break
+      }
     }
   }
 
@@ -43,12 +88,11 @@ struct FanDrawing {
 
   private func path(of message: MessageView) -> [Point] {
     guard let from = rows.line(of: message.from), let to = rows.line(of: message.to),
-      let sender = shape.senders.first(where: { $0.node == message.from }),
-      let receiver = shape.receivers.first(where: { $0.node == message.to })
+      let sender = shape.senders.first(where: { $0.node == message.from })
     else { return [] }
-    var path = (x + max(sender.text.columns, 1)..<trunkX).map { Point(x: $0, y: from) }
+    var path = (x + max(start(of: sender).columns, 1)..<trunkX).map { Point(x: $0, y: from) }
     path += stride(from: from, through: to, by: to > from ? 1 : -1).map { Point(x: trunkX, y: $0) }
-    path += (1..<receiver.text.columns).map { Point(x: trunkX + $0, y: to) }
+    path += (0..<reach).map { Point(x: trunkX + 1 + $0, y: to) }
     return path
   }
 
@@ -82,9 +126,8 @@ struct FanDrawing {
     return lines.reduce(source, min)...lines.reduce(source, max)
   }
 
-  /// A win, a commit or an answer is a filled block for as long as it is news.
+  /// A win, a commit or an answer is a filled block.
   private func emphasized(_ deed: StyledText) -> StyledText {
-    guard weight != .dim, !deed.isEmpty else { return deed }
     let outcomes = [BoardNote.Kind.election, .commit, .answer].map { $0.style }
     return deed.restyled { outcomes.contains($0) ? Style($0.role, [.bold, .reverse]) : $0 }
   }

@@ -4,56 +4,81 @@ import TerminalUI
 
 /// The words above a fan.
 struct FanLabel {
-  let lines: [String]
-  /// False if there was no room to name the messages that ride with the fan.
-  let namesRiders: Bool
+  private(set) var kind: String
+  /// Longest first. Never empty, but a form may be.
+  private(set) var subjects: [String]
+  /// The ways to name the messages that travel beside the fan's, longest first.
+  private var riders: [String] = []
+  private let hasTwoLines: Bool
+  /// Whether the kind alone would be taken for another message.
+  private let needsSubject: Bool
 
   init(_ fan: Fan, _ style: WaveStyle) {
     let content = fan.first.content
-    var kind = fan.label.kind
-    var subject = content.isForeign ? fan.label.subject : Self.subject(of: fan, style)
+    hasTwoLines = style.hasTwoLabelLines
+    needsSubject = content.purpose == .election || content.purpose == .other
+    kind = fan.label.kind
+    subjects = content.isForeign ? [fan.label.subject] : Self.subjects(of: fan, style)
     if let name = style.nameOfKind, !content.isForeign {
       kind = name(content.kind) + (content.isCopy ? " copy" : "")
-      if content.isRefusal && content.answer.isEmpty { subject = "refused" }
+      if content.isRefusal && content.answer.isEmpty { subjects = ["refused"] }
     } else if style.usesPaperNames, let name = content.paperName {
       kind = name
-      if content.kind == .vote || content.kind == .readIndex { subject = content.detail }
+      if content.kind == .vote || content.kind == .readIndex { subjects = [content.detail] }
     } else if content.kind == .voteResponse && !content.isForeign {
       kind = "reply"
-      subject = ""
+      subjects = [""]
     } else if content.isCopy {
+      // The arrow tells that it goes to the proposer.
       kind = content.kind == .fastVote ? "vote" : "ack"
-      subject = "copy"
     }
-
-    let room = style.isNarrow ? max(WaveStyle.titleWidth, kind.columns) : .max
-    // Without the space, a narrow label stays apart from the next one.
-    let ownVote = style.isNarrow ? "+vote" : " +vote"
-    let riders = fan.riders.first?.content.kind == .fastVote ? [ownVote] : [" +" + style.glyphs.tick, "+" + style.glyphs.tick]
-    var rider = fan.riders.isEmpty ? "" : riders.first { subject.columns + $0.columns <= room }
-    let isOnlyKind = style.namesOnlyKinds && content.purpose != .election && !content.isForeign
-    if isOnlyKind && content.purpose != .other {
-      subject = ""
-      rider = nil
-    }
-    namesRiders = rider != nil
-    lines = style.label(kind, subject + (rider ?? ""))
+    kind = style.word(kind)
+    subjects = subjects.map(style.word)
+    if let first = fan.riders.first { riders = first.content.kind == .fastVote ? [" +vote", "+vote"] : Self.commitRiders(style.glyphs) }
   }
 
-  private static func subject(of fan: Fan, _ style: WaveStyle) -> String {
+  private static func commitRiders(_ glyphs: GlyphSet) -> [String] { [" +commit", " +" + glyphs.tick, "+" + glyphs.tick] }
+
+  private static func subjects(of fan: Fan, _ style: WaveStyle) -> [String] {
     let content = fan.first.content
-    if content.kind == .fastVote {
-      if fan.isBookkeeping { return "again" }
-      // A vote's value stands at its sender, and its mark beside the entry.
-      guard style.isNarrow else { return fan.label.subject }
-      return content.index.map { "at \($0)" } ?? ""
+    if content.kind == .fastVote && fan.isBookkeeping { return ["again"] }
+    if content.kind == .fastVote && content.hasEntries && fan.hasOneAnswer {
+      let name = style.values.name(of: content)
+      return ["for " + name, name]
     }
-    if content.kind == .vote && style.isNarrow { return fan.label.subject.columns > WaveStyle.titleWidth ? "vote" : fan.label.subject }
-    if content.hasEntries && !fan.isReply { return style.values.name(of: content) }
-    guard let index = content.index else { return fan.label.subject }
-    if fan.isReply { return style.isNarrow ? "at \(index)" : fan.label.subject }
-    guard style.isNarrow && !style.usesPaperNames else { return fan.label.subject }
-    let long = "\(style.glyphs.tick) at \(index)"
-    return long.columns <= WaveStyle.titleWidth ? long : "\(style.glyphs.tick) \(index)"
+    if content.kind == .vote { return [fan.label.subject, "vote"] }
+    if content.hasEntries && !fan.isReply { return [style.values.name(of: content)] }
+    guard let index = content.index else { return [fan.label.subject] }
+    if fan.isReply { return ["index \(index)", "at \(index)"] }
+    if style.usesPaperNames { return [fan.label.subject] }
+    let tick = style.glyphs.tick
+    // The first no-op is folded away, so its name would point at nothing.
+    let value = index > 1 ? style.committedValue(index) : nil
+    return value.map { ["\(style.values[$0]) \(tick)"] } ?? ["\(tick) at \(index)", "\(tick) \(index)"]
   }
+
+  /// Longest first.
+  private var forms: [(lines: [String], namesRiders: Bool)] {
+    var endings = riders.map { (text: subjects[0] + $0, namesRiders: true) } + subjects.map { (text: $0, namesRiders: riders.isEmpty) }
+    if !hasTwoLines && !needsSubject { endings.append(("", riders.isEmpty)) }
+    return endings.map { text, namesRiders in
+      if text.isEmpty { return ([kind], namesRiders) }
+      return (hasTwoLines ? [kind, text] : [kind + " " + text], namesRiders)
+    }
+  }
+
+  var widthMin: Int { Self.width(of: forms[forms.count - 1].lines) }
+  var widthWanted: Int { Self.width(of: forms[0].lines) }
+
+  func form(in width: Int) -> (lines: [String], namesRiders: Bool) {
+    let forms = forms
+    return forms.first { Self.width(of: $0.lines) <= width } ?? forms[forms.count - 1]
+  }
+
+  private static func width(of lines: [String]) -> Int { lines.reduce(0) { max($0, $1.columns) } }
+}
+
+extension Fan {
+  /// Whether every sender says the same, so that the label can say it for them.
+  var hasOneAnswer: Bool { wires.allSatisfy { $0.message.content.value == first.content.value } }
 }

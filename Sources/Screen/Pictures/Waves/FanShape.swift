@@ -2,97 +2,83 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// The texts of a fan and their widths. Senders join a vertical trunk from the left, and arrows
-/// leave it to the right.
-///
-/// It is a class so that the columns, most of which are never measured, stay cheap to copy.
-final class FanShape {
+/// The texts of a fan. Senders join a vertical trunk from the left, and arrows leave it to the right.
+struct FanShape {
   /// Where a wire meets a node's row.
   struct End {
     let node: NodeID
     let message: MessageView
-    /// A sender's answer, or a receiver's wire and fate.
+    /// A sender's answer, or what became of the message at its receiver.
     let text: StyledText
-    /// What follows the fate on the row.
-    var remark = StyledText()
-    /// What the receiver did, for the line below the row, where it takes no width.
-    var deed = StyledText()
+    /// The ways to say what the receiver did, longest first.
+    var deeds: [StyledText] = []
   }
 
   let fan: Fan
-  let label: [String]
-  let namesRiders: Bool
+  let label: FanLabel
   let role: StyleRole
+  /// The ways to say what made the sender send, longest first. Empty if a message or a client did.
+  let openings: [StyledText]
   private(set) var senders: [End] = []
   private(set) var receivers: [End] = []
-  /// The trunk's column, from the fan's left edge.
-  private(set) var trunk: Int = 0
-  /// Includes the gap to the next column.
-  private(set) var width: Int = 0
+  /// The width that the deeds need.
+  private var deedsWidth: Int = 0
+  /// The width that a refusal's reason needs to the right of the trunk.
+  private(set) var reasonWidth: Int = 0
 
-  /// The columns before the nearest place of the next trunk, which a word between the rows may use.
-  private static let trunkMin: Int = 2
-  /// The width to which a fan may always grow for its remarks.
-  private static let remarkedWidthMin: Int = 20
-
-  init(_ fan: Fan, _ style: WaveStyle) {
+  init(_ fan: Fan, openings: [StyledText], _ style: WaveStyle) {
     self.fan = fan
-    let words = FanLabel(fan, style)
-    label = words.lines
-    namesRiders = words.namesRiders
+    self.openings = openings
+    label = FanLabel(fan, style)
     let firstRole = fan.first.content.role
     role = fan.wires.allSatisfy { $0.message.content.role == firstRole } ? firstRole : .message
-
-    let labelWidth = label.reduce(0) { max($0, $1.columns) }
-    // Under the paper's long names, longer arms cost nothing.
-    let armLength = max(style.armLength, style.usesPaperNames && !style.isNarrow ? labelWidth / 4 : 0)
-    addSenders(style)
-    trunk = senders.reduce(1) { max($0, $1.text.columns) } + armLength
-    addReceivers(armLength: armLength, style)
-    let rightWidth = receivers.reduce(0) { max($0, $1.text.columns + $1.remark.columns, $1.deed.columns - Self.trunkMin) }
-    width = max(trunk + 1 + rightWidth, labelWidth + style.labelGap)
-  }
-
-  private func addSenders(_ style: WaveStyle) {
-    for wire in fan.isReply ? fan.wires : [fan.wires[0]] {
-      let content = wire.message.content
-      var text = content.answer
-      if content.hasEntries && fan.isReply && !content.isForeign {
-        let name = style.values.name(of: content)
-        text = content.kind == .voteResponse ? "yes (\(name))" : name
-      }
-      let answer = style.word(text).cut(toColumns: max(style.width / 2, 1), ellipsis: style.glyphs.ellipsis)
-      let ink = content.isRefusal ? StyleRole.linkCut : content.role
-      senders.append(End(node: wire.message.from, message: wire.message, text: StyledText(answer, ink)))
-    }
-  }
-
-  private func addReceivers(armLength: Int, _ style: WaveStyle) {
-    let arrivals = fan.isReply ? [fan.wires] : fan.wires.map { [$0] }
-    // A fan leaves room for its replies.
-    let room = min(max(style.width / 2, Self.remarkedWidthMin), style.width) - trunk - 1
-    var words: [(remark: StyledText, deed: StyledText)] = []
-    for wires in arrivals {
-      let hasSpareLine = style.nodesWithSpareLine.contains(wires[0].message.to)
-      let deeds = deeds(on: wires, isBrief: !hasSpareLine && style.isNarrow && !style.usesPaperNames, style)
-      let remarks = order(of: wires[0]) + (hasSpareLine ? [] : deeds)
-      let remark = StyledText.joining(remarks, separator: " ", within: room, style.glyphs)
-      let deed = StyledText.joining(hasSpareLine ? deeds : [], separator: ", ", within: room, style.glyphs)
-      words.append((remark, deed))
-    }
-    let hasWords = words.contains { !$0.remark.isEmpty } || (style.isNarrow && fan.has(.lost))
-    let arm = hasWords ? style.armLength - 1 : armLength
-    for (wires, own) in zip(arrivals, words) {
+    senders = (fan.isReply ? fan.wires : [fan.wires[0]]).map { sender(of: $0.message, style) }
+    for wires in fan.isReply ? [fan.wires] : fan.wires.map({ [$0] }) {
       let message = wires[0].message
-      var end = End(node: message.to, message: message, text: arrow(to: message.status, armLength: arm, style))
-      // In some fonts, an arrowhead is wider than its cell.
-      end.remark = own.remark.isEmpty ? " " : " " + own.remark + " "
-      end.deed = own.deed
+      var end = End(node: message.to, message: message, text: fate(message.status, style))
+      end.deeds = deeds(on: wires, style)
       receivers.append(end)
+      // A reason or a change of leader is worth its width. A commit can do with a check mark.
+      let isNews = wires.flatMap { $0.notes }.contains { [.election, .stepDown, .refusal].contains($0.kind) }
+      guard isNews, let deed = end.deeds.last else { continue }
+      let hasSpareLine = style.nodesWithSpareLine.contains(message.to)
+      let isRefused = !fan.isReply && wires[0].notes.contains { $0.kind == .refusal }
+      if isRefused && hasSpareLine { reasonWidth = max(reasonWidth, deed.columns) }
+      deedsWidth = max(deedsWidth, deed.columns + 1 + (hasSpareLine ? 0 : answerWidth + Self.bareWidth))
     }
   }
 
-  private func arrow(to status: MessageView.Status, armLength: Int, _ style: WaveStyle) -> StyledText {
+  /// A piece of wire, the trunk, an arrowhead and the gap to the next fan.
+  static let bareWidth: Int = 4
+
+  /// After one space, the next label would read as the same.
+  private static let labelGap: Int = 2
+
+  var answerWidth: Int { senders.reduce(0) { max($0, $1.text.columns) } }
+  var fateWidth: Int { receivers.reduce(1) { max($0, $1.text.columns) } }
+  var wiresWidth: Int { answerWidth + Self.bareWidth + fateWidth - 1 }
+
+  /// Each width includes the gap to the next fan.
+  var widthMin: Int { max(wiresWidth, label.widthMin + 1, deedsWidth) }
+  var widthWanted: Int {
+    max(widthMin, max(wiresWidth, reasonWidth + 1) + (openings.first?.columns ?? 0), label.widthWanted + Self.labelGap)
+  }
+  /// Rivals share the name of their kind.
+  var widthMinAmongRivals: Int { max(wiresWidth, label.subjects[0].columns + 1) }
+
+  private func sender(of message: MessageView, _ style: WaveStyle) -> End {
+    let content = message.content
+    var text = content.answer
+    if content.hasEntries && fan.isReply && !content.isForeign {
+      let name = style.values.name(of: content)
+      text = content.kind == .voteResponse ? "yes (\(name))" : name
+      if content.kind == .fastVote && fan.hasOneAnswer && !fan.isBookkeeping { text = "" }
+    }
+    let answer = style.word(text).cut(toColumns: max(style.width / 2, 1), ellipsis: style.glyphs.ellipsis)
+    return End(node: message.from, message: message, text: StyledText(answer, content.isRefusal ? .linkCut : content.role))
+  }
+
+  private func fate(_ status: MessageView.Status, _ style: WaveStyle) -> StyledText {
     let fate: StyledText =
       switch status {
       case .received: StyledText("▶", role)
@@ -102,37 +88,26 @@ final class FanShape {
       case .held: StyledText("held", .messageHeld)
       case .unknown: StyledText("?", role)
       }
-    return style.glyphs.show(StyledText(String(repeating: "─", count: armLength), status.isStopped ? .dim : role) + fate)
+    return style.glyphs.show(fate)
   }
 
-  private func order(of wire: Fan.Wire) -> [StyledText] {
-    let wasTaken = wire.notes.contains { $0.kind == .earlierRival }
-    if wire.arrivalRank == 1 && !wasTaken { return [StyledText("1st", role, .bold)] }
-    let hasFallenBehind = fan.isLate && wire.message.isSlow
-    return hasFallenBehind && wire.arrivalRank == nil ? [StyledText("slow", .dim)] : []
-  }
-
-  /// - Parameters:
-  ///   - wires: The wires that end at one node.
-  ///   - isBrief: Whether a commit is only a check mark, so that all its waves fit.
-  private func deeds(on wires: [Fan.Wire], isBrief: Bool, _ style: WaveStyle) -> [StyledText] {
-    var parts: [StyledText] = []
+  /// - Parameter wires: The wires that end at one node.
+  private func deeds(on wires: [Fan.Wire], _ style: WaveStyle) -> [StyledText] {
     let rank = wires[0].arrivalRank
     let notes = wires.flatMap { $0.notes }
-    let commits = notes.contains { $0.kind == .commit }
+    var parts: [StyledText] = []
     // A change of leader, a commit or a refusal is the news, whatever else the node did.
-    for note in notes.filter({ [.election, .stepDown, .commit, .refusal].contains($0.kind) }) + notes {
+    let ordered = notes.filter { [.election, .stepDown, .commit, .refusal].contains($0.kind) } + notes
+    for note in ordered {
       let isToldByRank = note.kind == .earlierRival && rank ?? 1 > 1
-      let isToldByCommit = note.kind == .answer && commits
-      let isMark = isBrief && (note.kind == .commit || note.kind == .answer)
-      let text = isMark ? StyledText(style.glyphs.tick, .committedFast, .bold) : style.text(of: note)
-      if !isToldByRank && !isToldByCommit && !parts.contains(text) { parts.append(text) }
+      if !isToldByRank && !parts.contains(style.text(of: note)) { parts.append(style.text(of: note)) }
     }
-    return parts
+    if rank == 1 && !notes.contains(where: { $0.kind == .earlierRival }) { parts.append(StyledText("1st", role, .bold)) }
+    guard let first = parts.first else { return [] }
+    var forms = [parts.dropFirst().reduce(first) { $0 + " " + $1 }, first]
+    if ordered.first?.kind == .commit || ordered.first?.kind == .answer {
+      forms.append(StyledText(style.glyphs.tick, .committedFast, .bold))
+    }
+    return forms
   }
-
-}
-
-extension MessageView.Status {
-  var isStopped: Bool { self == .blocked || self == .lost }
 }

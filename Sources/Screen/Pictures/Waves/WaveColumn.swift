@@ -2,76 +2,88 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// One column of a wave: a fan, or what some nodes did on their own.
+/// One column of a board's messages: a fan with its rivals, or what some nodes did on their own.
 struct WaveColumn {
-  /// The position of the wave among the board's waves.
-  let wave: Int
-  /// The position of the column within its wave.
-  private(set) var order: Int = 0
-  let fan: Fan?
+  /// How much the column matters when not all fit. Most important first.
+  enum Rank: Comparable {
+    case selected
+    /// The text is about it, or the subject waits for it.
+    case essential
+    case news
+    /// It cannot change the outcome.
+    case aside
+  }
+
+  var fans: [Fan] = []
   /// At most one for each node.
-  private(set) var notes: [BoardNote] = []
-  private var pause: UInt64 = 0
-  /// Whether the fan must be as wide as its wave's title.
-  private var isAlone: Bool = false
-  /// The fan's shape, and the column's label and width, once it has been measured.
-  private(set) var shape: FanShape?
-  private(set) var label: [String] = []
-  private(set) var width: Int = 0
+  var notes: [BoardNote] = []
+  var rank: Rank = .news
+  /// Which of a request's delays the column is, counted from 1.
+  var delay: Int?
+  var isAfterTimer: Bool = false
 
-  private init(wave: Int, fan: Fan? = nil) {
-    self.wave = wave
-    self.fan = fan
-  }
+  /// The event in which the column began.
+  var start: Int { fans.first?.first.sentIn ?? notes.first?.event ?? 0 }
 
-  static func columns(of wave: Wave, at position: Int) -> [WaveColumn] {
-    var columns = packing(wave.notesBefore, wave: position)
-    let isIdle = columns.isEmpty && wave.fans.allSatisfy { $0.isBookkeeping }
-    if wave.pause > 0 && !isIdle {
-      if columns.first?.changesNetwork != false { columns.insert(WaveColumn(wave: position), at: 0) }
-      columns[0].pause = wave.pause
-    }
-    columns.reserveCapacity(columns.count + wave.fans.count)
-    for fan in wave.fans { columns.append(WaveColumn(wave: position, fan: fan)) }
-    columns += packing(wave.notesAfter, wave: position)
-    let isAlone = wave.fans.count { !$0.isBookkeeping } <= 1
-    for order in columns.indices {
-      columns[order].order = order
-      columns[order].isAlone = isAlone
-    }
-    return columns
-  }
+  var isInFlight: Bool { fans.contains { $0.has(.inFlight) || $0.has(.held) } }
 
-  /// A change to the network has no row, so it is the label of a column of its own.
-  var changesNetwork: Bool { notes.contains { $0.node == nil } }
+  var withoutNumber: WaveColumn { WaveColumn(fans: fans, notes: notes, rank: rank, isAfterTimer: isAfterTimer) }
 
-  func isSame(as other: WaveColumn) -> Bool { wave == other.wave && order == other.order }
+  /// A column for each rival.
+  var apart: [WaveColumn] { fans.count > 1 ? fans.map { WaveColumn(fans: [$0], rank: rank) } : [self] }
 
-  func measured(_ style: WaveStyle) -> WaveColumn {
-    var column = self
-    if let fan {
-      let shape = FanShape(fan, style)
-      column.shape = shape
-      column.label = shape.label
-      column.width = max(shape.width, isAlone && (style.hasTitles || !style.isNarrow) ? WaveStyle.titleWidth + style.labelGap : 0)
-      return column
-    }
-    if pause > 0 { column.label = style.label(durationText(pause), "pass") }
-    if changesNetwork { column.label = style.label(notes[0].text, "") }
-    let labelWidth = column.label.reduce(0) { max($0, $1.columns + style.labelGap) }
-    column.width = notes.reduce(labelWidth) { max($0, style.text(of: $1).columns + 1) }
-    return column
-  }
-
-  private static func packing(_ notes: [BoardNote], wave: Int) -> [WaveColumn] {
+  /// Puts notes into as few columns as keep each node's in order.
+  static func packing(_ notes: [BoardNote]) -> [WaveColumn] {
     var columns: [WaveColumn] = []
     for note in notes {
-      let last = columns.last?.notes ?? []
-      if last.contains(where: { $0.node == note.node && $0.text == note.text }) { continue }
-      let sharesColumn = note.node != nil && last.allSatisfy { $0.node != nil && $0.node != note.node }
-      if columns.isEmpty || !sharesColumn { columns.append(WaveColumn(wave: wave)) }
+      let own = columns.last?.notes.first { $0.node == note.node }
+      if own?.text == note.text { continue }
+      if columns.isEmpty || own != nil { columns.append(WaveColumn()) }
       columns[columns.count - 1].notes.append(note)
     }
     return columns
+  }
+}
+
+extension [WaveColumn] {
+  /// Appends a fan's column, unless it is a proposal that can share that of its rival.
+  mutating func add(_ column: WaveColumn) {
+    let fan = column.fans[0]
+    guard fan.kind == .fastProposal, let rival = last, rival.fans.allSatisfy(fan.competes) else { return append(column) }
+    self[count - 1].fans.append(fan)
+    self[count - 1].rank = Swift.min(rival.rank, column.rank)
+  }
+}
+
+/// A column's texts, and the width that they need.
+struct ColumnShape {
+  let column: WaveColumn
+  let fans: [FanShape]
+  /// Includes the gap to the next column.
+  let widthMin: Int
+  /// The width at which nothing has to be shortened.
+  let widthWanted: Int
+
+  /// - Parameter notes: Those of all waves, among which are the timers that sent a fan.
+  init(_ column: WaveColumn, notes: [BoardNote], _ style: WaveStyle) {
+    self.column = column
+    fans = column.fans.map { FanShape($0, openings: Self.openings(of: $0, in: column, notes), style) }
+    let notesWidth = column.notes.reduce(0) { max($0, style.text(of: $1).columns + 1) }
+    let titleWidth = column.delay.map { WaveStyle.title(ofDelay: $0).columns + 1 } ?? 0
+    var fansWidth = fans.first?.widthMin ?? 0
+    if fans.count > 1 {
+      let share = fans.reduce(0) { max($0, $1.widthMinAmongRivals) }
+      fansWidth = max(fans.count * share, fans[0].label.kind.columns + 1)
+    }
+    widthMin = max(fansWidth, notesWidth, titleWidth)
+    widthWanted = max(widthMin, fans.count * fans.reduce(0) { max($0, $1.widthWanted) })
+  }
+
+  /// The ways to say what made a node send a fan, if no message did. Longest first.
+  private static func openings(of fan: Fan, in column: WaveColumn, _ notes: [BoardNote]) -> [StyledText] {
+    guard !fan.isReply else { return [] }
+    let word = notes.first(where: fan.isCaused).map { StyledText($0.text, $0.kind.style) }
+    if column.isAfterTimer { return [word ?? StyledText("waits", .dim), StyledText("~", .dim)] }
+    return word.map { [$0] } ?? []
   }
 }

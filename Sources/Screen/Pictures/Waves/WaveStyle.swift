@@ -11,31 +11,18 @@ struct WaveStyle {
   let hasTwoLabelLines: Bool
   /// The nodes under which a line is free for what they did.
   var nodesWithSpareLine: [NodeID] = []
+  /// Whether the delays are numbered.
   var hasTitles: Bool = true
   /// Whether messages have the names of the Raft paper.
   var usesPaperNames: Bool = false
   /// Set if the user has chosen how the kinds of messages are named.
   var nameOfKind: ((MessageKind) -> String)?
+  /// The value that is committed at an index, if it is in view.
+  var committedValue: (LogIndex) -> String? = { _ in nil }
 
-  static let titleWidth: Int = "delay 1".count
-  /// In less, a classic commit fits only if every wave is as narrow as its title.
-  private static let roomyWidth: Int = 50
-  private static let widthForLongArms: Int = 70
-  private static let widthForLongestArms: Int = 100
-  /// A page has few fans.
-  private static let lessonWidthForLongestArms: Int = 50
   private static let wordWidthMax: Int = 20
 
-  var isNarrow: Bool { width < Self.roomyWidth }
-  /// Whether the subjects would take the room of a whole commit.
-  var namesOnlyKinds: Bool { !hasTwoLabelLines && width < Self.widthForLongArms }
-  var labelGap: Int { isNarrow ? 1 : 2 }
-
-  /// The length of the wire on each side of a trunk.
-  var armLength: Int {
-    if width >= (usesPaperNames ? Self.lessonWidthForLongestArms : Self.widthForLongestArms) { return 3 }
-    return width >= Self.widthForLongArms ? 2 : 1
-  }
+  static func title(ofDelay number: Int) -> String { "delay \(number)" }
 
   /// Shortens a piece of a label, so that a fan fits even if it is the only one.
   func word(_ text: String) -> String {
@@ -43,12 +30,6 @@ struct WaveStyle {
   }
 
   func text(of note: BoardNote) -> StyledText { StyledText(word(note.text + (note.value.map { " " + values[$0] } ?? "")), note.kind.style) }
-
-  /// The lines of a label, joined if the header has only one.
-  func label(_ first: String, _ second: String) -> [String] {
-    if second.isEmpty { return [word(first)] }
-    return hasTwoLabelLines ? [word(first), word(second)] : [word(first) + " " + word(second)]
-  }
 }
 
 extension BoardNote.Kind {

@@ -4,24 +4,18 @@ import TerminalUI
 
 /// Draws the columns of a board on the nodes' lifelines.
 struct WavesDrawing {
-  struct Placed {
-    let column: WaveColumn
-    let x: Int
-  }
-
   let view: ClusterView
   let look: ClusterLook
   let rows: NodeRows
   let style: WaveStyle
   /// The screen columns of the lifelines.
   let span: Range<Int>
-  private(set) var placed: [Placed] = []
-  /// The request whose commit or answer the headline tells. Its whole way stays bright.
-  var toldRequest: RequestDelays?
+  let slots: [WaveLayout.Slot]
   /// The notes of all waves, whether they are shown or not.
   private let notes: [BoardNote]
 
-  init(_ view: ClusterView, _ look: ClusterLook, _ rows: NodeRows, _ style: WaveStyle, span: Range<Int>) {
+  init(_ slots: [WaveLayout.Slot], _ view: ClusterView, _ look: ClusterLook, _ rows: NodeRows, _ style: WaveStyle, span: Range<Int>) {
+    self.slots = slots
     self.view = view
     self.look = look
     self.rows = rows
@@ -33,19 +27,14 @@ struct WavesDrawing {
   /// The messages in the network that no fan shows.
   var leftOut: [MessageView] {
     var skipped = look.hiddenMessages
-    for shape in placed.compactMap({ $0.column.shape }) {
-      let shown = shape.namesRiders ? shape.fan.messages : shape.fan.wires.map { $0.message }
-      for message in shown where message.status.isPending { skipped.insert(message.number) }
+    for slot in slots {
+      for shape in slot.shape?.fans ?? [] {
+        let namesRiders = !slot.sharesLabel && shape.label.form(in: slot.fanWidth - 1).namesRiders
+        let shown = namesRiders ? shape.fan.messages : shape.fan.wires.map { $0.message }
+        for message in shown where message.status.isPending { skipped.insert(message.number) }
+      }
     }
     return view.messages.filter { $0.status.isPending && !skipped.contains($0.number) }
-  }
-
-  mutating func place(_ columns: [WaveColumn], from start: Int) {
-    var x = start
-    for column in columns {
-      placed.append(Placed(column: column, x: x))
-      x += column.width
-    }
   }
 
   func drawBackground(on canvas: inout PictureCanvas) {
@@ -53,67 +42,62 @@ struct WavesDrawing {
     drawWalls(on: &canvas)
   }
 
-  /// - Parameters:
-  ///   - time: The simulated time while messages move, and otherwise nil.
-  ///   - firstBrightWave: The waves before this one are dimmed.
-  func draw(at time: UInt64?, firstBrightWave: Int = 0, on canvas: inout PictureCanvas) {
+  /// - Parameter time: The simulated time while messages move, and otherwise nil.
+  func draw(at time: UInt64?, on canvas: inout PictureCanvas) {
     guard !rows.ids.isEmpty else { return }
-    for item in placed {
-      guard let shape = item.column.shape else {
-        drawNotes(item, on: &canvas)
+    var drawings: [FanDrawing] = []
+    for slot in slots {
+      guard let shape = slot.shape else {
+        for y in rows.lines { canvas.write(StyledText("⋮ ", .dim), at: Point(x: slot.x, y: y)) }
         continue
       }
-      var weight: Attributes = item.column.wave < firstBrightWave || isHistory(shape.fan) ? .dim : []
-      if shape.fan.has(.inFlight) && !isHistory(shape.fan) { weight = .bold }
-      let drawing = FanDrawing(shape: shape, rows: rows, x: item.x, weight: weight)
-      drawing.draw(selectedMessage: look.selectedMessage, on: &canvas)
-      if let time { canvas.draw(drawing.tokens, at: time) }
-      drawLabel(of: shape, item, weight: weight.subtracting(.dim), on: &canvas)
-    }
-  }
-
-  /// Whether a fan had arrived before the last step, or will change nothing. A text may be about any of them.
-  private func isHistory(_ fan: Fan) -> Bool {
-    guard look.stepStart != .max, !look.hasText, !look.isPlaying, !fan.has(.held) else { return false }
-    if fan.isMoot(in: view) { return true }
-    let isUnderWay = fan.has(.inFlight) && !fan.isOvertaken(in: view.waves)
-    return !isUnderWay && !fan.continues(after: look.stepStart) && toldRequest?.waited(for: fan) != true
-  }
-
-  private func drawLabel(of shape: FanShape, _ item: Placed, weight: Attributes, on canvas: inout PictureCanvas) {
-    let fan = shape.fan
-    let isPointedAt = fan.contains(where: look.pointsAt)
-    let place = drawLabel(of: item, Style(shape.role, isPointedAt ? [.bold, .reverse] : weight), on: &canvas)
-    // Riders have no wires of their own, so the label stands for them.
-    if fan.riders.contains(where: { $0.number == look.selectedMessage }) { canvas.buffer.select(place) }
-    let message = fan.riders.first ?? fan.first
-    if message.status.isPending { canvas.hit(place, .message(message.number)) }
-  }
-
-  @discardableResult
-  private func drawLabel(of item: Placed, _ style: Style, on canvas: inout PictureCanvas) -> Rect {
-    let lines = item.column.label
-    let width = lines.reduce(0) { max($0, $1.columns) }
-    let place = Rect(x: item.x, y: rows.header.maxY - (self.style.hasTwoLabelLines ? 2 : 1), width: width, height: lines.count)
-    for (row, line) in lines.enumerated() { canvas.buffer.write(line, style, row: row, in: place) }
-    return place
-  }
-
-  private func drawNotes(_ item: Placed, on canvas: inout PictureCanvas) {
-    let notes = item.column.notes
-    let labelStyle = Style(notes.first?.kind == .cut ? .linkCut : .dim)
-    drawLabel(of: item, labelStyle, on: &canvas)
-    let hasWalls = !rows.walls.isEmpty && notes.contains { $0 == lastNetworkChange }
-    if item.column.changesNetwork && !hasWalls {
-      for y in rows.header.maxY..<rows.footer.y
-      where rows.lines.contains(y) || canvas.isFree(Rect(x: item.x + 1, y: y, width: 1, height: 1)) {
-        canvas.write(StyledText("⋮", labelStyle), at: Point(x: item.x + 1, y: y))
+      for note in shape.column.notes {
+        guard let y = note.node.flatMap(rows.line) else { continue }
+        canvas.write(style.text(of: note) + " ", at: Point(x: slot.x, y: y))
+      }
+      drawLabels(of: shape.fans, in: slot, on: &canvas)
+      for (position, fan) in shape.fans.enumerated() {
+        drawings.append(FanDrawing(fan, rows, x: slot.x + position * slot.fanWidth, width: slot.fanWidth))
       }
     }
-    for note in notes {
-      guard let y = note.node.flatMap(rows.line) else { continue }
-      canvas.write(style.text(of: note), at: Point(x: item.x, y: y))
+    for drawing in drawings { drawing.draw(selectedMessage: look.selectedMessage, on: &canvas) }
+    // From the right, so that a long word leaves the later ones their room.
+    for drawing in drawings.reversed() { drawing.drawDeeds(upTo: span.upperBound, spareLines: style.nodesWithSpareLine, on: &canvas) }
+    guard let time else { return }
+    for drawing in drawings { canvas.draw(drawing.tokens, at: time) }
+  }
+
+  private func drawLabels(of fans: [FanShape], in slot: WaveLayout.Slot, on canvas: inout PictureCanvas) {
+    let lineCount = style.hasTwoLabelLines ? 2 : 1
+    let area = Rect(x: slot.x, y: rows.header.maxY - lineCount, width: slot.width - 1, height: lineCount)
+    if slot.sharesLabel { return drawSharedLabel(of: fans, fanWidth: slot.fanWidth, in: area, on: &canvas) }
+    for (position, shape) in fans.enumerated() {
+      var place = area.columns(position * slot.fanWidth, count: slot.fanWidth - 1)
+      let lines = shape.label.form(in: place.width).lines
+      for (row, line) in lines.enumerated() { canvas.write(StyledText(line, labelStyle(of: shape)), row: row, in: place) }
+      place = place.columns(0, count: lines.reduce(0) { max($0, $1.columns) }).rows(0, count: lines.count)
+      // Riders have no wires of their own, so the label stands for them.
+      if shape.fan.riders.contains(where: { $0.number == look.selectedMessage }) { canvas.buffer.select(place) }
+      let message = shape.fan.riders.first ?? shape.fan.first
+      if message.status.isPending { canvas.hit(place, .message(message.number)) }
     }
+  }
+
+  /// Names the kind of several rivals once.
+  private func drawSharedLabel(of fans: [FanShape], fanWidth: Int, in area: Rect, on canvas: inout PictureCanvas) {
+    let kind = StyledText(fans[0].label.kind)
+    let names = fans.map { StyledText($0.label.subjects[0], labelStyle(of: $0)) }
+    guard style.hasTwoLabelLines else {
+      let list = names.dropFirst().reduce(names[0]) { $0 + "," + $1 }
+      return canvas.write(firstOf: [kind + " " + list, kind], in: area)
+    }
+    canvas.write(kind, row: 0, in: area)
+    for (position, name) in names.enumerated() { canvas.write(name, row: 1, column: position * fanWidth, in: area) }
+  }
+
+  private func labelStyle(of shape: FanShape) -> Style {
+    if shape.fan.contains(where: look.pointsAt) { return Style(shape.role, [.bold, .reverse]) }
+    return Style(shape.role, shape.fan.has(.inFlight) ? .bold : [])
   }
 
   /// A lifeline is broken for as long as its node is down.
@@ -143,13 +127,23 @@ struct WavesDrawing {
     for y in rows.walls { canvas.rule("╍", Style(.linkCut), over: start..<span.upperBound, y: y) }
   }
 
-  /// Where a note is, or else would be: after the last column that began before it.
+  /// Where a note would be: after the last column that had ended before it.
   private func position(of note: BoardNote) -> Int {
-    if let own = placed.first(where: { $0.column.notes.contains(note) }) { return own.x }
-    let before = placed.last { item in
-      let start = item.column.fan?.first.sentIn ?? item.column.notes.first?.event
-      return item.column.fan?.isLate != true && start ?? .max < note.event
+    let before = slots.last { slot in
+      guard let column = slot.shape?.column else { return false }
+      return column.start < note.event && !column.fans.contains { $0.contains { $0.status == .blocked } }
     }
-    return before.map { min($0.x + $0.column.width, span.upperBound) } ?? span.lowerBound
+    return before.map { min($0.x + $0.width, span.upperBound) } ?? span.lowerBound
+  }
+}
+
+extension WaveLayout.Slot {
+  /// Rivals have equal shares.
+  fileprivate var fanWidth: Int { width / max(shape?.fans.count ?? 1, 1) }
+
+  /// Whether rivals have too little room for a label each.
+  fileprivate var sharesLabel: Bool {
+    let fans = shape?.fans ?? []
+    return fans.count > 1 && fans.contains { $0.label.widthWanted >= fanWidth }
   }
 }

@@ -27,6 +27,12 @@ extension ScreenLayout {
     /// Whether the results get the rows for a summary even without the focus.
     var prefersSummary: Bool = false
 
+    /// An audience sees a list or the results only when the speaker asks for them, or when there are too many requests to follow.
+    var wantsOnlyBoard: Bool {
+      let isAskedForMore = focus.list != nil || focus.pane == .results || requestCount > ResultsPane.followedCountMax
+      return prefersLargePictures && !paintsVectors && !isAskedForMore && focus.hasResults
+    }
+
     init(_ input: FrameInput) {
       let view = input.context.cluster
       size = input.size
@@ -147,7 +153,7 @@ extension ScreenLayout {
       arrangeAllPanes(in: &free, needs)
     } else if needs.hasDockedDialog && !needs.paintsVectors {
       free.height = Self.boardHeight(in: body, leaving: Self.dockedDialogRows, needs)
-    } else {
+    } else if !needs.wantsOnlyBoard {
       arrangeOnePane(in: &free, needs)
     }
     placeBoard(in: free, needs)

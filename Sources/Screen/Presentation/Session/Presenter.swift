@@ -17,7 +17,7 @@ struct Presenter: Hashable, Sendable {
 
   static let openingKey = KeyBinding(
     [.character("v")], .present, .program, "present",
-    "Toggle presenter mode, which shows a large cluster, the results, one sentence and the keys you press.")
+    "Toggle presenter mode, which shows one sentence, a large board and the keys you press.")
 
   var isOn = false
   /// Whether what is open turned the mode on, rather than the user. It stays set while they turn the mode off to explore the run.

@@ -8,7 +8,7 @@ package struct LessonSteadiness: Sendable {
   /// The most readouts on any page.
   package let readoutRows: Int
   /// Whether any page has a picture beside the cluster.
-  private let sharesWidth: Bool
+  package let sharesWidth: Bool
   /// Whether some page that shows the logs is about terms.
   package let spellsTerms: Bool
   /// The length of the logs at the end, as far as it is worth keeping room for.

@@ -10,6 +10,7 @@ package struct PageReadouts: Hashable, Sendable {
   private let readouts: [LessonReadout]
   private let highlights: Set<Highlight>
   private let queries: [LessonQuery]
+  private let hasBoard: Bool
   /// Nil in an exercise, which follows the reader's latest election.
   private let electionTerm: Term?
   /// The event of the latest request from a client.
@@ -25,6 +26,7 @@ package struct PageReadouts: Hashable, Sendable {
     self.readouts = readouts
     highlights = stop.highlights
     queries = stop.queries
+    hasBoard = stop.pictures.contains(.cluster) && stop.exercise == nil
     electionTerm = stop.exercise == nil ? run.cluster.elections.elections.last?.term : nil
     let event = (1..<stop.event + 1).last { run.input(of: $0)?.clientAction != nil }
     requestEvent = event
@@ -92,12 +94,7 @@ package struct PageReadouts: Hashable, Sendable {
   }
 
   private func delays(in run: Run) -> String? {
-    let history = run.cluster.requestHistory
-    guard let position = history.records.lastIndex(where: { !$0.isRead }) else { return nil }
-    guard run.newestProposalCommit != nil else {
-      if history.records[position].loss != nil { return nil }
-      return "Message delays so far: \(history.wait(ofRequestAt: position, in: run.cluster).count)"
-    }
+    guard run.newestProposalCommit != nil else { return nil }
     for case .cluster(.delaysAt(let selector)) in queries {
       guard let node = try? run.node(selector).id else { continue }
       return run.shownDelays(at: node).map { "Known to \(nodeName(node)) after \(Self.count($0, "message delay"))" }
@@ -144,6 +141,8 @@ package struct PageReadouts: Hashable, Sendable {
   private func ballots(in history: [Election]) -> String? {
     let term = electionTerm ?? history.last?.term
     let elections = history.filter { $0.term == term }
+    // The board has a row for each candidate that is still counting.
+    if hasBoard && elections.contains(where: { $0.isRunning }) { return nil }
     var parts = elections.map { "for \(nodeName($0.candidate)): \(Self.names($0.grants))" }
     let refusals = elections.flatMap { $0.answers }.filter { !$0.isGrant }.map { $0.voter }
     if elections.count == 1 && !refusals.isEmpty { parts.append("against: \(Self.names(refusals))") }

@@ -43,8 +43,8 @@ extension Glossary {
       related: ["slot"], rules: [.l1, .l6]),
     Entry(
       "tally", aliases: ["possible entries"],
-      "The votes that a leader has counted at an index, for each value. Once a classic quorum has voted, the leader "
-        + "chooses a value. Committing that value on the fast track takes a fast quorum of votes for it.",
+      "The votes, acks or reports that a node has counted towards a quorum. The board shows it as a row of voters, with a line at the "
+        + "number that is needed.",
       related: ["decide"], rules: [.r4]),
     Entry(
       "decide", aliases: ["decision", "decided"],

@@ -53,16 +53,16 @@ import Testing
   }
 
   @Test func aTallySaysThatItsFastQuorumIsOutOfReach() {
-    #expect(driver(after: "45xp\n}").picture(80, 24).dropFirst(80).contains("no fast quorum"))
+    #expect(driver(after: "45xp\n}").picture(80, 24).contains("S1 has 2 of 4 votes, and can get only 3"))
   }
 
-  @Test(arguments: ["45xp\n}}", "p\n}Kd3t}}"]) func acksTakeOverFromAnUncontestedChoice(keys: String) {
-    #expect(driver(after: keys).picture(80, 24).contains(/needs +3 acks/))
+  @Test(arguments: ["45xp\n}}", "p\n}Kd3t}}}"]) func acksTakeOverFromAnUncontestedChoice(keys: String) {
+    #expect(driver(after: keys).picture(80, 24).contains("has 1 of 3 acks"))
   }
 
   @Test func theWinnersProposalIsDrawnBeforeTheLosers() throws {
     let labels = try fans(driver(after: "p\n}}}}24P}}")).map(\.label)
-    #expect(labels.contains("propose y+vote"))
+    #expect(labels.prefix(2) == ["propose y", "propose z"])
   }
 
   @Test func aRaceDrawsOnlyItsLastRequest() {
@@ -73,14 +73,16 @@ import Testing
   @Test func eachVoterOfACollisionVotesForWhatCameFirst() throws {
     let fans = try fans(driver(after: "p\n}}}}24P}"))
     let votes = try #require(fans.first { $0.label.hasPrefix("vote") })
-    #expect(votes.answers.count == 2)
-    for (voter, value) in votes.answers {
-      #expect(fans.first { $0.remarks[voter]?.hasPrefix("1st") == true }?.label == "propose \(value)+vote")
+    #expect(votes.label == "vote for z" && votes.wires.count == 2)
+    for wire in votes.wires {
+      #expect(fans.first { $0.remarks[wire.from]?.hasPrefix("1st") == true }?.label == "propose z")
     }
   }
 
-  @Test func theWavesOfACollisionAreNumberedForOneValue() {
-    #expect(driver(after: "p\n}}}}24P}").picture(80, 24).contains(/delay 1 ─+ +delay 2 of y/))
+  @Test func theRivalsOfACollisionShareADelay() throws {
+    let driver = driver(after: "p\n}}}}24P}")
+    #expect(try fans(driver).prefix(3).map(\.label) == ["propose y", "propose z", "append y"])
+    #expect(driver.picture(80, 24).contains(/delay 1 +delay 2 +also in flight/))
   }
 
   @Test func allRepliesToTwoCandidatesAreDrawn() throws {
@@ -96,17 +98,17 @@ import Testing
 
   @Test(arguments: [5, 9]) func everyCandidateHasATally(nodes: Int) {
     let picture = driver(after: "2345t", nodes: nodes).picture(80, 24)
-    #expect(picture.ranges(of: nodes == 5 ? "1 vote, needs 3" : "cand. 1/5").count == 4, "\(picture)")
+    #expect(picture.ranges(of: /1 of \d votes|cand\. 1\/5/).count == 4, "\(picture)")
   }
 
   @Test func everyOpenIndexHasATally() {
     let picture = driver(after: "p\np\n}").picture(80, 24)
-    #expect(picture.ranges(of: "●●○○○").count == 2, "\(picture)")
+    #expect(picture.ranges(of: /index \d +\w +S1 +S2 +S3▷ S4▷ ┃/).count == 2, "\(picture)")
   }
 
   @Test func aProposalBehindAGapSaysSo() {
     let picture = driver(after: "p\n:drop all\np\n}").picture(80, 24)
-    #expect(picture.contains("after index 2"), "\(picture)")
+    #expect(picture.contains("index 2 has to commit first"), "\(picture)")
     #expect(picture.contains(" gap "), "\(picture)")
   }
 

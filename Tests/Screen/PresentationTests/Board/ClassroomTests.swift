@@ -79,7 +79,7 @@ import Testing
   }
 
   @Test func aRaceGivesTheRunsOwnWaitIfThatDiffers() {
-    #expect(picture(seed: 53, ":slow 3\n3p\n1p\n:settle\nF").contains(/Your run differed: retried, .* 704 ms/))
+    #expect(picture(seed: 53, ":slow 3\n3p\n1p\n:settle\nFE").contains(/Your run differed: retried, .* 704 ms/))
   }
 
   @Test func aLeaderAwaitsNoVotesDuringATransfer() {
@@ -103,8 +103,8 @@ import Testing
     #expect(!picture.contains(" up on "))
   }
 
-  @Test func onlyALongFlightIsCalledSlow() {
-    #expect(picture(seed: 1, ":slow 3\n:load 5\n").contains("▶ slow"))
+  @Test func onlyASlowNodeIsCalledSlow() {
+    #expect(picture(seed: 1, ":slow 3\n:load 5\n").contains("slow +100 ms"))
     #expect(!picture(seed: 67, "p\n}2x:settle\n2X:settle\nF").contains("slow"))
   }
 

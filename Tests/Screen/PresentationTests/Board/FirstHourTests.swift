@@ -70,6 +70,7 @@ import Testing
     driver.type("ddL")
     #expect(shows(driver, "loss: 20%"))
     #expect(shows(driver, "commits: fast 3/3, classic 3/3"))
+    driver.type("E")
     #expect(driver.shows("lane waited for a retry"))
     driver.type("dd")
     #expect(shows(driver, "the network drops no messages"))

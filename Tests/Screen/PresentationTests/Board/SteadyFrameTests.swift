@@ -37,7 +37,7 @@ import Testing
   }
 
   private func landmarks(of reader: LogsReader) throws -> [Point] {
-    let texts = ["(  ) self-approved", "[  ] leader-approved", "✓   committed", "▶ ● arrived", "log index", "✓ safe"]
+    let texts = ["(self-approved)", "✓ committed", "▶ arrived", "log index", "✓ safe"]
     return try reader.nodes.map(\.place) + texts.map { try #require(reader.place(of: $0)) }
   }
 

@@ -12,8 +12,10 @@ import Testing
 
   @Test func randomKeys() throws {
     var seen: Set<String> = []
-    for seed in Seeds.chosen(usual: 200, sample: [3]) {
-      let driver = ScreenDriver.opening(seed: seed, isFast: seed % 5 != 0)
+    for seed in Seeds.chosen(usual: 200, sample: [3, 4]) {
+      let mode = ["fast", "recommended", "classic"][Int(seed % 3)]
+      let settings = try ScenarioSettings.parse("cluster nodes=\([5, 5, 3, 7][Int(seed / 3 % 4)]) seed=\(seed) \(mode) drop-when-down")
+      let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
       var keys = EverydayKeys(seed: seed)
       var typed = ""
       for _ in 0..<40 {
@@ -29,13 +31,14 @@ import Testing
         try #require(check.errors.isEmpty, "seed \(seed), \(typed.debugDescription)\n\(buffer.picture())")
       }
     }
-    #expect(seen == ["(", "[", "✓", "was", "vote", "ack", "rep", "commit", "badge"])
+    #expect(seen.isSuperset(of: ["(", "[", "✓", "was", "vote", "ack", "ballot", "commit", "absence"]), "\(seen)")
   }
 
-  @Test func aLeaderThatChoosesAgainstItsOwnVoteCountsOnce() {
+  @Test func aLeaderThatChoosesAgainstItsOwnVoteCountsOnce() throws {
     let driver = ScreenDriver.opening(seed: 41072)
     driver.type("}l4p\n1p\nK}}}}}}K}4t}3lp\n}}}|\n35P}CCP}")
-    #expect(driver.picture(80, 24).contains(/S4 chose u from +3 votes/))
+    let rows = try LogsReader(driver.application.frame(size: Self.sizes[1], glyphs: .unicode)).tallies
+    #expect(rows.filter { $0.text.contains("chose") }.flatMap(\.counted).count { $0 == 4 } == 1)
   }
 
   private struct Check {
@@ -45,24 +48,19 @@ import Testing
     var errors: [String] = []
     var seen: Set<String> = []
 
+    private var majority: Int { cluster.nodes.count / 2 + 1 }
+    private var fastQuorum: Int { (3 * cluster.nodes.count + 3) / 4 }
+
     mutating func run() {
       let open = (cluster.nodes.map(commitIndex).max() ?? 0) + 1
       let exists = cluster.nodes.contains { entry(of: $0, at: open) != nil }
       if exists && !reader.columns.contains(where: { $0.index == open }) { errors.append("index \(open) is hidden") }
       for column in reader.columns {
         for (node, row) in zip(cluster.nodes, reader.nodes) { checkEntry(of: node, column, y: row.place.y) }
-        checkTally(column)
       }
-      for row in reader.nodes { checkCount(under: row.id, y: row.place.y + 1) }
-    }
-
-    private mutating func checkCount(under id: NodeID, y: Int) {
-      guard let badge = String(reader.rows[y]).firstMatch(of: /(\S+): (\d) of 3 acks/) else { return }
-      seen.insert("badge")
-      guard let node = cluster.node(id), let raft = node.raft else { return errors.append("S\(id) counts while it is down") }
-      let open = reader.columns.first { entry(of: node, at: $0.index)?.sign == "[" }?.index ?? 0
-      if entry(of: node, at: open)?.value != String(badge.1) { errors.append("S\(id) does not wait for \(badge.1)") }
-      if voters("ack", at: open, of: raft).count != Int(badge.2) { errors.append("S\(id) does not have \(badge.0)") }
+      for row in reader.tallies { check(row) }
+      let isCounting = cluster.nodes.contains { $0.raft?.role == .leader && entry(of: $0, at: open)?.sign == "[" }
+      if isCounting && reader.tallies.isEmpty { errors.append("index \(open) has no tally") }
     }
 
     private func commitIndex(of node: SimulatedNode) -> LogIndex {
@@ -87,51 +85,93 @@ import Testing
       }
       if let held { seen.insert(held.sign) }
       guard let former = before.node(node.id).flatMap({ entry(of: $0, at: column.index) }), former.value != held?.value else { return }
+      // Without a line under the entries, one trace above the index stands for all.
+      guard held == nil || reader.hasLinesBetweenNodes else { return }
       let trace = reader.text(in: column, y: held == nil ? y : y + 1)
       if !["was" + former.value, "✗" + former.value].contains(trace) { errors.append("S\(node.id) has no trace of \(former.value)") }
       seen.insert("was")
     }
 
-    private mutating func checkTally(_ column: LogsReader.Column) {
-      let counted = reader.nodes(marked: "●", in: column)
-      // In the last column, "2 reports" begins one cell early.
-      let wider = LogsReader.Column(index: column.index, span: column.span.lowerBound - 1..<column.span.upperBound)
-      let demand = reader.counter.flatMap { counter in
-        // The reports that a candidate needs are stated once, for every index that has a row of marks.
-        let line = String(reader.rows[counter.y]).filter { $0 != " " }
-        let isShared = line.contains("keep") && "●○ø".contains { !reader.nodes(marked: $0, in: column).isEmpty }
-        return (isShared ? line : reader.text(in: wider, y: counter.y)).firstMatch(of: /(\d)(vote|ack|rep)/)
+    private mutating func check(_ row: LogsReader.Tally) {
+      if row.text.contains("nobody is counting") { return checkUncounted(row) }
+      if row.text.contains("keep") { return checkReports(row) }
+      // A sentence that gives a rule does not say who counts.
+      guard let opening = row.text.firstMatch(of: /S(\d) (?:has|chose)\s/), let id = NodeID(opening.1) else { return }
+      guard let raft = cluster.running(id) else { return errors.append("S\(id) counts while it is down") }
+      if let amount = row.text.firstMatch(of: /has (\d) of (\d)/), [Int(amount.1), Int(amount.2)] != [row.counted.count, row.line] {
+        errors.append("‘\(amount.0)’ is not what the row shows")
       }
-      guard let counter = reader.counter, let demand, let raft = cluster.running(counter.id) else {
-        if !counted.isEmpty { errors.append("index \(column.index) has marks, but no tally") }
-        let isCounting = cluster.nodes.contains { $0.raft?.role == .leader && entry(of: $0, at: column.index)?.sign == "[" }
-        if isCounting && reader.counter == nil { errors.append("index \(column.index) has no tally") }
-        return
+      checkAbsences(row, counter: id)
+      let isVote = row.text.contains(/vote|chose/)
+      let needed = isVote && row.index != nil ? fastQuorum : majority
+      if row.line ?? needed != needed { errors.append("the line of ‘\(row.text)’ is not at \(needed)") }
+      guard let index = row.index else { return checkBallots(row, of: raft) }
+      let expected = voters(in: row, isVote: isVote, at: index, of: raft)
+      // Votes that came after the leader's choice have no place.
+      let isExact = !row.text.contains("chose") && !row.text.contains("directly")
+      if isExact ? Set(row.counted) != expected : !expected.isSuperset(of: row.counted) {
+        errors.append("‘\(row.text)’ should have \(expected.sorted())")
       }
-      let noun = String(demand.2)
-      let words = reader.rows[1...counter.y + 2].indices.map { reader.text(in: column, y: $0) }
-      let hasChosen = String(reader.rows[counter.y]).contains(" chose ")
-      let isOutOfReach = hasChosen || words.contains { $0.hasPrefix("nofast") }
-      let voteQuorum = isOutOfReach ? 3 : 4
-      if isOutOfReach && canCommitFast(column.index, at: raft) { errors.append("index \(column.index) can commit fast") }
-      let recovery = cluster.elections.elections.last { $0.candidate == counter.id }?.recoveries.first { $0.index == column.index }
-      let reportCount = recovery.map { $0.reports.count { $0.content != .none || $0.term > 0 } } ?? 2
-      if Int(demand.1) != ["vote": hasChosen ? counted.count : voteQuorum, "ack": 3, "rep": reportCount][noun] {
-        errors.append("index \(column.index) needs \(demand.0)")
-      }
-      let expected = voters(noun, at: column.index, of: raft)
-      let arrived = noun == "vote" && column.index > raft.knownCommit ? counted + reader.nodes(marked: "◌", in: column) : counted
-      // The core lists a leader twice if it chose against its own vote.
-      if arrived.sorted() != Set(expected).sorted() { errors.append("index \(column.index) has \(noun)s of \(expected)") }
-      checkMarksInFlight(noun, column, to: counter.id)
+      let kind: MessageKind = isVote ? .fastVote : .appendResponse
+      checkInFlight(row, to: id) { $0.kind == kind && (isVote ? $0.entries.contains { $0.index == index } : $0.index >= index) }
+      if row.text.contains("cannot get") && canCommitFast(index, at: raft) { errors.append("index \(index) can commit fast") }
+    }
 
-      // The last column may use the rest of the line.
-      let end = column.index == reader.columns.last?.index ? reader.rows[0].count : column.span.upperBound
-      let lines = (1...2).map { String(reader.rows[counter.y + $0][column.span.lowerBound..<end]) }.joined(separator: "\n")
-      let sums = lines.matches(of: /(?m)(?:^| )(\d)●|:(\d)|●/).map { ($0.1 ?? $0.2).flatMap { Int($0) } ?? 1 }
-      let overflows = (1...2).contains { reader.rows[counter.y + $0][column.span.upperBound...].prefix(2) != [" ", " "] }
-      let isWhole = !lines.contains("more") && !(overflows && column.index >= cluster.lastIndex)
-      if isWhole && sums.reduce(0, +) != counted.count { errors.append("the tally of \(column.index) is not the sum of its column") }
+    private mutating func checkAbsences(_ row: LogsReader.Tally, counter: NodeID) {
+      for absence in row.text.matches(of: /; (S[S\d,-]+) (?:is|are) (down|cut off)/) {
+        seen.insert("absence")
+        for id in absence.1.compactMap({ NodeID(String($0)) }) {
+          let isDown = cluster.running(id) == nil
+          let isTrue = absence.2 == "down" ? isDown : !isDown && !cluster.isConnected(id, counter)
+          if !isTrue { errors.append("S\(id) is not \(absence.2)") }
+        }
+      }
+    }
+
+    private mutating func voters(in row: LogsReader.Tally, isVote: Bool, at index: LogIndex, of raft: RunningNode) -> Set<NodeID> {
+      if row.text.contains(": committed") {
+        seen.insert("commit")
+        let commit = cluster.commits[index]
+        return Set((row.text.contains("directly") ? commit?.directCommits.first?.count : commit?.count)?.agreeing ?? [])
+      }
+      seen.insert(isVote ? "vote" : "ack")
+      // A proposer's count is of the nodes that it has heard from, so they must at least have had the value.
+      if raft.role != .leader { return Set(cluster.nodes.filter { entry(of: $0, at: index) != nil }.map(\.id)) }
+      guard isVote else { return Set(cluster.nodes.map(\.id).filter { raft.replica.tracker.progress[$0]?.match ?? 0 >= index }) }
+      let candidates = raft.fastStatus.tallies.filter { $0.index == index }.flatMap(\.candidates)
+      return Set(candidates.filter { Explainer(cluster).value(of: $0.entry).tag == row.label }.flatMap(\.voters))
+    }
+
+    private mutating func checkBallots(_ row: LogsReader.Tally, of raft: RunningNode) {
+      guard row.title.hasPrefix("term"),
+        let election = cluster.elections.elections.last(where: { "term \($0.term)" == row.title && $0.candidate == raft.replica.id })
+      else { return }
+      seen.insert("ballot")
+      if Set(row.counted) != Set(election.grants) { errors.append("‘\(row.text)’ should have \(election.grants)") }
+      checkInFlight(row, to: election.candidate) { $0.kind == .voteResponse && $0.term == election.term }
+    }
+
+    private mutating func checkReports(_ row: LogsReader.Tally) {
+      guard let id = row.text.firstMatch(of: /S(\d) (?:must )?keep/).flatMap({ NodeID($0.1) }),
+        let election = cluster.elections.elections.last(where: { $0.candidate == id })
+      else { return }
+      if Set(row.counted) != Set(election.grants) { errors.append("‘\(row.text)’ should have the reports of \(election.grants)") }
+      checkInFlight(row, to: id) { $0.kind == .voteResponse && $0.entries.contains { $0.index == row.index } }
+    }
+
+    private mutating func checkUncounted(_ row: LogsReader.Tally) {
+      guard let index = row.index, let leader = cluster.leaderNode?.raft, leader.term >= cluster.nodes.compactMap(\.raft?.term).max() ?? 0
+      else { return }
+      let isOpen = index > leader.knownCommit
+      let isCounted = leader.replica.log.lastIndex >= index || leader.fastStatus.tallies.contains { $0.index == index }
+      if isOpen && isCounted { errors.append("S\(leader.replica.id) counts for index \(index)") }
+    }
+
+    private mutating func checkInFlight(_ row: LogsReader.Tally, to counter: NodeID, isReply: (Message) -> Bool) {
+      let replies = cluster.network.messages.filter { item in
+        cluster.network.status(of: item) == .inFlight && item.message.to == counter && !item.message.reject && isReply(item.message)
+      }
+      if !Set(replies.map(\.sender)).isSuperset(of: row.inFlight) { errors.append("‘\(row.text)’ has a reply that is not in flight") }
     }
 
     private func canCommitFast(_ index: LogIndex, at raft: RunningNode) -> Bool {
@@ -145,42 +185,7 @@ import Testing
       let bound = voted + opponents.map(\.from)
       let free = cluster.nodes.filter { $0.isAlive && !bound.contains($0.id) && cluster.isConnected($0.id, leader) }
       let best = candidates.filter { chosen == nil || $0.content == chosen }.map(\.voters.count).max() ?? 0
-      return best + free.count >= 4
-    }
-
-    private mutating func voters(_ noun: String, at index: LogIndex, of raft: RunningNode) -> [NodeID] {
-      let replica = raft.replica
-      if noun != "rep" && index <= raft.knownCommit {
-        seen.insert("commit")
-        return cluster.commits[index]?.count?.agreeing ?? []
-      }
-      seen.insert(noun)
-      if noun == "ack" { return cluster.nodes.map(\.id).filter { replica.tracker.progress[$0]?.match ?? 0 >= index } }
-      if noun == "vote" { return raft.fastStatus.tallies.filter { $0.index == index }.flatMap(\.candidates).flatMap(\.voters) }
-      guard let election = cluster.elections.elections.last(where: { $0.candidate == replica.id }) else { return [] }
-      if let recovery = election.recoveries.first(where: { $0.index == index }) {
-        return recovery.reports.filter { $0.content != .none || $0.term > 0 }.map(\.voter)
-      }
-      let reporters = election.answers.filter { $0.isGrant && $0.voter != replica.id && $0.entries.contains { $0.index == index } }
-      return reporters.map(\.voter) + (replica.slots.entry(at: index) == nil ? [] : [replica.id])
-    }
-
-    private mutating func checkMarksInFlight(_ noun: String, _ column: LogsReader.Column, to counter: NodeID) {
-      let replies = cluster.network.messages.filter { item in
-        let message = item.message
-        guard cluster.network.status(of: item) == .inFlight, message.to == counter, !message.reject else { return false }
-        guard message.term == cluster.running(counter)?.term else { return false }
-        if noun == "ack" { return message.kind == .appendResponse && message.index >= column.index }
-        return message.kind == (noun == "vote" ? .fastVote : .voteResponse) && message.entries.contains { $0.index == column.index }
-      }
-      let drawn = Set(reader.nodes(marked: "○", in: column))
-      let expected = Set(replies.map(\.sender)).subtracting("●◌".flatMap { reader.nodes(marked: $0, in: column) })
-      // Once a count has ended, only the replies that agree with it are shown.
-      let raft = cluster.running(counter)
-      let hasEnded = column.index <= raft?.knownCommit ?? 0 || (noun == "rep" && raft?.role == .leader)
-      if hasEnded ? !drawn.isSubset(of: expected) : drawn != expected {
-        errors.append("index \(column.index) has \(expected.sorted()) in flight")
-      }
+      return best + free.count >= fastQuorum
     }
   }
 }

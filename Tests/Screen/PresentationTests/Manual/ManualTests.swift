@@ -14,7 +14,7 @@ import UserFiles
   private static let labels: [(anchor: String, lines: [String])] = [
     ("fastraft", ["Status", "term, leader"]), ("safe", ["Safety checks"]),
     ("propose ", ["Messages", "time runs to", "the right"]), ("LEADER", ["Nodes and logs", "as they are now"]),
-    ("needs 4 votes", ["Tally", "the votes for", "each index"]), ("waiting", ["Results", "one per request"]),
+    ("┃", ["Tally", "who has voted"]), ("waiting", ["Results", "one per request"]),
     ("S1 chooses", ["This step"]), ("S1 elected", ["Timeline"]), ("back", ["Keys"]),
   ]
 

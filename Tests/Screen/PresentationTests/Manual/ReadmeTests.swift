@@ -94,7 +94,7 @@ import UserFiles
         frames.append((driver.application.frame(size: Size(width: 100, height: 25), glyphs: .unicode), 2200))
       }
       frames[frames.count - 1].milliseconds = 5000
-      for text in ["commits ‘x’ on the fast track", "CRASHED", "kept", "answers"] {
+      for text in ["commits ‘x’ on the fast track", "CRASHED", "must keep x", "answers"] {
         #expect(frames.contains { $0.buffer.picture().contains(text) })
       }
       return SVGExport.animation(of: frames, theme: theme, ground: .dark, title: "fastraft: a fast commit survives the leader's crash")
@@ -104,7 +104,7 @@ import UserFiles
     private static func demo(theme: Theme) -> String {
       let driver = ScreenDriver.opening()
       var frames: [(buffer: CellBuffer, milliseconds: Int)] = []
-      for keys in ["vp\n", "}", "}", "}", "fp\n", "}", "}", "}", "}"] {
+      for keys in ["vp\n", "}", "}", "}", "fp\n", "}", "}", "}", "}", "F"] {
         driver.type(keys)
         frames.append((driver.application.frame(size: size, glyphs: .unicode), 2000))
       }

@@ -177,14 +177,14 @@ import Testing
     let driver = try ScreenDriver()
     let digest = driver.application.run.stateDigest()
     driver.type("FpL")
-    #expect(driver.shows("FAST by 10 ms"))
-    driver.type("PL")
+    #expect(driver.shows("The fast track wins by 10 ms"))
+    driver.type("PLE")
     #expect(driver.shows("fell back"))
     driver.type("q")
     #expect(driver.application.run.stateDigest() == digest)
     // If nothing has been proposed yet, the comparison of the classic and fast tracks proposes a value first.
     driver.type("FL")
-    #expect(driver.shows(":propose 2 x") && driver.shows("FAST by 10 ms"))
+    #expect(driver.shows(":propose 2 x") && driver.shows("The fast track wins by 10 ms"))
   }
 
   @Test("y gives a token that restores the state, :explain defines words and rules, and :export writes files")

@@ -38,11 +38,10 @@ import Testing
       // The title of a wave in flight is bold.
       let buffer = driver.application.frame(size: Size(width: 120, height: 36), glyphs: .unicode)
       let bold = String(buffer.row(4).map { $0.style.attributes.contains(.bold) ? $0.character : " " })
-      let title = bold.firstMatch(of: #/delay (\d+)(?: of (\w+))? +$/#)
       let rows = driver.application.run.results(0..<2).filter { $0.outcome == .waiting }
-      if let title, let soFar = rows.first(where: { $0.label[...] == title.2 ?? $0.label[...] })?.delayCount {
-        #expect(Int(title.1) == soFar + 1, "\(picture)")
-        if picture.contains("~") || picture.contains("retries it") { retryCount += 1 }
+      if let title = bold.firstMatch(of: /delay (\d+)/) {
+        #expect(rows.contains { $0.delayCount + 1 == Int(title.1) }, "\(picture)")
+        if rows.count == 1 && driver.application.run.cluster.commits.lastIndex == 2 { retryCount += 1 }
       }
       driver.type("}")
     }
@@ -88,10 +87,10 @@ import Testing
     #expect(banners.count { $0.contains("commits ‘x’") } == 1, "\(banners)")
   }
 
-  @Test(arguments: [("|\n1p\n}}}}", "S1 has no majority"), (":remove 1\n:settle\n:tick 40\n1o\n}}", "S1 is not a member")])
+  @Test(arguments: [("|\n1p\n}}}", "S1 has no majority"), (":remove 1\n:settle\n:tick 40\n1o\n}}", "S1 is not a member")])
   func aWaitingRequestHasItsCause(keys: String, cause: String) throws {
     let driver = try presenter()
-    driver.type(keys)
+    driver.type(keys + "v")
     #expect(driver.picture(80, 24).contains(cause))
   }
 
@@ -105,7 +104,7 @@ import Testing
 
   @Test func aDirectCommitSaysWhyItWasNotFast() throws {
     let driver = try presenter("recommended move-losers off")
-    driver.type("3p\n}}}")
+    driver.type("3p\n}}}v")
     #expect(driver.picture(80, 24).contains("first proposal"))
   }
 
@@ -152,7 +151,8 @@ import Testing
     for news in ["replace ‘y’ with ‘x’", "not fast: a collision split", "retries", "it lost index 2"] {
       #expect(banners.contains(news))
     }
-    #expect(driver.picture(80, 24).contains(/~\d \d▲\d✓ +\d+ ms +retried +it lost index 2/))
+    driver.type("v")
+    #expect(driver.picture(80, 24).contains(/~\d +\d ?▲ ?\d ?✓ +\d+ ms +retried +it lost index 2/))
   }
 
   @Test("The milestone key stops where an entry is replaced, and at a direct commit") func milestones() throws {
@@ -177,11 +177,11 @@ import Testing
     }
   }
 
-  @Test("At rest, the picture keeps the last wave and the result") func rest() throws {
+  @Test("At rest, the picture keeps the last wave and its tally") func rest() throws {
     let driver = try presenter()
     driver.type("p\nLLL")
     let picture = driver.picture(80, 24)
-    for text in ["│answers", "S2 answers its client", "FAST", "committed after 2 delays, answered after 3"] {
+    for text in ["▶ answers", "S2 answers its client", "S1 has 4 of 4 votes: committed fast"] {
       #expect(picture.contains(text))
     }
   }
@@ -210,7 +210,7 @@ import Testing
     different.type("p\n6}FDL")
     #expect(different.shows("Your run differed: FAST, committed after 2 delays, answered after 3, "))
     let hidden = ScreenDriver.opening()
-    hidden.type("p\n6}1p\n6}1p\n6}1p\n6}FDLLLL")
+    hidden.type("p\n6}1p\n6}1p\n6}1p\n6}FDLLLLE")
     #expect(hidden.picture(80, 24).contains("your run differed"))
   }
 }

@@ -124,7 +124,8 @@ struct Pointer {
     try driver.application.load(scenario: try #require(BuiltInScenario.named("leader-dies-after-fast-commit")).text, from: "s")
     let pointer = Pointer(driver: driver)
     let milestones = driver.application.run.milestones
-    let line = Point(x: 0, y: 21)
+    let rows = pointer.picture().split(separator: "\n", omittingEmptySubsequences: false)
+    let line = Point(x: 0, y: try #require(rows.firstIndex { $0.contains("•") }))
     var markCount = 0
     for x in 1..<119 {
       let row = Array(pointer.picture().split(separator: "\n", omittingEmptySubsequences: false)[line.y])

@@ -144,7 +144,7 @@ import Testing
 
   @Test func theCountOfUndrawnMessagesStandsApart() {
     driver.type("p\n}}w")
-    #expect(driver.picture(80, 24).contains(/4 more {2,}log index/))
+    #expect(driver.picture(80, 24).contains(/\s{2,}4 more {2,}index/))
   }
 
   @Test func aPausedTourSaysSoAfterEsc() {

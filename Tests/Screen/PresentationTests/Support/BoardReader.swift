@@ -45,7 +45,7 @@ struct BoardReader {
     self.buffer = buffer
     rows = (0..<buffer.size.height).map { buffer.row($0).map(\.character) }
     for (y, row) in rows.enumerated() {
-      if "─╭".contains(row[0]) || "━●•".contains(row[1]) || row.starts(with: " (  )") || row.starts(with: " [  ]") { break }
+      if "─╭".contains(row[0]) || "━●•".contains(row[1]) || String(row).contains("✓ committed") { break }
       guard let name = String(row.prefix(5)).prefixMatch(of: /\sS(\d+)[\s…┃]/), let id = NodeID(name.1) else { continue }
       nodes.append((id, y))
       // The label has a background, which no text among the messages has across a node's name.
@@ -62,9 +62,9 @@ struct BoardReader {
   /// The number of messages that the board says it has left out.
   var leftOutCount: Int {
     let line = String(rows[(nodes.last?.y ?? 0) + 1].prefix(nodesX + 19))
-    guard let list = line.firstMatch(of: /not drawn: \d+(?:,? \w+)*|\d+ more/)?.0 else { return 0 }
-    // A badge of the last node may follow.
-    return list.split(separator: ",").compactMap { $0.firstMatch(of: /\d+/).flatMap { Int($0.0) } }.reduce(0, +)
+    let groups = /not drawn: \d+ [a-z-]+(?: [a-z]+)?(?:, \d+ [a-z-]+(?: [a-z]+)?)*|\d+ more/
+    guard let list = line.firstMatch(of: groups)?.0 else { return 0 }
+    return list.matches(of: /\b(\d+) ([a-z]+)/).filter { !$0.2.hasPrefix("tall") }.compactMap { Int($0.1) }.reduce(0, +)
   }
 
   func fans() throws -> [DrawnFan] {
@@ -91,7 +91,8 @@ struct BoardReader {
       let end = String(rows[receiver.y][trunk + 1..<nodesX].drop { $0 == "─" })
       guard let (mark, fate) = Self.fates.first(where: { end.hasPrefix($0.0) }) else { throw Unreadable(reason: "no fate in ‘\(end)’") }
       let beside = end.dropFirst(mark.count).prefix { !"┄…┃─".contains($0) }.split(separator: " ").joined(separator: " ")
-      let isDeed = rows[receiver.y + 1][trunk + 1].isLetter && !nodes.contains { $0.y == receiver.y + 1 }
+      let isDeed =
+        (rows[receiver.y + 1][trunk + 1].isLetter || rows[receiver.y + 1][trunk + 1] == "1") && !nodes.contains { $0.y == receiver.y + 1 }
       let hasOwnStart = !rows[receiver.y + 1][trunk].isLetter && buffer[trunk + 1, receiver.y + 1].style.role != .dim
       fan.remarks[receiver.id] = isDeed && hasOwnStart ? phrase(x: trunk + 1, y: receiver.y + 1) : beside
       fan.wires += senders.map { Wire(kind: kind, from: $0.id, to: receiver.id, fate: fate) }
@@ -102,19 +103,25 @@ struct BoardReader {
       guard let answer = arm.wholeMatch(of: /([^─┄│]*)─+/)?.1 else { throw Unreadable(reason: "‘\(arm)’ is no sender") }
       fan.answers[sender.id] = String(answer)
     }
-    if fan.label.hasSuffix("+✓") { fan.wires += fan.wires }
+    if fan.label.hasSuffix("+✓") || fan.label.hasSuffix("+commit") { fan.wires += fan.wires }
     if fan.label.hasSuffix("+vote") { fan.wires.append(Wire(kind: .fastVote, from: senders[0].id)) }
     return fan
   }
 
-  /// The nearest label to the left.
+  /// The nearest label to the left. Rivals may share its first line.
   private func label(before trunk: Int) throws -> DrawnFan {
     let y = header.upperBound - 2
-    guard let x = (1..<trunk).last(where: { rows[y][$0] != " " && buffer[$0 - 1, y].style != buffer[$0, y].style }) else {
-      throw Unreadable(reason: "the fan at \(trunk) has no label")
+    func start(in y: Int) -> Int? {
+      (1..<trunk).last { x in rows[y][x] != " " && (buffer[x - 1, y].style != buffer[x, y].style || isSharedKind(x: x, y: y)) }
+    }
+    guard let x = start(in: y) else { throw Unreadable(reason: "the fan at \(trunk) has no label") }
+    if isSharedKind(x: x, y: y), let own = start(in: y + 1) {
+      return DrawnFan(x: own, label: String(rows[y][x...].prefix { $0 != " " }) + " " + phrase(x: own, y: y + 1))
     }
     return DrawnFan(x: x, label: [y, y + 1].filter { rows[$0][x] != " " }.map { phrase(x: x, y: $0) }.joined(separator: " "))
   }
+
+  private func isSharedKind(x: Int, y: Int) -> Bool { buffer[x, y].style == .text && rows[y][x - 1] == " " }
 
   /// The text that goes on in one style.
   private func phrase(x: Int, y: Int) -> String {

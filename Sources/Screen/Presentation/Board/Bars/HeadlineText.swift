@@ -72,8 +72,11 @@ extension HeadlineText {
     let start = Headline(
       .neutral, context.ui.title.map { $0.last?.isPunctuation == true ? $0 : $0 + "." } ?? "This is the start of the run.")
     headline = context.headline ?? start
-    advice = context.ui.showsKeyHints ? Self.advice(context) : ""
-    if let layout = context.ui.layout, !layout.banner.isEmpty {
+    let hasBanner = context.ui.layout?.banner.isEmpty == false
+    advice = context.ui.showsKeyHints && !hasBanner ? Self.advice(context) : ""
+    if let layout = context.ui.layout, hasBanner {
+      // An audience gets one sentence. The picture explains it.
+      if !headline.needsExplanation { headline.explanations = [] }
       if !fits([headline.lead], in: layout.banner) { headline.shortenLead() }
       shareMoments(with: layout)
     }

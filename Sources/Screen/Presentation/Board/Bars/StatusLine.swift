@@ -21,6 +21,8 @@ struct StatusLine {
   let rules: [String]
   /// The name of the request that the user follows.
   var followed: String?
+  /// False for an audience, which has no use for the seed or the event's number.
+  var showsPosition: Bool = true
 
   private static let roomyWidth: Int = 110
   /// Items of this rank and below are dropped only after the mode has been shortened.
@@ -87,14 +89,13 @@ struct StatusLine {
     }
     if let count { items.append(Item(text: StyledText(" \(count) ", .prompt, [.bold, .reverse]), rank: 2, isRight: true)) }
     items.append(Item(text: StyledText(rules, .statusBar), rank: view.isComplete ? 4 : 9, isRight: true))
-    if let seed, isRoomy { items.append(Item(text: StyledText("seed \(seed)", .statusBar), rank: 10, isRight: true)) }
-    items += [
-      Item(
-        text: StyledText("event \(event)/\(eventCount)", .statusBar), rank: 8, isRight: true,
-        brief: StyledText("event \(event)", .statusBar)),
-      Item(
-        text: StyledText(mode ?? "paused", .statusBar, mode == nil ? [] : .bold), rank: playRank, isRight: true, action: .playPause),
-    ]
+    if let seed, isRoomy, showsPosition { items.append(Item(text: StyledText("seed \(seed)", .statusBar), rank: 10, isRight: true)) }
+    if showsPosition {
+      let brief = StyledText("event \(event)", .statusBar)
+      items.append(Item(text: StyledText("event \(event)/\(eventCount)", .statusBar), rank: 8, isRight: true, brief: brief))
+    }
+    let playText = StyledText(mode ?? "paused", .statusBar, mode == nil ? [] : .bold)
+    items.append(Item(text: playText, rank: playRank, isRight: true, action: .playPause))
     guard let property = view.violatedProperty else {
       let text: String = !view.isComplete ? "no violation so far" : glyphs.hasHalfBlocks ? "✓ safe" : "safe"
       return items + [Item(text: StyledText(text, .statusBar), rank: 0, isRight: true)]

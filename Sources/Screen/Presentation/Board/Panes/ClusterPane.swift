@@ -43,10 +43,7 @@ extension BoardDrawing {
     let view = contents.hasStores ? context.cluster(with: .stores) : context.cluster
     self.init(view: view, look: ClusterLook(context.ui), contents: contents)
     // The counts would give away the answer.
-    if context.ui.isQuestionOpen {
-      self.contents.hasTallies = false
-      self.contents.hasBallots = false
-    }
+    if context.ui.isQuestionOpen { self.contents.hasTallies = false }
     time = context.ui.time
     look.showsIdleHeartbeats = context.source.run?.settings.isRecorded != true
     subject = context.ui.subject
@@ -59,7 +56,7 @@ extension ClusterLook {
   fileprivate init(_ ui: RenderContext.UIState) {
     self.init(selectedNode: ui.selectedNode, highlights: ui.highlights, stage: ui.stage)
     isPlaying = ui.isPlaying
-    if ui.viewer.keepsChoices { keepsChoices = true }
+    if ui.viewer.prefersLargePictures && traits == .freePlay { traits = .audience }
     stepStart = ui.changesStart
     lastIndex = ui.scrolledIndex
     if ui.marksMessage { selectedMessage = ui.selectedMessage }

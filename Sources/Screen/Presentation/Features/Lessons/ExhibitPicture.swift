@@ -77,7 +77,7 @@ struct ExhibitPicture: Sendable {
   var detail: String {
     switch content {
     case .results, .comparison: ""
-    case .race(let race): race.report.detail
+    case .race(let race): race.report.hasManyRows ? race.report.detail : ""
     case .forecast(let forecast): forecast.answer(at: Self.positions(in: forecast)[0]).detail
     }
   }

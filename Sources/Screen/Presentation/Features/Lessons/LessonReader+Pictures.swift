@@ -29,6 +29,7 @@ extension LessonReader {
       showsProgress: stop.details.contains(.progress), showsSelection: isReadersTurn || hasSelected)
     look.isAtRest = place.event == stop.event
     look.keepsSecondPlace = steadiness.keepsSecondPlace(at: position)
+    look.sharesWidth = steadiness.sharesWidth
     look.widensLogs = widensLogs(at: place)
     look.readoutRows = steadiness.readoutRows
     look.logLength = steadiness.logLength

@@ -20,6 +20,8 @@ struct LanePictures {
   /// The events after the answer that may complete its waves. Later ones would push the request out of the history.
   private static let sequelEventCount: Int = 100
   private static let eventCountMax: Int = 500
+  /// The tallies tell which votes in flight still matter.
+  private static let tallyCount: Int = 4
 
   static func lanes(of mode: RaceMode, latest: RaceRow?) -> [LanePictures] {
     let race = mode.race
@@ -35,22 +37,16 @@ struct LanePictures {
   }
 
   var board: RaceBoards.Lane {
-    let members = run.membership
-    let needed = run.settings.fastPath ? members.fastQuorum : members.classicQuorum
-    let quorum = "needs \(needed) of \(members.voters.count)"
     let position = requestPosition
     let result = run.results(position..<position + 1).first
     // The client may send a lost value again, and its delays are then those of the last attempt.
-    var counts = result?.outcome == .lost ? [] : result?.counts ?? []
+    let hasCounts = result?.committedAfter != nil && result?.outcome != .lost
+    var counts = hasCounts ? result?.counts ?? [] : []
     if position > 0 && run.cluster.requestHistory.records[position].event > start { counts = counts.map { "sent again, then " + $0 } }
-    // A value that has left the fast track does not need its quorum.
-    let needsQuorum = !run.settings.fastPath || [.fast, .waiting].contains(result?.outcome ?? .waiting)
-    var summaries = counts
-    if needsQuorum { summaries = counts.map { "\(quorum) · \($0)" } + counts + [quorum] }
     var view = view(indexes: 1...1)
     view.requestDelays.removeAll { $0.position > position }
     let name = run.requestCount > 1 ? view.requestDelays.last.map { ": " + $0.label } : nil
-    return RaceBoards.Lane(title: title + StyledText(name ?? ""), summaries: summaries, view: view)
+    return RaceBoards.Lane(title: title + StyledText(name ?? ""), summaries: counts, view: view)
   }
 
   /// The latest attempt of the latest proposal. An earlier value may have been retried since, in one lane only.
@@ -69,6 +65,6 @@ struct LanePictures {
     let end = min(run.cursor, (answer?.event ?? run.cursor) + Self.sequelEventCount)
     var history = MessageHistory()
     history.extend(from: max(start - Self.rivalEventCount, end - Self.eventCountMax), through: end, in: run)
-    return run.clusterView(indexes: indexes, history: history, tallyCount: 0, pictures: .board)
+    return run.clusterView(indexes: indexes, history: history, tallyCount: Self.tallyCount, pictures: .board)
   }
 }

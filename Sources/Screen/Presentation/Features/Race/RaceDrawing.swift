@@ -7,6 +7,7 @@ import Raft
 import Runs
 import Simulation
 import TerminalUI
+import TextFormats
 
 /// Draws one frame of race mode. It shows the two clusters as boards on one axis, and the result of each proposal.
 struct RaceDrawing {
@@ -35,12 +36,16 @@ struct RaceDrawing {
     RaceOptionsLine(mode, proposer: ui.selectedNode).draw(in: free.takeTop(1), on: &canvas)
     if mode.sweeps != nil { return drawRace(in: free) }
     let headline = report.banner
+    let difference = mode.prefersLogs || report.hasManyRows ? nil : mode.latestDifference
+    let detail = report.rows.isEmpty && canvas.showsKeyHints ? invitation : difference ?? report.detail
     if ui.viewer.prefersLargePictures && free.height >= Self.heightForBanner {
-      let text = report.comparison == nil || report.detail.isEmpty ? headline.text : "\(headline.text). \(report.detail)"
+      // The lanes' titles give the delays of a single request.
+      let needsDetail = report.rows.isEmpty || report.hasManyRows || difference != nil
+      let text = needsDetail ? headline.text + (headline.text.last == "?" ? " " : ". ") + detail : headline.text
       Banner(text: text, role: headline.role).draw(in: free.takeTop(3), on: &canvas)
     } else {
       let lead = StyledText(headline.text + (headline.text.last == "?" ? " " : ". "), headline.role, .bold)
-      let lines: [StyledText] = glyphs.show(lead + StyledText(report.detail)).wrapped(toColumns: free.width - 2)
+      let lines: [StyledText] = glyphs.show(lead + StyledText(detail)).wrapped(toColumns: free.width - 2)
       let room: Rect = free.takeBottom(max(lines.count, 2))
       for (row, line) in lines.enumerated() { canvas.write(line, row: row, column: 1, in: room) }
     }
@@ -62,23 +67,47 @@ struct RaceDrawing {
     canvas.hosted.play = card
   }
 
-  /// Draws the result bars, and above them the boards, the logs or both.
+  /// Draws the lanes with their bars, or the logs and the results.
   /// While the charts are open, draws the one that is shown instead.
   mutating func drawRace(in area: Rect) {
     if let sweeps = mode.sweeps { return RaceSweepDrawing(sweeps, glyphs: canvas.glyphs).draw(in: area, on: &canvas) }
-    let layout = RaceLayout(
-      in: area, nodeCount: mode.race.fast.nodeIDs.count, prefersLogs: mode.prefersLogs)
-    drawBoards(in: layout.boards)
+    let layout = RaceLayout(in: area, nodeCount: mode.race.fast.nodeIDs.count, prefersLogs: mode.prefersLogs, resultsHeight: resultsHeight)
+    drawBoards(in: layout.boards, bars: layout.results.isEmpty ? laneBars : [])
     drawLogs(in: layout.logs)
-    drawResults(in: layout.bars)
+    if !layout.results.isEmpty { drawResults(in: layout.results) }
   }
 
-  private var lanes: [LanePictures] { LanePictures.lanes(of: mode, latest: report.rows.last) }
+  /// The web page paints the results, and an exported page has nothing else.
+  private var resultsHeight: Int? {
+    if report.hasManyRows { return RaceLayout.summaryHeight }
+    return ui.paintsVectors ? RaceLayout.resultsHeightMin : nil
+  }
 
-  private mutating func drawBoards(in rect: Rect) {
+  /// The wait of the latest request in each lane. Before the first, the bars keep their place.
+  private var laneBars: [RaceBar] {
+    let row = report.shownRow
+    return [CommitTrack.fast, .classic].map { track in
+      let result = row.flatMap { mode.race.result(of: $0, on: track) }
+      let progress = track == .fast ? row?.fastProgress : row?.classicProgress
+      let traffic = track == .fast ? mode.race.traffic.fast : mode.race.traffic.classic
+      var parts: [String] = []
+      if let result {
+        parts = [result.outcome == .lost ? "lost" : result.timeText + (result.isAnswered ? "" : " so far")]
+        parts.append(counted(traffic.messageCount, "message") + (report.rows.count > 1 ? " in all" : ""))
+      }
+      return RaceBar(
+        name: track == .fast ? "fast" : "classic", role: track.laneRole, delayCount: result?.delayCount ?? 0,
+        microseconds: mode.unit == .time ? progress?.microseconds ?? 0 : nil, text: parts.joined(separator: ", "))
+    }
+  }
+
+  private var lanes: [LanePictures] { LanePictures.lanes(of: mode, latest: report.shownRow) }
+
+  private mutating func drawBoards(in rect: Rect, bars: [RaceBar] = []) {
     guard !rect.isEmpty else { return }
     var boards = RaceBoards(lanes.map { $0.board }, selectedNode: markedNode, time: ui.isPlaying ? shownTime : nil)
-    if report.hasManyRows { boards.soleProposer = report.rows.last?.request.client }
+    boards.bars = bars
+    if report.hasManyRows { boards.soleProposer = report.shownRow?.request.client }
     canvas.paint { boards.draw(in: rect, on: &$0) }
   }
 
@@ -128,18 +157,16 @@ struct RaceDrawing {
     let room = frame.rows(1).inset(columns: 1, rows: 0)
     let lines = waits.lines(in: room.size, glyphs: glyphs)
     for (row, line) in lines.enumerated() { canvas.write(line, row: row, in: room) }
-    if room.height - lines.count > RaceLayout.barsHeightMin { drawBars(in: frame.rows(lines.count + 1), notes: []) }
+    if room.height - lines.count > RaceLayout.resultsHeightMin { drawBars(in: frame.rows(lines.count + 1), notes: []) }
   }
 
   private mutating func drawBars(in frame: Rect, notes: [String]) {
     let room = frame.rows(1).inset(columns: 1, rows: 0)
-    let invites = report.rows.isEmpty && canvas.showsKeyHints
-    let opening = invites ? glyphs.show(StyledText(invitation)).wrapped(toColumns: room.width) : []
     let results = RaceResults(mode, size: room.size, glyphs: glyphs)
     if ui.paintsVectors {
-      return canvas.place(results.pairs.scene(title: results.title, remark: messagesText, opening: opening), in: frame)
+      return canvas.place(results.pairs.scene(title: results.title, remark: messagesText), in: frame)
     }
-    let lines = opening + results.pairs.lines
+    let lines = results.pairs.lines
     var notes = notes
     if canvas.showsKeyHints { notes.append("\(canvas.keys.name(of: .changeLook)) \(mode.unit == .time ? "for delays" : "for time")") }
     if lines.count < room.height && !report.rows.isEmpty {

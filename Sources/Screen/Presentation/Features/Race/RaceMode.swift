@@ -30,7 +30,7 @@ struct RaceMode: Sendable {
     KeyHintSpec(.back, label: "step back", help: "Go back one event.", place: .help),
     KeyHintSpec(.playPause, label: "play", help: "Play or pause both clusters."),
     KeyHintSpec(.propose, label: "propose next", help: "Propose the next value at the selected node in both clusters."),
-    KeyHintSpec(.enlarge, label: "view", help: "Show the boards or the logs, when there is no room for both."),
+    KeyHintSpec(.enlarge, label: "view", help: "Show the lanes, or the logs and every request's result."),
     KeyHintSpec(.forward, label: "step", help: "Step to the next event in either cluster."),
     KeyHintSpec(.nextMilestone, label: "finish", help: "Run until both clusters are idle."),
     KeyHintSpec(.contend, label: "two at once", help: "In each cluster, make two followers propose at the same time."),
@@ -80,7 +80,7 @@ struct RaceMode: Sendable {
   private var beforeWaves: [RepeatableRace] = []
   /// Whether the result bars measure time or message delays.
   private(set) var unit = RaceUnit.time
-  /// Whether the logs take the boards' place when both do not fit.
+  /// Whether the logs and the results take the lanes' place.
   private(set) var prefersLogs: Bool = false
   /// The time between the two clusters' events. Nil unless the last event was played rather than stepped.
   private(set) var pace: Pace?

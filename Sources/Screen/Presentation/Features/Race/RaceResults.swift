@@ -27,9 +27,9 @@ struct RaceResults {
   var title: String {
     let rows = mode.report.rows
     let scope = pairs.count < rows.count ? "Results: the last \(pairs.count) of \(rows.count)" : nil
-    if pairs.cutsNotes && rows.last.flatMap(differingOriginal) != nil { return (scope ?? "Results") + "; your run differed" }
+    if pairs.cutsNotes && rows.last.flatMap(mode.difference) != nil { return (scope ?? "Results") + "; your run differed" }
     guard let scope else { return "Results in message delays" + (mode.unit == .time ? ", to scale in time" : "") }
-    let hidesDifference = rows.dropLast(pairs.count).suffix(Self.hiddenCountMax).contains { differingOriginal(of: $0) != nil }
+    let hidesDifference = rows.dropLast(pairs.count).suffix(Self.hiddenCountMax).contains { mode.difference(in: $0) != nil }
     return scope + (hidesDifference ? "; your run differed in an earlier one" : "")
   }
 
@@ -37,30 +37,8 @@ struct RaceResults {
   private func notes(on row: RaceRow) -> [StyledText] {
     let origin = mode.race.fast.settings.siteName(of: row.request.client) ?? nodeName(row.request.client)
     let winner = StyledText("  from \(origin): ", .dim) + verdict(on: row)
-    guard let original = differingOriginal(of: row) else { return [winner] }
-    let time = original.isAnswered ? ", " + original.timeText : ""
-    return [winner, StyledText("  Your run differed: \(original.outcome.rawValue), \(original.counts[0])\(time).", .warning)]
-  }
-
-  /// The result in the user's run if, as far as it has come, it contradicts the race's.
-  private func differingOriginal(of row: RaceRow) -> RequestResult? {
-    // Under other rules, a difference is what the race is meant to show.
-    guard mode.script.options.rules == nil else { return nil }
-    guard let original = mode.script.originalResult(of: row), original.outcome != .waiting else { return nil }
-    guard let lane = mode.script.laneLikeOriginal(of: row) else { return nil }
-    guard let raced = mode.race.result(of: row, on: lane), raced.committedAfter != nil else { return nil }
-    guard raced.isAnswered else { return original.committedAfter == raced.committedAfter ? nil : original }
-    if original.outcome != raced.outcome || original.committedAfter != raced.committedAfter { return original }
-    guard original.isAnswered else { return nil }
-    return original.answeredAfter != raced.answeredAfter || differsInTime(original, from: row, on: lane) ? original : nil
-  }
-
-  /// The same delays can take a different time, if a timer was on the way.
-  private func differsInTime(_ original: RequestResult, from row: RaceRow, on lane: CommitTrack) -> Bool {
-    guard mode.script.options == RaceOptions(for: mode.script.origin.settings) else { return false }
-    let own = original.steps.reduce(0) { $0 + $1.microseconds }
-    let raced = (lane == .fast ? row.fastProgress : row.classicProgress).microseconds
-    return max(own, raced) - min(own, raced) > row.jitterMicroseconds * UInt64(original.steps.count)
+    guard let difference = mode.difference(in: row) else { return [winner] }
+    return [winner, StyledText("  " + difference, .warning)]
   }
 
   private func verdict(on row: RaceRow) -> StyledText {
@@ -101,10 +79,16 @@ extension RepeatableRace {
 }
 
 extension CommitTrack {
-  fileprivate var laneRole: StyleRole { self == .fast ? .selfApproved : .leaderApproved }
+  var laneRole: StyleRole { self == .fast ? .selfApproved : .leaderApproved }
 }
 
 extension RaceReport {
+  /// The request that the lanes draw: the latest or, of rivals, the one that waits longest on the fast track.
+  var shownRow: RaceRow? {
+    let rivals = rows.reversed().prefix { $0.proposedAt == rows.last?.proposedAt }
+    return rivals.max { $0.fastProgress.microseconds < $1.fastProgress.microseconds }
+  }
+
   var banner: Banner {
     switch tone {
     case .neutral: Banner(text: headline, role: .text)

@@ -1,5 +1,7 @@
 import ClusterView
+import Lessons
 import Pictures
+import Runs
 import TerminalUI
 
 /// A frame of a talk: a slide, or a detour in the slide's layout.
@@ -30,6 +32,7 @@ struct SlideFrame: ModeFrame {
 
     var look = StageLook.presenting
     look.showsSelection = isOnDetour || input.hasDialog
+    look.isAtRest = !isOnDetour && session.bookmark.event == talk.reader.stop.event
     look.showsTimers = isOnDetour || context.cluster.leader == nil
     plan = FramePlan(layout: layout, look: look, allowsKeyHints: isOnDetour)
     reader = talk.reader

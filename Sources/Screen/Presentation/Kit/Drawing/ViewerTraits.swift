@@ -10,11 +10,9 @@ struct ViewerTraits: Hashable, Sendable {
   var showsMessageDetails: Bool = true
   /// Whether a view may tell what happens after the cursor.
   var looksAhead: Bool = true
-  /// Whether the count behind a leader's choice stays for its step, even without rivals.
-  var keepsChoices: Bool = false
 
   static let user = ViewerTraits()
   static let audience = ViewerTraits(
     prefersLargePictures: true, showsPressedKeys: true, echoesCommands: false, showsSuggestions: false, showsMessageDetails: false,
-    looksAhead: false, keepsChoices: true)
+    looksAhead: false)
 }

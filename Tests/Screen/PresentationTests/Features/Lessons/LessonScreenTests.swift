@@ -119,7 +119,7 @@ extension ScreenDriver {
   @Test("An open question hides the votes, W and R until the reader answers or experiments") func covers() throws {
     let driver = try story()
     driver.type("LL")
-    #expect(!driver.shows("S1 needs"))
+    #expect(!driver.shows("S1 has"))
     for (key, name) in ["W": WhyNotOverlay.place, "R": RecoveryOverlay.place] {
       driver.type(key)
       #expect(driver.application.topOverlayName == nil && driver.shows("That would reveal the answer"))
@@ -129,10 +129,10 @@ extension ScreenDriver {
     }
     driver.press(.tab, .tab, .tab)
     #expect(driver.shows("The votes are hidden"))
-    #expect(!driver.shows("S1 needs"))
+    #expect(!driver.shows("S1 has"))
     driver.press(.escape)
     driver.type("bH")
-    #expect(driver.shows("S1 needs"))
+    #expect(driver.shows("S1 has"))
   }
 
   @Test("The reader answers a question about a node by selecting it") func pointing() throws {
@@ -185,9 +185,9 @@ extension ScreenDriver {
         driver.application.show(stop: position)
         guard driver.picture(width, height).contains("┄") else { continue }
         let nodes = driver.application.input.hits.filter { $0.owner == .pane(.cluster) && $0.target == .node(1) }
-        heights.formUnion(nodes.map { $0.rect.height })
+        heights.insert(nodes.map { $0.rect.height }.max() ?? 0)
       }
-      #expect(heights == [1], "\(width)×\(height)")
+      #expect(heights == [1] || heights == [3], "\(width)×\(height)")
     }
   }
 

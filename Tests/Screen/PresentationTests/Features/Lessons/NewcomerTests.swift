@@ -52,8 +52,8 @@ import Testing
   }
 
   @Test func itStartsWithOneServer() throws {
-    #expect(try pictures(page(1, of: "raft-in-ten-minutes")).matches(of: /S\d/).count == 1)
-    #expect(try pictures(page(2, of: "raft-in-ten-minutes")).matches(of: /S\d/).count == 5)
+    #expect(try Set(pictures(page(1, of: "raft-in-ten-minutes")).matches(of: /S\d/).map(\.0)).count == 1)
+    #expect(try Set(pictures(page(2, of: "raft-in-ten-minutes")).matches(of: /S\d/).map(\.0)).count == 5)
   }
 
   @Test func itEndsWithAClusterToPlayWithAndLeadsToTheCourse() throws {
@@ -127,10 +127,10 @@ import Testing
   @Test func aPageDrawsTheVotesThatItSpeaksOf() throws {
     let election = try pictures(page(9, of: "leader-election"))
     #expect(election.contains("yes─"), "\(election)")
-    #expect(election.contains("3 votes: enough"), "\(election)")
+    #expect(election.contains("S3 has 3 of 3 votes: elected"), "\(election)")
     let arrivals = try pictures(page(5, of: "the-fast-track"))
-    #expect(arrivals.contains("x─"), "\(arrivals)")
-    #expect(arrivals.contains("▶ ● arrived"), "\(arrivals)")
+    #expect(arrivals.contains("for x"), "\(arrivals)")
+    #expect(arrivals.contains("S1  S3  S4  S2▷ ┃ S5▷"), "\(arrivals)")
   }
 
   @Test(arguments: Set(["figure-8", "partitions-and-stale-leaders"] + Sample.take(2, of: BuiltInLesson.course.map(\.name))).sorted())

@@ -28,7 +28,7 @@ import Testing
     for key in ["F", "r", "r"] {
       driver.type(key)
       expectNoComplaint(driver, key)
-      #expect(driver.shows("Each was faster on the fast track."))
+      #expect(driver.shows("the fast track wins") && !driver.shows("slower"))
     }
   }
 
@@ -54,6 +54,7 @@ import Testing
 
   @Test func afterACollisionANodeSaysThatItNeedsAQuietPeriod() throws {
     let driver = try presenting("recommended")
+    driver.application.present(false)
     driver.type("P")
     driver.command("settle")
     for (node, reason) in [
@@ -61,7 +62,7 @@ import Testing
     ] {
       driver.type("\(node)p\n")
       driver.command("settle")
-      let latest = driver.picture(160, 60).split(separator: "\n").last { $0.contains("answered") }
+      let latest = driver.picture(160, 60).split(separator: "\n").last { $0.contains(/\d ms +[a-zA-Z]/) }
       #expect(latest?.contains(reason) == true, "\(latest ?? "")")
     }
   }

@@ -5,7 +5,7 @@ import Testing
 @Suite("The race's bars") struct RaceScreenTests {
   @Test("A bar ends at the answer and marks the commit, with and without direct commits") func direct() {
     let driver = ScreenDriver.opening()
-    driver.type("FL")
+    driver.type("FLE")
     #expect(driver.picture(120, 36).contains(/fast +1 +2 +▲ *3 *✓/) && driver.picture(120, 36).contains(/3 +▲ *4 *✓/))
     #expect(driver.shows("committed 2, answered 3") && driver.shows("committed 3, answered 4"))
     driver.type("D")
@@ -17,7 +17,7 @@ import Testing
   func modes(startsRecommended: Bool) throws {
     let settings = try ScenarioSettings.parse(startsRecommended ? "cluster recommended" : "cluster fast")
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
-    driver.type("FPL")
+    driver.type("FPLE")
     for isRecommended in [startsRecommended, !startsRecommended, startsRecommended] {
       #expect(driver.shows(isRecommended ? "mode: recommended" : "mode: paper's rules"))
       #expect(driver.picture(200, 60).contains(isRecommended ? " moved " : " retried "))
@@ -29,7 +29,7 @@ import Testing
     let settings = try ScenarioSettings.parse(#"cluster nodes=3 direct jitter=0 sites="Ash","Bay 2","Cay" round-trips=600,900,900"#)
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
     #expect(["Ash", "Bay 2", "Cay"].allSatisfy(driver.shows))
-    driver.type("FL")
+    driver.type("FLE")
     #expect(driver.picture(80, 24).contains(/classic.*1\.20 ms/) && driver.shows("from Bay 2: FAST by 0.60 ms"))
   }
 }

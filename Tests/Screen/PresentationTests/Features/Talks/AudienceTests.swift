@@ -7,7 +7,7 @@ import Testing
 @Suite("Presentations are accurate") struct AudienceTests {
   @Test(
     "A contended race shows the same winner overall and in its row, in either time unit",
-    arguments: [("vFPL", "10 ms"), ("vFPLa", "1 delay")])
+    arguments: [("vFPLE", "10 ms"), ("vFPLaE", "1 delay")])
   func lostRace(keys: String, margin: String) throws {
     let driver = try ScreenDriver()
     driver.type(keys)
@@ -22,7 +22,7 @@ import Testing
     var run = Run(settings: try Scenario.parse(text, file: "race").settings)
     for line in text.split(separator: "\n").dropFirst() { _ = try run.perform(line: String(line)) }
     let driver = ScreenDriver(ClusterScreen(run: run))
-    driver.type("FLLLLLL")
+    driver.type("FLLLLLLE")
     let picture = driver.picture(180, 50)
     #expect(picture.contains(/CLASSIC by \d+ ms\n/) && picture.contains("it was proposed at the leader"), "\(picture)")
   }

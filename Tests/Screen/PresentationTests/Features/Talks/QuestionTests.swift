@@ -69,7 +69,7 @@ import UserFiles
     #expect(picture.contains(/fast keeps up +\d+ +3\d ms/))
     driver.type("F")
     #expect(driver.words().contains(comparison.0))
-    #expect(picture.contains(/delay 1 .* delay 4/))
+    #expect(driver.picture(120, 36).contains(/delay 1 .*delay 4/))
     #expect(driver.picture(120, 36).ranges(of: "answers").count == 2)
   }
 
@@ -140,7 +140,7 @@ import UserFiles
   }
 
   @Test("A race opens with the run's result, and its far node is that result's proposer") func race() {
-    driver.type("4p\n}}F")
+    driver.type("4p\n}}FE")
     #expect(driver.shows("from S4: FAST by"))
     driver.type("knn")
     #expect(picture.contains("S4 is far"))

@@ -41,7 +41,7 @@ struct HoldingCells {
     if holders.isEmpty { return .leaderApproved }
     let column = view.columns.firstIndex { $0.index == open.index }
     let cells = view.nodes.filter { holders.contains($0.id) }.compactMap { node in column.map { node.cells[$0] } }
-    return MessageView.Purpose.fastTrack.role(rivalRank: cells.first { $0.state == .selfApproved }?.rivalRank ?? value)
+    return MessageView.Purpose.fastTrack.role(colourNumber: cells.first { $0.state == .selfApproved }?.colourNumber ?? value)
   }
 
   var width: Int { nodes.count * (cellWidth + 1) }

@@ -3,14 +3,16 @@ import Raft
 import TerminalUI
 import TextFormats
 
-/// Counts the messages in the network that a board does not draw. Those that can still change something are named by kind.
-struct UndrawnMessages {
+/// Counts the tallies and the messages in the network that a board does not draw. Those that can still change something are named.
+struct LeftOut {
+  private let tallyCount: Int
   private var kinds: [(name: String, count: Int)] = []
   private var slowCount: Int = 0
   private var blockedCount: Int = 0
   private var routineCount: Int = 0
 
-  init(_ messages: [MessageView], in view: ClusterView) {
+  init(_ messages: [MessageView], tallyCount: Int, in view: ClusterView) {
+    self.tallyCount = tallyCount
     guard !messages.isEmpty else { return }
     let bookkeeping = view.waves.flatMap { $0.fans }.filter { $0.isBookkeeping }
     let routine = Set(bookkeeping.flatMap { $0.messages }.map { $0.number })
@@ -35,6 +37,7 @@ struct UndrawnMessages {
   /// Longest first. Empty if everything is drawn.
   var forms: [StyledText] {
     var groups = kinds.map { (text: counted($0.count, $0.name), count: $0.count) }
+    if tallyCount > 0 { groups.insert((tallyCount == 1 ? "1 tally" : "\(tallyCount) tallies", tallyCount), at: 0) }
     if slowCount > 0 { groups.append(("\(slowCount) slow", slowCount)) }
     if blockedCount > 0 { groups.append(("\(blockedCount) blocked", blockedCount)) }
     if routineCount > 0 { groups.append(("\(routineCount) routine", routineCount)) }
@@ -46,9 +49,13 @@ struct UndrawnMessages {
       if restCount > 0 { parts.append("\(restCount) more") }
       forms.append("not drawn: " + parts.joined(separator: ", "))
     }
-    let total = groups.reduce(0) { $0 + $1.count }
-    if groups.count == 1 && kinds.isEmpty { forms.append("\(total) more" + groups[0].text.drop { $0 != " " }) }
-    return (forms + ["not drawn: \(total)", "\(total) more"]).map { StyledText($0, .dim) }
+    let messageCount = groups.reduce(0) { $0 + $1.count } - tallyCount
+    var shortest = ["+" + groups[0].text]
+    if messageCount > 0 {
+      let isAllBlocked = messageCount == blockedCount
+      shortest = [isAllBlocked ? "\(messageCount) more blocked" : counted(messageCount, "more message"), "\(messageCount) more"]
+    }
+    return (forms + shortest).map { StyledText($0, .dim) }
   }
 
   private static func name(of content: MessageView.Content) -> String {

@@ -1,0 +1,132 @@
+import ClusterView
+import Raft
+import TerminalUI
+
+/// Chooses a board's tally rows: those of the headline's subject first, and then those of the oldest open index.
+struct BoardTallies {
+  private(set) var rows: [TallyRow] = []
+
+  /// More tallies than any board has room for. The others are only counted.
+  private static let countMax: Int = 8
+  /// The tallies that have no row.
+  private(set) var restCount: Int = 0
+
+  /// - Parameters:
+  ///   - subject: The news that the headline tells.
+  ///   - request: The request whose delays the board draws.
+  init(
+    _ view: ClusterView, _ look: ClusterLook, _ contents: BoardContents, about subject: NewsItem?, request: RequestDelays?,
+    values: BoardValues
+  ) {
+    guard view.nodes.count > 1, contents.hasTallies else { return }
+    var tallies = view.currentTallies(since: look.stepStart, withSecondCounts: !look.traits.showsOneTally)
+    if let request, !tallies.contains(where: { $0.covers(request.index) }) {
+      let isTold = subject?.requests.contains(request.position) == true
+      if isTold || tallies.isEmpty { tallies += Self.commit(of: request, in: view) }
+    }
+    tallies = tallies.filter { contents.hasLogs || $0.indexes == nil }
+    tallies = Self.ordered(tallies, in: view, about: subject, isOnPage: look.hasText)
+    if !look.traits.showsOneTally {
+      tallies = Self.awaitedFirst(tallies)
+    } else if let first = tallies.first {
+      tallies = tallies.filter { Self.belongs($0, with: first) }
+    }
+    for tally in tallies.prefix(Self.countMax) {
+      rows += TallyRow.rows(of: tally, in: view) { Self.name(of: $0, in: tally, view, values) }
+    }
+    restCount = max(tallies.count - Self.countMax, 0)
+    if !look.showsTerms { rows = rows.map { $0.title.hasPrefix("term") ? $0.titled("election") : $0 } }
+    let hasRoom = rows.isEmpty || !look.traits.showsOneTally
+    if contents.hasLogs && view.isComplete && hasRoom { rows += Self.uncounted(in: view, values) }
+  }
+
+  /// The count that committed a value stays as long as its messages do.
+  private static func commit(of request: RequestDelays, in view: ClusterView) -> [VoteTally] {
+    guard let event = request.commitEvent else { return [] }
+    return view.currentTallies(since: event - 1).filter { $0.covers(request.index) && !$0.countsReports }
+  }
+
+  private static func ordered(_ tallies: [VoteTally], in view: ClusterView, about subject: NewsItem?, isOnPage: Bool) -> [VoteTally] {
+    let requests = view.requestDelays.filter { subject?.requests.contains($0.position) == true }
+    let indexes = (subject?.indexes ?? []) + requests.map { $0.index }
+    let hasRivalWon = tallies.contains { $0.purpose == .election && $0.outcome == .reached("elected") }
+    // A page has no headline. It is about its election until the winner has had replies.
+    let endsWithWin = isOnPage && hasRivalWon && !tallies.contains { $0.purpose == .replication && $0.has(.counted) }
+    let isElection = endsWithWin || subject?.tone == .election || (view.leader == nil && subject?.tone != .commit)
+    func rank(of tally: VoteTally) -> Int {
+      if case .failed = tally.outcome { return isElection && !hasRivalWon ? 1 : 6 }
+      switch tally.purpose {
+      case .election where tally.countsReports && endsWithWin: return -1
+      case .election where tally.countsReports: return isElection ? 2 : 6
+      case .election where tally.outcome != .open: return isElection ? 0 : 5
+      case .election: return isElection && !hasRivalWon ? 1 : 5
+      case .other: return subject?.kind == .read || subject?.kind == .readRound ? 0 : 5
+      default: return indexes.contains(where: tally.covers) ? 3 : 4
+      }
+    }
+    // Among equals, the latest commit is the news, and candidates keep their places.
+    func place(of tally: VoteTally) -> Int {
+      guard tally.indexes == nil else { return tally.outcome == .open ? 0 : -tally.decidedIn }
+      return view.nodes.firstIndex { $0.id == tally.counter } ?? 0
+    }
+    return tallies.sorted { (rank(of: $0), place(of: $0)) < (rank(of: $1), place(of: $1)) }
+  }
+
+  /// An entry from an earlier term gives its place to the one that commits it, and follows that.
+  private static func awaitedFirst(_ tallies: [VoteTally]) -> [VoteTally] {
+    guard let waiting = tallies.firstIndex(where: { $0.awaitedIndex != nil }), let index = tallies[waiting].awaitedIndex,
+      let awaited = tallies.indices.dropFirst(waiting + 1).first(where: { tallies[$0].covers(index) && !tallies[$0].countsReports })
+    else { return tallies }
+    var tallies = tallies
+    tallies.insert(tallies.remove(at: awaited), at: waiting)
+    return tallies
+  }
+
+  /// Whether an audience needs a tally to understand the first one.
+  private static func belongs(_ tally: VoteTally, with first: VoteTally) -> Bool {
+    if first.purpose == .election { return tally.purpose == .election }
+    return tally.title == first.title || first.awaitedIndex.map(tally.covers) == true
+  }
+
+  /// Several indexes are named after their values, if the node that counts has them in view.
+  private static func name(of label: String, in tally: VoteTally, _ view: ClusterView, _ values: BoardValues) -> String {
+    guard let indexes = tally.indexes, indexes.count > 1 else { return name(of: label, at: tally.firstIndex, values) }
+    let counter = view.nodes.first { $0.id == tally.counter }
+    let names = [indexes.lowerBound, indexes.upperBound].compactMap { index in
+      view.position(of: index).flatMap { counter?.cells[$0].value }.map { name(of: $0, at: index, values) }
+    }
+    return names.count == 2 ? names.joined(separator: indexes.count == 2 ? "," : "…") : "…"
+  }
+
+  /// An entry that was given by its term alone is named by it.
+  private static func name(of value: String, at index: LogIndex, _ values: BoardValues) -> String {
+    let givenPrefix = "\(index)."
+    let term = value.hasPrefix(givenPrefix) ? Int(value.dropFirst(givenPrefix.count)) : nil
+    return term.map { "t\($0)" } ?? values[value]
+  }
+
+  /// A row for the oldest open index, if it has entries and no tally.
+  private static func uncounted(in view: ClusterView, _ values: BoardValues) -> [TallyRow] {
+    let running = view.nodes.filter { $0.isRunning }
+    let index = running.reduce(0) { max($0, $1.commitIndex) } + 1
+    let isCounted = view.tallies.contains { $0.covers(index) && $0.outcome == .open }
+    guard !isCounted, let position = view.position(of: index) else { return [] }
+    let cells = running.map { $0.cells[position] }.filter { $0.hasEntry }
+    let held = cells.indices.filter { place in !cells[..<place].contains { $0.value == cells[place].value } }.map { cells[$0] }
+    let supports = held.map { cell in
+      let role = cell.isSelfApproved ? MessageView.Purpose.fastTrack.role(colourNumber: cell.colourNumber) : .leaderApproved
+      return TallyRow.Support(label: name(of: cell.value, at: index, values), role: role)
+    }
+    let reason = view.leader.map { "\(view.name(of: $0)) has nothing at this index" } ?? "there is no leader"
+    let sentences = ["nobody is counting: " + reason, "nobody is counting"]
+    return supports.isEmpty ? [] : [TallyRow(title: "index \(index)", supports: supports, sentences: sentences, style: Style(.dim))]
+  }
+}
+
+extension TallyRow {
+  fileprivate func titled(_ title: String) -> TallyRow {
+    var row = self
+    row.title = title
+    return row
+  }
+}

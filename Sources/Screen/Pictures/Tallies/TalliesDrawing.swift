@@ -1,0 +1,76 @@
+import ClusterView
+import Raft
+import TerminalUI
+
+/// Draws each tally as a row: `index 2  x  S1 S2 S3▷ · ┃  S1 has 2 of 4 votes to commit it fast`.
+struct TalliesDrawing {
+  private let rows: ArraySlice<TallyRow>
+  private let view: ClusterView
+  private let area: Rect
+  private let labelWidth: Int
+  private let placeWidth: Int
+  /// The number of rows that do not fit.
+  let leftOutCount: Int
+
+  private static let titleWidth: Int = "index 10 ".count
+  /// From this width on, the voters are padded.
+  private static let roomyWidth: Int = 110
+  private static let labelLengthMax: Int = 12
+
+  init(_ tallies: BoardTallies, _ view: ClusterView, valueLength: Int, nameWidth: Int, in area: Rect) {
+    self.view = view
+    self.area = area
+    rows = tallies.rows.prefix(area.height)
+    leftOutCount = tallies.rows.count - rows.count + tallies.restCount
+    labelWidth = (area.width >= Self.roomyWidth ? min(valueLength, Self.labelLengthMax) : BoardValues.lengthMin) + 1
+    placeWidth = nameWidth + (area.width >= Self.roomyWidth ? 4 : 2)
+  }
+
+  var rowCount: Int { rows.count }
+
+  /// The nodes whose own count has a row.
+  var counters: [NodeID] { rows.compactMap { $0.counter } }
+
+  func draw(on canvas: inout PictureCanvas) {
+    var previousTitle = ""
+    var endings: [(line: Rect, sentence: StyledText, start: Int)] = []
+    for (position, row) in rows.enumerated() {
+      let line = area.row(position)
+      let title = row.title == previousTitle ? "" : row.title
+      previousTitle = row.title
+      let opening = StyledText((title + " ").padded(toColumns: max(Self.titleWidth, title.columns + 1)), .dim)
+      let text = canvas.glyphs.show(opening + voters(of: row))
+      canvas.buffer.write(text, row: 0, in: line)
+      let sentences = row.sentences.map { canvas.glyphs.show(StyledText($0, row.style)) }
+      let start = text.columns + 1
+      if let sentence = sentences.first(where: { start + $0.columns <= line.width }) { endings.append((line, sentence, start)) }
+    }
+    // Sentences start in one column, unless that would cost words.
+    let usual = Self.titleWidth + labelWidth + view.nodes.count * placeWidth + "┃ ".count + 1
+    let column = endings.reduce(usual) { min($0, area.width - $1.sentence.columns) }
+    for ending in endings { canvas.buffer.write(ending.sentence, row: 0, column: max(column, ending.start), in: ending.line) }
+  }
+
+  private func voters(of row: TallyRow) -> StyledText {
+    var text = StyledText()
+    for support in row.supports {
+      let width = row.supports.count == 1 ? labelWidth : 0
+      text += StyledText(support.label + " ", support.role, .bold).padded(toColumns: width)
+      var places = support.counted.map { place(view.name(of: $0), Style(support.role, .reverse)) }
+      places += support.inFlight.map { place(view.name(of: $0) + "▷", Style(support.role)) }
+      if let needed = row.needed {
+        places += Array(repeating: place(" ·", Style(.dim)), count: max(needed - places.count, 0))
+        places.insert(StyledText("┃ ", .title, .bold), at: needed)
+      }
+      text = places.reduce(text, +)
+      if !support.late.isEmpty { text.append("late: \(view.list(support.late)) ", .dim) }
+      if row.supports.count > 1 { text += " " }
+    }
+    return text
+  }
+
+  private func place(_ name: String, _ style: Style) -> StyledText {
+    let margin = area.width >= Self.roomyWidth ? " " : ""
+    return StyledText((margin + name).padded(toColumns: placeWidth - 1), style) + " "
+  }
+}

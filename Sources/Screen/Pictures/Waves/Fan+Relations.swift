@@ -1,0 +1,71 @@
+import ClusterView
+import Raft
+
+// How a fan stands to the other fans, and to the state of the cluster.
+extension Fan {
+  var isCopy: Bool { first.content.isCopy }
+  var isElection: Bool { first.content.purpose == .election }
+  var isStopped: Bool { wires.allSatisfy { $0.message.status.isStopped } }
+
+  /// Whether the fan's sender sent it on its own, as the note says.
+  func isCaused(by note: BoardNote) -> Bool {
+    note.event == first.sentIn && note.node == first.from && (note.kind == .timeout || note.kind == .other)
+  }
+
+  /// Whether the two are proposals for one index, or belong to the campaigns of two candidates.
+  func competes(with other: Fan) -> Bool {
+    guard kind == other.kind, first.hub != other.first.hub else { return false }
+    if kind == .fastProposal { return first.content.detail == other.first.content.detail }
+    return isElection
+  }
+
+  /// Whether the fan has reached some nodes, and their replies have arrived without waiting for the others.
+  func isOvertaken(among fans: [Fan]) -> Bool { has(.received) && fans.contains { $0.has(.received) && causes($0) } }
+
+  /// Whether the fan's votes can no longer decide their index.
+  func isMoot(in view: ClusterView) -> Bool {
+    let content = first.content
+    guard kind == .fastVote, view.isComplete else { return false }
+    // A refusal without an index asks for the value.
+    if content.isRefusal { return !content.detail.isEmpty }
+    guard let index = content.index else { return false }
+    let tallies = view.tallies.filter { $0.covers(index) && !$0.countsReports }
+    if tallies.contains(where: { $0.outcome != .open && $0.counter == first.to }) { return true }
+    guard let votes = tallies.first(where: { $0.purpose == .fastTrack && $0.proposer == nil }) else { return false }
+    return votes.isSpent || votes.options.contains { $0.hasLost }
+  }
+
+  /// Whether the fan proposes, or votes for, nothing but other values.
+  func isAboutOtherValues(than label: String) -> Bool {
+    guard first.content.purpose == .fastTrack else { return false }
+    // A batch is written as `x,y` or `x…z`.
+    return !contains { message in
+      let value = message.content.value
+      return value == label || [",", "…"].contains { value.hasPrefix(label + $0) || value.hasSuffix($0 + label) }
+    }
+  }
+
+  /// Whether the two are the same messages, sent in vain twice.
+  func failsLike(_ other: Fan) -> Bool { isStopped && other.isStopped && hasMessages(of: other) }
+
+  /// Whether the two are the same messages, and have all arrived twice.
+  func isSame(as other: Fan) -> Bool { (wires + other.wires).allSatisfy { $0.message.status == .received } && hasMessages(of: other) }
+
+  private func hasMessages(of other: Fan) -> Bool {
+    wires.count == other.wires.count
+      && wires.allSatisfy { wire in other.contains { $0.link == wire.message.link && $0.content == wire.message.content } }
+  }
+
+  /// Replies without those that arrived after an event.
+  func withoutReplies(after event: Int) -> Fan {
+    let counted = wires.filter { $0.message.endedIn ?? .max <= event }
+    guard isReply && !counted.isEmpty else { return self }
+    var fan = self
+    fan.wires = counted
+    return fan
+  }
+}
+
+extension MessageView.Status {
+  var isStopped: Bool { self == .blocked || self == .lost }
+}

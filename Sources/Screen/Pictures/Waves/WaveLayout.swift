@@ -1,0 +1,139 @@
+import ClusterView
+import Raft
+import TerminalUI
+
+/// Fits a story into the width of a board. Delays are equally wide, and a chain that is too long loses its middle.
+struct WaveLayout {
+  struct Slot {
+    /// Nil where columns are left out.
+    let shape: ColumnShape?
+    var x: Int = 0
+    var width: Int
+  }
+
+  /// From left to right.
+  private(set) var slots: [Slot] = []
+
+  private let shapes: [ColumnShape]
+  private let pastCount: Int
+  private let keepsBeginning: Bool
+  /// The last column needs no gap.
+  private let room: Int
+
+  static let elisionWidth: Int = 2
+  /// The delays of a classic commit and its answer. A column is as wide as it would be among them.
+  static let usualCount: Int = 4
+
+  init(_ story: WaveStory, _ style: WaveStyle, from x: Int) {
+    room = style.width + 1
+    var past = story.past
+    var present = story.present
+    func measure(_ columns: [WaveColumn]) -> [ColumnShape] { columns.map { ColumnShape($0, notes: story.traffic.notes, style) } }
+    if !style.hasTitles {
+      past = past.map { $0.withoutNumber }
+      present = present.map { $0.withoutNumber }
+    }
+    var shapes = measure(past + present)
+    if Self.hasWideRivals(shapes, in: room) {
+      past = past.flatMap { $0.withoutNumber.apart }
+      present = present.flatMap { $0.withoutNumber.apart }
+      shapes = measure(past + present)
+    }
+    keepsBeginning = story.keepsBeginning
+    self.shapes = shapes
+    pastCount = past.count
+    slots = slots(of: chosen)
+    widen()
+    var next = x
+    for position in slots.indices {
+      slots[position].x = next
+      next += slots[position].width
+    }
+  }
+
+  /// Whether the rivals of one delay would make every delay too wide.
+  private static func hasWideRivals(_ shapes: [ColumnShape], in room: Int) -> Bool {
+    let count = max(min(shapes.count { $0.column.delay != nil }, usualCount - 1), 1)
+    return shapes.contains { $0.fans.count > 1 && $0.widthMin * count > room }
+  }
+
+  /// The positions of the columns that fit.
+  private var chosen: [Int] {
+    let past = Array(0..<pastCount)
+    let present = Array(pastCount..<shapes.count)
+    func ranked(_ positions: [Int], _ rank: WaveColumn.Rank) -> [Int] { positions.filter { shapes[$0].column.rank == rank } }
+    var chosen: [Int] = []
+    func add(_ position: Int) -> Bool {
+      if chosen.contains(position) { return true }
+      guard slots(of: chosen + [position]).reduce(0, { $0 + $1.width }) <= room else { return false }
+      chosen.append(position)
+      return true
+    }
+    let isNumbered = shapes.contains { $0.column.delay != nil }
+    // Numbers tell what an elision stands for. Without them, the last cause says more than the first.
+    let ends = isNumbered ? past.suffix(1) + past.prefix(1) : past.suffix(1)
+    let essentials = ranked(present, .selected) + ranked(present, .essential) + ranked(past, .essential).reversed()
+    let wanted = essentials + ends + ranked(present, .news)
+    for position in wanted + past.suffix(2) + past.prefix(keepsBeginning ? 1 : 0) { _ = add(position) }
+    let isWhole = past.reversed().allSatisfy(add)
+    if isWhole { for position in ranked(present, .aside) { _ = add(position) } }
+    return isNumbered ? chosen : chosen.filter { !isStrayReply($0, among: chosen) }
+  }
+
+  /// A reply from the middle of a chain says nothing without its request.
+  private func isStrayReply(_ position: Int, among chosen: [Int]) -> Bool {
+    let column = shapes[position].column
+    guard (1..<max(pastCount - 1, 1)).contains(position), column.rank != .essential else { return false }
+    return column.fans.first?.isReply == true && column.fans[0].notes.isEmpty && !chosen.contains(position - 1)
+  }
+
+  /// The columns at their least widths, with the delay that is under way before anything else in flight.
+  private func slots(of positions: [Int]) -> [Slot] {
+    let past = positions.filter { $0 < pastCount }.sorted()
+    let present = positions.filter { $0 >= pastCount }.sorted { order(of: $0) < order(of: $1) }
+    let delayWidth = positions.reduce(0) { shapes[$1].column.delay == nil ? $0 : max($0, shapes[$1].widthMin) }
+    var slots: [Slot] = []
+    var previous: Int?
+    for position in past + present {
+      let shape = shapes[position]
+      if let previous, isElided(between: previous, and: position) { slots.append(Slot(shape: nil, width: Self.elisionWidth)) }
+      slots.append(Slot(shape: shape, width: shape.column.delay == nil ? shape.widthMin : delayWidth))
+      previous = position
+    }
+    return slots
+  }
+
+  private func order(of position: Int) -> (Int, Int, Int) {
+    let column = shapes[position].column
+    return (column.delay == nil ? 1 : 0, column.isInFlight ? 1 : 0, column.start)
+  }
+
+  private func isElided(between earlier: Int, and later: Int) -> Bool {
+    if let first = shapes[earlier].column.delay, let second = shapes[later].column.delay { return second > first + 1 }
+    return earlier + 1 < min(later, pastCount)
+  }
+
+  /// Shares out the spare width: first to the delays, alike, and then to the columns that have more to say.
+  private mutating func widen() {
+    let usual = room / Self.usualCount
+    let delays = slots.indices.filter { slots[$0].shape?.column.delay != nil }
+    let others = slots.indices.filter { slots[$0].shape != nil && !delays.contains($0) }
+    var spare = room - slots.reduce(0) { $0 + $1.width }
+    if let first = delays.first {
+      let share = min(usual, (room - (slots.count - delays.count - others.count) * Self.elisionWidth) / (delays.count + others.count))
+      let extra = min(max(share - slots[first].width, 0), spare / delays.count)
+      for position in delays { slots[position].width += extra }
+      spare -= extra * delays.count
+    }
+    for position in others {
+      let extra = (slots[position].shape?.widthWanted ?? 0) - slots[position].width
+      guard extra <= spare else { continue }
+      slots[position].width += extra
+      spare -= extra
+    }
+    while spare > 0, let narrowest = others.min(by: { slots[$0].width < slots[$1].width }), slots[narrowest].width < usual {
+      slots[narrowest].width += 1
+      spare -= 1
+    }
+  }
+}
