@@ -32,7 +32,7 @@ extension Expectation {
     ("unanswered NODE KEY", "a read of the key is pending at the node"),
   ]
 
-  static let firstWords: [String] = forms.map { String($0.usage.prefix { $0 != " " }) }
+  static let safetyPropertyNames: [String] = (Invariants.catalogue + [Cluster.leaseProperty]).map { $0.name }
 
   /// Parses an expectation that stands on its own, such as a lesson's goal.
   package static func parse(_ text: String, usage: String) throws(CommandSyntaxError) -> (expectation: Expectation, warnings: [String]) {
@@ -128,9 +128,8 @@ extension Expectation {
   }
 
   private static func violation(from reader: inout TokenReader) throws(CommandSyntaxError) -> String {
-    let properties = Invariants.catalogue + [Cluster.leaseProperty]
-    for property in properties where reader.take(property.name) { return property.name }
-    throw reader.unexpected("a safety property (\(properties.map { $0.name }.joined(separator: ", ")))")
+    for name in safetyPropertyNames where reader.take(name) { return name }
+    throw reader.unexpected("a safety property (\(safetyPropertyNames.joined(separator: ", ")))")
   }
 }
 

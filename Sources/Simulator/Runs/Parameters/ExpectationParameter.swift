@@ -1,10 +1,7 @@
 /// Parses the assertion that follows `expect` in a command.
 package struct ExpectationParameter: Parameter {
   package var usage: String { Expectation.forms.map { $0.usage }.joined(separator: " | ") }
-  package var words: [WordKind] {
-    let forms = zip(Expectation.firstWords, Expectation.forms).map { WordKind.Example($0, $1.help) }
-    return [.examples(forms), .node, .value]
-  }
+  package var words: [WordKind] { [.condition] }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Expectation { try .read(from: &reader) }
   package func text(_ written: Expectation) -> String { "\(written)" }
@@ -17,9 +14,10 @@ extension Parameter where Self == ExpectationParameter {
 /// Parses the optional `until EXPECTATION` clause, which gives the condition at which `play` stops.
 package struct UntilParameter: Parameter {
   static let word = "until"
+  static let example = WordKind.Example(word, "stop when a condition is true")
 
   package var usage: String { "[until EXPECTATION]" }
-  package var words: [WordKind] { [.word(Self.word, "stop when a condition is true")] + ExpectationParameter().words }
+  package var words: [WordKind] { [.examples([Self.example]), .condition] }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Expectation? {
     reader.take(Self.word) ? try .read(from: &reader) : nil

@@ -70,6 +70,8 @@ package indirect enum WordKind: Hashable, Sendable {
   case link
   case count
   case index
+  /// All the remaining words are an ``Expectation``.
+  case condition
 
   static func word(_ text: String, _ help: String) -> WordKind { .examples([Example(text, help)]) }
 }

@@ -25,14 +25,23 @@ extension Run {
     guard let verb = Verbs.named(name) else { return [] }
     let done = isNewWord ? words : Array(words.dropLast())
     let start = isNewWord ? "" : words[words.count - 1]
-    guard let kind = verb.wordKind(after: done.dropFirst().map { $0.lowercased() }) else { return [] }
-    return candidates(kind, describe).filter { $0.text.lowercased().hasPrefix(start.lowercased()) }.map {
+    let next = nextWords(of: verb, after: done.dropFirst().map { $0.lowercased() }, describe)
+    return next.filter { $0.text.lowercased().hasPrefix(start.lowercased()) }.map {
       Suggestion(text: (done + [$0.text]).joined(separator: " "), help: $0.help)
     }
   }
 
-  private func candidates(_ kind: WordKind, _ describe: (Message) -> String) -> [Suggestion] {
+  private func nextWords(of verb: Verb, after arguments: [String], _ describe: (Message) -> String) -> [Suggestion] {
+    if verb.words == [.condition] { return conditionWords(after: arguments) }
+    guard verb.words.last == .condition else { return verb.wordKind(after: arguments).map { candidates($0, describe) } ?? [] }
+    // The count before `until` is optional, so the condition has no fixed position.
+    if let until = arguments.firstIndex(of: UntilParameter.word) { return conditionWords(after: Array(arguments[(until + 1)...])) }
+    return verb.words.dropLast().dropFirst(arguments.count).flatMap { candidates($0, describe) }
+  }
+
+  func candidates(_ kind: WordKind, _ describe: (Message) -> String = { _ in "" }) -> [Suggestion] {
     switch kind {
+    case .condition: return conditionWords(after: [])
     case .node: return nodeCandidates()
     case .nodeOrAll: return nodeCandidates() + [Suggestion(text: "all", help: "every node")]
     case .nonvoter: return nonvoterCandidates()

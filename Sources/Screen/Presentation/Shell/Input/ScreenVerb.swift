@@ -19,6 +19,12 @@ package struct ScreenVerb: Sendable {
       choices.filter { $0.text.hasPrefix(words.last ?? "") }.map { ((words.dropLast() + [$0.text]).joined(separator: " "), $0.help) }
     }
 
+    /// Completes arguments that are a condition.
+    var ofCondition: [Completion] {
+      let typed = words.dropLast().filter { !$0.isEmpty }.map { $0.lowercased() }
+      return finished(by: run?.conditionWords(after: typed).map { ($0.text, $0.help) } ?? [])
+    }
+
     /// Completes the argument of a command that takes only one.
     func one(of choices: [Completion]) -> [Completion] { words.count == 1 ? finished(by: choices) : [] }
   }

@@ -9,7 +9,7 @@ extension ScreenVerb {
   ) { screen, words in
     screen.perform(screen.session.shrinking(to: words))
     return true
-  }.completing { $0.one(of: ($0.run?.happenings ?? []).map { ($0.rawValue, "keep a run in which \(Happening($0).clause())") }) }
+  }.completing { $0.ofCondition }
 
   static let skip = numbered("skip EVENT", help: "Repeat the run without one action, and see what changes.") {
     $0.perform($0.session.skipping(event: $1))
