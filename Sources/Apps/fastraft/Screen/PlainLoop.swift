@@ -76,6 +76,7 @@ struct PlainLoop {
     try printNews(since: before)
     for result in run.results(answeredAfter: before) { try Output.line("result  " + result.text) }
     try printLife(after: followed?.life.lines ?? [])
+    if let hit = run.watchHit(after: before) { try Output.line(hit.text) }
     return holds && run.violation(after: before) == nil
   }
 

@@ -22,7 +22,11 @@ enum PlainRevisionVerb: String {
       let summary = try Self.finish(Shrinking(run, words: argument, followedEvent: followedEvent), on: &run)
       return [summary] + Self.actionLines(of: run)
     case .undo:
-      guard let revision = run.revisionToUndo else { throw CommandFailure(.impossible, "undo must follow skip, reapply or shrink") }
+      let watch = Command.watch(run.watched)
+      if run.undoWatch() { return ["Undid \(watch)."] }
+      guard let revision = run.revisionToUndo else {
+        throw CommandFailure(.impossible, "undo must follow watch, skip, reapply or shrink")
+      }
       run.go(to: revision.origin)
       return ["Undid \(revision.command)."]
     case .save:

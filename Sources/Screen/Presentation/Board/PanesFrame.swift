@@ -66,6 +66,7 @@ struct PanesFrame: ModeFrame {
       view: context.cluster, event: context.cursor, eventCount: context.source.eventCount,
       mode: session.playback.status(idle: session.liveText), isLive: session.isLive, count: input.count,
       seed: seed, rules: session.trace.map { [$0.origin] } ?? context.source.run?.modeNames ?? [],
-      followed: session.followed?.life.name, showsPosition: !context.ui.viewer.prefersLargePictures)
+      followed: session.followed?.life.name, watched: context.source.run?.watched?.description,
+      showsPosition: !context.ui.viewer.prefersLargePictures)
   }
 }

@@ -17,8 +17,8 @@ struct Autosave: Sendable {
   var unsavedCount: Int = 0
   /// Whether a save has been requested and has not finished.
   var isSaving: Bool = false
-  /// The branch and event up to which the autosave file is current, and the cursor that it records.
-  private var written: (end: Bookmark, cursor: Int)?
+  /// The branch and event up to which the autosave file is current, and the cursor and the watch that it records.
+  private var written: (end: Bookmark, cursor: Int, watched: Expectation?)?
 
   /// - Returns: Whether a save was under way.
   mutating func finishSaving() -> Bool {
@@ -34,8 +34,8 @@ struct Autosave: Sendable {
     if run.isLive && run.branch == 0 { return written == nil ? .nothing : .more("") }
     let before = written.take()
     guard hasUnsaved else { return .nothing }
-    written = (Bookmark(branch: run.branch, event: run.eventCount), run.cursor)
-    guard let before, before.end.branch == run.branch, before.end.event <= run.eventCount else {
+    written = (Bookmark(branch: run.branch, event: run.eventCount), run.cursor, run.watched)
+    guard let before, before.end.branch == run.branch, before.end.event <= run.eventCount, before.watched == run.watched else {
       return .whole(branch: run.branch, text: run.autosaveText)
     }
     return .more(run.autosaveLines(after: before.end.event, formerCursor: before.cursor))

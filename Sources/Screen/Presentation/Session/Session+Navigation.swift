@@ -82,6 +82,7 @@ extension Session {
       let start = bookmark
       actions += inSimulation { $0.playWave() }
       if bookmark == start || run?.violation(after: start.event) != nil { break }
+      if run?.watchHit(after: start.event) != nil { break }
     }
     return actions
   }
@@ -116,6 +117,8 @@ extension Session {
       target = event
       remaining -= 1
     }
+    let end = remaining == 0 ? target : source.eventCount
+    if let stop = content.simulation?.stopAtWatch(onWayTo: end) { return stop }
     if remaining == 0 { return seek(to: target) }
     let actions = seek(to: source.eventCount)
     if isReadOnly { return actions + [.inform("There is no later \(source.traits.milestones).")] }

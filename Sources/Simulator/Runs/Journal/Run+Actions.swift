@@ -14,9 +14,11 @@ extension Run {
   /// The revision that made the current branch, unless the user has acted between its end and the cursor.
   package var revisionToUndo: Revision? {
     guard let revision else { return nil }
-    let hasActed = actions.contains { $0.event > revision.lastEvent && $0.event <= cursor && $0.input.isIntervention }
-    return hasActed ? nil : revision
+    return hasActed(after: revision.lastEvent) ? nil : revision
   }
+
+  /// Whether the user has acted between an event and the cursor.
+  func hasActed(after event: Int) -> Bool { actions.contains { $0.event > event && $0.event <= cursor && $0.input.isIntervention } }
 
   /// The latest shrinking that the current branch includes in full.
   var shrinking: Revision? {

@@ -26,6 +26,7 @@ package struct Run: Sendable {
   package var isHurrying: Bool = false
   /// Where and when the last `wait` ended. The clock itself stands at the last event.
   var waitEnd: (place: Bookmark, time: UInt64)?
+  var breakpoint = Breakpoint()
   private(set) var journal = Journal()
   private var checkpoints: Checkpoints
   private var window = RecordWindow()
@@ -88,7 +89,9 @@ extension Run {
       if journal.input(of: cursor + 1, on: branch) == input, let record = redo() { return record }
       fork()
     }
+    let tracker = watchTracker
     let record = journal.append(input, to: branch, applyingTo: &box.wrappedValue)
+    noteWatchHit(in: record, tracker)
     if !isHurrying { window.append(record) }
     let skipsCheckpoint = isHurrying && !record.number.isMultiple(of: Checkpoints.eventsApartInHurry)
     if !skipsCheckpoint { checkpoints.offer(box, on: branch) }
@@ -117,8 +120,8 @@ extension Run {
   @discardableResult
   package mutating func playForward() -> EventRecord { redo() ?? apply(withCluster { $0.nextDueInput }) }
 
-  /// Advances from the end of the branch to the next event that is marked on the timeline. If no such event occurs within `eventCountMax`
-  /// events, this method leaves the run unchanged, to avoid filling the journal with an idle cluster's heartbeats.
+  /// Advances from the end of the branch to the next event that is marked on the timeline, or to a watch's hit before it. If no such event
+  /// occurs within `eventCountMax` events, this method leaves the run unchanged, to keep idle heartbeats out of the journal.
   ///
   /// - Parameter eventCountMax: How many events to look ahead. The limit is needed because a cluster without a quorum can tick forever.
   /// - Returns: The record of the marked event, or nil if there is none.
@@ -128,7 +131,10 @@ extension Run {
     var ahead = cluster
     let count = (1...eventCountMax).first { _ in !ahead.apply(ahead.nextStepInput).developments.isEmpty }
     guard let count else { return nil }
-    for _ in 1..<count { stepForward() }
+    for _ in 1..<count {
+      let record = stepForward()
+      if isAtWatchHit { return record }
+    }
     return stepForward()
   }
 
@@ -155,7 +161,9 @@ extension Run {
 
   private mutating func redo() -> EventRecord? {
     guard let input = journal.input(of: cursor + 1, on: branch) else { return nil }
+    let tracker = watchTracker
     let record = cluster.apply(input)
+    noteWatchHit(in: record, tracker)
     window.append(record)
     return record
   }

@@ -11,6 +11,20 @@ extension Parameter where Self == ExpectationParameter {
   static var expectation: ExpectationParameter { ExpectationParameter() }
 }
 
+/// Parses the condition that `watch` sets, or `off`.
+package struct WatchParameter: Parameter {
+  static let off = WordKind.Example("off", "stop watching")
+
+  package var usage: String { "EXPECTATION|off" }
+  package var words: [WordKind] { [.condition] }
+
+  package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Expectation? {
+    reader.take(Self.off.text) ? nil : try .read(from: &reader)
+  }
+
+  package func text(_ written: Expectation?) -> String { written?.description ?? Self.off.text }
+}
+
 /// Parses the optional `until EXPECTATION` clause, which gives the condition at which `play` stops.
 package struct UntilParameter: Parameter {
   static let word = "until"

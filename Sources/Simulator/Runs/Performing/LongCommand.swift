@@ -91,7 +91,9 @@ package struct LongCommand: Sendable {
       guard eventCount < InputLimits.count else { throw .waitTooLong }
       try run.perform(pieces[doneCount])
       doneCount += 1
-      return doneCount == pieces.count ? PerformResult(note: counted(eventCount, "event")) : nil
+      let isStopped = run.isAtWatchHit && eventCount > 0 && command.verb.name != Command.step.name
+      let isOver = doneCount == pieces.count || isStopped
+      return isOver ? PerformResult(note: counted(eventCount, "event")) : nil
     case .ticks(let inputs, let waitingCountMax): return try tick(inputs, waitingCountMax: waitingCountMax)
     case .steps(let count, let node): return step(count, at: node)
     case .search(let goal, let count): return try search(for: goal, count: count)

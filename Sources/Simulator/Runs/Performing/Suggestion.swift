@@ -32,6 +32,8 @@ extension Run {
   }
 
   private func nextWords(of verb: Verb, after arguments: [String], _ describe: (Message) -> String) -> [Suggestion] {
+    let canClearWatch = verb.name == Command.watch.name && arguments.isEmpty && watched != nil
+    if canClearWatch { return candidates(.examples([WatchParameter.off])) + conditionWords(after: []) }
     if verb.words == [.condition] { return conditionWords(after: arguments) }
     guard verb.words.last == .condition else { return verb.wordKind(after: arguments).map { candidates($0, describe) } ?? [] }
     // The count before `until` is optional, so the condition has no fixed position.

@@ -2,24 +2,20 @@ import Simulation
 
 /// Repeats fewer and fewer of a run's actions and waits, as long as a condition still comes about after the opening.
 package struct RunShrinker: Sendable {
-  package let condition: Expectation
   /// The run with its shortest branch so far, which ends where the condition comes about. Nil until it has.
   package private(set) var best: Run?
   package private(set) var trialCount: Int = 0
   package private(set) var isFinished: Bool = false
 
-  /// What else must be true when the condition comes about.
-  private let isWanted: @Sendable (Run) -> Bool
   private let opening: Run
   private var trial: ActionRepeater
   /// Nil during the first trial, which repeats everything.
   private var search: DeltaDebugger<RunMove>?
-  private var heldAtOpening: Bool = false
-  private var heldBefore: Bool = false
+  private let trackerAtOpening: ConditionTracker
+  private var tracker: ConditionTracker
 
+  /// - Parameter isWanted: What else must be true when the condition comes about.
   package init(_ run: Run, keeping condition: Expectation, where isWanted: @escaping @Sendable (Run) -> Bool) {
-    self.condition = condition
-    self.isWanted = isWanted
     var run = run
     let start = run.actionsAfterOpening.first.map { $0.event - 1 } ?? run.eventCount
     run.seek(to: run.eventCount)
@@ -27,8 +23,8 @@ package struct RunShrinker: Sendable {
     run.seek(to: start)
     opening = run
     trial = ActionRepeater(moves, from: run, at: run.cluster.time, playsOn: false)
-    heldAtOpening = holds
-    heldBefore = heldAtOpening
+    trackerAtOpening = ConditionTracker(condition, in: run, where: isWanted)
+    tracker = trackerAtOpening
   }
 
   package mutating func advance(eventCountMax: Int) {
@@ -37,24 +33,8 @@ package struct RunShrinker: Sendable {
         finishTrial(isImprovement: false)
         continue
       }
-      if comesAbout(in: record) { finishTrial(isImprovement: isShorterThanBest) }
+      if tracker.news(of: record, in: trial.run) != nil { finishTrial(isImprovement: isShorterThanBest) }
     }
-  }
-
-  private var holds: Bool { if case .holds = trial.run.check(condition) { isWanted(trial.run) } else { false } }
-
-  private mutating func comesAbout(in record: EventRecord) -> Bool {
-    switch condition {
-    case .happened(let happening):
-      return !record.developments.isEmpty && (try? trial.run.firstOccurrence(of: happening, after: record.number - 1)) != nil
-    case .committed(let commit) where commit.node == nil:
-      // This check reads the whole history of commits.
-      if record.developments.isEmpty && record.answeredRequests.isEmpty { return false }
-    default: break
-    }
-    let holdsNow = holds
-    defer { heldBefore = holdsNow }
-    return holdsNow && !heldBefore
   }
 
   /// A trial plays on after its last move, so leaving out a wait need not make it shorter.
@@ -70,7 +50,7 @@ package struct RunShrinker: Sendable {
       return
     }
     trial = ActionRepeater(candidate, from: opening, at: opening.cluster.time, playsOn: true)
-    heldBefore = heldAtOpening
+    tracker = trackerAtOpening
   }
 }
 

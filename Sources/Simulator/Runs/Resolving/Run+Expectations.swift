@@ -8,6 +8,23 @@ extension Run {
     do throws(CommandFailure) { return try evaluate(expectation) } catch { return .fails(error.message) }
   }
 
+  /// The error if a condition names a node that the cluster does not have.
+  package func unknownNode(in condition: Expectation) -> CommandFailure? {
+    guard case .id(let id)? = condition.node, cluster.node(id) == nil else { return nil }
+    return unknownNode(id)
+  }
+
+  /// Runs the `watch` command, and returns its note.
+  mutating func performWatch(_ condition: Expectation?) throws(CommandFailure) -> String {
+    if settings.isRecorded { throw .needsSimulation }
+    let former = watched
+    watch(condition)
+    guard let condition else { return former.map { "no longer watching \($0)" } ?? "nothing was being watched" }
+    // The node may yet be added.
+    if let failure = unknownNode(in: condition) { return "warning: \(failure.message)" }
+    return "playing and waiting stop when \(condition.clause)"
+  }
+
   private func evaluate(_ expectation: Expectation) throws(CommandFailure) -> ExpectationOutcome {
     switch expectation {
     case .not(let expectation):

@@ -10,10 +10,20 @@ extension Run {
   }
 
   /// The first occurrence on the current branch after an event, wherever the cursor is.
-  func firstOccurrence(of happening: Happening, after event: Int) throws(CommandFailure) -> Occurrence? {
+  private func firstOccurrence(of happening: Happening, after event: Int) throws(CommandFailure) -> Occurrence? {
+    try first(happening, among: journal.occurrences(on: branch, after: event))
+  }
+
+  /// Nil unless it has happened in the event that led to the cursor.
+  func clause(about happening: Happening, in record: EventRecord) -> String? {
+    let found = try? first(happening, among: Occurrence.all(in: record, leadingTo: cluster))
+    return found?.clause(as: happening)
+  }
+
+  private func first(_ happening: Happening, among occurrences: [Occurrence]) throws(CommandFailure) -> Occurrence? {
     var node: NodeID?
     if let selector = happening.node { node = try known(selector) }
-    return journal.occurrences(on: branch, after: event).first { occurrence in
+    return occurrences.first { occurrence in
       guard occurrence.kind == happening.kind else { return false }
       if let node, !occurrence.nodes.contains(node) { return false }
       guard let tag = happening.tag else { return true }

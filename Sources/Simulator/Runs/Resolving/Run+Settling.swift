@@ -33,6 +33,7 @@ extension Run {
     while cluster.time(after: nextPlayInput()) <= deadline {
       guard cursor - start < InputLimits.count else { throw .waitTooLong }
       apply(nextPlayInput())
+      if isAtWatchHit { return counted(cursor - start, "event") }
     }
     waitEnd = (bookmark, deadline)
     return cursor > start ? counted(cursor - start, "event") : "nothing is due for another \(milliseconds(cluster.nextDue - deadline))"

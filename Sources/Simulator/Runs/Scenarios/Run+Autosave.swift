@@ -21,7 +21,8 @@ extension Run {
   package var autosaveText: String {
     let isShort = eventCount <= Self.replayedEventCountMax
     let start = journalText(title: AutosaveFormat.title, eventCount: isShort ? 0 : eventCount)
-    return start + (isShort ? "" : commandLines(after: 0)) + violationLines(after: 0) + (isAtHead ? "" : cursorLine)
+    let watchLine = watched.map { "\(Command.watch($0))\n" } ?? ""
+    return start + (isShort ? "" : commandLines(after: 0)) + violationLines(after: 0) + watchLine + (isAtHead ? "" : cursorLine)
   }
 
   /// What to append to an autosave file that is current up to `event`.

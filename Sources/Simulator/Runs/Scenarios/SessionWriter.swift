@@ -16,6 +16,10 @@ package struct SessionWriter: Sendable {
   private var followsWait: Bool = false
   /// Whether the latest events were written with other commands than the script's.
   private var followsRewrite: Bool = false
+  /// It is written last, where it can stop no command.
+  private let watched: Expectation?
+  /// Whether the script has set a watch, which may have cut its later commands short.
+  private var followsWatch: Bool = false
 
   init(_ run: Run, comments: [String]) {
     lines = comments + [run.settings.header]
@@ -23,6 +27,7 @@ package struct SessionWriter: Sendable {
     savedEvent = run.cursor
     isPositionMarked = run.eventCount == 0
     shrinking = run.shrinking
+    watched = run.watched
   }
 
   /// The last event that has been written.
@@ -32,9 +37,14 @@ package struct SessionWriter: Sendable {
   private var stops: [Int] { [savedEvent, shrinking?.lastEvent ?? savedEvent] }
 
   mutating func write(_ step: ScenarioScript.Step) {
+    if step.command.verb.name == Command.watch.name {
+      followsWatch = true
+      return
+    }
     let isInterrupted = stops.contains { event < $0 && $0 < step.lastEvent }
     let isUncertain = followsRewrite && step.command.isWait
-    if isInterrupted || isUncertain { return writeEvents(through: step.lastEvent) }
+    let mayHaveStopped = followsWatch && (step.command.isWait || step.command.verb.name == Command.play.name)
+    if isInterrupted || isUncertain || mayHaveStopped { return writeEvents(through: step.lastEvent) }
     let start = event
     finder.skip(to: step.lastEvent)
     if event > start { followsRewrite = false }
@@ -51,6 +61,7 @@ package struct SessionWriter: Sendable {
     writeEvents(through: finder.replay.eventCount)
     markPosition()
     for expectation in outcome { expect(expectation) }
+    if let watched { lines.append("\(Command.watch(watched))") }
     return lines.joined(separator: "\n") + "\n"
   }
 

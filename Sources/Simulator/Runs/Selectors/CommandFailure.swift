@@ -19,6 +19,8 @@ package struct CommandFailure: Error, Hashable, Sendable, CustomStringConvertibl
   }
 
   package var description: String { message }
+
+  package static let needsSimulation = CommandFailure(.impossible, "Only a simulation can do that. :given starts one from these logs.")
 }
 
 /// Why a command line could not be parsed.

@@ -5,8 +5,8 @@ import TextFormats
 /// A run encoded as one line of text, from which the same run and cursor can be reproduced on any machine.
 ///
 /// The prefix `fastraft1.` is followed by base64url data: the format and behaviour versions, the settings with any given state, the cursor, a digest of the
-/// state at the cursor, the journal of the current branch, and a checksum. Consecutive automatic steps are stored as a count, so many
-/// thousands of events fit in a token.
+/// state at the cursor, the journal of the current branch, the watch if there is one, and a checksum. Consecutive automatic steps are
+/// stored as a count, so many thousands of events fit in a token.
 package struct ShareToken: Hashable, Sendable {
   package static let characterCountMax = 4096
   static let formatVersion: UInt64 = 1
@@ -41,6 +41,7 @@ package struct ShareToken: Hashable, Sendable {
     writer.write(number: UInt64(run.cursor))
     writer.write(number: digest)
     writer.write(bytes: journal)
+    if let watched = run.watched { writer.write(text: "\(watched)") }
     text = Self.text(of: writer.bytes)
     if text.utf8.count > Self.characterCountMax { throw .tooLarge(characterCount: text.utf8.count) }
   }
@@ -108,9 +109,10 @@ package struct ShareToken: Hashable, Sendable {
     guard let format = reader.readNumber(), let behaviour = reader.readNumber() else { throw .damaged }
     guard format == formatVersion else { throw .otherFormat }
     guard let line = reader.readText(), let cursor = reader.readNumber(), let digest = reader.readNumber(),
-      let journal = reader.readBytes(), reader.isAtEnd, let settings = ClusterSettings(header: line), cursor <= UInt64(eventCountMax)
+      let journal = reader.readBytes(), let settings = ClusterSettings(header: line), cursor <= UInt64(eventCountMax)
     else { throw .damaged }
-    let run = replay(journal, with: settings, to: Int(cursor))
+    let watched = try readWatch(from: &reader)
+    let run = replay(journal, with: settings, to: Int(cursor), watching: watched)
     let isOfOtherVersion = behaviour != behaviourVersion
     let isShared: (Run) -> Bool = { isOfOtherVersion || $0.stateDigest() == digest }
     if let run, isShared(run) { return Opened(run: run, difference: nil, isOfOtherVersion: isOfOtherVersion) }
@@ -118,7 +120,7 @@ package struct ShareToken: Hashable, Sendable {
     if settings.hasSlowDisks {
       var formerSettings = settings
       formerSettings.mutants.append(.appliedBeforeTermDurable)
-      if let former = replay(journal, with: formerSettings, to: Int(cursor)), isShared(former) {
+      if let former = replay(journal, with: formerSettings, to: Int(cursor), watching: watched), isShared(former) {
         return Opened(run: former, difference: nil, isOfOtherVersion: isOfOtherVersion)
       }
     }
@@ -126,8 +128,14 @@ package struct ShareToken: Hashable, Sendable {
     return Opened(run: run, difference: difference, isOfOtherVersion: false)
   }
 
+  private static func readWatch(from reader: inout ByteReader) throws(ShareTokenError) -> Expectation? {
+    if reader.isAtEnd { return nil }
+    guard let text = reader.readText(), reader.isAtEnd, let parsed = try? Expectation.parse(text, usage: "") else { throw .damaged }
+    return parsed.expectation
+  }
+
   /// Returns nil if the journal cannot be replayed with these settings.
-  private static func replay(_ journal: [UInt8], with settings: ClusterSettings, to cursor: Int) -> Run? {
+  private static func replay(_ journal: [UInt8], with settings: ClusterSettings, to cursor: Int, watching watched: Expectation?) -> Run? {
     var run = Run(settings: settings)
     var inputs = JournalReader(journal)
     while let read = inputs.next(run) {
@@ -136,6 +144,7 @@ package struct ShareToken: Hashable, Sendable {
     }
     guard cursor <= run.eventCount else { return nil }
     run.seek(to: cursor)
+    run.watch(watched)
     return run
   }
 

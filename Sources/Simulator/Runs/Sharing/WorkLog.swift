@@ -3,7 +3,8 @@ import Simulation
 /// Writes all branches of a run as text that only ever grows, so that keeping it up to date costs one short line for each event.
 ///
 /// It starts with the `cluster` line and any `given` lines. `+ BRANCH EVENT` forks a branch, `@ BRANCH` returns to the end of one, and
-/// `= BRANCH NAME` names one. Every other line is an input, encoded as in a share token.
+/// `= BRANCH NAME` names one. `? CONDITION` sets the watch, and `? off` clears it.
+/// Every other line is an input, encoded as in a share token.
 package struct WorkLog {
   private struct Written {
     var eventCount: Int
@@ -14,6 +15,7 @@ package struct WorkLog {
   private var written: [Written]
   /// The branch that the last input extended.
   private var current: Branch.ID?
+  private var watched: Expectation?
 
   /// - Parameter known: How many events of the main branch to leave out, because a lesson supplies them.
   package init(settings: ClusterSettings, known: Int) {
@@ -44,11 +46,16 @@ package struct WorkLog {
         current = branch.id
         for input in branch.inputs.dropFirst(count - branch.forkEvent) { text += Self.line(for: input) }
       }
-      if written[branch.id].name != branch.name { text += "= \(branch.id) \(Base64URL.text(of: Array(branch.name.utf8)))\n" }
+      if written[branch.id].name != branch.name { text += "= \(branch.id) \(Self.encoded(branch.name))\n" }
       written[branch.id] = Written(eventCount: branch.eventCount, name: branch.name)
     }
+    if watched != run.watched { text += "? \(Self.encoded(WatchParameter().text(run.watched)))\n" }
+    watched = run.watched
     return text
   }
+
+  private static func encoded(_ text: String) -> String { Base64URL.text(of: Array(text.utf8)) }
+  private static func decoded(_ word: String) -> String { String(decoding: Base64URL.bytes(of: word) ?? [], as: UTF8.self) }
 
   /// With an empty network, messages are written by number, so a line does not depend on the state before its input.
   private static let emptyNetwork = Network(
@@ -82,6 +89,7 @@ package struct WorkLog {
       run.apply(input)
       return true
     }
+    if words.first == "?" { return (try? run.perform(line: "\(Command.watch.name) \(decoded(words[1]))")) != nil }
     guard words.count > 1, let branch = Int(words[1]), run.branches.indices.contains(branch) else { return false }
     let last: String = words.count > 2 ? words[2] : ""
     switch words[0] {
@@ -90,7 +98,7 @@ package struct WorkLog {
       run.checkout(branch, at: event)
       run.fork()
     case "@": run.checkout(branch)
-    case "=": run.rename(branch, to: String(decoding: Base64URL.bytes(of: last) ?? [], as: UTF8.self))
+    case "=": run.rename(branch, to: decoded(last))
     default: return false
     }
     return true

@@ -52,7 +52,10 @@ extension Command {
     operation: { (run: inout Run, arguments: (Int, Expectation?)) throws(CommandFailure) in
       let (count, expectation) = arguments
       guard let expectation else {
-        for _ in 0..<count { run.playForward() }
+        for _ in 0..<count {
+          run.playForward()
+          if run.isAtWatchHit { break }
+        }
         return nil
       }
       return try run.play(until: expectation, count: count == 1 ? nil : count)
@@ -74,7 +77,7 @@ extension Command {
 }
 
 extension Command {
-  static let expectations: [Verb] = [expect.verb]
+  static let expectations: [Verb] = [expect.verb, watch.verb]
 
   package static let expect = TypedVerb(
     "expect", .expectation, help: "checks that the given condition is true now, and fails if it is not", request: { .expect($0) },
@@ -84,6 +87,10 @@ extension Command {
       case .fails(let seen): throw CommandFailure(.expectation, "expected \(expectation), but \(seen)")
       }
     })
+
+  package static let watch = TypedVerb(
+    "watch", WatchParameter(), help: "sets a breakpoint: playing and waiting stop whenever the given condition comes about",
+    operation: { (run: inout Run, condition: Expectation?) throws(CommandFailure) in try run.performWatch(condition) })
 }
 
 extension Command {

@@ -12,8 +12,3 @@ package protocol Reviser: Sendable {
 extension Reviser {
   static var eventsPerPiece: Int { 1000 }
 }
-
-extension CommandFailure {
-  package static let notRepeatable = CommandFailure(
-    .impossible, "Only a simulation can be repeated. :given starts one from these logs.")
-}

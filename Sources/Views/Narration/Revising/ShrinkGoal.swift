@@ -14,12 +14,7 @@ struct ShrinkGoal: Sendable {
 
   init(_ condition: Expectation) {
     self.condition = condition
-    clause =
-      switch condition {
-      case .happened(let happening): happening.clause()
-      case .violation(let name): "\(name) is violated"
-      default: "“\(condition)” holds"
-      }
+    clause = condition.clause
   }
 
   /// The branch's violation, or else the outcome of the request that an event made.

@@ -15,7 +15,7 @@ package struct Shrinking: Reviser {
   ///   - words: The condition. If empty, it is the branch's violation or the followed request's outcome.
   ///   - followedEvent: The event that made the followed request.
   package init(_ run: Run, words: String, followedEvent: Int?) throws(CommandFailure) {
-    if run.settings.isRecorded { throw .notRepeatable }
+    if run.settings.isRecorded { throw .needsSimulation }
     original = run
     goal = try words.isEmpty ? ShrinkGoal.implied(by: run, followedEvent: followedEvent) : ShrinkGoal(Self.parse(words))
     actionCount = run.actionsAfterOpening.count

@@ -26,7 +26,7 @@ package struct WhatIf: Reviser {
 
   /// Leaves out the action of an event.
   package init(skipping event: Int, in run: Run) throws(CommandFailure) {
-    if run.settings.isRecorded { throw .notRepeatable }
+    if run.settings.isRecorded { throw .needsSimulation }
     guard let action = run.actions.first(where: { $0.event == event }) else { throw Self.failure(toSkip: event, in: run) }
     command = "skip \(event)"
     premise = "Without " + action.name(using: run.messageNames)
@@ -41,7 +41,7 @@ package struct WhatIf: Reviser {
 
   /// Adds the actions that the user left behind by going back and acting.
   package init(reapplyingIn run: Run) throws(CommandFailure) {
-    if run.settings.isRecorded { throw .notRepeatable }
+    if run.settings.isRecorded { throw .needsSimulation }
     let branch = run.branches[run.branch]
     guard let source = branch.leftBranch, !run.laterActions.isEmpty else {
       throw CommandFailure(.impossible, "There are no later actions to repeat. Go back and act first.")

@@ -21,10 +21,13 @@ struct StatusLine {
   let rules: [String]
   /// The name of the request that the user follows.
   var followed: String?
+  /// The condition that `watch` has set.
+  var watched: String?
   /// False for an audience, which has no use for the seed or the event's number.
   var showsPosition: Bool = true
 
   private static let roomyWidth: Int = 110
+  private static let watchedColumnsMax: Int = 20
   /// Items of this rank and below are dropped only after the mode has been shortened.
   private static let essentialRank: Int = 5
 
@@ -74,6 +77,10 @@ struct StatusLine {
       Item(text: StyledText(leaderText, .statusBarStrong, .bold), rank: 3),
     ]
     if let followed { items.append(Item(text: StyledText(" following \(followed) ", .selfApproved, [.bold, .reverse]), rank: 4)) }
+    if let watched {
+      let text = " watch \(watched.cut(toColumns: Self.watchedColumnsMax, ellipsis: "…")) "
+      items.append(Item(text: StyledText(text, .prompt, [.bold, .reverse]), rank: 2))
+    }
     if let partition = view.partitionText {
       items.append(
         Item(text: StyledText(isRoomy ? "Partitioned: \(partition)" : "Partitioned", .linkCut, [.bold, .reverse]), rank: 2, action: .links))

@@ -132,6 +132,7 @@ extension HelpSearch {
     "skip": "what if without remove delete omit action",
     "shrink": "minimize minimise minimal reduce simplify shorten messy",
     "reapply": "replay rebase rest",
+    "watch": "breakpoint stop when condition",
     "save": "edit",
     "why": "reason",
     "inspect": "watch until field variable commit index disk memory",

@@ -100,7 +100,7 @@ struct ExerciseAttempt: Sendable {
     let actions = begin(in: &run)
     run.rename(run.branch, to: Self.solutionBranch)
     // The solution was checked when the lesson was opened.
-    _ = try? exercise.performSolution(on: &run, file: "")
+    run.withoutWatch { _ = try? exercise.performSolution(on: &$0, file: "") }
     run.seek(to: exercise.start)
     showsSolution = true
     let text = "Playing the solution. \(keys.name(of: .playPause)) pauses, and \(keys.name(of: .startAgain)) lets you try it yourself."

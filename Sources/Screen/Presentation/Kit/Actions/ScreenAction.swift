@@ -146,6 +146,11 @@ indirect enum ScreenAction: Sendable {
   /// Shows the command that does what the user just did.
   static func echo(_ text: String) -> ScreenAction { .showNotice(Notice(text: text, kind: .command)) }
 
+  /// Stops playback where the watched condition has come about, if it has since an event.
+  static func stopping(atWatchIn run: Run, after event: Int) -> [ScreenAction] {
+    run.watchHit(after: event).map { [.pause, .pauseAutoplay, .inform($0.text)] } ?? []
+  }
+
   /// Stops playback at a safety violation, if there is one, so that it doesn't scroll out of view.
   static func stopping(at violation: Violation?) -> [ScreenAction] {
     violation.map { [.pause, .problem("Violated: \($0.checker): \($0.explanation)")] } ?? []

@@ -99,7 +99,7 @@ struct SourceTraits: Sendable {
     case .share: "Only a simulation can be shared. Send the file instead, or export it."
     case .undo, .redo: "Nothing can be changed in \(name), so there is nothing to undo."
     case .recovery, .race, .nextWave, .previousWave: "That key works only in a simulation, not in \(name)."
-    case .actions: CommandFailure.notRepeatable.message
+    case .actions: CommandFailure.needsSimulation.message
     default: cannotAct
     }
   }

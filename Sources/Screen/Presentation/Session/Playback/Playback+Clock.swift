@@ -156,16 +156,22 @@ extension Playback {
     if autoplay.isRunning {
       if run.isAtHead { return [endAutoplay(keys, canContinue: true)] }
       let record = run.stepForward()
-      autoplay.isPaused = !record.violations.isEmpty
-      return [.echo(":\(Command(for: record.input))"), .showNewest] + ScreenAction.stopping(at: record.violations.first)
+      let stop = Self.stop(after: record, in: run)
+      autoplay.isPaused = !stop.isEmpty
+      return [.echo(":\(Command(for: record.input))"), .showNewest] + stop
     }
     if run.isAtLiveHead {
       play.isPlaying = false
       return []
     }
-    let violation = run.playForward().violations.first
-    play.isPlaying = violation == nil
-    return ScreenAction.stopping(at: violation)
+    let record = run.playForward()
+    let stop = Self.stop(after: record, in: run)
+    play.isPlaying = stop.isEmpty
+    return stop
+  }
+
+  private static func stop(after record: EventRecord, in run: Run) -> [ScreenAction] {
+    ScreenAction.stopping(atWatchIn: run, after: record.number - 1) + ScreenAction.stopping(at: record.violations.first)
   }
 }
 

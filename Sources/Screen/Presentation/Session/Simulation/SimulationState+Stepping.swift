@@ -17,6 +17,7 @@ extension SimulationState {
       let isNew = run.isAtHead
       let record = run.stepForward()
       if let violation = record.violations.first { return ScreenAction.stopping(at: violation) }
+      if run.isAtWatchHit { return watchStop(after: record.number - 1) }
       if isNew { feedback = [.echo(":\(Command(for: record.input))")] }
     }
     return feedback
@@ -28,17 +29,29 @@ extension SimulationState {
     var feedback: [ScreenAction] = []
     for _ in 0..<count {
       let start = run.cursor
-      guard let record = run.stepToMilestone(eventCountMax: Self.eventCountToMilestoneMax) else { return [drain(since: start)] }
+      guard let record = run.stepToMilestone(eventCountMax: Self.eventCountToMilestoneMax) else { return drain(since: start) }
       if let violation = record.violations.first { return ScreenAction.stopping(at: violation) }
+      if run.isAtWatchHit { return watchStop(after: start) }
       feedback = [.echo(":step \(run.cursor - start)")]
     }
     return feedback
   }
 
   /// Delivers the messages that follow a commit. They lead to no milestone, but the cluster is not idle until they have arrived.
-  private mutating func drain(since start: Int) -> ScreenAction {
-    while run.cursor - start < Self.eventCountToMilestoneMax && run.nextStepInput() != .tick(nil) { run.stepForward() }
-    return run.cursor > start ? .echo(":step \(run.cursor - start)") : .inform(standstillText)
+  private mutating func drain(since start: Int) -> [ScreenAction] {
+    while run.cursor - start < Self.eventCountToMilestoneMax && run.nextStepInput() != .tick(nil) {
+      run.stepForward()
+      if run.isAtWatchHit { return watchStop(after: start) }
+    }
+    return [run.cursor > start ? .echo(":step \(run.cursor - start)") : .inform(standstillText)]
+  }
+
+  /// Moves along the branch towards an event. Returns nil unless the watched condition has stopped that.
+  mutating func stopAtWatch(onWayTo event: Int) -> [ScreenAction]? {
+    guard run.watched != nil else { return nil }
+    let start = run.cursor
+    run.advance(to: event)
+    return run.watchHit(after: start) == nil ? nil : [.followCursor] + watchStop(after: start)
   }
 
   /// Says why no milestone lies ahead.
@@ -59,6 +72,11 @@ extension SimulationState {
 
   /// Goes back to just before the user's last action. Letting time pass does not count as one, and neither does a talk's script.
   mutating func undo() -> [ScreenAction] {
+    let watch = Command.watch(run.watched)
+    if run.undoWatch() {
+      undoneWatches.append((watch, undone.count))
+      return [.inform("Undid :\(watch). Press \(keys.name(of: .redo)) to redo.")]
+    }
     if let revision = run.revisionToUndo {
       undone.append(run.bookmark)
       run.go(to: revision.origin)
@@ -90,6 +108,9 @@ extension SimulationState {
   }
 
   mutating func redo() -> [ScreenAction] {
+    if undoneWatches.last?.placeCount == undone.count, let command = undoneWatches.popLast()?.command {
+      return perform("\(command)") { run throws(CommandFailure) in try run.perform(command) }
+    }
     guard let place = undone.popLast() else { return [.problem("Nothing to redo.")] }
     return [.clearNotice, .go(to: place)]
   }

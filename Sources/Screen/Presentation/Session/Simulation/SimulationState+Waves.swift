@@ -14,13 +14,13 @@ extension SimulationState {
     guard run.isAtHead || isBeforeUndoneAction else {
       leaveUndoneAction()
       let end = Waves(around: run, looksAhead: true).ends.first { $0 > start } ?? run.eventCount
-      run.seek(to: end)
-      return [.clearNotice] + ScreenAction.stopping(at: run.violation(after: start))
+      run.advance(to: end)
+      return [.clearNotice] + watchStop(after: start) + ScreenAction.stopping(at: run.violation(after: start))
     }
     let outcome = run.simulateWave()
     if outcome == .standstill { return [.inform(standstillText)] }
     let feedback: ScreenAction = outcome == .inOrder ? .echo(":step \(run.cursor - start)") : .clearNotice
-    return [feedback] + ScreenAction.stopping(at: run.violation(after: start))
+    return [feedback] + watchStop(after: start) + ScreenAction.stopping(at: run.violation(after: start))
   }
 
   /// Lets time go on without the action that undo has just taken away. Redo still finds it on its branch.

@@ -13,6 +13,8 @@ struct SimulationState: Sendable {
   var autosave = Autosave()
   /// The places that redo returns to, latest last.
   var undone: [Bookmark] = []
+  /// The `watch` commands that redo repeats, each with the number of places that were undone before it.
+  var undoneWatches: [(command: Command, placeCount: Int)] = []
   var history = ActionHistory()
   /// During a talk, the number of events in its script.
   var scriptEnd: Int?
@@ -29,6 +31,7 @@ struct SimulationState: Sendable {
     if autosave.unsavedCount > changeCount {
       history.record(since: start, in: run)
       undone = []
+      undoneWatches = []
     }
     return actions
   }
@@ -47,7 +50,7 @@ struct SimulationState: Sendable {
     }
     if input.isIntervention { autosave.unsavedCount += 1 }
     undone = []
-    return [.echo(text), .showNewest] + ScreenAction.stopping(at: record.violations.first)
+    return [.echo(text), .showNewest] + watchStop(after: start.event) + ScreenAction.stopping(at: record.violations.first)
   }
 
   /// Runs a command, and echoes `text`.
@@ -65,8 +68,10 @@ struct SimulationState: Sendable {
     } catch {
       feedback = .problem("\(error)")
     }
-    return [feedback, .showNewest] + ScreenAction.stopping(at: run.violation(after: start.event))
+    return [feedback, .showNewest] + watchStop(after: start.event) + ScreenAction.stopping(at: run.violation(after: start.event))
   }
+
+  func watchStop(after event: Int) -> [ScreenAction] { ScreenAction.stopping(atWatchIn: run, after: event) }
 
   /// Replays a counterexample up to the violation.
   mutating func follow(_ found: OnwardReport.Counterexample) -> [ScreenAction] {

@@ -75,8 +75,8 @@ extension Palette {
       let arguments = line[name.endIndex...]
       let isWellFormed = verb.perform(&screen, verb.keepsLastSpace ? String(arguments) : ScreenVerb.trimmed(arguments))
       if !isWellFormed { screen.dispatch(.problem("Usage: \(verb.usage)   \(verb.fullHelp)")) }
-    } else if ScreenVerb.named(line.firstWordAndRest.word)?.needsActions == true {
-      screen.dispatch(.problem(CommandFailure.notRepeatable.message))
+    } else if screen.session.isReadOnly && needsSimulation(line.firstWordAndRest.word) {
+      screen.dispatch(.problem(CommandFailure.needsSimulation.message))
     } else if let source = screen.session.content.readOnly {
       let names = ScreenVerb.all.filter { $0.isAvailable(source) }.map { $0.name }
       screen.dispatch(.problem("This is \(source.traits.name), which is read-only. Its commands: \(names.joined(separator: ", "))"))
@@ -85,6 +85,10 @@ extension Palette {
     } else {
       screen.perform(screen.session.perform(line: typed))
     }
+  }
+
+  private static func needsSimulation(_ name: String) -> Bool {
+    ScreenVerb.named(name)?.needsActions == true || Verbs.named(name)?.name == Command.watch.name
   }
 
   private static func isStaged(_ line: String) -> Bool { (try? Command.parse(line))?.isStaged == true }

@@ -23,7 +23,7 @@ struct ActionsOverlay: ListDialog {
     [.character("#")], .actions, .time, "actions",
     HelpText("List this run's actions, and see what happens without one", "You can also go to one, or shrink the run."),
     inSimulation: { _, run in
-      run.settings.isRecorded ? [.problem(CommandFailure.notRepeatable.message)] : [.clearNotice, .open(ActionsOverlay())]
+      run.settings.isRecorded ? [.problem(CommandFailure.needsSimulation.message)] : [.clearNotice, .open(ActionsOverlay())]
     })
   private static let timeWidth: Int = " 10000 ms".count
 

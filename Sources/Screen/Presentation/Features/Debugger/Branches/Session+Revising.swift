@@ -22,7 +22,7 @@ extension Session {
   private func revising<Work: Reviser>(
     _ name: String, onSyntaxError question: [ScreenAction]? = nil, _ begin: (Run) throws(CommandFailure) -> Work
   ) -> [ScreenAction] {
-    guard let run else { return [.problem(CommandFailure.notRepeatable.message)] }
+    guard let run else { return [.problem(CommandFailure.needsSimulation.message)] }
     do { return [.pause, .pauseAutoplay] + RevisionJob(name: name, work: try begin(run)).start() } catch {
       if error.kind == .syntax, let question { return question }
       return [.problem(error.message)]

@@ -1,0 +1,27 @@
+import Raft
+import Simulation
+
+extension Expectation {
+  /// Such as `a value is recovered`.
+  package var clause: String {
+    switch self {
+    case .happened(let happening): happening.clause()
+    case .violation(let name): "\(name) is violated"
+    default: "“\(self)” holds"
+    }
+  }
+
+  /// The node that it is about, if it names one.
+  var node: NodeSelector? {
+    switch self {
+    case .not(let expectation): expectation.node
+    case .members(let node, _), .commit(let node, _), .progress(let node, _), .unanswered(let node, _), .role(let node, _): node
+    case .term(let node, _), .alive(let node, _), .slot(let node, _, _), .log(let node, _), .applied(let node, _): node
+    case .value(let node, _, _), .read(let node, _, _): node
+    case .leader(let node): node
+    case .committed(let commit): commit.node
+    case .happened(let happening): happening.node
+    case .delays, .messages, .fastTrack, .violation: nil
+    }
+  }
+}
