@@ -12,7 +12,7 @@ extension WebScreen {
       work?.log = log
       if !lines.isEmpty { effects.append(.moreWork(lines)) }
     } else {
-      var log = WorkLog(settings: run.settings, known: screen.lessonEventCount)
+      var log = WorkLog(settings: run.mainSettings, known: screen.lessonEventCount)
       effects.append(.newWork(log.firstLine + log.newLines(of: run)))
       work = (log, screen.replacementCount)
     }
@@ -61,12 +61,7 @@ extension WebScreen {
   /// If the lesson may have been cut into other pages since the place was stored, the page is found by its event.
   private mutating func resumeLesson(with run: Run, at place: Place) {
     if place.lessonEventCount == screen.lessonEventCount { return screen.resume(run, lessonStop: place.lessonStop, unsavedCount: 0) }
-    var lastLessonEvent = min(run.cursor, screen.lessonEventCount)
-    var branch = run.branches[run.branch]
-    while let parent = branch.parent {
-      lastLessonEvent = min(lastLessonEvent, branch.forkEvent)
-      branch = run.branches[parent]
-    }
+    let lastLessonEvent = min(run.cursor, screen.lessonEventCount, run.eventCountFromMain)
     screen.show(stop: place.lessonStop)
     if screen.position.event != lastLessonEvent { screen.show(event: lastLessonEvent) }
     let stop = screen.lessonStop ?? 0

@@ -70,7 +70,8 @@ import Testing
       do throws(CommandFailure) { try run.perform(line: line) } catch { return error.message }
       return ""
     }
-    #expect(reason("apply 2 off") == "apply needs slow-disks in the cluster line; on the screen, :new slow-disks starts such a cluster")
+    let remedy = "at the prompt, replay slow-disks repeats this run with them"
+    #expect(reason("apply 2 off") == "apply needs slow-disks in the cluster line; \(remedy)")
     #expect(reason("apply 2").contains("on or off"))
     var settings = ClusterSettings(nodeCount: 3)
     settings.hasSlowDisks = true

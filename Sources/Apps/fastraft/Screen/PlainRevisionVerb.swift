@@ -5,7 +5,7 @@ import TextFormats
 
 /// The commands of `--plain` that list a run's actions, change them and save the result.
 enum PlainRevisionVerb: String {
-  case actions, goto, skip, reapply, shrink, undo, save
+  case actions, goto, skip, reapply, replay, shrink, undo, save
 
   /// Returns the lines to print.
   func perform(_ argument: String, on run: inout Run, from start: Start, followedEvent: Int?) throws -> [String] {
@@ -18,6 +18,7 @@ enum PlainRevisionVerb: String {
       return ["At event \(run.cursor) of \(run.eventCount)."]
     case .skip: return [try Self.finish(WhatIf(skipping: try event(argument), in: run), on: &run)]
     case .reapply: return [try Self.finish(WhatIf(reapplyingIn: run), on: &run)]
+    case .replay: return [try Self.finish(WhatIf(replaying: run, with: argument, through: run.eventCount), on: &run)]
     case .shrink:
       let summary = try Self.finish(Shrinking(run, words: argument, followedEvent: followedEvent), on: &run)
       return [summary] + Self.actionLines(of: run)
@@ -25,7 +26,7 @@ enum PlainRevisionVerb: String {
       let watch = Command.watch(run.watched)
       if run.undoWatch() { return ["Undid \(watch)."] }
       guard let revision = run.revisionToUndo else {
-        throw CommandFailure(.impossible, "undo must follow watch, skip, reapply or shrink")
+        throw CommandFailure(.impossible, "undo must follow watch, skip, reapply, replay or shrink")
       }
       run.go(to: revision.origin)
       return ["Undid \(revision.command)."]

@@ -7,7 +7,7 @@ package struct Branch: Hashable, Sendable {
 
   package var id: ID
   package var name: String
-  /// The branch that this branch forked from, or nil for the main branch.
+  /// The branch that this branch forked from, or nil if it has a start of its own, as the main branch does.
   package var parent: ID?
   /// The number of the last event that this branch shares with its parent.
   package var forkEvent: Int
@@ -27,6 +27,8 @@ package struct Branch: Hashable, Sendable {
   /// The branch on which the user went back before starting this one.
   package internal(set) var leftBranch: ID?
   var revision: Revision?
+  /// Set if the branch starts afresh beside the main one.
+  var ownSettings: ClusterSettings?
 
   /// The number of the branch's last event.
   package var eventCount: Int { forkEvent + inputs.count }

@@ -30,6 +30,8 @@ struct Checkpoints: Sendable {
     byBranch[0] = [Checkpoint(event: 0, cluster: start)]
   }
 
+  mutating func keep(start: Cluster, of branch: Branch.ID) { byBranch[branch] = [Checkpoint(event: 0, cluster: start)] }
+
   /// Returns the latest checkpoint at or before `event`, searching the branch and then its ancestors.
   func nearest(to event: Int, on branch: Branch.ID, in journal: Journal) -> Cluster {
     let line = journal.branches[branch]
@@ -38,7 +40,7 @@ struct Checkpoints: Sendable {
       return found.cluster
     }
     if let kept { return kept.cluster }
-    guard let parent = line.parent else { preconditionFailure("the main branch has a checkpoint at its start") }
+    guard let parent = line.parent else { preconditionFailure("a branch without a parent has a checkpoint at its start") }
     return nearest(to: min(event, line.forkEvent), on: parent, in: journal)
   }
 

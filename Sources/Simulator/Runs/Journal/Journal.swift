@@ -126,6 +126,15 @@ struct Journal: Hashable, Sendable {
     return id
   }
 
+  /// Creates a branch that shares no event with the others, and returns its ID.
+  mutating func startAfresh(with settings: ClusterSettings, leaving branch: Branch.ID) -> Branch.ID {
+    let id = branches.count
+    branches.append(Branch(id: id, name: "branch \(id)", parent: nil, forkEvent: 0))
+    branches[id].ownSettings = settings
+    branches[id].leftBranch = branch
+    return id
+  }
+
   mutating func rename(_ branch: Branch.ID, to name: String) {
     branches[branch].name = name
   }

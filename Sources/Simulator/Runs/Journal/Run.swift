@@ -45,7 +45,11 @@ package struct Run: Sendable {
     return run
   }
 
+  /// The settings of the current branch.
   package var settings: ClusterSettings { cluster.settings }
+
+  /// They differ from ``settings`` after a replay.
+  package var mainSettings: ClusterSettings { checkpoints.nearest(to: 0, on: 0, in: journal).settings }
 
   /// The number of the last applied event, or 0 at the start of the run.
   package var cursor: Int { cluster.eventCount }
@@ -108,6 +112,31 @@ extension Run {
     keepLiveHead()
     branch = journal.fork(from: branch, at: cursor)
     window.cut(after: cursor)
+  }
+
+  var forked: Run {
+    var run = self
+    run.fork()
+    return run
+  }
+
+  /// Starts an empty branch whose cluster has these settings.
+  mutating func startAfresh(with settings: ClusterSettings) {
+    branch = journal.startAfresh(with: settings, leaving: branch)
+    cluster = Cluster(settings: settings)
+    checkpoints.keep(start: cluster, of: branch)
+    window = RecordWindow()
+  }
+
+  /// How many of the current branch's first events it has from the main branch.
+  package var eventCountFromMain: Int {
+    var count = eventCount
+    var line = branches[branch]
+    while line.id != 0 {
+      count = min(count, line.forkEvent)
+      line = branches[line.parent ?? 0]
+    }
+    return count
   }
 
   /// Advances by one event, replaying the journal if the cursor is in the past. At the end of the branch, it completes a pending write, or

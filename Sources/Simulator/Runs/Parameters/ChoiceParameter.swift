@@ -6,13 +6,16 @@ package struct ChoiceParameter<Value: Hashable & Sendable>: InputParameter {
   fileprivate let choices: KeyValuePairs<String, Value>
   /// What each choice does.
   fileprivate let helps: [String]
+  /// What a line means that ends before the keyword. Nil if the keyword is required.
+  fileprivate var implied: Value?
 
   private var names: [String] { choices.map { $0.key } }
-  package var usage: String { names.joined(separator: "|") }
+  package var usage: String { implied == nil ? names.joined(separator: "|") : "[\(names.joined(separator: "|"))]" }
   package var words: [WordKind] { [.examples(zip(names, helps).map { WordKind.Example($0, $1) })] }
 
   package func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Value {
     for (word, value) in choices where reader.take(word) { return value }
+    if reader.isAtEnd, let implied { return implied }
     throw reader.unexpected(names.joined(separator: " or "))
   }
 
@@ -27,7 +30,9 @@ package struct ChoiceParameter<Value: Hashable & Sendable>: InputParameter {
 }
 
 extension Parameter where Self == ChoiceParameter<Bool> {
-  static func onOff(on: String, off: String) -> Self { ChoiceParameter(choices: ["on": true, "off": false], helps: [on, off]) }
+  static func onOff(on: String, off: String, implied: Bool? = nil) -> Self {
+    ChoiceParameter(choices: ["on": true, "off": false], helps: [on, off], implied: implied)
+  }
 }
 
 extension Parameter where Self == ChoiceParameter<ReorderPlace> {

@@ -22,14 +22,19 @@ package struct ActionRepeater: Sendable {
   /// An idle cluster's clock stands at its last event, so an action there comes this much too early. Until the next pause the later
   /// actions do too, so that a crash still catches a proposal at the same stage.
   private var headStart: UInt64 = 0
+  /// Whether the disks have become slow. The actions then find every write complete, as they did before.
+  private var completesWrites: Bool = false
+  /// The event of the action that found the opening election over. Other settings may make that take longer.
+  private var firstActionEvent: Int?
 
-  /// - Parameter time: When the first move begins.
-  init(_ moves: [RunMove], from start: Run, at time: UInt64, playsOn: Bool) {
+  /// - Parameters:
+  ///   - start: A run at the start of an empty branch.
+  ///   - time: When the first move begins.
+  init(_ moves: [RunMove], on start: Run, at time: UInt64, playsOn: Bool) {
     self.moves = moves
     self.playsOn = playsOn
     scheduled = time
     run = start
-    run.fork()
   }
 
   /// - Parameters:
@@ -40,7 +45,19 @@ package struct ActionRepeater: Sendable {
     var moves = original.moves(after: event)
     if let skipped { moves.removeAll { $0.action?.event == skipped } }
     let time = original.cluster.time - moves.reduce(0) { $0 + $1.microseconds }
-    self.init(moves, from: start, at: time, playsOn: original.cluster.hasFinishedWork)
+    self.init(moves, on: start.forked, at: time, playsOn: original.cluster.hasFinishedWork)
+  }
+
+  /// Repeats the branch up to an event, in a cluster that starts with other settings.
+  package init(repeating run: Run, through event: Int, with settings: ClusterSettings) {
+    var original = run
+    original.seek(to: event)
+    original.fork()
+    var start = run
+    start.startAfresh(with: settings)
+    self.init(original.moves(after: 0), on: start, at: 0, playsOn: original.cluster.hasFinishedWork)
+    completesWrites = settings.hasSlowDisks && !run.settings.hasSlowDisks
+    if let first = original.actionsAfterOpening.first, first.followedIdle { firstActionEvent = first.event }
   }
 
   /// The same repetition with other message delays. Its run cannot be replayed, so only its last state is of use.
@@ -61,8 +78,11 @@ package struct ActionRepeater: Sendable {
   }
 
   private mutating func nextInput() -> Input? {
+    // The opening campaign stays the first event.
+    if completesWrites, run.cursor > 0, case .persist(let node) = run.nextStepInput() { return .persist(node) }
     while position < moves.count {
       let move = moves[position]
+      if let input = restOfOpening(before: move) { return input }
       if let input = nextInput(of: move) {
         eventCount += 1
         return input
@@ -71,7 +91,16 @@ package struct ActionRepeater: Sendable {
       position += 1
       eventCount = 0
     }
-    guard playsOn else { return nil }
+    return playsOn ? unfinishedWork() : nil
+  }
+
+  private mutating func restOfOpening(before move: RunMove) -> Input? {
+    guard let firstActionEvent, move.action?.event == firstActionEvent, eventCount == 0 else { return nil }
+    return unfinishedWork()
+  }
+
+  /// Nil once the cluster is idle, or has had its time.
+  private mutating func unfinishedWork() -> Input? {
     let deadline = scheduled + LoadGenerator.patienceTimeouts * run.settings.electionTimeoutMicroseconds
     return run.withCluster { $0.time > deadline || $0.hasFinishedWork ? nil : $0.nextDueInput }
   }

@@ -22,7 +22,7 @@ package struct RunShrinker: Sendable {
     let moves = run.moves(after: start)
     run.seek(to: start)
     opening = run
-    trial = ActionRepeater(moves, from: run, at: run.cluster.time, playsOn: false)
+    trial = ActionRepeater(moves, on: run.forked, at: run.cluster.time, playsOn: false)
     trackerAtOpening = ConditionTracker(condition, in: run, where: isWanted)
     tracker = trackerAtOpening
   }
@@ -49,7 +49,7 @@ package struct RunShrinker: Sendable {
       isFinished = true
       return
     }
-    trial = ActionRepeater(candidate, from: opening, at: opening.cluster.time, playsOn: true)
+    trial = ActionRepeater(candidate, on: opening.forked, at: opening.cluster.time, playsOn: true)
     tracker = trackerAtOpening
   }
 }

@@ -98,7 +98,8 @@ extension Run {
 
   func requireSlowDisks(for verb: String) throws(CommandFailure) {
     if settings.hasSlowDisks { return }
-    throw impossible("\(verb) needs slow-disks in the cluster line; on the screen, :new slow-disks starts such a cluster")
+    let message = "\(verb) needs slow-disks in the cluster line; at the prompt, replay slow-disks repeats this run with them"
+    throw CommandFailure(.impossible, message, missingSettings: settings.isRecorded ? nil : "slow-disks")
   }
 
   /// Throws unless the cluster has slow disks and the node's application is in the expected state: paused if `isHeld` is true, and running

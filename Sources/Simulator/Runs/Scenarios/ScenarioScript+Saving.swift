@@ -10,7 +10,9 @@ extension ScenarioScript {
   /// A writer that has written the part of the run that follows this script.
   package func sessionWriter(of run: Run, title heading: String) -> SessionWriter {
     let expectsHappening = steps.contains { if case .happened? = $0.command.expectation { true } else { false } }
-    guard expectsHappening || !cues.isEmpty || !title.paragraphs.isEmpty else { return run.sessionWriter(title: heading) }
+    let isWorthKeeping = expectsHappening || !cues.isEmpty || !title.paragraphs.isEmpty
+    // With other settings, the same commands make other events.
+    guard isWorthKeeping, run.settings == run.mainSettings else { return run.sessionWriter(title: heading) }
     let sharedCount = inputs.indices.first { inputs[$0] != run.input(of: $0 + 1) } ?? inputs.count
     var writer = SessionWriter(run, comments: Caption(heading: Scenario.oneLine(heading), paragraphs: title.paragraphs).lines)
     var remaining = cues[...]

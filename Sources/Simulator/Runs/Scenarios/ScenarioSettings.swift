@@ -85,6 +85,17 @@ package enum ScenarioSettings {
 
   package static func parse(_ line: String) throws(CommandSyntaxError) -> ClusterSettings { try parse(try Token.words(of: line)) }
 
+  /// Applies the words of a `cluster` line to the settings of a simulation, and keeps those that they do not name.
+  package static func changing(_ former: ClusterSettings, by text: String) throws(CommandSyntaxError) -> ClusterSettings {
+    let words = try Token.words(of: text)
+    let settings = try parse(words.first?.keyword == "cluster" ? words : [Token("cluster")] + words, changing: former)
+    if settings.isRecorded { throw CommandSyntaxError("a simulation cannot be \"recorded\"", expected: "other settings") }
+    do throws(GivenState.Flaw) { try settings.given.check(in: settings) } catch {
+      throw CommandSyntaxError(error.problem, expected: error.expected)
+    }
+    return settings
+  }
+
   /// Returns whether a line starts with the name of a setting followed by `=`.
   static func isAssignment(_ words: [Token]) -> Bool {
     let start: String = words.prefix(2).compactMap { $0.keyword }.joined()
@@ -93,7 +104,7 @@ package enum ScenarioSettings {
   }
 
   /// Parses cluster settings from the tokens of a whole line, including the leading `cluster`.
-  static func parse(_ words: [Token]) throws(CommandSyntaxError) -> ClusterSettings {
+  static func parse(_ words: [Token], changing former: ClusterSettings = ClusterSettings()) throws(CommandSyntaxError) -> ClusterSettings {
     // Quotes matter only around the names of sites.
     let hasSites = words.contains { $0.keyword?.contains(text: ClusterOption.sites.name) == true }
     var reader = TokenReader(words.dropFirst().map { hasSites ? $0 : Token($0.text) })
@@ -101,7 +112,7 @@ package enum ScenarioSettings {
     let hasList = words.contains { word in ["round", "recorded", "sites"].contains { word.keyword?.contains(text: $0) == true } }
     if !hasList { reader.joinThousands() }
     reader.split(at: "=,;:")
-    var settings = ClusterSettings()
+    var settings = former
     var seen: Set<String> = []
     while let word: String = reader.remainingWords.first {
       guard let option: ClusterOption = all.first(where: { reader.take($0.name) }) else {
@@ -253,6 +264,7 @@ extension ClusterOption {
   fileprivate static let sites = ClusterOption(
     name: "sites", usage: "sites=\"NAME\",…", help: "The name of each voter's site, in quotes.",
     read: { reader, settings throws(CommandSyntaxError) in
+      settings.siteNames = []
       while !reader.isAtEnd && reader.keyword == nil { settings.siteNames.append(try reader.text("a site")) }
       if settings.siteNames.isEmpty { throw reader.unexpected("a name in double quotes for each node") }
     },
@@ -282,6 +294,7 @@ extension ClusterOption {
   fileprivate static let mutants = ClusterOption(
     name: "break", usage: "break=RULE,…", help: "Switches safety rules off, such as `M8`.",
     read: { reader, settings throws(CommandSyntaxError) in
+      settings.mutants = []
       while let mutant: Mutant = reader.keyword.flatMap(Mutant.named) {
         settings.mutants.append(mutant)
         _ = reader.next()

@@ -12,8 +12,11 @@ package struct CommandFailure: Error, Hashable, Sendable, CustomStringConvertibl
   package var kind: Kind
   /// A one-line description of the failure.
   package var message: String
+  /// The words of a cluster line with which the command would be possible.
+  package var missingSettings: String?
 
-  package init(_ kind: Kind, _ message: String) {
+  package init(_ kind: Kind, _ message: String, missingSettings: String? = nil) {
+    self.missingSettings = missingSettings
     self.kind = kind
     self.message = message
   }

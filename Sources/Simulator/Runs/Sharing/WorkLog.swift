@@ -4,7 +4,7 @@ import Simulation
 ///
 /// It starts with the `cluster` line and any `given` lines. `+ BRANCH EVENT` forks a branch, `@ BRANCH` returns to the end of one, and
 /// `= BRANCH NAME` names one. `? CONDITION` sets the watch, and `? off` clears it.
-/// Every other line is an input, encoded as in a share token.
+/// `* SETTINGS` starts a branch afresh. Every other line is an input, encoded as in a share token.
 package struct WorkLog {
   private struct Written {
     var eventCount: Int
@@ -27,7 +27,7 @@ package struct WorkLog {
 
   /// Whether `run` can have grown from the run that was written so far.
   package func canContinue(with run: Run) -> Bool {
-    run.settings == settings && run.branches.count >= written.count
+    run.mainSettings == settings && run.branches.count >= written.count
       && zip(run.branches, written).allSatisfy { $0.eventCount >= $1.eventCount }
   }
 
@@ -37,7 +37,7 @@ package struct WorkLog {
     for branch in run.branches {
       if branch.id == written.count {
         written.append(Written(eventCount: branch.forkEvent))
-        text += "+ \(branch.parent ?? 0) \(branch.forkEvent)\n"
+        text += branch.ownSettings.map { "* \(Self.encoded($0.header))\n" } ?? "+ \(branch.parent ?? 0) \(branch.forkEvent)\n"
         current = branch.id
       }
       let count: Int = written[branch.id].eventCount
@@ -90,6 +90,11 @@ package struct WorkLog {
       return true
     }
     if words.first == "?" { return (try? run.perform(line: "\(Command.watch.name) \(decoded(words[1]))")) != nil }
+    if words.first == "*" {
+      guard let settings = ClusterSettings(header: decoded(words[1])) else { return false }
+      run.startAfresh(with: settings)
+      return true
+    }
     guard words.count > 1, let branch = Int(words[1]), run.branches.indices.contains(branch) else { return false }
     let last: String = words.count > 2 ? words[2] : ""
     switch words[0] {

@@ -22,8 +22,8 @@ extension Command {
   ) { if case .persist(let node) = $0 { node } else { nil } }
 
   package static let stall = TypedVerb(
-    "stall", Pair(.node, .onOff(on: "stall the disk", off: "resume writing")), help: "stalls or resumes the node's slow disk", codes: 47,
-    48,
+    "stall", Pair(.node, .onOff(on: "stall the disk", off: "resume writing", implied: true)),
+    help: "stalls or resumes the node's slow disk", codes: 47, 48,
     input: Input.stallDisk,
     condition: { run, _ throws(CommandFailure) in
       try run.requireSlowDisks(for: "stall")

@@ -45,7 +45,8 @@ struct BranchComparer {
       return end
     }
     self.ends = ends
-    lastSharedEvent = (0..<ends[0].cursor).first { ends[0].input(of: $0 + 1) != ends[1].input(of: $0 + 1) } ?? ends[0].cursor
+    let sameInputCount = (0..<ends[0].cursor).first { ends[0].input(of: $0 + 1) != ends[1].input(of: $0 + 1) } ?? ends[0].cursor
+    lastSharedEvent = ends[0].settings == ends[1].settings ? sameInputCount : 0
   }
 
   var comparison: Comparison {
@@ -54,7 +55,8 @@ struct BranchComparer {
     let all = requests.differing + requests.alike
     var topics: [Comparison.Topic] = []
     if ends.contains(where: { !$0.cluster.violations.isEmpty }) { topics.append(topic("Safety", Self.safety)) }
-    topics.append(topic("They part after event \(lastSharedEvent)", parting))
+    let settings = topic("Settings") { $0.settings.line }
+    topics.append(settings.differs ? settings : topic("They part after event \(lastSharedEvent)", parting))
     topics.append(topic("Who leads", Self.leadership))
     return Comparison(
       title: "The ends of \(list(names))", names: names, conclusion: conclusion(differing: requests.differing.count, of: all.count),

@@ -36,7 +36,7 @@ extension Run {
   ///
   /// - Returns: Nil if there is no other branch.
   package func compare(branch chosen: Branch.ID) -> Comparison? {
-    let other = chosen == branch ? branches[branch].parent ?? branches.count - 1 : chosen
+    let other = chosen == branch ? branches[branch].parent ?? revision?.source ?? branches.count - 1 : chosen
     guard other != branch, branches.indices.contains(other) else { return nil }
     return BranchComparer(self, branches: [branch, other].sorted()).comparison
   }

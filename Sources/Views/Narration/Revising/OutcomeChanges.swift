@@ -9,6 +9,8 @@ struct RunEnding: Sendable {
   /// By the event that made the request in the original run.
   let outcomes: [Int: RequestResult.Outcome]
   let leader: NodeID?
+  /// The highest term of any node.
+  let term: Term
 
   /// - Parameter event: The event of `end`'s run that makes the same request as an event of the original.
   init(_ end: Cluster, original: Cluster, event: (Int) -> Int?) {
@@ -17,6 +19,7 @@ struct RunEnding: Sendable {
     for request in original.requestHistory.records { outcomes[request.event] = event(request.event).flatMap { own[$0] } }
     self.outcomes = outcomes
     leader = end.leader
+    term = end.nodes.reduce(0) { max($0, $1.disk.hardState.term) }
   }
 }
 
@@ -36,13 +39,16 @@ struct OutcomeChanges: Sendable {
 
   private let old: Cluster
   private let new: Cluster
+  /// Settings such as pre-vote leave the requests alone, and show only in the term.
+  private let comparesTerms: Bool
   /// The endings without and with the change: first the two that the user sees, and then one for each other draw.
   private var oldEndings: [RunEnding]
   private(set) var newEndings: [RunEnding]
 
-  init(from old: Cluster, to new: Cluster, newEvent: (Int) -> Int?) {
+  init(from old: Cluster, to new: Cluster, comparesTerms: Bool, newEvent: (Int) -> Int?) {
     self.old = old
     self.new = new
+    self.comparesTerms = comparesTerms
     oldEndings = [RunEnding(old, original: old) { $0 }]
     newEndings = [RunEnding(new, original: old, event: newEvent)]
   }
@@ -55,7 +61,7 @@ struct OutcomeChanges: Sendable {
   }
 
   /// Whether another draw could still take back a difference.
-  var hasDifference: Bool { differs { $0.leader } || !groups.isEmpty }
+  var hasDifference: Bool { differs { $0.leader } || !groups.isEmpty || !terms.isEmpty }
 
   private func differs<Value: Equatable>(_ value: (RunEnding) -> Value) -> Bool {
     !oldEndings.contains { before in newEndings.contains { value($0) == value(before) } }
@@ -77,7 +83,7 @@ struct OutcomeChanges: Sendable {
 
   /// The most important comes first. Never empty.
   var clauses: [String] {
-    let found = safety + requests + leadership
+    let found = safety + requests + leadership + terms
     if !found.isEmpty { return found }
     if old.leader != new.leader { return ["who leads at the end depends on the message delays"] }
     return [new.leader.map { "\(nodeName($0)) still leads" } ?? "there is still no leader"]
@@ -112,6 +118,11 @@ struct OutcomeChanges: Sendable {
     guard differs({ $0.leader }) else { return [] }
     guard let leader = new.leader else { return ["there is no leader at the end"] }
     return ["\(nodeName(leader)) leads " + (old.leader.map { "instead of \(nodeName($0))" } ?? "at the end")]
+  }
+
+  private var terms: [String] {
+    guard comparesTerms, differs({ $0.term }) else { return [] }
+    return ["the run ends in term \(newEndings[0].term) instead of \(oldEndings[0].term)"]
   }
 
   private static func clause(about group: Group) -> String {

@@ -14,6 +14,7 @@ package struct WhatIf: Reviser {
   /// The run at the end of the branch whose actions are repeated.
   private let original: Run
   private let lastSharedEvent: Int
+  private var changesSettings: Bool = false
   /// The repetitions with and without the change, before their first events.
   private let changed: ActionRepeater
   private let unchanged: ActionRepeater
@@ -59,6 +60,27 @@ package struct WhatIf: Reviser {
     repeater = changed
   }
 
+  /// Repeats the branch from its start with other settings.
+  ///
+  /// - Parameters:
+  ///   - words: The settings to change, as in a `cluster` line.
+  ///   - last: The last event to repeat.
+  package init(replaying run: Run, with words: String, through last: Int) throws(CommandFailure) {
+    if run.settings.isRecorded { throw .needsSimulation }
+    if words.isEmpty { throw CommandFailure(.syntax, "Say which settings to change, as in replay prevote.") }
+    let settings: ClusterSettings
+    do { settings = try ScenarioSettings.changing(run.settings, by: words) } catch { throw CommandFailure(.syntax, error.description) }
+    command = "replay \(words)"
+    premise = settings == run.settings ? "With the same settings" : "With \(words)"
+    origin = run.bookmark
+    original = run.moved(to: last)
+    lastSharedEvent = 0
+    changesSettings = true
+    changed = ActionRepeater(repeating: run, through: last, with: settings)
+    unchanged = ActionRepeater(repeating: run, through: last, with: run.settings)
+    repeater = changed
+  }
+
   private static func failure(toSkip event: Int, in run: Run) -> CommandFailure {
     guard event >= 1 && event <= run.eventCount else {
       return CommandFailure(.impossible, "There is no event \(event). This branch has \(counted(run.eventCount, "event")).")
@@ -84,7 +106,7 @@ package struct WhatIf: Reviser {
   private mutating func finishRepetition() -> Run? {
     func event(for old: Int) -> Int? { old <= lastSharedEvent ? old : repeater.newEvents[old] }
     let end = repeater.run.cluster
-    var changes = branch?.changes ?? OutcomeChanges(from: original.cluster, to: end, newEvent: event)
+    var changes = branch?.changes ?? OutcomeChanges(from: original.cluster, to: end, comparesTerms: changesSettings, newEvent: event)
     if branch != nil { changes.add(RunEnding(end, original: original.cluster, event: event)) }
     let shown = branch?.repeater ?? repeater
     branch = (shown, changes)

@@ -80,6 +80,6 @@ import Testing
   @Test func aClassicClusterHasNoDirectCommits() {
     let driver = ScreenDriver.opening(isFast: false)
     #expect(driver.commands(of: ":direct on\n") == [])
-    #expect(driver.noticeText.hasPrefix("Direct commits need the fast track."))
+    #expect(driver.words().contains("Replay with fast direct?"))
   }
 }

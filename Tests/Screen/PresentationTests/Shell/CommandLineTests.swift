@@ -68,7 +68,6 @@ import Testing
   }
 
   @Test(arguments: [
-    ("stall 3 on", ":new slow-disks starts such a cluster"), ("persist 3", ":new slow-disks starts such a cluster"),
     ("given log 3 1 1 2", "did you mean \"t1 t1 t2\"?"), ("given log 3 [1, 1, 2]", "did you mean \"t1 t1 t2\"?"),
     ("export svg slide.png", "End the name with .svg."), ("export animation a.GIF", "End the name with .svg."),
     ("export html slides.pdf", "End the name with .html."),

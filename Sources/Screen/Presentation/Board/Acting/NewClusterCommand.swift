@@ -23,7 +23,10 @@ enum NewClusterCommand {
   static func switchDirectCommits(_ wanted: Bool?, in session: inout Session) -> [ScreenAction] {
     guard var settings = session.run?.settings else { return [] }
     if settings.isRecorded { return [.problem("Real nodes keep the settings that they were started with.")] }
-    guard settings.fastPath else { return [.problem("Direct commits need the fast track. :new direct starts such a cluster.")] }
+    if !settings.fastPath && wanted != false {
+      return [.open(ConfirmationOverlay(replayingWith: "fast direct", for: "direct", then: nil))]
+    }
+    guard settings.fastPath else { return [.inform("Direct commits are already off.")] }
     let isOn = wanted ?? (session.run?.hasDirectCommits(true) == false)
     let state = isOn ? "on" : "off"
     if session.run?.hasDirectCommits(isOn) == true { return [.inform("Direct commits are already \(state).")] }

@@ -37,8 +37,10 @@ indirect enum ScreenAction: Sendable {
   case go(to: Bookmark)
   /// Compare this branch with another.
   case compare(Branch.ID)
-  /// Continue with a copy of the run, on the branch that skipping, reapplying or shrinking has added.
+  /// Continue with a copy of the run, on the branch that a ``Reviser`` has added.
   case adopt(RevisedRun)
+  /// Repeat the run up to the cursor with other settings, and then run the line that needed them, if any.
+  case replay(settings: String, then: String?)
   case finishCommand(Boxed<LongCommand>)
   case finishOpening(Boxed<ScenarioRunner>)
   case saveRun(path: String, text: String)
@@ -160,6 +162,11 @@ indirect enum ScreenAction: Sendable {
 /// Keeps a `Run` out of an enum's payload; ``ScreenContent`` says why.
 final class RevisedRun: Sendable {
   let run: Run
+  /// The command that the new branch was made for.
+  let nextLine: String?
 
-  init(_ run: Run) { self.run = run }
+  init(_ run: Run, then nextLine: String? = nil) {
+    self.run = run
+    self.nextLine = nextLine
+  }
 }

@@ -4,15 +4,7 @@ import Simulation
 // Keeps a talk's script apart from what the speaker does.
 extension SimulationState {
   /// How many of the current branch's first events are those of the script.
-  var scriptedEventCount: Int {
-    var count = scriptEnd ?? 0
-    var branch = run.branches[run.branch]
-    while let parent = branch.parent {
-      count = min(count, branch.forkEvent)
-      branch = run.branches[parent]
-    }
-    return count
-  }
+  var scriptedEventCount: Int { min(scriptEnd ?? 0, run.eventCountFromMain) }
 
   /// Moves an action to a branch of its own if it has not forked one, because it repeats the script's next events or comes after the last.
   mutating func keepOffScript(since start: Bookmark) {

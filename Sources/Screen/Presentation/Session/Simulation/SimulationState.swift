@@ -66,7 +66,8 @@ struct SimulationState: Sendable {
       if run.branch != start.branch || run.eventCount != eventCount { autosave.unsavedCount += 1 }
       feedback = .echo(":\(text)" + (result.note.map { "   \($0)" } ?? ""))
     } catch {
-      feedback = .problem("\(error)")
+      let offer = error.missingSettings.map { ConfirmationOverlay(replayingWith: $0, for: text, then: text) }
+      feedback = offer.map { .open($0) } ?? .problem("\(error)")
     }
     return [feedback, .showNewest] + watchStop(after: start.event) + ScreenAction.stopping(at: run.violation(after: start.event))
   }

@@ -21,7 +21,8 @@ extension ClusterScreen {
     case .compare(let branch): inSimulation { $0.compare(branch: branch) }
     case .adopt(let revised):
       panes.stopFollowing(in: &session)
-      perform(session.adopt(revised.run))
+      perform(session.adopt(revised))
+    case .replay(let settings, let line): perform(refusalOfReplay ?? session.replayingToCursor(with: settings, then: line))
     case .finishCommand(let work): perform(session.finish(work.wrappedValue))
     case .finishOpening(let runner): show(runner.wrappedValue)
     case .followAdvice(let advice): inSimulation { $0.follow(advice) }

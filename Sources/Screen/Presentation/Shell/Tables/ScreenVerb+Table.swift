@@ -87,6 +87,7 @@ extension ScreenVerb {
     performing("quit", help: "Quit.") { $0.effects.append(.quit) },
     performing("reapply", help: "After going back and acting, repeat the later actions.") { $0.perform($0.session.reapplying()) }
       .repeatingActions,
+    replay.repeatingActions,
     faultVerb("resume", help: "Resume a paused real node."),
     numbered("run NUMBER", help: "Go to another run in a trace's file.") { screen, number in
       guard let runs = screen.session.trace?.runs else { return }
@@ -116,7 +117,4 @@ extension ScreenVerb {
     let script = screen.session.script
     screen.inSimulation { $0.save(to: TypedPath(file).path, title: title, script: script) }
   }
-
-  /// The settings of a cluster line, each up to its value.
-  private static let clusterWords: [Completion] = ScenarioSettings.all.map { ($0.name + ($0.usage == $0.name ? " " : "="), $0.help) }
 }

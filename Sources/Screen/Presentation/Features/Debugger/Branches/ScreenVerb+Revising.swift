@@ -11,6 +11,14 @@ extension ScreenVerb {
     return true
   }.completing { $0.ofCondition }
 
+  static let replay = ScreenVerb(
+    usage: "replay SETTING …",
+    help: HelpText("Repeat this run's actions with other settings", "Try prevote, classic, recommended or prevote=off.")
+  ) { screen, words in
+    screen.perform(screen.refusalOfReplay ?? screen.session.replaying(with: words))
+    return true
+  }.completing { $0.finished(by: clusterWords) }
+
   static let skip = numbered("skip EVENT", help: "Repeat the run without one action, and see what changes.") {
     $0.perform($0.session.skipping(event: $1))
   }.completing { typing in
@@ -22,4 +30,8 @@ extension ScreenVerb {
   }
 
   private static let offeredActionCountMax: Int = 32
+}
+
+extension ClusterScreen {
+  var refusalOfReplay: [ScreenAction]? { rules.exercise == nil ? nil : [.problem("An exercise keeps its settings.")] }
 }

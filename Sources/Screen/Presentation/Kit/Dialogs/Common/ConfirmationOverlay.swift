@@ -32,6 +32,17 @@ struct ConfirmationOverlay: TextDialog {
     self.init("Replace the file?", lines, yes: "replace", actions)
   }
 
+  /// Offers to repeat the run with the settings that a command needs.
+  ///
+  /// - Parameter nextLine: What to run afterwards. Nil if the settings do all that the command would.
+  init(replayingWith settings: String, for command: String, then nextLine: String?) {
+    let lines: [String] = [
+      ":\(command) needs a cluster that was started with \(settings).",
+      "A new branch can repeat your actions so far in one. This branch is kept.",
+    ]
+    self.init("Replay with \(settings)?", lines, yes: "replay", [.replay(settings: settings, then: nextLine)])
+  }
+
   var keyHints: [KeyHintSpec] { [KeyHintSpec(.confirm, label: answer)] + Self.allKeyHints.dropFirst() }
 
   func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
