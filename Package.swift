@@ -101,7 +101,7 @@ var views: [Target] {
     Layer.views.module("ClusterView", ["Raft"]),
     Layer.views.module("ClusterViewBuilder", cluster + ["ClusterView", "Explanations", "HistoryChecker", "TextFormats"]),
     Layer.views.module("Explanations", cluster + ["TextFormats"]),
-    Layer.views.module("Narration", cluster + ["ClusterView", "ClusterViewBuilder", "Explanations", "TextFormats"]),
+    Layer.views.module("Narration", cluster + ["ClusterView", "ClusterViewBuilder", "Explanations", "StateSearch", "TextFormats"]),
   ]
 }
 

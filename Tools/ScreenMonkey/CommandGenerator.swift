@@ -18,6 +18,7 @@ enum CommandGenerator {
     "save V", "save \"\"", "export svg V", "export text V", "export asciicast V", "export jsonl V", "export mermaid V", "export shiviz V",
     "wait I", "skip I", "reapply", "shrink", "shrink recovered", "shrink lost V", "play until elected", "actions",
     "watch elected", "watch leader N", "watch off", "replay prevote", "replay classic", "replay nodes=N", "stall N",
+    "find overwritten", "find elected N",
     "theme dark", "theme V", "V", "",
   ]
   private static let values = ["a", "b", "x1", "\"two words\"", "none", "\u{1B}[31m", "界", "~/x", "-1", "99999999999999999999", "\"", "S9"]

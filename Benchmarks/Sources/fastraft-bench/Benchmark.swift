@@ -10,6 +10,6 @@ struct Benchmark: ParsableCommand {
       CodingBenchmark.self, CoreBenchmark.self, DebuggerBenchmark.self, ExportBenchmark.self, ForecastBenchmark.self, FrameBenchmark.self,
       JobsBenchmark.self, JournalBenchmark.self,
       LoadingBenchmark.self,
-      RecordingBenchmark.self, RevisionBenchmark.self, TraceBenchmark.self,
+      RecordingBenchmark.self, RevisionBenchmark.self, FindBenchmark.self, TraceBenchmark.self,
     ])
 }

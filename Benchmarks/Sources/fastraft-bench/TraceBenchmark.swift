@@ -68,14 +68,7 @@ struct TraceBenchmark: ParsableCommand {
     guard runs.count == 1, reader.damagedCount == 0, runs[0].findings.map(\.rule) == (input == .clients ? [.linearizable] : []) else {
       throw ValidationError("wrong verdict: \(report)")
     }
-    var usage: rusage = rusage()
-    getrusage(0, &usage)
-    #if canImport(Darwin)
-      let peak: Double = Double(usage.ru_maxrss)
-    #else
-      let peak: Double = Double(usage.ru_maxrss) * 1024
-    #endif
-    print(Double(byteCount) / 1e6, Double(ticks) / Double(CLOCKS_PER_SEC), peak / 1e6)
+    print(Double(byteCount) / 1e6, Double(ticks) / Double(CLOCKS_PER_SEC), PeakMemory.bytes / 1e6)
   }
 }
 

@@ -5,7 +5,7 @@ import TextFormats
 
 /// The commands of `--plain` that list a run's actions, change them and save the result.
 enum PlainRevisionVerb: String {
-  case actions, goto, skip, reapply, replay, shrink, undo, save
+  case actions, goto, skip, reapply, replay, shrink, find, undo, save
 
   /// Returns the lines to print.
   func perform(_ argument: String, on run: inout Run, from start: Start, followedEvent: Int?) throws -> [String] {
@@ -22,11 +22,15 @@ enum PlainRevisionVerb: String {
     case .shrink:
       let summary = try Self.finish(Shrinking(run, words: argument, followedEvent: followedEvent), on: &run)
       return [summary] + Self.actionLines(of: run)
+    case .find:
+      let start = run.cursor
+      let summary = try Self.finish(ScheduleFinder(run, words: argument), on: &run)
+      return [summary] + Self.lines(of: run.actions.filter { $0.event > start }, in: run)
     case .undo:
       let watch = Command.watch(run.watched)
       if run.undoWatch() { return ["Undid \(watch)."] }
       guard let revision = run.revisionToUndo else {
-        throw CommandFailure(.impossible, "undo must follow watch, skip, reapply, replay or shrink")
+        throw CommandFailure(.impossible, "undo must follow watch, skip, reapply, replay, shrink or find")
       }
       run.go(to: revision.origin)
       return ["Undid \(revision.command)."]
@@ -54,8 +58,11 @@ enum PlainRevisionVerb: String {
   }
 
   private static func actionLines(of run: Run) -> [String] {
-    let lines = run.actions.map { "action  event \($0.event) at \($0.timeText): \($0.text(using: run.messageNames))" }
-    return lines.isEmpty ? ["This branch has no actions."] : lines
+    run.actions.isEmpty ? ["This branch has no actions."] : lines(of: run.actions, in: run)
+  }
+
+  private static func lines(of actions: [RunAction], in run: Run) -> [String] {
+    actions.map { "action  event \($0.event) at \($0.timeText): \($0.text(using: run.messageNames))" }
   }
 
   private static func finish(_ reviser: some Reviser, on run: inout Run) throws -> String {

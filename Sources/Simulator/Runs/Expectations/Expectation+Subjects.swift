@@ -11,6 +11,16 @@ extension Expectation {
     }
   }
 
+  /// The client's value that it is about, if it names one.
+  package var value: String? {
+    switch self {
+    case .committed(let commit): commit.tag
+    case .slot(_, _, let tag): tag
+    case .happened(let happening): happening.tag
+    default: nil
+    }
+  }
+
   /// The node that it is about, if it names one.
   var node: NodeSelector? {
     switch self {

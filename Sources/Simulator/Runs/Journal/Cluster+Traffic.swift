@@ -5,7 +5,7 @@ extension Cluster {
   var hasMovingMessages: Bool { network.messages.contains { !$0.isHeartbeat && network.status(of: $0) == .inFlight } }
 
   /// Whether nothing is left to do but heartbeats.
-  var hasFinishedWork: Bool { !hasMovingMessages && isSettled }
+  package var hasFinishedWork: Bool { !hasMovingMessages && isSettled }
 
   /// Whether no message is on its way. Heartbeats on a link so slow that one is always in flight do not count.
   package var isNetworkQuiet: Bool {

@@ -10,7 +10,7 @@ package struct Revision: Hashable, Sendable {
   package let lastEvent: Int
   /// What changed, in a few sentences.
   package let summary: String
-  /// What a shrunk run leads to in its last event.
+  /// What a shrunk or found run leads to in its last event.
   package let condition: Expectation?
 
   package init(command: String, origin: Bookmark, source: Branch.ID, lastEvent: Int, summary: String, condition: Expectation? = nil) {

@@ -32,8 +32,10 @@ package struct Run: Sendable {
   private var window = RecordWindow()
 
   /// Creates a run whose cluster has every node running and no leader.
-  package init(settings: ClusterSettings) {
-    let start = Cluster(settings: settings)
+  package init(settings: ClusterSettings) { self.init(lookingAt: Cluster(settings: settings)) }
+
+  /// Wraps a state, so that conditions can be checked in it. Unless it is at event 0, the run can do nothing else.
+  package init(lookingAt start: Cluster) {
     box = Boxed(wrappedValue: start)
     checkpoints = Checkpoints(start: start)
   }
@@ -114,7 +116,7 @@ extension Run {
     window.cut(after: cursor)
   }
 
-  var forked: Run {
+  package var forked: Run {
     var run = self
     run.fork()
     return run

@@ -16,15 +16,19 @@ package struct RunShrinker: Sendable {
 
   /// - Parameter isWanted: What else must be true when the condition comes about.
   package init(_ run: Run, keeping condition: Expectation, where isWanted: @escaping @Sendable (Run) -> Bool) {
-    var run = run
-    let start = run.actionsAfterOpening.first.map { $0.event - 1 } ?? run.eventCount
-    run.seek(to: run.eventCount)
-    let moves = run.moves(after: start)
-    run.seek(to: start)
-    opening = run
-    trial = ActionRepeater(moves, on: run.forked, at: run.cluster.time, playsOn: false)
-    trackerAtOpening = ConditionTracker(condition, in: run, where: isWanted)
-    tracker = trackerAtOpening
+    var opening = run
+    opening.seek(to: run.actionsAfterOpening.first.map { $0.event - 1 } ?? run.eventCount)
+    self.init(run, after: opening, tracker: ConditionTracker(condition, in: opening, where: isWanted))
+  }
+
+  /// Shrinks only what comes after the cursor of `opening`, where the new branch begins.
+  package init(_ run: Run, after opening: Run, tracker: ConditionTracker) {
+    var end = run
+    end.seek(to: end.eventCount)
+    self.opening = opening
+    trial = ActionRepeater(end.moves(after: opening.cursor), on: opening.forked, at: opening.cluster.time, playsOn: false)
+    trackerAtOpening = tracker
+    self.tracker = tracker
   }
 
   package mutating func advance(eventCountMax: Int) {

@@ -13,7 +13,7 @@ package struct OnwardStep: Sendable {
 /// A cluster takes about a hundred times as much memory as the sequence of steps that leads to it. The queue of unexpanded states therefore
 /// stores no clusters, and each cluster is rebuilt by replaying its steps.
 package struct SimulationModel: SearchModel {
-  private let bounds: OnwardBounds
+  let bounds: OnwardBounds
   private let termMax: Term
   private let values: [String]
   private let start: SimulationState
@@ -21,10 +21,12 @@ package struct SimulationModel: SearchModel {
   private var origin: SimulationState
   package private(set) var violation: Violation?
 
-  init(from run: Run, bounds: OnwardBounds) {
+  /// - Parameter firstValue: What to propose first, instead of the suggested value.
+  init(from run: Run, bounds: OnwardBounds, firstValue: String? = nil) {
     self.bounds = bounds
     termMax = run.cluster.nodes.reduce(Term(0)) { max($0, $1.disk.hardState.term) } + UInt64(bounds.termsMax)
-    values = run.suggestedValues(count: bounds.proposalsMax)
+    let suggested = run.suggestedValues(count: bounds.proposalsMax)
+    values = firstValue.map { first in [first] + suggested.filter { $0 != first } } ?? suggested
     start = SimulationState(run.cluster, bounds: bounds)
     origin = start
   }
@@ -32,7 +34,11 @@ package struct SimulationModel: SearchModel {
   package func initialStates() -> [SimulationState] { [start] }
 
   package func listActions(in state: SimulationState, into actions: inout [OnwardChoice]) {
-    actions = OnwardChoice.choices(in: state.cluster, budgetUsed: state.budgetUsed, bounds: bounds, termMax: termMax, values: values)
+    actions = choices(in: state.cluster, budgetUsed: state.budgetUsed)
+  }
+
+  func choices(in cluster: Cluster, budgetUsed: OnwardBudgetUsed) -> [OnwardChoice] {
+    OnwardChoice.choices(in: cluster, budgetUsed: budgetUsed, bounds: bounds, termMax: termMax, values: values)
   }
 
   package mutating func next(after choice: OnwardChoice, from state: SimulationState) -> SimulationState? {

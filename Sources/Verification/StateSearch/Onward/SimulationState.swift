@@ -54,15 +54,21 @@ package struct SimulationState: Sendable {
   mutating func updateFingerprints() { nodeFingerprints = cluster.nodes.map { $0.fingerprint(omitting: nodeOmissions) } }
 
   /// Applies a choice and delivers the responses that it triggers.
-  mutating func execute(_ choice: OnwardChoice) {
+  ///
+  /// - Parameter observe: Gets each event, and the cluster after it.
+  mutating func execute(_ choice: OnwardChoice, observe: (EventRecord, Cluster) -> Void = { _, _ in }) {
     let sentBefore = cluster.network.sentCount
     inputs = choice.inputs
     var touched = [choice.node]
-    for input in inputs { cluster.apply(input) }
+    for input in inputs {
+      let record = cluster.apply(input)
+      observe(record, cluster)
+    }
     while let report = cluster.nextImmediateMessage(sentAfter: sentBefore) {
       inputs.append(.deliver(report.number))
       if !touched.contains(report.message.to) { touched.append(report.message.to) }
-      cluster.apply(.deliver(report.number))
+      let record = cluster.apply(.deliver(report.number))
+      observe(record, cluster)
     }
     budgetUsed.note(choice.kind)
     for position in cluster.nodes.indices where touched.contains(cluster.nodes[position].id) {

@@ -12,3 +12,10 @@ package protocol Reviser: Sendable {
 extension Reviser {
   static var eventsPerPiece: Int { 1000 }
 }
+
+extension Expectation {
+  /// Parses the condition that a command has as its argument.
+  static func parse(argument: String, usage: String) throws(CommandFailure) -> Expectation {
+    do { return try parse(argument, usage: usage).expectation } catch { throw CommandFailure(.syntax, error.description) }
+  }
+}

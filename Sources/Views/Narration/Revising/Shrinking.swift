@@ -17,14 +17,11 @@ package struct Shrinking: Reviser {
   package init(_ run: Run, words: String, followedEvent: Int?) throws(CommandFailure) {
     if run.settings.isRecorded { throw .needsSimulation }
     original = run
-    goal = try words.isEmpty ? ShrinkGoal.implied(by: run, followedEvent: followedEvent) : ShrinkGoal(Self.parse(words))
+    let condition = words.isEmpty ? nil : try Expectation.parse(argument: words, usage: Self.usage)
+    goal = if let condition { ShrinkGoal(condition) } else { try ShrinkGoal.implied(by: run, followedEvent: followedEvent) }
     actionCount = run.actionsAfterOpening.count
     if actionCount == 0 { throw CommandFailure(.impossible, "This branch has no actions after its opening, so it cannot shrink.") }
     shrinker = RunShrinker(run, keeping: goal.condition, where: goal.isMet)
-  }
-
-  private static func parse(_ words: String) throws(CommandFailure) -> Expectation {
-    do { return try Expectation.parse(words, usage: usage).expectation } catch { throw CommandFailure(.syntax, error.description) }
   }
 
   package var progressText: String {

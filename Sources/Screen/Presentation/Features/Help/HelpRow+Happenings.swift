@@ -11,7 +11,8 @@ extension HelpRow {
     // In `lost message`, the second word is no value.
     if let tag = happening.tag, run.requestID(named: tag) == nil { return [] }
     let shrinking = row("shrink", "Shrink to a short run in which", happening)
-    return [playing(until: happening), row("watch", "From now on, stop when", happening), shrinking]
+    let watching = row("watch", "From now on, stop when", happening)
+    return [playing(until: happening), watching, row("find", "Find a schedule in which", happening), shrinking]
   }
 
   private static func playing(until happening: Happening) -> HelpRow { row("play until", "Play until", happening) }

@@ -134,6 +134,7 @@ extension HelpSearch {
     "reapply": "rebase rest",
     "replay": "what if with without other settings prevote pre vote compare",
     "watch": "breakpoint stop when condition",
+    "find": "schedule overwrite lose split vote",
     "save": "edit",
     "why": "reason",
     "inspect": "watch until field variable commit index disk memory",

@@ -39,6 +39,7 @@ extension ScreenVerb {
     .completing { Glossary.suggestions(for: $0.words.joined(separator: " ")).map { ($0, Glossary.entry(for: $0)?.text ?? "") } },
     explore.inSimulations, export,
     faultVerb("fail", help: "Make a real node's next disk write fail, which stops the node."),
+    find.repeatingActions,
     ScreenVerb(usage: "follow [VALUE]", help: "Follow a value, a read or a membership change through the run.") {
       $0.dispatch($0.session.following(name: unquoted($1)))
       return true

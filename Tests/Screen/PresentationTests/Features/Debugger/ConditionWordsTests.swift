@@ -10,7 +10,9 @@ import Testing
     Palette().completions(of: text, in: driver.application.session.source).map { String($0.text.split(separator: " ").last ?? "") }
   }
 
-  @Test(arguments: ["play until", "play 50 until", "shrink", "watch"], ["", "tr", "not ", "lost ", "lost x at ", "role 2 ", "violation "])
+  @Test(
+    arguments: ["play until", "play 50 until", "shrink", "watch", "find"],
+    ["", "tr", "not ", "lost ", "lost x at ", "role 2 ", "violation "])
   func everyCommandOffersTheWordsOfExpect(command: String, condition: String) {
     driver.type("p\n")
     #expect(!nextWords("expect \(condition)").isEmpty)

@@ -11,6 +11,14 @@ extension ScreenVerb {
     return true
   }.completing { $0.ofCondition }
 
+  static let find = ScreenVerb(
+    usage: ScheduleFinder.usage,
+    help: HelpText("Search onward for a short schedule in which a condition comes about", "Try overwritten, lost x or split-vote.")
+  ) { screen, words in
+    screen.perform(screen.rules.isInExercise ? [StagingOverlay.refusalInExercise] : screen.session.finding(words))
+    return true
+  }.completing { $0.ofCondition }
+
   static let replay = ScreenVerb(
     usage: "replay SETTING …",
     help: HelpText("Repeat this run's actions with other settings", "Try prevote, classic, recommended or prevote=off.")

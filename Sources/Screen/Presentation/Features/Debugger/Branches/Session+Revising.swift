@@ -29,6 +29,12 @@ extension Session {
     }
   }
 
+  func finding(_ words: String) -> [ScreenAction] {
+    revising("search", onSyntaxError: Self.question("find", unlessGiven: words)) { run throws(CommandFailure) in
+      try ScheduleFinder(run, words: words)
+    }
+  }
+
   private static func question(_ verb: String, unlessGiven words: String) -> [ScreenAction]? {
     words.isEmpty ? [.open(PromptOverlay(.command, text: verb + " "))] : nil
   }

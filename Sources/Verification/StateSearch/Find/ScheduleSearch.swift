@@ -1,0 +1,113 @@
+import Raft
+import Runs
+import Simulation
+
+/// Searches onward from a run's cursor for a schedule in which a condition comes about.
+///
+/// With five nodes, trying every schedule reaches only a few steps, and losing a value takes more. So random walks come first, the
+/// mildest of each round before the others. The exhaustive search comes last, and says how far its "no" is certain.
+package struct ScheduleSearch: Sendable {
+  /// How many walks of each severity a round has.
+  private static let roundSizes: [Int] = [150, 450]
+  /// The walks of a round get longer by one disturbance after this many, so that a short schedule is found first.
+  private static let walksPerLength: Int = 6
+  /// After a success, this many more walks look for a shorter schedule that is no harsher.
+  private static let improvingWalkCount: Int = 100
+  /// The exhaustive search stops at this many states.
+  private static let statesMax: Int = 2000
+  /// Expanding a state takes as long as this many events of a walk.
+  private static let eventsPerState: Int = 200
+
+  private struct Plan: Sendable {
+    let severity: Disturbance.Severity
+    let disturbanceCount: Int
+
+    /// With one or two disturbances fewer.
+    func shortened(forWalk number: Int) -> Plan { Plan(severity: severity, disturbanceCount: max(disturbanceCount - 1 - number % 2, 1)) }
+  }
+
+  private static let plans: [Plan] = roundSizes.flatMap { size in
+    Disturbance.Severity.allCases.flatMap { severity in
+      (0..<size).map { Plan(severity: severity, disturbanceCount: disturbanceCount(ofWalk: $0)) }
+    }
+  }
+
+  private static func disturbanceCount(ofWalk position: Int) -> Int {
+    position == 0 ? 0 : 1 + position / walksPerLength % RandomWalk.disturbanceCountMax
+  }
+
+  package static var disturbanceCountMax: Int { RandomWalk.disturbanceCountMax }
+
+  /// The inputs that lead to the condition, once it has been found.
+  package private(set) var schedule: [Input]?
+  package private(set) var walkCount: Int = 0
+  package private(set) var isFinished: Bool = false
+
+  private let start: Cluster
+  private let model: SimulationModel
+  private let tracker: ConditionTracker
+  /// The shortest walk that has succeeded, and the number of walks at which the search for a shorter one ends.
+  private var best: (plan: Plan, inputs: [Input], lastWalk: Int)?
+  private var exhaustive: Search<ConditionModel>
+
+  package init(for condition: Expectation, from run: Run) {
+    let isRequested = run.cluster.requests.contains { $0.value.tag == condition.value }
+    start = run.cluster
+    model = SimulationModel(from: run, bounds: Self.bounds(for: condition), firstValue: isRequested ? nil : condition.value)
+    tracker = ConditionTracker(condition, in: run)
+    exhaustive = Search(ConditionModel(model, condition: condition), coverage: (), stepsMax: model.bounds.stepsMax)
+  }
+
+  private static func bounds(for condition: Expectation) -> OnwardBounds {
+    var bounds = OnwardBounds()
+    bounds.termsMax = 3
+    bounds.proposalsMax = 3
+    bounds.crashesMax = 2
+    bounds.restartsMax = 4
+    switch condition {
+    case .read, .value, .unanswered: bounds.readsMax = 1
+    case .members: bounds.changesMax = 1
+    default: break
+    }
+    return bounds
+  }
+
+  package var bounds: OnwardBounds { model.bounds }
+  package var percentDone: Int { min(walkCount, Self.plans.count) * 100 / (Self.plans.count + 1) }
+
+  /// Every schedule of up to this many steps has been tried. The search is breadth-first, so only the deepest level is incomplete.
+  package var completeStepCount: Int { exhaustive.progress.isExhausted ? bounds.stepsMax : max(exhaustive.progress.depth - 1, 0) }
+
+  /// Goes on for about so many events.
+  package mutating func advance(eventCount: Int) {
+    var effort = 0
+    while effort < eventCount && !isFinished {
+      effort += best != nil || walkCount < Self.plans.count ? walk() : expandState()
+    }
+  }
+
+  /// Returns the effort.
+  private mutating func walk() -> Int {
+    let plan = best?.plan.shortened(forWalk: walkCount) ?? Self.plans[walkCount]
+    var walk = RandomWalk(number: walkCount, from: start, model: model, tracker: tracker)
+    walk.walk(disturbanceCount: plan.disturbanceCount, severity: plan.severity)
+    walkCount += 1
+    if walk.hasSucceeded {
+      let used = Plan(severity: plan.severity, disturbanceCount: walk.usedCount)
+      best = (used, walk.inputs, best?.lastWalk ?? walkCount + Self.improvingWalkCount)
+    }
+    if let best, best.plan.disturbanceCount <= 1 || walkCount == best.lastWalk {
+      schedule = best.inputs
+      isFinished = true
+    }
+    return walk.inputs.count + 1
+  }
+
+  /// Returns the effort.
+  private mutating func expandState() -> Int {
+    let canContinue = exhaustive.search(states: 1, statesMax: Self.statesMax)
+    schedule = exhaustive.counterexample
+    isFinished = !canContinue || exhaustive.progress.states >= Self.statesMax
+    return Self.eventsPerState
+  }
+}

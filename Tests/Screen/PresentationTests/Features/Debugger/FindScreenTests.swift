@@ -1,0 +1,31 @@
+import Runs
+import Simulation
+import TerminalUI
+import Testing
+
+@testable import Presentation
+
+@Suite("Finding a schedule on the screen") struct FindScreenTests {
+  private let driver: ScreenDriver = .opening()
+  private var run: Run { driver.application.run }
+
+  @Test func theScheduleOpensAsABranchAndIsUndone() {
+    let place = run.bookmark
+    driver.command("find overwritten")
+    driver.wait(1000)
+    #expect(run.branch == 1)
+    #expect(driver.words().contains("is overwritten at"))
+    #expect(driver.words().contains("It took"))
+    driver.type("u")
+    #expect(run.bookmark == place)
+  }
+
+  @Test func escCancelsTheSearch() {
+    let position = run.position
+    driver.command("find violation one-leader")
+    #expect(driver.words().contains("Searching for a schedule"))
+    driver.press(.escape)
+    #expect(driver.noticeText == "Cancelled the search. The run is unchanged.")
+    #expect(run.position == position)
+  }
+}

@@ -1,0 +1,119 @@
+import Narration
+import Raft
+import Runs
+import Simulation
+import TestRuns
+import TestSupport
+import Testing
+
+@Suite("Finding a schedule") struct FindTests {
+  private static let continuationLength: Int = 60
+
+  private func find(_ words: String, from run: Run) throws(CommandFailure) -> Run {
+    var work = try ScheduleFinder(run, words: words)
+    while true {
+      if let found = try work.advance() { return found }
+    }
+  }
+
+  /// A state a few random inputs after a proposal of x.
+  private func state(seed: UInt64, isFast: Bool) throws -> Run {
+    var run = try Run.opened(seed: seed, isFast: isFast, "propose \(1 + seed % 5) x")
+    var inputs = RandomInputs(seed: seed)
+    for _ in 0..<seed * 7 % 30 { _ = try? run.perform(Command(for: inputs.next(run.cluster))) }
+    return run
+  }
+
+  /// The conditions that some random continuation meets, read from its developments.
+  private func metByChance(from run: Run, continuationCount: Int) -> Set<String> {
+    var met: Set<String> = []
+    for number in 0..<continuationCount {
+      var cluster = run.cluster
+      var inputs = RandomInputs(seed: run.settings.seed << 20 + UInt64(number))
+      for _ in 0..<Self.continuationLength {
+        let record = cluster.apply(inputs.next(cluster))
+        met.formUnion(Self.conditions(metIn: record))
+      }
+    }
+    return met
+  }
+
+  private static func conditions(metIn record: EventRecord) -> [String] {
+    let recoveries = record.facts.filter { if case .decision(_, .recovered) = $0 { true } else { false } }
+    let others = record.developments.flatMap { development -> [String] in
+      switch development {
+      case .replaced: ["overwritten"]
+      case .truncated: ["truncated"]
+      case .retried: ["retried"]
+      case .lost(_, let value): value.tag == "x" ? ["lost", "lost x"] : ["lost"]
+      case .duplicated: ["duplicated"]
+      case .voteSplit: ["split-vote"]
+      case .elected(4, _): ["elected 4"]
+      default: []
+      }
+    }
+    return others + recoveries.map { _ in "recovered" }
+  }
+
+  /// Opens the saved branch, and plays from the start of the search until the condition comes about.
+  private func checkReplay(of found: Run, after start: Int, meets condition: String) throws {
+    var copy = try Run.passing(found.sessionText())
+    #expect(copy.stateDigest() == found.stateDigest())
+    copy.seek(to: start)
+    try copy.perform(line: "play until \(condition)")
+    #expect(copy.cursor == found.cursor, "\(condition), seed \(found.settings.seed)")
+  }
+
+  @Test(arguments: [true, false]) func itFindsWhatRandomContinuationsFind(isFast: Bool) throws {
+    var possibleCount = 0
+    var missed: [String] = []
+    for seed in Seeds.range(usual: 200, sample: 1) {
+      let run = try state(seed: seed, isFast: isFast)
+      let isThorough = Sample.isFull || Seeds.count(usual: 200, sample: 1) > 1
+      for condition in metByChance(from: run, continuationCount: isThorough ? 1000 : 20).sorted() {
+        possibleCount += 1
+        guard let found = try? find(condition, from: run) else {
+          missed.append("\(condition), seed \(seed)")
+          continue
+        }
+        #expect(found.branches.count == run.branches.count + 1)
+        try checkReplay(of: found, after: run.cursor, meets: condition)
+      }
+    }
+    if Seeds.count(usual: 200, sample: 1) > 1 { print("find missed \(missed.count) of \(possibleCount): \(missed)") }
+    #expect(possibleCount > 0)
+    #expect(missed.count * 20 <= possibleCount, "\(missed)")
+  }
+
+  @Test(arguments: [
+    ("", "overwritten", ["crash", "drop", "cut"]), ("", "split-vote", ["crash", "drop", "cut"]), ("", "committed any milk", ["campaign"]),
+    ("propose 2 x", "recovered x", ["crash", "drop", "cut"]),
+  ])
+  func itTakesNoHarsherMeansThanItNeeds(commands: String, condition: String, needless: [String]) throws {
+    let run = try Run.opened(commands)
+    let found = try find(condition, from: run)
+    let verbs = found.actions.filter { $0.event > run.cursor }.map { $0.input.verbName }
+    #expect(verbs.count <= 6)
+    #expect(!verbs.contains(where: needless.contains), "\(verbs)")
+  }
+
+  @Test func itSaysWhatItTook() throws {
+    let committed = try find("committed any x", from: try Run.opened("propose 2 x"))
+    #expect(committed.revision?.summary == "At event \(committed.cursor), “committed any x” holds. It took only time.")
+    #expect(try find("down 3", from: try Run.opened("")).revision?.summary.hasSuffix("It took 1 crash.") == true)
+  }
+
+  @Test func itSaysHowFarItLookedInVain() throws {
+    let run = try Run.passing("cluster nodes=1\ncampaign 1\nsettle\n")
+    let failure = #expect(throws: CommandFailure.self) { try find("split-vote", from: run) }
+    #expect(failure?.message.hasPrefix("Found no schedule in which a vote is split, within 3 proposals") == true)
+    #expect(failure?.message.contains("all of up to 8 steps") == true)
+  }
+
+  @Test(arguments: [("overwriten", "did you mean"), ("elected 9", "there is no S9"), ("leader 1", "already"), ("", "incomplete")])
+  func aPointlessSearchIsRefused(words: String, message: String) throws {
+    let run = try Run.opened("")
+    let failure = #expect(throws: CommandFailure.self) { try ScheduleFinder(run, words: words) }
+    #expect(failure?.message.contains(message) == true)
+  }
+}
