@@ -11,8 +11,14 @@ struct StagingOverlay: NodePrompt {
     KeyHintSpec(fixed: "Esc", label: "cancel"),
   ]
   static let openingKey = OpeningKey(
-    [.character("&")], .campaignWith, .cluster, "elect with", .about { "Hold an election at \($0), with only the voters that you choose" }
+    [.character("&")], .campaignWith, .cluster, "elect with",
+    .about(more: ["Right after rival proposals or campaigns, choose which one each node hears first."]) {
+      "Hold an election at \($0), with only the voters that you choose"
+    }
   ) { context, run in
+    if !context.isNodeNamed, !context.ui.isInExercise, let rivalry = StagedRivalry(in: run) {
+      return [.pause, .open(RivalsOverlay(rivalry))]
+    }
     let candidate = context.ui.selectedNode
     guard run.cluster.running(candidate) != nil else { return [.problem("\(nodeName(candidate)) is not running.")] }
     return context.ui.isInExercise ? [refusalInExercise] : [.open(StagingOverlay(at: candidate, proposing: nil, in: run))]
@@ -39,7 +45,7 @@ struct StagingOverlay: NodePrompt {
   }
 
   func submit(_ context: RenderContext) -> [ScreenAction] {
-    guard let value else { return [.holdElection([Ballot(candidate: node, supporters: editor.chosen).command])] }
+    guard let value else { return [.performStaged([Ballot(candidate: node, supporters: editor.chosen).command])] }
     return [.line("\(Command.propose(.id(node), value)) " + NodeList.text("to", editor.chosen.map { .id($0) }))]
   }
 

@@ -58,6 +58,8 @@ enum MainKeyHints {
     guard let run = context.source.run else { return [] }
     let view = context.cluster
     var hints = repairs(context)
+    let hasRivals = !context.ui.isInExercise && StagedRivalry(in: run) != nil
+    if hasRivals { hints.insert(KeyHintSpec(.campaignWith, label: "choose who hears first"), at: 0) }
     if run.branches.count > 1 { hints.append(KeyHintSpec(.branches, label: "branches")) }
     // Once there is a result, the next question is how classic Raft would have done.
     let canRace = view.fastTrack != .unsupported && !run.settings.isRecorded

@@ -50,8 +50,8 @@ indirect enum ScreenAction: Sendable {
   case allowReplacing(String)
   /// Run the commands that the "why not" dialog advised.
   case followAdvice(WhyNot.Advice)
-  /// Run the commands of a staged election, and show the verdict.
-  case holdElection([String])
+  /// Run several commands as one action, and show the verdict if they win an election.
+  case performStaged([String])
   /// Replay the counterexample that a search found.
   case follow(OnwardReport.Counterexample)
   case select(NodeID, isChosen: Bool = true)

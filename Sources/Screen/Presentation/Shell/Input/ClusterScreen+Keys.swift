@@ -130,6 +130,7 @@ extension ClusterScreen {
     if completesNumber(key) && !traits.takesNumberedKeys { return nil }
     let count = input.number.repeats
     if traits.ownKeys != nil { return offerToFrontMode(.press(KeyPress(key: key, count: count))) }
+    if let actions = moveAcrossMessages(by: key) { return actions }
     let context = context()
     return panes.handle(key, count: count, in: session, context)
   }

@@ -26,8 +26,8 @@ extension ClusterScreen {
     case .finishCommand(let work): perform(session.finish(work.wrappedValue))
     case .finishOpening(let runner): show(runner.wrappedValue)
     case .followAdvice(let advice): inSimulation { $0.follow(advice) }
-    case .holdElection(let commands):
-      inSimulation { $0.holdElection(commands) }
+    case .performStaged(let commands):
+      inSimulation { $0.performStaged(commands) }
       if traits.hasPlayButtons, let run = session.run { session.playback.playSequel(in: run) }
     case .follow(let found): inSimulation { $0.follow(found) }
     case .forgetUndone: session.content.simulation?.undone = []

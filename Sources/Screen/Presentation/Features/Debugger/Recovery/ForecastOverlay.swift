@@ -168,7 +168,7 @@ struct ForecastOverlay: ListDialog {
 
   func rowCount(_ context: RenderContext) -> Int { groups.count }
   func isChosenByClick(_ row: Int) -> Bool { row == selectedGroup }
-  func choose(_ context: RenderContext) -> [ScreenAction] { ballot.map { [.close, .holdElection(forecast.commands(for: $0))] } ?? [] }
+  func choose(_ context: RenderContext) -> [ScreenAction] { ballot.map { [.close, .performStaged(forecast.commands(for: $0))] } ?? [] }
 
   mutating func move(by steps: Int, _ context: RenderContext) -> [ScreenAction] { select(selectedGroup.map { $0 + steps } ?? 0, context) }
 

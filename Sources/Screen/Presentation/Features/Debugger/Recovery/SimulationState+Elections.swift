@@ -2,8 +2,8 @@ import Runs
 import Simulation
 
 extension SimulationState {
-  /// Runs the commands of a staged election as one action, and opens the verdict if the candidate wins.
-  mutating func holdElection(_ commands: [String]) -> [ScreenAction] {
+  /// Runs commands as one action, and opens the verdict if a candidate wins.
+  mutating func performStaged(_ commands: [String]) -> [ScreenAction] {
     let start = run.cursor
     let actions = perform(commands.joined(separator: "  :")) { run throws(CommandFailure) in
       // If a command fails, the earlier ones must not have happened either.
