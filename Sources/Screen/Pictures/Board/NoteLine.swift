@@ -11,7 +11,7 @@ struct NoteLine {
     if rows.hasLineUnderNodes && !(hasBadges && layout.waves.isEmpty) {
       place = layout.line(rows.footer.y, upTo: hasBadges ? layout.nodes.x + layout.nameWidth : layout.textEnd - 1)
     } else {
-      let start = layout.waves.isEmpty ? rows.header.x + 1 : layout.nodes.x
+      let start = layout.waves.isEmpty ? rows.header.x + 1 : layout.nodes.x + 1
       place = Rect(x: start, y: rows.header.y, width: layout.tables.maxX - start, height: 1)
     }
   }

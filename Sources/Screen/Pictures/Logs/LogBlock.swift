@@ -30,9 +30,7 @@ struct LogBlock {
     let room = size.width - 2 * brackets.open.count
     let name = term.isEmpty ? label : label + " " + term
     let sign = glyphs.show(sign)
-    var forms = sign.isEmpty ? [name] : [name + " " + sign, name + sign]
-    // The values or terms show a conflict anyway.
-    if cell.state == .conflict && !cell.isViolation { forms.append(name) }
+    let forms = sign.isEmpty ? [name] : [name + " " + sign, name + sign]
     if let form = forms.first(where: { $0.columns <= room }) {
       // The space stands for the bracket, so that the value stays in its place.
       let margin = brackets.open.isEmpty && form.columns < room && !size.isTermOnly ? " " : ""

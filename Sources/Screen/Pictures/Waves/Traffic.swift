@@ -42,16 +42,6 @@ struct Traffic {
 
   func position(endedIn event: Int) -> Int? { fans.lastIndex { $0.hasMessage(endedIn: event) } }
 
-  /// The votes that a proposer already had when the leader's acknowledgement, which stands for its vote, arrived in an event.
-  func votes(completedBy position: Int, in event: Int) -> Int? {
-    let ack = fans[position]
-    guard ack.isCopy, ack.kind == .appendResponse, ack.wires.count == 1 else { return nil }
-    return fans.lastIndex { fan in
-      let isForSameIndex = fan.first.to == ack.first.to && fan.first.content.index == ack.first.content.index
-      return fan.isCopy && fan.kind == .fastVote && isForSameIndex && fan.contains { $0.status == .received && $0.endedIn ?? .max < event }
-    }
-  }
-
   /// A fan and those that compete with it in its wave, in order.
   func withRivals(_ position: Int) -> [Int] {
     fans.indices.filter { $0 == position || (waveNumbers[$0] == waveNumbers[position] && fans[$0].competes(with: fans[position])) }

@@ -123,8 +123,7 @@ struct WaveStory {
 
   private mutating func addDelays(of request: RequestDelays) {
     for (count, arrival) in request.arrivals.enumerated() {
-      guard let last = traffic.position(endedIn: arrival) else { continue }
-      let position = traffic.votes(completedBy: last, in: arrival) ?? last
+      guard let position = traffic.position(endedIn: arrival) else { continue }
       var column = delayColumn(count + 1, of: request, around: position)
       // Replies go on counting until the receiver acts on them.
       let isOver = count + 1 < request.arrivals.count || !request.isWaiting || request.commitEvent == arrival

@@ -17,8 +17,11 @@ extension StatusFinder {
     let nextStage = request.isCommitted ? nil : record?.commit
     let chain = nextStage?.path ?? position.map(later.requestHistory.chain)
     guard let step = chain?.steps.first(where: { $0.event > cluster.eventCount }) else {
-      // Other traffic may decide the index elsewhere, but it brings the request no further.
-      if case .obstructed = lack, !request.hasSucceeded(in: later) { return lack }
+      // The other side is about to decide the index, so a repair may come too late.
+      if case .obstructed(var obstruction) = lack, case .majority = obstruction.need, !request.hasSucceeded(in: later) {
+        obstruction.faults = []
+        return .obstructed(obstruction)
+      }
       return ownTravel(of: request)
     }
     guard case .deliver(let number) = deliveries[step.event - cluster.eventCount - 1], let item = cluster.network.message(number) else {
