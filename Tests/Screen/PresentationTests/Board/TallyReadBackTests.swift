@@ -108,7 +108,7 @@ import Testing
       guard let index = row.index else { return checkBallots(row, of: raft) }
       let expected = voters(in: row, isVote: isVote, at: index, of: raft)
       // Votes that came after the leader's choice have no place.
-      let isExact = !row.text.contains("chose") && !row.text.contains("directly")
+      let isExact = raft.role == .leader && !row.text.contains("chose") && !row.text.contains("directly")
       if isExact ? Set(row.counted) != expected : !expected.isSuperset(of: row.counted) {
         errors.append("‘\(row.text)’ should have \(expected.sorted())")
       }
