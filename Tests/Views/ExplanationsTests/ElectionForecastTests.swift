@@ -208,7 +208,7 @@ private struct ElectionWitness {
     let lines = "campaign 1; settle; propose 2 x to none; propose 2 y to 3 4 5; crash 2; crash 1; campaign 3 with 4 5"
     let verdict = try verdict(Story("nodes=5 fast " + disks, lines.replacing("; ", with: "\n")))
     #expect(verdict.headline == "S3 kept ‘y’ at index 3, and left ‘x’ at index 2 behind.")
-    #expect(verdict.fate(of: 0, at: 0) == "No node will send it again, so it is lost once another entry commits there.")
+    #expect(verdict.fate(of: 0, at: 0) == "It is lost if another entry commits there.")
   }
 
   @Test func verdictFollowsAValueThatOnlyTheVotersHold() throws {
@@ -217,7 +217,7 @@ private struct ElectionWitness {
     #expect(try verdict(story).headline == "S3 left ‘x’ at index 2 behind and index 3 undecided.")
     #expect(try verdict(story).fate(of: 0, at: 1) == "It can still commit, at index 3.")
     try story.perform("settle")
-    #expect(try verdict(story).fate(of: 0, at: 0) == "No node will send it again, so it is lost.")
+    #expect(try verdict(story).fate(of: 0, at: 0) == "It is lost.")
     #expect(try verdict(story).fate(of: 0, at: 1) == "It has since been committed, at index 3.")
   }
 

@@ -63,7 +63,7 @@ import Testing
     ("cut 3>4", "campaign 4 with 3 5", "S3 cannot vote: the link S3>S4 is cut; heal it first"),
     ("", "campaign 4 with 3 6", "S6 cannot vote: it is not a voter in S4's configuration"),
     ("stall 5 on", "campaign 4 with 3 5", "S5 cannot vote: its disk is stalled; resume it with stall 5 off"),
-    ("", "campaign 1 with 3 5", "S1 cannot campaign: it is already the leader"),
+    ("", "campaign 1 with 3 5", "S1 cannot campaign: it still acts as the leader of term 1"),
     ("", "campaign 6 with 3 5", "S6 cannot campaign: it is a learner"),
     ("crash 3", "propose 2 x to 3", "the proposal cannot reach S3: it is down; restart it first"),
     ("forget-leader 2", "propose 2 x to 3", "S2 would drop the proposal: it knows of no leader"),

@@ -14,7 +14,7 @@ struct BlockerExperiment {
   /// Nil if the request only waits for what is under way.
   var kind: Kind? {
     if reason.contains(/in flight|on a slow link|disk write|other messages/) { return nil }
-    if reason.contains(/there is no leader|waits for a new leader/) { return .leader }
+    if reason.contains(/there is no leader|waits for a new leader|waits for an election|no other node leads/) { return .leader }
     if reason.contains(/timer|heartbeat round|more votes|has not retried|not on its way/) { return .timer }
     if reason.contains(/no-op to commit|waits for index|outcome at index|has not heard of that|transferring|holds it until/) {
       return .entry
@@ -28,9 +28,11 @@ struct BlockerExperiment {
     guard let kind else { return false }
     var future = Future(cluster)
     var ticksLeft = kind == .timer ? 0 : 4 * cluster.settings.electionTicks
-    while !hasLifted(in: future.cluster) {
+    let hasLifted = lifting
+    let deniesElection = reason.contains("no leader can be elected")
+    while !hasLifted(future.cluster) {
       if hasFinished(in: future) { return true }
-      if reason.contains("no leader can be elected") && future.cluster.leaderTermLast > cluster.leaderTermLast { return true }
+      if deniesElection && future.cluster.leaderTermLast > cluster.leaderTermLast { return true }
       var input = future.cluster.nextStepInput
       if input == .tick(nil) { ticksLeft -= 1 }
       if ticksLeft < 0 { return false }
@@ -47,16 +49,16 @@ struct BlockerExperiment {
     return future.index(of: write) != nil
   }
 
-  /// The blockers that no experiment can keep, because the protocol itself ends them.
-  private func hasLifted(in state: Cluster) -> Bool {
+  /// The end of a blocker that no experiment can keep, because the protocol itself ends it.
+  private var lifting: (Cluster) -> Bool {
     let index = reason.firstMatch(of: /index (\d+)/).flatMap { UInt64($0.1) }.map { LogIndex($0) } ?? 0
-    if reason.contains("has not heard of that") { return state.running(fate.request.node)?.knownCommit ?? 0 >= index }
-    if reason.contains(/waits for index|outcome at index/) { return state.commits.lastIndex >= index }
-    if reason.contains("no-op to commit") { return state.commits.records.contains { $0.entry.term >= cluster.leaderTermLast } }
-    if reason.contains("transferring") { return state.nodes.allSatisfy { $0.raft?.replica.transferee ?? noNode == noNode } }
-    if reason.contains("holds it until") { return state.nodes.allSatisfy { $0.heldEntries.isEmpty } }
-    if reason.contains(/later term|left the term|stale leader/) { return hasSteppedDown(in: state) }
-    return false
+    if reason.contains("has not heard of that") { return { $0.running(fate.request.node)?.knownCommit ?? 0 >= index } }
+    if reason.contains(/waits for index|outcome at index/) { return { $0.commits.lastIndex >= index } }
+    if reason.contains("no-op to commit") { return { $0.commits.records.contains { $0.entry.term >= cluster.leaderTermLast } } }
+    if reason.contains("transferring") { return { $0.nodes.allSatisfy { $0.raft?.replica.transferee ?? noNode == noNode } } }
+    if reason.contains("holds it until") { return { $0.nodes.allSatisfy { $0.heldEntries.isEmpty } } }
+    if reason.contains(/later term|left the term|stale leader/) { return hasSteppedDown }
+    return { _ in false }
   }
 
   private func hasSteppedDown(in state: Cluster) -> Bool {

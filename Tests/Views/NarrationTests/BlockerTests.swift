@@ -10,10 +10,13 @@ import Testing
 @Suite("A blocker is tried before it is named") struct BlockerTests {
   private static let modes: [String] = ["classic", "fast", "recommended"]
 
+  /// A partition that heals before an election, and a loser whose retry follows from a message in flight.
+  private static let hardSeeds: [UInt64] = [70061, 70133]
+
   private var triedKinds: Set<BlockerExperiment.Kind> = []
 
   @Test mutating func noRequestFinishesWhileItsBlockerStays() throws {
-    for seed in Seeds.chosen(usual: 2000, sample: [2, 3, 10]) {
+    for seed in Seeds.chosen(usual: 2000, sample: [2, 3, 10]) + Self.hardSeeds {
       var user = try EverydayRun(seed: seed, cluster: "nodes=\(seed % 7 == 0 ? 3 : 5) " + Self.modes[Int(seed % 3)])
       var journal = JournalCount()
       var states = [Cluster(settings: user.run.settings)]
@@ -61,7 +64,8 @@ import Testing
         if fate.commit?.event ?? 0 > event { fate.commit = nil }
         check(wait.cause, fate, in: states[event], "seed \(seed), life")
       }
-      guard let longest = life.longestWait.map({ life.waits[$0] }), longest.cause.contains(/leader|majority|down|cut off/) else { continue }
+      guard let longest = life.longestWait.map({ life.waits[$0] }) else { continue }
+      guard longest.cause.contains(/leader|an election|majority|down|cut off/) else { continue }
       let row = run.results(position..<position + 1)[0]
       #expect(row.reasons[0].hasPrefix("it waited \(durationText(longest.microseconds)) for"), "seed \(seed): \(row.text)")
       if longest.microseconds >= 1_000_000 { #expect(![.fast, .direct].contains(row.outcome), "seed \(seed): \(row.text)") }
@@ -74,7 +78,7 @@ import Testing
       "fast", "propose 2 x; deliver all MsgFastProp; crash 1; campaign 2; deliver all MsgVote; crash 3 4",
       "waiting; it waits for the election votes in flight to S2"
     ),
-    ("fast", "contend 2 y 4 x; step 10; crash 1; settle", " s for a leader; it lost index 2 to"),
+    ("fast", "contend 2 y 4 x; step 10; crash 1; settle", " s for an election; it lost index 2 to"),
     ("fast", "propose 2 x; play until committed any x; crash 1; drop all; settle", "delayed, committed after 2 delays"),
     ("fast", "propose 2 x; play until committed any x; crash 2; wait 2s; restart 2; settle", " s for S2 to restart"),
   ])

@@ -118,10 +118,10 @@ import Testing
         let tag = EntryValue(verdict.indexes[position].values[value].entry).tag
         guard let row = rows.first(where: { $0.label == tag }), let text = verdict.fate(of: value, at: position) else { continue }
         let both = "\(text) | \(row.text)"
-        check("recovery", text.hasSuffix("it is lost.") == (row.outcome == .lost), both)
+        check("recovery", (text == "It is lost.") == (row.outcome == .lost), both)
         check("recovery", text.contains("has since been committed") == (row.committedAfter != nil), both)
         if text.contains(/will send it again\.|can still commit/) { check("recovery", row.word == "waiting", both) }
-        if text.hasPrefix("It is ") { check("recovery", agrees(String(text.dropLast()), with: row), both) }
+        if text.hasPrefix("It is ") && !text.hasPrefix("It is lost") { check("recovery", agrees(String(text.dropLast()), with: row), both) }
       }
     }
   }
@@ -155,6 +155,7 @@ import Testing
     check("majority", experiment.isMajorityMissing, text)
     check("successor", experiment.isSuccessorElected, text)
     check("rival", experiment.hasRivalWon, text)
-    check("no leader", reason.contains("there is no leader") ? !cluster.nodes.contains { $0.raft?.role == .leader } : nil, text)
+    let deniesLeader = reason.contains(/there is no leader|waits for an election/)
+    check("no leader", deniesLeader ? !cluster.nodes.contains { $0.raft?.role == .leader } : nil, text)
   }
 }

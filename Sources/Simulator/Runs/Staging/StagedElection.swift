@@ -90,7 +90,7 @@ package struct StagedElection: Sendable {
 
   private func checkCandidate() throws(CommandFailure) {
     if let obstacle = rehearsal.obstacle(at: ballot.candidate, over: []) ?? stall(at: ballot.candidate) { throw cannotCampaign(obstacle) }
-    if isWon { throw cannotCampaign("it is already the leader") }
+    if isWon { throw cannotCampaign("it still acts as the leader of term \(term(of: ballot.candidate))") }
   }
 
   private func check(_ voter: NodeID) throws(CommandFailure) {

@@ -20,7 +20,8 @@ struct CountedVotes: Sendable {
   }
 
   mutating func noteDelivery(of message: Message) {
-    guard message.kind == .fastVote, !message.reject else { return }
+    // A proposer has voted for its own value, even if that vote never arrives.
+    guard message.kind == .fastVote || message.kind == .fastProposal, !message.reject else { return }
     deliveredVotes += message.entries.map { Vote(voter: message.from, content: $0.content, index: $0.index) }
   }
 

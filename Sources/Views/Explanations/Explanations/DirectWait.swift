@@ -22,12 +22,19 @@ package struct DirectWait {
   package let index: LogIndex
   /// The proposer's leader, while it leads in the proposer's term.
   private let leader: Replica?
+  /// What that leader has put at the index. It stays known after a crash, because the appends may still arrive.
+  private let leadersEntry: Entry?
+  /// Whether the leader has gone, but its append will still let the proposer commit the index.
+  package let isReleaseInFlight: Bool
 
   init?(of id: NodeID, for index: LogIndex, in cluster: Cluster) {
     guard let replica = cluster.replica(of: id), replica.role == .follower, replica.log.knownCommit < index else { return nil }
     proposer = replica
     self.index = index
     leader = cluster.replica(of: replica.leader).flatMap { $0.role == .leader && $0.term == replica.term ? $0 : nil }
+    let hasLeader = leader != nil
+    leadersEntry = cluster.node(replica.leader)?.logEntry(at: index).flatMap { $0.term == replica.term || hasLeader ? $0 : nil }
+    isReleaseInFlight = !hasLeader && cluster.hasRelease(of: index, inFlightTo: replica)
   }
 
   /// For each node that is counting, its lowest index.
@@ -43,7 +50,7 @@ package struct DirectWait {
   /// The entry that the proposer is counting for.
   package var entry: Entry? {
     if index <= proposer.direct.evidence.released { return proposer.log.entry(at: index) }
-    return isWaiterAtLeader ? leader?.log.entry(at: index) : votedEntry
+    return isWaiterAtLeader ? leadersEntry : votedEntry
   }
 
   /// The tracks on which the proposer is counting.
@@ -83,13 +90,23 @@ package struct DirectWait {
   }
 
   private var isWaiterAtLeader: Bool {
-    leader?.leadership?.direct.release(from: index, through: index)?.waiting.contains(proposer.id) == true
+    isReleaseInFlight || leader?.leadership?.direct.release(from: index, through: index)?.waiting.contains(proposer.id) == true
   }
 
   /// The proposal whose votes the node collects, unless the leader has put another value at the index.
   private var votedEntry: Entry? {
     guard let value = proposer.direct.evidence.votes.tally(at: index)?.values.last else { return nil }
-    let chosen = leader?.log.entry(at: index) ?? proposer.log.entry(at: index)
+    let chosen = leadersEntry ?? proposer.log.entry(at: index)
     return chosen == nil || chosen?.content == value.content ? value : nil
+  }
+}
+
+extension Cluster {
+  fileprivate func hasRelease(of index: LogIndex, inFlightTo proposer: Replica) -> Bool {
+    network.messages.contains { item in
+      guard item.message.to == proposer.id, item.message.term == proposer.term, let release = item.message.release else { return false }
+      let isOwn = item.message.entries.contains { $0.index == index && $0.content.node == proposer.id }
+      return isOwn && release.waiting.contains(proposer.id) && network.linkStatus(of: item) == .inFlight
+    }
   }
 }

@@ -53,7 +53,7 @@ package struct RecoveryVerdict: Sendable {
 
   package var headline: String {
     guard !before.settings.fastPath else { return outcome.summary(indexes, isPast: true) }
-    let loss = alternatives == nil || successor != nil ? "" : ", which overwrites \(outcome.overwrites(indexes))"
+    let loss = alternatives == nil || successor != nil ? "" : ", which would overwrite \(outcome.overwrites(indexes))"
     return "\(nodeName(outcome.winner)) kept its own log\(loss)."
   }
 

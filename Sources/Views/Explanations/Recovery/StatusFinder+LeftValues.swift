@@ -11,7 +11,7 @@ extension StatusFinder {
   private mutating func clause(about entry: Entry, called name: String) -> String {
     if let index = cluster.commitIndex(of: entry) { return "\(name) has since been committed, at index \(index)" }
     let status = cluster.requestPosition(of: entry).map { self.status(ofRequestAt: $0) }
-    if case .lost? = status { return "no node will send \(name) again, so it is lost" }
+    if case .lost? = status { return "\(name) is lost" }
     let proposer = cluster.proposer(awaiting: entry)
     let limit = proposer == nil ? cluster.settings.heartbeatTicks : nil
     let end = firstTick(after: [], atMost: limit) { $0.commitIndex(of: entry) != nil }
@@ -20,11 +20,9 @@ extension StatusFinder {
       return "\(nodeName(proposer)) will send \(name) again"
     }
     let hasOtherChance = proposer != nil || cluster.hasOtherCopy(of: entry)
-    if !hasOtherChance && cluster.commits[entry.index] == nil {
-      return "no node will send \(name) again, so it is lost once another entry commits there"
-    }
+    if !hasOtherChance && cluster.commits[entry.index] == nil { return "\(name) is lost if another entry commits there" }
     if let status { return "\(name) is \(status.text)" }
-    return hasOtherChance ? "another copy of \(name) may still commit" : "no node will send \(name) again, so it is lost"
+    return hasOtherChance ? "another copy of \(name) may still commit" : "\(name) is lost"
   }
 }
 

@@ -32,8 +32,9 @@ extension StatusFinder {
     let isOwn = request.owns(item, in: cluster)
     switch lack {
     case .noOp where MessageKind.replication.contains(item.message.kind): return lack
-    case .rival where !isOwn, .earlierIndex where !isOwn: return lack
-    default: return travel(of: item, for: request)
+    case .rival(_, _, _, isKnown: false) where !isOwn, .earlierIndex where !isOwn: return lack
+    // In another order, the request's own messages might do without this one.
+    default: return travel(of: isOwn ? item : moving.first { request.owns($0, in: cluster) } ?? item, for: request)
     }
   }
 
@@ -46,13 +47,12 @@ extension StatusFinder {
 
   private var moving: [InFlightMessage] { cluster.network.messages.filter { cluster.network.status(of: $0) == .inFlight } }
 
-  /// Names a message together with those that were sent with it, or that go to the same node for the same purpose.
+  /// Names a message together with the request's others of its kind or, if it is not the request's, with those that share an end.
   private func travel(of item: InFlightMessage, for request: TrackedRequest) -> WaitCause {
     let isOwn = request.owns(item, in: cluster)
     let alike = moving.filter { other in
-      guard other.message.kind == item.message.kind, other.sentByEvent == item.sentByEvent || other.link.to == item.link.to else {
-        return false
-      }
+      let isCompanion = isOwn || other.sentByEvent == item.sentByEvent || other.link.to == item.link.to
+      guard other.message.kind == item.message.kind, isCompanion else { return false }
       return request.owns(other, in: cluster) == isOwn && cluster.isSlowed(other.link) == cluster.isSlowed(item.link)
     }
     let links = Set(alike.map { $0.link })

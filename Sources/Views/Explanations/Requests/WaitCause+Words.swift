@@ -6,8 +6,10 @@ extension WaitCause {
   package var fact: String {
     switch self {
     case .resend: "it is not on its way to the leader"
-    case .noLeader: "there is no leader"
-    case .messages(let kind, _, _, _, let isOnSlowLinks): "the \(kind.waitNoun) is in flight" + (isOnSlowLinks ? " on a slow link" : "")
+    // The time without a leader is longer: it includes the election.
+    case .noLeader: "it waits for an election"
+    case .messages(let kind, _, _, _, let isOnSlowLinks):
+      "the \(kind.waitNoun(isOwn: false)) is in flight" + (isOnSlowLinks ? " on a slow link" : "")
     // The fault may be older than this wait.
     case .obstructed(let obstruction) where obstruction.need == .answer: "it waits because " + wordings[0]
     default: wordings[0]
@@ -18,14 +20,14 @@ extension WaitCause {
   package var wordings: [String] {
     switch self {
     case .messages(let kind, let receivers, let count, let isOwn, let isOnSlowLinks):
-      let noun = count == 1 ? kind.waitNoun : plural(kind.waitNoun)
+      let noun = count == 1 ? kind.waitNoun(isOwn: isOwn) : plural(kind.waitNoun(isOwn: isOwn))
       let start = isOwn ? "its \(noun) \(count == 1 ? "is" : "are")" : "it waits for the \(noun)"
       let whole = "\(start) in flight to \(nodeNames(receivers))"
       return isOnSlowLinks ? ["\(whole) on a slow link", "\(start) on a slow link"] : [whole, "\(start) in flight"]
     case .commitNotice(let node): return ["its commit notice is in flight to \(nodeName(node))", "its commit notice is in flight"]
     case .disks(let nodes): return ["it waits for a disk write at \(nodeNames(nodes))", "it waits for a disk"]
     case .obstructed(let obstruction): return obstruction.wordings
-    case .noLeader: return ["there is no leader until a node times out", fact]
+    case .noLeader: return ["there is no leader"]
     case .election: return ["it waits for a new leader"]
     case .timer: return ["it waits for a timer"]
     case .successor(let leader, let isCutOff):
@@ -77,8 +79,8 @@ extension WaitCause {
   package var awaited: String? {
     switch self {
     case .messages, .commitNotice, .otherTraffic, .disks, .rival: nil
-    case .noLeader: "a leader"
-    case .election, .successor, .staleLeader, .transfer, .laterTerm: "a new leader"
+    case .noLeader, .election, .successor, .laterTerm: "an election"
+    case .staleLeader, .transfer: "a new leader"
     case .obstructed(let obstruction): obstruction.awaited
     case .heartbeat, .noOp: "a heartbeat"
     case .moreVotes: "more votes"
@@ -91,13 +93,14 @@ extension WaitCause {
 }
 
 extension MessageKind {
-  fileprivate var waitNoun: String {
+  /// - Parameter isOwn: Whether the message is known to support the request. Any other reply may be a rejection.
+  fileprivate func waitNoun(isOwn: Bool) -> String {
     switch self {
     case .propose, .readIndex: "forwarded request"
     case .fastProposal: "proposal"
     case .fastVote: "vote"
     case .append: "append"
-    case .appendResponse: "ack"
+    case .appendResponse: isOwn ? "ack" : "reply"
     case .heartbeat: "heartbeat"
     case .heartbeatResponse: "heartbeat reply"
     case .readIndexResponse: "read index"
@@ -117,7 +120,8 @@ extension Obstruction {
     let consequence: String
     switch need {
     case .majority(let leader): consequence = "\(nodeName(leader)) has no majority"
-    case .link(let leader): consequence = "\(nodeName(leader)) is cut off from the majority"
+    case .takeover(let leader, let isCutOff):
+      consequence = nodeName(leader) + (isCutOff ? " is cut off from the majority" : " has no majority") + ", and no other node leads"
     case .election: consequence = "no leader can be elected"
     case .delivery: consequence = "it cannot reach the leader"
     case .answer: return [causes]
@@ -127,7 +131,7 @@ extension Obstruction {
 
   fileprivate var awaited: String {
     switch (need, faults.first) {
-    case (.majority, _), (.election, _): "a majority"
+    case (.majority, _), (.takeover, _), (.election, _): "a majority"
     case (_, .down(let node)?): "\(nodeName(node)) to restart"
     case (_, .stalledDisk(let node)?): "\(nodeName(node))'s disk"
     case (_, .pausedApplication(let node)?): "\(nodeName(node))'s application"

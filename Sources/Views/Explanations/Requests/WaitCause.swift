@@ -69,8 +69,8 @@ package enum WaitCause: Hashable, Sendable {
 package struct Obstruction: Hashable, Sendable {
   enum Need: Hashable, Sendable {
     case majority(leader: NodeID)
-    /// From the leader to the majority, which is on the client's side.
-    case link(leader: NodeID)
+    /// Either the leader's majority or another leader would do, and the wait ended before an election.
+    case takeover(from: NodeID, isCutOff: Bool)
     case election
     case delivery
     case answer

@@ -96,7 +96,7 @@ package struct WaitReader {
     switch cause {
     case .obstructed where hasEndedByItself: return hasElection ? .election : .timer
     case .successor(let leader, let isCutOff) where !hasElection && !hasEndedByItself:
-      return .obstructed(Obstruction(need: isCutOff ? .link(leader: leader) : .majority(leader: leader), faults: [], hub: leader))
+      return .obstructed(Obstruction(need: .takeover(from: leader, isCutOff: isCutOff), faults: [], hub: leader))
     default: return cause.needsElection && success != nil && !hasElection ? .timer : cause
     }
   }

@@ -68,6 +68,7 @@ struct CommitNews {
   private func circumstances(ofSeveral commits: [CommitRecord]) -> String {
     let first = commits[0]
     let cost = commits.allSatisfy { delays(of: $0) == delays(of: first) } ? after(delays: delays(of: first)) : ""
+    if commits.allSatisfy({ $0.isDirect }) { return " directly" + cost }
     let isOneTrack = commits.allSatisfy { $0.track == first.track && cluster.request(of: $0)?.lostIndex == nil }
     return (cluster.settings.fastPath && isOneTrack ? track(of: first) : "") + cost
   }

@@ -51,8 +51,8 @@ struct LeaderNews {
       let candidates = Subject(split.shares.map { $0.candidate })
       var item = NewsItem(.splitVote, event: found.event, .election, "The vote is split", cause: cause, nodes: candidates.nodes)
       item.term = split.term
-      let shares = split.shares.map { "\(nodeName($0.candidate)) has \(counted($0.count.agreeing.count, "vote"))" }
-      item.reasons = [list(shares) + ".", "The next timer to run out starts another term."]
+      let shares = split.shares.map { "\($0.count.agreeing.count) for \(nodeName($0.candidate))" }
+      item.reasons = ["The nodes have voted \(list(shares)).", "The next timer to run out starts another term."]
       return item
     }
   }
@@ -65,8 +65,8 @@ struct LeaderNews {
       let former = found.value
       var reason =
         switch former.cause {
-        case .higherTerm(let term, let leader?): "\(nodeName(leader)) leads term \(term)"
-        case .higherTerm(let term, nil): "it has heard of term \(term)"
+        case .higherTerm(let term, let leader?) where leads(leader, in: term): "\(nodeName(leader)) leads term \(term)"
+        case .higherTerm(let term, _): "it has heard of term \(term)"
         case .noQuorum: "it has not heard from a majority"
         case .removed: "it is no longer a voter"
         }
@@ -79,6 +79,9 @@ struct LeaderNews {
       return item
     }
   }
+
+  /// A message can outlast its sender's leadership.
+  private func leads(_ node: NodeID, in term: Term) -> Bool { cluster.running(node).map { $0.role == .leader && $0.term == term } == true }
 
   private func removedSender(in event: Int) -> NodeID? {
     cluster.unawareRemovedNodes.first { node in

@@ -31,7 +31,8 @@ struct QuietNews {
       for case .decision(let node, .committedClassic) in record.facts { nodes.append(node) }
     }
     let subject = Subject(nodes)
-    return nodes.isEmpty ? nil : "\(subject.says("raise")) \(subject.isOne ? "its commit index" : "their commit indexes")."
+    let index = step.cluster.settings.fastPath ? "classic commit index" : "commit index"
+    return nodes.isEmpty ? nil : "\(subject.says("raise")) \(subject.isOne ? "its \(index)" : "their \(index)es")."
   }
 
   var activity: String {

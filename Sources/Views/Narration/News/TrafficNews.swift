@@ -14,7 +14,11 @@ struct TrafficNews {
   private var cluster: Cluster { step.cluster }
 
   var items: [NewsItem] {
-    var items = campaigns + ballots + polls + lags + followings + readRounds + resends + [diskWrites].compactMap { $0 }
+    let election = campaigns + ballots + polls
+    var items = election + lags + followings + readRounds
+    // What goes to a leader that is being replaced comes to nothing.
+    if election.isEmpty { items += resends }
+    if let diskWrites { items.append(diskWrites) }
     if moments.isEmpty { items += remarks }
     if let lost = lostMessages(includingBlocked: moments.isEmpty && items.isEmpty) { items.append(lost) }
     return items
