@@ -19,8 +19,6 @@ package struct Fan: Hashable, Sendable {
   /// One message of a fan, and what came of its arrival.
   package struct Wire: Hashable, Sendable {
     package let message: MessageView
-    /// 1 if this was the first of several rival proposals or candidates to reach the receiver.
-    package internal(set) var arrivalRank: Int?
     /// What the receiver did about the message.
     package internal(set) var notes: [BoardNote] = []
   }

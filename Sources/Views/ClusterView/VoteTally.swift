@@ -110,12 +110,16 @@ package struct VoteTally: Hashable, Sendable {
   package var reservations: [String] = []
   /// The later index with which this one commits.
   package var awaitedIndex: LogIndex?
+  /// The term of the entries, if it is why they wait for that index.
+  package var earlierTerm: Term?
   /// The node that keeps the count. Nil in a trace, which reports only what the nodes store.
   package var counter: NodeID?
   /// The event of the commit, the election's end or the leader's choice. 0 before that.
   package var decidedIn: Int = 0
-  /// The number of votes that the leader needs to choose a value. Nil if it has chosen, or waits for none.
-  package var votesToChoose: Int?
+  /// The number of votes that a candidate that has lost would have needed.
+  package var missedQuorum: Int?
+  /// The leader, if a proposer counts its acknowledgement among votes.
+  package var ackingLeader: NodeID?
   /// The number of equal reports from which a new leader must keep a value.
   package var reportQuorum: Int?
 

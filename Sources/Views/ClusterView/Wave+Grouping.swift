@@ -11,12 +11,11 @@ extension Wave {
     }
     let messages = withoutCarriedVotes(order.map { unsorted[$0] })
     let schedule = WaveSchedule(messages, notes)
-    let ranks = arrivalRanks(of: messages)
     let repeats = repeatedVotes(in: messages)
     var waves = schedule.waves
     for (position, message) in messages.enumerated() {
       let effects = schedule.effects[position]
-      let wire = Fan.Wire(message: message, arrivalRank: ranks[position], notes: effects)
+      let wire = Fan.Wire(message: message, notes: effects)
       let isIdle = message.isRoutine || message.isBookkeeping || repeats[position]
       let place = schedule.shownIn[position]
       let isLate = place > schedule.sentWith[position]
@@ -99,37 +98,9 @@ extension Wave {
         }
         repeats[earlier] = true
       }
-      if message.status == .received || message.status == .inFlight { latest[message.link, default: [:]][message.shared] = position }
+      if message.status != .lost { latest[message.link, default: [:]][message.shared] = position }
     }
     return repeats
-  }
-
-  /// The order in which rivals for one index or term reached each node, by the messages' positions.
-  private static func arrivalRanks(of messages: [MessageView]) -> [Int?] {
-    var contests: [String: [Int]] = [:]
-    for (position, message) in messages.enumerated() {
-      let isBid = message.content.kind == .fastProposal || message.content.kind == .vote
-      guard isBid, !message.content.isForeign else { continue }
-      contests[message.content.detail, default: []].append(position)
-    }
-    var ranks = [Int?](repeating: nil, count: messages.count)
-    for bids in contests.values {
-      guard bids.contains(where: { messages[$0].from != messages[bids[0]].from }) else { continue }
-      for position in bids where messages[position].status == .received {
-        let message = messages[position]
-        let earlier = bids.filter { messages[$0].isKnown(to: message.to, before: message.endedIn ?? 0) }
-        let rivals = Set(earlier.map { messages[$0].from })
-        if !rivals.contains(message.from) { ranks[position] = rivals.count + 1 }
-      }
-    }
-    return ranks
-  }
-}
-
-extension MessageView {
-  fileprivate func isKnown(to node: NodeID, before event: Int) -> Bool {
-    if from == node { return sentIn < event }
-    return to == node && status == .received && endedIn ?? .max < event
   }
 }
 

@@ -109,7 +109,8 @@ package struct BoardHistory: Hashable, Sendable {
   private mutating func add(_ refusal: VoteRefusal, at node: NodeID, of record: EventRecord) {
     switch refusal {
     case .votedFor(let rival): add(.earlierRival, "voted " + nodeName(rival), at: node, record)
-    case .leaderKnown, .leaseNotExpired: add(.refusal, "has leader", at: node, record)
+    case .leaderKnown: add(.refusal, "has leader", at: node, record)
+    case .leaseNotExpired: add(.refusal, "ignores it", at: node, record)
     case .logNotUpToDate, .belowCompacted: add(.refusal, "newer log", at: node, record)
     case .staleTerm: add(.refusal, "newer term", at: node, record)
     }

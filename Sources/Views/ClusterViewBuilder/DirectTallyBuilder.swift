@@ -20,6 +20,8 @@ struct DirectTallyBuilder {
     tally.options = [VoteTally.Option(label: values.label(commit.entry), marks: marks)]
     tally.outcome = .reached("direct")
     tally.decidedIn = direct.event
+    let election = cluster.elections.elections.last { $0.isWon && $0.term == commit.entry.term }
+    if direct.track == .fast { tally.ackingLeader = election?.candidate }
     return tally
   }
 
@@ -33,16 +35,27 @@ struct DirectTallyBuilder {
       if arriving.contains(where: { $0.sender == voter }) { return .inFlight }
       return cluster.isUnreachable(voter, from: id) ? .unreachable : .missing
     }
+    if track == .fast && possibleVoteCount(at: wait.index, marks) < count.incoming.needed { return nil }
     var tally = emptyTally(at: wait.index, of: id, track, count)
     var option = VoteTally.Option(label: values.label(Explainer(cluster).value(of: entry).displayText), marks: marks)
     if track == .fast { option.colourNumber = values.colours.number(of: entry.content) }
     tally.options = [option]
+    if track == .fast { tally.ackingLeader = wait.proposer.leader }
     // It is normal for the append to be outstanding while copies are too.
-    if let obstacle = wait.obstacle, obstacle != .releaseNotReceived || count.isReached {
+    let isReleaseLost = cluster.running(wait.proposer.leader) == nil && !wait.isReleaseInFlight
+    if let obstacle = wait.obstacle, obstacle != .releaseNotReceived || count.isReached || isReleaseLost {
       tally.note = Self.counter(id) + "; " + Self.note(for: obstacle)
-      tally.reservations = [Self.note(for: obstacle), "it cannot commit it yet"]
+      tally.reservations = [Self.note(for: obstacle), Self.briefNote(for: obstacle, leader: wait.proposer.leader)]
     }
     return tally
+  }
+
+  /// A follower copies its vote only when it fills the index. The leader's ack comes with its choice.
+  private func possibleVoteCount(at index: LogIndex, _ marks: [NodeID: VoteTally.Mark]) -> Int {
+    marks.count { voter, mark in
+      guard mark == .missing, let node = cluster.node(voter) else { return mark != .unreachable }
+      return node.entry(at: index) == nil || node.isWriting || node.raft?.role == .leader
+    }
   }
 
   private func emptyTally(at index: LogIndex, of node: NodeID, _ track: CommitTrack, _ count: QuorumCount) -> VoteTally {
@@ -57,11 +70,19 @@ struct DirectTallyBuilder {
 
   private static func counter(_ node: NodeID) -> String { "counted by \(nodeName(node)), the proposer" }
 
+  private static func briefNote(for obstacle: DirectWait.Obstacle, leader: NodeID) -> String {
+    switch obstacle {
+    case .settingOff, .notReleased, .unappliedChange: "only \(nodeName(leader)) may commit"
+    case .releaseNotReceived: "lacks \(nodeName(leader))'s append"
+    case .earlierIndex(let index): "index \(index) comes first"
+    }
+  }
+
   private static func note(for obstacle: DirectWait.Obstacle) -> String {
     switch obstacle {
     case .settingOff(let node): "\(nodeName(node)) runs without direct commits"
     case .notReleased: "the leader has not released this index"
-    case .releaseNotReceived: "it waits for the leader's append"
+    case .releaseNotReceived: "it needs the leader's append"
     case .unappliedChange: "it has to apply a membership change first"
     case .earlierIndex(let index): "it waits to learn that index \(index) is committed"
     }

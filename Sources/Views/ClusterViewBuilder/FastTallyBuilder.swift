@@ -98,11 +98,10 @@ struct FastTallyBuilder {
       tally.thresholds = [
         VoteTally.Threshold(record.voteCount, of: record.classicQuorum, "vote", to: "choose a value", isReached: canChoose)
       ]
-      if decided == nil && !canChoose { tally.votesToChoose = record.classicQuorum }
     }
     if isOpen && !hasFastQuorum { addObstacle(to: &tally, record, isSplit: isSplit) }
     // A later vote for the chosen value still counts, for as long as it can lead to a fast commit.
-    if tally.isSpent, let winner = candidates.first(where: { $0.content == chosen?.content }) {
+    if tally.isSpent, candidates.count > 1, let winner = candidates.first(where: { $0.content == chosen?.content }) {
       for position in tally.options.indices where tally.options[position].isChosen {
         markLateVotes(for: winner, in: &tally.options[position].marks)
       }

@@ -82,19 +82,20 @@ struct QuorumTallyBuilder {
         for position in tally.thresholds.indices { tally.thresholds[position].needsUnit = true }
         let term = replica.log.termOrZero(at: last)
         tally.note = "term \(term) entry: waits for a term \(replica.term) entry to commit"
-        tally.reservations = [
-          "it is from term \(term), so it commits only with index \(counted)", "from term \(term): commits only with index \(counted)",
-          "old term: waits for index \(counted)", "waits for index \(counted)",
-        ]
+        tally.earlierTerm = term
       }
       return tally
     }
   }
 
-  /// The last finished election and the last confirmed read, each with the event that decided it.
+  /// The last finished election, with its rivals if it was lost, and the last confirmed read, each with the event that decided it.
   var finished: [(event: Int, tally: VoteTally)] {
     var found: [(event: Int, tally: VoteTally)] = []
-    if let election = cluster.elections.elections.last(where: { !$0.isRunning }).flatMap(tally) { found.append(election) }
+    let ended = cluster.elections.elections.suffix(cluster.nodes.count).filter { !$0.isRunning }
+    if let last = ended.last {
+      let rivals = last.isWon ? [last] : ended.filter { $0.term == last.term }
+      found += rivals.compactMap(tally)
+    }
     if let round = cluster.lastReadRound {
       var tally: VoteTally = tally(of: round.request, round.count, marks: round.count.marks(at: cluster.leader))
       tally.outcome = .reached("confirmed")
@@ -110,7 +111,7 @@ struct QuorumTallyBuilder {
       guard let reply = firstReply(from: voter, to: counter, where: isReply) else {
         return cluster.isUnreachable(voter, from: counter) ? .unreachable : .missing
       }
-      return reply.reject ? .missing : .inFlight
+      return reply.reject ? .refused : .inFlight
     }
   }
 
@@ -176,6 +177,7 @@ struct QuorumTallyBuilder {
     case .lost(let event, let reason):
       tally.outcome = .failed("lost")
       tally.decidedIn = event
+      tally.missedQuorum = tally.thresholds.first?.needed
       tally.thresholds = []
       tally.note = RecoveryReporter.words(for: reason)
       return (event, tally)

@@ -27,7 +27,7 @@ import Testing
   }
 
   @Test func votesInFlightHaveAPlaceButDoNotCount() {
-    #expect(lines(of: votes) == ["index 2 x S1 S2 S3▷ S4▷ ┃ S1 has 2 of 4 votes to commit it fast"])
+    #expect(lines(of: votes) == ["index 2 x S1 S2 S3▷ S4▷ ┃ S1 has 2 votes, needs 4 to commit fast"])
   }
 
   @Test func aVoteThatCannotArriveHasNoPlace() {
@@ -35,15 +35,7 @@ import Testing
     tally.options[0].marks.merge([4: .unreachable, 5: .unreachable]) { $1 }
     tally.obstacle = "two nodes are down"
     tally.reachableCount = 3
-    #expect(lines(of: tally) == ["index 2 x S1 S2 S3▷ · ┃ S1 has 2 of 4 votes, and can get only 3"])
-  }
-
-  @Test("the leader's threshold is named only if it waits for one", arguments: [3, nil]) func choice(votesToChoose: Int?) {
-    var tally = votes
-    tally.obstacle = "two nodes are down"
-    tally.reachableCount = 3
-    tally.votesToChoose = votesToChoose
-    #expect(lines(of: tally, width: 140)[0].hasSuffix("it chooses after 3") == (votesToChoose != nil))
+    #expect(lines(of: tally) == ["index 2 x S1 S2 S3▷ · ┃ S1 has 2 votes, needs 4, can get at most 3"])
   }
 
   @Test func eachHalfOfAJointQuorumHasARow() {
@@ -54,14 +46,14 @@ import Testing
     tally.thresholds[0].half = [3, 4, 5]
     tally.thresholds[1].half = [1, 2, 3]
     let lines = lines(of: tally)
-    #expect(lines[0].hasPrefix("index 5 x · · ┃ S1 has 0 of 2 new acks"))
-    #expect(lines[1].hasPrefix("x S1 S2 ┃ S1 has 2 of 2 old acks"))
+    #expect(lines[0].hasPrefix("index 5 x · · ┃ S1 has 0 acks from new voters, needs 2"))
+    #expect(lines[1].hasPrefix("x S1 S2 ┃ S1 has 2 acks from old voters"))
   }
 
   @Test("nine voters leave room for a sentence") func nineVoters() {
     var tally = votes
     tally.fastQuorum = 7
     tally.options[0].marks = Dictionary(uniqueKeysWithValues: (1...9).map { (NodeID(UInt64($0)), $0 == 1 ? .own : .inFlight) })
-    #expect(lines(of: tally)[0].hasSuffix("1 of 7 votes"))
+    #expect(lines(of: tally)[0].hasSuffix("1 vote, needs 7"))
   }
 }

@@ -19,10 +19,10 @@ import Testing
   @Test("Texts are extracted from lessons and scenario comments with their line numbers") func places() throws {
     let lesson = try #require(BuiltInLesson.named("leader-election"))
     let texts = try ShownText.all(in: lesson.lesson(), file: "e")
-    let text = try #require(texts.first { $0.text.contains("starts the next election") })
+    let text = try #require(texts.first { $0.text.contains("so it could win") })
     let lines = lesson.text.split(separator: "\n", omittingEmptySubsequences: false)
     let number = try #require(text.place.split(separator: ":").last.flatMap { Int($0) })
-    #expect(lines[number - 1].contains("starts the next election") && text.values == ["x"])
+    #expect(lines[number - 1].contains("so it could win") && text.values == ["x"])
     let comments = ShownText.comments(ofScenario: "# One\n# two\ncluster nodes=3\n\n# three\n", file: "s")
     #expect(comments.map(\.text) == ["One two", "three"] && comments.map(\.place) == ["s:1", "s:5"])
   }

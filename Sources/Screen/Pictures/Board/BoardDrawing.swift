@@ -116,16 +116,21 @@ package struct BoardDrawing {
       table.draw(layout.rows, in: layout.stores, on: &canvas)
     }
     partition.drawCaptions(on: &canvas)
-    let usual = tallies(in: layout.tallies)
-    let leftOut = look.traits.showsAsides ? LeftOut(waves?.leftOut ?? [], tallyCount: usual.leftOutCount, in: view) : nil
-    line.draw(leftOut?.forms ?? [], on: &canvas)
-    let needsMoreRows = usual.leftOutCount > 0 && leftOut == nil
-    let drawing = needsMoreRows && canvas.isBlank(layout.lineAboveTallies) ? tallies(in: layout.tallestTallies) : usual
+    func leftOut(beside tallies: TalliesDrawing) -> [StyledText] {
+      look.traits.showsAsides ? LeftOut(waves?.leftOut ?? [], tallyCount: tallies.leftOutCount).forms : []
+    }
+    var drawing = tallies(in: layout.tallies)
+    line.draw(layout.leftOut == nil ? leftOut(beside: drawing) : [], on: &canvas)
+    if drawing.leftOutCount > 0 && canvas.isBlank(layout.lineAboveTallies) { drawing = tallies(in: layout.tallestTallies) }
+    if let place = layout.leftOut {
+      canvas.write(firstOf: leftOut(beside: drawing), aligned: .right, in: canvas.blankEnd(of: place))
+    }
     drawing.draw(on: &canvas)
     if let place = layout.legend(belowTallyCount: drawing.rowCount) {
       let explainsMessages = waves.map { look.traits.legend == .always || !$0.slots.isEmpty } ?? false
       var legend = BoardLegend(view, contents, logs: logs, glyphs: canvas.glyphs)
       if explainsMessages { legend.addFates(in: view, spellsBlocked: usesPaperNames) }
+      if look.traits.showsAsides && logs != nil { legend.addFineMarks() }
       legend.draw(in: place, on: &canvas)
     }
   }
@@ -151,6 +156,7 @@ package struct BoardDrawing {
     style.usesPaperNames = usesPaperNames
     style.committedValue = view.committedValue
     style.nameOfKind = nameOfKind
+    style.nameOfNode = view.name
     style.hasTitles = layout.rows.header.height == NodeRows.fullHeaderHeight
     let slots = WaveLayout(story, style, from: layout.waves.x).slots
     return WavesDrawing(slots, view, look, layout.rows, style, span: layout.waves.x..<layout.waves.maxX)

@@ -69,6 +69,12 @@ struct BoardLayout {
   /// The screen column at which a text that is not about an index must end.
   var textEnd: Int { logs == nil ? tables.maxX : nodes.maxX + LogFrame.foldWidth }
 
+  /// The place for a count of what is not drawn, after the waves' titles. Nil if the header has no line for titles.
+  var leftOut: Rect? {
+    guard rows.header.height == NodeRows.fullHeaderHeight, !waves.isEmpty, logs != nil else { return nil }
+    return Rect(x: nodes.x, y: rows.header.y, width: tables.maxX - nodes.x - 1, height: 1)
+  }
+
   /// The rows of the tallies and the legend.
   private var footer: Rect { rows.footer.rows(rows.hasLineUnderNodes ? 1 : 0).columns(1) }
 

@@ -6,6 +6,8 @@ import TerminalUI
 struct BoardLegend {
   private var states: [StyledText] = []
   private var fates: [StyledText] = []
+  /// Explained only on a wide line.
+  private var fineMarks: [StyledText] = []
 
   /// - Parameter logs: Nil if the board has none.
   init(_ view: ClusterView, _ contents: BoardContents, logs: LogsDrawing?, glyphs: GlyphSet) {
@@ -24,6 +26,8 @@ struct BoardLegend {
     }
   }
 
+  mutating func addFineMarks() { fineMarks = ["≠ conflicts", "⋮ left out"].map { StyledText($0, .dim) } }
+
   private static func states(in logs: LogsDrawing, _ glyphs: GlyphSet) -> [StyledText] {
     let isClassic = logs.view.fastTrack == .unsupported
     let name = isClassic ? "uncommitted" : "leader-approved"
@@ -41,8 +45,10 @@ struct BoardLegend {
   }
 
   func draw(in line: Rect, on canvas: inout PictureCanvas) {
-    let parts = (states + fates).map(canvas.glyphs.show)
-    let isRoomy = parts.reduce(0) { $0 + $1.columns + 2 } <= line.width
+    func hasRoom(for parts: [StyledText]) -> Bool { parts.reduce(0) { $0 + $1.columns + 2 } <= line.width }
+    var parts = (states + fates + fineMarks).map(canvas.glyphs.show)
+    if !hasRoom(for: parts) { parts.removeLast(fineMarks.count) }
+    let isRoomy = hasRoom(for: parts)
     canvas.buffer.write(StyledText.joining(parts, separator: isRoomy ? "  " : " ", within: line.width, canvas.glyphs), row: 0, in: line)
   }
 }

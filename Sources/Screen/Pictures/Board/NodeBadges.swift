@@ -59,12 +59,13 @@ struct NodeBadges {
     guard contents.hasTallies, node.role == .candidate || node.role == .preCandidate, !countersWithRows.contains(node.id) else { return [] }
     for tally in view.tallies where tally.purpose == .election && tally.outcome == .open {
       guard let option = tally.options.first(where: { $0.node == node.id }) else { continue }
+      let noun = node.role == .preCandidate ? "pre-vote" : "vote"
       guard let needed = tally.thresholds.first?.needed, tally.thresholds.count == 1 else {
-        return [Badge(forms: [StyledText(counted(option.count, "vote"), .candidate, .bold)], isEssential: true)]
+        return [Badge(forms: [StyledText(counted(option.count, noun), .candidate, .bold)], isEssential: true)]
       }
-      let text = StyledText("\(option.count) of \(counted(needed, "vote"))", .candidate, .bold)
+      let text = StyledText("\(counted(option.count, noun)), needs \(needed)", .candidate, .bold)
       let brief = StyledText("\(node.role.words.last ?? "") \(option.count)/\(needed)", .candidate, .bold)
-      return [Badge(forms: [text], isEssential: true, inPlaceOfRole: brief)]
+      return [Badge(forms: [text, StyledText(counted(option.count, noun), .candidate, .bold)], isEssential: true, inPlaceOfRole: brief)]
     }
     return []
   }
@@ -122,13 +123,14 @@ struct NodeBadges {
   private func timer(of node: NodeView) -> Badge? {
     let sharesLine = node.client?.state == .waiting && look.traits.choosesDetails && look.showsClient(of: node)
     guard let bar = node.timerBar(width: sharesLine ? Self.shortTimerWidth : Self.timerWidth, role: .dim) else { return nil }
-    let isUrgent = node.role == .follower && (view.leader == nil || !look.traits.choosesDetails)
+    let isUrgent = node.role == .follower && view.leader == nil
     return Badge(forms: sharesLine ? [bar] : [StyledText("timer ", .dim) + bar, bar], inPlaceOfRole: isUrgent ? bar : nil)
   }
 
   private func vote(of node: NodeView) -> Badge? {
     let isContested = view.nodes.count { $0.role == .candidate && $0.term == node.term } > 1
     guard contents.hasTallies, isContested, node.role == .follower, let vote = node.vote else { return nil }
+    if countersWithRows.contains(vote) { return nil }
     let text = StyledText("voted " + view.name(of: vote), .candidate)
     return Badge(forms: [text], isEssential: true, inPlaceOfRole: text)
   }

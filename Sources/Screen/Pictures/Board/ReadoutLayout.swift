@@ -12,7 +12,7 @@ struct ReadoutLayout {
   init(_ readouts: [String], in room: Rect, nodeCount: Int, glyphs: GlyphSet) {
     picture = room
     for readout in readouts where !readout.isEmpty {
-      let text = glyphs.show(StyledText(readout, .milestone, .bold))
+      let text = glyphs.show(StyledText(readout, .text))
       if let last = rows.last, last.columns + Self.gap.count + text.columns <= room.width {
         rows[rows.count - 1] += StyledText(Self.gap) + text
       } else {

@@ -9,7 +9,7 @@ struct LogBlock {
   let glyphs: GlyphSet
 
   private var sign: String {
-    if cell.isViolation { return "!!" }
+    if cell.isViolation { return cell.state == .committed ? glyphs.tick + "!!" : "!!" }
     if cell.state == .conflict { return "≠" }
     return cell.state == .committed ? glyphs.tick : ""
   }

@@ -65,7 +65,7 @@ struct LogsDrawing {
     let place = frame.place(column, y: y)
     guard let position = view.position(of: indexes[column]) else { return }
     var cell = node.cells[position]
-    if cell.state == .conflict && !look.traits.marksConflicts { cell.state = cell.isSelfApproved ? .selfApproved : .leaderApproved }
+    if cell.state == .conflict && !look.marksConflicts { cell.state = cell.isSelfApproved ? .selfApproved : .leaderApproved }
     canvas.hit(place, .cell(node.id, indexes[column]))
     if cell.state == .compacted { return }
     if look.highlights.contains(.cell(node.id, indexes[column])) { canvas.point(at: place.x..<place.maxX, in: canvas.bounds.row(y)) }

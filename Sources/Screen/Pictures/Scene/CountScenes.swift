@@ -15,7 +15,7 @@ extension VotesDrawing {
     return .tally(picture)
   }
 
-  /// The board's sentence, such as `Index 2: S1 has 2 of 4 votes to commit it fast`.
+  /// The board's sentence, such as `Index 2: S1 has 2 votes, needs 4 to commit fast`.
   private func title(of tally: VoteTally) -> String {
     guard tally.counter != nil else { return "Votes: \(tally.title)" }
     let rows = TallyRow.rows(of: tally, in: view) { $0 }

@@ -32,6 +32,9 @@ package struct ClusterLook {
   var showsTerms: Bool { stage?.showsTerms ?? true }
   var spellsTerms: Bool { stage?.spellsTerms ?? true }
   var showsTimers: Bool { stage?.showsTimers ?? true }
+  var showsTallies: Bool { stage?.showsTallies ?? true }
+  var marksConflicts: Bool { traits.marksConflicts && stage?.marksConflicts != false }
+  var pointedIndexes: [LogIndex] { highlights.compactMap { if case .cell(_, let index) = $0 { index } else { nil } } }
   var hiddenMessages: Set<Int> { stage?.hiddenMessages ?? [] }
 
   /// The view without the nodes that a lesson has not introduced yet.

@@ -37,9 +37,9 @@ package enum Legend {
       entries: [
         LegendEntry("──┤ ├─▶", sign: "▶", "A message has arrived: follow the wire from the left to the arrow."),
         LegendEntry("x─┤ ├─▷", sign: "▷", "A message in flight. A reply's content stands at its sender."),
-        LegendEntry("1st", "The first of the rival proposals or candidates to reach the node."),
         LegendEntry("+vote", "The proposer's own vote goes to the leader beside its proposal."),
-        LegendEntry("+✓", "A second append follows on the same wires, with the commit index."),
+        LegendEntry("vote, ack", "A proposer counts the leader's ack among the votes."),
+        LegendEntry("+commit", "A second append follows on the same wires, with the commit index."),
         LegendEntry("x ✓", sign: "append", "An append that only announces the commit of x."),
         LegendEntry("⋮", "Columns are left out here.", Style(.dim)),
         LegendEntry("S1 S2▷ ·┃", sign: "┃", "A tally: counted, in flight, still missing, and the finishing line."),

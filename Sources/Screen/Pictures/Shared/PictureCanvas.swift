@@ -62,6 +62,12 @@ package struct PictureCanvas: Sendable {
     return (area.y..<area.maxY).allSatisfy { y in (area.x..<area.maxX).allSatisfy { buffer[$0, y].character == " " } }
   }
 
+  /// The part of a line that follows its last text and a gap.
+  func blankEnd(of line: Rect) -> Rect {
+    let last = (0..<line.width).last { !isBlank(line.columns($0, count: 1)) }
+    return last.map { line.columns($0 + 3) } ?? line
+  }
+
   /// Writes a text that is known to fit.
   mutating func write(_ text: StyledText, at point: Point) {
     buffer.write(glyphs.hasHalfBlocks ? text : glyphs.show(text), row: point.y, column: point.x, in: bounds)

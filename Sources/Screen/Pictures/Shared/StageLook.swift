@@ -20,6 +20,10 @@ package struct StageLook: Hashable, Sendable {
   package var showsOnlyFirstNode: Bool = false
   /// The event after which the page starts. Older messages are left out while they are blocked.
   package var firstEvent: Int?
+  /// Whether the page leaves out the earlier messages that led to its own.
+  package var startsAfresh: Bool = false
+  package var showsTallies: Bool = true
+  package var marksConflicts: Bool = true
   /// The stores leave out the reads that were answered up to this event.
   package var lastHiddenReadEvent: Int = 0
   /// The clients that a lesson's page draws.

@@ -18,13 +18,21 @@ struct BoardTallies {
     _ view: ClusterView, _ look: ClusterLook, _ contents: BoardContents, about subject: NewsItem?, request: RequestDelays?,
     values: BoardValues
   ) {
-    guard view.nodes.count > 1, contents.hasTallies else { return }
+    guard view.nodes.count > 1, contents.hasTallies, look.showsTallies else { return }
     var tallies = view.currentTallies(since: look.stepStart, withSecondCounts: !look.traits.showsOneTally)
     if let request, !tallies.contains(where: { $0.covers(request.index) }) {
       let isTold = subject?.requests.contains(request.position) == true
       if isTold || tallies.isEmpty { tallies += Self.commit(of: request, in: view) }
     }
+    if let subject, subject.kind == .counting, !look.traits.showsOneTally {
+      tallies = view.tallies.filter { Self.countsVotes($0, toldBy: subject) && !tallies.contains($0) } + tallies
+    }
     tallies = tallies.filter { contents.hasLogs || $0.indexes == nil }
+    // An entry that some node knows to be committed waits for nothing.
+    let committed = view.nodes.reduce(0) { $1.isRunning ? max($0, $1.commitIndex) : $0 }
+    if !look.hasText { tallies.removeAll { $0.awaitedIndex != nil && $0.indexes?.upperBound ?? 0 <= committed } }
+    let pointed = look.pointedIndexes
+    if look.hasText && !pointed.isEmpty { tallies = Self.tallies(among: tallies, about: pointed) }
     tallies = Self.ordered(tallies, in: view, about: subject, isOnPage: look.hasText)
     if !look.traits.showsOneTally {
       tallies = Self.awaitedFirst(tallies)
@@ -35,9 +43,21 @@ struct BoardTallies {
       rows += TallyRow.rows(of: tally, in: view) { Self.name(of: $0, in: tally, view, values) }
     }
     restCount = max(tallies.count - Self.countMax, 0)
+    // Only a page draws the replies that came after a commit.
+    if !look.hasText { rows = rows.map { $0.withoutLateReplies } }
     if !look.showsTerms { rows = rows.map { $0.title.hasPrefix("term") ? $0.titled("election") : $0 } }
-    let hasRoom = rows.isEmpty || !look.traits.showsOneTally
+    let hasRoom = !look.traits.showsOneTally || (rows.isEmpty && !look.hasText)
     if contents.hasLogs && view.isComplete && hasRoom { rows += Self.uncounted(in: view, values) }
+  }
+
+  /// Leaves out the counts of other entries, except the one with which a marked entry commits.
+  private static func tallies(among tallies: [VoteTally], about indexes: [LogIndex]) -> [VoteTally] {
+    let wanted = indexes + tallies.filter { indexes.contains(where: $0.covers) }.compactMap { $0.awaitedIndex }
+    return tallies.filter { $0.indexes == nil || wanted.contains(where: $0.covers) }
+  }
+
+  private static func countsVotes(_ tally: VoteTally, toldBy subject: NewsItem) -> Bool {
+    tally.purpose == .fastTrack && tally.proposer == nil && !tally.options.isEmpty && subject.indexes.contains(where: tally.covers)
   }
 
   /// The count that committed a value stays as long as its messages do.
@@ -117,13 +137,18 @@ struct BoardTallies {
       let role = cell.isSelfApproved ? MessageView.Purpose.fastTrack.role(colourNumber: cell.colourNumber) : .leaderApproved
       return TallyRow.Support(label: name(of: cell.value, at: index, values), role: role)
     }
-    let reason = view.leader.map { "\(view.name(of: $0)) has nothing at this index" } ?? "there is no leader"
-    let sentences = ["nobody is counting: " + reason, "nobody is counting"]
+    let sentences = [view.leader.map { "\(view.name(of: $0)) has nothing to count at this index" } ?? "no leader is counting"]
     return supports.isEmpty ? [] : [TallyRow(title: "index \(index)", supports: supports, sentences: sentences, style: Style(.dim))]
   }
 }
 
 extension TallyRow {
+  fileprivate var withoutLateReplies: TallyRow {
+    var row = self
+    for position in supports.indices where isDecided { row.supports[position].late = [] }
+    return row
+  }
+
   fileprivate func titled(_ title: String) -> TallyRow {
     var row = self
     row.title = title

@@ -2,7 +2,7 @@ import ClusterView
 import Raft
 import TerminalUI
 
-/// Draws each tally as a row: `index 2  x  S1 S2 S3▷ · ┃  S1 has 2 of 4 votes to commit it fast`.
+/// Draws each tally as a row: `index 2  x  S1 S2 S3▷ · ┃  S1 has 2 votes, needs 4 to commit fast`.
 struct TalliesDrawing {
   private let rows: ArraySlice<TallyRow>
   private let view: ClusterView
@@ -58,7 +58,7 @@ struct TalliesDrawing {
       text += StyledText(support.label + " ", support.role, .bold).padded(toColumns: width)
       var places = support.counted.map { place(view.name(of: $0), Style(support.role, .reverse)) }
       places += support.inFlight.map { place(view.name(of: $0) + "▷", Style(support.role)) }
-      if let needed = row.needed {
+      if let needed = row.needed, !support.isAbsence {
         places += Array(repeating: place(" ·", Style(.dim)), count: max(needed - places.count, 0))
         places.insert(StyledText("┃ ", .title, .bold), at: needed)
       }

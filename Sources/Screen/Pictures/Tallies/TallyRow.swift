@@ -10,14 +10,16 @@ struct TallyRow {
     let role: StyleRole
     var counted: [NodeID] = []
     var inFlight: [NodeID] = []
-    /// Those whose votes came after the leader's choice.
+    /// Those whose replies came after the leader's choice or commit.
     var late: [NodeID] = []
+    /// Whether these voters reported no value, so that they have no line to reach.
+    var isAbsence: Bool = false
   }
 
   /// Such as `index 2` or `term 3`.
   var title: String
   /// One, except in a row of reports.
-  let supports: [Support]
+  var supports: [Support]
   /// The number of places before the finishing line. Nil if there is none.
   var needed: Int?
   /// Longest first.
@@ -25,6 +27,7 @@ struct TallyRow {
   var style: Style = .text
   /// The node that keeps the count.
   var counter: NodeID?
+  var isDecided: Bool = false
 
   /// A row for each rival, or for each half of a joint configuration. Reports share one.
   ///
@@ -51,8 +54,14 @@ struct TallyRow {
     let needed = half?.needed ?? tally.finishingLine
     let words = TallySentence(tally: tally, option: option, count: support.counted.count, needed: needed, half: half, view: view)
     var row = TallyRow(title: tally.title, supports: [support], needed: needed, sentences: words.forms(naming: name))
+    // Until it is full, a count that commits nothing would only mislead.
+    if tally.awaitedIndex != nil && support.counted.count < needed ?? 0 {
+      row.supports = [Support(label: support.label, role: role)]
+      row.needed = nil
+    }
     if case .reached = tally.outcome { row.style = Style(role, .bold) }
     row.counter = tally.counter
+    row.isDecided = tally.outcome != .open
     return row
   }
 
@@ -65,13 +74,14 @@ struct TallyRow {
     }
     let shown = supports.filter { !$0.counted.isEmpty || !$0.inFlight.isEmpty }
     let sentences = TallySentence.forms(ofReports: tally, in: view, naming: name)
-    return shown.isEmpty ? [] : [TallyRow(title: "index \(tally.firstIndex)", supports: shown, sentences: sentences)]
+    if shown.isEmpty { return [] }
+    return [TallyRow(title: "index \(tally.firstIndex)", supports: shown, needed: tally.reportQuorum, sentences: sentences)]
   }
 }
 
 extension TallyRow.Support {
   fileprivate init(_ option: VoteTally.Option, of tally: VoteTally, label: String, role: StyleRole) {
-    self.init(label: label, role: role)
+    self.init(label: label, role: role, isAbsence: option.isAbsence)
     for node in option.marks.keys.sorted() {
       switch option.marks[node] {
       case .counted?: counted.append(node)
@@ -79,7 +89,7 @@ extension TallyRow.Support {
       case .own?: if tally.isSpent || !tally.has(.holding) { counted.insert(node, at: 0) }
       case .holding?: if !tally.isSpent { counted.insert(node, at: 0) }
       case .inFlight?: if tally.outcome == .open { inFlight.append(node) }
-      case .late?: if tally.outcome == .open { late.append(node) }
+      case .late?: if tally.outcome == .open || tally.purpose == .replication { late.append(node) }
       default: break
       }
     }
@@ -90,6 +100,6 @@ extension VoteTally {
   /// The number of votes that end the count. Nil if none would.
   fileprivate var finishingLine: Int? {
     let isAtLeader = purpose == .fastTrack && proposer == nil && outcome == .open
-    return isAtLeader ? fastQuorum : thresholds.last?.needed
+    return isAtLeader ? fastQuorum : thresholds.last?.needed ?? missedQuorum
   }
 }

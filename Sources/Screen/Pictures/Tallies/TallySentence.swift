@@ -19,17 +19,29 @@ struct TallySentence {
     return tally.purpose == .fastTrack || tally.purpose == .election ? "vote" : "ack"
   }
 
-  /// Such as `2 of 4 votes`.
+  /// Such as `2 votes`.
   private var amount: String {
-    let side = half.map { $0 == tally.thresholds.first ? "new " : "old " } ?? ""
-    guard let needed, count <= needed else { return counted(count, side + noun) }
-    return "\(count) of " + counted(needed, side + noun)
+    if let leader = tally.ackingLeader, option.marks[leader] == .counted {
+      return "\(counted(count - 1, noun)) and \(view.name(of: leader))'s ack"
+    }
+    let side = half.map { $0 == tally.thresholds.first ? " from new voters" : " from old voters" } ?? ""
+    return counted(count, noun) + side
   }
 
-  private var progress: String { (tally.proposer == nil ? "" : "proposer ") + "\(counter) has \(amount)" }
+  /// Never `2 of 3`, which would be read as two of three nodes.
+  private var need: String {
+    guard let needed, count < needed else { return "" }
+    return ", needs \(needed)"
+  }
 
-  /// The count with an ending. The last forms leave out who counts.
-  private func progress(_ ending: String) -> [String] { [progress, "\(counter) has \(amount)", amount].map { $0 + ending } + [amount] }
+  private var agent: String { (tally.proposer == nil ? "" : "proposer ") + counter }
+  private var progress: String { "\(agent) has \(amount)\(need)" }
+
+  /// The count with an ending. The last forms do without it.
+  private func progress(_ ending: String) -> [String] {
+    let brief = "\(counter) has \(amount)\(need)"
+    return [progress + ending, brief + ending, progress, brief, amount + need]
+  }
 
   /// The count with an ending, and with the voters that it has to do without.
   private func progress(explaining ending: String) -> [String] {
@@ -57,67 +69,90 @@ struct TallySentence {
 
   func forms(naming name: (String) -> String) -> [String] {
     switch tally.outcome {
-    case .reached(let word): return progress(": " + result(word))
-    case .failed: return (tally.note.map { ["\(counter) has lost: \($0)"] } ?? []) + ["\(counter) has lost"]
+    case .reached: return formsOfResult
+    case .failed: return (tally.note.map { ["\(counter) lost with \(amount): \($0)"] } ?? []) + ["\(counter) lost with \(amount)"]
     case .open: break
     }
     if let winner = tally.options.first(where: { $0.isChosen }), !option.isChosen {
       return ["\(counter) chose \(name(winner.label)) instead", "not chosen"]
     }
-    if let first = tally.reservations.first, let last = tally.reservations.last {
-      return ["\(progress), but \(first)", "\(progress), but \(last)"].prefix(tally.awaitedIndex == nil ? 2 : 1) + tally.reservations
+    if let term = tally.earlierTerm, let index = tally.awaitedIndex { return forms(ofEntryFrom: term, awaiting: index) }
+    if let last = tally.reservations.last {
+      return tally.reservations.flatMap { ["\(agent) has \(amount), but \($0)", "\(counter) has \(amount), but \($0)"] } + [last]
     }
     if option.hasLost { return ["\(counter) has another value at this index", "the index is taken"] }
     if tally.obstacle != nil || tally.isSpent { return formsWithoutFastQuorum }
     let possibleCount = option.marks.values.count { $0 != .unreachable && $0 != .refused }
     if tally.fastQuorum == nil, let needed, possibleCount < needed { return progress(explaining: shortage(possibleCount)) }
+    if need.isEmpty { return progress(half == nil ? "" : ", which is enough") }
     return progress(explaining: " " + goal)
+  }
+
+  private func forms(ofEntryFrom term: Term, awaiting index: LogIndex) -> [String] {
+    let rule = "from term \(term), so it commits only with index \(index)"
+    guard need.isEmpty else { return ["from term \(term): \(counter) commits it only together with index \(index)", rule] }
+    let refusal = "\(amount) do not commit an entry from term \(term)"
+    return ["\(counter) has \(amount), but it is \(rule)", "\(counter)'s " + refusal, refusal, "it waits for index \(index)"]
   }
 
   private var goal: String {
     switch tally.purpose {
-    case .election: noun == "vote" ? "to be elected" : "to campaign"
+    case .election: noun == "vote" ? "to win" : "to campaign"
     case .other: "to confirm the read"
     case _ where tally.proposer != nil: "to commit directly"
-    case .fastTrack: "to commit it fast"
-    case .replication: tally.indexes?.count ?? 1 > 1 ? "to commit them" : "to commit it"
+    case .fastTrack: "to commit fast"
+    case .replication: "to commit"
     }
   }
 
-  private func result(_ word: String) -> String {
-    if tally.indexes == nil { return word }
-    if tally.proposer != nil { return "committed directly" }
-    return tally.purpose == .fastTrack ? "committed fast" : "committed"
+  private var formsOfResult: [String] {
+    let brief = tally.indexes == nil ? [] : ["\(counter) committed with \(amount)"]
+    var forms = [agent, counter].map { "\($0) \(result) with \(amount)" }
+    if let needed, option.marks[tally.ackingLeader ?? noNode] == .counted { forms.insert("\(forms[1]): \(needed) needed", at: 0) }
+    return forms + brief + ["\(counter) \(result)"]
+  }
+
+  private var result: String {
+    guard let indexes = tally.indexes else { return tally.purpose == .election ? "won" : "confirmed the read" }
+    let commit = indexes.count > 1 ? "committed them" : "committed it"
+    if tally.proposer != nil { return commit + " directly" }
+    return tally.purpose == .fastTrack ? commit + " fast" : commit
   }
 
   private func shortage(_ possibleCount: Int) -> String {
-    possibleCount <= count ? ", and can get no more" : ", and can get only \(possibleCount)"
+    possibleCount <= count ? ", can get no more" : ", can get at most \(possibleCount)"
   }
 
   private var formsWithoutFastQuorum: [String] {
     let target = needed.map { "\($0)" } ?? "enough"
-    if option.isChosen {
+    if option.isChosen && tally.options.count > 1 {
       let choice = "\(counter) chose it"
       let obstacle = "cannot get \(target) votes"
-      return ["\(choice), but \(obstacle) to commit it fast", "\(choice), but \(obstacle)", obstacle, choice]
+      return ["\(choice), but \(obstacle) to commit it fast", "\(choice), but \(obstacle)", "\(counter) \(obstacle)", choice]
     }
-    let obstacle = tally.reachableCount.map(shortage) ?? "; too split for " + target
-    let choice = tally.votesToChoose.map { ["\(progress)\(obstacle); it chooses after \($0)"] } ?? []
-    return choice + progress(obstacle)
+    return progress(tally.reachableCount.map(shortage) ?? ", but they are split")
   }
 
   static func forms(ofReports tally: VoteTally, in view: ClusterView, naming name: (String) -> String) -> [String] {
     let counter = tally.counter.map(view.name) ?? "it"
     guard let kept = tally.options.first(where: { !$0.hasLost && !$0.isAbsence }), let rule = tally.thresholds.first else {
       guard let quorum = tally.reportQuorum else { return ["reported to \(counter)"] }
-      let voters = quorum == 1 ? "1 voter reports" : "\(quorum) voters report"
-      let duty = "\(counter) must keep what \(voters)"
-      return (tally.outcome == .open ? ["if elected, " + duty] : []) + [duty, "keeps what \(quorum) report"]
+      let hold = quorum == 1 ? "holds" : "hold"
+      let duty = "\(counter) must keep a value that \(quorum) of its voters \(hold)"
+      let rule = "keep what \(counted(quorum, "voter")) \(hold)"
+      let forms = [duty, "\(counter) must " + rule, "must " + rule]
+      return (tally.outcome == .open ? forms.map { "if elected, " + $0 } : []) + forms
     }
     let value = name(kept.label)
-    let reports = counted(rule.count, "report")
-    if rule.isReached { return ["\(counter) must keep \(value): it has \(reports)", "\(counter) must keep \(value)"] }
+    if rule.isReached {
+      let duty = "\(counter) must keep \(value)"
+      let hold = rule.count == 1 ? "holds" : "hold"
+      let need = rule.count > rule.needed ? ", \(rule.needed) needed" : ""
+      let holders = ["\(rule.count) of its voters", counted(rule.count, "voter"), "\(rule.count)"]
+      return holders.map { "\(duty): \($0) \(hold) it\(need)" } + [duty]
+    }
     let choice = "\(counter) keeps \(value)"
-    return ["\(choice), though no value has \(counted(rule.needed, "report"))", "\(choice), but need not", choice]
+    let holders = "\(counted(rule.count, "voter")) \(rule.count == 1 ? "holds" : "hold") it"
+    return ["\(choice) by choice: only \(holders), not \(rule.needed)", "\(choice); only \(holders)", choice]
   }
 }

@@ -31,6 +31,9 @@ extension ClusterLook {
       }
     }
     guard let firstEvent = stage?.firstEvent else { return waves }
+    if stage?.startsAfresh == true {
+      for place in waves.indices { waves[place].fans.removeAll { !isOnPage($0, after: firstEvent) } }
+    }
     return Array(waves[start(ofPageAfter: firstEvent, in: waves)...])
   }
 
@@ -53,10 +56,14 @@ extension ClusterLook {
     return append.map { [$0, replies] } ?? []
   }
 
+  private func isOnPage(_ fan: Fan, after event: Int) -> Bool {
+    fan.continues(after: event) || fan.has(.inFlight) || fan.contains(where: pointsAt)
+  }
+
   /// A lesson's page shows its own waves, and the earlier ones that led to them.
   private func start(ofPageAfter event: Int, in waves: [Wave]) -> Int {
     let first = waves.firstIndex { wave in
-      wave.continues(after: event) || wave.fans.contains { $0.has(.inFlight) || $0.contains(where: pointsAt) }
+      wave.continues(after: event) || wave.fans.contains { isOnPage($0, after: event) }
     }
     guard var start = first else { return waves.count }
     for place in waves.indices.prefix(start).reversed() {

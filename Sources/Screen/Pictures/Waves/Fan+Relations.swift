@@ -19,6 +19,23 @@ extension Fan {
     return isElection
   }
 
+  /// Whether the two are supporting replies from different nodes for one count, and have come equally far.
+  func isCounted(with other: Fan) -> Bool {
+    guard isReply, first.to == other.first.to, first.status == other.first.status, isCopy == other.isCopy else { return false }
+    guard first.content.index == other.first.content.index, !first.content.isRefusal, !other.first.content.isRefusal else { return false }
+    return !isBookkeeping && !contains { message in other.contains { $0.from == message.from } }
+  }
+
+  /// Whether some open tally shows one of the fan's replies as in flight.
+  func isAwaited(by tallies: [VoteTally]) -> Bool {
+    guard isReply, !isBookkeeping else { return false }
+    return tallies.contains { tally in
+      let isOfKind = tally.purpose == first.content.purpose || tally.ackingLeader == first.from
+      guard tally.outcome == .open, tally.counter == first.to, isOfKind else { return false }
+      return tally.options.contains { option in contains { option.marks[$0.from] == .inFlight } }
+    }
+  }
+
   /// Whether the fan has reached some nodes, and their replies have arrived without waiting for the others.
   func isOvertaken(among fans: [Fan]) -> Bool { has(.received) && fans.contains { $0.has(.received) && causes($0) } }
 
@@ -48,8 +65,11 @@ extension Fan {
   /// Whether the two are the same messages, sent in vain twice.
   func failsLike(_ other: Fan) -> Bool { isStopped && other.isStopped && hasMessages(of: other) }
 
-  /// Whether the two are the same messages, and have all arrived twice.
-  func isSame(as other: Fan) -> Bool { (wires + other.wires).allSatisfy { $0.message.status == .received } && hasMessages(of: other) }
+  /// Whether the two are the same messages, and the same ones of them have arrived.
+  func isSame(as other: Fan) -> Bool {
+    func arrivals(_ fan: Fan) -> Set<NodeLink> { Set(fan.wires.filter { $0.message.status == .received }.map { $0.message.link }) }
+    return hasMessages(of: other) && arrivals(self) == arrivals(other)
+  }
 
   private func hasMessages(of other: Fan) -> Bool {
     wires.count == other.wires.count

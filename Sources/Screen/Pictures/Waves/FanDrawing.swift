@@ -75,7 +75,9 @@ struct FanDrawing {
         // On the row, a word needs a space before the next wire.
         let place = deed.columns < beside.width ? beside : below
         guard deed.columns <= place.width else { continue }
-        canvas.buffer.write(emphasized(deed) + " ", row: 0, in: place)
+        // Between two rows, a word says which one it belongs to.
+        let pointer = place == below && deed.columns < place.width ? canvas.glyphs.show(StyledText("↑", .dim)) : StyledText()
+        canvas.buffer.write(pointer + emphasized(deed) + " ", row: 0, in: place)
         break
       }
     }

@@ -9,11 +9,14 @@ struct FanLabel {
   private(set) var subjects: [String]
   /// The ways to name the messages that travel beside the fan's, longest first.
   private var riders: [String] = []
+  /// The kind that rivals share if they have no room for a label each, and what then stands for this fan.
+  private(set) var rivalsKind: String = ""
+  private(set) var rivalsName: String = ""
   private let hasTwoLines: Bool
   /// Whether the kind alone would be taken for another message.
   private let needsSubject: Bool
 
-  init(_ fan: Fan, _ style: WaveStyle) {
+  init(_ fan: Fan, isRepeated: Bool, _ style: WaveStyle) {
     let content = fan.first.content
     hasTwoLines = style.hasTwoLabelLines
     needsSubject = content.purpose == .election || content.purpose == .other
@@ -26,18 +29,21 @@ struct FanLabel {
       kind = name
       if content.kind == .vote || content.kind == .readIndex { subjects = [content.detail] }
     } else if content.kind == .voteResponse && !content.isForeign {
-      kind = "reply"
-      subjects = [""]
+      kind = "election"
+      subjects = ["reply"]
     } else if content.isCopy {
       // The arrow tells that it goes to the proposer.
       kind = content.kind == .fastVote ? "vote" : "ack"
+      if fan.ownMessages.count < fan.wires.count { kind = "vote, ack" }
+    } else if isRepeated && content.kind == .fastProposal {
+      subjects = [subjects[0] + " again"] + subjects
     }
     kind = style.word(kind)
     subjects = subjects.map(style.word)
-    if let first = fan.riders.first { riders = first.content.kind == .fastVote ? [" +vote", "+vote"] : Self.commitRiders(style.glyphs) }
+    rivalsKind = kind == "request" ? "elect" : kind
+    rivalsName = fan.isElection ? style.word(style.nameOfNode(fan.first.from) + "?") : subjects[subjects.count - 1]
+    if let first = fan.riders.first { riders = first.content.kind == .fastVote ? [" +vote", "+vote"] : [" +commit"] }
   }
-
-  private static func commitRiders(_ glyphs: GlyphSet) -> [String] { [" +commit", " +" + glyphs.tick, "+" + glyphs.tick] }
 
   private static func subjects(of fan: Fan, _ style: WaveStyle) -> [String] {
     let content = fan.first.content
@@ -80,5 +86,8 @@ struct FanLabel {
 
 extension Fan {
   /// Whether every sender says the same, so that the label can say it for them.
-  var hasOneAnswer: Bool { wires.allSatisfy { $0.message.content.value == first.content.value } }
+  var hasOneAnswer: Bool { ownMessages.allSatisfy { $0.content.value == first.content.value } }
+
+  /// The messages of the wires, without a leader's ack that stands among votes.
+  var ownMessages: [MessageView] { wires.map { $0.message }.filter { $0.content.kind == first.content.kind } }
 }

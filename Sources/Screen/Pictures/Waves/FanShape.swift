@@ -29,22 +29,23 @@ struct FanShape {
   init(_ fan: Fan, openings: [StyledText], _ style: WaveStyle) {
     self.fan = fan
     self.openings = openings
-    label = FanLabel(fan, style)
+    label = FanLabel(fan, isRepeated: openings.first?.plain == "resends", style)
     let firstRole = fan.first.content.role
-    role = fan.wires.allSatisfy { $0.message.content.role == firstRole } ? firstRole : .message
+    role = fan.ownMessages.allSatisfy { $0.content.role == firstRole } ? firstRole : .message
     senders = (fan.isReply ? fan.wires : [fan.wires[0]]).map { sender(of: $0.message, style) }
     for wires in fan.isReply ? [fan.wires] : fan.wires.map({ [$0] }) {
       let message = wires[0].message
       var end = End(node: message.to, message: message, text: fate(message.status, style))
       end.deeds = deeds(on: wires, style)
       receivers.append(end)
-      // A reason or a change of leader is worth its width. A commit can do with a check mark.
-      let isNews = wires.flatMap { $0.notes }.contains { [.election, .stepDown, .refusal].contains($0.kind) }
+      // A reason or a change of leader is worth its width. Among numbered delays, a commit can do with a check mark.
+      let kinds: [BoardNote.Kind] = [.election, .stepDown, .refusal] + (style.hasTitles ? [] : [.commit, .answer])
+      let isNews = wires.flatMap { $0.notes }.contains { kinds.contains($0.kind) }
       guard isNews, let deed = end.deeds.last else { continue }
       let hasSpareLine = style.nodesWithSpareLine.contains(message.to)
       let isRefused = !fan.isReply && wires[0].notes.contains { $0.kind == .refusal }
       if isRefused && hasSpareLine { reasonWidth = max(reasonWidth, deed.columns) }
-      deedsWidth = max(deedsWidth, deed.columns + 1 + (hasSpareLine ? 0 : answerWidth + Self.bareWidth))
+      deedsWidth = max(deedsWidth, deed.columns + 1 + (hasSpareLine ? 1 : answerWidth + Self.bareWidth))
     }
   }
 
@@ -60,11 +61,11 @@ struct FanShape {
 
   /// Each width includes the gap to the next fan.
   var widthMin: Int { max(wiresWidth, label.widthMin + 1, deedsWidth) }
-  var widthWanted: Int {
-    max(widthMin, max(wiresWidth, reasonWidth + 1) + (openings.first?.columns ?? 0), label.widthWanted + Self.labelGap)
-  }
+  /// The width at which the label is whole, and stands apart from the next.
+  var widthLegible: Int { max(widthMin, label.widthWanted + Self.labelGap) }
+  var widthWanted: Int { max(widthLegible, max(wiresWidth, reasonWidth + 1) + (openings.first?.columns ?? 0)) }
   /// Rivals share the name of their kind.
-  var widthMinAmongRivals: Int { max(wiresWidth, label.subjects[0].columns + 1) }
+  var widthMinAmongRivals: Int { max(wiresWidth, label.rivalsName.columns + 1) + (fan.isElection ? 1 : 0) }
 
   private func sender(of message: MessageView, _ style: WaveStyle) -> End {
     let content = message.content
@@ -74,6 +75,7 @@ struct FanShape {
       text = content.kind == .voteResponse ? "yes (\(name))" : name
       if content.kind == .fastVote && fan.hasOneAnswer && !fan.isBookkeeping { text = "" }
     }
+    if content.kind != fan.first.content.kind { text = "ack" }
     let answer = style.word(text).cut(toColumns: max(style.width / 2, 1), ellipsis: style.glyphs.ellipsis)
     return End(node: message.from, message: message, text: StyledText(answer, content.isRefusal ? .linkCut : content.role))
   }
@@ -93,19 +95,16 @@ struct FanShape {
 
   /// - Parameter wires: The wires that end at one node.
   private func deeds(on wires: [Fan.Wire], _ style: WaveStyle) -> [StyledText] {
-    let rank = wires[0].arrivalRank
-    let notes = wires.flatMap { $0.notes }
+    // The entries and the replies tell which rival came first.
+    let notes = wires.flatMap { $0.notes }.filter { $0.kind != .earlierRival }
     var parts: [StyledText] = []
     // A change of leader, a commit or a refusal is the news, whatever else the node did.
     let ordered = notes.filter { [.election, .stepDown, .commit, .refusal].contains($0.kind) } + notes
-    for note in ordered {
-      let isToldByRank = note.kind == .earlierRival && rank ?? 1 > 1
-      if !isToldByRank && !parts.contains(style.text(of: note)) { parts.append(style.text(of: note)) }
-    }
-    if rank == 1 && !notes.contains(where: { $0.kind == .earlierRival }) { parts.append(StyledText("1st", role, .bold)) }
+    for note in ordered where !parts.contains(style.text(of: note)) { parts.append(style.text(of: note)) }
     guard let first = parts.first else { return [] }
-    var forms = [parts.dropFirst().reduce(first) { $0 + " " + $1 }, first]
-    if ordered.first?.kind == .commit || ordered.first?.kind == .answer {
+    var forms = [parts.dropFirst().reduce(first) { $0 + ", " + $1 }, first]
+    let isOutcome = ordered.first?.kind == .commit || ordered.first?.kind == .answer
+    if isOutcome && style.hasTitles {
       forms.append(StyledText(style.glyphs.tick, .committedFast, .bold))
     }
     return forms

@@ -42,6 +42,17 @@ struct Traffic {
 
   func position(endedIn event: Int) -> Int? { fans.lastIndex { $0.hasMessage(endedIn: event) } }
 
+  /// Whether the note is a node's refusal of the proposal that it has just sent again.
+  func isOfResend(_ note: BoardNote) -> Bool {
+    note.kind == .refusal && fans.contains { $0.kind == .fastProposal && $0.first.sentIn == note.event && $0.first.from == note.node }
+  }
+
+  /// Of several appends that arrive together, the one that a fan answers.
+  func cause(of effect: Int, like position: Int) -> Int {
+    guard fans[position].kind == .append, !fans[position].causes(fans[effect]) else { return position }
+    return fans.lastIndex { $0.kind == .append && $0.causes(fans[effect]) } ?? position
+  }
+
   /// A fan and those that compete with it in its wave, in order.
   func withRivals(_ position: Int) -> [Int] {
     fans.indices.filter { $0 == position || (waveNumbers[$0] == waveNumbers[position] && fans[$0].competes(with: fans[position])) }
@@ -59,6 +70,34 @@ struct Traffic {
       }
     }
     return Set(found).sorted()
+  }
+
+  /// A fan of replies and the earlier ones that their receiver counts with them. A leader's ack is also its vote, and comes last.
+  func withFellowReplies(_ position: Int, sentAfter start: Int) -> [Int] {
+    let fan = fans[position]
+    guard fan.kind == .fastVote || fan.kind == .appendResponse else { return [position] }
+    let fellows = positions { $0.first.sentIn >= start && $0.isCounted(with: fan) }
+    let isAmongVotes = fan.kind == .fastVote || (isLeadersAck(position) && fellows.contains { fans[$0].kind == .fastVote })
+    var found = [position]
+    for fellow in fellows.reversed() {
+      let isAlike = isAmongVotes ? fans[fellow].kind == .fastVote || isLeadersAck(fellow) : fans[fellow].kind == fan.kind
+      let isNew = found.allSatisfy { fans[fellow].isCounted(with: fans[$0]) }
+      if isAlike && isNew { found.append(fellow) }
+    }
+    return found.filter { !isLeadersAck($0) } + found.filter(isLeadersAck)
+  }
+
+  private func isLeadersAck(_ position: Int) -> Bool {
+    let ack = fans[position]
+    guard ack.isCopy, ack.kind == .appendResponse, ack.wires.count == 1 else { return false }
+    return fans.contains { $0.kind == .append && $0.first.sentIn == ack.first.sentIn }
+  }
+
+  /// The replies of some fans to one node, as one fan.
+  func joining(_ positions: [Int]) -> Fan {
+    var fan = fans[positions[0]]
+    fan.wires = positions.flatMap { fans[$0].wires }
+    return fan
   }
 
   /// A fan without the replies that came after its receiver had won or committed.

@@ -46,10 +46,10 @@ struct WaveColumn {
 }
 
 extension [WaveColumn] {
-  /// Appends a fan's column, unless it is a proposal that can share that of its rival.
+  /// Appends a fan's column, unless it is a proposal or a request for votes that can share that of its rival.
   mutating func add(_ column: WaveColumn) {
     let fan = column.fans[0]
-    guard fan.kind == .fastProposal, let rival = last, rival.fans.allSatisfy(fan.competes) else { return append(column) }
+    guard !fan.isReply, let rival = last, !rival.fans.isEmpty, rival.fans.allSatisfy(fan.competes) else { return append(column) }
     self[count - 1].fans.append(fan)
     self[count - 1].rank = Swift.min(rival.rank, column.rank)
   }
@@ -61,6 +61,8 @@ struct ColumnShape {
   let fans: [FanShape]
   /// Includes the gap to the next column.
   let widthMin: Int
+  /// The width at which the labels are whole, and stand apart from the next.
+  let widthLegible: Int
   /// The width at which nothing has to be shortened.
   let widthWanted: Int
 
@@ -73,10 +75,12 @@ struct ColumnShape {
     var fansWidth = fans.first?.widthMin ?? 0
     if fans.count > 1 {
       let share = fans.reduce(0) { max($0, $1.widthMinAmongRivals) }
-      fansWidth = max(fans.count * share, fans[0].label.kind.columns + 1)
+      fansWidth = max(fans.count * share, fans[0].label.rivalsKind.columns + 1)
     }
     widthMin = max(fansWidth, notesWidth, titleWidth)
-    widthWanted = max(widthMin, fans.count * fans.reduce(0) { max($0, $1.widthWanted) })
+    // A delay's number tells where its label begins.
+    widthLegible = column.delay == nil && fans.count == 1 ? max(widthMin, fans[0].widthLegible) : widthMin
+    widthWanted = max(widthLegible, fans.count * fans.reduce(0) { max($0, $1.widthWanted) })
   }
 
   /// The ways to say what made a node send a fan, if no message did. Longest first.

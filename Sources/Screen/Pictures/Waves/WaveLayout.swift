@@ -63,9 +63,10 @@ struct WaveLayout {
     let present = Array(pastCount..<shapes.count)
     func ranked(_ positions: [Int], _ rank: WaveColumn.Rank) -> [Int] { positions.filter { shapes[$0].column.rank == rank } }
     var chosen: [Int] = []
-    func add(_ position: Int) -> Bool {
+    func add(_ position: Int, isOptional: Bool) -> Bool {
       if chosen.contains(position) { return true }
-      guard slots(of: chosen + [position]).reduce(0, { $0 + $1.width }) <= room else { return false }
+      let widths = slots(of: chosen + [position]).map { isOptional ? max($0.width, $0.shape?.widthLegible ?? 0) : $0.width }
+      guard widths.reduce(0, +) <= room else { return false }
       chosen.append(position)
       return true
     }
@@ -74,16 +75,17 @@ struct WaveLayout {
     let ends = isNumbered ? past.suffix(1) + past.prefix(1) : past.suffix(1)
     let essentials = ranked(present, .selected) + ranked(present, .essential) + ranked(past, .essential).reversed()
     let wanted = essentials + ends + ranked(present, .news)
-    for position in wanted + past.suffix(2) + past.prefix(keepsBeginning ? 1 : 0) { _ = add(position) }
-    let isWhole = past.reversed().allSatisfy(add)
-    if isWhole { for position in ranked(present, .aside) { _ = add(position) } }
+    for position in wanted + past.suffix(2) { _ = add(position, isOptional: false) }
+    for position in past.prefix(keepsBeginning ? 1 : 0) { _ = add(position, isOptional: true) }
+    let isWhole = past.reversed().allSatisfy { add($0, isOptional: shapes[$0].column.delay == nil) }
+    if isWhole { for position in ranked(present, .aside) { _ = add(position, isOptional: true) } }
     return isNumbered ? chosen : chosen.filter { !isStrayReply($0, among: chosen) }
   }
 
-  /// A reply from the middle of a chain says nothing without its request.
+  /// A reply that led to something else says nothing without its request.
   private func isStrayReply(_ position: Int, among chosen: [Int]) -> Bool {
     let column = shapes[position].column
-    guard (1..<max(pastCount - 1, 1)).contains(position), column.rank != .essential else { return false }
+    guard position < pastCount - 1, column.rank != .essential else { return false }
     return column.fans.first?.isReply == true && column.fans[0].notes.isEmpty && !chosen.contains(position - 1)
   }
 
@@ -113,24 +115,28 @@ struct WaveLayout {
     return earlier + 1 < min(later, pastCount)
   }
 
-  /// Shares out the spare width: first to the delays, alike, and then to the columns that have more to say.
+  /// Shares out the spare width: to cramped labels, to the delays alike, and then to the columns that have more to say.
   private mutating func widen() {
     let usual = room / Self.usualCount
     let delays = slots.indices.filter { slots[$0].shape?.column.delay != nil }
     let others = slots.indices.filter { slots[$0].shape != nil && !delays.contains($0) }
     var spare = room - slots.reduce(0) { $0 + $1.width }
+    func widenOthers(to width: (ColumnShape) -> Int) {
+      for position in others {
+        let extra = (slots[position].shape.map(width) ?? 0) - slots[position].width
+        guard extra <= spare else { continue }
+        slots[position].width += extra
+        spare -= extra
+      }
+    }
+    widenOthers { $0.widthLegible }
     if let first = delays.first {
       let share = min(usual, (room - (slots.count - delays.count - others.count) * Self.elisionWidth) / (delays.count + others.count))
       let extra = min(max(share - slots[first].width, 0), spare / delays.count)
       for position in delays { slots[position].width += extra }
       spare -= extra * delays.count
     }
-    for position in others {
-      let extra = (slots[position].shape?.widthWanted ?? 0) - slots[position].width
-      guard extra <= spare else { continue }
-      slots[position].width += extra
-      spare -= extra
-    }
+    widenOthers { $0.widthWanted }
     while spare > 0, let narrowest = others.min(by: { slots[$0].width < slots[$1].width }), slots[narrowest].width < usual {
       slots[narrowest].width += 1
       spare -= 1

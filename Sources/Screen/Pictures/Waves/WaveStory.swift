@@ -31,7 +31,8 @@ struct WaveStory {
     request = request(around: anchors)
     if let request {
       addDelays(of: request)
-      if !request.isWaiting { addAftermath() }
+      addEarlyVotes(of: request)
+      addTold()
     } else {
       addCauses(of: anchors)
     }
@@ -54,12 +55,14 @@ struct WaveStory {
 
   // MARK: The subject
 
-  private var toldEvent: Int? { subject?.kind == .quiet ? nil : subject?.event }
-
+  /// Whether the headline tells of the fan's arrival or loss.
   private func isTold(_ fan: Fan) -> Bool {
-    fan.contains { message in
-      let isLostHeartbeat = message.isRoutine && message.status == .lost
-      return toldEvent != nil && message.endedIn == toldEvent && !isLostHeartbeat
+    guard let subject else { return false }
+    if subject.kind == .quiet && (fan.isBookkeeping || !look.traits.showsAsides) { return false }
+    return fan.contains { message in
+      // A tick also drops the messages that were blocked, which is no news.
+      let isDroppedQuietly = message.status == .lost && (message.isRoutine || subject.tone != .fault)
+      return message.endedIn == subject.event && !isDroppedQuietly
     }
   }
 
@@ -123,7 +126,8 @@ struct WaveStory {
 
   private mutating func addDelays(of request: RequestDelays) {
     for (count, arrival) in request.arrivals.enumerated() {
-      guard let position = traffic.position(endedIn: arrival) else { continue }
+      guard var position = traffic.position(endedIn: arrival) else { continue }
+      if arrival == request.arrivals.last, let next = awaited(by: request) { position = traffic.cause(of: next, like: position) }
       var column = delayColumn(count + 1, of: request, around: position)
       // Replies go on counting until the receiver acts on them.
       let isOver = count + 1 < request.arrivals.count || !request.isWaiting || request.commitEvent == arrival
@@ -139,16 +143,34 @@ struct WaveStory {
     if !(tellsCommit && look.restsOnSubject) { present.append(column) }
   }
 
-  /// Adds the messages that the headline tells of, if they came after the request's last delay.
-  private mutating func addAftermath() {
-    guard subject?.kind == .learning, let position = traffic.positions(where: isTold).last, !used.contains(position) else { return }
-    past.append(WaveColumn(fans: take([position])))
+  /// Adds the messages that the headline tells of, if the request did not wait for them.
+  private mutating func addTold() {
+    guard let position = traffic.positions(where: isTold).last, !used.contains(position), !look.hasText else { return }
+    past.append(WaveColumn(fans: take([position]), rank: .essential))
+  }
+
+  /// If the leader's append let a proposer commit, the votes that came with it take that delay's column.
+  private mutating func addEarlyVotes(of request: RequestDelays) {
+    guard let answer = request.answerEvent, past.last?.fans[0].kind == .append, !look.restsOnSubject else { return }
+    guard view.tallies.contains(where: { $0.proposer != nil && $0.decidedIn == answer && $0.purpose == .fastTrack }) else { return }
+    let votes = traffic.positions { $0.isCopy && $0.kind == .fastVote && $0.has(.received) && $0.first.content.index == request.index }
+    guard let position = votes.last(where: { !traffic.fans[$0].isAboutOtherValues(than: request.label) }) else { return }
+    let append = past.removeLast()
+    past.append(WaveColumn(fans: [takeReplies(position, sentAfter: request.event).withoutReplies(after: answer)], delay: append.delay))
+    past.append(append.withoutNumber)
+  }
+
+  private mutating func takeReplies(_ position: Int, sentAfter start: Int) -> Fan {
+    let positions = traffic.withFellowReplies(position, sentAfter: start).filter { $0 == position || !used.contains($0) }
+    used.formUnion(positions)
+    return traffic.joining(positions)
   }
 
   private mutating func delayColumn(_ delay: Int, of request: RequestDelays, around position: Int) -> WaveColumn {
     let isProposal = traffic.fans[position].kind == .fastProposal
-    let fans = take(isProposal ? traffic.withRivals(position) : [position])
-    return WaveColumn(fans: fans, delay: delay, isAfterTimer: request.delaysAfterTimer.contains(delay))
+    let fans = isProposal ? take(traffic.withRivals(position)) : [takeReplies(position, sentAfter: request.event)]
+    let rank: WaveColumn.Rank = fans.contains(where: isTold) ? .essential : .news
+    return WaveColumn(fans: fans, rank: rank, delay: delay, isAfterTimer: request.delaysAfterTimer.contains(delay))
   }
 
   /// Of the fans that may end the request's next delay, the one that would answer its client first.
@@ -165,7 +187,8 @@ struct WaveStory {
       default: 3
       }
     }
-    return candidates.min { order(traffic.fans[$0]) < order(traffic.fans[$1]) }
+    func key(_ position: Int) -> (Int, LogIndex) { (order(traffic.fans[position]), traffic.fans[position].first.content.index ?? 0) }
+    return candidates.min { key($0) < key($1) }
   }
 
   private mutating func addCauses(of anchors: [Int]) {
@@ -192,12 +215,14 @@ struct WaveStory {
     let isLone = view.nodes.count == 1
     let start = isLone && !look.hasText ? 0 : look.stepStart
     let notes = traffic.notes.filter { note in
-      let isShownAsState = [.crash, .restart, .cut, .heal].contains(note.kind)
+      let isShownAsState = [.crash, .cut, .heal].contains(note.kind) || (note.kind == .restart && !look.hasText)
+      // A node that sends its proposal again also offers it to itself.
+      guard note.kind != .earlierRival, !traffic.isOfResend(note) else { return false }
       return note.event > start && !isShownAsState && !traffic.fans.contains { $0.isCaused(by: note) }
     }
     let columns = WaveColumn.packing(notes)
     for column in isLone ? columns : columns.suffix(Self.noteColumnCountMax) {
-      let place = request == nil ? past.firstIndex { $0.start >= column.start } : nil
+      let place = request == nil ? past.firstIndex { $0.fans.isEmpty ? $0.start > column.start : $0.start >= column.start } : nil
       past.insert(column, at: place ?? past.count)
     }
   }
@@ -205,11 +230,15 @@ struct WaveStory {
   // MARK: The present
 
   private mutating func addPresent() {
+    let tallies = view.currentTallies(since: look.stepStart, withSecondCounts: true)
     var columns: [WaveColumn] = []
     for (position, fan) in traffic.fans.enumerated() where !used.contains(position) {
-      guard columns.count < Self.presentCountMax || isMarked(fan), let rank = rank(ofPresent: fan) else { continue }
+      guard columns.count < Self.presentCountMax || isMarked(fan), let rank = rank(ofPresent: fan, tallies) else { continue }
       if columns.contains(where: { $0.fans[0].failsLike(fan) }) && !isMarked(fan) { continue }
-      columns.add(WaveColumn(fans: [fan], rank: rank))
+      if look.hasText && rank != .selected && columns.contains(where: { $0.fans[0].isSame(as: fan) }) { continue }
+      used.insert(position)
+      let isCountedCopy = fan.isCopy && fan.has(.inFlight) && rank == .news
+      columns.add(WaveColumn(fans: [isCountedCopy ? takeReplies(position, sentAfter: 0) : fan], rank: rank))
     }
     // A fan that brings a value or asks for votes says more than a reply.
     present += columns.filter { !$0.fans[0].isReply } + columns.filter { $0.fans[0].isReply }
@@ -217,14 +246,16 @@ struct WaveStory {
   }
 
   /// Nil for a fan that is only counted, or that is not in the present.
-  private func rank(ofPresent fan: Fan) -> WaveColumn.Rank? {
+  private func rank(ofPresent fan: Fan, _ tallies: [VoteTally]) -> WaveColumn.Rank? {
     if fan.contains(where: { $0.number == look.selectedMessage }) { return .selected }
     if isMarked(fan) || fan.has(.held) { return .essential }
     if fan.isStopped { return isDeadEnd(fan) ? .news : nil }
     guard fan.has(.inFlight) else { return nil }
     let isAfterSubject = look.restsOnSubject && request.map { $0.commitEvent ?? 0 > look.stepStart } == true
     if isAfterSubject { return nil }
-    if isUnderWay(fan) { return isOtherWay(fan) ? asideRank : .news }
+    if look.traits.showsAsides && fan.isAwaited(by: tallies) { return .news }
+    let isCommitNotice = fan.kind == .append && !fan.first.content.hasEntries && request?.isWaiting == false
+    if isUnderWay(fan) { return isOtherWay(fan) || isCommitNotice ? asideRank : .news }
     guard fan.isBookkeeping else { return asideRank }
     if look.traits.showsBookkeeping || look.selectedMessage != nil || !view.isComplete { return .aside }
     guard fan.isHeartbeat else { return nil }
@@ -247,7 +278,7 @@ struct WaveStory {
   private func isDeadEnd(_ fan: Fan) -> Bool {
     guard isNews(fan) else { return false }
     // What still goes to the old leader is no part of an election.
-    let tellsElection = view.leader == nil && past.contains { $0.fans.first?.isElection == true }
+    let tellsElection = subject?.tone == .election || (view.leader == nil && past.contains { $0.fans.first?.isElection == true })
     if tellsElection && !fan.isElection { return false }
     if fan.continues(after: look.stepStart) { return true }
     guard let request, request.isWaiting, let last = past.last else { return false }

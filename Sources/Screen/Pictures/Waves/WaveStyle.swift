@@ -17,6 +17,7 @@ struct WaveStyle {
   var usesPaperNames: Bool = false
   /// Set if the user has chosen how the kinds of messages are named.
   var nameOfKind: ((MessageKind) -> String)?
+  var nameOfNode: (NodeID) -> String = { "S\($0)" }
   /// The value that is committed at an index, if it is in view.
   var committedValue: (LogIndex) -> String? = { _ in nil }
 

@@ -24,6 +24,7 @@ struct WaveTitles {
     canvas.write(firstOf: [title], in: place)
     let ruleStart = first.x + title.columns + 1
     let ruleEnd = last.x + last.width - 1
-    if moving.count > 1 && ruleEnd > ruleStart { canvas.rule("─", Style(.border), over: ruleStart..<ruleEnd, y: row.y) }
+    let hasSeveralFans = moving.count > 1 || first.shape?.fans.count ?? 0 > 1
+    if hasSeveralFans && ruleEnd > ruleStart { canvas.rule("─", Style(.border), over: ruleStart..<ruleEnd, y: row.y) }
   }
 }

@@ -56,6 +56,7 @@ struct WavesDrawing {
         canvas.write(style.text(of: note) + " ", at: Point(x: slot.x, y: y))
       }
       drawLabels(of: shape.fans, in: slot, on: &canvas)
+      separateLabel(at: slot.x, on: &canvas)
       for (position, fan) in shape.fans.enumerated() {
         drawings.append(FanDrawing(fan, rows, x: slot.x + position * slot.fanWidth, width: slot.fanWidth))
       }
@@ -83,10 +84,19 @@ struct WavesDrawing {
     }
   }
 
+  /// After one space, a label would read as part of the one before it.
+  private func separateLabel(at x: Int, on canvas: inout PictureCanvas) {
+    guard x - 2 >= span.lowerBound else { return }
+    let lines = rows.header.maxY - (style.hasTwoLabelLines ? 2 : 1)..<rows.header.maxY
+    func hasText(_ x: Int, _ y: Int) -> Bool { !canvas.isBlank(Rect(x: x, y: y, width: 1, height: 1)) }
+    guard lines.contains(where: { hasText(x - 2, $0) && hasText(x, $0) }) else { return }
+    for y in lines { canvas.write(StyledText("│", .border), at: Point(x: x - 1, y: y)) }
+  }
+
   /// Names the kind of several rivals once.
   private func drawSharedLabel(of fans: [FanShape], fanWidth: Int, in area: Rect, on canvas: inout PictureCanvas) {
-    let kind = StyledText(fans[0].label.kind)
-    let names = fans.map { StyledText($0.label.subjects[0], labelStyle(of: $0)) }
+    let kind = StyledText(fans[0].label.rivalsKind)
+    let names = fans.map { StyledText($0.label.rivalsName, labelStyle(of: $0)) }
     guard style.hasTwoLabelLines else {
       let list = names.dropFirst().reduce(names[0]) { $0 + "," + $1 }
       return canvas.write(firstOf: [kind + " " + list, kind], in: area)
@@ -127,12 +137,13 @@ struct WavesDrawing {
     for y in rows.walls { canvas.rule("╍", Style(.linkCut), over: start..<span.upperBound, y: y) }
   }
 
-  /// Where a note would be: after the last column that had ended before it.
+  /// Where a note would be: after the columns that had ended before it.
   private func position(of note: BoardNote) -> Int {
-    let before = slots.last { slot in
-      guard let column = slot.shape?.column else { return false }
+    let earlier = slots.prefix { slot in
+      guard let column = slot.shape?.column else { return true }
       return column.start < note.event && !column.fans.contains { $0.contains { $0.status == .blocked } }
     }
+    let before = earlier.last { $0.shape != nil }
     return before.map { min($0.x + $0.width, span.upperBound) } ?? span.lowerBound
   }
 }

@@ -68,11 +68,13 @@ extension LessonPlayback {
     var cues: [LessonCue] = []
     // Unless the author says otherwise, a lesson's opening commands only set the scene, up to their last `settle`.
     var skipsOpening = true
+    var startsAfresh = false
     scene = LessonScene()
     for item in page.items {
       switch item {
       case .cue(let cue) where cue.target == .movementStart:
         skipsOpening = false
+        startsAfresh = true
         if !stop.hasText { stop.firstEvent = run.cursor }
       case .cue(let cue): cues.append(cue)
       case .paragraph(var paragraph):
@@ -87,6 +89,8 @@ extension LessonPlayback {
           close(stop)
           stop = emptyStop(page, number)
         }
+        if startsAfresh && !stop.hasText { stop.startsAfresh = true }
+        startsAfresh = false
         try perform(step)
         commands.append(step.command)
         if step.command.expectation == nil { stop.commands.append(step.text) }

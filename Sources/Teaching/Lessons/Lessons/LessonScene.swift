@@ -85,10 +85,11 @@ struct LessonScene: Hashable, Sendable {
     return scene
   }
 
-  /// Whether an election timer runs out in the page's movement, or can run out during its exercise.
+  /// Whether an election timer runs out in the page's movement and elects nobody yet, or can run out during its exercise.
   private static func waitsForTimer(at stop: LessonStop, in run: Run) -> Bool {
     if let task = stop.exercise?.task { return task.allowed.isEmpty || task.allowedEvents.contains("tick") }
     let elections = run.cluster.elections.elections.filter { $0.event > stop.firstEvent }
+    if elections.contains(where: { $0.isWon }) { return false }
     return elections.contains { if case .tick? = run.input(of: $0.event) { true } else { false } }
   }
 

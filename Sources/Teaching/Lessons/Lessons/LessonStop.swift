@@ -40,6 +40,8 @@ package struct LessonStop: Hashable, Sendable {
   package var showsClients: Bool = false
   /// False if the page answers no client. One that has its answer then belongs to an earlier page.
   package var showsAnsweredClients: Bool = false
+  /// Whether the author has said where the movement starts, so that earlier messages are not drawn.
+  package var startsAfresh: Bool = false
   /// What takes the place of the pictures.
   package var exhibit: Exhibit?
   /// What happened in the movement of a talk's slide.
@@ -72,6 +74,13 @@ extension LessonStop {
 
   /// The words of the prose, in lower case.
   var words: Set<String> { Set(prose.lowercased().split(whereSeparator: { !$0.isLetter }).map { String($0) }) }
+
+  package var isAboutCounts: Bool { pictures.contains(.votes) || !words.isDisjoint(with: Self.wordsAboutCounts) }
+  package var isAboutConflicts: Bool { prose.unicodeScalars.contains("≠") }
+
+  private static let wordsAboutCounts: Set<String> = [
+    "ack", "acks", "count", "counted", "counts", "majority", "quorum", "report", "reports", "vote", "votes",
+  ]
 
   var citesRead: Bool { queries.contains { if case .cluster(.read) = $0 { true } else { false } } }
 

@@ -95,7 +95,8 @@ import Testing
       if votes.allSatisfy(\.isPending) { pendingCount -= 1 } else if votes.contains(where: \.isPending) { doubtfulCount += 1 }
     }
     guard (pendingCount - doubtfulCount...pendingCount).contains(reader.leftOutCount) else {
-      throw BoardReader.Unreadable(reason: "\(pendingCount) messages are left out, not \(reader.leftOutCount)")
+      let pending = unread.filter(\.isPending).map { "\($0.wire.kind) \($0.item.link) in event \($0.item.sentByEvent)" }
+      throw BoardReader.Unreadable(reason: "\(pendingCount) messages are left out, not \(reader.leftOutCount): \(pending)")
     }
     return fans.flatMap(\.wires).compactMap(\.fate)
   }

@@ -27,7 +27,7 @@ import Testing
     let driver = driver(after: "")
     driver.application.welcome()
     let fans = try fans(driver)
-    #expect(fans.prefix(2).map(\.label) == ["request vote t1", "reply"])
+    #expect(fans.prefix(2).map(\.label) == ["request vote t1", "election reply"])
     #expect(fans.dropFirst().first?.remarks[1] == "wins")
   }
 
@@ -53,11 +53,11 @@ import Testing
   }
 
   @Test func aTallySaysThatItsFastQuorumIsOutOfReach() {
-    #expect(driver(after: "45xp\n}").picture(80, 24).contains("S1 has 2 of 4 votes, and can get only 3"))
+    #expect(driver(after: "45xp\n}").picture(80, 24).contains("S1 has 2 votes, needs 4, can get at most 3"))
   }
 
   @Test(arguments: ["45xp\n}}", "p\n}Kd3t}}}"]) func acksTakeOverFromAnUncontestedChoice(keys: String) {
-    #expect(driver(after: keys).picture(80, 24).contains("has 1 of 3 acks"))
+    #expect(driver(after: keys).picture(80, 24).contains("has 1 ack, needs 3"))
   }
 
   @Test func theWinnersProposalIsDrawnBeforeTheLosers() throws {
@@ -71,11 +71,12 @@ import Testing
   }
 
   @Test func eachVoterOfACollisionVotesForWhatCameFirst() throws {
-    let fans = try fans(driver(after: "p\n}}}}24P}"))
+    let driver = driver(after: "p\n}}}}24P}")
+    let fans = try fans(driver)
     let votes = try #require(fans.first { $0.label.hasPrefix("vote") })
     #expect(votes.label == "vote for z" && votes.wires.count == 2)
     for wire in votes.wires {
-      #expect(fans.first { $0.remarks[wire.from]?.hasPrefix("1st") == true }?.label == "propose z")
+      #expect(driver.picture(80, 24).split(separator: "\n").contains { $0.contains("S\(wire.from) follower") && $0.contains("( z") })
     }
   }
 
@@ -86,7 +87,7 @@ import Testing
   }
 
   @Test func allRepliesToTwoCandidatesAreDrawn() throws {
-    let replies = try fans(driver(after: "K2t5t}")).filter { $0.label == "reply" }
+    let replies = try fans(driver(after: "K2t5t}")).filter { $0.label == "election reply" }
     #expect(replies.flatMap(\.answers.values).sorted() == ["no", "no", "no", "no", "yes", "yes"])
   }
 
@@ -98,7 +99,8 @@ import Testing
 
   @Test(arguments: [5, 9]) func everyCandidateHasATally(nodes: Int) {
     let picture = driver(after: "2345t", nodes: nodes).picture(80, 24)
-    #expect(picture.ranges(of: /1 of \d votes|cand\. 1\/5/).count == 4, "\(picture)")
+    let counts = picture.matches(of: /S(\d) (?:has 1 vote|cand\. 1\/5|candidate.*\n.* 1 vote, needs)/)
+    #expect(Set(counts.map(\.1)) == ["2", "3", "4", "5"], "\(picture)")
   }
 
   @Test func everyOpenIndexHasATally() {
@@ -108,7 +110,7 @@ import Testing
 
   @Test func aProposalBehindAGapSaysSo() {
     let picture = driver(after: "p\n:drop all\np\n}").picture(80, 24)
-    #expect(picture.contains("index 2 has to commit first"), "\(picture)")
+    #expect(picture.contains("but index 2 comes first"), "\(picture)")
     #expect(picture.contains(" gap "), "\(picture)")
   }
 

@@ -68,9 +68,9 @@ import Testing
 
   @Test("a split vote shows every candidate at 80x24") func splitVote() throws {
     let driver = try screen("cluster nodes=5 classic\ncampaign 1\ncampaign 3\ncampaign 5")
-    #expect(driver.picture(80, 24).ranges(of: "1 of 3 votes").count == 3)
+    #expect(driver.picture(80, 24).ranges(of: "1 vote, needs 3").count == 3)
     driver.press(.tab, .tab)
-    #expect(driver.picture(80, 24).ranges(of: /1 of 3 votes|cand\. 1\/3/).count == 3)
+    #expect(driver.picture(80, 24).ranges(of: /1 vote, needs 3|cand\. 1\/3/).count == 3)
   }
 
   @Test("three competing values have three colours") func colours() throws {

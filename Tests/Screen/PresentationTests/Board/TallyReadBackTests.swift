@@ -93,16 +93,18 @@ import Testing
     }
 
     private mutating func check(_ row: LogsReader.Tally) {
-      if row.text.contains("nobody is counting") { return checkUncounted(row) }
+      if row.text.contains(/no leader is counting|nothing to count/) { return checkUncounted(row) }
       if row.text.contains("keep") { return checkReports(row) }
       // A sentence that gives a rule does not say who counts.
-      guard let opening = row.text.firstMatch(of: /S(\d) (?:has|chose)\s/), let id = NodeID(opening.1) else { return }
+      guard let opening = row.text.firstMatch(of: /S(\d) (?:has|chose|committed|won|lost)\s/), let id = NodeID(opening.1) else { return }
       guard let raft = cluster.running(id) else { return errors.append("S\(id) counts while it is down") }
-      if let amount = row.text.firstMatch(of: /has (\d) of (\d)/), [Int(amount.1), Int(amount.2)] != [row.counted.count, row.line] {
+      let voterCount = row.counted.count - (row.text.contains("'s ack") ? 1 : 0)
+      if let amount = row.text.firstMatch(of: /(?:has|with) (\d) \w/), Int(amount.1) != voterCount {
         errors.append("‘\(amount.0)’ is not what the row shows")
       }
+      if let need = row.text.firstMatch(of: /needs (\d)/), Int(need.1) != row.line { errors.append("‘\(need.0)’ is not at the line") }
       checkAbsences(row, counter: id)
-      let isVote = row.text.contains(/vote|chose/)
+      let isVote = row.text.contains(/vote|chose|fast/)
       let needed = isVote && row.index != nil ? fastQuorum : majority
       if row.line ?? needed != needed { errors.append("the line of ‘\(row.text)’ is not at \(needed)") }
       guard let index = row.index else { return checkBallots(row, of: raft) }
@@ -113,7 +115,12 @@ import Testing
         errors.append("‘\(row.text)’ should have \(expected.sorted())")
       }
       let kind: MessageKind = isVote ? .fastVote : .appendResponse
-      checkInFlight(row, to: id) { $0.kind == kind && (isVote ? $0.entries.contains { $0.index == index } : $0.index >= index) }
+      checkInFlight(row, to: id) { [cluster] reply in
+        // The leader's ack is its vote for the value in its log.
+        let isLeadersAck = reply.kind == .appendResponse && reply.from == raft.leader && reply.index >= index
+        if isVote && isLeadersAck { return cluster.node(reply.from)?.logEntry(at: index).map { EntryValue($0).tag } == row.label }
+        return reply.kind == kind && (isVote ? reply.entries.contains { $0.index == index } : reply.index >= index)
+      }
       if row.text.contains("cannot get") && canCommitFast(index, at: raft) { errors.append("index \(index) can commit fast") }
     }
 
@@ -129,10 +136,10 @@ import Testing
     }
 
     private mutating func voters(in row: LogsReader.Tally, isVote: Bool, at index: LogIndex, of raft: RunningNode) -> Set<NodeID> {
-      if row.text.contains(": committed") {
+      if row.text.contains(" committed ") {
         seen.insert("commit")
         let commit = cluster.commits[index]
-        return Set((row.text.contains("directly") ? commit?.directCommits.first?.count : commit?.count)?.agreeing ?? [])
+        return Set((row.text.contains(/directly|'s ack/) ? commit?.directCommits.first?.count : commit?.count)?.agreeing ?? [])
       }
       seen.insert(isVote ? "vote" : "ack")
       // A proposer's count is of the nodes that it has heard from, so they must at least have had the value.

@@ -53,7 +53,7 @@ import UserFiles
       case .safety: driver.command("lesson safety-in-one-picture 2")
       case .collision:
         driver.type("vP}")
-        #expect(driver.shows("1st"))
+        #expect(driver.shows("S1 chooses"))
       case .race:
         driver.type("FpL")
         #expect(driver.shows("The fast track wins"))

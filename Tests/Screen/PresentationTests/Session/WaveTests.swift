@@ -181,7 +181,7 @@ import Testing
     let driver = try presenter()
     driver.type("p\nLLL")
     let picture = driver.picture(80, 24)
-    for text in ["▶ answers", "S2 answers its client", "S1 has 4 of 4 votes: committed fast"] {
+    for text in ["▶ answers", "S2 answers its client", "S1 committed it fast with 4 votes"] {
       #expect(picture.contains(text))
     }
   }

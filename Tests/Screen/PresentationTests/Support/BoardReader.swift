@@ -33,9 +33,10 @@ struct BoardReader {
   private static let fates = [("▶", "arrived"), ("▷", "in flight"), ("ø", "blocked"), ("lost", "lost"), ("held", "held")]
   /// A label that begins with another comes first.
   private static let kinds: [(String, MessageKind)] = [
-    ("propose", .fastProposal), ("forward", .propose), ("vote reply", .voteResponse), ("vote", .fastVote), ("no vote", .fastVote),
+    ("propose", .fastProposal), ("elect", .vote), ("vote, ack", .fastVote),
+    ("forward", .propose), ("vote reply", .voteResponse), ("vote", .fastVote), ("no vote", .fastVote),
     ("ask for value", .fastVote), ("append", .append), ("ack", .appendResponse), ("reject", .appendResponse),
-    ("reply term", .appendResponse), ("reply", .voteResponse), ("request vote", .vote), ("pre-vote reply", .preVoteResponse),
+    ("reply term", .appendResponse), ("election reply", .voteResponse), ("request vote", .vote), ("pre-vote reply", .preVoteResponse),
     ("pre-vote", .preVote),
     ("heartbeat reply", .heartbeatResponse), ("heartbeat", .heartbeat), ("snapshot", .snapshot), ("read request", .readIndex),
     ("read reply", .readIndexResponse), ("campaign now", .timeoutNow), ("transfer", .transferLeader),
@@ -61,7 +62,7 @@ struct BoardReader {
 
   /// The number of messages that the board says it has left out.
   var leftOutCount: Int {
-    let line = String(rows[(nodes.last?.y ?? 0) + 1].prefix(nodesX + 19))
+    let line = String(rows[1]) + "\n" + String(rows[(nodes.last?.y ?? 0) + 1].prefix(nodesX + 19))
     let groups = /not drawn: \d+ [a-z-]+(?: [a-z]+)?(?:, \d+ [a-z-]+(?: [a-z]+)?)*|\d+ more/
     guard let list = line.firstMatch(of: groups)?.0 else { return 0 }
     return list.matches(of: /\b(\d+) ([a-z]+)/).filter { !$0.2.hasPrefix("tall") }.compactMap { Int($0.1) }.reduce(0, +)
@@ -91,11 +92,15 @@ struct BoardReader {
       let end = String(rows[receiver.y][trunk + 1..<nodesX].drop { $0 == "─" })
       guard let (mark, fate) = Self.fates.first(where: { end.hasPrefix($0.0) }) else { throw Unreadable(reason: "no fate in ‘\(end)’") }
       let beside = end.dropFirst(mark.count).prefix { !"┄…┃─".contains($0) }.split(separator: " ").joined(separator: " ")
-      let isDeed =
-        (rows[receiver.y + 1][trunk + 1].isLetter || rows[receiver.y + 1][trunk + 1] == "1") && !nodes.contains { $0.y == receiver.y + 1 }
-      let hasOwnStart = !rows[receiver.y + 1][trunk].isLetter && buffer[trunk + 1, receiver.y + 1].style.role != .dim
-      fan.remarks[receiver.id] = isDeed && hasOwnStart ? phrase(x: trunk + 1, y: receiver.y + 1) : beside
-      fan.wires += senders.map { Wire(kind: kind, from: $0.id, to: receiver.id, fate: fate) }
+      let below = rows[receiver.y + 1]
+      let start = trunk + (below[trunk + 1] == "↑" ? 2 : 1)
+      let isDeed = below[start].isLetter && !nodes.contains { $0.y == receiver.y + 1 }
+      let hasOwnStart = !below[trunk].isLetter && buffer[start, receiver.y + 1].style.role != .dim
+      fan.remarks[receiver.id] = isDeed && hasOwnStart ? phrase(x: start, y: receiver.y + 1) : beside
+      fan.wires += senders.map { sender in
+        let isAck = String(rows[sender.y][fan.x..<trunk]).hasPrefix("ack─")
+        return Wire(kind: isAck ? .appendResponse : kind, from: sender.id, to: receiver.id, fate: fate)
+      }
     }
     for sender in senders {
       // If two labels had run together, the one that was found would start left of this sender.
@@ -103,7 +108,7 @@ struct BoardReader {
       guard let answer = arm.wholeMatch(of: /([^─┄│]*)─+/)?.1 else { throw Unreadable(reason: "‘\(arm)’ is no sender") }
       fan.answers[sender.id] = String(answer)
     }
-    if fan.label.hasSuffix("+✓") || fan.label.hasSuffix("+commit") { fan.wires += fan.wires }
+    if fan.label.hasSuffix("+commit") { fan.wires += fan.wires }
     if fan.label.hasSuffix("+vote") { fan.wires.append(Wire(kind: .fastVote, from: senders[0].id)) }
     return fan
   }
@@ -112,19 +117,22 @@ struct BoardReader {
   private func label(before trunk: Int) throws -> DrawnFan {
     let y = header.upperBound - 2
     func start(in y: Int) -> Int? {
-      (1..<trunk).last { x in rows[y][x] != " " && (buffer[x - 1, y].style != buffer[x, y].style || isSharedKind(x: x, y: y)) }
+      (1..<trunk).last { x in !" │".contains(rows[y][x]) && (buffer[x - 1, y].style != buffer[x, y].style || isSharedKind(x: x, y: y)) }
     }
     guard let x = start(in: y) else { throw Unreadable(reason: "the fan at \(trunk) has no label") }
-    if isSharedKind(x: x, y: y), let own = start(in: y + 1) {
-      return DrawnFan(x: own, label: String(rows[y][x...].prefix { $0 != " " }) + " " + phrase(x: own, y: y + 1))
+    // One of the values has the colour of plain text, but two rivals never have.
+    let hasColouredName = (x..<min(trunk + 5, nodesX)).contains { rows[y + 1][$0].isLetter && buffer[$0, y + 1].style.role != .text }
+    if isSharedKind(x: x, y: y), hasColouredName, let own = start(in: y + 1) {
+      return DrawnFan(x: own, label: String(rows[y][x...].prefix { $0 != " " && $0 != "│" }) + " " + phrase(x: own, y: y + 1))
     }
     return DrawnFan(x: x, label: [y, y + 1].filter { rows[$0][x] != " " }.map { phrase(x: x, y: $0) }.joined(separator: " "))
   }
 
-  private func isSharedKind(x: Int, y: Int) -> Bool { buffer[x, y].style == .text && rows[y][x - 1] == " " }
+  private func isSharedKind(x: Int, y: Int) -> Bool { buffer[x, y].style == .text && " │".contains(rows[y][x - 1]) }
 
   /// The text that goes on in one style.
   private func phrase(x: Int, y: Int) -> String {
-    String((x..<buffer.size.width).prefix { buffer[$0, y].style == buffer[x, y].style }.map { rows[y][$0] })
+    let text = String((x..<buffer.size.width).prefix { buffer[$0, y].style == buffer[x, y].style }.map { rows[y][$0] })
+    return String(text.split(separator: /\s\s/).first ?? "")
   }
 }

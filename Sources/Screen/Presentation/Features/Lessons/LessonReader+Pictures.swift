@@ -45,6 +45,9 @@ extension LessonReader {
     look.namesFollowers = stop.details.contains(.roles)
     look.showsOnlyFirstNode = stop.details.contains(.single)
     look.firstEvent = stop.firstEvent
+    look.startsAfresh = stop.startsAfresh
+    look.showsTallies = stop.isAboutCounts
+    look.marksConflicts = stop.isAboutConflicts
     if stop.showsClients { look.clientStates = stop.showsAnsweredClients ? [.waiting, .lost, .answered] : [.waiting, .lost] }
     look.hiddenMessages = stop.hiddenMessages
     look.lateVotes = stop.lateVotes

@@ -119,7 +119,7 @@ import Testing
     #expect(driver.shows("Solved!"))
   }
 
-  @Test(arguments: [("lose-an-entry", 1, true), ("partitions-and-stale-leaders", 4, true), ("elect-a-leader", 1, false)])
+  @Test(arguments: [("lose-an-entry", 1, true), ("pre-vote", 1, true), ("elect-a-leader", 1, false)])
   func timersAreDrawnWhereOneCanRunOut(lesson: String, number: Int, isDrawn: Bool) throws {
     #expect(try page(number, of: lesson).contains(/━─* +\d+/) == isDrawn)
   }
@@ -127,7 +127,7 @@ import Testing
   @Test func aPageDrawsTheVotesThatItSpeaksOf() throws {
     let election = try pictures(page(9, of: "leader-election"))
     #expect(election.contains("yes─"), "\(election)")
-    #expect(election.contains("S3 has 3 of 3 votes: elected"), "\(election)")
+    #expect(election.contains("S3 won with 3 votes"), "\(election)")
     let arrivals = try pictures(page(5, of: "the-fast-track"))
     #expect(arrivals.contains("for x"), "\(arrivals)")
     #expect(arrivals.contains("S1  S3  S4  S2▷ ┃ S5▷"), "\(arrivals)")

@@ -100,7 +100,7 @@ import Testing
   @Test("The tally that won an election stays visible", arguments: [true, false]) func elected(isFast: Bool) throws {
     let driver = try ScreenDriver(isFast: isFast)
     driver.type("KtL")
-    #expect(driver.picture(80, 24).contains("│wins"))
+    #expect(driver.picture(80, 24).contains(/▶ wins|↑wins/))
     driver.press(.tab, .tab)
     #expect(driver.picture(120, 36).contains(/term \d +S\d +[◆●○◌· ]+elected/), "\(driver.picture(120, 36))")
   }
