@@ -37,6 +37,7 @@ CONSTANTS
   FastPath,      \* R17. The servers that use the fast track: all or none. With none, this is classic Raft.
   Bounded,       \* E5. The servers that vote only for fresh proposals, and recover only what a majority reports. Any subset is safe.
   Direct,        \* E6. The servers that release indexes as leaders, and commit them directly as followers. Any subset is safe.
+  Older,         \* E10.2. The servers that a leader did not hear from, and that returned with a release that lacks E10.1.
   Proposal(_),   \* The values that may be proposed at an index. Each value targets one index at a time (L1).
   IsChange(_),   \* Whether a value is a membership change. A change is represented by the server that joins or leaves.
   IsMoved(_),    \* E10. Whether a value is a moved entry.
@@ -116,15 +117,15 @@ End(n) == IF Without("M6") THEN Highest({Last(n)} \cup {k \in Index : slots[n][k
 Reaches(lastTerm, last, v) == lastTerm > LastTerm(v) \/ (lastTerm = LastTerm(v) /\ last >= End(v))
 UpToDate(c, v) == Reaches(LastTerm(c), End(c), v)
 
-\* R13, E10.1. Membership changes and moved entries are never stored in slots or reported in hints.
-MayBeKept(value) == IF IsMoved(value) THEN Without("movedEntryRecovered") ELSE ~IsChange(value) \/ Without("M21")
+\* R13, E10.1. Membership changes and moved entries are never stored in slots or reported in hints. An older release keeps moved entries.
+MayBeKept(n, value) == IF IsMoved(value) THEN n \in Older \/ Without("movedEntryRecovered") ELSE ~IsChange(value) \/ Without("M21")
 
 \* R9. A voter reports everything that it holds above the candidate's log: both slots and entries from earlier leaders.
 Hints(v, above) ==
   [k \in Index |->
     IF k <= above \/ v \notin FastPath \/ Without("M8") THEN None
     ELSE IF k > Last(v) THEN slots[v][k]
-    ELSE IF k > compacted[v] /\ MayBeKept(log[v][k].value) /\ ~Without("M5") THEN log[v][k].value
+    ELSE IF k > compacted[v] /\ MayBeKept(v, log[v][k].value) /\ ~Without("M5") THEN log[v][k].value
     ELSE None]
 
 \* R7. The slots of n once its log ends at a new entry with index `last`. Truncated entries move into slots instead of being lost.
@@ -133,7 +134,7 @@ SlotsAbove(n, last) ==
     IF k <= last \/ n \notin FastPath THEN None
     ELSE IF last <= Last(n) /\ Without("M17") THEN None
     ELSE IF k > Last(n) THEN slots[n][k]
-    ELSE IF MayBeKept(log[n][k].value) /\ ~Without("M4") THEN log[n][k].value
+    ELSE IF MayBeKept(n, log[n][k].value) /\ ~Without("M4") THEN log[n][k].value
     ELSE None]
 
 \* E3. A server that rejects a proposal reports its log as committed up to this index.
@@ -152,7 +153,7 @@ RulesOutMove(n, p) ==
   \/ Without("handoverFollowsLostIndex")
 
 \* R10. Candidate c has won with the votes of Q. It must adopt a value that a majority of Q reported at index k.
-Reported(c, Q, k) == {role[c].grants[v][k] : v \in Q} \ {None}
+Reported(c, Q, k) == {x \in {role[c].grants[v][k] : v \in Q} \ {None} : IsMoved(x) => MayBeKept(c, x)}
 Binding(c, Q, k) ==
   LET heard == IF Without("M14") THEN voters[c] ELSE Q
   IN {x \in Reported(c, Q, k) : 2 * Cardinality({v \in Q : role[c].grants[v][k] = x}) > Cardinality(heard)}
@@ -317,10 +318,15 @@ DecideAndCrash(l, value) ==
   /\ \E sending \in {[Releasing(l) EXCEPT ![term[l]].log = Append(@, [term |-> term[l], value |-> value])]} :
        FollowSending(commit, [fast EXCEPT ![l] = commit[l]], sending)
 
+\* E10.2. A fast quorum has told the leader that it allows moves. The others told an earlier leader, so they have E5, which moves need.
+Offers(l) ==
+  /\ l \notin Older
+  /\ FastQuorum(Server \ Older, voters[l]) \/ Without("movesOfferedWithoutQuorum")
+  /\ Older \subseteq Bounded \/ Without("silenceAllowsMoves")
+
 \* E10.4. The leader of the term that proposal p names has another value at its index. It appends the moved entry, at most once.
-\* The offer (E10.2) is omitted, because every server here follows E10.1.
 MoveLoser(l, p) ==
-  /\ Leads(l) /\ p.index <= Last(l) /\ log[l][p.index].value # p.value
+  /\ Leads(l) /\ Offers(l) = TRUE /\ p.index <= Last(l) /\ log[l][p.index].value # p.value
   /\ Last(l) + TermMax - term[l] < IndexMax    \* The model leaves room for the later no-ops.
   /\ term[l] = p.term \/ Without("laterLeaderMoves")
   /\ (\A k \in 1..Last(l) : log[l][k].value # p.moved) \/ Without("movedTwice")

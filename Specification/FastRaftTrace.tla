@@ -51,7 +51,7 @@ Nothing(k) == {}
 
 F == INSTANCE FastRaft WITH
   Founder <- {}, FastPath <- Server, Bounded <- {}, Direct <- {}, Proposal <- Nothing, Movable <- {}, TermMax <- 0, Event <- {},
-  Late <- {}, Busy <- {}, Broken <- {}, copies <- <<>>, stale <- [s \in Server |-> {}],
+  Late <- {}, Busy <- {}, Older <- {}, Broken <- {}, copies <- <<>>, stale <- [s \in Server |-> {}],
   term <- Each("term"), vote <- Each("vote"), log <- Each("log"), slots <- Each("slots"), commit <- Each("commit"),
   compacted <- Each("compacted"), voters <- [s \in Server |-> node[s].conf[1]], applied <- Each("applied"), role <- Each("role"),
   fast <- Each("fast"), votes <- Each("votes"), barrier <- Each("barrier"), sent <- led, chosen <- Range(chosen)
@@ -78,7 +78,8 @@ Blank(disk) == disk @@ [
   announced |-> {},                \* <<server, term>> for each server that announced support for votes by content ID (E2).
   proposed |-> {},                 \* <<term, index, value>> for each fast proposal received, with the receiver's term (E5).
   movable |-> {},                  \* The same, with the term that the proposal names (E10.3).
-  supporters |-> {},               \* The servers whose latest response allowed moves (E10.2).
+  supporters |-> {},               \* The servers whose latest response to this leader allowed moves (E10.2).
+  presumed |-> {},                 \* The servers that the last offer covered, and that have not answered since (E10.2).
   refused |-> {},                  \* The content IDs that the server has refused to move (E10.6).
   evidence |-> {},                 \* The copies received, and the appends that carried a release (E6).
   commits |-> {},                  \* <<term, index>> for each classic commit that the server ever made as a leader (E8).
@@ -216,9 +217,16 @@ IsMerged ==
 \* Only responses from the current term count.
 Receive ==
   LET counts == m.term = me.term /\ ~m.reject
-      isResponse == m.term = me.term /\ m.type \in {"MsgAppResp", "MsgHeartbeatResp"}
-      supporters == IF ~isResponse THEN me.supporters ELSE IF "moves" \in DOMAIN m THEN me.supporters \cup {m.from} ELSE me.supporters \ {m.from}
-      s == [me EXCEPT !.got = m, !.supporters = supporters,
+      isResponse == Leads /\ m.term = me.term /\ m.type \in {"MsgAppResp", "MsgHeartbeatResp"}
+      isFromLeader == m.term >= me.term /\ m.type \in {"MsgApp", "MsgHeartbeat"}
+      allowsMoves == "moves" \in DOMAIN m
+      supporters == CASE isResponse -> IF allowsMoves THEN me.supporters \cup {m.from} ELSE me.supporters \ {m.from}
+                      [] isFromLeader -> {}
+                      [] OTHER -> me.supporters
+      presumed == CASE isResponse -> me.presumed \ {m.from}
+                    [] isFromLeader -> IF allowsMoves THEN Server ELSE {}
+                    [] OTHER -> me.presumed
+      s == [me EXCEPT !.got = m, !.supporters = supporters, !.presumed = presumed,
                       !.announced = IF "acceptsVotesByID" \in DOMAIN m THEN @ \cup {<<m.from, m.term>>} ELSE @]
   IN /\ Demand(m.to = n /\ (m \in network \/ IsMerged),
                "R11, R18: a message arrives only after it was sent, and after the write that it waits for")
@@ -271,7 +279,7 @@ BecomeLeader ==
      /\ Demand(Q \subseteq Voters /\ Quorum(Q), "R1: a classic quorum elects, in each half of a joint configuration")
      /\ Demand(HasFastPath /\ n \in Voters => n \in Q, "R10: the candidate is among those who report")
      /\ Demand(me.term \notin DOMAIN led, "a term has one leader")
-     /\ Becomes([me EXCEPT !.votes = {}, !.supporters = {}, !.barrier = 0, !.role = F!Leader @@ [
+     /\ Becomes([me EXCEPT !.votes = {}, !.supporters = {}, !.presumed = @ \cup me.supporters, !.barrier = 0, !.role = F!Leader @@ [
           grants |-> grants, noop |-> 0, reads |-> <<>>, answered |-> 0, confirmed |-> [s \in Server |-> 0],
           leased |-> <<>>,         \* The indexes of the unanswered reads that need no quorum.
           releasable |-> {},       \* The indexes that were appended while the fast track was open (E6.1).
@@ -304,7 +312,8 @@ Recover ==
   /\ Appends(me)
 
 MayMove(value) ==
-  /\ Demand(Voters \ {n} \subseteq me.supporters, "E10.2: a leader moves a proposal only while every member allows it")
+  /\ Demand(Voters \ {n} \subseteq me.supporters \cup me.presumed, "E10.2: a leader moves a proposal only while every member allows it")
+  /\ Demand(\A V \in Range(me.conf) : F!FastQuorum(me.supporters \cup {n}, V), "E10.2: a leader moves a proposal only once a fast quorum has answered")
   /\ Demand(\E p \in me.movable : p[1] = me.term /\ p[3] = Original(value) /\ p[2] <= Last,
             "E10.4: a leader moves only a proposal that names its term, and whose index it has filled")
   /\ Demand(\A k \in 1..Last : Original(me.log[k].value) # Original(value), "E10.4: a leader moves only a proposal that is not in its log")
@@ -465,7 +474,7 @@ Insert ==
   /\ Demand(IsOwn(x.value) \/ (me.got.type = "MsgFastProp" /\ <<x.index, x.value>> \in Pairs(me.got.entries)), "a slot takes what was proposed")
   /\ Demand(HasFastPath /\ F!VoterGate(n), "R2: only a server whose last entry has its term fills a slot")
   /\ Demand(x.index > Last /\ me.slots[x.index] = None, "R2: a value goes into an empty slot above the log")
-  /\ Demand(F!MayBeKept(x.value), "R13: no change of the voters enters a slot")
+  /\ Demand(F!MayBeKept(n, x.value), "R13: no change of the voters enters a slot")
   /\ Only([me EXCEPT !.slots[x.index] = x.value])
 
 \* E6.2. A proposer that asks for copies accepts them by content ID.

@@ -19,6 +19,7 @@ package struct RandomSchedule: Sendable {
   private var supervisor = Operator()
   private var deadlineChecker: SlotDeadlineChecker
   private var repeatChecker = RepeatedWriteChecker()
+  private var resendChecker = ResendChecker()
   /// Whether, in the last event, an entry was committed on the fast track or a non-leader applied a fast-committed entry.
   var justCommittedFast = false
   /// Whether the last event produced a `GuardOutcome` that this schedule had not seen before.
@@ -99,6 +100,7 @@ package struct RandomSchedule: Sendable {
     if isMixingSettings, case .restart(let node) = input { changeSettings(of: node) }
     inputs.append(input)
     let formerMembers = cluster.membersByNode
+    let delivered: Message? = if case .deliver(let number) = input { cluster.network.message(number)?.message } else { nil }
     let record = cluster.apply(input)
     let outcomesMet = coverage.outcomesMet
     coverage.count(record, in: cluster)
@@ -111,6 +113,9 @@ package struct RandomSchedule: Sendable {
     if diskMismatch == nil && cluster.settings.mutants.isEmpty { diskMismatch = cluster.volatileCommit(formerMembers: formerMembers) }
     if let overdue = deadlineChecker.observe(record, in: cluster) { failure = overdue }
     if ignoredCheckers.isEmpty, let repeated = repeatChecker.observe(record, in: cluster) { failure = repeated }
+    if cluster.settings.options[.avoidDelays], let multiplied = resendChecker.observe(delivered: delivered, in: cluster) {
+      failure = multiplied
+    }
     if let wrong = cluster.wrongOutcome(in: record) { failure = wrong }
     if let violation = record.violations.first(where: { !ignoredCheckers.contains($0.checker) }) { failure = .violation(violation) }
   }

@@ -27,6 +27,8 @@ package enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
   case revived(value: String)
   /// A write was committed again at this index, although the network had not duplicated it as a classic proposal (rules E4, E10).
   case repeated(value: String, index: LogIndex)
+  /// In this event, one response made a leader repeat `count` appends, which is more than it acknowledged entries for.
+  case multiplied(leader: NodeID, follower: NodeID, count: Int, event: Int)
 
   package var description: String {
     switch self {
@@ -44,6 +46,8 @@ package enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
     case .flooded(let count): "the leader appended \(count) no-ops, which is more than the proposals can account for"
     case .revived(let value): "the leader of an idle cluster appended \(value) after every proposal should have expired (rules E4, E5)"
     case .repeated(let value, let index): "\(value) was committed again at index \(index), although it was not forwarded twice (rule L2)"
+    case .multiplied(let leader, let follower, let count, let event):
+      "\(nodeName(leader)) resends \(count) appends to \(nodeName(follower)) after one response (event \(event))"
     case .unresolved(let value): "\(value) was proposed after the last fault but is not committed everywhere"
     }
   }

@@ -28,7 +28,7 @@ import Trials
 
   @Test("The word recommended configures nodes as the library does, and is stored as the settings that it stands for") func word() throws {
     let settings = try ScenarioSettings.parse("cluster nodes=3 recommended")
-    let words = "fast prevote checkquorum yields tuned direct share-commit avoid-membership-stalls move-losers"
+    let words = "fast prevote checkquorum yields tuned direct share-commit avoid-membership-stalls move-losers avoid-delays"
     #expect(ScenarioSettings.text(of: settings) == "cluster nodes=3 seed=1 \(words)")
     let simulated = try #require(Cluster(settings: settings).running(1)?.replica.config)
     var recommended = Config.recommended(id: 1)

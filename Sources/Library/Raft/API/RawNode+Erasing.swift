@@ -17,6 +17,7 @@ extension RawNode where Store == MemoryStorage {
     replica.proposer.sequence = 0
     replica.proposer.taken = 0
     replica.proposer.isMoveOffered = false
+    replica.proposer.wasMoveOffered = false
     replica.proposer.contention = ContentionDetector()
     replica.withLeadership { replica, leadership in
       leadership.eraseTimersAndStaleIndexes(replica.log, keepsNoop: replica.guardsProposalEndings && replica.log.firstIndex > 1)

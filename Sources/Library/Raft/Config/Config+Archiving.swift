@@ -56,6 +56,7 @@ extension Config: StateArchivable {
     visit(&appliesAfterTermIsDurable)
     visit(&movesLosers)
     visit(&disablesFastProposals)
+    visit(&avoidsDelays)
   }
 
   private mutating func serializeLimits(through archive: inout some StateArchive) {

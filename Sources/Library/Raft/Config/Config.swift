@@ -136,6 +136,12 @@ public struct Config: Hashable, Sendable {
   /// It has no effect without ``appendsEagerly``, ``avoidsStalls``, ``boundsProposals`` and ``commitsDirectly``, or until every member has
   /// told the leader that it has the setting. Read <doc:TheFastTrack#Moving-the-loser> before going back to release 0.8 or earlier.
   public var movesLosers: Bool = false
+  /// Whether the node avoids delays that follow a failover, a large value or a slow disk. On either track, a leader sends new entries at
+  /// once even if they need several appends, and resends entries only as fast as they are acknowledged.
+  ///
+  /// With ``movesLosers``, a new leader offers moves although a member is down (rule E10.2), and a node without an offer proposes through
+  /// the leader (rule E10.3). Nodes with different settings or older versions can be mixed. See <doc:TheFastTrack#Moving-the-loser>.
+  public var avoidsDelays: Bool = false
   /// Whether a leader that is the only voter answers its pending reads at the next tick. It is false only in recordings of release 0.5 and
   /// earlier, whose leaders waited for a learner's response.
   package var confirmsReadsAlone: Bool = true
@@ -169,7 +175,8 @@ public struct Config: Hashable, Sendable {
   }
 
   /// Returns the configuration that a new cluster should use: ``enableFastPath``, the settings of ``tune()``, ``commitsDirectly``,
-  /// ``movesLosers``, ``sharesCommitInElections``, ``avoidsMembershipStalls``, ``preVote``, ``checkQuorum`` and ``stepDownOnRemoval``.
+  /// ``movesLosers``, ``avoidsDelays``, ``sharesCommitInElections``, ``avoidsMembershipStalls``, ``preVote``, ``checkQuorum`` and
+  /// ``stepDownOnRemoval``.
   ///
   /// Later versions may add settings, but only ones that work beside nodes without them. For classic Raft, or for storage that was written
   /// without the fast track, turn ``enableFastPath`` off afterwards.
@@ -179,6 +186,7 @@ public struct Config: Hashable, Sendable {
     config.tune()
     config.commitsDirectly = true
     config.movesLosers = true
+    config.avoidsDelays = true
     config.sharesCommitInElections = true
     config.avoidsMembershipStalls = true
     config.preVote = true

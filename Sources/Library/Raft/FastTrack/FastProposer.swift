@@ -48,6 +48,8 @@ package struct FastProposer: Hashable, Sendable {
   package var taken: LogIndex = 0
   /// Whether the leader of this term offers to move losing proposals (rule E10.2).
   package internal(set) var isMoveOffered: Bool = false
+  /// Whether the last leader that this node heard from, or was, offered moves. It is false without ``Config/avoidsDelays``.
+  package internal(set) var wasMoveOffered: Bool = false
   /// The highest index that moved entries of the proposals in flight are expected to take (rule L6).
   package internal(set) var reserved: LogIndex = 0
   /// The index up to which the committed log has been searched for this node's moved entries.
@@ -234,6 +236,7 @@ extension FastProposer: StateEncodable {
     if contention != ContentionDetector() { encoder.encode(contention) }
     if !lost.isEmpty { encoder.encode(lost) }
     if isMoveOffered { encoder.encode("moves") }
+    if wasMoveOffered { encoder.encode("earlier moves") }
     if reserved > 0 || searched > 0 {
       encoder.encode(reserved)
       encoder.encode(searched)

@@ -8,6 +8,8 @@ package struct MoveLeadership: Hashable, Sendable {
 
   /// The other members whose latest response said that they have the setting.
   package internal(set) var supporters = NodeIDSet()
+  /// The other members that have not answered this leader, and that an earlier leader's offer covered.
+  package internal(set) var presumedSupporters = NodeIDSet()
   package internal(set) var isOffered: Bool = false
   package internal(set) var waiting: [Waiting] = []
   private var memories: [MoveMemory] = []
@@ -45,6 +47,7 @@ extension MoveLeadership: StateEncodable {
     encoder.encode(isOffered)
     encoder.encode(waiting)
     encoder.encode(unordered: memories.flatMap { $0.contents.elements })
+    if !presumedSupporters.isEmpty { encoder.encode(byName: encoder.known(presumedSupporters.ids) { $0 }) }
   }
 }
 

@@ -10,8 +10,7 @@ extension Replica {
     let onlyLeaderProposes: Bool = config.disableProposalForwarding && config.disablesFastProposals
     if fastPath && role != .leader && !onlyLeaderProposes {
       let reason: ClassicReason? = reasonForClassic(count: entries.count)
-      // A fast proposal would target an index above the stale entries, and the leader would have to fill the gap with no-ops (rule E5).
-      if reason == nil && !hasStaleSlots && !(config.avoidsStalls && mayBeLagging()) { return .fast(proposeFast(entries)) }
+      if reason == nil && !isFasterThroughLeader() { return .fast(proposeFast(entries)) }
       if let reason { record(.classicProposed(leader: leader.ifAny, reason: reason)) }
       if config.yieldsUnderContention && leader != noNode { proposer.contention.noteForwarded(entries.count) }
     }
@@ -44,6 +43,13 @@ extension Replica {
     if proposer.inFlight.count + count > config.fastProposalsMax { return .proposalsFull(countMax: config.fastProposalsMax) }
     if nextTargetIndex(after: log.lastIndex) + LogIndex(count) - 1 > log.lastIndex + config.fastWindow { return .windowFull }
     return nil
+  }
+
+  /// Whether a proposal that may use the fast track should not. ``ClassicReason`` is public, so it cannot gain these cases.
+  private mutating func isFasterThroughLeader() -> Bool {
+    // A fast proposal would target an index above the stale entries, and the leader would have to fill the gap with no-ops (rule E5).
+    if hasStaleSlots { return true }
+    return awaitsMoveOffer || config.avoidsStalls && mayBeLagging()
   }
 
   /// Whether this node's log is probably behind the leader's. This is assumed if the node was removed from the cluster, has missed two

@@ -1,32 +1,61 @@
 /// Rule E10.2: a leader offers moves only while every member has the setting, because an older release could recover a moved entry.
+///
+/// A member that is down cannot say so, and a new leader then relies on the last offer that it saw. The member may return with an older
+/// release, so a fast quorum must have answered. The rest are less than half of any election's voters (rule R1), and under rule E5 a
+/// leader recovers only what more than half report.
 extension Replica {
+  mutating func inheritMoveSupport(_ leadership: inout Leadership) {
+    guard proposer.wasMoveOffered || broken.contains(.silenceAllowsMoves) && config.movesLosers else { return }
+    leadership.moves.presumedSupporters = NodeIDSet(otherMembers)
+  }
+
   @inline(__always)
   mutating func noteMoveSupport(in message: Message, _ leadership: inout Leadership) {
     guard message.kind.announcesMoves, message.from != id else { return }
-    if message.allowsMoves && leadership.moves.isOffered { return }
-    if message.allowsMoves != leadership.moves.supporters.contains(message.from) { changeMoveSupport(to: message, &leadership) }
+    let isPresumed: Bool = leadership.moves.presumedSupporters.contains(message.from)
+    if message.allowsMoves && leadership.moves.isOffered && !isPresumed { return }
+    let hasChanged: Bool = message.allowsMoves != leadership.moves.supporters.contains(message.from)
+    if hasChanged || isPresumed { changeMoveSupport(to: message, &leadership) }
   }
 
   private mutating func changeMoveSupport(to response: Message, _ leadership: inout Leadership) {
+    let wasOffered: Bool = leadership.moves.isOffered
+    leadership.moves.presumedSupporters.remove(response.from)
     if response.allowsMoves { leadership.moves.supporters.insert(response.from) } else { leadership.moves.supporters.remove(response.from) }
     updateMoveOffer(&leadership)
-    // The followers would otherwise not hear of the offer until the next heartbeat.
-    if leadership.moves.isOffered { broadcastAppend(&leadership) }
+    guard leadership.moves.isOffered != wasOffered else { return }
+    // The followers would otherwise not hear of the change until the next heartbeat.
+    if leadership.moves.isOffered || config.avoidsDelays { broadcastAppend(&leadership) }
   }
 
   mutating func updateMoveOffer(_ leadership: inout Leadership) {
-    let others: [NodeID] = tracker.progress.ids.filter { $0 != id }
+    let others: [NodeID] = otherMembers
     let supporters: [NodeID] = others.filter { leadership.moves.supporters.contains($0) }
-    let isOffered: Bool = !others.isEmpty && supporters == others
+    let presumed: [NodeID] = others.filter { leadership.moves.presumedSupporters.contains($0) }
+    let coversEveryMember: Bool = !others.isEmpty && supporters.count + presumed.count == others.count
+    let isOffered: Bool = coversEveryMember && presumed.count <= presumedSupporterCountMax
     if isOffered != leadership.moves.isOffered { record(direct: .movesOffered(isOffered)) }
     leadership.moves.supporters = NodeIDSet(supporters)
+    leadership.moves.presumedSupporters = NodeIDSet(presumed)
     leadership.moves.isOffered = isOffered
+    proposer.wasMoveOffered = isOffered && config.avoidsDelays
+  }
+
+  private var otherMembers: [NodeID] { tracker.progress.ids.filter { $0 != id } }
+
+  /// A silent learner counts against this limit too, because it may become a voter.
+  private var presumedSupporterCountMax: Int {
+    if broken.contains(.movesOfferedWithoutQuorum) { return .max }
+    if tracker.config.voters.isJoint { return 0 }
+    let voterCount: Int = tracker.config.voters.incoming.voters.count
+    return voterCount - QuorumSize.fast(voters: voterCount)
   }
 
   /// Makes a leader treat every member as having the setting, so that a search need not tell apart which of them have said so.
   package mutating func assumeMoveSupport() {
     withLeadership { replica, leadership in
       leadership.moves.supporters = NodeIDSet(replica.tracker.progress.ids)
+      leadership.moves.presumedSupporters = NodeIDSet()
       replica.updateMoveOffer(&leadership)
     }
   }
@@ -34,14 +63,23 @@ extension Replica {
   /// Takes the offer, or its absence, from the leader's append or heartbeat.
   @inline(__always)
   mutating func noteMoveOffer(in message: Message) {
-    guard config.movesLosers, message.allowsMoves != proposer.isMoveOffered else { return }
+    guard config.movesLosers else { return }
+    proposer.wasMoveOffered = message.allowsMoves && config.avoidsDelays
+    guard message.allowsMoves != proposer.isMoveOffered else { return }
     proposer.isMoveOffered = message.allowsMoves
     if message.allowsMoves && config.yieldsUnderContention { proposer.contention.assumeQuiet() }
   }
+
+  /// Rule E10.3: without an offer, the node proposes through the leader, because a collision would take longer than classic Raft.
+  @inline(__always)
+  package var awaitsMoveOffer: Bool { config.avoidsDelays && config.movesLosers && !proposer.isMoveOffered }
 
   /// Archives the state that exists only with ``Config/movesLosers``.
   mutating func serializeMoves(through archive: inout some StateArchive) {
     proposer.serializeMoves(through: &archive)
     withLeadership { archive.serialize(&$1.moves) }
+    guard config.avoidsDelays else { return }
+    archive.serialize(&proposer.wasMoveOffered)
+    withLeadership { archive.serialize(&$1.moves.presumedSupporters) }
   }
 }

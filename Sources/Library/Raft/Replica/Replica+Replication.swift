@@ -3,7 +3,11 @@ extension Replica {
   mutating func broadcastAppend(_ leadership: inout Leadership) {
     var batch = AppendBatch()
     for position in tracker.progress.indices where tracker.progress.ids[position] != id {
-      _ = maybeSendAppend(position, evenIfEmpty: true, batch: &batch, &leadership)
+      guard maybeSendAppend(position, evenIfEmpty: true, batch: &batch, &leadership) else { continue }
+      // A large value does not fit into one append with the no-op that the leader had to put before it.
+      if config.avoidsDelays && tracker.progress.next(at: position) <= log.lastIndex {
+        sendRemainingEntries(position, resendWindow: 0, &leadership)
+      }
     }
   }
 
@@ -91,7 +95,9 @@ extension Replica {
     let isProbing = tracker.progress[at: position].state == .probe
     guard tracker.progress[at: position].maybeUpdate(message.index) || (tracker.progress[at: position].match == message.index && isProbing)
     else { return }
+    let inflightCount: Int = tracker.progress.inflightCount(at: position)
     resumeReplication(message, position)
+    let freedCount: Int = inflightCount - tracker.progress.inflightCount(at: position)
     let isOwn = message.from == id
     let didCommit: Bool = maybeCommit(&leadership)
     if didCommit { releasePostponedReads(&leadership) }
@@ -104,7 +110,7 @@ extension Replica {
     if fastPath { advanceFastTrack(&leadership) }
     // The acknowledgement may have made room in the window for several messages.
     guard !isOwn, let position = tracker.progress.position(of: message.from) else { return }
-    while maybeSendAppend(position, evenIfEmpty: false, &leadership) {}
+    sendRemainingEntries(position, resendWindow: max(inflightCount + freedCount, 1), &leadership)
     if message.from == leadership.transferee && isTransferTargetCaughtUp(position) {
       note(.info, "\(name) sent MsgTimeoutNow to \(message.from.hexadecimalName) after received MsgAppResp")
       sendTimeoutNow(to: message.from, &leadership)
@@ -148,9 +154,10 @@ extension Replica {
     var hint = message.rejectHint
     if message.logTerm > 0 { hint = log.conflictByTerm(at: hint, term: message.logTerm).index }
     if broken.contains(.staleRefusalsHeeded) { tracker.progress[at: position].becomeProbe() }
+    let sent: LogIndex = tracker.progress.next(at: position) - 1
     guard tracker.progress[at: position].maybeDecrease(rejected: message.index, matchHint: hint) else { return }
     note(.debug, "\(name) decreased progress of \(from) to [\(tracker.progress[at: position])]")
-    if tracker.progress[at: position].state == .replicate { tracker.progress[at: position].becomeProbe() }
+    stopPipelining(position, sent: sent)
     sendAppend(position, &leadership)
   }
 
@@ -193,7 +200,7 @@ extension Replica {
   /// Handles the transport's report that a member is unreachable.
   mutating func handleUnreachable(_ message: Message, _ position: Int) {
     // Fall back to probing, since pipelined appends would probably be lost too.
-    if tracker.progress[at: position].state == .replicate { tracker.progress[at: position].becomeProbe() }
+    stopPipelining(position, sent: tracker.progress.next(at: position) - 1)
     note(
       .debug,
       "\(name) failed to send message to \(message.from.hexadecimalName) because it is unreachable [\(tracker.progress[at: position])]")

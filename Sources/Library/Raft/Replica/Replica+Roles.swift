@@ -73,6 +73,7 @@ extension Replica {
     trace(.becomeLeader, in: .etcd)
     let voters = tracker.config.voters
     trace(.becomeLeader, in: .full, .grants(voters.voters.filter { candidacy.votes.vote(of: $0) == true }))
+    inheritMoveSupport(&leadership)
     for entry in recovered { appendRecovered(entry, &leadership) }
     appendNoop(cause: .noop, &leadership)
     state = .leader(Boxed(wrappedValue: leadership))

@@ -393,6 +393,7 @@ extension Replica: StateArchivable {
     if config.commitsDirectly { serializeDirectCommits(through: &archive) }
     if config.appliesAfterTermIsDurable { archive.serialize(&durableTerm) }
     if config.movesLosers { serializeMoves(through: &archive) }
+    if config.avoidsDelays { serializeResends(through: &archive) }
   }
 
   /// Archives the queues that the next `Ready` drains.

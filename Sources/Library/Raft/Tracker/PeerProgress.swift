@@ -23,6 +23,8 @@ public struct PeerProgress: Hashable, Sendable {
   public package(set) var isLearner: Bool
   /// The in-flight append messages, used in ``ProgressState/replicate``.
   public package(set) var inflights: Inflights
+  /// The highest index that had been sent when replication last fell back to probing. It is 0 without ``Config/avoidsDelays``.
+  package internal(set) var resendThrough: LogIndex = 0
 
   /// Creates a progress record in the probe state.
   package init(match: LogIndex = 0, next: LogIndex, inflights: Inflights, isLearner: Bool = false, recentActive: Bool = false) {
@@ -165,6 +167,7 @@ extension PeerProgress: StateEncodable {
     encoder.encode(messageAppendFlowPaused)
     encoder.encode(isLearner)
     inflights.encode(into: &encoder)
+    if resendThrough > match { encoder.encode(resendThrough) }
   }
 }
 

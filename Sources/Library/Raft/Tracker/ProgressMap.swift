@@ -31,6 +31,11 @@ public struct ProgressMap: Hashable, Sendable {
   /// Whether a member's in-flight window is full, so that it only receives empty appends.
   package func isThrottled(at position: Int) -> Bool { values[position].state == .replicate && values[position].inflights.isFull }
 
+  /// Whether the next entry for a member has been sent to it before; see ``PeerProgress/resendThrough``.
+  func isResending(at position: Int) -> Bool { values[position].next <= values[position].resendThrough }
+
+  func inflightCount(at position: Int) -> Int { values[position].inflights.count }
+
   func match(at position: Int) -> LogIndex { values[position].match }
 
   /// Whether `node` is known to have persisted the leader's log up to `index`. False for non-members.

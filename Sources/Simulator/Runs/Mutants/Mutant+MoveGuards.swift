@@ -19,5 +19,13 @@ extension Mutant {
     Mutant(
       rule: "E10.5", .handoverFollowsNewTerm, nodes: 3, "a proposer hands over in a new term, before an entry of that term commits",
       "the new leader commits both the moved entry and the handover"),
+    Mutant(
+      rule: "E10.2", .movesOfferedWithoutQuorum, nodes: 4, verdict: .robustnessOnly,
+      "a leader offers moves before a fast quorum has answered it",
+      "members that return with an older release are enough to recover a moved entry"),
+    Mutant(
+      rule: "E10.2", .silenceAllowsMoves, nodes: 4, verdict: .robustnessOnly,
+      "a leader presumes that a silent member allows moves, although it has seen no offer",
+      "an older release without bounded proposals recovers a moved entry"),
   ]
 }

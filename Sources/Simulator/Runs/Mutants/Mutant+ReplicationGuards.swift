@@ -63,6 +63,10 @@ extension Mutant {
       "even a stale append rejection makes the leader probe the follower again",
       "delayed rejections slow down replication"),
     Mutant(
+      rule: "etcd/raft", .wholeWindowResent, nodes: 3, verdict: .livenessOnly,
+      "after a probe, the leader resends a whole window of appends at once",
+      "the responses that wait for a slow disk multiply"),
+    Mutant(
       rule: "R11, thesis 10.2.1", .olderWritesCountByIndex, nodes: 3,
       "when a write completes, entries are marked durable by index alone, without checking their term",
       "unwritten entries are treated as durable, and stale ones are read from disk"),

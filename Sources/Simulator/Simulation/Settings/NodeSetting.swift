@@ -15,6 +15,7 @@ package struct NodeSetting: Hashable, Sendable {
     case uncommittedBytes
     /// Whether the ``OptionalSetting`` of the same name is on: 1 or 0.
     case direct, eager, avoidStalls, votesByID, mergeMessages, boundProposals, timedLeases, shareCommit, avoidMembershipStalls, moveLosers
+    case avoidDelays
 
     package var optionalSetting: OptionalSetting? {
       switch self {
@@ -29,6 +30,7 @@ package struct NodeSetting: Hashable, Sendable {
       case .shareCommit: .shareCommit
       case .avoidMembershipStalls: .avoidMembershipStalls
       case .moveLosers: .moveLosers
+      case .avoidDelays: .avoidDelays
       }
     }
   }

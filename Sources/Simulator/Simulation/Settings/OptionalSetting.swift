@@ -4,6 +4,7 @@ import Raft
 /// know about it from its ``declaration``.
 package enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
   case eager, avoidStalls, votesByID, mergeMessages, boundProposals, timedLeases, direct, shareCommit, avoidMembershipStalls, moveLosers
+  case avoidDelays
 
   package struct Declaration: Sendable {
     /// The word in a cluster line, and the name of the command-line flag.
@@ -96,6 +97,13 @@ package enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
         isOn: { $0.movesLosers }, set: { $0.movesLosers = $1 },
         guards: [.movedEntryRecovered, .movedTwice, .laterLeaderMoves, .handoverFollowsLostIndex, .handoverFollowsNewTerm],
         guardsNeed: OptionalSettings(OptionalSettings.tuned.enabled + [.direct]))
+    case .avoidDelays:
+      Declaration(
+        name: "avoid-delays", label: "avoiding delays",
+        help: "Moves survive a failover, large values are sent at once, and a slow disk does not multiply appends.",
+        isOn: { $0.avoidsDelays }, set: { $0.avoidsDelays = $1 },
+        guards: [.movesOfferedWithoutQuorum, .silenceAllowsMoves, .wholeWindowResent],
+        guardsNeed: OptionalSettings(OptionalSettings.tuned.enabled + [.direct, .moveLosers]), needsFastTrack: false)
     }
   }
 }

@@ -99,6 +99,7 @@ extension ScheduleFailure {
     case .flooded: "no-ops"
     case .revived: "revived"
     case .repeated: "committed twice"
+    case .multiplied: "resent"
     }
   }
 }

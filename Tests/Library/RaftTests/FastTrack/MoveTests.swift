@@ -51,6 +51,7 @@ import Testing
   @Test("One member without the setting, or without one that it needs, prevents the offer", arguments: [false, true])
   func mixed(lacksEagerAppend: Bool) throws {
     var cluster = try cluster { config in
+      config.avoidsDelays = false
       guard config.id == 2 else { return }
       if lacksEagerAppend { config.appendsEagerly = false } else { config.movesLosers = false }
     }
@@ -71,7 +72,7 @@ import Testing
   }
 
   @Test("A new member ends the offer until it has answered") func newMember() throws {
-    var cluster = try cluster()
+    var cluster = try cluster { $0.avoidsDelays = false }
     try cluster[1].proposeConfChange(.v2(ConfChangeV2(changes: [ConfChangeSingle(kind: .addLearnerNode, node: 4)])))
     try cluster.settle()
     #expect(try collide(&cluster).moveTerm == 0)

@@ -33,6 +33,7 @@ enum NotInNodeFingerprint {
     "raft.replica.proposer.inFlight": clients, "raft.replica.proposer.firstIndex": clients, "raft.replica.proposer.lastIndex": clients,
     "raft.replica.proposer.taken": clients, "raft.replica.proposer.contention": clients, "raft.replica.proposer.lost": clients,
     "raft.replica.direct": clients, "raft.replica.proposer.isMoveOffered": clients,
+    "raft.replica.proposer.wasMoveOffered": "in a search, every leader offers moves",
     "raft.replica.proposer.sequence": "set by the search before each step that may need a name",
   ]
 

@@ -154,6 +154,8 @@ package enum BrokenRule: String, CaseIterable, Hashable, Sendable {
   case commitBeyondLogTaken
   /// Removes a check that etcd/raft also makes. Without it, the leader switches a follower to the probe state even on a stale rejection.
   case staleRefusalsHeeded
+  /// After a probe, the leader resends a whole window of appends at once.
+  case wholeWindowResent
   /// Breaks R11, thesis 10.2.1: a storage acknowledgement from an earlier term marks entries as stable by index, without checking their
   /// terms.
   case olderWritesCountByIndex
@@ -403,4 +405,8 @@ package enum BrokenRule: String, CaseIterable, Hashable, Sendable {
   case handoverFollowsLostIndex
   /// Breaks E10.5: a proposer hands over in a later term, before an entry of such a term is committed.
   case handoverFollowsNewTerm
+  /// Breaks E10.2: a leader offers moves before a fast quorum has answered it.
+  case movesOfferedWithoutQuorum
+  /// Breaks E10.2: a leader presumes that a silent member allows moves, although it has seen no offer.
+  case silenceAllowsMoves
 }

@@ -1,0 +1,34 @@
+/// How many appends a leader has in flight to one follower.
+///
+/// A slow disk holds back many responses. An old rejection among them starts a probe, and an old acknowledgement ends it. If each such
+/// pair made the leader resend a whole window, the responses would multiply. So with ``Config/avoidsDelays`` the leader resends one
+/// append at first, and then two for each that is acknowledged, as in TCP's slow start.
+extension Replica {
+  /// Sends a follower as many appends as flow control allows.
+  ///
+  /// - Parameter resendWindow: How many appends may be in flight while the leader repeats entries.
+  mutating func sendRemainingEntries(_ position: Int, resendWindow: Int, _ leadership: inout Leadership) {
+    while !awaitsAcknowledgement(position, resendWindow: resendWindow) {
+      guard maybeSendAppend(position, evenIfEmpty: false, &leadership) else { return }
+    }
+  }
+
+  @inline(__always)
+  private mutating func awaitsAcknowledgement(_ position: Int, resendWindow: Int) -> Bool {
+    guard tracker.progress.isResending(at: position), !broken.contains(.wholeWindowResent) else { return false }
+    return tracker.progress.inflightCount(at: position) >= resendWindow
+  }
+
+  /// Falls back from replicating to probing, after the entries up to `sent` were sent.
+  mutating func stopPipelining(_ position: Int, sent: LogIndex) {
+    guard tracker.progress[at: position].state == .replicate else { return }
+    tracker.progress[at: position].becomeProbe()
+    guard config.avoidsDelays else { return }
+    tracker.progress[at: position].resendThrough = max(tracker.progress[at: position].resendThrough, sent)
+  }
+
+  /// Archives the replication state that exists only with ``Config/avoidsDelays``.
+  mutating func serializeResends(through archive: inout some StateArchive) {
+    for position in tracker.progress.indices { archive.serialize(counter: &tracker.progress[at: position].resendThrough) }
+  }
+}

@@ -1,0 +1,107 @@
+import Raft
+import Testing
+
+/// Node 5 leads five nodes, and then crashes.
+@Suite("The offer of moves survives a failover (E10.2, E10.3)") struct MoveOfferTests {
+  private func cluster(mutants: BrokenRules = [], _ configure: (inout Config) -> Void = { _ in }) throws -> TestCluster {
+    var cluster = try TestCluster(5, mutants: mutants) { config in
+      config = .recommended(id: config.id)
+      config.checkQuorum = false
+      config.preVote = false
+      config.yieldsUnderContention = false
+      configure(&config)
+    }
+    try cluster[5].campaign()
+    try cluster.settle()
+    return cluster
+  }
+
+  private func elect(_ leader: NodeID, in cluster: inout TestCluster, without down: [NodeID]) throws {
+    cluster.isLost = { down.contains($0.to) || down.contains($0.from) }
+    try cluster[leader].campaign()
+    try cluster.settle()
+  }
+
+  /// Whether node 3 proposes on the fast track. Either way, its write must survive a collision without a handover.
+  private func proposesFast(_ cluster: TestCluster, leader: NodeID = 1) throws -> Bool {
+    var cluster = cluster
+    try cluster[leader].propose([1])
+    let receipt = try cluster[3].propose([2])
+    try cluster.settle(hopsMax: 4)
+    #expect(cluster.payloads(3) == [[1], [2]] && cluster.handovers.isEmpty)
+    return if case .fast = receipt { true } else { false }
+  }
+
+  /// Restarts a node as release 0.8, which neither allows moves nor follows rule E10.1.
+  private func downgrade(_ id: NodeID, in cluster: inout TestCluster) throws {
+    var config = cluster[id].replica.config
+    config.movesLosers = false
+    config.avoidsDelays = false
+    cluster[id] = try RawNode(underTest: config, storage: cluster[id].storage, mutants: [.movedEntryRecovered])
+  }
+
+  @Test("One leader after another offers moves while the first is down") func inherited() throws {
+    var cluster = try cluster()
+    for leader: NodeID in [1, 2] {
+      try elect(leader, in: &cluster, without: [5])
+      #expect(try proposesFast(cluster, leader: leader))
+    }
+  }
+
+  @Test("Without a fast quorum there is no offer, until one of the absent returns", arguments: [false, true])
+  func twoDown(isBroken: Bool) throws {
+    var cluster = try cluster(mutants: isBroken ? [.movesOfferedWithoutQuorum] : [])
+    try elect(1, in: &cluster, without: [4, 5])
+    #expect(try proposesFast(cluster) == isBroken)
+    cluster.isLost = { $0.to == 5 || $0.from == 5 }
+    try cluster.tick()
+    #expect(try proposesFast(cluster))
+  }
+
+  @Test("A member that never allowed moves prevents them while it is down", arguments: [false, true])
+  func neverAllowed(isBroken: Bool) throws {
+    var cluster = try cluster(mutants: isBroken ? [.silenceAllowsMoves] : []) { $0.movesLosers = $0.id != 5 }
+    try elect(1, in: &cluster, without: [5])
+    #expect(try proposesFast(cluster) == isBroken)
+  }
+
+  @Test("A member that returns downgraded ends the offer, also for the next leader") func downgraded() throws {
+    var cluster = try cluster()
+    try elect(1, in: &cluster, without: [5])
+    try downgrade(5, in: &cluster)
+    cluster.isLost = { _ in false }
+    try cluster.tick()
+    #expect(try !proposesFast(cluster))
+    try elect(2, in: &cluster, without: [5])
+    #expect(try !proposesFast(cluster, leader: 2))
+  }
+
+  @Test("An offer does not cover a member that was added after it") func added() throws {
+    var cluster = try cluster()
+    try cluster[5].proposeConfChange(.v2(ConfChangeV2(changes: [ConfChangeSingle(kind: .addLearnerNode, node: 6)])))
+    try cluster.settle()
+    try elect(1, in: &cluster, without: [])
+    #expect(try !proposesFast(cluster))
+  }
+
+  @Test("The downgraded member cannot recover a moved entry that it has demoted") func demotedByOlderRelease() throws {
+    var cluster = try cluster { $0.sizePerMessageMax = 0 }
+    try elect(1, in: &cluster, without: [5])
+    try downgrade(5, in: &cluster)
+    // Nodes 2 and 3 hold the loser at index 4. Only nodes 1 and 5 get the winner and the moved entry.
+    cluster.isLost = { $0.kind != .fastProposal || $0.to == 4 }
+    try cluster[1].propose([1])
+    try cluster[3].propose([2])
+    try cluster.settle()
+    cluster.isLost = { Set([$0.from, $0.to]) != [1, 5] }
+    cluster[1].tick()
+    try cluster.settle()
+    // Node 2 recovers the loser, and replicates it without its no-op.
+    cluster.isLost = { $0.to == 1 || $0.to == 5 && $0.kind == .vote || $0.kind == .append && $0.entries.last?.index != 4 }
+    try cluster[2].campaign()
+    try cluster.settle()
+    try #require(cluster[5].storage.slots.map(\.content.isMoved) == [true])
+    try elect(5, in: &cluster, without: [1, 2])
+    #expect(cluster[5].replica.role == .leader && cluster.payloads(4) == [[2]])
+  }
+}

@@ -1,0 +1,132 @@
+import Raft
+import Runs
+import Simulation
+import TestSupport
+import Testing
+import Trials
+
+@Suite("Each write's wait, beside the same write in classic Raft") struct TimedWriteTests {
+  private static let loads: [Double] = [0.02, 0.3, 1, 4, 0.1]
+  private static let messageBytesMax: Int = 128
+
+  /// Odd seeds have equal links. The others' links are neither symmetric nor the shortest paths.
+  private func writes(seed: UInt64, nodeCount: Int) -> TimedWrites {
+    var network = ClusterSettings(nodeCount: nodeCount)
+    network.messageBytesMax = UInt64(Self.messageBytesMax)
+    let randomness = Randomness(seed: seed)
+    func latency(_ from: Int, _ to: Int) -> UInt64 {
+      from == to ? 0 : 200 + randomness.draw(.differential, subject: UInt64(10 + from), ordinal: UInt64(to), below: 20_000)
+    }
+    if seed.isMultiple(of: 2) { network.latencyMatrix = (1...nodeCount).map { from in (1...nodeCount).map { latency(from, $0) } } }
+    var writes = TimedWrites(network: network, seed: seed, load: Self.loads[Int(seed % 5)])
+    writes.isLeaderBusy = seed % 4 >= 2
+    writes.paddingByteCountMax = seed % 8 >= 4 ? Self.messageBytesMax : 0
+    writes.count = 30
+    return writes
+  }
+
+  private func ratios(_ writes: TimedWrites, _ mode: TimedWrites.Mode) -> WaitRatios {
+    WaitRatios(writes.waits(mode), classic: writes.waits(.classic))
+  }
+
+  private func loneWrite(latency: UInt64 = 10_000) -> TimedWrites {
+    var network = ClusterSettings(nodeCount: 5)
+    network.latencyMicroseconds = latency
+    var writes = TimedWrites(network: network, seed: 1, load: 0.001)
+    writes.count = 1
+    return writes
+  }
+
+  @Test("No write waits longer than in classic Raft, although some do without moves") func neverSlower() {
+    var worstWithout: Double = 0
+    for seed in Seeds.range(usual: 60, sample: 3) {
+      let writes = writes(seed: seed, nodeCount: [3, 5, 7][Int(seed % 3)])
+      let own = ratios(writes, .recommended())
+      #expect(own.worst <= 1 && own.unansweredCount == 0, "seed \(seed)")
+      worstWithout = max(worstWithout, ratios(writes, .recommended(without: [.moveLosers])).worst)
+    }
+    #expect(worstWithout > 1)
+  }
+
+  @Test("Nor does one after the leader's crash, although some do without avoid-delays", arguments: [1, 2])
+  func afterFailover(downCount: Int) {
+    var worstWithout: Double = 0
+    for seed in Seeds.range(usual: 40, sample: 4) {
+      var writes = writes(seed: seed, nodeCount: 5)
+      writes.downCount = downCount
+      let own = ratios(writes, .recommended())
+      #expect(own.worst <= 1 && own.unansweredCount == 0, "seed \(seed)")
+      worstWithout = max(worstWithout, ratios(writes, .recommended(without: [.avoidDelays])).worst)
+    }
+    #expect(worstWithout > 1)
+  }
+
+  @Test("A lone write takes two of classic Raft's four delays while a fast quorum is up", arguments: [(0, 2), (1, 2), (2, 3)])
+  func loneWrite(downCount: Int, delayCount: UInt64) {
+    var writes = loneWrite()
+    writes.downCount = downCount
+    #expect(writes.waits(.recommended()) == [delayCount * 10_000] && writes.waits(.classic) == [40_000])
+  }
+
+  @Test("A fast proposal waits for two syncs of its own disk, and a forwarded one for one") func syncs() {
+    let delay: UInt64 = 250
+    let sync: UInt64 = 2_000
+    var writes = loneWrite(latency: delay)
+    writes.syncMicroseconds = sync
+    #expect(writes.waits(.classic) == [4 * delay + sync])
+    #expect(writes.waits(.recommended()) == [2 * sync])
+    #expect(writes.waits(.suspended) == [3 * delay + sync])
+  }
+
+  @Test("With 10% loss, no more writes go missing than without moves") func loss() {
+    let trials: [TimedWrites] = Seeds.range(usual: 20, sample: 2).map { seed in
+      var writes = TimedWrites(network: ClusterSettings(nodeCount: 5), seed: seed, load: 0.3)
+      writes.lossPercent = 10
+      return writes
+    }
+    func missingCount(_ mode: TimedWrites.Mode) -> Int { trials.flatMap { $0.waits(mode) }.count { $0 == nil } }
+    #expect(missingCount(.recommended()) <= missingCount(.recommended(without: [.moveLosers])))
+  }
+
+  /// S3 has not yet heard the new leader's offer when it proposes.
+  private static let collisionAfterTransfer = """
+    cluster nodes=5 recommended jitter=0
+    campaign 1
+    settle
+    transfer 2
+    play until leader 2
+    wait 20
+    propose 2 x
+    propose 3 y
+    wait 40
+    expect committed any y at 3
+    """
+
+  /// S3's vote for x arrives before x, so the leader puts a no-op before its own value, which fills an append.
+  private static let largeValueAfterNoop = """
+    cluster nodes=3 recommended jitter=0 message=64 round-trips=200000,20000,20000
+    campaign 1
+    settle
+    wait 1000
+    propose 2 x
+    wait 20
+    propose 1 \(largeValue)
+    wait 20
+    expect committed any \(largeValue) at 1
+    """
+
+  private static let largeValue = String(repeating: "v", count: 64)
+
+  @Test("The write meets classic Raft's deadline only with avoid-delays", arguments: [collisionAfterTransfer, largeValueAfterNoop])
+  func deadline(text: String) throws {
+    func passes(_ change: (inout ClusterSettings) -> Void) throws -> Bool {
+      var scenario = try Scenario.parse(text, file: "deadline")
+      change(&scenario.settings)
+      var runner = ScenarioRunner(scenario: scenario, file: "deadline")
+      return if case .passed = runner.runToEnd() { true } else { false }
+    }
+    #expect(try passes { _ in })
+    #expect(try passes { $0.fastPath = false })
+    #expect(try !passes { $0.options[.avoidDelays] = false })
+  }
+}
