@@ -65,6 +65,20 @@ import Testing
     #expect(result.output.split(separator: "\n").count { $0.contains("64/64 64/64 64/64 64/64") } == 3)
   }
 
+  @Test("A sync time gives each write's wait relative to classic Raft, also with nodes down") func sync() throws {
+    let text = try Fastraft.run(small + ["--sync", "2"]).output
+    #expect(text.hasPrefix("one datacenter, syncs of 2.0 ms: a follower's wait relative to classic Raft, mean and worst\ndown"))
+
+    func worstRatios(sync: String) throws -> [Double] {
+      let result = try Fastraft.run(small + ["--sync", sync, "--json"])
+      let rows = try #require(try JSONSerialization.jsonObject(with: Data(result.output.utf8)) as? [[String: Any]])
+      #expect(result.status == 0 && Set(rows.map { $0["down"] as? Int }) == [0, 1, 2])
+      return try rows.map { try #require(($0["recommended"] as? [String: Any])?["worst"] as? Double) }
+    }
+    #expect(try worstRatios(sync: "0").allSatisfy { $0 < 1 })
+    #expect(try worstRatios(sync: "2").contains { $0 > 1 })
+  }
+
   @Test(
     "A bad argument is reported with what was expected",
     arguments: [
@@ -73,6 +87,8 @@ import Testing
       (["--sites", "a,b,c"], "--sites: expected --network too, with a file of round trips"),
       (["--network", "f.csv", "--sites", "a,b"], "--sites a,b: expected 3 to 9 names, separated by commas"),
       (["--network", "f.csv", "--loss", "5"], "--loss does not apply to a file; expected a built-in network"),
+      (["--sync", "5000"], "--sync 5000.0: expected milliseconds from 0 to 1000"),
+      (["--sync", "2", "--loss", "5"], "--sync cannot be combined with --loss"),
       (["--seeds", "0"], "--seeds 0: expected a number from 1 to 1000"),
     ])
   func badArguments(arguments: [String], error: String) throws {

@@ -5,6 +5,7 @@ import Races
 import Simulation
 import Tables
 import TextFormats
+import Trials
 
 /// `fastraft compare`: measures classic Raft, Fast Raft, and Fast Raft with its optional settings.
 struct Compare: ParsableCommand {
@@ -14,7 +15,7 @@ struct Compare: ParsableCommand {
     discussion: """
       With --network FILE, finds the best leader among your sites, and shows how long a write at each site waits in each mode. The file \
       has round trips in milliseconds, as a matrix (CSV, tabs or Markdown), as JSON or as lines such as "Paris Tokyo 218". Nothing is \
-      random in that simulation, so --seeds and --rounds have no effect.
+      random in that simulation, so --seeds and --rounds have no effect without --sync.
 
       Otherwise, simulates five nodes with S1 as the leader. \
       First each follower proposes on its own, then the leader does, and then all followers \
@@ -29,6 +30,10 @@ struct Compare: ParsableCommand {
       reported in simulated milliseconds. The message delays until the commit and until the answer are counted as in the Results pane. \
       Clients retry after an election timeout. Messages and bytes are per \
       proposal and exclude heartbeats. Bytes are those of the encoded messages, without the transport's framing.
+
+      With --sync, each disk takes that long to sync, and writes are asynchronous. The report then compares each write's wait until it is \
+      applied with the same write's in classic Raft, without jitter or loss, and also after the leader's crash. With a file, the first \
+      site leads.
 
       The same seeds give the same output. Exit status: 0 success; 1 a proposal was not committed; 2 the file is unusable; \
       64 a bad argument.
@@ -59,6 +64,12 @@ struct Compare: ParsableCommand {
   @Option(name: .long, help: SiteNetwork.sitesHelp)
   var sites: String?
 
+  @Option(
+    name: .long,
+    help: ArgumentHelp(
+      "The time that a disk takes to sync, such as 2 or 0.5. With 0, the report is the same without disks.", valueName: "milliseconds"))
+  var sync: Double?
+
   @Flag(
     name: .long, help: "Add direct commits: by acknowledgements only (\"acks\"), and by votes too (\"direct\").")
   var direct: Bool = false
@@ -76,12 +87,21 @@ struct Compare: ParsableCommand {
     if !(1...1000).contains(seeds) { throw ValidationError("--seeds \(seeds): expected a number from 1 to 1000") }
     if !(1...1000).contains(rounds) { throw ValidationError("--rounds \(rounds): expected a number from 1 to 1000") }
     if let loss, losses == nil { throw ValidationError("--loss \(loss): expected percentages from 0 to 50, such as 0,1,5,10") }
+    try validateSync()
     try SiteNetwork.validate(sites: sites, file: network)
     if networkFile == nil {
       network = try network.map { try Keyword.choice($0, in: NetworkPlan.all.map(\.name), option: "--network") }
     } else if degraded || (loss != nil && losses != [0]) {
       throw ValidationError("\(degraded ? "--degraded" : "--loss") does not apply to a file; expected a built-in network")
     }
+  }
+
+  private func validateSync() throws {
+    guard let sync else { return }
+    if !(0...1000).contains(sync) { throw ValidationError("--sync \(sync): expected milliseconds from 0 to 1000") }
+    if degraded { throw ValidationError("--sync cannot be combined with --degraded; its report has rows with nodes down") }
+    if direct { throw ValidationError("--sync cannot be combined with --direct; it measures the recommended settings") }
+    if loss != nil && losses != [0] { throw ValidationError("--sync cannot be combined with --loss") }
   }
 
   /// The value of `--network`, unless it is meant as the name of a built-in network.
@@ -92,6 +112,8 @@ struct Compare: ParsableCommand {
     return isPath || TextFile.exists(network) ? network : nil
   }
 
+  private var plans: [NetworkPlan] { NetworkPlan.all.filter { network == nil || $0.name == network } }
+
   private var losses: [Int]? {
     let percents = (loss ?? "0,1,5,10").split(separator: ",", omittingEmptySubsequences: false).map { Int($0) }
     let valid = percents.compactMap { $0 }.filter { (0...50).contains($0) }
@@ -99,6 +121,7 @@ struct Compare: ParsableCommand {
   }
 
   func run() throws {
+    if let sync { return try compareWaits(syncMicroseconds: UInt64((sync * 1000).rounded())) }
     if let networkFile { return try compareSites(SiteNetwork.load(networkFile, sites: sites)) }
     let modes: [TrackMode] = (recommended ? TrackMode.main : TrackMode.indirect) + (direct ? [.acks, .direct] : [])
     let range = 1...UInt64(seeds)
@@ -115,7 +138,6 @@ struct Compare: ParsableCommand {
       try CompareReport(modes: modes).write(rows, json: json)
       figures = rows.flatMap(\.figures.values)
     } else {
-      let plans = NetworkPlan.all.filter { network == nil || $0.name == network }
       var progress = ProgressLine(stepCount: plans.count * (losses ?? []).count)
       let rows: [TrackComparison] = plans.flatMap { plan -> [TrackComparison] in
         let workloads: [TrackWorkload] = [.follower, .leader, .contended] + plan.followers.map(TrackWorkload.node) + [.busy]
@@ -131,6 +153,25 @@ struct Compare: ParsableCommand {
       figures = rows.flatMap(\.figures.values)
     }
     if figures.contains(where: { $0.committedCount < $0.proposalCount }) { throw ExitCode(1) }
+  }
+
+  private func compareWaits(syncMicroseconds: UInt64) throws {
+    let networks: [WaitReport.Network] =
+      if let networkFile {
+        [WaitReport.Network(try SiteNetwork.load(networkFile, sites: sites).network, file: networkFile)]
+      } else {
+        plans.map { WaitReport.Network($0) }
+      }
+    var report = WaitReport(syncMicroseconds: syncMicroseconds)
+    var progress = ProgressLine(stepCount: networks.count)
+    for network in networks {
+      let table: WaitTable = progress.during {
+        WaitTable(network: network.settings, syncMicroseconds: syncMicroseconds, seeds: 1...UInt64(seeds), writeCount: rounds)
+      }
+      report.add(table, on: network)
+    }
+    try json ? report.writeJSON() : report.write()
+    if report.hasUnansweredWrite { throw ExitCode(1) }
   }
 
   private func compareSites(_ reading: TableReading) throws {
