@@ -88,7 +88,7 @@ import Testing
       (["--network", "f.csv", "--sites", "a,b"], "--sites a,b: expected 3 to 9 names, separated by commas"),
       (["--network", "f.csv", "--loss", "5"], "--loss does not apply to a file; expected a built-in network"),
       (["--sync", "5000"], "--sync 5000.0: expected milliseconds from 0 to 1000"),
-      (["--sync", "2", "--loss", "5"], "--sync cannot be combined with --loss"),
+      (["--sync", "2", "--loss", "5"], "--sync cannot be combined with --loss; expected one of them"),
       (["--seeds", "0"], "--seeds 0: expected a number from 1 to 1000"),
     ])
   func badArguments(arguments: [String], error: String) throws {

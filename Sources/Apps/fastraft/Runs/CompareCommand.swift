@@ -99,9 +99,9 @@ struct Compare: ParsableCommand {
   private func validateSync() throws {
     guard let sync else { return }
     if !(0...1000).contains(sync) { throw ValidationError("--sync \(sync): expected milliseconds from 0 to 1000") }
-    if degraded { throw ValidationError("--sync cannot be combined with --degraded; its report has rows with nodes down") }
-    if direct { throw ValidationError("--sync cannot be combined with --direct; it measures the recommended settings") }
-    if loss != nil && losses != [0] { throw ValidationError("--sync cannot be combined with --loss") }
+    if degraded { throw ValidationError("--sync cannot be combined with --degraded; expected one of them") }
+    if direct { throw ValidationError("--sync cannot be combined with --direct; expected one of them") }
+    if loss != nil && losses != [0] { throw ValidationError("--sync cannot be combined with --loss; expected one of them") }
   }
 
   /// The value of `--network`, unless it is meant as the name of a built-in network.
