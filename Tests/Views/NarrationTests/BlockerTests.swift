@@ -10,8 +10,8 @@ import Testing
 @Suite("A blocker is tried before it is named") struct BlockerTests {
   private static let modes: [String] = ["classic", "fast", "recommended"]
 
-  /// A partition that heals before an election, and a loser whose retry follows from a message in flight.
-  private static let hardSeeds: [UInt64] = [70061, 70133]
+  /// A partition that heals before an election, a retry that follows from a message in flight, and a loser that is removed.
+  private static let hardSeeds: [UInt64] = [70061, 70133, 71579]
 
   private var triedKinds: Set<BlockerExperiment.Kind> = []
 

@@ -17,29 +17,40 @@ package struct Exercise: Hashable, Sendable {
   private(set) var settings: ClusterSettings
   /// The lesson's events before the task.
   private var opening: [Input]
-  /// The same without rule E10, if the lesson has that.
-  private var openingWithoutMoves: [Input]?
+  /// The same under the settings that `recommended` stood for in earlier releases, newest first.
+  private var formerOpenings: [FormerOpening] = []
+
+  private struct FormerOpening: Hashable, Sendable {
+    let settings: ClusterSettings
+    let inputs: [Input]
+  }
 
   /// Creates an exercise that starts at the run's cursor, to which `commands` have led.
   init(_ task: LessonTask, after run: Run, commands: [Command]) {
     self.task = task
     settings = run.settings
     opening = (0..<run.cursor).compactMap { run.input(of: $0 + 1) }
-    guard settings.options[.moveLosers] else { return }
+    guard settings.options.isRecommended else { return }
     var formerSettings = settings
-    formerSettings.options[.moveLosers] = false
-    var former = Run(settings: formerSettings)
-    for command in commands { _ = try? former.perform(command) }
-    openingWithoutMoves = (0..<former.cursor).compactMap { former.input(of: $0 + 1) }
+    for setting in [OptionalSetting.avoidDelays, .moveLosers] {
+      formerSettings.options[setting] = false
+      var former = Run(settings: formerSettings)
+      for command in commands { _ = try? former.perform(command) }
+      let inputs = (0..<former.cursor).compactMap { former.input(of: $0 + 1) }
+      formerOpenings.append(FormerOpening(settings: formerSettings, inputs: inputs))
+    }
   }
 
-  /// The exercise as the release that made a hand-in posed it. The word `recommended` gained rule E9 in 0.7, and E10 in 0.9.
+  /// The exercise as the release that made a hand-in posed it. The word `recommended` gained rule E9 in 0.7, E10 in 0.9 and
+  /// `avoid-delays` in 0.10.
   func asPosed(for attempt: Run) -> Exercise {
-    guard settings.options.isRecommended, !attempt.settings.options[.moveLosers], let openingWithoutMoves else { return self }
+    let options = attempt.settings.options
+    guard !options[.avoidDelays], let earlier = formerOpenings.first(where: { $0.settings.options[.moveLosers] == options[.moveLosers] })
+    else { return self }
     var former = self
-    former.opening = openingWithoutMoves
-    former.settings.options[.moveLosers] = false
-    former.settings.options[.avoidMembershipStalls] = attempt.settings.options[.avoidMembershipStalls]
+    former.opening = earlier.inputs
+    former.settings = earlier.settings
+    if !options[.moveLosers] { former.settings.options[.avoidMembershipStalls] = options[.avoidMembershipStalls] }
     return former
   }
 

@@ -50,6 +50,7 @@ package struct StatusFinder {
       return .obstructed(obstruction)
     }
     if cause.needsElection && succeedsWithoutElection(request) { return .timer }
+    if case .rival(let index, _, _, isKnown: false) = cause, succeeds(request, unawareOf: index) { return .timer }
     guard case .successor(let former, _) = cause, !getsSuccessor(of: former, at: request.node) else { return cause }
     return .obstructed(Obstruction(need: .majority(leader: former), faults: [], hub: former))
   }
@@ -61,6 +62,13 @@ package struct StatusFinder {
     // A sole voter is elected without any message.
     let end = firstTick(after: [.block(links, .vote)]) { request.hasSucceeded(in: $0) || $0.leaderTermLast > leaderTerm }
     return end?.state.leaderTermLast == leaderTerm
+  }
+
+  /// A proposer that hears nothing may hand its value to the leader.
+  private mutating func succeeds(_ request: TrackedRequest, unawareOf index: LogIndex) -> Bool {
+    func isAware(_ state: Cluster) -> Bool { state.running(request.node)?.knownCommit ?? 0 >= index }
+    let end = firstTick(after: []) { isAware($0) || request.hasSucceeded(in: $0) }
+    return end.map { !isAware($0.state) } ?? false
   }
 
   private mutating func getsSuccessor(of former: NodeID, at node: NodeID) -> Bool {

@@ -138,7 +138,7 @@ extension Claim {
       Statement("wouldWin", ["candidates": .nodes(candidates), "winner": winner.map(Statement.Value.node)])
     case .wouldDropProposal(let leader): Statement("wouldDropProposal", ["leader": .node(leader)])
     case .wouldProposeClassic(let node, _): Statement("wouldProposeClassic", ["node": .node(node)])
-    case .wouldForward(let node, _): Statement("wouldProposeClassic", ["node": .node(node)])
+    case .wouldForward(let node, _), .awaitsMoveOffer(let node): Statement("wouldProposeClassic", ["node": .node(node)])
     case .staleSlot(let node, let index, let value):
       Statement("staleSlot", ["node": .node(node), "index": .number(index), "value": .value(value)])
     case .wouldCommit(_, let commits): Statement("wouldCommit", ["commits": .flag(commits)])

@@ -48,7 +48,8 @@ extension EventWording {
       return line(node, "drops \(whose(proposer, at: node)) handover, because the proposal has expired", .refused, .e7)
         .because("A proposal lasts two election timeouts, so that a write is not applied long after its client gave up.")
     case .movesOffered(true):
-      return line(node, "offers to move the losers of collisions", .neutral, .e10).because("Every member has said that it allows moves.")
+      return line(node, "offers to move the losers of collisions", .neutral, .e10)
+        .because("Every member has said that it allows moves, to this leader or to an earlier one.")
     case .movesOffered(false):
       return line(node, "stops offering to move the losers of collisions", .neutral, .e10)
         .because("A leader offers moves only while it has other members, and all of them say that they allow moves.")

@@ -131,6 +131,7 @@ extension Claim {
     case .wouldProposeClassic(let node, let reason):
       return cluster.facts(proposingAt: node).contains { if case .decision(node, .classicProposed(_, reason)) = $0 { true } else { false } }
     case .wouldForward(let node, let hasStaleSlots): return check.wouldForward(node, hasStaleSlots)
+    case .awaitsMoveOffer(let node): return check.wouldForward(node, false) && cluster.replica(of: node)?.awaitsMoveOffer == true
     case .staleSlot(let node, let index, let value):
       return cluster.replica(of: node).map { !$0.isFresh(at: index) && $0.slots.entry(at: index).map(EntryValue.init) == value } == true
     case .wouldCommit(let entry, let commits): return Playout(cluster).commits(entry) == commits

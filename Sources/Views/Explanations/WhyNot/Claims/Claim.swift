@@ -149,6 +149,8 @@ indirect enum Claim: Hashable, Sendable {
   case wouldProposeClassic(node: NodeID, reason: ClassicReason)
   /// The node would forward a proposal for a reason that the core does not record: it has stale entries, or else it suspects that it lags.
   case wouldForward(node: NodeID, hasStaleSlots: Bool)
+  /// The same, because the leader has not offered to move the losers of collisions (rule E10.3).
+  case awaitsMoveOffer(node: NodeID)
   /// The node has a self-approved entry at the index that it no longer votes for (rule E5).
   case staleSlot(node: NodeID, index: LogIndex, value: EntryValue)
   case wouldCommit(entry: Entry, commits: Bool)

@@ -213,6 +213,7 @@ struct Wording {
       candidates.count == 1 ? (candidates[0], "would not win \(Self.inOrder)") : (nil, "none of them would win \(Self.inOrder)")
     case .wouldProposeClassic(let node, let reason): (node, "would not use the fast track: \(reason.words.text)")
     case .wouldForward(let node, let hasStaleSlots): wouldForward(node, hasStaleSlots)
+    case .awaitsMoveOffer(let node): (node, "would not use the fast track: the leader has not offered to move the losers of collisions")
     case .staleSlot(let node, let index, let value): (node, "has \(value.phrase) at index \(index), but does not vote for a stale proposal")
     case .wouldDropProposal(let leader): (leader, "would drop a new proposal, because its uncommitted entries have reached their limit")
     case .wouldCommit(let entry, let commits): wouldCommit(entry, commits)

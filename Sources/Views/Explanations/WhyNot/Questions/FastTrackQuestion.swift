@@ -57,7 +57,7 @@ struct FastTrackQuestion: Question {
         findings.add([.wouldProposeClassic(node: proposer, reason: reason)], to: proposer)
       }
       findings.add(
-        facts(cluster.replica(of: proposer).map { .wouldForward(node: proposer, hasStaleSlots: $0.hasStaleSlots) }), to: proposer)
+        facts(cluster.replica(of: proposer).map { $0.reasonToForward }), to: proposer)
     }
     for voter in voters where !best.voters.contains(voter) && (voter != leader || !cluster.faults(of: leader).isEmpty) {
       if let refusal = best.refusals[voter] {
@@ -71,5 +71,11 @@ struct FastTrackQuestion: Question {
     }
     // The leader has to receive the proposal too, so also list the faults on the link from the proposer to the leader.
     findings.add(claims(cluster.faults(on: Link(from: best.proposer, to: leader), [.fastProposal])), to: best.proposer)
+  }
+}
+
+extension Replica {
+  fileprivate var reasonToForward: Claim {
+    awaitsMoveOffer && !hasStaleSlots ? .awaitsMoveOffer(node: id) : .wouldForward(node: id, hasStaleSlots: hasStaleSlots)
   }
 }
