@@ -99,7 +99,7 @@ extension EventContextTests {
     Case(
       cluster: slow, lines: lying, line: "believes it has written ‘x’ at index 2",
       present: ["the next crash will lose the data"],
-      absent: ["S2 writes ‘x’", "S2 has stored", "survive"]),
+      absent: ["writes ‘x’ at index 2", "S2 has stored", "survive"]),
     Case(
       cluster: slow, lines: lying + "; deliver 2>1 MsgAppResp; persist 1", line: "commits ‘x’",
       present: ["guarantees may not hold", "S2's disk lost writes"]),

@@ -78,7 +78,8 @@ struct TallySentence {
     }
     if let term = tally.earlierTerm, let index = tally.awaitedIndex { return forms(ofEntryFrom: term, awaiting: index) }
     if let last = tally.reservations.last {
-      return tally.reservations.flatMap { ["\(agent) has \(amount), but \($0)", "\(counter) has \(amount), but \($0)"] } + [last]
+      let openings = [progress, "\(counter) has \(amount)\(need)", amount + need, "\(counter) has \(amount)"]
+      return openings.flatMap { opening in tally.reservations.map { "\(opening), but \($0)" } } + [last]
     }
     if option.hasLost { return ["\(counter) has another value at this index", "the index is taken"] }
     if tally.obstacle != nil || tally.isSpent { return formsWithoutFastQuorum }

@@ -32,6 +32,7 @@ extension Fan {
     return tallies.contains { tally in
       let isOfKind = tally.purpose == first.content.purpose || tally.ackingLeader == first.from
       guard tally.outcome == .open, tally.counter == first.to, isOfKind else { return false }
+      if kind == .appendResponse && first.content.index ?? 0 < tally.indexes?.upperBound ?? 0 { return false }
       return tally.options.contains { option in contains { option.marks[$0.from] == .inFlight } }
     }
   }

@@ -60,7 +60,7 @@ struct FanLabel {
     let tick = style.glyphs.tick
     // The first no-op is folded away, so its name would point at nothing.
     let value = index > 1 ? style.committedValue(index) : nil
-    return value.map { ["\(style.values[$0]) \(tick)"] } ?? ["\(tick) at \(index)", "\(tick) \(index)"]
+    return value.map { ["\(style.values[$0]) \(tick)"] } ?? ["commit \(index)", "\(tick) at \(index)", "\(tick) \(index)"]
   }
 
   /// Longest first.

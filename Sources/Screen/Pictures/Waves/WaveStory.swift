@@ -156,7 +156,8 @@ struct WaveStory {
     let votes = traffic.positions { $0.isCopy && $0.kind == .fastVote && $0.has(.received) && $0.first.content.index == request.index }
     guard let position = votes.last(where: { !traffic.fans[$0].isAboutOtherValues(than: request.label) }) else { return }
     let append = past.removeLast()
-    past.append(WaveColumn(fans: [takeReplies(position, sentAfter: request.event).withoutReplies(after: answer)], delay: append.delay))
+    let counted = takeReplies(position, sentAfter: request.event).withoutReplies(after: answer)
+    past.append(WaveColumn(fans: [counted], rank: append.rank, delay: append.delay))
     past.append(append.withoutNumber)
   }
 

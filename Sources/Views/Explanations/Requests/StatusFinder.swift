@@ -50,7 +50,9 @@ package struct StatusFinder {
       return .obstructed(obstruction)
     }
     if cause.needsElection && succeedsWithoutElection(request) { return .timer }
-    if case .rival(let index, _, _, isKnown: false) = cause, succeeds(request, unawareOf: index) { return .timer }
+    if case .rival(let index, _, _, isKnown: false) = cause, let ticks = ticks(toSucceed: request, unawareOf: index) {
+      return ticks == 0 ? .otherTraffic : .timer
+    }
     guard case .successor(let former, _) = cause, !getsSuccessor(of: former, at: request.node) else { return cause }
     return .obstructed(Obstruction(need: .majority(leader: former), faults: [], hub: former))
   }
@@ -64,11 +66,11 @@ package struct StatusFinder {
     return end?.state.leaderTermLast == leaderTerm
   }
 
-  /// A proposer that hears nothing may hand its value to the leader.
-  private mutating func succeeds(_ request: TrackedRequest, unawareOf index: LogIndex) -> Bool {
+  /// A proposer that hears nothing may hand its value to the leader. Nil if it hears of the index first.
+  private mutating func ticks(toSucceed request: TrackedRequest, unawareOf index: LogIndex) -> Int? {
     func isAware(_ state: Cluster) -> Bool { state.running(request.node)?.knownCommit ?? 0 >= index }
     let end = firstTick(after: []) { isAware($0) || request.hasSucceeded(in: $0) }
-    return end.map { !isAware($0.state) } ?? false
+    return end.flatMap { isAware($0.state) ? nil : $0.number }
   }
 
   private mutating func getsSuccessor(of former: NodeID, at node: NodeID) -> Bool {

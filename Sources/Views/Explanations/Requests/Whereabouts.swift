@@ -12,6 +12,8 @@ package struct Whereabouts {
   private var disks: [NodeID] = []
   /// The nodes that hold it as a handover (rule E7.2).
   private(set) var handovers: [NodeID] = []
+  /// The nodes that still have it at an index that has gone to another value.
+  private var losers: [NodeID] = []
   /// The proposer's own copy, which it resends.
   let proposal: Entry?
   let messages: [InFlightMessage]
@@ -30,6 +32,8 @@ package struct Whereabouts {
         slots.append(node.id)
       } else if node.disk.entry(at: request.index).map(isLiveCopy) == true || node.disk.slots.contains(where: isLiveCopy) {
         disks.append(node.id)
+      } else if node.openEntries.contains(where: request.isCopy) {
+        losers.append(node.id)
       }
       let isSlotUnwritten = slots.last == node.id && !node.disk.slots.contains(where: isLiveCopy)
       let isEntryUnwritten = node.waitingWrites.contains { $0.entries.contains(where: isLiveCopy) }
@@ -50,7 +54,7 @@ package struct Whereabouts {
     let places: [(words: String, nodes: [NodeID])] = [
       ("in the log at", logs), ("in the snapshot at", snapshots), ("self-approved at", slots),
       ("not yet on disk at", diskQueues), ("only on disk at", disks), ("held by", handovers),
-      ("kept for resending by", proposal == nil ? [] : [proposer]),
+      ("kept for resending by", proposal == nil ? [] : [proposer]), ("at an index that it has lost at", losers),
     ]
     var parts = places.filter { !$0.nodes.isEmpty }.map { "\($0.words) \(nodeNames($0.nodes))" }
     if !messages.isEmpty { parts.append("in " + counted(messages.count, "message")) }

@@ -150,6 +150,6 @@ extension CommitTrack {
 
 extension QuorumCount {
   func directCountSentence(on track: CommitTrack) -> String {
-    "It has counted \(counted(incoming.agreeing.count, track.reply)) itself; \(track.quorumName) is \(incoming.needed)."
+    "It has counted \(counted(incoming.agreeing.count, "node")) itself; \(track.quorumName) is \(incoming.needed)."
   }
 }

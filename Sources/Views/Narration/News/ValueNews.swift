@@ -53,7 +53,8 @@ struct ValueNews {
     }
     return Group.groups(of: found) { $0.node == $1.node && $0.value == $1.value }.map { group in
       let retry = group.last
-      let remedy = retry.to.map { "retries it at index \($0)" } ?? "hands it to the leader"
+      let handover = cluster.running(retry.node)?.role == .leader ? "takes it to the classic track" : "hands it to the leader"
+      let remedy = retry.to.map { "retries it at index \($0)" } ?? handover
       let sentence = "\(retry.value.newsName) did not win index \(retry.from), so \(nodeName(retry.node)) \(remedy)."
       var item = NewsItem(.retry, event: group.lastEvent, .fastTrack, sentence, about: Subject([retry.node]))
       item.indexes = [retry.from]
