@@ -66,11 +66,14 @@ extension TrackedRequest {
   fileprivate func owns(_ item: InFlightMessage, in cluster: Cluster) -> Bool {
     if isCommitted { return false }
     let message = item.message
+    // A refusal may name the value that the node holds, and a message of an old term is ignored.
+    let isOutdated = message.term != 0 && message.term < cluster.running(message.to)?.term ?? 0
+    if message.reject || isOutdated { return false }
     switch message.kind {
     case .propose, .readIndex, .readIndexResponse, .fastProposal, .fastVote, .append: return isCarried(by: message, in: cluster)
     case .appendResponse:
       let held = cluster.node(message.to).flatMap { logIndex(at: $0, in: cluster) }
-      return !message.reject && message.index >= held ?? .max
+      return message.index >= held ?? .max
     case .heartbeat, .heartbeatResponse: return !message.context.isEmpty && item.sentByEvent >= pendingRead(in: cluster)?.event ?? .max
     default: return false
     }

@@ -52,7 +52,7 @@ struct LeaderNews {
       var item = NewsItem(.splitVote, event: found.event, .election, "The vote is split", cause: cause, nodes: candidates.nodes)
       item.term = split.term
       let shares = split.shares.map { "\($0.count.agreeing.count) for \(nodeName($0.candidate))" }
-      item.reasons = ["The nodes have voted \(list(shares)).", "The next timer to run out starts another term."]
+      item.reasons = ["The nodes have voted \(list(shares))."]
       return item
     }
   }
