@@ -100,12 +100,6 @@ struct FastTallyBuilder {
       ]
     }
     if isOpen && !hasFastQuorum { addObstacle(to: &tally, record, isSplit: isSplit) }
-    // A later vote for the chosen value still counts, for as long as it can lead to a fast commit.
-    if tally.isSpent, candidates.count > 1, let winner = candidates.first(where: { $0.content == chosen?.content }) {
-      for position in tally.options.indices where tally.options[position].isChosen {
-        markLateVotes(for: winner, in: &tally.options[position].marks)
-      }
-    }
     if isOpen && !hasFastQuorum && tally.obstacle == nil {
       let count: Int =
         (decided == nil ? record.candidates.first : record.candidates.first { $0.content == decided })?.voters.count ?? 0
