@@ -104,7 +104,10 @@ import Testing
       }
       if let need = row.text.firstMatch(of: /needs (\d)/), Int(need.1) != row.line { errors.append("‘\(need.0)’ is not at the line") }
       checkAbsences(row, counter: id)
-      let isVote = row.text.contains(/vote|chose|fast/)
+      // The shortest sentence of a direct commit does not say what was counted.
+      let isBareCommit = row.text.contains(/directly\s*$/) && row.text.contains("committed")
+      let isDirectByVotes = isBareCommit && row.index.flatMap { cluster.commits[$0]?.directCommits.first?.track } == .fast
+      let isVote = isDirectByVotes || row.text.contains(/vote|chose|fast/)
       let needed = isVote && row.index != nil ? fastQuorum : majority
       if row.line ?? needed != needed { errors.append("the line of ‘\(row.text)’ is not at \(needed)") }
       guard let index = row.index else { return checkBallots(row, of: raft) }

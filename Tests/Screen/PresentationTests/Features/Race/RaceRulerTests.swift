@@ -16,6 +16,7 @@ import Testing
     let statedDelays: Int
     /// For each column of the ruler, the nodes at which an arrow arrives, and the first word of the label.
     var columns: [(kind: String, senders: Set<NodeID>, receivers: Set<NodeID>)] = []
+    var acksAmongVotes: [(kind: String, senders: Set<NodeID>, receivers: Set<NodeID>)] = []
   }
 
   @Test(arguments: [3, 5, 7], [false, true]) func loneRequestsAndCollisions(nodes: Int, collides: Bool) throws {
@@ -44,7 +45,7 @@ import Testing
         for (lane, run) in zip(lanes, [race.fast, race.classic]) {
           laneCount += 1
           #expect(lane.columns.map { !$0.receivers.isEmpty } == marks.indices.map { $0 < lane.statedDelays }, screen)
-          #expect(lane.columns.allSatisfy { wereSent($0, in: run) }, screen)
+          #expect((lane.columns + lane.acksAmongVotes).allSatisfy { wereSent($0, in: run) }, screen)
         }
       }
     }
@@ -59,12 +60,18 @@ import Testing
       for (left, right) in zip(marks, marks.dropFirst()) {
         var senders: Set<NodeID> = []
         var receivers: Set<NodeID> = []
+        var ackers: Set<NodeID> = []
         for row in rows[top..<end] {
           guard let node = String(row.prefix(3)).wholeMatch(of: /.S(\d)/).flatMap({ NodeID($0.1) }) else { continue }
-          if row[left..<right].contains(where: "╮┤╯".contains) { senders.insert(node) }
+          if String(row[left..<right]).contains("ack─") {
+            ackers.insert(node)
+          } else if row[left..<right].contains(where: "╮┤╯".contains) {
+            senders.insert(node)
+          }
           if row[left..<right].contains("▶") { receivers.insert(node) }
         }
         lane.columns.append((String(rows[top + 1][left + 1..<right].prefix(while: \.isLetter)), senders, receivers))
+        if !ackers.isEmpty { lane.acksAmongVotes.append(("ack", ackers, receivers)) }
       }
       return lane
     }
