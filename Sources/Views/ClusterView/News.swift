@@ -27,7 +27,7 @@ package struct News: Hashable, Sendable {
     for (previous, item) in zip([lead] + others, others) {
       // In the order of their ranks, an election and what surrounds it could be read backwards.
       let followsCommit = item.kind == .election && previous.kind == .commit
-      let followsElection = item.kind == .answer && previous.kind == .election
+      let followsElection = [.answer, .campaign].contains(item.kind) && previous.kind == .election
       let isReversed = (followsCommit || followsElection) && item.event < previous.event
       headline.moments.append(isReversed ? "Before that, " + item.sentence : item.sentence)
     }

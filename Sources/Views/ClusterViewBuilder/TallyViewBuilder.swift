@@ -49,6 +49,8 @@ struct TallyViewBuilder {
     for node in cluster.nodes where node.id != latest && node.raft?.role == .leader {
       for var tally in votes(at: node.id) + builder.entries(at: node.id) {
         tally.note = "counted by \(nodeName(node.id)), a stale leader"
+        // Voters that are out of reach explain the shortage better.
+        if !tally.has(.unreachable) { tally.reservations = ["it is a stale leader"] }
         tallies.append(tally)
       }
     }

@@ -56,6 +56,27 @@ import Testing
     #expect(life.steps.suffix(2).map(\.kind) == [.commit, .answer])
   }
 
+  @Test("The wait for an election lasts until it is won") func wholeElection() throws {
+    let life = try life(of: "x", in: run("nodes=5 fast", "propose 2 x; deliver all; crash 1; drop all; settle"))
+    let victory = try #require(life.steps.first { $0.text.contains("wins term") })
+    #expect(life.waits[try #require(life.longestWait)].events.upperBound == victory.event)
+  }
+
+  @Test(
+    "A message delay is not listed as a wait",
+    arguments: ["propose 2 x; settle", "propose 2 x; campaign 3; settle"])
+  func ordinaryDelays(commands: String) throws {
+    let life = try life(of: "x", in: run("nodes=5 classic", commands))
+    #expect(life.lines.map(\.text) == life.steps.map(\.text))
+  }
+
+  @Test("The headline of a recovered value gives its wait, not a reason for its track") func recoveredHeadline() throws {
+    var run = try run("nodes=5 fast", "propose 2 x; crash 1; settle")
+    run.seek(to: try #require(run.cluster.commits[2]).event)
+    let sentence = try #require(run.latestNews).lead.sentence
+    #expect(sentence.contains(/delays: it waited .* for an election/))
+  }
+
   @Test("A membership change is found by its name and by its entry") func change() throws {
     let run = try run("nodes=3 classic", "add 4; add 5; settle")
     let accepted = try life(of: "+S4", in: run)

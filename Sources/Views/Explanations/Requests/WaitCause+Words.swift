@@ -6,10 +6,12 @@ extension WaitCause {
   package var fact: String {
     switch self {
     case .resend: "it is not on its way to the leader"
-    // The time without a leader is longer: it includes the election.
+    // The time without a leader may have begun before the request.
     case .noLeader: "it waits for an election"
     case .messages(let kind, _, _, _, let isOnSlowLinks):
       "the \(kind.waitNoun(isOwn: false)) is in flight" + (isOnSlowLinks ? " on a slow link" : "")
+    case .rival(let index, let value, let proposer, isKnown: true):
+      "\(nodeName(proposer)) has not retried, although index \(index) went to \(FallBack.label(value))"
     // The fault may be older than this wait.
     case .obstructed(let obstruction) where obstruction.need == .answer: "it waits because " + wordings[0]
     default: wordings[0]
@@ -65,7 +67,7 @@ extension WaitCause {
     case .removedCarrier(let node):
       return ["\(nodeName(node)) is removed before it can pass the value on", "\(nodeName(node)) is removed first"]
     case .givingUp(let node):
-      return ["\(nodeName(node)) will let go of it before a leader takes it", "\(nodeName(node)) will let go of it"]
+      return ["\(nodeName(node)) will stop resending it before a leader takes it", "\(nodeName(node)) will stop resending it"]
     case .notMember(let node):
       return ["\(nodeName(node)) is not a member, so it is not told", "\(nodeName(node)) is not a member"]
     case .laterTerm(let node, let leader):

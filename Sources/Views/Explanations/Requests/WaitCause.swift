@@ -56,6 +56,15 @@ package enum WaitCause: Hashable, Sendable {
     }
   }
 
+  /// Whether it is a message delay, such as every request has.
+  package var isOrdinary: Bool {
+    switch self {
+    case .messages(_, _, _, _, let isOnSlowLinks): !isOnSlowLinks
+    case .commitNotice, .otherTraffic: true
+    default: false
+    }
+  }
+
   /// Whether it says that the request needs a new leader.
   var needsElection: Bool {
     switch self {

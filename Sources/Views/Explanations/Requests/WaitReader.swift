@@ -40,10 +40,16 @@ package struct WaitReader {
     for step in position.map(last.requestHistory.chain)?.steps ?? [] where step.event > reached.event && step.event <= end {
       if step.startTime > reached.time { addPauses(until: step.startEvent) }
       guard let kind = step.message else { continue }
-      let cause = WaitCause.messages(kind, to: [], count: 1, isOwn: true, isOnSlowLinks: isOnSlowLink(step))
-      add(cause, until: Moment(event: step.event, time: step.time))
+      let travel = WaitCause.messages(kind, to: [], count: 1, isOwn: true, isOnSlowLinks: isOnSlowLink(step))
+      add(waitForElection(continuedBy: kind) ?? travel, until: Moment(event: step.event, time: step.time))
     }
     if answer?.time != reached.time { addPauses(until: end) }
+  }
+
+  /// The wait for an election lasts until the votes are counted.
+  private func waitForElection(continuedBy kind: MessageKind) -> WaitCause? {
+    guard [.preVote, .preVoteResponse, .vote, .voteResponse].contains(kind), let cause = waits.last?.cause else { return nil }
+    return cause.needsElection || cause == .election ? cause : nil
   }
 
   private mutating func isOnSlowLink(_ step: DelayPath.Step) -> Bool {

@@ -30,8 +30,8 @@ struct CommitNews {
     let isOne = group.values.count == 1
     let start = "\(nodeName(commit.committedBy)) commits \(group.values.map { $0.value }.newsNames)"
     let detour = isOne ? detour(of: commit) : nil
-    let statement = start + (isOne ? circumstances(of: commit, hasDetour: detour != nil) : circumstances(ofSeveral: group.values))
-    var item = NewsItem(.commit, event: group.lastEvent, .commit, statement, cause: detour, nodes: [commit.committedBy])
+    let statement = start + (isOne ? circumstances(of: commit, detour: detour) : circumstances(ofSeveral: group.values))
+    var item = NewsItem(.commit, event: group.lastEvent, .commit, statement, cause: detour?.text, nodes: [commit.committedBy])
     item.indexes = group.values.map { $0.index }
     item.requests = group.values.compactMap { $0.requestPosition }
     if isOne { item.reasons = reasons(for: commit) }
@@ -42,26 +42,34 @@ struct CommitNews {
 
   private func hasTimer(_ commit: CommitRecord) -> Bool { cluster.request(of: commit)?.commit?.path.hasTimer == true }
 
-  private func detour(of commit: CommitRecord) -> String? {
-    guard !commit.isDirect, let position = commit.requestPosition else { return nil }
-    let builder = ResultBuilder(cluster: cluster, position: position)
-    // The route explains why a commit is not fast. Any other cause is taken for that of the wait.
-    let explainsTrack = cluster.settings.fastPath && commit.track != .fast && builder.request.lostIndex == nil
-    let pause = explainsTrack ? nil : step.run.pauseText(ofRequestAt: position, until: builder.request.commit)
-    return pause ?? builder.route.last
+  /// Why a commit is not fast, or why it came late.
+  private struct Detour {
+    let text: String
+    let explainsTrack: Bool
   }
 
-  private func circumstances(of commit: CommitRecord, hasDetour: Bool) -> String {
+  private func detour(of commit: CommitRecord) -> Detour? {
+    guard !commit.isDirect, let position = commit.requestPosition else { return nil }
+    let builder = ResultBuilder(cluster: cluster, position: position)
+    let request = builder.request
+    // A lost index explains the wait, but not the track of the retry.
+    let isNotFast = cluster.settings.fastPath && commit.track != .fast && request.lostIndex == nil
+    let isRecovered = request.keptBy != nil
+    if !isNotFast || isRecovered, let pause = step.run.pauseText(ofRequestAt: position, until: request.commit) {
+      return Detour(text: pause, explainsTrack: false)
+    }
+    // A new leader that kept a fast proposal is not why it missed the fast track.
+    let explainsTrack = isNotFast && !(isRecovered && request.isFastProposal)
+    return builder.route.last.map { Detour(text: $0, explainsTrack: explainsTrack) }
+  }
+
+  private func circumstances(of commit: CommitRecord, detour: Detour?) -> String {
     let cost = after(delays: delays(of: commit))
     if commit.isDirect { return " directly" + cost }
-    guard hasDetour else {
-      let path = cost.isEmpty ? nil : cluster.request(of: commit)?.commit?.path
-      let timer = path.map { timers(on: $0) } ?? ""
-      return (cluster.settings.fastPath ? track(of: commit) : " at index \(commit.index)") + cost + timer
-    }
-    // A lost index explains the wait, but not the track of the retry.
-    if cluster.request(of: commit)?.lostIndex != nil { return cost }
-    return cost + (cluster.settings.fastPath && commit.track != .fast ? ", not fast" : "")
+    if let detour { return cost + (detour.explainsTrack ? ", not fast" : "") }
+    let path = cost.isEmpty ? nil : cluster.request(of: commit)?.commit?.path
+    let timer = path.map { timers(on: $0) } ?? ""
+    return (cluster.settings.fastPath ? track(of: commit) : " at index \(commit.index)") + cost + timer
   }
 
   /// Only what holds for all of them. A value that took a detour was not simply fast.

@@ -43,7 +43,7 @@ struct ProgressNews {
       item.indexes = [choice.index]
       let needed = QuorumSize.fast(voters: choice.voters)
       if case .quorum = choice.cause, choice.votesForValue < needed {
-        item.reasons = ["A majority of votes is enough to choose; a fast commit needs \(needed) equal ones."]
+        item.reasons = ["It may choose once a majority has voted; a fast commit needs \(needed) equal votes."]
       }
       return item
     }

@@ -15,12 +15,19 @@ struct QuietNews {
       item.reasons = [raisedCommits]
       return item
     }
+    if raisesDirectTally { return NewsItem(.quiet, event: step.run.cursor, .neutral, activity.asSentence + ".") }
     var item = NewsItem(.quiet, event: step.run.cursor, .neutral, "Nothing new", cause: activity)
     // Someone who steps through single events wants to know why this one did nothing.
     if step.records.count == 1 && !step.records[0].isRoutine {
       item.reasons = step.run.newsLine(of: step.run.cursor).map { [$0.fullSentence] } ?? []
     }
     return item
+  }
+
+  /// Whether the step ends with a vote or an acknowledgement that a waiting proposer counts.
+  private var raisesDirectTally: Bool {
+    guard let message = step.records.last?.delivered?.message, message.isCopy else { return false }
+    return DirectWait.oldest(in: step.cluster).contains { wait in wait.tracks.contains { wait.isCounted(message, on: $0) } }
   }
 
   /// A commit index can rise over entries whose commit is no news.

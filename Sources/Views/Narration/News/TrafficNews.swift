@@ -60,7 +60,18 @@ struct TrafficNews {
     let refusal: VoteRefusal?
   }
 
+  private func isOfPresentCampaign(_ found: Occurrence<Ballot>, starts: [Occurrence<NodeID>]) -> Bool {
+    let ballot = found.value
+    // A node can ask for pre-votes again in the same term.
+    let hasStartedAgain = starts.contains { $0.value == ballot.candidate && $0.event > found.event }
+    return !hasStartedAgain && isCampaigning(ballot.candidate, term: ballot.term, isPreVote: ballot.isPreVote)
+  }
+
   private var ballots: [NewsItem] {
+    let starts = step.facts { fact, _ -> NodeID? in
+      guard case .decision(let node, .campaignStarted) = fact else { return nil }
+      return node
+    }
     let found = step.facts { fact, _ -> Ballot? in
       switch fact {
       case .decision(let voter, .voteGranted(let candidate, let term, let isPreVote, _, _, _)) where voter != candidate:
@@ -69,13 +80,14 @@ struct TrafficNews {
         Ballot(voter: voter, candidate: candidate, term: term, isPreVote: isPreVote, refusal: reason)
       default: nil
       }
-    }.filter { isCampaigning($0.value.candidate, term: $0.value.term, isPreVote: $0.value.isPreVote) }
+    }.filter { isOfPresentCampaign($0, starts: starts) }
     let groups = Group.groups(of: found) { $0.candidate == $1.candidate && ($0.refusal == nil) == ($1.refusal == nil) }
     let grants = groups.filter { $0.first.refusal == nil }
     let refusals = groups.filter { $0.first.refusal != nil }.map { group in
       let subject = Subject(group.values.map { $0.voter })
       let isOneReason = group.values.allSatisfy { Self.words(for: $0) == Self.words(for: group.first) }
-      let statement = "\(subject.says("refuse")) \(nodeName(group.first.candidate))"
+      let isIgnored = group.values.allSatisfy { if case .leaseNotExpired? = $0.refusal { true } else { false } }
+      let statement = "\(subject.says(isIgnored ? "ignore" : "refuse")) \(nodeName(group.first.candidate))"
       let cause = isOneReason ? Self.words(for: group.first) : nil
       return NewsItem(.ballots, event: group.lastEvent, .election, statement, cause: cause, nodes: subject.nodes)
     }

@@ -179,7 +179,8 @@ extension LifeSteps {
     case .lost(let item, let status) where messages.contains(item.number):
       // A node that is down loses everything, which the waits say once.
       let isForward = item.message.kind == .propose || item.message.kind == .readIndex
-      if status != .receiverDown || isForward { describeMishap("is lost", of: item, event) }
+      let mishap = status == .cutOff ? "is lost on a cut link" : "is lost"
+      if status != .receiverDown || isForward { describeMishap(mishap, of: item, event) }
     default: if event.changesCause, let change = fact.faultOrRepair { add(change.kind, change.text) }
     }
   }

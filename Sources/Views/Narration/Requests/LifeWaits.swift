@@ -8,13 +8,16 @@ extension RequestLife {
   mutating func list(_ found: [RequestWait], of run: Run) {
     var start: UInt64 = 0
     waits = []
+    let ordinaryMax = found.filter { $0.cause.isOrdinary }.map { $0.microseconds }.max() ?? 0
     for wait in found {
       // A step of several nodes is dated by the last of them, when the first replies are already in flight.
       let event = wait.events.upperBound - 1
       let middle = start + wait.microseconds / 2
       let step = steps.lastIndex { $0.event <= event && $0.microseconds <= middle } ?? 0
-      let cause = run.words(for: wait)
-      waits.append(Wait(step: step, events: wait.events, microseconds: wait.microseconds, cause: cause, isTravel: wait.cause.isTravel))
+      waits.append(
+        Wait(
+          step: step, events: wait.events, microseconds: wait.microseconds, cause: run.words(for: wait), isTravel: wait.cause.isTravel,
+          isNotable: wait.microseconds > ordinaryMax))
       start += wait.microseconds
     }
   }

@@ -14,11 +14,11 @@ extension RequestLife {
     }
   }
 
-  /// The life as a list. The travel of messages is left out, unless it is the longest wait.
+  /// The life as a list, with its notable waits.
   package var lines: [Line] {
-    let longest = longestWait.flatMap { waits[$0].microseconds > 0 ? $0 : nil }
+    let longest = longestWait
     var groups = steps.map { [Line(step: $0, text: $0.text)] }
-    for (position, wait) in waits.enumerated() where position == longest || (!wait.isTravel && wait.microseconds > 0) {
+    for (position, wait) in waits.enumerated() where wait.isNotable {
       groups[wait.step].append(Line(text: wait.text, isLongestWait: position == longest))
     }
     let end = pending.map { [Line(text: $0.text)] } ?? []

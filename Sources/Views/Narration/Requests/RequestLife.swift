@@ -30,6 +30,8 @@ package struct RequestLife: Sendable {
     package var cause: String
     /// Whether messages were simply on their way.
     package var isTravel: Bool
+    /// Whether it took longer than any of the request's ordinary message delays.
+    package var isNotable: Bool
 
     package var text: String { "for \(durationText(microseconds)), \(cause)" }
   }
@@ -54,8 +56,8 @@ package struct RequestLife: Sendable {
   /// The values that competed with it for an index.
   package var rivals: [EntryValue] = []
 
-  /// A position in `waits`.
+  /// A position in `waits`. Nil if none is notable.
   package var longestWait: Int? {
-    waits.indices.max { waits[$0].microseconds < waits[$1].microseconds }
+    waits.indices.filter { waits[$0].isNotable }.max { waits[$0].microseconds < waits[$1].microseconds }
   }
 }

@@ -35,7 +35,9 @@ struct LifeOverlay: TextDialog {
   }
 
   func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
-    guard let life = context.followed?.life, let longest = life.longestWait else { return [.choose: [.inform("It has not waited yet.")]] }
+    guard let life = context.followed?.life, let longest = life.longestWait else {
+      return [.choose: [.inform("It has waited no longer than a message takes.")]]
+    }
     let advice = "The longest wait begins here. Press \(context.keys.name(of: .whyNot)) to see what is missing."
     return [.choose: [.pause, .reach(life.waits[longest].events.lowerBound), .inform(advice)]]
   }
