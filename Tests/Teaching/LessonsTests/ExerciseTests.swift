@@ -1,6 +1,7 @@
 import Lessons
 import Runs
 import Simulation
+import TestSupport
 import Testing
 
 @Suite("Exercises") struct ExerciseTests {
@@ -23,6 +24,16 @@ import Testing
       for _ in 0..<(match.2 == nil ? 1 : 2) { try run.perform(line: String(match.1)) }
     }
     #expect(playback.grade(try ShareToken.open(try ShareToken(run).text).run, pages: [1]).result == .solved)
+  }
+
+  @Test("A hand-in of release 0.9 solves a task under the recommended settings of its time") func earlierHandIn() throws {
+    let opening = "campaign 1\nsettle\ncontend 2 x 3 y\nsettle"
+    let lesson = "# T\nteaches x\ncluster nodes=5 recommended\npage P\n\(opening)\n| Elect S3.\ngoal leader 3"
+    let playback = try LessonPlayback(Lesson.parse(lesson, file: "l"), file: "l")
+    let token = try SourceTree.text("Tests/Compatibility/38823c13/recommended.token")
+    let attempt = try ShareToken.open(token).run
+    #expect(attempt.settings != playback.run.settings)
+    #expect(playback.grade(attempt, pages: [1]).result == .solved)
   }
 
   @Test(arguments: [

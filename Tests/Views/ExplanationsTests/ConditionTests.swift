@@ -130,6 +130,11 @@ import Testing
     #expect(run.clusterView().nodes[2].pendingWrites == ["x at 2", "commit 2"])
   }
 
+  @Test("A stale leader that can reach its voters is not shown as short of acks only") func staleLeader() throws {
+    let tallies = try Self.run("nodes=3 classic", "propose 1 x to none; campaign 2 with 3").clusterView().tallies
+    #expect(tallies.filter { $0.counter == 1 && $0.outcome == .open }.map(\.reservations) == [["it is a stale leader"]], "\(tallies)")
+  }
+
   @Test("Copies of an entry from an older term are not shown as enough to commit it") func olderTerm() throws {
     let lines =
       "propose 1 x; deliver 1>2; drop all; crash 1; campaign 2; deliver 2>3; deliver 3>2; deliver 2>3; deliver 3>2; deliver 2>3; deliver 3>2"

@@ -20,6 +20,12 @@ import Testing
     #expect(run.cluster.leader == 2)
   }
 
+  @Test func votesThatAProposerCountsAreNews() throws {
+    let start = "propose 2 x; crash 1; deliver all MsgFastProp"
+    let headline = try headline("nodes=5 recommended", after: start, of: "deliver all MsgFastVote")
+    #expect(headline.lead == "The votes of S3, S4 and S5 arrive.")
+  }
+
   @Test func aChangeOfTermIsNews() throws {
     let start = "crash 1; campaign 2 with 3; settle; restart 1; campaign 1; deliver all MsgPreVote"
     let headline = try headline("nodes=3 classic prevote drop-when-down", after: start, of: "deliver all MsgPreVoteResp")
