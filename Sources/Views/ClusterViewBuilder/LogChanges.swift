@@ -35,8 +35,11 @@ struct LogChanges: Hashable, Sendable {
       removals.append(Removal(node: node, index: index, value: old, wasSelfApproved: true, event: event))
     }
     for case .truncated(let node, let first, let values, _, false) in record.developments {
-      for (offset, value) in values.enumerated() {
-        removals.append(Removal(node: node, index: first + LogIndex(offset), value: value, wasSelfApproved: false, event: event))
+      // Entries that the node keeps as self-approved leave gaps.
+      for case .decision(node, .entriesCut(_, let positions, _)) in record.facts where positions.first?.index == first {
+        for (position, value) in zip(positions, values) {
+          removals.append(Removal(node: node, index: position.index, value: value, wasSelfApproved: false, event: event))
+        }
       }
     }
   }

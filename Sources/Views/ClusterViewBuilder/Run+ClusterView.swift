@@ -19,9 +19,6 @@ extension Run {
   /// The pictures of the messages that a view model serves. Each takes time to build.
   package enum MessagePictures: Hashable, Sendable { case tokens, board, sequence, all }
 
-  /// A board alone has no use for the tallies of older commits.
-  private static let boardCommitCount: Int = 3
-
   package func clusterView(
     indexes: ClosedRange<LogIndex>?, history: MessageHistory, tallyCount: Int = .max, pictures: MessagePictures, fanCountMax: Int? = nil
   ) -> ClusterView {
@@ -63,9 +60,7 @@ extension Run {
     if pictures == .sequence || pictures == .all {
       view.sequence = SequenceRow.rows(messages: ended + view.messages, notes: history.notes.map { $0.note(values) })
     }
-    var tallies = TallyViewBuilder(cluster: cluster, values: values, history: history.votes, countMax: tallyCount)
-    if pictures == .board { tallies.recentCommitCount = Self.boardCommitCount }
-    view.tallies = tallies.tallies
+    view.tallies = TallyViewBuilder(cluster: cluster, values: values, history: history.votes, countMax: tallyCount).tallies
     if pictures == .board || pictures == .all { addBoard(to: &view, ended: ended, history.board, values) }
     view.membership = members.summary(in: view)
     view.voters = members.voters

@@ -11,8 +11,9 @@ struct TallyViewBuilder {
   let history: VoteHistory
   /// The number of tallies to build in full. Beyond this limit, undecided tallies have only a title, and decided ones may be omitted.
   var countMax: Int = .max
+
   /// How many of the latest commits get a tally.
-  var recentCommitCount: Int = 12
+  private static let recentCommitCount: Int = 12
 
   private var direct: DirectTallyBuilder { DirectTallyBuilder(cluster: cluster, values: values) }
 
@@ -21,7 +22,7 @@ struct TallyViewBuilder {
     let elections: [VoteTally] = builder.elections
     let fast = cluster.leader.map(votes) ?? []
     let acks = cluster.leader.map(builder.entries) ?? []
-    let room: Int = min(countMax - fast.count, recentCommitCount)
+    let room: Int = min(countMax - fast.count, Self.recentCommitCount)
     // Votes for a value that has lost its index matter less than the entry that took it.
     let atLeader: [VoteTally] = fast.filter { !$0.hasLoser } + builder.reads + acks + fast.filter { $0.hasLoser }
     let pending = direct.open + atLeader + atStaleLeaders(builder)
@@ -74,7 +75,7 @@ struct TallyViewBuilder {
   private func recentCommits(count: Int) -> [(event: Int, index: LogIndex, isDirect: Bool)] {
     var found: [(event: Int, index: LogIndex, isDirect: Bool)] = []
     var index: LogIndex = cluster.commits.lastIndex
-    while cluster.commits.lastIndex - index < LogIndex(recentCommitCount), found.count < count, let commit = cluster.commits[index] {
+    while cluster.commits.lastIndex - index < LogIndex(Self.recentCommitCount), found.count < count, let commit = cluster.commits[index] {
       if !commit.isDirect && commit.count != nil { found.append((commit.event, index, false)) }
       if let first = commit.directCommits.first { found.append((first.event, index, true)) }
       index -= 1

@@ -12,7 +12,8 @@ import Testing
 
   @Test func randomKeys() throws {
     var seen: Set<String> = []
-    for seed in Seeds.chosen(usual: 200, sample: [3, 4]) {
+    // In seed 70, a truncation drops entries that are not adjacent.
+    for seed in Seeds.chosen(usual: 200, sample: [3, 4, 70]) {
       let mode = ["fast", "recommended", "classic"][Int(seed % 3)]
       let settings = try ScenarioSettings.parse("cluster nodes=\([5, 5, 3, 7][Int(seed / 3 % 4)]) seed=\(seed) \(mode) drop-when-down")
       let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
