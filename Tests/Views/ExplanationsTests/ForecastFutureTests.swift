@@ -26,8 +26,8 @@ import Testing
     }
   }
 
-  /// In one state a proposer retries without a leader. In the other, only a refusal can tell a candidate of its new configuration.
-  @Test(arguments: [UInt64(927), 944]) func rareFutures(seed: UInt64) throws {
+  /// A proposer retries without a leader, and a candidate learns of its new configuration only from a refusal or from a heartbeat.
+  @Test(arguments: [UInt64(927), 944, 366]) func rareFutures(seed: UInt64) throws {
     var counts: [String: Int] = [:]
     #expect(try check(UnsettledRun(seed: seed).run, seed: seed, &counts) == [])
   }

@@ -78,6 +78,7 @@ import Testing
       "fast", "propose 2 x; deliver all MsgFastProp; crash 1; campaign 2; deliver all MsgVote; crash 3 4",
       "waiting; it waits for the election votes in flight to S2"
     ),
+    ("fast", "isolate 2; propose 2 x; propose 3 y", "waiting; it cannot reach the leader: S2 is cut off from S1"),
     ("fast", "contend 2 y 4 x; step 10; crash 1; settle", " s for an election; it lost index 2 to"),
     ("fast", "propose 2 x; play until committed any x; crash 1; drop all; settle", "delayed, committed after 2 delays"),
     ("fast", "propose 2 x; play until committed any x; crash 2; wait 2s; restart 2; settle", " s for S2 to restart"),

@@ -13,7 +13,8 @@ extension StatusFinder {
     let position = request.position(in: later)
     let record = position.map { later.requestHistory.records[$0] }
     let hasEnded = request.hasSucceeded(in: later) || record?.loss != nil
-    if !hasEnded && WaitFinder(request.found(in: later), in: later).cause == lack { return lack }
+    let laterLack = hasEnded ? nil : WaitFinder(request.found(in: later), in: later).cause
+    if laterLack == lack { return lack }
     let nextStage = request.isCommitted ? nil : record?.commit
     let chain = nextStage?.path ?? position.map(later.requestHistory.chain)
     guard let step = chain?.steps.first(where: { $0.event > cluster.eventCount }) else {
@@ -22,7 +23,10 @@ extension StatusFinder {
         obstruction.faults = []
         return .obstructed(obstruction)
       }
-      return ownTravel(of: request)
+      let travel = ownTravel(of: request)
+      // Traffic that leaves the request behind a fault is not what it waits for.
+      if travel == .otherTraffic, case .obstructed = lack, case .obstructed? = laterLack { return lack }
+      return travel
     }
     guard case .deliver(let number) = deliveries[step.event - cluster.eventCount - 1], let item = cluster.network.message(number) else {
       return ownTravel(of: request)

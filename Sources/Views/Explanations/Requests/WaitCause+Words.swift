@@ -12,8 +12,8 @@ extension WaitCause {
       "the \(kind.waitNoun(isOwn: false)) is in flight" + (isOnSlowLinks ? " on a slow link" : "")
     case .rival(let index, let value, let proposer, isKnown: true):
       "\(nodeName(proposer)) has not retried, although index \(index) went to \(FallBack.label(value))"
-    // The fault may be older than this wait.
-    case .obstructed(let obstruction) where obstruction.need == .answer: "it waits because " + wordings[0]
+    // The fault may be older than this wait, and may outlast it.
+    case .obstructed: "it waits because " + wordings[0]
     default: wordings[0]
     }
   }

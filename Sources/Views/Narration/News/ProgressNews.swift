@@ -96,7 +96,8 @@ struct ProgressNews {
     var item = NewsItem(.holding, event: event, .fastTrack, clauses.joined(separator: "; ") + ".")
     item.nodes = Subject(groups.flatMap { $0.first.holders }).nodes
     item.indexes = held.map { $0.value.index }
-    item.reasons = ["Such an entry is self-approved: it came from a proposer, not from the leader."]
+    let isInAnyLog = held.contains { found in found.value.holders.contains { cluster.node($0)?.logEntry(at: found.value.index) != nil } }
+    if !isInAnyLog { item.reasons = ["Such an entry is self-approved: it came from a proposer, not from the leader."] }
     return [item]
   }
 

@@ -22,7 +22,14 @@ enum EntryFate: Hashable, Sendable {
       return entries.map { _ in .unknown(reason: "no recording covers \(nodeName(node.id))") }
     }
     let forecast = ElectionForecast(completing: cluster, at: index)
-    return entries.map { fate(of: $0, in: cluster, by: forecast) }
+    let fates = entries.map { fate(of: $0, in: cluster, by: forecast) }
+    // The forecast crashes the leaders at once. One that goes on can change a node's quorum without adding to its log.
+    guard fates.contains(.kept), let later = afterNewsOfChanges(before: index, in: cluster) else { return fates }
+    let laterForecast = ElectionForecast(completing: later, at: index)
+    return zip(entries, fates).map { entry, present in
+      guard present == .kept, case .lost = fate(of: entry, in: later, by: laterForecast) else { return present }
+      return .unknown(reason: "that depends on which nodes hear that a membership change is committed")
+    }
   }
 
   private static func fate(of entry: Entry, in cluster: Cluster, by complete: ElectionForecast) -> EntryFate {
@@ -48,6 +55,24 @@ enum EntryFate: Hashable, Sendable {
     guard forecast.isExhaustive else { return .unknown(reason: "too many messages and writes are pending to try them all") }
     let hasWinner = forecast.tables.contains { !$0.rows.isEmpty }
     return hasWinner ? .kept : .unknown(reason: "no node can win an election with the present logs")
+  }
+
+  /// The state after the leader's next heartbeats. Nil unless a node has a membership change that it does not know to be committed.
+  private static func afterNewsOfChanges(before index: LogIndex, in cluster: Cluster) -> Cluster? {
+    let hasOpenChange = cluster.nodes.contains { node in
+      node.logEntries(from: node.knownCommit + 1).contains { $0.kind.isConfChange && $0.index < index }
+    }
+    guard hasOpenChange, let leader = cluster.leader else { return nil }
+    var state = cluster
+    func deliver(_ kind: MessageKind) {
+      for item in state.network.messages where item.message.kind == kind && state.network.status(of: item) == .inFlight {
+        state.apply(.deliver(item.number))
+      }
+    }
+    deliver(.appendResponse)
+    for _ in 0..<cluster.settings.heartbeatTicks { state.apply(.tick(leader)) }
+    deliver(.heartbeat)
+    return state
   }
 }
 
