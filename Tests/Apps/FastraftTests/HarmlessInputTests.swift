@@ -208,6 +208,9 @@ struct HarmlessInputTests {
     try screen.terminal.wait(for: "Cancelled the ")
   }
 
+  /// At least five minutes.
+  private static let pollCountMax = 15_000
+
   @Test(.fullRunOnly, .enabled(if: FileManager.default.fileExists(atPath: "/proc/self/io"), "needs Linux's /proc"))
   func theEndOfALongWaitDoesNotStopTheScreen() throws {
     let screen = try open()
@@ -218,7 +221,10 @@ struct HarmlessInputTests {
     let start = try processorTime()
     var last = (counters: "", time: start)
     var longestSilence = 0
-    while try !screen.terminal.screen().contains("90000 events") {
+    var pollCount = 0
+    while try !screen.terminal.screen().contains(/:wait \w+ +\d+ events/) {
+      pollCount += 1
+      try #require(pollCount < Self.pollCountMax, "the wait does not end")
       let now = (counters: try read("io"), time: try processorTime())
       if now.counters == last.counters { longestSilence = max(longestSilence, now.time - last.time) } else { last = now }
       usleep(20_000)

@@ -79,7 +79,8 @@ import Trials
   }
 
   @Test("With 10% loss, no more writes go missing than without moves") func loss() {
-    let trials: [TimedWrites] = Seeds.range(usual: 20, sample: 2).map { seed in
+    // Twenty seeds can differ by less than their noise.
+    let trials: [TimedWrites] = Seeds.range(usual: 80, sample: 2).map { seed in
       var writes = TimedWrites(network: ClusterSettings(nodeCount: 5), seed: seed, load: 0.3)
       writes.lossPercent = 10
       return writes

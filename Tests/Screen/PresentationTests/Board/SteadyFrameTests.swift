@@ -1,4 +1,3 @@
-import Presentation
 import Raft
 import Runs
 import Simulation
@@ -6,14 +5,14 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Presentation
+
 @Suite("The board holds still") struct SteadyFrameTests {
   @Test(arguments: Sample.take(1, of: [Size(width: 80, height: 24), Size(width: 120, height: 36)])) func everydayKeys(size: Size) throws {
     var scrollCount = 0
     // In these two, a follower learns of a commit whose index has been folded.
     for seed in Seeds.range(usual: 60, sample: 0) + Sample.take(1, of: [735, 744]) {
       let driver = ScreenDriver.opening(nodes: seed % 3 == 0 ? 7 : 5, seed: seed)
-      let isPresenting = seed % 4 == 0
-      if isPresenting { driver.type("v") }
       var keys = EverydayKeys(seed: seed)
       var earlier = try LogsReader(driver.application.frame(size: size, glyphs: .unicode))
       for _ in 0..<50 {
@@ -24,7 +23,7 @@ import Testing
         var screen: Comment { "seed \(seed)\n\(earlier.rows.map { String($0) }.joined(separator: "\n"))\n\(buffer.picture())" }
         let places = try [now, earlier].map(landmarks)
         try #require(places[0] == places[1], screen)
-        if !isPresenting { try #require(now.rows.last == earlier.rows.last, screen) }
+        try #require(now.rows.last == earlier.rows.last, screen)
         if now.columns[0].index != earlier.columns[0].index {
           scrollCount += 1
           try #require(now.columns[0].index > earlier.columns[0].index, screen)
@@ -34,6 +33,27 @@ import Testing
       }
     }
     #expect(scrollCount > 0)
+  }
+
+  /// The rows can move, because the results take theirs from the board.
+  @Test(arguments: Sample.take(1, of: [Size(width: 80, height: 24), Size(width: 120, height: 36)])) func presenting(size: Size) throws {
+    for seed in Seeds.range(usual: 15, sample: 1) {
+      let driver = ScreenDriver.opening(nodes: seed % 3 == 0 ? 7 : 5, seed: seed)
+      driver.type("v")
+      func columnsOfNodes() -> [Range<Int>] {
+        _ = driver.picture(size.width, size.height)
+        let hits = driver.application.input.hits.filter { $0.owner == .pane(.cluster) }
+        return driver.application.run.nodeIDs.flatMap { node in hits.filter { $0.target == .node(node) }.map { $0.rect.x..<$0.rect.maxX } }
+      }
+      let first = columnsOfNodes()
+      try #require(!first.isEmpty)
+      var keys = EverydayKeys(seed: seed)
+      for _ in 0..<50 {
+        driver.type(keys.next())
+        if driver.application.topOverlayName != nil { driver.press(.escape) }
+        try #require(columnsOfNodes() == first, "seed \(seed)\n\(driver.picture(size.width, size.height))")
+      }
+    }
   }
 
   private func landmarks(of reader: LogsReader) throws -> [Point] {

@@ -19,6 +19,7 @@ import Testing
   @Test("Ticks cannot pile up messages without bound, and W does not search a huge backlog", .fullRunOnly) func pile() throws {
     let driver = try ScreenDriver(nodes: 9)
     driver.command("tick 100000")
+    driver.wait(60_000)
     #expect(driver.shows("stopped after 816 events: 10016 messages and writes are waiting"))
     #expect(!driver.application.run.whyNot(.elect(2)).isComplete)
   }

@@ -176,18 +176,21 @@ extension ScreenDriver {
     #expect(!driver.picture(80, 24).contains("client: y") && !driver.picture(80, 24).contains("▶ arrived"))
   }
 
-  @Test("Nodes keep one shape through a lesson, once it has messages", arguments: Sample.take(1, of: BuiltInLesson.all.map(\.name)))
+  @Test("Nodes keep one shape through a lesson, while their number stays", arguments: Sample.take(1, of: BuiltInLesson.all.map(\.name)))
   func shapes(name: String) throws {
     let driver = try ScreenDriver(lesson: name)
     for (width, height) in [(80, 24), (100, 30), (120, 36), (180, 50)] {
-      var heights: Set<Int> = []
+      var heightsByNodeCount: [Int: Set<Int>] = [:]
       for position in try #require(driver.application.reader).stops.indices {
         driver.application.show(stop: position)
         guard driver.picture(width, height).contains("┄") else { continue }
         let nodes = driver.application.input.hits.filter { $0.owner == .pane(.cluster) && $0.target == .node(1) }
-        heights.insert(nodes.map { $0.rect.height }.max() ?? 0)
+        // A race has no board.
+        guard let nodeHeight = nodes.map({ $0.rect.height }).max() else { continue }
+        heightsByNodeCount[driver.application.run.cluster.nodes.count, default: []].insert(nodeHeight)
       }
-      #expect(heights == [1] || heights == [3], "\(width)×\(height)")
+      #expect(!heightsByNodeCount.isEmpty)
+      #expect(heightsByNodeCount.values.allSatisfy { $0 == [1] || $0 == [3] }, "\(width)×\(height): \(heightsByNodeCount)")
     }
   }
 
