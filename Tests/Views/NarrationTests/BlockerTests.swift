@@ -10,8 +10,9 @@ import Testing
 @Suite("A blocker is tried before it is named") struct BlockerTests {
   private static let modes: [String] = ["classic", "fast", "recommended"]
 
-  /// A partition that heals before an election, a retry that follows from a message in flight, and a loser that is removed.
-  private static let hardSeeds: [UInt64] = [70061, 70133, 71579]
+  /// A partition that heals before an election, a retry that follows from a message in flight, a loser that is removed,
+  /// and an election that no timer began.
+  private static let hardSeeds: [UInt64] = [70061, 70133, 71579, 930814, 931590]
 
   private var triedKinds: Set<BlockerExperiment.Kind> = []
 

@@ -145,7 +145,9 @@ extension Run {
   package func longestPause(of record: RequestRecord, until stage: RequestRecord.Stage) -> RequestWait? {
     let delays = stage.path.steps.map { $0.time - $0.startTime }
     let isMostlyTravel = stage.time - record.time <= delays.reduce(delays.max() ?? 0, +)
-    if isMostlyTravel && !stage.path.hasTimer { return nil }
+    // The messages of an election count toward the wait for it.
+    let hasElection = stage.path.steps.contains { $0.message == .vote || $0.message == .voteResponse }
+    if isMostlyTravel && !stage.path.hasTimer && !hasElection { return nil }
     // Without a fault or an election, only a collision can hold it up. Its record says that, and a load has too many to replay.
     let isDisturbed = record.hasMetElection || milestones(in: 1...stage.event).contains { $0.kind == .fault }
     guard isDisturbed else { return nil }
