@@ -69,28 +69,72 @@ package struct Contingency: Sendable {
   }
 
   /// Restarts every node and removes every fault, so that a proposal can reach them all.
-  func repairing() -> Contingency {
+  func repairing(for proposer: NodeID) -> Contingency {
     var result = self
-    result.script.apply(state.allRepairs)
+    // Disarming its crash would take a restart, in which it forgets the proposal.
+    let isArmed = state.node(proposer)?.crashPoint != nil
+    let disarming = isArmed ? state.repairs(of: proposer) : []
+    result.script.apply(state.allRepairs.filter { !disarming.contains($0) })
     return result
   }
 
-  /// Ticks a proposer's clock until it has repeated its open proposals, and delivers them to the nodes that it can reach.
+  /// Has a proposer repeat its open proposals, and delivers them to the nodes that it can reach.
   func resending(from proposer: NodeID) -> Contingency {
     var result = self
+    let proposals = result.repeatProposals(of: proposer)
+    return result.concludingResend(with: proposals, from: proposer, after: self)
+  }
+
+  /// Also delivers the replies, from which the proposer may learn that it has lost its index, and its proposals for the next one.
+  func retrying(from proposer: NodeID) -> Contingency {
+    var result = self
+    let proposals = result.repeatProposals(of: proposer)
+    let sentCount = result.state.network.sentCount
+    result.deliverAndWrite(proposals)
+    let replies = result.sent(.fastVote, after: sentCount).filter { $0.message.to == proposer }
+    result.deliverAndWrite(replies)
+    // The first retry may go to the leader alone, or only after a backoff.
+    let retries = result.repeatProposals(of: proposer)
+    return result.concludingResend(with: retries, from: proposer, after: self)
+  }
+
+  /// Ticks a proposer's clock until it has sent all of its open proposals again.
+  private mutating func repeatProposals(of proposer: NodeID) -> [InFlightMessage] {
     let pending = state.node(proposer)?.proposedEntries ?? []
-    var sent: [InFlightMessage] = []
-    func isSent(_ entry: Entry) -> Bool { sent.contains { $0.message.entries.contains { $0.content == entry.content } } }
+    let sentCount = state.network.sentCount
+    var proposals: [InFlightMessage] = []
+    func isSent(_ entry: Entry) -> Bool { proposals.contains { $0.message.entries.contains { $0.content == entry.content } } }
     for _ in 0..<state.settings.electionTicks where !pending.allSatisfy(isSent) {
-      result.script.apply([.tick(proposer)])
-      while result.state.node(proposer)?.isWriting == true { result.script.apply([.persist(proposer)]) }
-      sent = result.state.network.messages.filter { $0.number > state.network.sentCount && $0.message.kind == .fastProposal }
+      script.apply([.tick(proposer)])
+      finishWrites(of: proposer)
+      proposals = sent(.fastProposal, after: sentCount)
     }
-    guard result.state.leader == nil else { return self }
-    for item in sent where result.state.network.linkStatus(of: item) == .inFlight { _ = result.deliver(item) }
-    guard result.voterStates != voterStates else { return self }
-    result.resends.append(NodeEntries(node: proposer, entries: pending))
+    return proposals
+  }
+
+  /// Returns `start` if the resend makes no difference.
+  private func concludingResend(with proposals: [InFlightMessage], from proposer: NodeID, after start: Contingency) -> Contingency {
+    guard state.leader == nil else { return start }
+    var result = self
+    for item in proposals where state.network.linkStatus(of: item) == .inFlight { _ = result.deliver(item) }
+    guard result.voterStates != start.voterStates else { return start }
+    result.resends.append(NodeEntries(node: proposer, entries: start.state.node(proposer)?.proposedEntries ?? []))
     return result
+  }
+
+  private mutating func deliverAndWrite(_ messages: [InFlightMessage]) {
+    for item in messages where state.network.linkStatus(of: item) == .inFlight {
+      script.apply([.deliver(item.number)])
+      finishWrites(of: item.message.to)
+    }
+  }
+
+  private mutating func finishWrites(of node: NodeID) {
+    while state.node(node)?.isWriting == true { script.apply([.persist(node)]) }
+  }
+
+  private func sent(_ kind: MessageKind, after sentCount: Int) -> [InFlightMessage] {
+    state.network.messages.filter { $0.number > sentCount && $0.message.kind == kind }
   }
 
   /// Restarts a proposer that would otherwise move a proposal to another index while it waits for a lease to expire. Nil if it would not.

@@ -44,14 +44,20 @@ struct ContingencyList {
       if let restart = nothing.forgettingProposals(of: proposer) { contingencies.append(restart) }
       add { nothing.resending(from: proposer) }
       let alone = nothing.losingWrites(at: writers.filter { $0 != proposer })
-      addResend(from: proposer, after: alone.repairing())
-      if hasArrivals { addResend(from: proposer, after: alone.delivering(messages).repairing()) }
+      let repaired = alone.repairing(for: proposer)
+      addResend(from: proposer, after: repaired)
+      if hasArrivals { addResend(from: proposer, after: alone.delivering(messages).repairing(for: proposer)) }
+      let hasLostIndex = cluster.node(proposer)?.proposedEntries.contains { cluster.commits[$0.index] != nil } == true
+      if hasLostIndex { addIfResent(repaired.retrying(from: proposer)) }
     }
   }
 
   private mutating func addResend(from proposer: NodeID, after start: Contingency) {
     if start.script.steps.isEmpty { return }
-    let contingency = start.resending(from: proposer)
+    addIfResent(start.resending(from: proposer))
+  }
+
+  private mutating func addIfResent(_ contingency: Contingency) {
     if !contingency.resends.isEmpty { add { contingency } }
   }
 

@@ -179,7 +179,10 @@ extension ElectionForecast {
       let places = tables.indices.flatMap { table in (tables[table].rowsByVoters[voters] ?? []).map { (table: table, row: $0) } }
       for position in positions {
         let choices = places.map { tables[$0.table].rows[$0.row].outcome.choices[position] }
-        if choices.allSatisfy({ $0.isForced && $0.kept == choices[0].kept }) { continue }
+        let isAlwaysForced = choices.allSatisfy { $0.isForced && $0.kept == choices[0].kept }
+        // If it takes a contingency to make these voters a quorum, an untried part of it may do so too.
+        let mayHaveUntriedCase = tables[0].rowsByVoters[voters] == nil && isInDoubt(at: position)
+        if isAlwaysForced && !mayHaveUntriedCase { continue }
         for place in places { tables[place.table].rows[place.row].outcome.choices[position].isContingent = true }
       }
     }
