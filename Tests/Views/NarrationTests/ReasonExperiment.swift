@@ -7,6 +7,8 @@ struct ReasonExperiment {
   let fate: JournalCount.Fate
   let cluster: Cluster
 
+  var text: String { "event \(cluster.eventCount), S\(fate.request.node): \(reason)" }
+
   private var patience: Int { 12 * cluster.settings.electionTicks }
 
   private func nodes(in text: Substring) -> [NodeID] { text.matches(of: /S(\d)/).compactMap { UInt64($0.1).map { NodeID($0) } } }
@@ -24,6 +26,8 @@ struct ReasonExperiment {
     }
   }
 
+  private func isOwnWrite(_ entry: Entry) -> Bool { fate.write.map(entry.isWrite) == true }
+
   private func isOwn(_ item: InFlightMessage, called name: Substring) -> Bool {
     let message = item.message
     let read = cluster.node(fate.request.node)?.reads.first { $0.number == fate.read }
@@ -39,6 +43,8 @@ struct ReasonExperiment {
     if name.hasPrefix("commit") {
       return max(message.commit, message.fastCommit, message.snapshot?.index ?? 0) >= fate.index ?? read?.index ?? .max
     }
+    // A sender that has crashed may have lost the entry.
+    if name.hasPrefix("append") && message.kind == .append && message.entries.contains(where: isOwnWrite) { return true }
     let isAck = name.hasPrefix("ack")
     guard message.kind == (isAck ? .appendResponse : .append), let leader = cluster.node(isAck ? message.to : message.from) else {
       return false

@@ -24,15 +24,15 @@ import Testing
 
   @Test mutating func onRunsOfEverydayKeys() throws {
     for seed in Array(Seeds.range(usual: 2000, sample: 2)) + Sample.take(4, of: Self.hardSeeds) {
-      var user = try EverydayRun(seed: seed)
-      let start = user.run.cursor
-      for _ in 0..<3 + seed % 13 { user.pressKey() }
-      place = "seed \(seed)"
-      try checkViews(of: user.run, since: start)
+      try checkRun(seed: seed)
     }
     let expected: Set<String> = ["life", "headline", "waiting", "why not", "recovery", "fault", "majority", "successor", "rival"]
     #expect(expected.subtracting(checkedClaims) == [])
   }
+
+  /// In these, a request that is still open has waited behind two faults, for two indexes, or under an outdated leader.
+  @Test(arguments: [UInt64(22), 87, 197, 426, 452, 757, 1064])
+  mutating func onOpenRequests(seed: UInt64) throws { try checkRun(seed: seed) }
 
   @Test(arguments: [
     ("timer", "nodes=5 fast", "propose 1 x; drop all"),
@@ -42,6 +42,14 @@ import Testing
   mutating func onRarerCauses(claim: String, cluster: String, script: String) throws {
     try checkViews(of: try Run(cluster, script), since: 0)
     #expect(checkedClaims.contains(claim))
+  }
+
+  private mutating func checkRun(seed: UInt64) throws {
+    var user = try EverydayRun(seed: seed)
+    let start = user.run.cursor
+    for _ in 0..<3 + seed % 13 { user.pressKey() }
+    place = "seed \(seed)"
+    try checkViews(of: user.run, since: start)
   }
 
   private mutating func checkViews(of run: Run, since start: Int) throws {
@@ -131,31 +139,50 @@ import Testing
   private mutating func checkWaits(of life: RequestLife, _ final: JournalCount.Fate, _ states: [Cluster]) {
     for wait in life.waits where !wait.isTravel {
       let event = wait.events.lowerBound
-      var fate = final
-      if fate.commit?.event ?? 0 > event { fate.commit = nil }
-      checkCause(wait.cause, fate, in: states[event])
-      if wait.cause.contains("waits for a new leader") {
-        let term = states[event].leader.flatMap(states[event].running)?.term ?? 0
-        check("hindsight", states[event...].contains { $0.leader.flatMap($0.running)?.term ?? 0 > term }, wait.cause)
-      }
+      let first = experiment(on: wait.cause, final, in: states[event])
+      let last = experiment(on: wait.cause, final, in: states[wait.events.upperBound - 1])
+      checkFacts(first)
+      // Early in a wait, the rest of the cluster may need just as long as a repair would.
+      check("fault", first.doesRepairHelp.map { $0 || last.doesRepairHelp == true }, first.text)
+      if wait.cause.contains("waits for a new leader") { check("hindsight", comesNewLeader(after: event, final, states), wait.cause) }
       guard let end = wait.cause.firstMatch(of: /because S(\d) (crashed|stepped down)/), let number = UInt64(end.1) else { continue }
       let lastLed = states[...event].lastIndex { $0.running(NodeID(number))?.role == .leader } ?? event
       check("leader's end", lastLed < event && (states[lastLed + 1].running(NodeID(number)) == nil) == (end.2 == "crashed"), wait.cause)
     }
   }
 
+  private func experiment(on reason: String, _ final: JournalCount.Fate, in cluster: Cluster) -> ReasonExperiment {
+    var fate = final
+    if fate.commit?.event ?? 0 > cluster.eventCount { fate.commit = nil }
+    return ReasonExperiment(reason: reason, fate: fate, cluster: cluster)
+  }
+
+  /// Whether the run has a later leader or, for a request that is still open, would have had one without interventions.
+  private func comesNewLeader(after event: Int, _ fate: JournalCount.Fate, _ states: [Cluster]) -> Bool {
+    let start = states[event]
+    func leadersTerm(in state: Cluster) -> Term { state.leader.flatMap(state.running)?.term ?? 0 }
+    func hasNewLeader(_ state: Cluster) -> Bool { leadersTerm(in: state) > leadersTerm(in: start) }
+    if states[event...].contains(where: hasNewLeader) { return true }
+    var future = Future(start)
+    return fate.answer == nil && future.run(ticks: 12 * start.settings.electionTicks) { hasNewLeader($0.cluster) } != .max
+  }
+
   private mutating func checkCause(_ reason: String, _ fate: JournalCount.Fate, in cluster: Cluster) {
     let experiment = ReasonExperiment(reason: reason, fate: fate, cluster: cluster)
-    let text = "event \(cluster.eventCount), S\(fate.request.node): \(reason)"
+    checkFacts(experiment)
+    check("fault", experiment.doesRepairHelp, experiment.text)
+  }
+
+  private mutating func checkFacts(_ experiment: ReasonExperiment) {
+    let text = experiment.text
     check("in flight", experiment.areMessagesReal, text)
     check("timer", experiment.isTimerNeeded, text)
     check("disk", experiment.areDisksNeeded, text)
     check("no-op", experiment.isNoOpOpen, text)
-    check("fault", experiment.doesRepairHelp, text)
     check("majority", experiment.isMajorityMissing, text)
     check("successor", experiment.isSuccessorElected, text)
     check("rival", experiment.hasRivalWon, text)
-    let deniesLeader = reason.contains(/there is no leader|waits for an election/)
-    check("no leader", deniesLeader ? !cluster.nodes.contains { $0.raft?.role == .leader } : nil, text)
+    let deniesLeader = experiment.reason.contains(/there is no leader|waits for an election/)
+    check("no leader", deniesLeader ? !experiment.cluster.nodes.contains { $0.raft?.role == .leader } : nil, text)
   }
 }

@@ -41,12 +41,16 @@ package struct StatusFinder {
   }
 
   /// Lets time pass with a blocker in place, and replaces it if the request succeeds anyway.
-  private mutating func triedCause(of request: TrackedRequest) -> WaitCause {
+  mutating func triedCause(of request: TrackedRequest) -> WaitCause {
     let cause = presentCause(of: request)
     guard canRehearse else { return cause }
     if case .obstructed(var obstruction) = cause {
       if firstTick(after: [], where: request.hasSucceeded) != nil { return succeedsWithoutElection(request) ? .timer : .election }
-      if obstruction.need != .answer && !isWorthRepairing(obstruction, for: request) { obstruction.faults = [] }
+      let awaitsOnlyAnswer = obstruction.need == .answer && (request.isCommitted || request.pendingRead(in: cluster) != nil)
+      if awaitsOnlyAnswer || isWorthRepairing(obstruction, for: request) { return cause }
+      // The proposer cannot hear who won its index, but hearing it would not be enough.
+      if obstruction.need == .answer { return .contestedIndex(request.index) }
+      obstruction.faults = []
       return .obstructed(obstruction)
     }
     if cause.needsElection && succeedsWithoutElection(request) { return .timer }

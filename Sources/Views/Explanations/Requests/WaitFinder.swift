@@ -55,7 +55,7 @@ package struct WaitFinder {
     if let cause = succession(of: leader) { return cause }
     let lastIndex = cluster.node(leader)?.lastLogIndex ?? 0
     if request.index <= lastIndex && isToBeMoved(by: leader) { return causeOfResending(.fastProposal, to: leader) }
-    if copies.proposal != nil && request.index <= lastIndex { return cause(ofRetryingFrom: request.index) }
+    if copies.proposal != nil && request.index <= lastIndex { return cause(ofRetryingFrom: request.index, under: leader) }
     if let target = cluster.replica(of: leader)?.transferee, target != noNode, undecidedIndex(at: leader) != nil {
       return missingMajority(at: leader) ?? .transfer(from: leader, to: target)
     }
@@ -80,8 +80,10 @@ package struct WaitFinder {
     return pending?.move.term == cluster.running(leader)?.term
   }
 
-  private func cause(ofRetryingFrom index: LogIndex) -> WaitCause {
+  private func cause(ofRetryingFrom index: LogIndex, under leader: NodeID) -> WaitCause {
     let isKnown = cluster.running(request.node)?.knownCommit ?? 0 >= index
+    let isOpen = !isKnown && cluster.commits[index] == nil
+    if isOpen, let cause = missingMajority(at: leader) { return cause }
     if !isKnown, case .obstructed(let obstruction) = causeOfLearning(index) { return .obstructed(obstruction) }
     guard let winner = cluster.commits[index]?.entry else { return index == 0 ? .resend(request.node) : .contestedIndex(index) }
     return .rival(index, EntryValue(winner), proposer: request.node, isKnown: isKnown)

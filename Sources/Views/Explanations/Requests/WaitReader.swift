@@ -23,6 +23,8 @@ package struct WaitReader {
   private let end: Int
   /// The events of its commit and its answer, as far as it has come.
   private let successes: [Int]
+  /// The events in which another value took its index, or it was proposed for the next one.
+  private let setbacks: [Int]
   /// Where the last wait ends.
   private var reached: Moment
   private var lastState: Cluster?
@@ -34,9 +36,13 @@ package struct WaitReader {
     end = events.upperBound
     reached = Moment(event: events.lowerBound, time: startTime)
     let position = request.position(in: last)
-    let answer = position.flatMap { last.requestHistory.records[$0].answer }
+    let record = position.map { last.requestHistory.records[$0] }
+    let answer = record?.answer
     let commitEvent = request.isCommitted ? last.commits[request.index]?.event : nil
     successes = [commitEvent, answer?.event].compactMap { $0 }
+    let retries = record?.fallBacks.filter { $0.lostIndex != nil } ?? []
+    let indexes = retries.compactMap { $0.lostIndex } + [request.index]
+    setbacks = retries.map { $0.event } + indexes.compactMap { last.commits[$0]?.event }
     for step in position.map(last.requestHistory.chain)?.steps ?? [] where step.event > reached.event && step.event <= end {
       if step.startTime > reached.time { addPauses(until: step.startEvent) }
       guard let kind = step.message else { continue }
@@ -59,12 +65,12 @@ package struct WaitReader {
     return state.network.message(number).map { state.isSlowed($0.link) } == true
   }
 
-  /// A fault, a repair, a change of leader or members, and the commit each begin a new wait.
+  /// A fault, a repair, a change of leader or members, a setback and the commit each begin a new wait.
   private mutating func addPauses(until last: Int) {
     guard reached.event < last else { return }
     let events = reached.event + 1...last
     let changes = run.milestones(in: events).filter { $0.development.changesQuorum }.map { $0.event }
-    let turns = Set(changes + successes + [last])
+    let turns = Set(changes + setbacks + successes + [last])
     for event in events where turns.contains(event) || isIntervention(event) { addPause(until: event) }
   }
 
@@ -85,7 +91,9 @@ package struct WaitReader {
       guard moment.time > reached.time else { break }
       let present = request.found(in: state)
       var finder = StatusFinder(state)
-      let cause = finder.presentCause(of: present)
+      // Without a success, the run cannot show whether the cause was the real blocker.
+      let hasHindsight = successes.contains { $0 >= event }
+      let cause = hasHindsight ? finder.presentCause(of: present) : finder.triedCause(of: present)
       parts.append((withHindsight(cause, at: event), moment))
       next = cause.isTravel ? (reached.event + 1..<event).last { run.input(of: $0) == .tick(nil) } : nil
     }
@@ -103,6 +111,8 @@ package struct WaitReader {
     case .obstructed where hasEndedByItself: return hasElection ? .election : .timer
     case .successor(let leader, let isCutOff) where !hasElection && !hasEndedByItself:
       return .obstructed(Obstruction(need: .takeover(from: leader, isCutOff: isCutOff), faults: [], hub: leader))
+    case .staleLeader(let leader, hasSuccessor: false) where !hasElection && success == nil:
+      return .obstructed(Obstruction(need: .takeover(from: leader, isCutOff: false), faults: [], hub: leader))
     default: return cause.needsElection && success != nil && !hasElection ? .timer : cause
     }
   }
