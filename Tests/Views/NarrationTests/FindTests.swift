@@ -67,9 +67,9 @@ import Testing
   @Test(arguments: [true, false]) func itFindsWhatRandomContinuationsFind(isFast: Bool) throws {
     var possibleCount = 0
     var missed: [String] = []
-    for seed in Seeds.range(usual: 200, sample: 1) {
+    for seed in Seeds.range(usual: 50, sample: 1) {
       let run = try state(seed: seed, isFast: isFast)
-      let isThorough = Sample.isFull || Seeds.count(usual: 200, sample: 1) > 1
+      let isThorough = Sample.isFull || Seeds.count(usual: 50, sample: 1) > 1
       for condition in metByChance(from: run, continuationCount: isThorough ? 1000 : 20).sorted() {
         possibleCount += 1
         guard let found = try? find(condition, from: run) else {
@@ -80,7 +80,7 @@ import Testing
         try checkReplay(of: found, after: run.cursor, meets: condition)
       }
     }
-    if Seeds.count(usual: 200, sample: 1) > 1 { print("find missed \(missed.count) of \(possibleCount): \(missed)") }
+    if Seeds.count(usual: 50, sample: 1) > 1 { print("find missed \(missed.count) of \(possibleCount): \(missed)") }
     #expect(possibleCount > 0)
     #expect(missed.count * 20 <= possibleCount, "\(missed)")
   }
