@@ -60,6 +60,12 @@ import Testing
     #expect(driver.picture(180, 50).contains(expected), "\(driver.picture(180, 50))")
   }
 
+  @Test func rejectionsAreNotCalledVotes() throws {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=18017 fast")).run))
+    driver.type(":partition 1 2 3 | 4 5\n:contend 2 x 4 y\n}}}}}C}}v")
+    #expect(news(driver).contains("the replies of S1"))
+  }
+
   @Test func aLostValueIsAnnouncedOnce() throws {
     let driver = try presenter("classic")
     driver.type(":partition 1 2 | 3 4 5\n2p\n")
