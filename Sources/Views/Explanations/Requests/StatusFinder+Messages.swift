@@ -32,7 +32,9 @@ extension StatusFinder {
       return ownTravel(of: request)
     }
     let isNotice = request.isCommitted && item.link.to == request.node && item.message.announcesCommit(of: request.index)
-    if isNotice && !cluster.isSlowed(item.link) { return .commitNotice(to: request.node) }
+    // An append that is rejected tells nothing, and the chain goes on after it.
+    let isAccepted = step == chain?.steps.last
+    if isNotice && isAccepted && !cluster.isSlowed(item.link) { return .commitNotice(to: request.node) }
     let isOwn = request.owns(item, in: cluster)
     switch lack {
     case .noOp where MessageKind.replication.contains(item.message.kind): return lack

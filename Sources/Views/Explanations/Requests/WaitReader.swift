@@ -55,7 +55,7 @@ package struct WaitReader {
   /// The wait for an election lasts until the votes are counted.
   private func waitForElection(continuedBy kind: MessageKind) -> WaitCause? {
     guard [.preVote, .preVoteResponse, .vote, .voteResponse].contains(kind), let cause = waits.last?.cause else { return nil }
-    return cause.needsElection || cause == .election ? cause : nil
+    return cause.awaitsLeader ? cause : nil
   }
 
   private mutating func isOnSlowLink(_ step: DelayPath.Step) -> Bool {
@@ -81,7 +81,7 @@ package struct WaitReader {
     }
   }
 
-  /// The cause is read just before the pause ends. If messages are under way by then, the time before the last tick is a pause of its own.
+  /// The cause is read just before the pause ends. If messages are under way by then, the time before they set out is a pause of its own.
   private mutating func addPause(until last: Int) {
     var parts: [(cause: WaitCause, end: Moment)] = []
     var next: Int? = last
@@ -95,17 +95,23 @@ package struct WaitReader {
       let hasHindsight = successes.contains { $0 >= event }
       let cause = hasHindsight ? finder.presentCause(of: present) : finder.triedCause(of: present)
       parts.append((withHindsight(cause, at: event), moment))
-      next = cause.isTravel ? (reached.event + 1..<event).last { run.input(of: $0) == .tick(nil) } : nil
+      next = cause.isTravel ? start(of: cause, in: state) : nil
     }
     for part in parts.reversed() { add(part.cause, until: part.end) }
     reached = Moment(event: last, time: reached.time)
+  }
+
+  /// The event that sent the messages, or the last tick if that is later. Nil if neither is within the pause.
+  private func start(of travel: WaitCause, in state: Cluster) -> Int? {
+    let sending = state.network.messages.filter { travel.names($0, in: state) }.map { $0.sentByEvent }.min()
+    return (reached.event + 1..<state.eventCount + 1).last { $0 == sending || run.input(of: $0) == .tick(nil) }
   }
 
   /// A fault that nobody repaired, and a leader that never came, did not keep the request from its next success.
   private func withHindsight(_ cause: WaitCause, at event: Int) -> WaitCause {
     let success = successes.first { $0 >= event }
     let rest = event...max(success ?? end, event)
-    let hasElection = run.milestones(in: rest).contains { if case .elected = $0.development { true } else { false } }
+    let hasElection = hasElection(in: rest)
     let hasEndedByItself = success != nil && !rest.contains(where: isIntervention)
     switch cause {
     case .obstructed where hasEndedByItself: return hasElection ? .election : .timer
@@ -123,12 +129,24 @@ package struct WaitReader {
     reached = Moment(event: moment.event, time: reached.time + microseconds)
     guard microseconds > 0 else { return }
     // Messages that were sent in vain do not interrupt a wait.
-    guard let last = waits.lastIndex(where: { !$0.cause.isTravel }), waits[last].cause == cause else {
+    guard let last = waits.lastIndex(where: { !$0.cause.isTravel }), isContinued(waits[last], by: cause, after: start) else {
       return waits.append(RequestWait(events: start...moment.event, microseconds: microseconds, cause: cause))
     }
     waits[last].microseconds = waits[last...].reduce(microseconds) { $0 + $1.microseconds }
     waits[last].events = waits[last].events.lowerBound...moment.event
     waits.removeSubrange((last + 1)...)
+  }
+
+  /// The wait for a leader goes on when only its wording changes, as when the old leader steps down.
+  private func isContinued(_ wait: RequestWait, by cause: WaitCause, after event: Int) -> Bool {
+    if wait.cause == cause { return true }
+    guard wait.cause.awaitsLeader && cause.awaitsLeader else { return false }
+    let gap = wait.events.upperBound...event
+    return !hasElection(in: gap) && !gap.contains(where: isIntervention)
+  }
+
+  private func hasElection(in events: ClosedRange<Int>) -> Bool {
+    run.milestones(in: events).contains { if case .elected = $0.development { true } else { false } }
   }
 
   /// Goes on from the last state if that saves events.
@@ -138,6 +156,20 @@ package struct WaitReader {
     while state.eventCount < event, let input = run.input(of: state.eventCount + 1) { state.apply(input) }
     lastState = state
     return state
+  }
+}
+
+extension WaitCause {
+  fileprivate var awaitsLeader: Bool { needsElection || self == .election }
+
+  fileprivate func names(_ item: InFlightMessage, in cluster: Cluster) -> Bool {
+    guard cluster.network.status(of: item) == .inFlight else { return false }
+    switch self {
+    case .messages(let kind, let receivers, _, _, let isOnSlowLinks):
+      return item.message.kind == kind && receivers.contains(item.link.to) && cluster.isSlowed(item.link) == isOnSlowLinks
+    case .commitNotice(let node): return item.link.to == node
+    default: return false
+    }
   }
 }
 

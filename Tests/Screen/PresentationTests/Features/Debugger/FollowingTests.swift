@@ -52,6 +52,25 @@ import Testing
     #expect(driver.application.run.input(of: driver.application.cursor) == .propose(node: 2, value: "x"))
   }
 
+  private func waits(of name: String, after keys: String, in cluster: String) throws -> [RequestLife.Wait] {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + cluster)).run))
+    driver.type(keys)
+    let run = driver.application.run
+    return try #require(run.requestID(named: name).flatMap(run.life)).waits
+  }
+
+  @Test func aMessageIsInFlightForOneTripAtMost() throws {
+    let keys = ":slow 4 150\n5xp\n}}}4p\n}K" + String(repeating: "}", count: 11)
+    let trips = try waits(of: "y", after: keys, in: "seed=18310 recommended").filter { $0.cause.contains("in flight") }
+    let longest = try #require(trips.map(\.microseconds).max())
+    #expect((150_000..<200_000).contains(longest))
+  }
+
+  @Test func oneElectionIsOneWait() throws {
+    let waits = try waits(of: "x", after: ":cut 1-2\np\n}}:wait 8000\n", in: "seed=18916 fast")
+    #expect(waits.count { $0.cause.contains(/new leader|an election/) } == 1, "\(waits.map(\.text))")
+  }
+
   @Test func theQuestionsAreAboutTheValue() throws {
     for line in ["propose 2 x", "settle", "propose 3 y", "follow x"] { driver.command(line) }
     let answer = try #require(driver.application.run.cluster.requestHistory.records[0].answer)
