@@ -16,7 +16,9 @@ extension StatusFinder {
     let limit = proposer == nil ? cluster.settings.heartbeatTicks : nil
     let end = firstTick(after: [], atMost: limit) { $0.commitIndex(of: entry) != nil }
     if let index = end?.state.commitIndex(of: entry) {
-      guard let proposer, index != entry.index else { return "\(name) can still commit, at index \(index)" }
+      // The leader may have moved it there already.
+      let isInPlace = cluster.nodes.contains { $0.logEntry(at: index)?.data == entry.data }
+      guard let proposer, index != entry.index, !isInPlace else { return "\(name) can still commit, at index \(index)" }
       return "\(nodeName(proposer)) will send \(name) again"
     }
     let hasOtherChance = proposer != nil || cluster.hasOtherCopy(of: entry)

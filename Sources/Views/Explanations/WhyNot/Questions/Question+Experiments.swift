@@ -34,12 +34,18 @@ extension Question {
 
   /// Says whether each entry at an index is lost, or can still be.
   func fates(at index: LogIndex) -> [Claim] {
-    let entries = cluster.undecidedEntries(at: index)
+    let entries = cluster.undecidedEntries(at: index).filter { !hasMoved($0) }
     return zip(entries, EntryFate.of(entries, in: cluster)).map { entry, fate in
       if let request = cluster.requests.last(where: { $0.isCarried(by: entry) }), let reason = cluster.lossReason(of: request.id) {
         return .proposalLost(request: request, reason: reason)
       }
       return .fate(entry: entry, fate: fate, undecidedLeader: cluster.leader(lacking: entry))
     }
+  }
+
+  /// A value that the leader has moved to a later index is not lost with its old copy.
+  private func hasMoved(_ entry: Entry) -> Bool {
+    let later = cluster.nodes.flatMap { $0.logEntries(from: entry.index + 1) }
+    return later.contains { $0.content.isMoved && $0.content.original == entry.content }
   }
 }
