@@ -225,5 +225,8 @@ package func plural(_ noun: String) -> String { noun.hasSuffix("reply") ? noun.d
 
 extension SplitVote {
   /// What nobody can win, such as `term 2 without S1`.
-  package var contest: String { "term \(term)" + (absentVoters.isEmpty ? "" : " without \(nodeNames(absentVoters))") }
+  package var contest: String {
+    let absent = absentVoters.map(nodeName).joined(separator: " or ")
+    return absent.isEmpty ? "term \(term)" : "term \(term) without \(absent)"
+  }
 }

@@ -36,6 +36,9 @@ extension StatusFinder {
     let isAccepted = step == chain?.steps.last
     if isNotice && isAccepted && !cluster.isSlowed(item.link) { return .commitNotice(to: request.node) }
     let isOwn = request.owns(item, in: cluster)
+    // Until a request gets further, its chain also has the messages of a candidate that loses.
+    let staysBehind = !hasEnded && nextStage == nil
+    if lack.needsElection && staysBehind && !isOwn { return lack }
     switch lack {
     case .noOp where MessageKind.replication.contains(item.message.kind): return lack
     case .rival(_, _, _, isKnown: false) where !isOwn, .earlierIndex where !isOwn: return lack

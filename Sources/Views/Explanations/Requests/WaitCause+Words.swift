@@ -82,7 +82,9 @@ extension WaitCause {
     switch self {
     case .messages, .commitNotice, .otherTraffic, .disks, .rival: nil
     case .noLeader, .election, .successor, .laterTerm: "an election"
-    case .staleLeader, .transfer: "a new leader"
+    case .staleLeader(_, hasSuccessor: false): "a new leader"
+    case .staleLeader(let node, hasSuccessor: true): "the stale leader \(nodeName(node))"
+    case .transfer: "a transfer of leadership"
     case .obstructed(let obstruction): obstruction.awaited
     case .heartbeat, .noOp: "a heartbeat"
     case .moreVotes: "more votes"

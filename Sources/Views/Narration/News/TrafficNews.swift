@@ -210,6 +210,8 @@ struct TrafficNews {
   private var resends: [NewsItem] {
     let found = step.facts { fact, _ -> (node: NodeID, value: EntryValue)? in
       guard case .decision(let node, .fastProposalRepeated(let index, let content)) = fact, !step.commits(index) else { return nil }
+      let pending = cluster.running(node)?.replica.proposer.pending ?? []
+      guard pending.contains(where: { $0.entry.content == content }) else { return nil }
       return cluster.values.value(of: content).map { (node, $0) }
     }
     return Group.groups(of: found) { $0.node == $1.node && $0.value == $1.value }.map { group in
@@ -243,8 +245,9 @@ struct TrafficNews {
     let isOneKind = group.values.allSatisfy { $0.message.kind == group.first.message.kind }
     let noun = isOneKind ? MessageNames.plain.name(of: group.first.message.kind) : "message"
     let isOne = group.values.count == 1
-    var messages = counted(group.values.count, noun, plural(noun))
-    if senders.isOne { messages = "\(senders.names)'s \(isOne ? noun : plural(noun))" }
+    // There is no count, because it would leave out heartbeats and the start of a long step.
+    var messages = isOne ? noun : plural(noun)
+    if senders.isOne { messages = "\(senders.names)'s \(messages)" }
     let sentence = "\(messages.asSentence) to \(receivers.names) \(isOne ? "is" : "are") dropped."
     return NewsItem(.lostMessages, event: group.lastEvent, .fault, sentence, about: receivers)
   }

@@ -46,6 +46,13 @@ struct LifeEvent {
 
   func isOnOwnSide(_ node: NodeID) -> Bool { cluster.isConnected(request.node, node) }
 
+  func isVoter(_ node: NodeID) -> Bool { record.context.summary(of: node)?.isVoter == true }
+
+  /// A node that knows no leader stores a proposal without voting.
+  func isVote(of node: NodeID) -> Bool {
+    isVoter(node) && record.facts.contains { if case .decision(node, .fastVoteSent) = $0 { true } else { false } }
+  }
+
   func isInLog(of node: NodeID, at index: LogIndex) -> Bool { cluster.node(node)?.logEntry(at: index).map(request.isCopy) == true }
 
   /// The simulator keeps no record of a membership change, so its fate is read from the logs.

@@ -80,12 +80,16 @@ extension LifeSteps {
     let name = nodeName(node)
     switch decision {
     case .slotFilled(_, content, _, _, _) where node != event.request.node:
-      let isVoter = event.record.context.summary(of: node)?.isVoter == true
-      if isVoter { add(.progress, node, "receives it and votes for it", "receive it and vote for it") }
-    case .slotTaken(_, let held, content) where held != content:
+      if event.isVote(of: node) {
+        add(.progress, node, "receives it and votes for it", "receive it and vote for it")
+      } else if event.isVoter(node) {
+        add(.progress, node, "receives it, but cannot vote yet", "receive it, but cannot vote yet")
+      }
+    case .slotTaken(_, let held, content) where held != content && event.isVote(of: node):
       let other = rival(event.cluster.values.value(of: held))
       add(.rival, node, "has already voted for \(other)", "have already voted for \(other)")
-    case .slotRefused(let index, content, .covered(_, let held)) where held != content && event.cluster.leader != nil:
+    case .slotTaken(let index, let held, content) where held != content,
+      .slotRefused(let index, content, .covered(_, let held)) where held != content && event.cluster.leader != nil:
       let other = rival(event.cluster.values.value(of: held))
       add(.rival, node, "already has \(other) at index \(index)", "already have \(other) at index \(index)")
     case .slotRefused(_, content, .gateClosed) where node != event.request.node:

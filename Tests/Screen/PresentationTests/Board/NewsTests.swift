@@ -53,6 +53,7 @@ import Testing
     ("fast nodes=4", "34x2p\n}}}}3X}}}}}", "it waited 163 ms for a majority"),
     ("fast", ":isolate 1\n:campaign 2\n}}:read 1 k\n", "S1 is a stale leader, without a majority"),
     ("fast", "|\n1p\n}}}}", "S1 has no majority"),
+    ("classic", ":isolate 1\n3t}}}}:read 1 k\n:wait 800\n:heal\n:wait 3000\n", "for the stale leader S1"),
   ])
   func reason(cluster: String, keys: String, expected: String) throws {
     let driver = try presenter(cluster)
@@ -64,6 +65,21 @@ import Testing
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=18017 fast")).run))
     driver.type(":partition 1 2 3 | 4 5\n:contend 2 x 4 y\n}}}}}C}}v")
     #expect(news(driver).contains("the replies of S1"))
+  }
+
+  @Test func aReadDoesNotWaitForTheVotesOfALoser() throws {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=21718 classic")).run))
+    driver.type("5x1p\n}}}5X5t}}}}:read 3 k\n")
+    #expect(driver.picture(180, 50).contains("there is no leader"))
+  }
+
+  @Test func theOldCopyOfAMovedValueIsNotItsFate() throws {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=20100 recommended")).run))
+    driver.type(":remove 5\n}2p\n}K}}")
+    let fates = driver.application.run.whyNot(.commit(index: 3, content: nil)).fates
+    #expect(fates.count == 1 && !fates[0].contains("‘x’"), "\(fates)")
+    driver.type(":drop all\n:restart 1\n:campaign 2 with 3 4\n")
+    #expect(driver.picture(180, 50).contains("It can still commit, at index 4"))
   }
 
   @Test func aLostValueIsAnnouncedOnce() throws {

@@ -52,23 +52,29 @@ import Testing
     #expect(driver.application.run.input(of: driver.application.cursor) == .propose(node: 2, value: "x"))
   }
 
-  private func waits(of name: String, after keys: String, in cluster: String) throws -> [RequestLife.Wait] {
+  private func life(of name: String, after keys: String, in cluster: String) throws -> RequestLife {
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + cluster)).run))
     driver.type(keys)
     let run = driver.application.run
-    return try #require(run.requestID(named: name).flatMap(run.life)).waits
+    return try #require(run.requestID(named: name).flatMap(run.life))
   }
 
   @Test func aMessageIsInFlightForOneTripAtMost() throws {
     let keys = ":slow 4 150\n5xp\n}}}4p\n}K" + String(repeating: "}", count: 11)
-    let trips = try waits(of: "y", after: keys, in: "seed=18310 recommended").filter { $0.cause.contains("in flight") }
+    let trips = try life(of: "y", after: keys, in: "seed=18310 recommended").waits.filter { $0.cause.contains("in flight") }
     let longest = try #require(trips.map(\.microseconds).max())
     #expect((150_000..<200_000).contains(longest))
   }
 
   @Test func oneElectionIsOneWait() throws {
-    let waits = try waits(of: "x", after: ":cut 1-2\np\n}}:wait 8000\n", in: "seed=18916 fast")
+    let waits = try life(of: "x", after: ":cut 1-2\np\n}}:wait 8000\n", in: "seed=18916 fast").waits
     #expect(waits.count { $0.cause.contains(/new leader|an election/) } == 1, "\(waits.map(\.text))")
+  }
+
+  @Test func aNodeThatKnowsNoLeaderDoesNotVote() throws {
+    let steps = try life(of: "y", after: "45x2p\n}}}}}4X3p\n}", in: "seed=19481 fast").steps.map(\.text)
+    #expect(steps.contains("S1 and S2 receive it and vote for it"), "\(steps)")
+    #expect(steps.contains("S4 receives it, but cannot vote yet"), "\(steps)")
   }
 
   @Test func theQuestionsAreAboutTheValue() throws {
