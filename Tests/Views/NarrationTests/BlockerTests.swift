@@ -68,7 +68,10 @@ import Testing
       guard let longest = life.longestWait.map({ life.waits[$0] }) else { continue }
       guard longest.cause.contains(/leader|an election|majority|down|cut off/) else { continue }
       let row = run.results(position..<position + 1)[0]
-      #expect(row.reasons[0].hasPrefix("it waited \(durationText(longest.microseconds)) for"), "seed \(seed): \(row.text)")
+      // The row may add other waits for the same thing.
+      var sums: Set<UInt64> = [longest.microseconds]
+      for wait in life.waits where !wait.isTravel && wait != longest { sums.formUnion(sums.map { $0 + wait.microseconds }) }
+      #expect(sums.contains { row.reasons[0].hasPrefix("it waited \(durationText($0)) for") }, "seed \(seed): \(row.text)")
       if longest.microseconds >= 1_000_000 { #expect(![.fast, .direct].contains(row.outcome), "seed \(seed): \(row.text)") }
     }
   }

@@ -81,8 +81,7 @@ extension WaitCause {
   package var awaited: String? {
     switch self {
     case .messages, .commitNotice, .otherTraffic, .disks, .rival: nil
-    case .noLeader, .election, .successor, .laterTerm: "an election"
-    case .staleLeader(_, hasSuccessor: false): "a new leader"
+    case .noLeader, .election, .successor, .laterTerm, .staleLeader(_, hasSuccessor: false): "an election"
     case .staleLeader(let node, hasSuccessor: true): "the stale leader \(nodeName(node))"
     case .transfer: "a transfer of leadership"
     case .obstructed(let obstruction): obstruction.awaited

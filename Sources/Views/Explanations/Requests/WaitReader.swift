@@ -55,7 +55,7 @@ package struct WaitReader {
   /// The wait for an election lasts until the votes are counted.
   private func waitForElection(continuedBy kind: MessageKind) -> WaitCause? {
     guard [.preVote, .preVoteResponse, .vote, .voteResponse].contains(kind), let cause = waits.last?.cause else { return nil }
-    return cause.awaitsLeader ? cause : nil
+    return cause.needsElection || cause == .election ? cause : nil
   }
 
   private mutating func isOnSlowLink(_ step: DelayPath.Step) -> Bool {
@@ -111,7 +111,7 @@ package struct WaitReader {
   private func withHindsight(_ cause: WaitCause, at event: Int) -> WaitCause {
     let success = successes.first { $0 >= event }
     let rest = event...max(success ?? end, event)
-    let hasElection = hasElection(in: rest)
+    let hasElection = run.milestones(in: rest).contains { if case .elected = $0.development { true } else { false } }
     let hasEndedByItself = success != nil && !rest.contains(where: isIntervention)
     switch cause {
     case .obstructed where hasEndedByItself: return hasElection ? .election : .timer
@@ -129,24 +129,12 @@ package struct WaitReader {
     reached = Moment(event: moment.event, time: reached.time + microseconds)
     guard microseconds > 0 else { return }
     // Messages that were sent in vain do not interrupt a wait.
-    guard let last = waits.lastIndex(where: { !$0.cause.isTravel }), isContinued(waits[last], by: cause, after: start) else {
+    guard let last = waits.lastIndex(where: { !$0.cause.isTravel }), waits[last].cause == cause else {
       return waits.append(RequestWait(events: start...moment.event, microseconds: microseconds, cause: cause))
     }
     waits[last].microseconds = waits[last...].reduce(microseconds) { $0 + $1.microseconds }
     waits[last].events = waits[last].events.lowerBound...moment.event
     waits.removeSubrange((last + 1)...)
-  }
-
-  /// The wait for a leader goes on when only its wording changes, as when the old leader steps down.
-  private func isContinued(_ wait: RequestWait, by cause: WaitCause, after event: Int) -> Bool {
-    if wait.cause == cause { return true }
-    guard wait.cause.awaitsLeader && cause.awaitsLeader else { return false }
-    let gap = wait.events.upperBound...event
-    return !hasElection(in: gap) && !gap.contains(where: isIntervention)
-  }
-
-  private func hasElection(in events: ClosedRange<Int>) -> Bool {
-    run.milestones(in: events).contains { if case .elected = $0.development { true } else { false } }
   }
 
   /// Goes on from the last state if that saves events.
@@ -160,8 +148,6 @@ package struct WaitReader {
 }
 
 extension WaitCause {
-  fileprivate var awaitsLeader: Bool { needsElection || self == .election }
-
   fileprivate func names(_ item: InFlightMessage, in cluster: Cluster) -> Bool {
     guard cluster.network.status(of: item) == .inFlight else { return false }
     switch self {
@@ -184,6 +170,7 @@ extension Development {
 
 extension Run {
   /// The longest wait in the life of a request up to its commit or its answer, unless that is for messages.
+  /// Its time includes the other waits for the same thing, such as for a majority before and after the leader steps down.
   package func longestPause(of record: RequestRecord, until stage: RequestRecord.Stage) -> RequestWait? {
     let delays = stage.path.steps.map { $0.time - $0.startTime }
     let isMostlyTravel = stage.time - record.time <= delays.reduce(delays.max() ?? 0, +)
@@ -194,7 +181,9 @@ extension Run {
     let isDisturbed = record.hasMetElection || milestones(in: 1...stage.event).contains { $0.kind == .fault }
     guard isDisturbed else { return nil }
     let reader = WaitReader(TrackedRequest(record), events: record.event...stage.event, startTime: record.time, in: self, last: cluster)
-    let longest = reader.waits.max { $0.microseconds < $1.microseconds }
-    return longest?.cause.isTravel == false ? longest : nil
+    guard var longest = reader.waits.max(by: { $0.microseconds < $1.microseconds }), !longest.cause.isTravel else { return nil }
+    let alike = reader.waits.filter { $0.cause.awaited == longest.cause.awaited }
+    longest.microseconds = alike.reduce(0) { $0 + $1.microseconds }
+    return longest
   }
 }

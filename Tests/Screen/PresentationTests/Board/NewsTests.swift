@@ -82,6 +82,16 @@ import Testing
     #expect(driver.picture(180, 50).contains("It can still commit, at index 4"))
   }
 
+  @Test(arguments: [
+    ("seed=18916 fast", ":cut 1-2\np\n}}:wait 8000\n", "it waited 2.6 s for an election"),
+    ("seed=22404 recommended", "45x2p\n}}}}3x:propose 2 y\n}}:wait 3000\n3X:wait 3000\n", "it waited 2.8 s for a majority"),
+  ])
+  func aRowAddsUpTheWaitsForOneThing(cluster: String, keys: String, expected: String) throws {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + cluster)).run))
+    driver.type(keys)
+    #expect(driver.picture(180, 50).contains(expected), "\(driver.picture(180, 50))")
+  }
+
   @Test func aLostValueIsAnnouncedOnce() throws {
     let driver = try presenter("classic")
     driver.type(":partition 1 2 | 3 4 5\n2p\n")

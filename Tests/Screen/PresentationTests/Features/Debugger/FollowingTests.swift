@@ -66,11 +66,6 @@ import Testing
     #expect((150_000..<200_000).contains(longest))
   }
 
-  @Test func oneElectionIsOneWait() throws {
-    let waits = try life(of: "x", after: ":cut 1-2\np\n}}:wait 8000\n", in: "seed=18916 fast").waits
-    #expect(waits.count { $0.cause.contains(/new leader|an election/) } == 1, "\(waits.map(\.text))")
-  }
-
   @Test func aNodeThatKnowsNoLeaderDoesNotVote() throws {
     let steps = try life(of: "y", after: "45x2p\n}}}}}4X3p\n}", in: "seed=19481 fast").steps.map(\.text)
     #expect(steps.contains("S1 and S2 receive it and vote for it"), "\(steps)")
