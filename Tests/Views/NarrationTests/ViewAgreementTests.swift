@@ -31,7 +31,7 @@ import Testing
   }
 
   /// In these, a request that is still open has waited behind two faults, for two indexes, or under an outdated leader.
-  @Test(arguments: [UInt64(22), 87, 197, 426, 452, 757, 1064])
+  @Test(arguments: [UInt64(22), 87, 131, 197, 426, 452, 757, 1064])
   mutating func onOpenRequests(seed: UInt64) throws { try checkRun(seed: seed) }
 
   @Test(arguments: [

@@ -38,8 +38,8 @@ extension StatusFinder {
     let isOwn = request.owns(item, in: cluster)
     // Until a request gets further, its chain also has the messages of a candidate that loses.
     let staysBehind = !hasEnded && nextStage == nil
-    if lack.needsElection && staysBehind && !isOwn { return lack }
     switch lack {
+    case .noLeader where staysBehind && !isOwn, .successor where staysBehind && !isOwn: return lack
     case .noOp where MessageKind.replication.contains(item.message.kind): return lack
     case .rival(_, _, _, isKnown: false) where !isOwn, .earlierIndex where !isOwn: return lack
     // In another order, the request's own messages might do without this one.
