@@ -62,6 +62,14 @@ import Testing
     #expect(life.waits[try #require(life.longestWait)].events.upperBound == victory.event)
   }
 
+  @Test("The wait for an election includes its pre-votes") func preVotes() throws {
+    let start = "remove 5; deliver all; propose 3 x; deliver all; crash 1; drop all; restart 1"
+    let life = try life(of: "x", in: run("nodes=5 seed=24910 recommended", start + "; campaign 2 with 3 4; settle"))
+    let request = try #require(life.steps.first { $0.text.contains("asks for pre-votes") })
+    let victory = try #require(life.steps.first { $0.text.contains("wins term") })
+    #expect(life.waits[try #require(life.longestWait)].microseconds == victory.microseconds - request.microseconds, "\(life.waits)")
+  }
+
   @Test(
     "A message delay is not listed as a wait",
     arguments: ["propose 2 x; settle", "propose 2 x; campaign 3; settle"])

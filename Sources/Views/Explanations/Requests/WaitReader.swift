@@ -47,14 +47,16 @@ package struct WaitReader {
       if step.startTime > reached.time { addPauses(until: step.startEvent) }
       guard let kind = step.message else { continue }
       let travel = WaitCause.messages(kind, to: [], count: 1, isOwn: true, isOnSlowLinks: isOnSlowLink(step))
-      add(waitForElection(continuedBy: kind) ?? travel, until: Moment(event: step.event, time: step.time))
+      // A leader may have crashed in the same instant, before the message set out.
+      if travel.isElectionMessage { reached = Moment(event: max(reached.event, step.startEvent), time: reached.time) }
+      add(waitForElection(continuedBy: travel) ?? travel, until: Moment(event: step.event, time: step.time))
     }
     if answer?.time != reached.time { addPauses(until: end) }
   }
 
   /// The wait for an election lasts until the votes are counted.
-  private func waitForElection(continuedBy kind: MessageKind) -> WaitCause? {
-    guard [.preVote, .preVoteResponse, .vote, .voteResponse].contains(kind), let cause = waits.last?.cause else { return nil }
+  private func waitForElection(continuedBy next: WaitCause) -> WaitCause? {
+    guard next.isElectionMessage, let cause = waits.last?.cause else { return nil }
     return cause.needsElection || cause == .election ? cause : nil
   }
 
@@ -97,7 +99,7 @@ package struct WaitReader {
       parts.append((withHindsight(cause, at: event), moment))
       next = cause.isTravel ? start(of: cause, in: state) : nil
     }
-    for part in parts.reversed() { add(part.cause, until: part.end) }
+    for part in parts.reversed() { add(waitForElection(continuedBy: part.cause) ?? part.cause, until: part.end) }
     reached = Moment(event: last, time: reached.time)
   }
 
@@ -124,6 +126,7 @@ package struct WaitReader {
   }
 
   private mutating func add(_ cause: WaitCause, until moment: Moment) {
+    if cause == .noLeader && moment.time > reached.time { takeBackElectionMessages() }
     let microseconds = moment.time - min(reached.time, moment.time)
     let start = reached.event
     reached = Moment(event: moment.event, time: reached.time + microseconds)
@@ -137,6 +140,15 @@ package struct WaitReader {
     waits.removeSubrange((last + 1)...)
   }
 
+  /// The wait for an election includes its messages from before the pause.
+  private mutating func takeBackElectionMessages() {
+    while let wait = waits.last, wait.cause.isElectionMessage {
+      guard state(after: wait.events.lowerBound).leader == nil else { return }
+      reached = Moment(event: wait.events.lowerBound, time: reached.time - wait.microseconds)
+      waits.removeLast()
+    }
+  }
+
   /// Goes on from the last state if that saves events.
   private mutating func state(after event: Int) -> Cluster {
     var state = run.checkpoint(upTo: event)
@@ -148,6 +160,11 @@ package struct WaitReader {
 }
 
 extension WaitCause {
+  fileprivate var isElectionMessage: Bool {
+    guard case .messages(let kind, _, _, _, _) = self else { return false }
+    return [.preVote, .preVoteResponse, .vote, .voteResponse].contains(kind)
+  }
+
   fileprivate func names(_ item: InFlightMessage, in cluster: Cluster) -> Bool {
     guard cluster.network.status(of: item) == .inFlight else { return false }
     switch self {
