@@ -11,8 +11,8 @@ import Testing
   private static let modes: [String] = ["classic", "fast", "recommended"]
 
   /// A partition that heals before an election, a retry that follows from a message in flight, a loser that is removed,
-  /// and an election that no timer began.
-  private static let hardSeeds: [UInt64] = [70061, 70133, 71579, 930814, 931590]
+  /// an election that no timer began, and one that a crashed node's vote wins.
+  private static let hardSeeds: [UInt64] = [70061, 70133, 71579, 930814, 931590, 2_711_341]
 
   private var triedKinds: Set<BlockerExperiment.Kind> = []
 
@@ -82,6 +82,7 @@ import Testing
       "fast", "propose 2 x; deliver all MsgFastProp; crash 1; campaign 2; deliver all MsgVote; crash 3 4",
       "waiting; it waits for the election votes in flight to S2"
     ),
+    ("fast", "isolate 2; propose 2 x; crash 1; campaign 3; deliver all MsgVote; crash 5", "waiting; S2 has no majority"),
     ("fast", "isolate 2; propose 2 x; propose 3 y", "waiting; it cannot reach the leader: S2 is cut off from S1"),
     ("fast", "contend 2 y 4 x; step 10; crash 1; settle", " s for an election; it lost index 2 to"),
     ("fast", "propose 2 x; play until committed any x; crash 1; drop all; settle", "delayed, committed after 2 delays"),

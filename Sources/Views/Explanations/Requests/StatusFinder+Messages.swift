@@ -5,6 +5,20 @@ import Simulation
 extension StatusFinder {
   /// What the request waits for while no timer fires.
   mutating func presentCause(of request: TrackedRequest) -> WaitCause {
+    let cause = travelOrLack(of: request)
+    guard case .obstructed(let obstruction) = cause, obstruction.need == .election, isElectionAboutToBeWon() else { return cause }
+    return WaitFinder(request, in: cluster).missingMajority(at: request.node) ?? .noLeader
+  }
+
+  /// The vote of a node that has since crashed, or been cut off, can still elect a leader.
+  private mutating func isElectionAboutToBeWon() -> Bool {
+    let isVoteInFlight = moving.contains { $0.message.kind == .vote || $0.message.kind == .voteResponse }
+    guard canRehearse, isVoteInFlight || cluster.nodes.contains(where: { $0.isWriting }) else { return false }
+    let leaderTerm = cluster.leaderTermLast
+    return firstTick(after: []) { $0.leaderTermLast > leaderTerm } != nil
+  }
+
+  private mutating func travelOrLack(of request: TrackedRequest) -> WaitCause {
     let lack = WaitFinder(request, in: cluster).cause
     if cluster.awaitsTick { return lack }
     // A recording cannot be rehearsed, and never rests.
