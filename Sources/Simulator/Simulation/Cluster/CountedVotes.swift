@@ -50,8 +50,10 @@ struct CountedVotes: Sendable {
     let missing = voters.filter { voter in voter != leader && !cast.contains { $0.voter == voter } }
     if supporters.count >= needed && !commit.isDirect { return .earlierIndex(commit.index - 1) }
 
-    let down = missing.filter { cluster.node($0)?.isAlive != true }
-    let cutOff = missing.filter { !down.contains($0) && !cluster.isConnected($0, leader) }
+    // A fault that comes after a node's vote has set out does not cost that vote.
+    let unheard = missing.filter { voter in !cluster.comingVotes(from: voter, at: commit.index).contains { $0.message.kind == .fastVote } }
+    let down = unheard.filter { cluster.node($0)?.isAlive != true }
+    let cutOff = unheard.filter { !down.contains($0) && !cluster.isConnected($0, leader) }
     if voters.count - down.count - cutOff.count < needed { return .unreachableVoters(down: down, cutOff: cutOff, needed: needed) }
     let opponentCount = voters.count - supporters.count - missing.count
     let possibleCount = supporters.count + missing.count - down.count - cutOff.count
