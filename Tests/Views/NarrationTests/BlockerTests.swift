@@ -93,4 +93,19 @@ import Testing
     let texts = run.results(0..<run.requestCount).map(\.text)
     #expect(texts.contains { $0.contains(phrase) }, "\(texts)")
   }
+
+  @Test func aCrashAfterAVoteIsNotBlamed() throws {
+    let run = try Run("nodes=3 seed=27011 drop-when-down recommended", "propose 2 x; deliver all MsgFastProp; crash 3; settle")
+    let text = run.results(0..<1)[0].text
+    #expect(text.contains("counted the acks itself") && !text.contains("S3 was down"), "\(text)")
+  }
+
+  @Test func aWaitBehindACutIncludesTheTravelOfARival() throws {
+    let script = "partition 1 2 3 4 5 | 6 7; propose 2 x; propose 6 y; wait 60ms; heal; wait 2s"
+    let run = try Run("nodes=7 seed=27019 drop-when-down fast", script)
+    let life = try #require(run.life(of: run.cluster.requestHistory.records[1].event))
+    let wait = try #require(life.waits.first { $0.cause.contains("S6 is cut off from S1") })
+    // Only the trip to S7 comes before it.
+    #expect((45_000...60_000).contains(wait.microseconds), "\(life.waits)")
+  }
 }

@@ -127,6 +127,7 @@ package struct WaitReader {
 
   private mutating func add(_ cause: WaitCause, until moment: Moment) {
     if cause == .noLeader && moment.time > reached.time { takeBackElectionMessages() }
+    if case .obstructed = cause, moment.time > reached.time { takeBackTravel(during: cause) }
     let microseconds = moment.time - min(reached.time, moment.time)
     let start = reached.event
     reached = Moment(event: moment.event, time: reached.time + microseconds)
@@ -144,9 +145,29 @@ package struct WaitReader {
   private mutating func takeBackElectionMessages() {
     while let wait = waits.last, wait.cause.isElectionMessage {
       guard state(after: wait.events.lowerBound).leader == nil else { return }
-      reached = Moment(event: wait.events.lowerBound, time: reached.time - wait.microseconds)
-      waits.removeLast()
+      takeBackLastWait()
     }
+  }
+
+  /// A chain can lead through a rival's messages, which travel while the request is already held up by the same faults.
+  private mutating func takeBackTravel(during obstructed: WaitCause) {
+    while let wait = waits.last, wait.cause.isTravel {
+      let beforeArrival = state(after: wait.events.upperBound - 1)
+      var finder = StatusFinder(beforeArrival)
+      let earlier = finder.presentCause(of: request.found(in: beforeArrival))
+      // The shortest wording names only the faults.
+      guard earlier.wordings.last == obstructed.wordings.last else { return }
+      takeBackLastWait()
+      // The part of the trip before the fault stays travel.
+      if let fault = wait.events.last(where: isIntervention) {
+        return add(wait.cause, until: Moment(event: fault, time: state(after: fault).time))
+      }
+    }
+  }
+
+  private mutating func takeBackLastWait() {
+    let wait = waits.removeLast()
+    reached = Moment(event: wait.events.lowerBound, time: reached.time - wait.microseconds)
   }
 
   /// Goes on from the last state if that saves events.
