@@ -65,9 +65,10 @@ extension Cluster {
 
   package func request(of commit: CommitRecord) -> RequestRecord? { commit.requestPosition.map { requestHistory.records[$0] } }
 
-  /// A stale leader keeps its client waiting for a value that can no longer commit.
-  private func isStillAtItsNode(_ request: RequestRecord) -> Bool {
-    running(request.node)?.replica.log.entry(at: request.index).map(TrackedRequest(request).isCopy) == true
+  /// A stale leader keeps its client waiting for a value that can no longer commit, unless the client's node has given up.
+  private func isStillAwaited(_ request: RequestRecord) -> Bool {
+    if case .expired? = request.mishap?.cause { return false }
+    return running(request.node)?.replica.log.entry(at: request.index).map(TrackedRequest(request).isCopy) == true
   }
 
   /// The client to draw at each node: one that is waiting, or else one whose request ended since the latest request was made.
@@ -87,7 +88,7 @@ extension Cluster {
       var state = ClientView.State.waiting
       if request.answer != nil {
         state = .answered
-      } else if request.commit == nil && request.loss != nil && !isStillAtItsNode(request) {
+      } else if request.commit == nil && request.loss != nil && !isStillAwaited(request) {
         state = .lost
       }
       let endEvent = request.answer?.event ?? logs.lastRemoval(of: request.value, at: request.node) ?? request.event

@@ -9,8 +9,14 @@ extension Cluster {
     case .superseded: noOp(at: request.index).map { "index \($0.index) went to \(winner($0))" } ?? "a new leader did not have it"
     case .stale: "too few nodes have it for a recovery"
     case .diskFault(let node): "\(nodeName(node))'s disk lost its last copy"
-    case .mishap(let mishap): Self.words(for: mishap)
+    case .mishap(let mishap): missedRetry(of: request, mishap) ?? Self.words(for: mishap)
     }
+  }
+
+  /// Giving up loses a value only because it needed a retry.
+  private func missedRetry(of request: RequestRecord, _ mishap: RequestRecord.Mishap) -> String? {
+    guard case .expired = mishap.cause, let commit = commits[request.index], commit.event < mishap.event else { return nil }
+    return "index \(request.index) went to \(winner(commit.entry)); \(nodeName(mishap.node)) gave up"
   }
 
   /// The no-op that is committed at an index, or that the latest leader is about to commit there.

@@ -50,7 +50,7 @@ import Testing
   @Test(arguments: [
     ("recommended move-losers off", "p\n}}}}", "a node's first proposal goes through the leader"),
     ("recommended", "p\n}}", "S2 counted the votes itself"), ("recommended", "P}}}}", "so the leader moved it"),
-    ("fast nodes=4", "34x2p\n}}}}3X}}}}}", "it waited 163 ms for a majority"),
+    ("fast nodes=4", "34x2p\n}}}}3X}}}}}", "it waited 175 ms for a majority"),
     ("fast", ":isolate 1\n:campaign 2\n}}:read 1 k\n", "S1 is a stale leader, without a majority"),
     ("fast", "|\n1p\n}}}}", "S1 has no majority"),
     ("classic", ":isolate 1\n3t}}}}:read 1 k\n:wait 800\n:heal\n:wait 3000\n", "for the stale leader S1"),
@@ -84,12 +84,20 @@ import Testing
 
   @Test(arguments: [
     ("seed=18916 fast", ":cut 1-2\np\n}}:wait 8000\n", "it waited 2.6 s for an election"),
-    ("seed=22404 recommended", "45x2p\n}}}}3x:propose 2 y\n}}:wait 3000\n3X:wait 3000\n", "it waited 2.8 s for a majority"),
+    ("seed=22404 recommended", "45x2p\n}}}}3x:propose 2 y\n}}:wait 3000\n3X:wait 3000\n", "it waited 2.9 s for a majority"),
   ])
   func aRowAddsUpTheWaitsForOneThing(cluster: String, keys: String, expected: String) throws {
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + cluster)).run))
     driver.type(keys)
     #expect(driver.picture(180, 50).contains(expected), "\(driver.picture(180, 50))")
+  }
+
+  @Test func noClientWaitsAtANodeThatGaveUp() throws {
+    let driver = try presenter("recommended")
+    driver.type(":partition 1 2 | 3 4 5\n2p\n:wait 5s\nv")
+    let picture = driver.picture(180, 50)
+    #expect(picture.contains("x lost") && !picture.contains("waits"), "\(picture)")
+    #expect(picture.contains("no-op; S2 gave up"), "\(picture)")
   }
 
   @Test func aLostValueIsAnnouncedOnce() throws {
