@@ -92,6 +92,13 @@ import Testing
     #expect(driver.picture(180, 50).contains(expected), "\(driver.picture(180, 50))")
   }
 
+  @Test func aRefusedVoteIsNotBlamedOnThePreVote() throws {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=29003 recommended")).run))
+    driver.type(":contend 2 y 4 x\n}}K}}W")
+    let picture = driver.picture(180, 70)
+    #expect(picture.contains("would grant S2 its pre-vote") && !picture.contains("would refuse"), "\(picture)")
+  }
+
   @Test func noClientWaitsAtANodeThatGaveUp() throws {
     let driver = try presenter("recommended")
     driver.type(":partition 1 2 | 3 4 5\n2p\n:wait 5s\nv")

@@ -197,7 +197,9 @@ struct ElectQuestion: Question {
         }
       }
     }
-    let inOrder: Verdict? = responses(playout).last
+    // A refusal that follows a granted pre-vote is about the vote.
+    let answers: [Verdict] = responses(playout)
+    let inOrder: Verdict? = answers.first { $0.isGrant } ?? answers.last
     var claims: [Claim] = inOrder.map { [$0.claim(about: voter, in: state)] } ?? []
     // If the voter's log is already newer, say so, instead of suggesting that the refusal depends on messages still in flight.
     if case .wouldRespondLater(_, .refuses(_, _, .logNotUpToDate, let last, _))? = claims.first,
