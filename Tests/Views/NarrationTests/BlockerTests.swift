@@ -11,8 +11,8 @@ import Testing
   private static let modes: [String] = ["classic", "fast", "recommended"]
 
   /// A partition that heals before an election, a retry that follows from a message in flight, a loser that is removed,
-  /// an election that no timer began, and one that a crashed node's vote wins.
-  private static let hardSeeds: [UInt64] = [70061, 70133, 71579, 930814, 931590, 2_711_341]
+  /// an election that no timer began, one that a crashed node's vote wins, and a wait for a repair that is mostly travel.
+  private static let hardSeeds: [UInt64] = [70061, 70133, 71579, 930814, 931590, 2_711_341, 3_511_257]
 
   private var triedKinds: Set<BlockerExperiment.Kind> = []
 
@@ -107,5 +107,12 @@ import Testing
     let wait = try #require(life.waits.first { $0.cause.contains("S6 is cut off from S1") })
     // Only the trip to S7 comes before it.
     #expect((45_000...60_000).contains(wait.microseconds), "\(life.waits)")
+  }
+
+  @Test(arguments: 1...10) func aRowGivesAWaitThatTheTravelOfARivalFills(seed: Int) throws {
+    let script = "partition 1 2 | 3 4 5; propose 1 x; propose 2 z; step 5; heal; wait 2s"
+    let run = try Run("nodes=5 seed=\(seed) drop-when-down classic", script)
+    let text = run.results(0..<1)[0].text
+    #expect(text.contains(" ms for a majority"), "\(text)")
   }
 }

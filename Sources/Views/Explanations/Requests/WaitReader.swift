@@ -214,7 +214,10 @@ extension Run {
     let isMostlyTravel = stage.time - record.time <= delays.reduce(delays.max() ?? 0, +)
     // The messages of an election count toward the wait for it.
     let hasElection = stage.path.steps.contains { $0.message == .vote || $0.message == .voteResponse }
-    if isMostlyTravel && !stage.path.hasTimer && !hasElection { return nil }
+    // A rival's messages count toward a wait behind a fault.
+    let hasRepair = milestones(in: record.event...stage.event).contains { $0.kind == .heal }
+    let mayHavePause = !isMostlyTravel || stage.path.hasTimer || hasElection || hasRepair
+    guard mayHavePause else { return nil }
     // Without a fault or an election, only a collision can hold it up. Its record says that, and a load has too many to replay.
     let isDisturbed = record.hasMetElection || milestones(in: 1...stage.event).contains { $0.kind == .fault }
     guard isDisturbed else { return nil }
