@@ -151,7 +151,7 @@ extension Claim {
     case .slowRoundTrip(let link): Statement("slowRoundTrip", ["nodes": .nodes([link.from, link.to])])
     case .stuckJoint(let leader): Statement("stuckJoint", ["leader": .node(leader)])
     case .lacksPayload(let leader, let index): Statement("lacksPayload", ["leader": .node(leader), "index": .number(index)])
-    case .cause(_, let faults, _, _): Statement("stalledBy", ["fix": .text(commands(faults.flatMap { $0.fix }, isExported: true))])
+    case .cause(_, let faults, _, _, _): Statement("stalledBy", ["fix": .text(commands(faults.flatMap { $0.fix }, isExported: true))])
     case .fate(let entry, .kept, _): Statement("keptByEveryLeader", ["index": .number(entry.index), "value": .value(EntryValue(entry))])
     case .fate(let entry, .unknown, _): Statement("fateUnknown", ["index": .number(entry.index), "value": .value(EntryValue(entry))])
     case .fate(let entry, .lost(let candidate, let voters, let commands), _):

@@ -140,7 +140,8 @@ extension Claim {
     case .enough(let goal, let opening, let way): return check.enough(goal, opening, way)
     case .notEnough(let goal, let opening): return check.notEnough(goal, opening)
     case .wait(let goal, let wait): return check.wait(goal, wait)
-    case .cause(let goal, let faults, let isOnlyDelayed, let proposer): return check.cause(goal, faults, isOnlyDelayed, proposer)
+    case .cause(let goal, let faults, let isOnlyDelayed, let proposer, let mustCatchUp):
+      return check.cause(goal, faults, isOnlyDelayed, proposer) && mustCatchUp == goal.needsCatchingUp(in: cluster)
     case .fate(let entry, let fate, let leader):
       return EntryFate.of([entry], in: cluster) == [fate] && cluster.leader(lacking: entry) == leader
     case .remedy(let goal, let remedy): return remedy.replay(on: cluster, goal: goal) == remedy.outcome

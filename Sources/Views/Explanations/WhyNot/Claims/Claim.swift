@@ -163,8 +163,8 @@ indirect enum Claim: Hashable, Sendable {
   case wait(goal: Goal, wait: WhyNot.Wait)
   case remedy(goal: Goal, remedy: Remedy)
   /// Without these faults the goal would happen or, if `isOnlyDelayed`, happen at least an election timeout sooner. `proposer` is where
-  /// the fast track was tried, if not at every follower.
-  case cause(goal: Goal, faults: [Fault], isOnlyDelayed: Bool, proposer: NodeID?)
+  /// the fast track was tried, if not at every follower. `mustCatchUp` says that the node's log cannot win an election yet.
+  case cause(goal: Goal, faults: [Fault], isOnlyDelayed: Bool, proposer: NodeID?, mustCatchUp: Bool)
   /// `undecidedLeader` is the present leader, if the entry is not in its log.
   case fate(entry: Entry, fate: EntryFate, undecidedLeader: NodeID?)
 

@@ -3,10 +3,10 @@ import Simulation
 
 // The results of experiments on copies of the cluster.
 extension Wording {
-  static func hope(for subject: WhyNot.Subject, proposer: NodeID?) -> String {
+  static func hope(for subject: WhyNot.Subject, at proposer: NodeID?, mustCatchUp: Bool) -> String {
     switch subject {
     case .commit(let index, _): "index \(index) would commit"
-    case .elect(let node): "\(nodeName(node)) could win an election"
+    case .elect(let node): "\(nodeName(node)) could \(mustCatchUp ? "catch up, and then " : "")win an election"
     case .fastTrack: "a proposal\(proposer.map { " at " + nodeName($0) } ?? "") would commit on the fast track"
     case .read: "the read would be answered"
     case .lag(let node): "\(nodeName(node)) would catch up"

@@ -223,8 +223,8 @@ struct Wording {
     case .notEnough(_, let opening): (nil, Self.after(opening) + "delivering the messages in flight is not enough")
     case .wait(let goal, let wait): (nil, Self.outlook(of: wait, for: goal))
     case .slowRoundTrip: (nil, "so a round trip outlasts the election timeout")
-    case .cause(let goal, _, let isOnlyDelayed, let proposer):
-      (nil, "with that fixed, \(Self.hope(for: goal.subject, proposer: proposer))" + (isOnlyDelayed ? " sooner" : ""))
+    case .cause(let goal, _, let isOnlyDelayed, let proposer, let mustCatchUp):
+      (nil, "with that fixed, " + Self.hope(for: goal.subject, at: proposer, mustCatchUp: mustCatchUp) + (isOnlyDelayed ? " sooner" : ""))
     case .fate(let entry, let fate, let leader): (nil, Self.verdict(on: entry, fate, undecidedLeader: leader))
     case .remedy(_, let remedy): (nil, "with the commands that the answer advises, \(remedy.outcome.text)")
     }

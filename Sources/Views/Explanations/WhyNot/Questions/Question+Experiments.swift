@@ -14,7 +14,9 @@ extension Question {
       causes += claims(faults)
       if case .slow(let link, _, _)? = faults.last { causes += facts(.slowRoundTrip(link: link)) }
       causes.append(
-        .cause(goal: findings.goal, faults: faults, isOnlyDelayed: search.usualTicks != nil, proposer: cluster.latestProposingFollower))
+        .cause(
+          goal: findings.goal, faults: faults, isOnlyDelayed: search.usualTicks != nil, proposer: cluster.latestProposingFollower,
+          mustCatchUp: findings.goal.needsCatchingUp(in: cluster)))
     }
     if causes.isEmpty { return }
     // A collision with an entry that is itself stuck is only a symptom.

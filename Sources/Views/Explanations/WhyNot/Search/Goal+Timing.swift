@@ -15,6 +15,10 @@ extension Goal {
     let answer = future.run(until: hasHappened, next: { schedule.nextInput(in: $0) })
     return answer == .reached ? future.tickCount : nil
   }
+
+  func needsCatchingUp(in cluster: Cluster) -> Bool {
+    if case .elect(let node) = subject { cluster.isLogOutdated(at: node) } else { false }
+  }
 }
 
 /// Makes a message wait for as many ticks as its link takes, so that slow links matter. The network's own order would let the old backlog
@@ -63,7 +67,10 @@ private struct TimedSchedule {
     let interval = state.settings.heartbeatTicks + 1
     guard tick % interval == 0 else { return nil }
     switch goal.subject {
-    case .elect(let node): return state.running(node)?.role == .follower ? .campaign(node) : nil
+    case .elect(let node):
+      // A hopeless campaign only disrupts the others, which would make the result a matter of luck.
+      let isReady = state.running(node)?.role == .follower && !state.isLogOutdated(at: node)
+      return isReady ? .campaign(node) : nil
     case .fastTrack:
       if let proposer { return .propose(node: proposer, value: "trial\(tick)") }
       let followers = state.nodes.filter { $0.raft?.role == .follower }
@@ -74,6 +81,14 @@ private struct TimedSchedule {
 }
 
 extension Cluster {
+  /// Whether too many voters have a newer log for the node to win.
+  fileprivate func isLogOutdated(at id: NodeID) -> Bool {
+    guard let replica = replica(of: id) else { return false }
+    let own = replica.log.lastPosition
+    let count = replica.count { voter in node(voter).map { own.isUpToDate(with: $0.lastLogPosition) } ?? true }
+    return !count.isReached
+  }
+
   /// The node at which the user last proposed, if it can use the fast track. A question about that track is most likely about this node.
   var latestProposingFollower: NodeID? {
     guard let node = requests.last?.id.client, let role = running(node)?.role, role != .leader else { return nil }

@@ -4,6 +4,13 @@ import Simulation
 import Testing
 
 @Suite("The advice that W shows") struct AdviceScreenTests {
+  @Test func aSlowLinkIsNotBlamedForAnOutdatedLog() throws {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster nodes=4 seed=31988 fast")).run))
+    driver.type(":slow 4 150\n:propose 2 x\n}}}:read 3 k\n}}}:settle\n:cut 1>2\n:propose 2 y\n}}}}:wait 3000\n")
+    let answer = driver.application.run.whyNot(.elect(2)).lines.joined(separator: "\n")
+    #expect(answer.contains("its own log is more up to date") && !answer.contains("could win"), "\(answer)")
+  }
+
   @Test(
     "can be typed into the palette as it is printed",
     arguments: [
