@@ -37,6 +37,13 @@ package enum MessageNames: String, CaseIterable, Sendable {
     self == .plain ? "the \(name(of: kind))" : "\(name(of: kind)) #\(number)"
   }
 
+  /// The plain word for some messages. A rejection is neither a vote nor an ack.
+  package static func plainName(of messages: [Message]) -> String {
+    guard let kind = messages.first?.kind, messages.allSatisfy({ $0.kind == kind }) else { return "message" }
+    let namesConsent = kind == .fastVote || kind == .appendResponse
+    return namesConsent && messages.contains { $0.reject } ? "reply" : plainName(of: kind)
+  }
+
   private static func plainName(of kind: MessageKind) -> String {
     switch kind {
     case .propose: "forward"

@@ -5,6 +5,7 @@ package struct DelayPath: Hashable, Sendable {
   package struct Step: Hashable, Sendable {
     /// Nil for a timer.
     package let message: MessageKind?
+    package let isRejection: Bool
     package let event: Int
     /// When the message arrived or the timer fired, in microseconds.
     package let time: UInt64
@@ -34,12 +35,12 @@ extension DelayPath.Step {
   init(delivering item: InFlightMessage, in record: EventRecord) {
     let isOnTime = record.time <= item.dueAt
     self.init(
-      message: item.message.kind, event: record.number, time: record.time, startEvent: isOnTime ? item.sentByEvent : record.number,
-      startTime: isOnTime ? item.sentAt : record.time)
+      message: item.message.kind, isRejection: item.message.reject, event: record.number, time: record.time,
+      startEvent: isOnTime ? item.sentByEvent : record.number, startTime: isOnTime ? item.sentAt : record.time)
   }
 
   init(timerIn record: EventRecord) {
-    self.init(message: nil, event: record.number, time: record.time, startEvent: record.number, startTime: record.time)
+    self.init(message: nil, isRejection: false, event: record.number, time: record.time, startEvent: record.number, startTime: record.time)
   }
 }
 

@@ -55,7 +55,7 @@ extension Contingency {
     }
     return groups.map { item, receivers in
       let content = item.message.entries.isEmpty ? "" : " of \(Self.name(of: item.message.entries))"
-      let kind = MessageNames.plain.name(of: item.message.kind)
+      let kind = MessageNames.plainName(of: [item.message])
       return "\(nodeName(item.sender))'s \(kind)\(content) to \(nodeNames(Set(receivers).sorted()))"
     }
   }

@@ -8,8 +8,8 @@ extension WaitCause {
     case .resend: "it is not on its way to the leader"
     // The time without a leader may have begun before the request.
     case .noLeader: "it waits for an election"
-    case .messages(let kind, _, _, _, let isOnSlowLinks):
-      "the \(kind.waitNoun(isOwn: false)) is in flight" + (isOnSlowLinks ? " on a slow link" : "")
+    case .messages(let kind, _, _, let isOwn, let isOnSlowLinks):
+      "the \(kind.waitNoun(isOwn: isOwn)) is in flight" + (isOnSlowLinks ? " on a slow link" : "")
     case .rival(let index, let value, let proposer, isKnown: true):
       "\(nodeName(proposer)) has not retried, although index \(index) went to \(FallBack.label(value))"
     // The fault may be older than this wait, and may outlast it.
@@ -101,7 +101,7 @@ extension MessageKind {
     switch self {
     case .propose, .readIndex: "forwarded request"
     case .fastProposal: "proposal"
-    case .fastVote: "vote"
+    case .fastVote: isOwn ? "vote" : "reply"
     case .append: "append"
     case .appendResponse: isOwn ? "ack" : "reply"
     case .heartbeat: "heartbeat"

@@ -46,7 +46,7 @@ package struct WaitReader {
     for step in position.map(last.requestHistory.chain)?.steps ?? [] where step.event > reached.event && step.event <= end {
       if step.startTime > reached.time { addPauses(until: step.startEvent) }
       guard let kind = step.message else { continue }
-      let travel = WaitCause.messages(kind, to: [], count: 1, isOwn: true, isOnSlowLinks: isOnSlowLink(step))
+      let travel = WaitCause.messages(kind, to: [], count: 1, isOwn: !step.isRejection, isOnSlowLinks: isOnSlowLink(step))
       // A leader may have crashed in the same instant, before the message set out.
       if travel.isElectionMessage { reached = Moment(event: max(reached.event, step.startEvent), time: reached.time) }
       add(waitForElection(continuedBy: travel) ?? travel, until: Moment(event: step.event, time: step.time))

@@ -51,18 +51,12 @@ struct QuietNews {
     }
     let alike = delivered.filter { $0.message.kind == last.message.kind }
     let senders = Subject(alike.map { $0.sender })
-    let noun = noun(for: last.message.kind, hasRejection: alike.contains { $0.message.reject })
+    let noun = MessageNames.plainName(of: alike.map { $0.message })
     let areOldAcknowledgements = alike.allSatisfy { item in
       item.message.kind == .appendResponse && !item.message.reject && item.message.index > 0 && step.isCommitted(item.message.index)
     }
     if areOldAcknowledgements { return "\(senders.says("acknowledge")) what is already committed" }
     if alike.count == 1 { return "\(senders.owning(noun)) reaches \(nodeName(last.message.to))" }
     return (senders.isOne ? "\(senders.names)'s \(plural(noun))" : senders.owning(noun)) + " arrive"
-  }
-
-  /// A rejection is neither a vote nor an ack.
-  private func noun(for kind: MessageKind, hasRejection: Bool) -> String {
-    let namesConsent = kind == .fastVote || kind == .appendResponse
-    return namesConsent && hasRejection ? "reply" : MessageNames.plain.name(of: kind)
   }
 }

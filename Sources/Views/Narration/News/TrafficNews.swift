@@ -242,8 +242,7 @@ struct TrafficNews {
     guard let group = Group(found) else { return nil }
     let senders = Subject(group.values.map { $0.sender })
     let receivers = Subject(group.values.map { $0.message.to })
-    let isOneKind = group.values.allSatisfy { $0.message.kind == group.first.message.kind }
-    let noun = isOneKind ? MessageNames.plain.name(of: group.first.message.kind) : "message"
+    let noun = MessageNames.plainName(of: group.values.map { $0.message })
     let isOne = group.values.count == 1
     // There is no count, because it would leave out heartbeats and the start of a long step.
     var messages = isOne ? noun : plural(noun)

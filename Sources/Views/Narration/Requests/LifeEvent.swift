@@ -53,6 +53,10 @@ struct LifeEvent {
     isVoter(node) && record.facts.contains { if case .decision(node, .fastVoteSent) = $0 { true } else { false } }
   }
 
+  func isUnwritten(at node: NodeID) -> Bool { hasWaitingWrites(node) && Whereabouts(of: request, in: cluster).diskQueues.contains(node) }
+
+  func hasWaitingWrites(_ node: NodeID) -> Bool { cluster.node(node)?.waitingWrites.isEmpty == false }
+
   func isInLog(of node: NodeID, at index: LogIndex) -> Bool { cluster.node(node)?.logEntry(at: index).map(request.isCopy) == true }
 
   /// The simulator keeps no record of a membership change, so its fate is read from the logs.

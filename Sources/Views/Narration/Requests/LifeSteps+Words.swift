@@ -80,12 +80,14 @@ extension LifeSteps {
     let name = nodeName(node)
     switch decision {
     case .slotFilled(_, content, _, _, _) where node != event.request.node:
-      if event.isVote(of: node) {
+      if event.isVoter(node) && event.isUnwritten(at: node) {
+        add(.progress, node, "receives it, but must write it before voting", "receive it, but must write it before voting")
+      } else if event.isVote(of: node) {
         add(.progress, node, "receives it and votes for it", "receive it and vote for it")
       } else if event.isVoter(node) {
         add(.progress, node, "receives it, but cannot vote yet", "receive it, but cannot vote yet")
       }
-    case .slotTaken(_, let held, content) where held != content && event.isVote(of: node):
+    case .slotTaken(_, let held, content) where held != content && event.isVote(of: node) && !event.hasWaitingWrites(node):
       let other = rival(event.cluster.values.value(of: held))
       add(.rival, node, "has already voted for \(other)", "have already voted for \(other)")
     case .slotTaken(let index, let held, content) where held != content,
@@ -197,7 +199,7 @@ extension LifeSteps {
     case .propose, .readIndex: start = "the forwarded request to "
     case .readIndexResponse: start = "the read index for "
     case .fastProposal where isCarrier: start = "the proposal to "
-    case .fastVote where isCarrier: start = "the vote from "
+    case .fastVote where isCarrier && !message.reject: start = "the vote from "
     case .appendResponse where message.index > 0 && !message.reject: start = "the ack from "
     case .append where event.request.isCommitted && message.to == event.request.node: start = "the commit notice to "
     case .append where isCarrier: start = "the append to "

@@ -67,6 +67,12 @@ import Testing
     #expect(news(driver).contains("the replies of S1"))
   }
 
+  @Test func aLostRejectionIsNotAnnouncedAsAVote() throws {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=31044 recommended")).run))
+    driver.type("24P}:drop 1>4 MsgFastVote\n")
+    #expect(driver.picture(180, 50).contains("S1's reply to S4 is dropped"))
+  }
+
   @Test func aReadDoesNotWaitForTheVotesOfALoser() throws {
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=21718 classic")).run))
     driver.type("5x1p\n}}}5X5t}}}}:read 3 k\n")

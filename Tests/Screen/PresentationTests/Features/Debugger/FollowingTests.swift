@@ -72,6 +72,16 @@ import Testing
     #expect(steps.contains("S4 receives it, but cannot vote yet"), "\(steps)")
   }
 
+  @Test func aNodeDoesNotVoteBeforeItHasWritten() throws {
+    let steps = try life(of: "x", after: ":stall 4 on\n:propose 2 x\n}}}}}", in: "seed=31960 fast slow-disks").steps.map(\.text)
+    #expect(steps.contains("S1, S3, S4 and S5 receive it, but must write it before voting"), "\(steps)")
+  }
+
+  @Test func aDroppedRejectionIsNotAVote() throws {
+    let steps = try life(of: "x", after: "24P}K:drop all\n", in: "seed=31044 recommended").steps.map(\.text)
+    #expect(steps.contains("the vote from S2 and S5 is dropped"), "\(steps)")
+  }
+
   @Test func theQuestionsAreAboutTheValue() throws {
     for line in ["propose 2 x", "settle", "propose 3 y", "follow x"] { driver.command(line) }
     let answer = try #require(driver.application.run.cluster.requestHistory.records[0].answer)
