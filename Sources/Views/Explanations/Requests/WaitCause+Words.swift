@@ -82,7 +82,7 @@ extension WaitCause {
     switch self {
     case .messages, .commitNotice, .otherTraffic, .disks, .rival: nil
     case .noLeader, .election, .successor, .laterTerm, .staleLeader(_, hasSuccessor: false): "an election"
-    case .staleLeader(let node, hasSuccessor: true): "the stale leader \(nodeName(node))"
+    case .staleLeader(_, hasSuccessor: true): "a majority"
     case .transfer: "a transfer of leadership"
     case .obstructed(let obstruction): obstruction.awaited
     case .heartbeat, .noOp: "a heartbeat"

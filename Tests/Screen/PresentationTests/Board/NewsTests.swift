@@ -53,7 +53,7 @@ import Testing
     ("fast nodes=4", "34x2p\n}}}}3X}}}}}", "it waited 175 ms for a majority"),
     ("fast", ":isolate 1\n:campaign 2\n}}:read 1 k\n", "S1 is a stale leader, without a majority"),
     ("fast", "|\n1p\n}}}}", "S1 has no majority"),
-    ("classic", ":isolate 1\n3t}}}}:read 1 k\n:wait 800\n:heal\n:wait 3000\n", "for the stale leader S1"),
+    ("classic", ":isolate 1\n3t}}}}:read 1 k\n:wait 800\n:heal\n:wait 3000\n", "for a majority"),
   ])
   func reason(cluster: String, keys: String, expected: String) throws {
     let driver = try presenter(cluster)
@@ -91,6 +91,7 @@ import Testing
   @Test(arguments: [
     ("seed=18916 fast", ":cut 1-2\np\n}}:wait 8000\n", "it waited 2.6 s for an election"),
     ("seed=22404 recommended", "45x2p\n}}}}3x:propose 2 y\n}}:wait 3000\n3X:wait 3000\n", "it waited 2.9 s for a majority"),
+    ("seed=32144 fast", ":partition 1 2 | 3 4 5\n2p\n}}3t:settle\n4p\n:settle\nC:settle\n", "it waited 299 ms for a majority"),
   ])
   func aRowAddsUpTheWaitsForOneThing(cluster: String, keys: String, expected: String) throws {
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + cluster)).run))
