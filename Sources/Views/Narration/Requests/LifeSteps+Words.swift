@@ -105,6 +105,8 @@ extension LifeSteps {
       let winner = rival(event.cluster.commits[from]?.value)
       add(.rival, "index \(from) went to \(winner), so \(name) retries at index \(to)")
     case .proposalSettled(.unknown(content, _)): add(.fault, "\(name) stops resending it")
+    case .slotReplaced(_, content, _) where event.cluster.running(node)?.role == .leader:
+      add(.rival, "\(name) replaces it with another entry")
     case .slotReplaced(_, content, _): add(.rival, node, "replaces it with the leader's entry", "replace it with the leader's entry")
     default: break
     }
@@ -194,6 +196,7 @@ extension LifeSteps {
   private mutating func describeMishap(_ mishap: String, of item: InFlightMessage, _ event: LifeEvent) {
     let message = item.message
     let isCarrier = event.request.isCarried(by: message, in: event.cluster)
+    let isNotice = event.request.isCommitted && message.to == event.request.node && message.announcesCommit(of: event.request.index)
     let start: String
     switch message.kind {
     case .propose, .readIndex: start = "the forwarded request to "
@@ -201,7 +204,7 @@ extension LifeSteps {
     case .fastProposal where isCarrier: start = "the proposal to "
     case .fastVote where isCarrier && !message.reject: start = "the vote from "
     case .appendResponse where message.index > 0 && !message.reject: start = "the ack from "
-    case .append where event.request.isCommitted && message.to == event.request.node: start = "the commit notice to "
+    case .append where isNotice: start = "the commit notice to "
     case .append where isCarrier: start = "the append to "
     default: return
     }

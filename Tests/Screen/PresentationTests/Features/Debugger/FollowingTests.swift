@@ -82,6 +82,18 @@ import Testing
     #expect(steps.contains("the vote from S2 and S5 is dropped"), "\(steps)")
   }
 
+  @Test(arguments: [(41, "the append to S2 is dropped"), (45, "the commit notice to S2 is dropped")])
+  func onlyAnAppendWithTheCommitIsItsNotice(message: Int, expected: String) throws {
+    let steps = try life(of: "x", after: "2p\n}}:drop \(message)\n", in: "seed=33222 fast").steps.map(\.text)
+    #expect(steps.last == expected, "\(steps)")
+  }
+
+  @Test func aLeaderDoesNotTakeTheLeadersEntry() throws {
+    let keys = ":propose 2 x to 3\n:propose 4 y to 5\nK:drop all\n:campaign 5 with 2 3\n}}:settle\n"
+    let steps = try life(of: "y", after: keys, in: "seed=33299 fast").steps.map(\.text)
+    #expect(steps.contains("S5 replaces it with another entry") && steps.contains("S4 replaces it with the leader's entry"), "\(steps)")
+  }
+
   @Test func theQuestionsAreAboutTheValue() throws {
     for line in ["propose 2 x", "settle", "propose 3 y", "follow x"] { driver.command(line) }
     let answer = try #require(driver.application.run.cluster.requestHistory.records[0].answer)
