@@ -28,7 +28,8 @@ package struct News: Hashable, Sendable {
       // In the order of their ranks, an election and what surrounds it could be read backwards.
       let followsCommit = item.kind == .election && previous.kind == .commit
       let followsElection = [.answer, .campaign].contains(item.kind) && previous.kind == .election
-      let isReversed = (followsCommit || followsElection) && item.event < previous.event
+      let followsSuccessor = item.kind == .stepDown && [.election, .read].contains(previous.kind)
+      let isReversed = (followsCommit || followsElection || followsSuccessor) && item.event < previous.event
       headline.moments.append(isReversed ? "Before that, " + item.sentence : item.sentence)
     }
     let hasRoomForProgress = headline.moments.isEmpty && (lead.reasons.isEmpty || !lead.kind.isMoment)

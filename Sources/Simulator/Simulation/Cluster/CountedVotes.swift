@@ -12,6 +12,8 @@ struct CountedVotes: Sendable {
   private var votes: [Vote] = []
   /// The votes that have reached any node. A proposer counts copies of which a crashed leader knows nothing.
   private var deliveredVotes: [Vote] = []
+  /// The votes that a delivered proposal has asked for.
+  private var askedVotes: [Vote] = []
   /// The votes that were dropped, or whose proposals were.
   private var droppedVotes: [Vote] = []
 
@@ -23,6 +25,8 @@ struct CountedVotes: Sendable {
     // A proposer has voted for its own value, even if that vote never arrives.
     guard message.kind == .fastVote || message.kind == .fastProposal, !message.reject else { return }
     deliveredVotes += message.entries.map { Vote(voter: message.from, content: $0.content, index: $0.index) }
+    guard message.kind == .fastProposal else { return }
+    askedVotes += message.entries.map { Vote(voter: message.to, content: $0.content, index: $0.index) }
   }
 
   mutating func noteDrop(of message: Message) {
@@ -33,6 +37,7 @@ struct CountedVotes: Sendable {
   mutating func forget(through index: LogIndex) {
     votes.removeAll { $0.index <= index }
     deliveredVotes.removeAll { $0.index <= index }
+    askedVotes.removeAll { $0.index <= index }
     droppedVotes.removeAll { $0.index <= index }
   }
 
@@ -44,7 +49,8 @@ struct CountedVotes: Sendable {
     let voters = replica.tracker.config.voters.incoming.voters.ids
     let needed = QuorumSize.fast(voters: voters.count)
     let leader = commit.isDirect ? replica.leader : counter
-    let cast = (commit.isDirect ? votes + deliveredVotes : votes).filter { $0.index == commit.index }
+    let uncounted = commit.isDirect ? deliveredVotes.filter { bears($0, on: commit, in: cluster) } : []
+    let cast = (votes + uncounted).filter { $0.index == commit.index }
     // The leader supports the value that it has chosen, whichever it voted for.
     let supporters = voters.filter { voter in voter == leader || cast.contains { $0.voter == voter && $0.content == commit.entry.content } }
     let missing = voters.filter { voter in voter != leader && !cast.contains { $0.voter == voter } }
@@ -63,6 +69,15 @@ struct CountedVotes: Sendable {
     let silent = missing.filter { cluster.comingVotes(from: $0, at: commit.index).isEmpty }
     if supporters.count + missing.count - silent.count < needed { return .silentVoters(silent, needed: needed) }
     return .lateVotes(votes: min(supporters.count, needed - 1), needed: needed)
+  }
+
+  /// A rival costs a value no vote at a node that the value's proposal never reaches.
+  private func bears(_ vote: Vote, on commit: CommitRecord, in cluster: Cluster) -> Bool {
+    guard vote.index == commit.index else { return false }
+    let content = commit.entry.content
+    if vote.content == content { return true }
+    if askedVotes.contains(where: { $0.voter == vote.voter && $0.index == vote.index && $0.content == content }) { return true }
+    return cluster.comingVotes(from: vote.voter, at: vote.index).contains { $0.message.entries.contains { $0.content == content } }
   }
 
   /// Nil unless commands have hindered more of the missing voters than a fast quorum can spare.

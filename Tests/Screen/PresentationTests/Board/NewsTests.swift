@@ -99,6 +99,18 @@ import Testing
     #expect(driver.picture(180, 50).contains(expected), "\(driver.picture(180, 50))")
   }
 
+  @Test func aRivalBehindAPartitionIsNoCollision() throws {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=34066 recommended")).run))
+    driver.type(":partition 1 2 | 3 4 5\n2p\n}}}K4p\n:reconnect 1 3\n:reconnect 2 3\nL")
+    #expect(driver.picture(180, 50).contains("S4 and S5 were cut off"), "\(driver.picture(180, 50))")
+  }
+
+  @Test func aStepDownBeforeAnElectionIsDated() throws {
+    let driver = try presenter("classic")
+    driver.type(":remove 1\n:settle\nv")
+    #expect(driver.picture(180, 50).contains("Before that, S1 steps down"), "\(driver.picture(180, 50))")
+  }
+
   @Test func aRefusedVoteIsNotBlamedOnThePreVote() throws {
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=29003 recommended")).run))
     driver.type(":contend 2 y 4 x\n}}K}}W")
