@@ -33,7 +33,9 @@ package struct News: Hashable, Sendable {
       headline.moments.append(isReversed ? "Before that, " + item.sentence : item.sentence)
     }
     let hasRoomForProgress = headline.moments.isEmpty && (lead.reasons.isEmpty || !lead.kind.isMoment)
-    if hasRoomForProgress, let next = rest.first { headline.explanations.append(next.sentence) }
+    guard hasRoomForProgress, let next = rest.first else { return headline }
+    let isOfEarlierCampaign = lead.kind == .campaign && next.kind == .ballots && next.event < lead.event
+    headline.explanations.append(isOfEarlierCampaign ? "Before that, " + next.sentence : next.sentence)
     return headline
   }
 }

@@ -12,7 +12,7 @@ import Testing
     (
       "classic prevote", "latency 1-2 9000; latency 2-3 9000; propose 1 x; play 30", .elect(2), ["could catch up, and then win an election"]
     ),
-    ("tuned", "block 1>all MsgApp; propose 1 a; play 60", .fastTrack, ["blocks MsgApp", "a proposal would commit on the fast track"]),
+    ("tuned", "block 1>all MsgApp; propose 1 a; play 60", .fastTrack, ["blocks MsgApp", "could commit on the fast track"]),
     ("tuned", "crash 3; joint add 4 add 5 auto; transfer 3; play 150; restart 3; play 300", .fastTrack, ["transfer", "Run `leave`"]),
     (
       "eager avoid-stalls votes-by-id merge-messages",

@@ -111,6 +111,12 @@ import Testing
     #expect(driver.picture(180, 50).contains("Before that, S1 steps down"), "\(driver.picture(180, 50))")
   }
 
+  @Test func theAnswersToAnEarlierCampaignAreDated() throws {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=35055 recommended")).run))
+    driver.type("1p\nK}t}")
+    #expect(driver.picture(180, 50).contains("Before that, S3, S4 and S5 ignore S2"), "\(driver.picture(180, 50))")
+  }
+
   @Test func aRefusedVoteIsNotBlamedOnThePreVote() throws {
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=29003 recommended")).run))
     driver.type(":contend 2 y 4 x\n}}K}}W")

@@ -7,7 +7,7 @@ extension Wording {
     switch subject {
     case .commit(let index, _): "index \(index) would commit"
     case .elect(let node): "\(nodeName(node)) could \(mustCatchUp ? "catch up, and then " : "")win an election"
-    case .fastTrack: "a proposal\(proposer.map { " at " + nodeName($0) } ?? "") would commit on the fast track"
+    case .fastTrack: "a later proposal\(proposer.map { " at " + nodeName($0) } ?? "") could commit on the fast track"
     case .read: "the read would be answered"
     case .lag(let node): "\(nodeName(node)) would catch up"
     }

@@ -72,7 +72,8 @@ private struct TimedSchedule {
       let isReady = state.running(node)?.role == .follower && !state.isLogOutdated(at: node)
       return isReady ? .campaign(node) : nil
     case .fastTrack:
-      if let proposer { return .propose(node: proposer, value: "trial\(tick)") }
+      // A proposer that happens to be elected has no fast track, which is not the doing of any fault.
+      if let proposer, state.running(proposer)?.role != .leader { return .propose(node: proposer, value: "trial\(tick)") }
       let followers = state.nodes.filter { $0.raft?.role == .follower }
       return followers.isEmpty ? nil : .propose(node: followers[tick / interval % followers.count].id, value: "trial\(tick)")
     case .commit, .read, .lag: return nil

@@ -4,6 +4,13 @@ import Simulation
 import Testing
 
 @Suite("The advice that W shows") struct AdviceScreenTests {
+  @Test func aSpareNodeIsNotBlamedForAClosedFastTrack() throws {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=35110 recommended")).run))
+    driver.type("K2p\n3p\n}}")
+    let answer = driver.application.run.whyNot(.fastTrack).lines.joined(separator: "\n")
+    #expect(answer.contains("without a current leader") && !answer.contains("With that fixed"), "\(answer)")
+  }
+
   @Test func aSlowLinkIsNotBlamedForAnOutdatedLog() throws {
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster nodes=4 seed=31988 fast")).run))
     driver.type(":slow 4 150\n:propose 2 x\n}}}:read 3 k\n}}}:settle\n:cut 1>2\n:propose 2 y\n}}}}:wait 3000\n")
