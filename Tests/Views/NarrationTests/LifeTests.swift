@@ -50,7 +50,7 @@ import Testing
 
   @Test("A recovery's longest wait is for a leader") func recovery() throws {
     let life = try life(of: "x", in: run("nodes=5 fast", "propose 2 x; crash 1; settle"))
-    #expect(life.waits[try #require(life.longestWait)].cause == "it waits for an election, because S1 crashed")
+    #expect(life.waits[try #require(life.longestWait)].cause == "it waits for an election after S1 crashed")
     #expect(life.steps.prefix(2).map(\.text) == ["S2 proposes it for index 2", "the leader S1 crashes"])
     #expect(life.steps.contains { $0.text.hasSuffix("and keeps it at index 2") })
     #expect(life.steps.suffix(2).map(\.kind) == [.commit, .answer])

@@ -145,7 +145,7 @@ import Testing
       // Early in a wait, the rest of the cluster may need just as long as a repair would.
       check("fault", first.doesRepairHelp.map { $0 || last.doesRepairHelp == true }, first.text)
       if wait.cause.contains("waits for a new leader") { check("hindsight", comesNewLeader(after: event, final, states), wait.cause) }
-      guard let end = wait.cause.firstMatch(of: /because S(\d) (crashed|stepped down)/), let number = UInt64(end.1) else { continue }
+      guard let end = wait.cause.firstMatch(of: /after S(\d) (crashed|stepped down)/), let number = UInt64(end.1) else { continue }
       let lastLed = states[...event].lastIndex { $0.running(NodeID(number))?.role == .leader } ?? event
       check("leader's end", lastLed < event && (states[lastLed + 1].running(NodeID(number)) == nil) == (end.2 == "crashed"), wait.cause)
     }

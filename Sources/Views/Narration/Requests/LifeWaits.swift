@@ -26,7 +26,8 @@ extension RequestLife {
 extension Run {
   fileprivate func words(for wait: RequestWait) -> String {
     switch wait.cause {
-    case .noLeader: wait.cause.fact + (leadersEnd(upTo: wait.events.lowerBound).map { ", because " + $0 } ?? "")
+    // A leader that was already cut off may have crashed without any effect, so this is no "because".
+    case .noLeader: wait.cause.fact + (leadersEnd(upTo: wait.events.lowerBound).map { " after " + $0 } ?? "")
     default: wait.cause.fact
     }
   }
