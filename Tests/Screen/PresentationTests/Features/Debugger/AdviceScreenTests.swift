@@ -8,7 +8,7 @@ import Testing
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=35110 recommended")).run))
     driver.type("K2p\n3p\n}}")
     let answer = driver.application.run.whyNot(.fastTrack).lines.joined(separator: "\n")
-    #expect(answer.contains("without a current leader") && !answer.contains("With that fixed"), "\(answer)")
+    #expect(answer.contains("without a current leader") && !answer.contains("that fixed"), "\(answer)")
   }
 
   @Test func aSlowLinkIsNotBlamedForAnOutdatedLog() throws {
