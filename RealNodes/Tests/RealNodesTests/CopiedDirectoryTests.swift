@@ -94,7 +94,7 @@ import Testing
     try await ServerProcesses.with { servers in
       try await servers.start(1...3)
       let node = try await servers.leader() % 3 + 1
-      try await eventually("all meet") { (1...3).allSatisfy { $0 == node || servers.log(of: node).contains("raft.peer=\($0)") } }
+      try await eventually("all meet") { (1...3).allSatisfy { $0 == node || servers.hasConnected(node, to: $0) } }
       try files.copyItem(at: servers.data(of: node), to: servers.data(of: 9))
       let copy = try await servers.run(["--id", "\(node)", "--join", servers.address(of: 9), "--data", servers.data(of: 9).path])
       #expect(copy.status == 64 && copy.output.contains("node \(node) is already running at \(servers.address(of: node))"), "\(copy)")

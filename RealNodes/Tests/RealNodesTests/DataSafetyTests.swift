@@ -79,7 +79,7 @@ import Testing
       try await servers.start(1...3)
       let leader = try await servers.leader()
       let (emptied, lagging) = (leader % 3 + 1, (leader + 1) % 3 + 1)
-      try await eventually("the followers meet") { servers.log(of: lagging).contains("raft.peer=\(emptied)") }
+      try await eventually("the followers meet") { servers.hasConnected(lagging, to: emptied) }
       try await servers.stop(lagging)
       for number in 1...20 { try await servers.retryUntilOK(leader, "keys/\(number)", put: "value") }
       let state = try await servers.retryUntilOK(leader, "keys")
@@ -124,7 +124,7 @@ import Testing
     try await ServerProcesses.with { servers in
       try await servers.start(1...3)
       try await servers.leader()
-      try await eventually("all meet") { [1, 2].allSatisfy { servers.log(of: 3).contains("raft.peer=\($0)") } }
+      try await eventually("all meet") { [1, 2].allSatisfy { servers.hasConnected(3, to: $0) } }
       for node in 1...3 { await servers.kill(node) }
       let stale = try Data(contentsOf: servers.data(of: 3).appending(path: "log"))
       for node in 1...3 {
@@ -132,7 +132,7 @@ import Testing
         try files.removeItem(at: servers.directory.appending(path: "\(node).txt"))
       }
       try await servers.start(1...3)
-      try await eventually("all meet") { [1, 2].allSatisfy { servers.log(of: $0).contains("raft.peer=3") } }
+      try await eventually("all meet") { [1, 2].allSatisfy { servers.hasConnected($0, to: 3) } }
       await servers.kill(3)
       try stale.write(to: servers.data(of: 3).appending(path: "log"))
       try await servers.start(3)

@@ -64,7 +64,7 @@ import Testing
     try await ServerProcesses.with { servers in
       try await servers.start(1...3)
       try await add(4...4, servers)
-      try await eventually("all meet") { (1...3).allSatisfy { servers.log(of: 4).contains("raft.peer=\($0)") } }
+      try await eventually("all meet") { (1...3).allSatisfy { servers.hasConnected(4, to: $0) } }
       if !knowsOfRemoval { try await servers.stop(4) }
       try await eventually("the removal") { try await servers.request("DELETE", 1, "members/4").status == 404 }
       try await servers.stop(4)

@@ -105,6 +105,9 @@ actor ServerProcesses {
     return Dictionary(uniqueKeysWithValues: paths.map { ($0, FileManager.default.contents(atPath: "\(url.path)/\($0)") ?? Data()) })
   }
 
+  /// Only a completed handshake logs the protocol. A failed one names the peer too.
+  nonisolated func hasConnected(_ node: Int, to peer: Int) -> Bool { log(of: node).contains("raft.peer=\(peer) raft.protocol=") }
+
   nonisolated func data(of node: Int) -> URL { directory.appending(path: "\(node)") }
   nonisolated func address(of node: Int) -> String { "127.0.0.1:\(port + node)" }
   nonisolated func observersAddress(of node: Int) -> String { address(of: 150 + node) }
