@@ -1,9 +1,6 @@
 import Simulation
 
 extension Cluster {
-  /// Whether anything but a heartbeat is on its way.
-  var hasMovingMessages: Bool { network.messages.contains { !$0.isHeartbeat && network.status(of: $0) == .inFlight } }
-
   /// Whether nothing is left to do but heartbeats.
   package var hasFinishedWork: Bool { !hasMovingMessages && isSettled }
 

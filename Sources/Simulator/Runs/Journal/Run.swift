@@ -91,8 +91,11 @@ extension Run {
   /// next one in the journal.
   @discardableResult
   package mutating func apply(_ input: Input) -> EventRecord {
-    if !isAtHead || isAtLiveHead {
-      if journal.input(of: cursor + 1, on: branch) == input, let record = redo() { return record }
+    let next = withCluster { $0.eventCount } + 1
+    let isInPast = next <= eventCount
+    let isOnLiveBranch = isLive && branch == 0
+    if isInPast || isOnLiveBranch {
+      if journal.input(of: next, on: branch) == input, let record = redo() { return record }
       fork()
     }
     let tracker = watchTracker

@@ -13,6 +13,9 @@ extension Cluster {
     return network.nextDeliverable.map { .deliver($0.number) } ?? .tick(nil)
   }
 
+  /// Whether anything but a heartbeat is on its way.
+  package var hasMovingMessages: Bool { network.messages.contains { !$0.isHeartbeat && network.status(of: $0) == .inFlight } }
+
   /// The number of in-flight messages plus queued writes.
   package var waitingCount: Int { nodes.indices.reduce(network.messages.count) { $0 + nodes[$1].waitingWrites.count } }
 

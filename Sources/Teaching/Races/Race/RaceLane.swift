@@ -37,6 +37,8 @@ struct RaceLane: Sendable {
   private(set) var submissions: [Submission] = []
   /// The positions of the submissions that have no answer yet.
   private var unanswered: [Int] = []
+  /// The last change to the history of requests that `unanswered` reflects.
+  private var notedChange: Int?
   /// For each of `lane.proposals`, its position in the cluster's history of requests.
   private var recordPositions: [Int] = []
   /// The requests that their node dropped at once. They took neither track.
@@ -127,6 +129,8 @@ struct RaceLane: Sendable {
       guard submissions.last?.action == action else { return }
       submissions[submissions.count - 1].originalEvent = original.event
       submissions[submissions.count - 1].isRetriedIfLost = retries
+      // The proposal may be lost already.
+      notedChange = nil
     }
   }
 
@@ -172,19 +176,24 @@ struct RaceLane: Sendable {
     if unanswered.isEmpty { return }
     let cluster = cluster
     let term = cluster.leaderTermLast
-    let records = cluster.requestHistory.records
     for position in unanswered {
       if afterTick { submissions[position].ticksSinceAttempt += 1 }
       if term != submissions[position].firstTerm { submissions[position].sawElection = true }
       if cluster.running(submissions[position].node) == nil { submissions[position].sawProposerDown = true }
     }
+    if cluster.requestHistory.lastChange != notedChange { forgetAnswered(in: cluster.requestHistory) }
+    dueRetry = unanswered.first { isRetryDue(submissions[$0], in: cluster) }
+  }
+
+  private mutating func forgetAnswered(in history: RequestHistory) {
+    notedChange = history.lastChange
+    let records = history.records
     unanswered = unanswered.filter { position in
       let record = recordPositions[decisiveAttempt(of: submissions[position])]
       guard records.indices.contains(record) else { return true }
       let isGivenUp = !submissions[position].isRetriedIfLost && records[record].loss != nil
       return records[record].answer == nil && !isGivenUp
     }
-    dueRetry = unanswered.first { isRetryDue(submissions[$0], in: cluster) }
   }
 }
 

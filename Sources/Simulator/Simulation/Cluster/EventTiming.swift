@@ -1,17 +1,15 @@
-import Simulation
-
 /// When an event began, and whether it would have come by itself.
-struct EventTiming: Hashable, Sendable {
+package struct EventTiming: Hashable, Sendable {
   /// The simulated time before the event, in microseconds.
-  let start: UInt64
+  package let start: UInt64
   /// Whether playing would have made the event.
-  private(set) var isDue: Bool = false
+  package private(set) var isDue: Bool = false
   /// Whether stepping would have made it.
-  private(set) var isNextStep: Bool = false
+  package private(set) var isNextStep: Bool = false
   /// Whether at most heartbeats were on their way. Always false for a delivery.
-  private(set) var followsPause: Bool = false
+  package private(set) var followsPause: Bool = false
 
-  init(of input: Input, after state: Cluster) {
+  package init(of input: Input, after state: Cluster) {
     start = state.time
     switch input {
     case .recorded: return
@@ -26,5 +24,5 @@ struct EventTiming: Hashable, Sendable {
     }
   }
 
-  var isAutomatic: Bool { isDue || isNextStep }
+  package var isAutomatic: Bool { isDue || isNextStep }
 }
