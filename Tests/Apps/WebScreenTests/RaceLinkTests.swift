@@ -30,6 +30,15 @@ import Testing
     #expect(page.labels.contains("Compare with classic"))
   }
 
+  @Test func aCommandInARaceLeavesTheRunInTheLink() throws {
+    let page = try PageDriver(link: "")
+    let before = try page.link()
+    try page.press("F")
+    try page.send("command", "isolate 2")
+    let link = try page.link()
+    #expect(link.hasPrefix(before + "/race/") && link.contains("isolate"), "\(link)")
+  }
+
   @Test func aProposalInARacePlaysOn() throws {
     let page = try PageDriver(link: "")
     try page.press("F")

@@ -71,6 +71,7 @@ extension Palette {
   private static func run(_ typed: String, on screen: inout ClusterScreen) {
     let line = typed.asCommandLine
     if let name = line.split(separator: " ").first, let verb = ScreenVerb.named(name), verb.isAvailable(screen.session.source) {
+      if verb.needsRunInView { screen.dispatch(.closeCover) }
       // Pass the argument as typed, because a file name can contain consecutive spaces.
       let arguments = line[name.endIndex...]
       let isWellFormed = verb.perform(&screen, verb.keepsLastSpace ? String(arguments) : ScreenVerb.trimmed(arguments))
@@ -82,6 +83,8 @@ extension Palette {
       screen.dispatch(.problem("This is \(source.traits.name), which is read-only. Its commands: \(names.joined(separator: ", "))"))
     } else if screen.rules.isInExercise && isStaged(line) {
       screen.dispatch(StagingOverlay.refusalInExercise)
+    } else if !screen.showsRun, let command = try? Command.parse(line) {
+      screen.dispatch(.perform(command))
     } else {
       screen.perform(screen.session.perform(line: typed))
     }

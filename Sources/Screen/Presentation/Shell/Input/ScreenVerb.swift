@@ -42,6 +42,8 @@ package struct ScreenVerb: Sendable {
   var needsRealNodes: Bool = false
   /// Whether the command needs a run's actions, which a trace does not have.
   var needsActions: Bool = false
+  /// Whether the command can change the run or move its cursor, which a race would hide.
+  var needsRunInView: Bool = false
   /// Whether a space after the last argument says that another is to come.
   var keepsLastSpace: Bool = false
   /// Runs the command with its argument string, and returns false if the arguments don't match the usage.
@@ -123,8 +125,14 @@ extension ScreenVerb {
   var inTraces: ScreenVerb { available { $0 is TraceSource } }
 
   var repeatingActions: ScreenVerb {
-    var verb = inSimulations
+    var verb = inSimulations.showingRun
     verb.needsActions = true
+    return verb
+  }
+
+  var showingRun: ScreenVerb {
+    var verb = self
+    verb.needsRunInView = true
     return verb
   }
 

@@ -15,7 +15,7 @@ extension ScreenVerb {
     performing("actions", help: "List this run's actions.") { $0.perform(.actions) }.repeatingActions,
     switching("autoplay", help: "Play the recorded run automatically, with pauses.") {
       $0.autoplay($1 ?? !$0.session.playback.autoplay.isOn)
-    },
+    }.showingRun,
     naming("branch NAME", help: "Name the current branch.") { screen, name in screen.inSimulation { $0.nameBranch(name) } }.inSimulations,
     naming(
       "compare EVENT EVENT | compare BRANCH",
@@ -27,23 +27,23 @@ extension ScreenVerb {
           ($0.name, "the branch that ends at event \($0.eventCount)")
         })
     }
-    .inSimulations,
+    .inSimulations.showingRun,
     switching(
       "direct", help: HelpText("Turn direct commits on or off, restarting nodes if needed", "A proposer then counts the answers itself.")
     ) {
       $0.perform(NewClusterCommand.switchDirectCommits($1, in: &$0.session))
-    }.inSimulations,
+    }.inSimulations.showingRun,
     naming("explain WORD", help: "Explain a glossary term or a rule, such as joint configuration or R10.") {
       $0.dispatch(ActionList($0).explanation(of: $1))
     }
     .completing { Glossary.suggestions(for: $0.words.joined(separator: " ")).map { ($0, Glossary.entry(for: $0)?.text ?? "") } },
-    explore.inSimulations, export,
+    explore.inSimulations.showingRun, export,
     faultVerb("fail", help: "Make a real node's next disk write fail, which stops the node."),
     find.repeatingActions,
     ScreenVerb(usage: "follow [VALUE]", help: "Follow a value, a read or a membership change through the run.") {
       $0.dispatch($0.session.following(name: unquoted($1)))
       return true
-    }.inSimulations,
+    }.inSimulations.showingRun,
     performing("gallery", help: "Browse the built-in scenarios and lessons.") { $0.open(GalleryOverlay()) },
     ScreenVerb(
       usage: "given [log|term|vote NODE …]", help: "Start a new run from the current logs and terms, with one of them changed if you like."
@@ -51,7 +51,7 @@ extension ScreenVerb {
       $0.dispatch(GivenCommand.action(changing: $1, in: $0.session))
       return true
     }.completing { $0.one(of: [("log ", "set a node's log"), ("term ", "set a node's term"), ("vote ", "set a node's vote")]) }.withLogs,
-    numbered("goto EVENT", help: "Go to an event.") { $0.dispatch(.seek($1)) },
+    numbered("goto EVENT", help: "Go to an event.") { $0.dispatch(.seek($1)) }.showingRun,
     performing("hand-in", help: "Save a file with your name and every task that you have solved.") {
       $0.perform([$0.session.progress.handInPrompt])
     },

@@ -25,6 +25,30 @@ import Testing
     }
   }
 
+  @Test("A command typed over the export's name acts in the race", arguments: ["isolate 2", "crash 3", "propose 4 late", "drop 1"])
+  func typedCommand(line: String) throws {
+    let driver = try raceWithEmptyPrompt()
+    let before = driver.application.run.bookmark
+    driver.type(line + "\n")
+    #expect(driver.application.run.bookmark == before)
+    #expect(driver.shows(line == "drop 1" ? "is not available in a race" : ":" + line), "\(driver.picture(120, 36))")
+  }
+
+  @Test("A command about the run itself leaves the race", arguments: ["goto 3", "direct on", "replay prevote", "follow x"])
+  func commandAboutTheRun(line: String) throws {
+    let driver = try raceWithEmptyPrompt()
+    driver.type(line + "\n")
+    #expect(driver.application.raceLinkEnding.isEmpty)
+  }
+
+  private func raceWithEmptyPrompt() throws -> ScreenDriver {
+    let driver = ScreenDriver.opening()
+    driver.type("p\n}}}Fe")
+    try #require(driver.shows("export html race.html") && !driver.application.raceLinkEnding.isEmpty)
+    driver.press(.control("u"))
+    return driver
+  }
+
   @Test("Sites are named, and short times have decimals") func sites() throws {
     let settings = try ScenarioSettings.parse(#"cluster nodes=3 direct jitter=0 sites="Ash","Bay 2","Cay" round-trips=600,900,900"#)
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
