@@ -62,7 +62,7 @@ extension Claim {
     case .proposalLost: Statement("proposalLost")
     case .proposalStranded(_, let node, let index): Statement("proposalStranded", ["node": .node(node), "index": .number(index)])
     case .noLeaderToFollow(let node): Statement("noLeaderToFollow", ["node": .node(node)])
-    case .commitUnknown(let node, let leader, let index):
+    case .commitUnknown(let node, let leader, let index, _):
       Statement("commitUnknown", ["node": .node(node), "leader": .node(leader), "index": .number(index)])
     case .caughtUp(let node, let leader, let last):
       Statement("caughtUp", ["node": .node(node), "leader": .node(leader), "last": .number(last)])

@@ -6,6 +6,12 @@ extension ClaimCheck {
   func unaware(_ leader: NodeID, _ first: LogIndex, _ last: LogIndex) -> Bool {
     first <= last && last <= cluster.commits.lastIndex
       && cluster.running(leader).map { $0.role == .leader && $0.knownCommit < first } == true
+      && cluster.node(leader).map { $0.application.appliedIndex < first } == true
+  }
+
+  func commitUnknown(_ id: NodeID, _ leader: NodeID, _ index: LogIndex, _ isApplied: Bool) -> Bool {
+    guard cluster.node(leader)?.knownCommit == index, let node = cluster.node(id) else { return false }
+    return node.knownCommit < index && isApplied == (node.application.appliedIndex >= index)
   }
 
   func unknownToRunningNodes(_ index: LogIndex) -> Bool {

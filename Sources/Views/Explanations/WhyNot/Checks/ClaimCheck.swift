@@ -69,8 +69,7 @@ extension Claim {
     case .proposalStranded(let request, let id, let index): return check.proposalStranded(request, id, index)
 
     case .noLeaderToFollow(let id): return check.noLeaderToFollow(id)
-    case .commitUnknown(let node, let leader, let index):
-      return cluster.node(leader)?.knownCommit == index && cluster.node(node).map { $0.knownCommit < index } == true
+    case .commitUnknown(let node, let leader, let index, let isApplied): return check.commitUnknown(node, leader, index, isApplied)
     case .caughtUp(let node, let leader, let last): return check.caughtUp(node, leader, last)
     case .lacks(let node, let leader, let first, let last):
       return first <= last && cluster.node(node).map { $0.lastLogIndex + 1 } == first && cluster.node(leader)?.lastLogIndex == last

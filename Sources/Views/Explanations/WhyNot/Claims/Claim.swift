@@ -74,7 +74,7 @@ indirect enum Claim: Hashable, Sendable {
 
   /// The node is a running member that is behind, and there is no leader to bring it up to date.
   case noLeaderToFollow(node: NodeID)
-  case commitUnknown(node: NodeID, leader: NodeID, index: LogIndex)
+  case commitUnknown(node: NodeID, leader: NodeID, index: LogIndex, isApplied: Bool = false)
   /// The node has caught up, or it is down with the leader's whole log on disk.
   case caughtUp(node: NodeID, leader: NodeID, last: LogIndex)
   /// The node has the leader's whole log on disk, but the leader does not know that.

@@ -129,7 +129,8 @@ struct Wording {
     case .proposalStranded(let request, let node, let index): proposalStranded(request, node, index)
 
     case .noLeaderToFollow(let node): (node, "has no current leader to catch up with")
-    case .commitUnknown(let node, _, let index): (node, "does not know yet that index \(index) is committed")
+    case .commitUnknown(let node, _, let index, isApplied: true): (node, "has applied index \(index), but its commit index is still lower")
+    case .commitUnknown(let node, _, let index, _): (node, "does not know yet that index \(index) is committed")
     case .caughtUp(let node, let leader, let last): (node, "has all of \(nodeName(leader))'s log, up to index \(last)")
     case .lacks(let node, _, let first, let last):
       (node, "is missing \(first < last ? approval + "entries" : entry) \(indexes(first, last))")

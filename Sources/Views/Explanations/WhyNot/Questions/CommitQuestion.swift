@@ -42,8 +42,9 @@ struct CommitQuestion: Question {
       findings.rule = .r4
     }
     if index > replica.log.knownCommit + 1 && !cluster.settings.mutants.broken.contains(.fastCommitOutOfOrder) {
+      let known = max(replica.log.knownCommit, cluster.node(leader)?.application.appliedIndex ?? 0)
       findings.summary += facts(
-        .unaware(leader: leader, first: replica.log.knownCommit + 1, last: cluster.commits.lastIndex),
+        .unaware(leader: leader, first: known + 1, last: cluster.commits.lastIndex),
         .earlierUncommitted(first: cluster.commits.lastIndex + 1, last: index - 1))
     }
     guard isAppended else { return missing(findings, at: leader, isVoting: isVoting) }

@@ -32,13 +32,16 @@ struct LagQuestion: Question {
       return findings
     }
     let lost: [Claim] = facts(.diskLostEntries(node: id, leader: leader, last: node.lastLogIndex, match: progress.match))
+    let commit: LogIndex = leading.knownCommit
+    // A crash loses the fast commit index, but not what the node has applied.
+    let isApplied = node.application.appliedIndex >= commit
     let differences: [Claim] =
       lost
       + facts(
         cluster.firstConflict(of: id, with: leader).map { .conflict(node: id, leader: leader, index: $0) },
         .lacks(node: id, leader: leader, first: node.lastLogIndex + 1, last: last),
         .unacknowledged(node: id, leader: leader, last: last),
-        progress.match == last && lost.isEmpty ? .commitUnknown(node: id, leader: leader, index: leading.knownCommit) : nil,
+        progress.match == last && lost.isEmpty ? .commitUnknown(node: id, leader: leader, index: commit, isApplied: isApplied) : nil,
         progress.match == last && lost.isEmpty
           ? .unapplied(node: id, commit: node.knownCommit, applied: node.application.appliedIndex) : nil)
     if cluster.isDown(id, withLogOf: leader) {

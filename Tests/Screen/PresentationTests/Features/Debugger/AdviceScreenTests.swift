@@ -11,6 +11,13 @@ import Testing
     #expect(answer.contains("without a current leader") && !answer.contains("that fixed"), "\(answer)")
   }
 
+  @Test(arguments: ["", ":restart 2\n"]) func aNodeKnowsWhatItHasApplied(ending: String) throws {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=38100 recommended")).run))
+    driver.type(":put 2 k 1\n}}:crash 2\n:settle\n" + ending)
+    let answer = driver.application.run.whyNot(.lag(2)).lines.joined(separator: "\n")
+    #expect(answer.contains("has applied index 2, but") && !answer.contains("does not know"), "\(answer)")
+  }
+
   @Test func aSlowLinkIsNotBlamedForAnOutdatedLog() throws {
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster nodes=4 seed=31988 fast")).run))
     driver.type(":slow 4 150\n:propose 2 x\n}}}:read 3 k\n}}}:settle\n:cut 1>2\n:propose 2 y\n}}}}:wait 3000\n")
