@@ -56,9 +56,17 @@ extension StatusFinder {
     case .noLeader where staysBehind && !isOwn, .successor where staysBehind && !isOwn: return lack
     case .noOp where MessageKind.replication.contains(item.message.kind): return lack
     case .rival(_, _, _, isKnown: false) where !isOwn, .earlierIndex where !isOwn: return lack
-    // In another order, the request's own messages might do without this one.
-    default: return travel(of: isOwn ? item : moving.first { request.owns($0, in: cluster) } ?? item, for: request)
+    default: return isOwn ? travel(of: item, for: request) : travel(beside: item, for: request)
     }
+  }
+
+  /// In another order, the request's own messages might do without this foreign one.
+  private func travel(beside item: InFlightMessage, for request: TrackedRequest) -> WaitCause {
+    let own = moving.filter { request.owns($0, in: cluster) }
+    if own.isEmpty { return travel(of: item, for: request) }
+    // The request does not wait for a slow link, so naming one would blame it.
+    guard let prompt = own.first(where: { !cluster.isSlowed($0.link) }) else { return .otherTraffic }
+    return travel(of: prompt, for: request)
   }
 
   /// For when no recorded chain says which message matters.

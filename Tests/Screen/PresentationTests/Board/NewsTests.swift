@@ -117,6 +117,12 @@ import Testing
     #expect(driver.picture(180, 50).contains("Before that, S3, S4 and S5 ignore S2"), "\(driver.picture(180, 50))")
   }
 
+  @Test func aSlowLinkIsNotBlamedForAnElection() throws {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=38122 recommended")).run))
+    driver.type(":slow 5 200\n:crash 4\n:propose 2 x\n}}}:transfer 3\n:propose 2 y\n}}")
+    #expect(driver.picture(150, 45).contains(/y S2 .*waiting +it waits for other/), "\(driver.picture(150, 45))")
+  }
+
   @Test func aRefusedVoteIsNotBlamedOnThePreVote() throws {
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=29003 recommended")).run))
     driver.type(":contend 2 y 4 x\n}}K}}W")
