@@ -11,8 +11,9 @@ import Testing
   private static let modes: [String] = ["classic", "fast", "recommended"]
 
   /// A partition that heals before an election, a retry that follows from a message in flight, a loser that is removed,
-  /// an election that no timer began, one that a crashed node's vote wins, and a wait for a repair that is mostly travel.
-  private static let hardSeeds: [UInt64] = [70061, 70133, 71579, 930814, 931590, 2_711_341, 3_511_257]
+  /// an election that no timer began, one that a crashed node's vote wins, a wait for a repair that is mostly travel,
+  /// and a value that the other side of a partition would commit.
+  private static let hardSeeds: [UInt64] = [70061, 70133, 71579, 930814, 931590, 2_711_341, 3_511_257, 3_811_104]
 
   private var triedKinds: Set<BlockerExperiment.Kind> = []
 

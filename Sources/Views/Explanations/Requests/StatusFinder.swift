@@ -61,6 +61,13 @@ package struct StatusFinder {
     return .obstructed(Obstruction(need: .majority(leader: former), faults: [], hub: former))
   }
 
+  /// Whether the client's node has no majority, but the other side would elect a leader and commit the value without it.
+  mutating func commitsElsewhere(_ request: TrackedRequest, despite cause: WaitCause) -> Bool {
+    guard case .obstructed(let obstruction) = cause, obstruction.need == .majority(leader: request.node) else { return false }
+    guard canRehearse, cluster.leader == nil, !request.isCommitted else { return false }
+    return firstTick(after: [], where: request.hasSucceeded) != nil
+  }
+
   private mutating func succeedsWithoutElection(_ request: TrackedRequest) -> Bool {
     let ids = cluster.nodes.map { $0.id }
     let links = ids.flatMap { from in ids.filter { $0 != from }.map { Link(from: from, to: $0) } }

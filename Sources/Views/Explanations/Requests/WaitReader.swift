@@ -96,7 +96,8 @@ package struct WaitReader {
       // Without a success, the run cannot show whether the cause was the real blocker.
       let hasHindsight = successes.contains { $0 >= event }
       let cause = hasHindsight ? finder.presentCause(of: present) : finder.triedCause(of: present)
-      parts.append((withHindsight(cause, at: event), moment))
+      let commitsElsewhere = hasHindsight && finder.commitsElsewhere(present, despite: cause)
+      parts.append((withHindsight(cause, at: event, commitsElsewhere: commitsElsewhere), moment))
       next = cause.isTravel ? start(of: cause, in: state) : nil
     }
     for part in parts.reversed() { add(waitForElection(continuedBy: part.cause) ?? part.cause, until: part.end) }
@@ -110,12 +111,13 @@ package struct WaitReader {
   }
 
   /// A fault that nobody repaired, and a leader that never came, did not keep the request from its next success.
-  private func withHindsight(_ cause: WaitCause, at event: Int) -> WaitCause {
+  private func withHindsight(_ cause: WaitCause, at event: Int, commitsElsewhere: Bool) -> WaitCause {
     let success = successes.first { $0 >= event }
     let rest = event...max(success ?? end, event)
     let hasElection = run.milestones(in: rest).contains { if case .elected = $0.development { true } else { false } }
     let hasEndedByItself = success != nil && !rest.contains(where: isIntervention)
     switch cause {
+    case .obstructed where commitsElsewhere && hasElection: return .election
     case .obstructed where hasEndedByItself: return hasElection ? .election : .timer
     case .successor(let leader, let isCutOff) where !hasElection && !hasEndedByItself:
       return .obstructed(Obstruction(need: .takeover(from: leader, isCutOff: isCutOff), faults: [], hub: leader))
