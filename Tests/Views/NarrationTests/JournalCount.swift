@@ -70,6 +70,14 @@ struct JournalCount {
     if let position = contents[content], fates[position].commit == nil { fates[position].hasLostAnIndex = true }
   }
 
+  /// Whether the client's node heard of the commit from a leader's message.
+  func isToldOfCommit(_ fate: Fate) -> Bool {
+    guard let commit = fate.commit, let answer = fate.answer, !fate.isDirect else { return false }
+    let event = queuedIn[answer.event] ?? answer.event
+    guard event > commit.event, case .delivered(let item)? = records[event - 1].facts.first else { return false }
+    return item.message.to == answer.node && [.append, .heartbeat].contains(item.message.kind)
+  }
+
   /// The chain of messages that led to a moment, back to event `start` or to a later timer or action.
   func chain(to moment: Moment, since start: Int) -> (delays: Int, hasTimer: Bool, isWhole: Bool) {
     var here = moment

@@ -47,7 +47,10 @@ import Testing
       if let commit = fate.commit, let count = result.committedAfter, commit.event < run.cursor {
         excess = count - journal.chain(to: commit, since: fate.request.event).delays
       }
-      #expect((allowed.lowerBound...allowed.upperBound + excess).contains(result.delayCount), "seed \(seed): \(result.text)")
+      let isLeadersCommit = fate.index.flatMap { run.cluster.commits[$0] }?.isDirect == false
+      let least = isLeadersCommit && journal.isToldOfCommit(fate) ? (result.committedAfter ?? 0) + 1 : 0
+      let counts = max(allowed.lowerBound, least)...max(allowed.upperBound + excess, least)
+      #expect(counts.contains(result.delayCount), "seed \(seed): \(result.text)")
     }
   }
 

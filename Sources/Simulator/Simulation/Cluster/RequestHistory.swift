@@ -247,8 +247,20 @@ extension RequestHistory {
         guard let commit = step.commit, commit.indexes.contains(index) else { continue }
         records[open[place].position].directTrack = commit.track
       }
+      let position = open[place].position
       answer(place, in: &record)
+      if cluster.commits[index]?.isDirect == false { countNoticeOfCommit(at: position) }
     }
+  }
+
+  /// The message that tells of a commit may come from a shorter chain, such as a late follower's. It still follows the commit.
+  private mutating func countNoticeOfCommit(at position: Int) {
+    guard let commit = records[position].commit, let answer = records[position].answer else { return }
+    guard answer.path.count <= commit.path.count, let notice = answer.path.steps.last else { return }
+    let isFromLeader = notice.message == .append || notice.message == .heartbeat
+    guard isFromLeader, notice.event > commit.event, records[position].directTrack == nil else { return }
+    let path = DelayPath(steps: commit.path.steps + [notice])
+    records[position].answer = RequestRecord.Stage(path: path, event: answer.event, time: answer.time)
   }
 
   private mutating func answer(_ place: Int, in record: inout EventRecord) {

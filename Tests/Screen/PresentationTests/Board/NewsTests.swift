@@ -123,6 +123,12 @@ import Testing
     #expect(driver.picture(150, 45).contains(/y S2 .*waiting +it waits for other/), "\(driver.picture(150, 45))")
   }
 
+  @Test func theNoticeOfACommitTakesADelay() throws {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=40067 recommended")).run))
+    driver.type(":isolate 1\n:propose 1 old\n:propose 2 new\n}:reconnect 1>2 1>3\n:step 170\n:heal\n}}}")
+    #expect(driver.picture(150, 45).contains("committed 9, answered 10"), "\(driver.picture(150, 45))")
+  }
+
   @Test func aRefusedVoteIsNotBlamedOnThePreVote() throws {
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=29003 recommended")).run))
     driver.type(":contend 2 y 4 x\n}}K}}W")
