@@ -59,6 +59,14 @@ struct LifeEvent {
 
   func isInLog(of node: NodeID, at index: LogIndex) -> Bool { cluster.node(node)?.logEntry(at: index).map(request.isCopy) == true }
 
+  /// Whether an ack covers the value, and not only a rival. A read has no entry, so any ack may be the one that it waits for.
+  func isAcknowledged(by item: InFlightMessage) -> Bool {
+    guard item.message.index > 0, !item.message.reject else { return false }
+    if case .read = request.subject { return true }
+    guard let sender = cluster.node(item.sender), let index = request.logIndex(at: sender, in: cluster) else { return false }
+    return item.message.index >= index
+  }
+
   /// The simulator keeps no record of a membership change, so its fate is read from the logs.
   private mutating func followChange() {
     guard case .change(let asked) = request.subject else { return }

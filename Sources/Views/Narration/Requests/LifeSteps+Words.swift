@@ -203,7 +203,7 @@ extension LifeSteps {
     case .readIndexResponse: start = "the read index for "
     case .fastProposal where isCarrier: start = "the proposal to "
     case .fastVote where isCarrier && !message.reject: start = "the vote from "
-    case .appendResponse where message.index > 0 && !message.reject: start = "the ack from "
+    case .appendResponse where event.isAcknowledged(by: item): start = "the ack from "
     case .append where isNotice: start = "the commit notice to "
     case .append where isCarrier: start = "the append to "
     default: return

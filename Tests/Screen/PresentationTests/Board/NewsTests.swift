@@ -129,6 +129,13 @@ import Testing
     #expect(driver.picture(150, 45).contains("committed 9, answered 10"), "\(driver.picture(150, 45))")
   }
 
+  @Test func aLifeOmitsTheAckOfARival() throws {
+    let settings = try ScenarioSettings.parse("cluster nodes=7 seed=41398 recommended")
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
+    driver.type(":crash 7\n:contend 2 a 3 b 4 c\n}K:drop all from 1\n:follow b\n")
+    #expect(driver.picture(150, 45).contains(/118 .*the ack from S1 is dropped/), "\(driver.picture(150, 45))")
+  }
+
   @Test func aRefusedVoteIsNotBlamedOnThePreVote() throws {
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=29003 recommended")).run))
     driver.type(":contend 2 y 4 x\n}}K}}W")
