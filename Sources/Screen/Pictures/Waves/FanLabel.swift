@@ -48,6 +48,7 @@ struct FanLabel {
   private static func subjects(of fan: Fan, _ style: WaveStyle) -> [String] {
     let content = fan.first.content
     if content.kind == .fastVote && fan.isBookkeeping { return ["again"] }
+    if content.kind == .fastVote && content.isRefusal && content.value.isEmpty { return [fan.label.subject] }
     if content.kind == .fastVote && content.hasEntries && fan.hasOneAnswer {
       let name = style.values.name(of: content)
       return ["for " + name, name]

@@ -136,6 +136,13 @@ import Testing
     #expect(driver.picture(150, 45).contains(/118 .*the ack from S1 is dropped/), "\(driver.picture(150, 45))")
   }
 
+  @Test func aRefusalToVoteNamesItsIndex() throws {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=41052 recommended")).run))
+    driver.type(":contend 2 a 3 b\n}")
+    let picture = driver.picture(150, 45)
+    #expect(picture.contains("no vote") && !picture.contains(" for  "), "\(picture)")
+  }
+
   @Test func aRefusedVoteIsNotBlamedOnThePreVote() throws {
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=29003 recommended")).run))
     driver.type(":contend 2 y 4 x\n}}K}}W")
