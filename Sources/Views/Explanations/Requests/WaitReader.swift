@@ -9,6 +9,13 @@ package struct RequestWait: Sendable {
   package let cause: WaitCause
 }
 
+extension [RequestWait] {
+  /// The time of the elections that began without a pause. Each of their messages is short, but a shorter wait than their sum is minor.
+  package var promptElectionMicroseconds: UInt64 {
+    filter { $0.cause.isElectionMessage && $0.cause.isOrdinary }.reduce(0) { $0 + $1.microseconds }
+  }
+}
+
 /// Divides a request's time with hindsight: into the travel of the messages on its recorded chain, and the pauses between them.
 package struct WaitReader {
   private struct Moment {
@@ -225,6 +232,7 @@ extension Run {
     guard isDisturbed else { return nil }
     let reader = WaitReader(TrackedRequest(record), events: record.event...stage.event, startTime: record.time, in: self, last: cluster)
     guard var longest = reader.waits.max(by: { $0.microseconds < $1.microseconds }), !longest.cause.isTravel else { return nil }
+    guard longest.microseconds > reader.waits.promptElectionMicroseconds else { return nil }
     let alike = reader.waits.filter { $0.cause.awaited == longest.cause.awaited }
     longest.microseconds = alike.reduce(0) { $0 + $1.microseconds }
     return longest

@@ -9,6 +9,7 @@ extension RequestLife {
     var start: UInt64 = 0
     waits = []
     let ordinaryMax = found.filter { $0.cause.isOrdinary }.map { $0.microseconds }.max() ?? 0
+    let minorMax = max(ordinaryMax, found.promptElectionMicroseconds)
     for wait in found {
       // A step of several nodes is dated by the last of them, when the first replies are already in flight.
       let event = wait.events.upperBound - 1
@@ -17,7 +18,7 @@ extension RequestLife {
       waits.append(
         Wait(
           step: step, events: wait.events, microseconds: wait.microseconds, cause: run.words(for: wait), isTravel: wait.cause.isTravel,
-          isNotable: wait.microseconds > ordinaryMax))
+          isNotable: wait.microseconds > minorMax))
       start += wait.microseconds
     }
   }

@@ -143,6 +143,16 @@ import Testing
     #expect(picture.contains("no vote") && !picture.contains(" for  "), "\(picture)")
   }
 
+  @Test func aWaitThatIsShorterThanAnElectionIsNotTheCause() throws {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=42607 recommended")).run))
+    driver.type(":partition 1 2 | 3 4 5\n:propose 2 x\n:propose 4 y\n}}:crash 1\n:restart 1\n:heal\n:drop all\n")
+    driver.command("campaign 1 with 2 3")
+    driver.press(.escape)
+    driver.type(":partition 1 2 3 | 4 5\n:step 6\n:follow x\n")
+    let picture = driver.picture(150, 45)
+    #expect(picture.contains("S1 commits it after 10 delays") && !picture.contains("13 ms"), "\(picture)")
+  }
+
   @Test func aRefusedVoteIsNotBlamedOnThePreVote() throws {
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=29003 recommended")).run))
     driver.type(":contend 2 y 4 x\n}}K}}W")
