@@ -40,7 +40,7 @@ extension FallBack {
       let words = "no vote came from \(Self.names(voters))"
       return ["fast needs \(needed) votes; \(words)", words]
     case .lateVotes(let votes, let needed):
-      return ["fast needs \(needed) votes; only \(votes) came before the acks", "the acks came before the votes"]
+      return ["fast needs \(needed) votes; only \(votes) came before the acks", "too few votes came before the acks"]
     case .earlierIndex(let index): return ["it waited for index \(index)"]
     case .trackClosed(let reason), .decidedWhileClosed(let reason): return [Self.words(for: reason)]
     case .decidedAlone(.classicFollows): return ["the leader had to order it before another entry", "another entry had to follow it"]

@@ -153,6 +153,12 @@ import Testing
     #expect(picture.contains("S1 commits it after 10 delays") && !picture.contains("13 ms"), "\(picture)")
   }
 
+  @Test func aVoteThatARestartForgetsIsNotCalledLate() throws {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=43810 recommended")).run))
+    driver.type(":crash 5\n:propose 3 y\n}K:crash 3\n:restart 3\n}}")
+    #expect(driver.picture(150, 45).contains(/(too few votes|only 3) came before the acks/), "\(driver.picture(150, 45))")
+  }
+
   @Test func aRefusedVoteIsNotBlamedOnThePreVote() throws {
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=29003 recommended")).run))
     driver.type(":contend 2 y 4 x\n}}K}}W")
