@@ -39,9 +39,17 @@ struct BlockerExperiment {
       if kind == .leader, case .deliver(let number) = input, future.cluster.network.message(number)?.message.kind == .voteResponse {
         input = .drop(number)
       }
-      future.apply([input])
+      let holdsTimers = kind == .leader && !deniesElection && input == .tick(nil)
+      future.apply(holdsTimers ? ticksWithoutSoleVoters(in: future.cluster) : [input])
     }
     return false
+  }
+
+  /// A sole voter needs no vote that could be dropped, so only a stopped clock keeps it from being elected.
+  private func ticksWithoutSoleVoters(in state: Cluster) -> [Input] {
+    let running = state.nodes.filter(\.isAlive)
+    let others = running.filter { $0.confState.voters != [$0.id] || $0.raft?.role == .leader }
+    return others.count == running.count ? [.tick(nil)] : others.map { .tick($0.id) }
   }
 
   private func hasFinished(in future: Future) -> Bool {

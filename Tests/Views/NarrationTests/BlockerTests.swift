@@ -12,8 +12,8 @@ import Testing
 
   /// A partition that heals before an election, a retry that follows from a message in flight, a loser that is removed,
   /// an election that no timer began, one that a crashed node's vote wins, a wait for a repair that is mostly travel,
-  /// and a value that the other side of a partition would commit.
-  private static let hardSeeds: [UInt64] = [70061, 70133, 71579, 930814, 931590, 2_711_341, 3_511_257, 3_811_104]
+  /// a value that the other side of a partition would commit, and a sole voter that elects itself.
+  private static let hardSeeds: [UInt64] = [70061, 70133, 71579, 930814, 931590, 2_711_341, 3_511_257, 3_811_104, 4_311_531]
 
   private var triedKinds: Set<BlockerExperiment.Kind> = []
 
