@@ -91,6 +91,7 @@ import Testing
       ("a8df16e9", PortBlock.thirdCompatibilityClusterPort), ("a613b046", PortBlock.fourthCompatibilityClusterPort),
       ("849b64a3", PortBlock.fifthCompatibilityClusterPort), ("58aa11c8", PortBlock.sixthCompatibilityClusterPort),
       ("38823c13", PortBlock.seventhCompatibilityClusterPort),
+      ("0d19ddc9", PortBlock.eighthCompatibilityClusterPort),
     ])
   func released(commit: String, port: Int) async throws {
     try await ServerProcesses.with(port: port) { servers in
@@ -119,7 +120,7 @@ import Testing
       var etagsInBackup = expected.etags
       // From 0.5 on, the backup was taken before the last write, which repeats the key's value.
       if commit == "a8df16e9" { etagsInBackup["direct"] = "\"67\"" }
-      if ["a613b046", "849b64a3", "58aa11c8", "38823c13"].contains(commit) { etagsInBackup["direct"] = "\"69\"" }
+      if ["a613b046", "849b64a3", "58aa11c8", "38823c13", "0d19ddc9"].contains(commit) { etagsInBackup["direct"] = "\"69\"" }
       try await expectKeys(at: 1, etags: etagsInBackup)
     }
   }
@@ -131,6 +132,7 @@ import Testing
       ("a8df16e9", PortBlock.thirdCompatibilityClusterPort, 5...5), ("a613b046", PortBlock.fourthCompatibilityClusterPort, 5...6),
       ("849b64a3", PortBlock.fifthCompatibilityClusterPort, 5...6), ("58aa11c8", PortBlock.sixthCompatibilityClusterPort, 5...6),
       ("38823c13", PortBlock.seventhCompatibilityClusterPort, 5...6),
+      ("0d19ddc9", PortBlock.eighthCompatibilityClusterPort, 5...6),
     ])
   func directCommitAndRemovedNodes(commit: String, port: Int, removed: ClosedRange<Int>) async throws {
     try await ServerProcesses.with(founderCount: 4, port: port) { servers in
@@ -170,6 +172,7 @@ import Testing
       ("a613b046", PortBlock.fourthCompatibilityClusterPort), ("849b64a3", PortBlock.fifthCompatibilityClusterPort),
       ("58aa11c8", PortBlock.sixthCompatibilityClusterPort),
       ("38823c13", PortBlock.seventhCompatibilityClusterPort),
+      ("0d19ddc9", PortBlock.eighthCompatibilityClusterPort),
     ])
   func survivor(commit: String, port: Int) async throws {
     struct ExpectedPair: Decodable {

@@ -85,6 +85,8 @@ import Testing
         ("58aa11c8", "data", "pair-data", 228, [478, 328, 134], [17, 11, 4]),
         ("38823c13", "data", "pair-data", 232, [331, 480, 136], [11, 18, 4]),
         ("38823c13", "data", "fastraft-data", 1987, [1728, 1249, 1234, 642, 131, 119], [58, 38, 39, 20, 4, 4]),
+        ("0d19ddc9", "data", "pair-data", 230, [473, 339, 136], [17, 11, 4]),
+        ("0d19ddc9", "data", "fastraft-data", 1777, [1153, 1389, 1269, 619, 105, 115], [39, 44, 39, 19, 3, 4]),
       ]))
   func recordings(release: String, archive: String, folder: String, arrivedCount: Int, inputCounts: [Int], comparedCounts: [Int]) throws {
     _ = try unpack(folder, of: release, archive: archive)
@@ -113,7 +115,11 @@ import Testing
   @Test(
     "Tokens with optional settings replay unchanged",
     arguments: Sample.last(
-      1, of: [("cd5349e2", 5), ("0fb69db9", 8), ("a8df16e9", 13), ("a613b046", 21), ("849b64a3", 23), ("58aa11c8", 23), ("38823c13", 23)]))
+      1,
+      of: [
+        ("cd5349e2", 5), ("0fb69db9", 8), ("a8df16e9", 13), ("a613b046", 21), ("849b64a3", 23), ("58aa11c8", 23), ("38823c13", 23),
+        ("0d19ddc9", 23),
+      ]))
   func tokensWithSettings(release: String, count: Int) throws {
     struct Expected: Decodable {
       struct Token: Decodable {
@@ -150,6 +156,7 @@ import Testing
         ("849b64a3", "homework.lesson"), ("849b64a3", "commit-a-value"), ("849b64a3", "recommended.lesson"),
         ("58aa11c8", "homework.lesson"), ("58aa11c8", "commit-a-value"), ("58aa11c8", "recommended.lesson"),
         ("38823c13", "homework.lesson"), ("38823c13", "commit-a-value"), ("38823c13", "recommended.lesson"),
+        ("0d19ddc9", "homework.lesson"), ("0d19ddc9", "commit-a-value"), ("0d19ddc9", "recommended.lesson"),
       ]))
   func handIn(release: String, lesson: String) throws {
     try unpackLooseFiles(of: release)
@@ -159,7 +166,7 @@ import Testing
 
   @Test(
     "A released progress file gives the same hand-in",
-    arguments: Sample.last(1, of: ["a8df16e9", "a613b046", "849b64a3", "58aa11c8", "38823c13"]))
+    arguments: Sample.last(1, of: ["a8df16e9", "a613b046", "849b64a3", "58aa11c8", "38823c13", "0d19ddc9"]))
   func progress(release: String) throws {
     try unpackLooseFiles(of: release)
     let solved = SolvedTasks(storedText: try String(contentsOf: files.file("progress"), encoding: .utf8))
@@ -172,6 +179,7 @@ import Testing
       1,
       of: [
         ("cd5349e2", 569), ("0fb69db9", 578), ("a8df16e9", 576), ("a613b046", 572), ("849b64a3", 577), ("58aa11c8", 577), ("38823c13", 570),
+        ("0d19ddc9", 578),
       ]))
   func trace(release: String, eventCount: Int) throws {
     try unpackLooseFiles(of: release)

@@ -131,6 +131,10 @@ export const cases = {
     await resumeStagedWork(open, releasedStorage("38823c13"));
   },
 
+  async "the storage of release 0.10 still opens"(open) {
+    await resumeStagedWork(open, releasedStorage("0d19ddc9"));
+  },
+
   async "links open lessons and scenarios, and the address follows the screen"(open) {
     const tab = await open("#lesson/what-is-a-log");
     assert.equal(await pageNumber(tab), 1);

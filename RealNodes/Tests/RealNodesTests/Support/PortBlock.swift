@@ -18,12 +18,14 @@ enum PortBlock {
   static let sixthCompatibilityClusterPort = 21_860
   /// The same for the two clusters of release 0.9.
   static let seventhCompatibilityClusterPort = 31_860
+  /// The same for the two clusters of release 0.10.
+  static let eighthCompatibilityClusterPort = 29_260
 
   private static let size = 320
   private static let firstPorts = stride(from: 10_000, to: 32_000, by: size).filter { first in
     [
       compatibilityClusterPort, secondCompatibilityClusterPort, thirdCompatibilityClusterPort, fourthCompatibilityClusterPort,
-      fifthCompatibilityClusterPort, sixthCompatibilityClusterPort, seventhCompatibilityClusterPort,
+      fifthCompatibilityClusterPort, sixthCompatibilityClusterPort, seventhCompatibilityClusterPort, eighthCompatibilityClusterPort,
     ]
     .allSatisfy { abs(first - $0) >= size }
   }
