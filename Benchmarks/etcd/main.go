@@ -1,6 +1,6 @@
 // Benchmarks etcd/raft and `fastraft-bench core` alternately, one parameter combination (cell) at a time, and prints the ratios.
 //
-//	compare-with-etcd PATH/OF/fastraft-bench [PART OF A CELL'S NAME, SUCH AS "n=3 window=1 "]
+//	compare-with-etcd PATH/OF/own-storage [PART OF A CELL'S NAME, SUCH AS "n=3 window=1 "]
 package main
 
 import (
@@ -47,10 +47,9 @@ func (c cell) cost() float64 {
 	return least
 }
 
-// ours returns fastraft-bench's result for the same parameters, using the storage defined outside the library's module.
-func (c cell) ours(program, track string, flags ...string) float64 {
-	arguments := append([]string{"core", "--only", c.name() + " track=" + track}, flags...)
-	output, err := exec.Command(program, arguments...).Output()
+// ours returns own-storage's result for the same parameters, using the storage defined outside the library's module.
+func (c cell) ours(program, track string) float64 {
+	output, err := exec.Command(program, c.name()+" track="+track).Output()
 	check(err)
 	lines := strings.Split(strings.TrimSpace(string(output)), "\n")
 	fields := strings.Fields(lines[len(lines)-1])
@@ -68,8 +67,7 @@ func main() {
 	wanted := strings.Join(os.Args[2:], "")
 	// Otherwise the CPU time would include the garbage collector's idle workers, which run on any spare processor.
 	runtime.GOMAXPROCS(1)
-	fmt.Printf("%-50s %10s %10s %8s %10s %8s %14s %8s %11s %8s\n", "CPU time per entry, in ns",
-		"etcd", "classic", "x etcd", "fast", "x etcd", "tuned classic", "x etcd", "tuned fast", "x etcd")
+	fmt.Printf("%-50s %10s %10s %8s %10s %8s\n", "CPU time per entry, in ns", "etcd", "classic", "x etcd", "fast", "x etcd")
 	for _, nodes := range []int{3, 5, 7} {
 		for _, size := range [][2]int{{1, 1}, {64, 1}, {64, 64}, {1024, 1}, {1024, 64}} {
 			for _, bytes := range []int{16, 256} {
@@ -80,9 +78,7 @@ func main() {
 						continue
 					}
 					etcd, classic, fast := c.cost(), c.ours(os.Args[1], "classic"), c.ours(os.Args[1], "fast")
-					tunedClassic, tunedFast := c.ours(os.Args[1], "classic", "--tuned"), c.ours(os.Args[1], "fast", "--tuned")
-					fmt.Printf("%-50s %10.0f %10.0f %8.2f %10.0f %8.2f %14.0f %8.2f %11.0f %8.2f\n", c.name(), etcd,
-						classic, classic/etcd, fast, fast/etcd, tunedClassic, tunedClassic/etcd, tunedFast, tunedFast/etcd)
+					fmt.Printf("%-50s %10.0f %10.0f %8.2f %10.0f %8.2f\n", c.name(), etcd, classic, classic/etcd, fast, fast/etcd)
 				}
 			}
 		}

@@ -4,7 +4,7 @@ import Raft
 func threeNodesAgree() throws -> [[String]] {
   let peers = (1...3).map { Peer(id: $0) }
   var nodes = try peers.map { peer in
-    let config = Config.recommended(id: peer.id)  // with the fast track; Config(id:) behaves like etcd/raft
+    let config = Config.recommended(id: peer.id)  // with the fast track; Config(id:) is classic Raft
     var node = try RawNode(config: config, storage: MemoryStorage())
     try node.bootstrap(peers: peers)
     return node

@@ -13,12 +13,9 @@ struct CoreBenchmark: ParsableCommand {
   @Option(name: .long, help: "Run only the cases whose name contains this text, such as \"n=5 window=64 batch=1 bytes=16 at=leader\".")
   var only = ""
 
-  @Flag(name: .long, help: "Enable the optional settings, as Config.tune() does.")
-  var tuned: Bool = false
-
   func run() throws {
     print(CoreResult.heading)
-    for cell in CoreCell.all where only.isEmpty || cell.name.contains(only) { print(try cell.tuned(tuned).measure(scale: scale).line) }
+    for cell in CoreCell.all where only.isEmpty || cell.name.contains(only) { print(try cell.measure(scale: scale).line) }
     if only.isEmpty { try measureRest() }
   }
 

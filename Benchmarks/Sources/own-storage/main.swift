@@ -2,12 +2,11 @@
 ///
 /// A text argument selects the cases whose names contain it, such as `"n=5 window=64 batch=1 bytes=16"`. By default all run. A numeric
 /// argument scales the number of entries, as a percentage. A few percent is enough to count instructions with `valgrind --tool=callgrind`.
-/// `--tuned` enables the optional settings.
 let arguments = CommandLine.arguments.dropFirst()
 let scale = arguments.compactMap { Int($0) }.last ?? 100
-let wanted = arguments.filter { Int($0) == nil && $0 != "--tuned" }
+let wanted = arguments.filter { Int($0) == nil }
 
 print(CoreResult.heading)
 for cell in CoreCell.all where wanted.isEmpty || wanted.contains(where: cell.name.contains) {
-  print(try cell.tuned(arguments.contains("--tuned")).measure(scale: scale).line)
+  print(try cell.measure(scale: scale).line)
 }

@@ -116,7 +116,8 @@ import RaftServer
       let words: [String] = part.split(separator: UInt8(ascii: "="), maxSplits: 1).map { String(decoding: $0, as: UTF8.self) }
       guard words.count == 2, let id: NodeID = NodeID(words[0]), id > 0, !id.isLocalThread, list.updateValue(words[1], forKey: id) == nil
       else {
-        throw ValidationError("expected --members as 1=HOST:PORT,2=HOST:PORT, each id once; found \(quotedText(Array(part)))")
+        throw ValidationError(
+          "expected --members as 1=HOST:PORT,2=HOST:PORT, each id once; found \(String(reflecting: String(decoding: part, as: UTF8.self)))")
       }
     }
     if let id, members != nil, list[id] == nil { throw ValidationError("expected this node's id \(id) in --members") }

@@ -61,7 +61,7 @@ struct OfflineBackup {
   private func summary(of bytes: [UInt8]) -> String {
     guard let command = KeyValueCommand(decoding: bytes[...]) else { return "a command in an older format" }
     let method: String = command.value == nil ? "DELETE" : "PUT"
-    return "\(method) \(quotedText(command.key))"
+    return "\(method) \(String(reflecting: String(decoding: command.key, as: UTF8.self)))"
   }
 
   /// Builds the log in a subdirectory, and then moves it into place. That subdirectory is created before the backup is read, so a restore

@@ -17,7 +17,7 @@ import Testing
   func longLinks(usesTimedLeases: Bool) async throws {
     let servers = try ServerNodes { config in
       config.requestTimeoutTicks = 3000
-      config.raft.usesTimedLeases = usesTimedLeases
+      config.raft.readOnlyOption = usesTimedLeases ? .leaseBased : .safe
     }
     let place = servers.directory.path
     for id: NodeID in 1...3 {

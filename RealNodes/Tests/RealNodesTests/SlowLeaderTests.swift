@@ -57,7 +57,7 @@ import Testing
   @Test("Its lease expires while its disk hangs") func lease() async throws {
     let servers = try ServerNodes { config in
       config.raft.electionTicks = 20
-      config.raft.usesTimedLeases = true
+      config.raft.readOnlyOption = .leaseBased
     }
     let cluster = try await servers.startCluster()
     let leader = try #require(await servers.nodes[cluster.leader])

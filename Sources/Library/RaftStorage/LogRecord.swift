@@ -67,7 +67,7 @@ enum LogRecord {
     let latest = state.snapshot()
     let base = state.firstIndex() - 1
     var start = StorageWrite(hardState: state.hardState, slotWrites: state.slots.map { .insert($0) })
-    if base > 0 {
+    if base > 0 || latest.index == 0 && latest != Snapshot() {
       let data = latest.index == base ? latest.data : []
       start.snapshot = Snapshot(data: data, confState: latest.confState, index: base, term: try state.term(at: base))
     }

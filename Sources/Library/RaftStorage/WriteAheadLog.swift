@@ -145,8 +145,6 @@ public struct WriteAheadLog: DurableStorage {
 
   /// Saves a snapshot and compacts the log, retaining `leadingEntries` entries before the snapshot for followers that lag slightly.
   ///
-  /// A restarted `RawNode` delivers the retained entries again, unless `Config.applied` is at least the snapshot's index. `Node` skips them.
-  ///
   /// - Throws: ``Raft/StorageError``; the log is unchanged.
   public mutating func keep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) {
     try prepareToWrite()

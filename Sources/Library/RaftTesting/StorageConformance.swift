@@ -58,7 +58,3 @@ public struct ConformanceFailure: Hashable, Sendable, CustomStringConvertible {
   /// A one-sentence description of the failure.
   public var description: String { "\(kind.summary) after \(writeCount) writes with seed \(seed): \(detail)" }
 }
-
-/// The former name of ``ConformanceFailure``.
-@available(*, deprecated, renamed: "ConformanceFailure")
-public typealias StorageFlaw = ConformanceFailure

@@ -1,7 +1,7 @@
 import Raft
 import Simulation
 
-/// Checks that responses cannot multiply appends (`Config.avoidsDelays`). A response may make the leader repeat two appends for each entry
+/// Checks that responses cannot multiply appends (`ProtocolRules.avoidsDelays`). A response may make the leader repeat two appends for each entry
 /// that it newly acknowledges, and a few besides.
 struct ResendChecker: Sendable {
   /// What a leader has sent to one follower in its term, and what that follower has acknowledged.
@@ -29,7 +29,7 @@ struct ResendChecker: Sendable {
     let newCount: Int = noteAcknowledgement(response, on: link)
     let repeatCount: Int = repeated.count { $0 == link }
     guard repeatCount > 2 * newCount + Self.announcementCountMax else { return nil }
-    guard cluster.running(link.from)?.replica.config.avoidsDelays == true else { return nil }
+    guard cluster.running(link.from)?.replica.config.rules.avoidsDelays == true else { return nil }
     return .multiplied(leader: link.from, follower: link.to, count: repeatCount, event: cluster.eventCount)
   }
 

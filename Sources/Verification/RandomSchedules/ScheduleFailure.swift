@@ -29,6 +29,8 @@ package enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
   case repeated(value: String, index: LogIndex)
   /// In this event, one response made a leader repeat `count` appends, which is more than it acknowledged entries for.
   case multiplied(leader: NodeID, follower: NodeID, count: Int, event: Int)
+  /// The seed's run of etcd/raft's loop on the public API failed.
+  case inEtcdLoop(String)
 
   package var description: String {
     switch self {
@@ -48,6 +50,7 @@ package enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
     case .repeated(let value, let index): "\(value) was committed again at index \(index), although it was not forwarded twice (rule L2)"
     case .multiplied(let leader, let follower, let count, let event):
       "\(nodeName(leader)) resends \(count) appends to \(nodeName(follower)) after one response (event \(event))"
+    case .inEtcdLoop(let problem): "in etcd/raft's loop, \(problem)"
     case .unresolved(let value): "\(value) was proposed after the last fault but is not committed everywhere"
     }
   }

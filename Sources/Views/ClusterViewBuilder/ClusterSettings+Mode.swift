@@ -5,18 +5,21 @@ import Simulation
 extension ClusterSettings {
   /// The nearest of the three modes, with the settings that differ from it. Longest first.
   package var modeNames: [String] {
-    let own = protocolWords
+    let all = protocolWords
+    // A repair only brings the cluster closer to the papers.
+    let own = all.filter { word in !OptionalSettings.repairs.enabled.contains { $0.declaration.name == word } }
     guard fastPath else { return Self.names("classic Raft", differences: own.map { "+" + $0 }) }
     let usual = Self.recommendedWords
     let added = own.filter { !usual.contains($0) }.map { "+" + $0 }
-    let removed = usual.filter { !own.contains($0) }.map { "-" + $0 }
+    let removed = usual.filter { !all.contains($0) }.map { "-" + $0 }
     if added.count + removed.count < own.count { return Self.names("recommended", differences: added + removed) }
-    return Self.names("paper's rules", differences: own.map { "+" + $0 })
+    return Self.names("Fast Raft", differences: own.map { "+" + $0 })
   }
 
   private static let recommendedWords: [String] = {
     var settings = ClusterSettings()
     settings.adoptRecommended()
+    settings.options[.keepTimer] = false
     return settings.protocolWords
   }()
 

@@ -75,9 +75,9 @@ import Testing
   func cluster(fast: Bool) throws {
     var nodes: [RawNode<MemoryStorage>] = []
     for id in NodeID(1)...3 {
-      var config = Config(id: id)
+      var config = Config.published(id: id)
       config.enableFastPath = fast
-      config.yieldsUnderContention = false
+      config.rules.yieldsUnderContention = false
       config.seed = id.value
       let snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3]), index: 1, term: 1)
       nodes.append(try RawNode(config: config, storage: MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 1))))

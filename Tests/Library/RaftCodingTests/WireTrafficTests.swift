@@ -10,8 +10,8 @@ import Testing
   ///   - slowLink: A node that receives each fast proposal only after the leader's append, and therefore rejects the proposal.
   private func byteCount(window: Int, slowLink: NodeID? = nil, configure: (inout Config) -> Void) throws -> Int {
     var nodes = try (NodeID(1)...5).map { id in
-      var config = Config(id: id)
-      config.yieldsUnderContention = false
+      var config = Config.published(id: id)
+      config.rules.yieldsUnderContention = false
       configure(&config)
       let snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3, 4, 5]), index: 1, term: 1)
       return try RawNode(config: config, storage: MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 1)))
@@ -53,8 +53,8 @@ import Testing
     for slowLink in [nil, NodeID(5)] {
       let ratios = try [false, true].map { isEnabled in
         let count = try byteCount(window: window, slowLink: slowLink) { config in
-          (config.enableFastPath, config.appendsEagerly) = (true, isEager)
-          (config.votesByContentID, config.mergesMessages) = (isEnabled, isEnabled)
+          (config.enableFastPath, config.rules.appendsEagerly) = (true, isEager)
+          (config.rules.votesByContentID, config.rules.mergesMessages) = (isEnabled, isEnabled)
         }
         return Double(count) / classic
       }

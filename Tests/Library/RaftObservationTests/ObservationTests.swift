@@ -8,7 +8,7 @@ import Testing
 @Suite("A node's logs and metrics") struct ObservationTests {
   /// Returns a node that has elected itself and committed three payloads.
   private func node(logger: (any RaftLogger)? = nil) throws -> RawNode<MemoryStorage> {
-    var config = Config(id: 1)
+    var config = Config.published(id: 1)
     config.enableFastPath = true
     config.recordsDecisions = true
     var node = try RawNode(config: config, storage: MemoryStorage(), logger: logger)

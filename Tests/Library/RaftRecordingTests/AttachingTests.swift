@@ -10,7 +10,8 @@ import Testing
   private func leader(snapshotByteCount: Int = 0) throws -> RawNode<MemoryStorage> {
     var snapshot = Snapshot(confState: ConfState(voters: [1]), index: 1, term: 1)
     snapshot.data = [UInt8](repeating: 7, count: snapshotByteCount)
-    var node = try RawNode(config: Config(id: 1), storage: MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 1)))
+    var node = try RawNode(
+      config: Config.published(id: 1), storage: MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 1)))
     try node.campaign()
     try settle(&node)
     return node
@@ -74,7 +75,7 @@ import Testing
     settings.isRecorded = true
     var run = Run(settings: settings)
     var nodes = try [1, 2].map { (id: NodeID) in
-      var config = Config(id: id)
+      var config = Config.published(id: id)
       (config.enableFastPath, config.asyncStorageWrites) = (true, id == 2)
       let snapshot = Snapshot(confState: ConfState(voters: [1, 2]), index: 1, term: 1)
       return try RawNode(config: config, storage: MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 1)))
@@ -101,7 +102,7 @@ import Testing
   }
 
   @Test("An observer that arrives while entries are being applied sees no gap in them") func duringApply() throws {
-    var config = Config(id: 1)
+    var config = Config.published(id: 1)
     config.asyncStorageWrites = true
     let snapshot = Snapshot(confState: ConfState(voters: [1]), index: 1, term: 1)
     var node = try RawNode(config: config, storage: MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 1)))

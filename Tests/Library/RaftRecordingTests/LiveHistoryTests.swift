@@ -56,7 +56,7 @@ import Testing
     settings.isRecorded = true
     var (run, history) = (Run(settings: settings), LiveHistory(byteCountMax: 1 << 20))
     let storage = MemoryStorage(snapshot: Snapshot(confState: ConfState(voters: [1, 2])), hardState: HardState())
-    let node = RecordedNode(try RawNode(config: Config(id: 1), storage: storage))
+    let node = RecordedNode(try RawNode(config: Config.published(id: 1), storage: storage))
     let proposals = [800_000, 2_000_000, 10].map { RecordedStep.Event.takes([.propose([[UInt8](repeating: 1, count: $0)])]) }
     var discardCount = 0
     let cut = try #require(FaultCommand("cut 1>2"))

@@ -182,7 +182,7 @@ import Testing
     let recorder = FlightRecorder()
     let stream = RecordingStream(byteCountMax: 1 << 20) {}
     recorder.add(stream)
-    var node = try RawNode(config: Config(id: 1), storage: MemoryStorage())
+    var node = try RawNode(config: Config.published(id: 1), storage: MemoryStorage())
     node.record(to: recorder)
     if isLeader { try node.bootstrap(peers: [Peer(id: 1)]) }
     for number in 0..<40 {

@@ -29,7 +29,7 @@ import Testing
   @Test("A read that the replay leaves unanswered is reported") func unanswered() throws {
     let bytes = try record()
     var header = try Recording(bytes, name: "voter").header
-    header.config.confirmsReadsAlone = false
+    header.config.rules.confirmsReadsAlone = false
     var writer = RecordWriter(hashesPayloads: false)
     RecordingHeader.write(header, to: &writer)
     var altered = StreamRecords(bytes)
@@ -40,7 +40,7 @@ import Testing
 
   @Test("A read with another index is reported") func otherIndex() throws {
     func summary(afterReadAt index: LogIndex) throws -> StateSummary {
-      var node = try RawNode(config: Config(id: 1), storage: MemoryStorage())
+      var node = try RawNode(config: Config.published(id: 1), storage: MemoryStorage())
       try node.bootstrap(peers: [Peer(id: 1), Peer(id: 2)])
       try node.step(Message(kind: .readIndexResponse, to: 1, from: 2, term: 1, index: index, entries: [Entry(data: [7])]))
       return StateSummary(of: &node.replica)

@@ -42,11 +42,11 @@ import Testing
 
   @Test("Each optional setting has its own flag in an archived Config", arguments: OptionalSetting.allCases)
   func archived(setting: OptionalSetting) {
-    var config = Config(id: 1)
+    var config = Config.published(id: 1)
     OptionalSettings([setting]).apply(to: &config)
     var writer = NumberArchive(isReading: false)
     writer.serialize(&config)
-    var restored = Config(id: 1)
+    var restored = Config.published(id: 1)
     var reader = NumberArchive(isReading: true, numbers: writer.numbers)
     reader.serialize(&restored)
     #expect(OptionalSettings(of: restored) == [setting])
@@ -91,10 +91,10 @@ import Testing
   }
 
   @Test("A setting from a newer version is refused, not ignored") func unknownSetting() throws {
-    var config = Config(id: 1)
+    var config = Config.published(id: 1)
     var plain = NumberArchive(isReading: false)
     plain.serialize(&config)
-    config.avoidsStalls = true
+    config.rules.avoidsStalls = true
     var flagged = NumberArchive(isReading: false)
     flagged.serialize(&config)
     let field = try #require(plain.numbers.indices.first { plain.numbers[$0] != flagged.numbers[$0] })

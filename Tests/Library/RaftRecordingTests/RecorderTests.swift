@@ -6,7 +6,7 @@ import Testing
 
 @Suite("The flight recorder") struct RecorderTests {
   private func node(recordsDecisions: Bool = false) throws -> RawNode<MemoryStorage> {
-    var config = Config(id: 1)
+    var config = Config.published(id: 1)
     config.recordsDecisions = recordsDecisions
     var node = try RawNode(
       config: config,
@@ -141,7 +141,7 @@ import Testing
   func actor() async throws {
     let directory = try TemporaryDirectory()
     let recorder = FlightRecorder(directory: directory.path)
-    let node = try Node.start(config: Config(id: 1), storage: MemoryStorage(), peers: [Peer(id: 1)])
+    let node = try Node.start(config: Config.published(id: 1), storage: MemoryStorage(), peers: [Peer(id: 1)])
     await node.record(to: recorder)
     for _ in 0..<60 {
       await node.tick()

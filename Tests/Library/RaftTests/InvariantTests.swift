@@ -102,7 +102,7 @@ import Testing
   }
 
   @Test("Nodes created through the public API skip the checks") func checksAreOffByDefault() throws {
-    #expect(try !RawNode(config: Config(id: 1), storage: MemoryStorage()).replica.checksItself)
+    #expect(try !RawNode(config: Config.published(id: 1), storage: MemoryStorage()).replica.checksItself)
   }
 
   @Test("R2: a slot at an index that the log already covers") func coveredSlot() throws {

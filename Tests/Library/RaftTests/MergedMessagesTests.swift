@@ -6,7 +6,7 @@ import Testing
     -> TestCluster
   {
     var cluster = try TestCluster(count, fast: fast, mutants: mutants) { config in
-      config.mergesMessages = true
+      config.rules.mergesMessages = true
       configure(&config)
     }
     try cluster[.a].campaign()
@@ -19,7 +19,7 @@ import Testing
   func burst(fast: Bool, isAsync: Bool) throws {
     var hops: [Int] = []
     for merges in [false, true] {
-      var cluster = try cluster(5, fast: fast) { ($0.mergesMessages, $0.asyncStorageWrites) = (merges, isAsync) }
+      var cluster = try cluster(5, fast: fast) { ($0.rules.mergesMessages, $0.asyncStorageWrites) = (merges, isAsync) }
       for number in UInt8(0)..<20 { try cluster[fast ? .b : .a].propose([number]) }
       try cluster.drain()
       var (count, isOnePerKey) = (0, true)
@@ -71,7 +71,7 @@ import Testing
   }
 
   @Test("Votes that were cast out of order are merged in index order, without repeats") func voteOrder() throws {
-    var script = try ScriptedCluster(3) { $0.mergesMessages = true }
+    var script = try ScriptedCluster(3) { $0.rules.mergesMessages = true }
     for name in ["5x", "3x", "7x", "2x", "3y"] {
       try script[.b].step(Message(kind: .fastProposal, to: .b, from: .client, entries: [ScriptedCluster.entry(name)], fastPath: true))
     }
@@ -102,8 +102,8 @@ import Testing
       var random = SeededRandom(seed: seed)
       let (count, isAsync, isTuned) = (3 + random.below(3), random.chance(30), random.chance(70))
       var cluster = try cluster(count, fast: fast) { config in
-        (config.asyncStorageWrites, config.votesByContentID) = (isAsync, isTuned)
-        (config.appendsEagerly, config.avoidsStalls) = (isTuned, isTuned)
+        (config.asyncStorageWrites, config.rules.votesByContentID) = (isAsync, isTuned)
+        (config.rules.appendsEagerly, config.rules.avoidsStalls) = (isTuned, isTuned)
       }
       var committed: [LogIndex: [UInt8]] = [:]
       for round in UInt8(0)..<30 {

@@ -8,7 +8,7 @@ import Testing
   private func cluster(isFast: Bool = false, avoidsDelays: Bool, mutants: BrokenRules = []) throws -> TestCluster {
     var cluster = try TestCluster(2, fast: isFast, mutants: mutants) { config in
       config.sizePerMessageMax = 0
-      config.avoidsDelays = avoidsDelays
+      config.rules.avoidsDelays = avoidsDelays
     }
     try cluster[1].campaign()
     try cluster.settle()

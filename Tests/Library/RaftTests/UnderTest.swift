@@ -24,3 +24,9 @@ extension RawNode {
     }
   }
 }
+
+extension ProposalReceipt {
+  var forwardedTo: NodeID? {
+    if case .forwarded(let leader, _) = self { leader } else { nil }
+  }
+}

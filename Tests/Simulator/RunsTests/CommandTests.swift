@@ -145,8 +145,8 @@ import Testing
     let scenario = try Scenario.parse(line + "\ncampaign 1\n", file: "f")
     #expect(scenario.text.contains(line + "\n"))
     let config = try #require(Run(settings: scenario.settings).cluster.node(3)?.raft?.replica.config)
-    #expect((config.fastWindow, config.fastProposalsMax, config.fastVoteRepeatsMax) == (1, 2, 3))
-    #expect((config.fastDecisionTicks, config.fastRetransmitTicks, config.fastBackOffTicksMax) == (4, 5, 6))
+    #expect((config.fastWindow, config.fastProposalsMax, config.rules.fastVoteRepeatsMax) == (1, 2, 3))
+    #expect((config.rules.fastDecisionTicks, config.rules.fastRetransmitTicks, config.rules.fastBackOffTicksMax) == (4, 5, 6))
     #expect((config.inflightMessagesMax, config.inflightBytesMax, config.uncommittedEntriesSizeMax) == (7, 32, 8))
     #expect(throws: ScenarioError.self) { try Scenario.parse("cluster window=0\n", file: "f") }
     #expect(throws: ScenarioError.self) { try Scenario.parse("cluster inflight=x\n", file: "f") }

@@ -6,19 +6,10 @@ struct CoreCell {
   var payloadBytes: Int
   var proposesAtLeader: Bool
   var isFast: Bool
-  /// Whether the nodes enable the optional settings (`Config.tune()`).
-  var isTuned: Bool = false
 
   var name: String {
     "n=\(nodes) window=\(window) batch=\(batch) bytes=\(payloadBytes) at=\(proposesAtLeader ? "leader" : "follower") "
       + "track=\(isFast ? "fast" : "classic")"
-  }
-
-  /// Returns a copy of this benchmark case with `isTuned` set to the given value.
-  func tuned(_ isTuned: Bool) -> CoreCell {
-    var cell: CoreCell = self
-    cell.isTuned = isTuned
-    return cell
   }
 
   /// Returns the number of entries to commit, chosen so that all benchmark cases take about the same time.

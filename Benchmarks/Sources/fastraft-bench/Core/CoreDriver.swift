@@ -13,13 +13,12 @@ struct CoreDriver<Store: MeasuredStorage> {
   /// The recorded message pattern, if recording is enabled.
   var traffic: Traffic? { results.traffic }
 
-  init(nodes count: Int, isFast: Bool, isTuned: Bool = false) throws {
+  init(nodes count: Int, isFast: Bool) throws {
     let voters = (1...count).map { NodeID($0) }
     let snapshot = Snapshot(confState: ConfState(voters: voters), index: 1, term: 1)
     for id in voters {
       var config = Config(id: id, electionTicks: 10, heartbeatTicks: 1, sizePerMessageMax: 1 << 20, inflightMessagesMax: 4096)
       config.enableFastPath = isFast
-      if isTuned { config.tune() }
       config.fastWindow = 4096
       config.fastProposalsMax = 4096
       config.seed = id.value

@@ -37,7 +37,7 @@ extension CoreCell {
   func measure(scale: Int) throws -> CoreResult {
     let payloads = Array(repeating: [UInt8](repeating: 7, count: payloadBytes), count: batch)
     let entries = entries(scale: scale)
-    var rehearsal = try CoreDriver<MemoryStorage>(nodes: nodes, isFast: isFast, isTuned: isTuned)
+    var rehearsal = try CoreDriver<MemoryStorage>(nodes: nodes, isFast: isFast)
     try rehearsal.elect(recordsTraffic: true)
     try rehearsal.commit(entries: entries, cell: self, payloads: payloads)
     var result = CoreResult(
@@ -59,7 +59,7 @@ extension CoreCell {
   private func cost<Store: MeasuredStorage>(
     of storage: Store.Type, entries: Int, payloads: [[UInt8]]
   ) throws -> (nanoseconds: UInt64, allocations: UInt64) {
-    var driver = try CoreDriver<Store>(nodes: nodes, isFast: isFast, isTuned: isTuned)
+    var driver = try CoreDriver<Store>(nodes: nodes, isFast: isFast)
     try driver.elect()
     let meter = Meter()
     try driver.commit(entries: entries, cell: self, payloads: payloads)

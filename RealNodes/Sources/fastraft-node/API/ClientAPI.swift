@@ -77,7 +77,7 @@ struct ClientAPI {
 
   private static func node(_ segment: [UInt8], in route: String) throws -> NodeID {
     guard let id: NodeID = NodeID(String(decoding: segment, as: UTF8.self)), id > 0, !id.isLocalThread else {
-      throw HTTPError(400, "expected /\(route)/ID, found \(quotedText(segment)) for the ID")
+      throw HTTPError(400, "expected /\(route)/ID, found \(String(reflecting: String(decoding: segment, as: UTF8.self))) for the ID")
     }
     return id
   }

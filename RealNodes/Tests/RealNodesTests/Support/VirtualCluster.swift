@@ -22,13 +22,13 @@ struct VirtualCluster {
   init(seed: UInt64 = 1, electionTicks: [Int] = [10, 10, 10, 10, 10], hidesLeases: Bool = false) throws {
     for (id, ticks) in zip(Self.ids, electionTicks) {
       var config = Config.recommended(id: id)
-      config.usesTimedLeases = true
+      config.readOnlyOption = .leaseBased
       config.electionTicks = ticks
       config.seed = seed
       config.applied = 1
       let start = Snapshot(confState: ConfState(voters: Self.ids), index: 1, term: 1)
       nodes[id] = try RawNode(config: config, storage: MemoryStorage(snapshot: start, hardState: HardState(term: 1, commit: 1)))
-      config.usesTimedLeases = !hidesLeases
+      if hidesLeases { config.readOnlyOption = .safe }
       backoffs[id] = ElectionBackoff(config: config, term: 1)
     }
   }

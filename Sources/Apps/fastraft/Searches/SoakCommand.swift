@@ -24,6 +24,8 @@ struct Soak: ParsableCommand {
       most two no-ops for each proposal, and an idle cluster's log must stop growing. With --direct too, faults also hit proposals \
       in flight, and the uncommitted log can be full.
 
+      Each seed also drives the library with its default settings, in a loop that takes the liberties that etcd/raft allows.
+
       One seed in five has only a few lasting faults: a stalled disk, leaders that stay cut off, or one node that keeps crashing.
 
       In half of the seeds, each node has only some of the chosen optional settings, and changes them when it restarts.
@@ -121,7 +123,7 @@ struct Soak: ParsableCommand {
         state.note(
           SoakSeed(
             seed: seed, eventCount: events, nodeCount: nodes, fastPath: fastPath, options: options, isRecommended: isRecommended,
-            mutants: mutants, ignoredCheckers: ignoredCheckers))
+            mutants: mutants, ignoredCheckers: ignoredCheckers, runsEtcdLoop: mutants.isEmpty))
       }
     }
     try finish(state.totals)
@@ -130,8 +132,10 @@ struct Soak: ParsableCommand {
   private func finish(_ totals: SoakTotals) throws {
     for line in totals.lines { try Output.line(line) }
     if let failed = totals.failed {
-      let path = try TextFile.writeSearchResult("\(output)/seed-\(failed.seed).fastraft", failed.scenarioText())
       try Output.line("seed \(failed.seed): \(failed.failure?.description ?? "")")
+      // That loop runs outside the simulator, so there is no scenario to save.
+      if case .inEtcdLoop? = failed.failure { throw ExitCode(1) }
+      let path = try TextFile.writeSearchResult("\(output)/seed-\(failed.seed).fastraft", failed.scenarioText())
       try Output.line("written to \(path); see it with: fastraft \(path)")
       throw ExitCode(1)
     }

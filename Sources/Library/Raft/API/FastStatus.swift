@@ -13,12 +13,6 @@ public struct FastStatus: Hashable, Sendable {
 
   /// Why the fast track is closed, or nil if it is open. It is only ever open on the leader.
   public var closedReason: FastTrackClosedReason?
-  /// The former name of ``closedReason``.
-  @available(*, deprecated, renamed: "closedReason")
-  public var closure: FastTrackClosedReason? {
-    get { closedReason }
-    set { closedReason = newValue }
-  }
   /// The fast commit index: the highest index known to be committed by a fast quorum (rule R15).
   public var fast: LogIndex
   /// The self-approved entries (those that the node holds beyond the end of its log, without a leader's approval), in index order.

@@ -8,21 +8,36 @@
 /// for (number, outcome) in tracker.tick() { answer(number, outcome) }
 /// ```
 ///
-/// A proposal that was forwarded to the leader can only be recognized by its payload, so make every payload unique, for example with a
-/// client ID and a sequence number. The state machine needs unique payloads anyway to detect duplicates (rule L2). A fast proposal keeps
-/// its tracking number when it continues on the classic track (``FastHandover``).
+/// The leader tells a follower where it has appended a forwarded proposal. If that news is lost with the leader, or the leader runs
+/// etcd/raft, the outcome is unknown. A fast proposal keeps its tracking number when it continues on the classic track (``FastHandover``).
 public struct ProposalTracker: Sendable {
   private struct Appended {
     var number: UInt64
     var term: Term
     var content: ContentID
+    /// The payload if the proposal was forwarded, or nil if this node appended it as the leader.
+    var forwardedPayload: [UInt8]?
+
+    func outcome(once entry: Entry) -> ProposalOutcome {
+      // Compare content IDs if the proposal has one, because recovery changes an entry's term but preserves its content ID (rule R10).
+      let isSame: Bool = content.isNone ? entry.term == term : entry.content == content
+      guard let forwardedPayload else { return isSame ? .committed(entry.index) : .lost }
+      // A forwarded proposal is never known to be lost, because the network may have duplicated it.
+      let hasPayload: Bool = entry.kind.isConfChange || entry.data == forwardedPayload
+      return isSame && hasPayload ? .committed(entry.index) : .unknown
+    }
+  }
+
+  private struct Forwarded {
+    var number: UInt64
+    var payload: [UInt8]
   }
 
   private var fast: [ContentID: UInt64] = [:]
-  /// The proposals that this node appended as leader, by index. An index can have several if the node was deposed and re-elected, and any
-  /// of them may still commit.
+  /// The proposals that a leader has appended, by index. An index can have several from different terms, and any of them may still commit.
   private var appended: [LogIndex: [Appended]] = [:]
-  private var forwarded: [[UInt8]: [UInt64]] = [:]
+  /// The forwarded proposals whose index is not known yet, by the number in their receipt.
+  private var forwarded: [UInt64: Forwarded] = [:]
   /// The tracking number of the latest proposal.
   private var count: UInt64 = 0
   /// Outcomes that are already known but have not been returned yet.
@@ -47,7 +62,7 @@ public struct ProposalTracker: Sendable {
     let lastExpired: UInt64 = countsAtTicks.removeFirst()
     var open: [UInt64] = Array(fast.values)
     for entries in appended.values { open += entries.map { $0.number } }
-    for numbers in forwarded.values { open += numbers }
+    open += forwarded.values.map { $0.number }
     let expired: [UInt64] = open.filter { $0 <= lastExpired }.sorted()
     if !expired.isEmpty { keepOpenProposals { $0 > lastExpired } }
     return expired.map { ($0, .unknown) }
@@ -67,9 +82,8 @@ public struct ProposalTracker: Sendable {
     case .fast(let content): fast[content] = number
     case .appended(let index, let term, let content):
       appended[index, default: []].append(Appended(number: number, term: term, content: content))
-    // A forwarded proposal is recognized by its payload, and an empty payload is indistinguishable from a leader's no-op.
-    case .forwarded where payload.isEmpty: known.append((number, .unknown))
-    case .forwarded: forwarded[payload, default: []].append(number)
+    case .forwarded(_, let proposalNumber?): forwarded[proposalNumber] = Forwarded(number: number, payload: payload)
+    case .forwarded: known.append((number, .unknown))
     case .replaced: known.append((number, .lost))
     }
   }
@@ -79,6 +93,7 @@ public struct ProposalTracker: Sendable {
     for handover in ready.fastHandovers {
       if let number: UInt64 = fast.removeValue(forKey: handover.content) { track(number, handover.receipt, payload: handover.payload) }
     }
+    for placement in ready.placements { place(placement) }
     var outcomes: [(UInt64, ProposalOutcome)] = []
     swap(&outcomes, &known)
     for outcome in ready.fastOutcomes {
@@ -89,7 +104,7 @@ public struct ProposalTracker: Sendable {
       }
     }
     if let snapshot = ready.snapshot { reportUnknown(through: snapshot.index, &outcomes) }
-    if !appended.isEmpty || !forwarded.isEmpty {
+    if !appended.isEmpty {
       for position in ready.committedEntries.indices { compare(ready.committedEntries[position], &outcomes) }
     }
     return outcomes.count > 1 ? outcomes.sorted { $0.0 < $1.0 } : outcomes
@@ -104,7 +119,7 @@ public struct ProposalTracker: Sendable {
   private mutating func keepOpenProposals(where isKept: (UInt64) -> Bool) {
     fast = fast.filter { isKept($0.value) }
     appended = appended.mapValues { $0.filter { isKept($0.number) } }.filter { !$0.value.isEmpty }
-    forwarded = forwarded.mapValues { $0.filter(isKept) }.filter { !$0.value.isEmpty }
+    forwarded = forwarded.filter { isKept($0.value.number) }
   }
 
   private mutating func end(_ content: ContentID, _ outcome: ProposalOutcome, _ outcomes: inout [(UInt64, ProposalOutcome)]) {
@@ -118,25 +133,18 @@ public struct ProposalTracker: Sendable {
       outcomes += entries.map { ($0.number, .unknown) }
       appended[place] = nil
     }
-    for numbers in forwarded.values { outcomes += numbers.map { ($0, .unknown) } }
+    outcomes += forwarded.values.map { ($0.number, .unknown) }
     forwarded = [:]
   }
 
+  private mutating func place(_ placement: Placement) {
+    guard let own: Forwarded = forwarded.removeValue(forKey: placement.number) else { return }
+    let placed = Appended(number: own.number, term: placement.position.term, content: placement.content, forwardedPayload: own.payload)
+    appended[placement.position.index, default: []].append(placed)
+  }
+
   private mutating func compare(_ entry: Entry, _ outcomes: inout [(UInt64, ProposalOutcome)]) {
-    if let own = appended.removeValue(forKey: entry.index) {
-      outcomes += own.map { own in
-        // Compare content IDs if the proposal has one, because recovery changes an entry's term but preserves its content ID (rule R10).
-        let isSame = own.content.isNone ? entry.term == own.term : entry.content == own.content
-        return (own.number, isSame ? .committed(entry.index) : .lost)
-      }
-    }
-    if !forwarded.isEmpty, var numbers = forwarded.removeValue(forKey: entry.data) {
-      outcomes.append((numbers.removeFirst(), .committed(entry.index)))
-      if !numbers.isEmpty { forwarded[entry.data] = numbers }
-    }
+    guard let proposals: [Appended] = appended.removeValue(forKey: entry.index) else { return }
+    for proposal in proposals { outcomes.append((proposal.number, proposal.outcome(once: entry))) }
   }
 }
-
-/// The former name of ``ProposalTracker``.
-@available(*, deprecated, renamed: "ProposalTracker")
-public typealias ProposalFollower = ProposalTracker

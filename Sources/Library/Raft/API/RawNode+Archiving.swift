@@ -8,6 +8,7 @@ extension RawNode where Store == MemoryStorage {
     previousSoftState = node.previousSoftState
     previousHardState = node.previousHardState
     stepsOnAdvance = node.stepsOnAdvance
+    awaitedChanges = node.awaitedChanges
     replica.log.storage = StorageBox(try MemoryStorage(copying: node.replica.log.storage))
     (replica.recorder, replica.logger, replica.traceLogger) = (nil, nil, nil)
   }
@@ -31,6 +32,7 @@ extension RawNode: StateArchivable where Store == MemoryStorage {
     archive.serialize(&previousHardState)
     var steps = stepsOnAdvance.allMessages(to: replica.id, fastPath: replica.fastPath)
     archive.serialize(&steps)
-    if archive.isReading { stepsOnAdvance = StepsOnAdvance(messages: steps) }
+    if archive.isReading { stepsOnAdvance = StepsOnAdvance(archived: steps) }
+    if replica.config.rules.revision >= .awaitsConfChanges { archive.serialize(&awaitedChanges) }
   }
 }

@@ -2,6 +2,7 @@ extension RawNode {
   /// Returns the outstanding work. Unless storage writes are asynchronous, the application must process it and call ``advance()`` before
   /// calling this method again.
   public mutating func ready() -> Ready {
+    checkCompaction()
     var ready = Ready()
     collect(into: &ready)
     if slotCheck.isActive || !slotCheck.heldVotes.isEmpty { exchangeHeldVotes(in: &ready) }
@@ -59,14 +60,19 @@ extension RawNode {
   /// whose leader may lack the applied entry.
   @inline(__always)
   var awaitsDurableTerm: Bool {
-    guard replica.config.appliesAfterTermIsDurable, replica.durableTerm < replica.term else { return false }
+    guard replica.config.rules.appliesAfterTermIsDurable, replica.durableTerm < replica.term, !isFounding else { return false }
     return !replica.broken.contains(.appliedBeforeTermDurable)
   }
 
-  /// Whether entries that are not yet durable may be delivered to the application. This is safe only with synchronous writes, where the
-  /// application persists the entries before it applies them.
+  /// Whether entries that are not yet durable may be delivered to the application.
   @inline(__always)
-  private var appliesUnstable: Bool { !isAsync || replica.broken.contains(.unwrittenEntriesApplied) }
+  private var appliesUnstable: Bool {
+    replica.config.deliversUnwrittenEntries || isFounding || replica.broken.contains(.unwrittenEntriesApplied)
+  }
+
+  /// Whether the node has only its unwritten bootstrap. As in etcd/raft, the first `Ready` delivers that, so that the node can campaign.
+  @inline(__always)
+  private var isFounding: Bool { replica.durableTerm == 0 && !isAsync && replica.term == 1 && replica.leader == noNode }
 
   /// Messages that are sent before the state they depend on is durable. Always empty in a correct node (rules R11, R18).
   package var messagesBeforeDurable: [Message] {
@@ -82,6 +88,8 @@ extension RawNode {
     var hardState = replica.hardState
     // This mutant violates rule R14.4 by persisting an append's commit index one `Ready` later than that append's entries.
     if replica.broken.contains(.commitIndexStoredLate) && !ready.entries.isEmpty { hardState.commit = previousHardState.commit }
+    // Rule D1: if the hard state is stored before the snapshot, its commit index must not lie beyond the old log.
+    if ready.snapshot != nil && replica.writesSnapshotAlone { hardState.commit = previousHardState.commit }
     ready.mustSyncBesideSnapshot =
       !ready.entries.isEmpty || hardState.voteOrNoNode != previousHardState.voteOrNoNode || hardState.term != previousHardState.term
       || !ready.slotWrites.isEmpty || hardState.incarnation != previousHardState.incarnation
@@ -94,13 +102,14 @@ extension RawNode {
     if !replica.readStates.isEmpty { swap(&ready.readStates, &replica.readStates) }
     if !replica.fastOutcomes.isEmpty { swap(&ready.fastOutcomes, &replica.fastOutcomes) }
     if !replica.fastHandovers.isEmpty { swap(&ready.fastHandovers, &replica.fastHandovers) }
+    if !replica.placements.isEmpty { swap(&ready.placements, &replica.placements) }
     if replica.snapshotRequest != nil { swap(&ready.snapshotRequest, &replica.snapshotRequest) }
   }
 
   /// Moves the outgoing messages into `ready`. Messages that must wait for its storage write are placed last.
   private mutating func takeMessages(into ready: inout Ready, writesNewTerm: Bool) {
     replica.noteMessageCount()
-    if replica.config.mergesMessages {
+    if replica.config.rules.mergesMessages {
       let merger: MessageMerger = MessageMerger(
         sizeMax: replica.config.sizePerMessageMax, ignoresTerms: replica.broken.contains(.mergesAcrossTerms))
       merger.merge(&replica.messages)
@@ -116,10 +125,12 @@ extension RawNode {
     takeMessagesAfterAppend(into: &ready)
     if ready.snapshot != nil {
       stepsOnAdvance.messages.append(appendResponse(snapshot: ready.snapshot))
-    } else if hasUnstableState {
+    } else if hasUnstableState || writesNewTerm && awaitsDurableTerm {
       stepsOnAdvance.write = writeAcknowledgement()
     }
-    if !ready.committedEntries.isEmpty { stepsOnAdvance.applied = ready.committedEntries }
+    if ready.committedEntries.isEmpty { return }
+    stepsOnAdvance.applied = ready.committedEntries
+    if replica.config.rules.revision >= .awaitsConfChanges { awaitedChanges.noteDelivered(ready.committedEntries) }
   }
 
   /// Routes the messages that must wait for the storage write. Messages for peers go into `ready`, and messages that the node sends to
@@ -131,7 +142,9 @@ extension RawNode {
     if count == 0 { return }
     var ownCount = 0
     for position in 0..<count where replica.messagesAfterAppend[position].to == id { ownCount += 1 }
-    if ownCount == count {
+    // Rule D5: a leader may send the messages of a `Ready` while it writes.
+    let holdsAll: Bool = replica.role == .leader && replica.config.rules.revision >= .holdsLeaderPromises
+    if ownCount == count || holdsAll {
       swap(&stepsOnAdvance.messages, &replica.messagesAfterAppend)
     } else if ownCount == 0 && ready.messages.isEmpty {
       swap(&ready.messages, &replica.messagesAfterAppend)
@@ -144,11 +157,14 @@ extension RawNode {
     }
   }
 
-  /// Notifies the node that the last ``Ready`` has been processed. Must not be called with asynchronous storage writes.
+  /// Notifies the node that the last ``Ready`` has been written. The application may still be applying its entries. Must not be called with
+  /// asynchronous storage writes.
   public mutating func advance() {
     precondition(!isAsync, "advance() must not be called with asynchronous storage writes")
     if slotCheck.isWaiting { checkSlotIsStored(through: replica.slots.acceptedSequence) }
     let stableEnd: LogIndex = replica.log.unstable.offset
+    checkCompaction()
+    if !awaitedChanges.isEmpty { stepsOnAdvance.applied = awaitedChanges.advance(past: stepsOnAdvance.applied) }
     stepsOnAdvance.drain(into: &replica)
     if replica.log.unstable.offset != stableEnd { checkLogIsStored() }
     if replica.snapshotOutgrown > 0 { replica.sendAwaitedSnapshot() }

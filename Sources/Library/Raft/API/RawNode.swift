@@ -21,6 +21,7 @@ public struct RawNode<Store: Storage>: Sendable {
   var previousSoftState: SoftState
   var previousHardState: HardState
   var stepsOnAdvance = StepsOnAdvance()
+  var awaitedChanges = AwaitedConfChanges()
   var slotCheck = SlotStorageCheck()
   /// Only nodes from the public initializer check their storage. Simulated disks may lose writes on purpose.
   var checksStoredLog: Bool = false
@@ -29,10 +30,13 @@ public struct RawNode<Store: Storage>: Sendable {
     /// Creates a node from the state in `storage`. With the fast track enabled, this increments the node's start count
     /// (``HardState/incarnation``).
     ///
-    /// - Warning: As in etcd/raft, the node delivers every committed entry in the log after ``Config/applied``, even one that the latest
-    ///   snapshot covers. If you restore the state machine from a snapshot, set ``Config/applied`` to the snapshot's index.
+    /// First restore the state machine from the storage's latest snapshot, unless its own state is newer. The node delivers the committed
+    /// entries after ``Config/applied`` or, if that is 0, after the snapshot.
+    ///
     /// - Throws: ``ConfigError`` if `config` is invalid, or ``RaftError`` if `storage` is unreadable or is inconsistent with `config`.
     public init(config: Config, storage: Store, logger: (any RaftLogger)? = nil, traceLogger: (any TraceLogger)? = nil) throws {
+      var config: Config = config
+      config.applied = try storage.restartIndex(applied: config.applied)
       do { try self.init(validating: config, storage: storage, logger: logger, traceLogger: traceLogger, broken: []) } catch {
         switch error {
         case .config(let error): throw error
@@ -41,6 +45,9 @@ public struct RawNode<Store: Storage>: Sendable {
       }
       slotCheck.isActive = config.enableFastPath && replica.slots.isEmpty
       checksStoredLog = true
+      // The classic track stores no start count, so only chance can tell this run's proposals from an earlier run's (rule D4).
+      let mayHaveRunBefore: Bool = !slotCheck.hardStateAtStart.isEmpty || storage.lastIndex() > 0
+      if !config.enableFastPath && mayHaveRunBefore { replica.nextProposalNumber = .random(in: 1 ... .max) }
     }
   #endif
 
@@ -71,6 +78,8 @@ public struct RawNode<Store: Storage>: Sendable {
     previousHardState = replica.hardState
     // If startup raised the commit index to `Config.applied`, the first `Ready` must persist the new value.
     if !initial.hardState.isEmpty { previousHardState.commit = initial.hardState.commit }
+    // The same goes for a term that was raised to that of the log (rule D1).
+    if replica.term != initial.hardState.term { previousHardState = initial.hardState }
     // Make the first `Ready` persist the incremented start count (the incarnation).
     if config.enableFastPath { previousHardState.incarnation = 0 }
     // Clear the count of a mistaken start with the fast track, or a later start would take the storage for a fast one (rule R17).
@@ -140,6 +149,7 @@ extension RawNode {
       noteInput(.tick)
     }
     replica.tick()
+    if !awaitedChanges.isEmpty { tickAwaitedConfChanges() }
   }
 
   /// Advances the logical clock by one tick without triggering any timeouts. Use this only while the cluster is quiesced, that is, idle and
@@ -151,7 +161,7 @@ extension RawNode {
     noteInput(.tickQuiesced)
   }
 
-  /// Starts an election. With ``Config/usesTimedLeases``, it does nothing while a leader's lease may depend on this node.
+  /// Starts an election. With ``ReadOnlyOption/leaseBased``, it does nothing while a leader's lease may depend on this node.
   ///
   /// - Throws: ``RaftError/halted(_:)``.
   public mutating func campaign() throws(RaftError) {
@@ -203,8 +213,11 @@ extension RawNode {
     }
     let encoded = change.encoded()
     if replica.fastPath { replica.record(.classicProposed(leader: replica.leader.ifAny, reason: .confChange)) }
-    try replica.step(Message(kind: .propose, entries: [Entry(kind: encoded.kind, data: encoded.data)]))
-    guard let leadership = replica.leadership else { return .forwarded(leader: replica.leader) }
+    let entries: [Entry] = [Entry(kind: encoded.kind, data: encoded.data)]
+    let isNumbered: Bool = replica.role != .leader && replica.config.rules.revision >= .placesForwardedProposals
+    let proposal: Message = isNumbered ? replica.forwardedProposal(of: entries) : Message(kind: .propose, entries: entries)
+    try replica.step(proposal)
+    guard let leadership = replica.leadership else { return .forwarded(leader: replica.leader, number: proposal.proposalNumber) }
     // The leader replaces a rejected change with an empty entry. Appending that entry doesn't affect the reason for the rejection, so the
     // reason can be recomputed here.
     if replica.log.entry(at: replica.log.lastIndex)?.kind == .normal, let problem = replica.problem(to: change, leadership) {
@@ -213,7 +226,7 @@ extension RawNode {
     return replica.receiptForAppended(1)
   }
 
-  /// Applies a committed configuration change. Call this when applying the log entry that contains the change.
+  /// Applies a committed configuration change. Call this for every such entry, in order. To cancel a change, set its node to 0 first.
   ///
   /// - Throws: ``RaftError/invalidConfChange(_:)`` if the change is invalid for the current configuration. In that case, the application
   ///   should skip the change.
@@ -223,6 +236,10 @@ extension RawNode {
       replica.checkInvariantsIfEnabled()
       noteInput(.applyConfChange(change))
     }
+    defer {
+      if !awaitedChanges.isEmpty { replica.step(applied: awaitedChanges.noteApplied()) }
+    }
+    if checksStoredLog { checkFoundersAreKnown() }
     return try replica.applyConfChange(change.asV2)
   }
 
@@ -238,6 +255,10 @@ extension RawNode {
     if message.kind.isLocal && !isFromThread { throw .stepLocalMessage }
     if message.kind.isResponse && !isFromThread && replica.tracker.progress.position(of: message.from) == nil {
       if !replica.broken.contains(.strangersHeard) { throw .stepPeerNotFound }
+    }
+    if message.kind == .snapshot && replica.config.rules.revision >= .awaitsConfChanges && isApplyingConfChange {
+      // Rule D3: the older change would be applied on top of the snapshot's membership. The leader sends the snapshot again.
+      return replica.note(.info, "\(replica.name) dropped a snapshot while a configuration change is being applied")
     }
     if replica.fastPath { try stepWithFastTrack(message) } else { try stepWithoutFastTrack(message) }
     guard message.kind == .storageAppendResponse else { return }
@@ -356,7 +377,8 @@ extension RawNode {
     if replica.softState != previousSoftState { return true }
     if replica.hardState != previousHardState && !replica.hardState.isEmpty { return true }
     return replica.log.unstable.nextSnapshot != nil || !replica.readStates.isEmpty || replica.slots.hasNextWrites
-      || !replica.fastOutcomes.isEmpty || !replica.fastHandovers.isEmpty || replica.snapshotRequest != nil || hasVotesToRelease
+      || !replica.fastOutcomes.isEmpty || !replica.fastHandovers.isEmpty || !replica.placements.isEmpty
+      || replica.snapshotRequest != nil || hasVotesToRelease
   }
 }
 
@@ -390,12 +412,12 @@ extension RawNode {
     }
   }
 
-  /// Whether new proposals do without direct commits (``Config/commitsDirectly``), for example because the network is so fast that the
+  /// Whether new proposals do without direct commits (<doc:DirectCommits>), for example because the network is so fast that the
   /// copies cost more than they save. The node still sends copies to other proposers.
   public var directCommitsSuspended: Bool {
     get { replica.direct.isSuspended }
     set {
-      guard replica.config.commitsDirectly else { return }
+      guard replica.config.rules.commitsDirectly else { return }
       replica.direct.isSuspended = newValue
       noteInput(.suspendDirectCommits(newValue))
     }
@@ -403,8 +425,7 @@ extension RawNode {
 
   /// Whether the application has been given a configuration change that it has not finished applying.
   ///
-  /// While this is true, hold back or drop messages of kind ``MessageKind/snapshot``. A snapshot replaces the membership at once, so the
-  /// older change would be applied on top of it. This matters only if you step messages while entries are being applied.
+  /// While this is true, the node drops messages of kind ``MessageKind/snapshot``. Hold one back to save the leader from sending it again.
   public var isApplyingConfChange: Bool { replica.hasUnappliedConfChanges(through: replica.log.applying) }
 
   /// The reason the node halted, or nil if it is running.
@@ -424,5 +445,6 @@ extension RawNode: StateEncodable {
     encoder.encode(previousSoftState)
     encoder.encode(previousHardState)
     encoder.encode(stepsOnAdvance.allMessages(to: replica.id, fastPath: replica.fastPath))
+    if !awaitedChanges.isEmpty { encoder.encode(awaitedChanges) }
   }
 }

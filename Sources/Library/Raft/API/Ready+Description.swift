@@ -2,7 +2,7 @@ extension Ready {
   /// Returns a description in etcd/raft's format: a heading followed by newline-terminated lines, or `<empty Ready>`.
   ///
   /// Fast-track fields appear only when present: slot writes after the entries, and outcomes after the committed entries.
-  public func describe(_ formatter: EntryFormatter = quotedText) -> String {
+  public func describe(_ formatter: EntryFormatter? = nil) -> String {
     var text = ""
     if let softState { text += "\(softState)\n" }
     if let hardState, !hardState.isEmpty { text += "HardState \(hardState)\n" }

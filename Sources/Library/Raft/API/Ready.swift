@@ -1,5 +1,5 @@
-/// A batch of work for the application (etcd/raft's `Ready`). The application must do all of it, in this order: persist ``storageWrite``
-/// atomically, send ``messages``, apply ``snapshot`` and ``committedEntries``, and call ``RawNode/advance()``. With asynchronous storage
+/// A batch of work for the application (etcd/raft's `Ready`): persist ``storageWrite``, send ``messages``, apply ``snapshot`` and
+/// ``committedEntries``, and call ``RawNode/advance()``. <doc:DrivingANode> says which of these may overlap. With asynchronous storage
 /// writes, the application only sends the messages, including those addressed to the local storage threads.
 public struct Ready: Hashable, Sendable {
   /// The volatile state, if it changed.
@@ -10,7 +10,7 @@ public struct Ready: Hashable, Sendable {
   public var readStates: [ReadState] = []
   /// Entries to apply, in order.
   public var committedEntries: [Entry] = []
-  /// Messages to send. Unless storage writes are asynchronous, send them only after ``storageWrite`` is durable.
+  /// Messages to send. With synchronous writes, only a leader may send them before ``storageWrite`` is durable.
   public var messages: [Message] = []
   /// Whether the write must be synced to disk. A write that contains a snapshot must always be synced, because the node acknowledges the
   /// snapshot to the leader.
@@ -19,9 +19,10 @@ public struct Ready: Hashable, Sendable {
   package var mustSyncBesideSnapshot = false
   /// The outcomes of this node's fast proposals since the last `Ready`.
   public var fastOutcomes: [FastOutcome] = []
-  /// This node's fast proposals that lost their indexes since the last `Ready`, and continue as classic proposals. Always empty without
-  /// ``Config/boundsProposals``.
+  /// This node's fast proposals that lost their indexes since the last `Ready`, and continue as classic proposals.
   public var fastHandovers: [FastHandover] = []
+  /// Where the leader has appended the proposals that this node forwarded.
+  package var placements: [Placement] = []
 
   /// Set when a new member needs a snapshot, but the latest snapshot was taken before the member joined. The application should take a
   /// snapshot of its current state, including the membership. It should write that snapshot to storage as soon as the classic commit index

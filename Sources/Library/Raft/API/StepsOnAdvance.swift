@@ -3,7 +3,7 @@
 /// With asynchronous writes, all of these steps are messages. Here the two acknowledgements are plain values, because nearly every `Ready`
 /// has them and messages cost more.
 struct StepsOnAdvance: Sendable {
-  /// The messages that the node sent to itself.
+  /// The messages that the node sent to itself, and those of a leader that wait for its write (rule D5).
   var messages: [Message] = []
   var write: WriteAcknowledgement?
   /// The entries that the application has applied.
@@ -23,7 +23,13 @@ struct StepsOnAdvance: Sendable {
   @inline(__always)
   mutating func drain(into replica: inout Replica) {
     if !messages.isEmpty {
-      for position in messages.indices { try? replica.step(messages[position]) }
+      for position in messages.indices {
+        if messages[position].to == replica.id {
+          try? replica.step(messages[position])
+        } else {
+          replica.messages.append(messages[position])
+        }
+      }
       messages.removeAll(keepingCapacity: true)
     }
     if let write {
@@ -34,6 +40,14 @@ struct StepsOnAdvance: Sendable {
       replica.step(applied: applied)
       applied = []
     }
+  }
+}
+
+extension StepsOnAdvance {
+  /// Restores the result of ``allMessages(to:fastPath:)``.
+  init(archived: [Message]) {
+    messages = archived
+    if messages.last?.kind == .storageApplyResponse { applied = messages.removeLast().entries }
   }
 }
 

@@ -28,7 +28,7 @@ extension Storage {
     return changer.tracker.confState
   }
 
-  /// Returns the index after which a restarted `Node` delivers entries. An `applied` of 0 stands for the latest snapshot.
+  /// Returns the index after which a restarted node delivers entries. An `applied` of 0 stands for the latest snapshot.
   ///
   /// - Throws: ``RaftError/halted(_:)`` if the log cannot bring a state machine at `applied` up to date.
   func restartIndex(applied: LogIndex) throws(RaftError) -> LogIndex {
@@ -56,8 +56,14 @@ extension Storage {
     }
   }
 
-  /// Returns the configuration changes that the log still holds in a range of indexes.
   private func confChanges(after start: LogIndex, through end: LogIndex) throws(RaftError) -> [Entry] {
+    try StorageBox(self).confChanges(after: start, through: end)
+  }
+}
+
+extension AnyStorage {
+  /// Returns the configuration changes that the log still holds in a range of indexes.
+  final func confChanges(after start: LogIndex, through end: LogIndex) throws(RaftError) -> [Entry] {
     let pageBytesMax: UInt64 = 1 << 20
     let last: LogIndex = min(end, lastIndex())
     var scanned: LogIndex = max(start, firstIndex() - 1)

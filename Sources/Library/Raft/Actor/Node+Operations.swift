@@ -9,7 +9,7 @@ extension Node {
   /// sending no heartbeats.
   public func tickQuiesced() { change { $0.tickQuiesced() } }
 
-  /// Starts an election. With ``Config/usesTimedLeases``, it does nothing while a leader's lease may depend on this node.
+  /// Starts an election. With ``ReadOnlyOption/leaseBased``, it does nothing while a leader's lease may depend on this node.
   ///
   /// - Throws: ``RaftError/halted(_:)``, ``RaftError/stopped``.
   public func campaign() throws(RaftError) { try attempt { node throws(RaftError) in try node.campaign() } }

@@ -10,9 +10,8 @@ extension Node {
 
   /// Proposes a payload and waits for its outcome. The call also waits while there is no leader or the node has been removed.
   ///
-  /// ``ProposalOutcome/committed(_:)`` is returned when the entry is delivered in a ``Ready``, just before it is applied. With
-  /// ``Config/avoidsStalls``, a lagging or removed node can learn of the commit before it has the entry. A proposal that was forwarded to the
-  /// leader is recognized by its payload; see ``ProposalTracker``.
+  /// ``ProposalOutcome/committed(_:)`` is returned when the entry is delivered in a ``Ready``, just before it is applied. On
+  /// the fast track, a lagging or removed node can learn of the commit before it has the entry.
   ///
   /// - Parameters:
   ///   - data: The payload.

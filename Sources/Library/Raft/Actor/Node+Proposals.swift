@@ -47,7 +47,7 @@ extension Node {
     return receipt
   }
 
-  /// Applies a committed configuration change. Call this when applying its entry.
+  /// Applies a committed configuration change. Call this for every such entry, in order. To cancel a change, set its node to 0 first.
   ///
   /// - Throws: ``RaftError/stopped``, or ``RaftError/invalidConfChange(_:)`` if the change is invalid for the current configuration, in
   ///   which case the application should skip it.

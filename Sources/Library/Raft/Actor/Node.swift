@@ -58,19 +58,20 @@ public actor Node<Store: Storage> {
 
   /// Starts a node in a new cluster whose initial members are `peers` (etcd/raft's `StartNode`).
   ///
-  /// The log starts with one committed configuration change per peer. The application applies these changes like any others.
+  /// The log starts with one committed configuration change per peer. The application applies these changes like any others. A node
+  /// that joins a running cluster has no peers.
   ///
   /// Pass `executor` to run the node on a specific executor, such as the event loop that handles its connections. By default, the node uses
   /// its own executor.
   ///
-  /// - Throws: ``ConfigError`` if the configuration is invalid, ``RaftError/invalidBootstrap(_:)`` if `peers` is empty or storage is not
-  ///   empty, or another ``RaftError`` if storage is unreadable or inconsistent with the configuration.
+  /// - Throws: ``ConfigError`` if the configuration is invalid, ``RaftError/invalidBootstrap(_:)`` if storage is not empty, or
+  ///   another ``RaftError`` if storage is unreadable or inconsistent with the configuration.
   public static func start(
     config: Config, storage: Store, peers: [Peer], logger: (any RaftLogger)? = nil, traceLogger: (any TraceLogger)? = nil,
     executor: (any SerialExecutor)? = nil
   ) throws -> Node {
     var raw = try RawNode(config: config, storage: storage, logger: logger, traceLogger: traceLogger)
-    try raw.bootstrap(peers: peers)
+    if !peers.isEmpty { try raw.bootstrap(peers: peers) }
     return Node(raw: raw, config: config, executor: executor)
   }
 
@@ -87,8 +88,6 @@ public actor Node<Store: Storage> {
     config: Config, storage: Store, logger: (any RaftLogger)? = nil, traceLogger: (any TraceLogger)? = nil,
     executor: (any SerialExecutor)? = nil
   ) throws -> Node {
-    var config: Config = config
-    config.applied = try storage.restartIndex(applied: config.applied)
     let raw = try RawNode(config: config, storage: storage, logger: logger, traceLogger: traceLogger)
     return Node(raw: raw, config: config, executor: executor)
   }

@@ -5,14 +5,14 @@ extension Config: StateArchivable {
     archive.serialize(&heartbeatTicks)
     archive.serialize(&applied)
     archive.serialize(&asyncStorageWrites)
-    archive.serialize(&sendsVoteRequestsBeforeDurable)
+    archive.serialize(&rules.sendsVoteRequestsBeforeDurable)
     archive.serialize(&checkQuorum)
     archive.serialize(&preVote)
     archive.serialize(&readOnlyOption)
     archive.serialize(&disableProposalForwarding)
     archive.serialize(&disableConfChangeValidation)
     archive.serialize(&stepDownOnRemoval)
-    archive.serialize(&takesTermlessMessages)
+    archive.serialize(&rules.takesTermlessMessages)
     serializeFlags(through: &archive)
     archive.serialize(&seed)
     archive.serialize(&recordsDecisions)
@@ -22,41 +22,45 @@ extension Config: StateArchivable {
 
   /// Archives the Boolean settings as one bit mask, so that a setting added after an archive was written reads as false.
   private mutating func serializeFlags(through archive: inout some StateArchive) {
+    var hasRevision: Bool = rules.revision > .original
     var bits: UInt64 = 0
     var count: UInt64 = 0
-    forEachFlag { flag in
+    forEachFlag(hasRevision: &hasRevision) { flag in
       if flag { bits |= 1 << count }
       count += 1
     }
     archive.serialize(&bits)
-    forEachFlag { flag in
+    forEachFlag(hasRevision: &hasRevision) { flag in
       flag = bits & 1 == 1
       bits >>= 1
     }
     // Reject unknown settings, because a replay without them would differ from the real run.
     if bits != 0 { archive.refuse("it uses a setting that this version does not know") }
+    if hasRevision { archive.serialize(&rules.revision) } else { rules.revision = .original }
   }
 
   /// Visits the Boolean settings in the order of their bits. A new one goes last.
-  private mutating func forEachFlag(_ visit: (inout Bool) -> Void) {
-    visit(&sendsOutgrownSnapshots)
-    visit(&answersReadsOfLoneVoterAtOnce)
-    visit(&appendsEagerly)
-    visit(&avoidsStalls)
-    visit(&votesByContentID)
-    visit(&mergesMessages)
+  private mutating func forEachFlag(hasRevision: inout Bool, _ visit: (inout Bool) -> Void) {
+    visit(&rules.sendsOutgrownSnapshots)
+    visit(&rules.answersReadsOfLoneVoterAtOnce)
+    visit(&rules.appendsEagerly)
+    visit(&rules.avoidsStalls)
+    visit(&rules.votesByContentID)
+    visit(&rules.mergesMessages)
     visit(&hasRedactedPayloads)
-    visit(&boundsProposals)
-    visit(&usesTimedLeases)
-    visit(&commitsDirectly)
-    visit(&sharesCommitInElections)
-    visit(&confirmsReadsAlone)
-    visit(&avoidsMembershipStalls)
-    visit(&guardsGrantedCommit)
-    visit(&appliesAfterTermIsDurable)
-    visit(&movesLosers)
-    visit(&disablesFastProposals)
-    visit(&avoidsDelays)
+    visit(&rules.boundsProposals)
+    visit(&rules.usesTimedLeases)
+    visit(&rules.commitsDirectly)
+    visit(&rules.sharesCommitInElections)
+    visit(&rules.confirmsReadsAlone)
+    visit(&rules.avoidsMembershipStalls)
+    visit(&rules.guardsGrantedCommit)
+    visit(&rules.appliesAfterTermIsDurable)
+    visit(&rules.movesLosers)
+    visit(&rules.disablesFastProposals)
+    visit(&rules.avoidsDelays)
+    visit(&rules.keepsElectionTimer)
+    visit(&hasRevision)
   }
 
   private mutating func serializeLimits(through archive: inout some StateArchive) {
@@ -70,11 +74,11 @@ extension Config: StateArchivable {
   private mutating func serializeFastTrack(through archive: inout some StateArchive) {
     archive.serialize(&enableFastPath)
     archive.serialize(&fastWindow)
-    archive.serialize(&fastVoteRepeatsMax)
-    archive.serialize(&fastDecisionTicks)
-    archive.serialize(&fastRetransmitTicks)
-    archive.serialize(&fastBackOffTicksMax)
-    archive.serialize(&yieldsUnderContention)
+    archive.serialize(&rules.fastVoteRepeatsMax)
+    archive.serialize(&rules.fastDecisionTicks)
+    archive.serialize(&rules.fastRetransmitTicks)
+    archive.serialize(&rules.fastBackOffTicksMax)
+    archive.serialize(&rules.yieldsUnderContention)
     archive.serialize(&fastProposalsMax)
   }
 }

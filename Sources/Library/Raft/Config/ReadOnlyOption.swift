@@ -2,9 +2,8 @@
 public enum ReadOnlyOption: UInt8, Hashable, Sendable, CaseIterable {
   /// The leader confirms its leadership with a quorum after receiving the read.
   case safe
-  /// The leader answers at once for as long as it believes that it leads, as in etcd/raft. Requires ``Config/checkQuorum``.
+  /// The leader answers at once while it holds a lease, and asks a quorum otherwise. Requires ``Config/checkQuorum``.
   ///
-  /// **Such reads can be stale even with perfect clocks:** a leader that is cut off may step down only after its successor has committed a
-  /// write. Use ``Config/usesTimedLeases`` instead.
+  /// Like any lease, this depends on clocks: no node may tick more than 10% faster than the leader. See <doc:ReadsAndLeases>.
   case leaseBased
 }

@@ -1,4 +1,4 @@
-/// The leader's state for direct commits (rule E6). It is empty without ``Config/commitsDirectly``.
+/// The leader's state for direct commits (rule E6). It is empty without `ProtocolRules.commitsDirectly`.
 package struct DirectLeadership: Hashable, Sendable {
   /// A follower that waits for copies of the acknowledgements of its entry.
   struct Waiter: Hashable, Sendable, AtIndex {

@@ -1,4 +1,4 @@
-/// What a node keeps in any role with ``Config/commitsDirectly``.
+/// What a node keeps in any role with `ProtocolRules.commitsDirectly`.
 package struct DirectState: Hashable, Sendable {
   package internal(set) var evidence = DirectEvidence()
   /// Whether the application has stopped this node from asking for direct commits.
@@ -16,7 +16,7 @@ extension DirectState: StateEncodable {
 }
 
 extension Replica {
-  /// Archives the state that exists only with ``Config/commitsDirectly``.
+  /// Archives the state that exists only with `ProtocolRules.commitsDirectly`.
   mutating func serializeDirectCommits(through archive: inout some StateArchive) {
     archive.serialize(&direct.evidence)
     archive.serialize(&direct.isSuspended)

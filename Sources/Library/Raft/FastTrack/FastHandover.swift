@@ -1,4 +1,4 @@
-/// A fast proposal that lost its index and continues as a classic proposal (rule E4). See ``Config/boundsProposals``.
+/// A fast proposal that lost its index and continues as a classic proposal (rule E4).
 ///
 /// No ``FastOutcome`` follows for the proposal. It is not lost, so don't propose it again: follow ``receipt`` instead, as
 /// ``ProposalTracker`` does.
@@ -10,7 +10,7 @@ public struct FastHandover: Hashable, Sendable {
   /// The proposal's payload.
   public var payload: [UInt8]
   /// The receipt of the classic proposal: ``ProposalReceipt/appended(index:term:content:)`` on the leader, and otherwise
-  /// ``ProposalReceipt/forwarded(leader:)``.
+  /// ``ProposalReceipt/forwarded(leader:number:)``.
   public var receipt: ProposalReceipt
   /// The node's term when it made the classic proposal.
   public var term: Term
@@ -39,11 +39,19 @@ extension FastHandover: StateArchivable {
     archive.serialize(&payload)
     archive.serialize(&term)
     var (leader, index, appended): (NodeID, LogIndex, ContentID) = (noNode, 0, .none)
-    if case .forwarded(let node) = receipt { leader = node }
+    if case .forwarded(let node, _) = receipt { leader = node }
     if case .appended(let place, _, let id) = receipt { (index, appended) = (place, id) }
     archive.serialize(&leader)
     archive.serialize(counter: &index)
     archive.serialize(&appended)
+    guard archive.isReading else { return }
     receipt = index == 0 ? .forwarded(leader: leader) : .appended(index: index, term: term, content: appended)
+  }
+
+  /// Archives what ``serialize(with:)`` leaves out, because recordings without rule D4 don't have it.
+  mutating func serializeProposalNumber(through archive: inout some StateArchive) {
+    guard case .forwarded(let leader, var number) = receipt else { return }
+    archive.serialize(&number, blank: 0) { $0.serialize(&$1) }
+    receipt = .forwarded(leader: leader, number: number)
   }
 }

@@ -8,7 +8,7 @@ package struct FastProposer: Hashable, Sendable {
     package var attempt = 1
     /// Ticks since the last transmission or, once the proposal has lost its index, ticks until the retry or the handover.
     var ticks = 0
-    /// Ticks since the proposal was made. Counted only with `Config.boundsProposals`.
+    /// Ticks since the proposal was made. Counted only with `ProtocolRules.boundsProposals`.
     package var age: Int = 0
     /// The previous target index, at which another value was committed. Set only while the proposal is backing off or awaits its handover.
     var lostAt: LogIndex?
@@ -48,7 +48,7 @@ package struct FastProposer: Hashable, Sendable {
   package var taken: LogIndex = 0
   /// Whether the leader of this term offers to move losing proposals (rule E10.2).
   package internal(set) var isMoveOffered: Bool = false
-  /// Whether the last leader that this node heard from, or was, offered moves. It is false without ``Config/avoidsDelays``.
+  /// Whether the last leader that this node heard from, or was, offered moves. It is false without `ProtocolRules.avoidsDelays`.
   package internal(set) var wasMoveOffered: Bool = false
   /// The highest index that moved entries of the proposals in flight are expected to take (rule L6).
   package internal(set) var reserved: LogIndex = 0
@@ -194,7 +194,7 @@ extension FastProposer {
     return expired
   }
 
-  /// Archives what ``serialize(with:)`` leaves out, because recordings without `Config.boundsProposals` don't have it.
+  /// Archives what ``serialize(with:)`` leaves out, because recordings without `ProtocolRules.boundsProposals` don't have it.
   mutating func serializeLifetimes(through archive: inout some StateArchive) {
     archive.serialize(&lost, blank: Pending(entry: Entry()))
     for position in lost.indices { archive.serialize(natural: &lost[position].age) }
@@ -232,7 +232,7 @@ extension FastProposer: StateEncodable {
     encoder.encode(inFlight)
     encoder.encode(taken)
     encoder.encode(sequence)
-    // Encode the contention detector only if it has changed from its initial state, which happens only with `Config.yieldsUnderContention`.
+    // Encode the contention detector only if it has changed from its initial state, which happens only with `ProtocolRules.yieldsUnderContention`.
     if contention != ContentionDetector() { encoder.encode(contention) }
     if !lost.isEmpty { encoder.encode(lost) }
     if isMoveOffered { encoder.encode("moves") }

@@ -1,4 +1,4 @@
-/// The leader's state for moving the losers of collisions (rule E10). It is empty without ``Config/movesLosers``.
+/// The leader's state for moving the losers of collisions (rule E10). It is empty without `ProtocolRules.movesLosers`.
 package struct MoveLeadership: Hashable, Sendable {
   /// A proposal that a transfer or a full log keeps the leader from appending.
   package struct Waiting: Hashable, Sendable {

@@ -5,9 +5,8 @@ public enum ProposalReceipt: Hashable, Sendable {
   /// This node is the leader and appended the proposal. The proposal succeeds if the entry that commits at `index` has this content ID.
   /// With the fast track disabled, compare the term instead.
   case appended(index: LogIndex, term: Term, content: ContentID)
-  /// The proposal was forwarded to the leader. This node doesn't learn the proposal's index or content ID, so the resulting entry can be
-  /// recognized only by its payload.
-  case forwarded(leader: NodeID)
+  /// The proposal was forwarded to the leader. ``ProposalTracker`` recognizes its entry by `number`.
+  case forwarded(leader: NodeID, number: UInt64? = nil)
   /// This node is the leader and rejected the configuration change, appending an empty entry instead.
   case replaced(ConfChangeRefusal)
 
@@ -19,7 +18,8 @@ public enum ProposalReceipt: Hashable, Sendable {
     return switch self {
     case .fast(let content): .fast(next(content))
     case .appended(let index, let term, let content): .appended(index: index + LogIndex(count), term: term, content: next(content))
-    case .forwarded, .replaced: self
+    case .forwarded(let leader, let number): .forwarded(leader: leader, number: number.map { $0 &+ UInt64(count) })
+    case .replaced: self
     }
   }
 }

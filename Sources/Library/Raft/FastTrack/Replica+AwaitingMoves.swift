@@ -4,7 +4,7 @@ extension Replica {
   mutating func awaitMove(_ position: Int) {
     proposer[moveAt: position].hasLostIndex = true
     // The leader may never have received it.
-    proposer.retransmitOnNextTick(position, retransmitTicks: config.fastRetransmitTicks)
+    proposer.retransmitOnNextTick(position, retransmitTicks: config.rules.fastRetransmitTicks)
   }
 
   /// Resolves the proposals that are still open although their indexes have committed.

@@ -1,4 +1,4 @@
-/// Rules E4 and E5 (``Config/boundsProposals``): a fast proposal targets only one index, and only for a limited time.
+/// Rules E4 and E5 (`ProtocolRules.boundsProposals`): a fast proposal targets only one index, and only for a limited time.
 extension Replica {
   /// Rule E4: submits the proposals that lost their indexes as classic proposals, if the node knows a leader. Their content IDs can never
   /// commit, so this commits nothing twice.
@@ -18,15 +18,16 @@ extension Replica {
   /// Appends the entries or forwards them to the leader. Returns nil if this node is the leader and cannot accept proposals right now.
   private mutating func submitClassic(_ entries: [Entry]) -> ProposalReceipt? {
     guard var leadership: Boxed<Leadership> = takeLeadership() else {
-      var message = Message(kind: .propose, to: leader, from: id, entries: entries)
+      var message: Message = forwardedProposal(of: entries)
+      message.to = leader
       message.wantsDirectCommit = asksForDirectCommits
       if guardsProposalEndings {
         let age: Int = proposer.lost.prefix(entries.count).reduce(0) { max($0, $1.age) }
         message.handoverTicks = UInt64(max(proposalLifetime - age, 0))
       }
       send(message)
-      if config.yieldsUnderContention { proposer.contention.noteForwarded(entries.count) }
-      return .forwarded(leader: leader)
+      if config.rules.yieldsUnderContention { proposer.contention.noteForwarded(entries.count) }
+      return .forwarded(leader: leader, number: message.proposalNumber)
     }
     defer { restoreLeadership(leadership) }
     do throws(RaftError) { try handleProposal(entries, &leadership.wrappedValue) } catch { return nil }
@@ -56,7 +57,7 @@ extension Replica {
 
   /// Whether self-approved entries go stale (rule E5).
   @inline(__always)
-  var tracksFreshness: Bool { config.boundsProposals && !broken.contains(.staleSlotsCountAsFresh) }
+  var tracksFreshness: Bool { config.rules.boundsProposals && !broken.contains(.staleSlotsCountAsFresh) }
 
   /// Whether the node may vote for its self-approved entry at `index` or, as the leader, choose it (rule E5).
   @inline(__always)
@@ -94,7 +95,7 @@ extension Replica {
     sendVotes(votes)
   }
 
-  /// Archives the state that exists only with ``Config/boundsProposals``.
+  /// Archives the state that exists only with `ProtocolRules.boundsProposals`.
   mutating func serializeLifetimes(through archive: inout some StateArchive) {
     archive.serialize(&slots.fresh)
     proposer.serializeLifetimes(through: &archive)

@@ -5,7 +5,7 @@
 extension Replica {
   /// Whether this node's proposals ask for a direct commit.
   @inline(__always)
-  var asksForDirectCommits: Bool { config.commitsDirectly && !direct.isSuspended && role != .leader }
+  var asksForDirectCommits: Bool { config.rules.commitsDirectly && !direct.isSuspended && role != .leader }
 
   /// Handles the release in an append that this node has accepted, and whose commit index it has taken.
   ///

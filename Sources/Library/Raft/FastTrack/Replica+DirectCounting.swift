@@ -10,7 +10,7 @@
 extension Replica {
   /// Whether a message of the current term is a copy for this node to count.
   @inline(__always)
-  func countsAsCopy(_ message: Message) -> Bool { message.isCopy && config.commitsDirectly && role == .follower && !message.reject }
+  func countsAsCopy(_ message: Message) -> Bool { message.isCopy && config.rules.commitsDirectly && role == .follower && !message.reject }
 
   mutating func countAcknowledgement(in copy: Message) {
     guard copy.index > log.knownCommit else { return }

@@ -15,7 +15,7 @@ extension Replica {
   /// Whether the proposer of the leader's self-approved entry at `index` counts for itself. It needs the leader's entry to do so, which
   /// the leader therefore appends without waiting for votes (rule E1).
   mutating func isAwaitedDirectly(at index: LogIndex, _ leadership: inout Leadership) -> Bool {
-    guard config.commitsDirectly, let entry: Entry = slots.entry(at: index) else { return false }
+    guard config.rules.commitsDirectly, let entry: Entry = slots.entry(at: index) else { return false }
     return leadership.direct.askers.contains(entry.content.node)
   }
 

@@ -3,8 +3,8 @@ extension Replica {
   /// leader, or a rejection of this node's proposal.
   mutating func handleFastVote(_ message: Message) {
     guard fastPath else { return }
-    if config.votesByContentID && message.isPayloadRequest { return handlePayloadRequest(message) }
-    if config.movesLosers && message.isMoveRefusal { return handleMoveRefusal(message) }
+    if config.rules.votesByContentID && message.isPayloadRequest { return handlePayloadRequest(message) }
+    if config.rules.movesLosers && message.isMoveRefusal { return handleMoveRefusal(message) }
     if message.reject { return handleFastRejection(message) }
     if countsAsCopy(message) { return countVotes(inCopy: message) }
     guard role == .leader else {
@@ -40,7 +40,7 @@ extension Replica {
       }
       let isKnown = leadership.fast.possibleEntries.contains(message.entries[position].content, at: index, of: message.from)
       // Skip a duplicate vote unless it carries a payload, which the leader may have requested because the first vote omitted it (rule E2).
-      if isKnown && !countsRepeats && (lacksPayload || !config.votesByContentID) {
+      if isKnown && !countsRepeats && (lacksPayload || !config.rules.votesByContentID) {
         record(.fastVoteIgnored(voter: message.from, index: index, reason: .repeated))
         continue
       }
@@ -99,7 +99,7 @@ extension Replica {
     if log.fast != fastBefore {
       resolveProposals()
       releasePostponedReads(&leadership)
-      if config.commitsDirectly { finishReleasedEntries(&leadership) }
+      if config.rules.commitsDirectly { finishReleasedEntries(&leadership) }
     }
     if log.lastIndex != lastBefore || log.fast != fastBefore { broadcastAppend(&leadership) }
   }
@@ -129,8 +129,8 @@ extension Replica {
   private mutating func decideEagerly(_ leadership: inout Leadership) -> Bool {
     guard let first: LogIndex = tracksFreshness ? slots.fresh.firstIndex : slots.firstIndex else { return false }
     let index: LogIndex = log.lastIndex + 1
-    let isEager: Bool = config.appendsEagerly || isAwaitedDirectly(at: index, &leadership)
-    guard first == index ? isEager : config.avoidsStalls else { return false }
+    let isEager: Bool = config.rules.appendsEagerly || isAwaitedDirectly(at: index, &leadership)
+    guard first == index ? isEager : config.rules.avoidsStalls else { return false }
     return decide(at: index, cause: .eager, &leadership)
   }
 
@@ -270,7 +270,7 @@ extension Replica {
   private mutating func holderCount(
     of content: ContentID, at index: LogIndex, among voters: NodeIDSet, _ leadership: inout Leadership
   ) -> Int {
-    let countsAnyVote: Bool = broken.contains(.eagerLeaderCountsAnyVote) && config.appendsEagerly
+    let countsAnyVote: Bool = broken.contains(.eagerLeaderCountsAnyVote) && config.rules.appendsEagerly
     let votes = leadership.fast.possibleEntries.voteCount(at: index, for: countsAnyVote ? nil : content, among: voters)
     if broken.contains(.acknowledgementsCountAsVotes) {
       return holdersOrAcknowledgers(of: content, at: index, among: voters, leadership.fast.possibleEntries)
@@ -301,7 +301,7 @@ extension Replica {
     let last = log.lastIndex
     let held = max(heldIndexMax(&leadership), leadership.fast.wantedThrough)
     leadership.fast.undecided.tick(held: held, after: last)
-    guard let overdue = leadership.fast.undecided.lastIndex(waitingFor: config.fastDecisionTicks) else { return }
+    guard let overdue = leadership.fast.undecided.lastIndex(waitingFor: config.rules.fastDecisionTicks) else { return }
     if broken.contains(.undecidedForEver) { return }
     while log.lastIndex < overdue {
       let index = log.lastIndex + 1

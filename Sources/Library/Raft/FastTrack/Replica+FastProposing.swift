@@ -7,19 +7,19 @@ extension Replica {
   ///   content IDs that follow it, in order.
   mutating func propose(_ entries: consuming [Entry]) throws(RaftError) -> ProposalReceipt {
     if let haltReason { throw .halted(haltReason) }
-    let onlyLeaderProposes: Bool = config.disableProposalForwarding && config.disablesFastProposals
+    let onlyLeaderProposes: Bool = config.disableProposalForwarding && config.rules.disablesFastProposals
     if fastPath && role != .leader && !onlyLeaderProposes {
       let reason: ClassicReason? = reasonForClassic(count: entries.count)
       if reason == nil && !isFasterThroughLeader() { return .fast(proposeFast(entries)) }
       if let reason { record(.classicProposed(leader: leader.ifAny, reason: reason)) }
-      if config.yieldsUnderContention && leader != noNode { proposer.contention.noteForwarded(entries.count) }
+      if config.rules.yieldsUnderContention && leader != noNode { proposer.contention.noteForwarded(entries.count) }
     }
     let count = entries.count
     guard var leadership = takeLeadership() else {
-      var message = Message(kind: .propose, from: id, entries: entries)
+      var message: Message = forwardedProposal(of: entries)
       message.wantsDirectCommit = asksForDirectCommits
       try step(message)
-      return .forwarded(leader: leader)
+      return .forwarded(leader: leader, number: message.proposalNumber)
     }
     defer { restoreLeadership(leadership) }
     try handleProposal(entries, &leadership.wrappedValue)
@@ -37,7 +37,7 @@ extension Replica {
     if proposer.isSuspended { return .off }
     if leader == noNode { return .noLeader }
     if log.lastPosition.term != term { return .gateClosed }
-    if config.yieldsUnderContention && !proposer.contention.isQuiet {
+    if config.rules.yieldsUnderContention && !proposer.contention.isQuiet {
       return .contention(quiet: proposer.contention.quiet, caution: proposer.contention.caution)
     }
     if proposer.inFlight.count + count > config.fastProposalsMax { return .proposalsFull(countMax: config.fastProposalsMax) }
@@ -49,7 +49,7 @@ extension Replica {
   private mutating func isFasterThroughLeader() -> Bool {
     // A fast proposal would target an index above the stale entries, and the leader would have to fill the gap with no-ops (rule E5).
     if hasStaleSlots { return true }
-    return awaitsMoveOffer || config.avoidsStalls && mayBeLagging()
+    return awaitsMoveOffer || config.rules.avoidsStalls && mayBeLagging()
   }
 
   /// Whether this node's log is probably behind the leader's. This is assumed if the node was removed from the cluster, has missed two
@@ -121,16 +121,16 @@ extension Replica {
 
   /// Retransmits proposals that may have been lost, and retries those whose backoff has expired (rule L1).
   mutating func tickProposals() {
-    if config.boundsProposals { tickLifetimes() }
+    if config.rules.boundsProposals { tickLifetimes() }
     guard !proposer.inFlight.isEmpty, !broken.contains(.proposalsSentOnce) else { return }
     // Look up each proposal by its content ID, because on the leader, sending one proposal can commit others and remove them from
     // `inFlight`.
-    for due in proposer.tick(retransmitTicks: config.fastRetransmitTicks) {
+    for due in proposer.tick(retransmitTicks: config.rules.fastRetransmitTicks) {
       guard let position = proposer.inFlight.firstIndex(where: { $0.entry.content == due }) else { continue }
       let entry = proposer.inFlight[position].entry
       if let lostAt = proposer.inFlight[position].lostAt {
         retryAtNewIndex(position, lostAt: lostAt)
-      } else if retriesWithLeaderOnly && proposer.inFlight[position].attempt > 1 && !config.avoidsStalls {
+      } else if retriesWithLeaderOnly && proposer.inFlight[position].attempt > 1 && !config.rules.avoidsStalls {
         sendToLeaderOnly(entry)
       } else {
         // With `avoidsStalls`, retransmit the proposal to every node even if it has moved to a new index, because any node may be able to
@@ -147,8 +147,8 @@ extension Replica {
   private mutating func retryAtNewIndex(_ position: Int, lostAt: LogIndex, committed: LogIndex = 0) {
     // A retry normally requires the last log entry to be from the current term (rule R2). With `avoidsStalls`, this check is skipped if the
     // retry is sent only to the leader: R2 restricts only voting, and the leader accepts a proposal from any node.
-    let mayPropose: Bool = log.lastPosition.term == term || config.avoidsStalls && retriesWithLeaderOnly
-    let base: LogIndex = config.avoidsStalls ? max(log.lastIndex, lostAt, committed) : log.lastIndex
+    let mayPropose: Bool = log.lastPosition.term == term || config.rules.avoidsStalls && retriesWithLeaderOnly
+    let base: LogIndex = config.rules.avoidsStalls ? max(log.lastIndex, lostAt, committed) : log.lastIndex
     guard role == .leader || leader != noNode, mayPropose, let aim = nextTargetIndexInWindow(after: base) else { return }
     // The leader's log grows while the proposal is in transit, so target an index further ahead each time the proposal loses its index to
     // another value.
@@ -166,7 +166,7 @@ extension Replica {
   /// Whether a proposal that lost its index is resent only to the leader, instead of to every node.
   private var retriesWithLeaderOnly: Bool { retriesWithoutBackoff && role == .follower && leader != noNode }
 
-  private var retriesWithoutBackoff: Bool { config.yieldsUnderContention || config.avoidsStalls }
+  private var retriesWithoutBackoff: Bool { config.rules.yieldsUnderContention || config.rules.avoidsStalls }
 
   /// Rule L1: sends a proposal only to the leader. The proposal still targets a single index: the leader either appends the entry at that
   /// index immediately or doesn't append it at all.
@@ -191,7 +191,7 @@ extension Replica {
   mutating func resolveProposals() {
     guard fastPath else { return }
     let known = min(log.knownCommit, log.lastIndex)
-    if config.yieldsUnderContention { proposer.contention.commit(through: known) }
+    if config.rules.yieldsUnderContention { proposer.contention.commit(through: known) }
     if proposer.firstIndex > known { return }
     let first = log.firstIndex
     var reader: LogReader = LogReader()
@@ -199,7 +199,7 @@ extension Replica {
       if proposer.inFlight[position].entry.index <= known { resolve(position, first: first, &reader) }
     }
     proposer.removeResolved()
-    if config.movesLosers && proposer.firstIndex <= known { resolveMoves(through: known) }
+    if config.rules.movesLosers && proposer.firstIndex <= known { resolveMoves(through: known) }
     retryLostProposals()
   }
 
@@ -209,7 +209,7 @@ extension Replica {
   /// A committed value never changes, so a rejection is valid regardless of its sender, its term or how late it arrives.
   mutating func handleFastRejection(_ message: Message) {
     if broken.contains(.refusalMovesProposal) { proposer.moveProposal(at: message.index) }
-    let committed: LogIndex = config.avoidsStalls ? message.fastCommit : 0
+    let committed: LogIndex = config.rules.avoidsStalls ? message.fastCommit : 0
     if message.rejectHint > 0 {
       // The rejection suggests a free index in `rejectHint`. The hint is untrusted, so clamp it to the fast window.
       proposer.taken = max(proposer.taken, min(message.rejectHint - 1, max(log.lastIndex, committed) + config.fastWindow))
@@ -224,7 +224,7 @@ extension Replica {
       } else if winner != proposer.inFlight[position].entry.content {
         // Another value occupies the proposal's index but is not known to be committed yet. Retransmit the proposal on the next tick: if
         // this node is lagging, it learns the outcome only when a retransmission is rejected.
-        proposer.retransmitOnNextTick(position, retransmitTicks: config.fastRetransmitTicks)
+        proposer.retransmitOnNextTick(position, retransmitTicks: config.rules.fastRetransmitTicks)
       }
     }
     proposer.removeResolved()
@@ -250,20 +250,20 @@ extension Replica {
     if let winner, winner != entry.content {
       // A pipeline that its own moved entries push along has had only one collision.
       let isOwnMove: Bool = winner.isMoved && winner.node == id
-      if config.yieldsUnderContention && !isOwnMove { proposer.contention.lose() }
+      if config.rules.yieldsUnderContention && !isOwnMove { proposer.contention.lose() }
       if proposer[moveAt: position].term > 0 && !broken.contains(.handoverFollowsLostIndex) { return awaitMove(position) }
-      if config.boundsProposals && !broken.contains(.loserAimsAgain) { return proposer.markLost(position) }
+      if config.rules.boundsProposals && !broken.contains(.loserAimsAgain) { return proposer.markLost(position) }
       if retriesWithoutBackoff { return proposer.backOff(position, ticks: 0) }
       // Use randomized exponential backoff so that competing proposers don't target the same index again.
       let doublings = min(proposer.inFlight[position].attempt, Int.bitWidth / 2)
-      proposer.backOff(position, ticks: 1 + draw(below: min(1 << doublings, config.fastBackOffTicksMax)))
+      proposer.backOff(position, ticks: 1 + draw(below: min(1 << doublings, config.rules.fastBackOffTicksMax)))
       return
     }
     let outcome: FastOutcome =
       winner == nil ? .unknown(content: entry.content, index: entry.index) : .committed(content: entry.content, index: entry.index)
     fastOutcomes.append(outcome)
     record(.proposalSettled(outcome))
-    if config.yieldsUnderContention { proposer.contention.win(since: proposer.inFlight[position].foreignEntryCountBefore) }
+    if config.rules.yieldsUnderContention { proposer.contention.win(since: proposer.inFlight[position].foreignEntryCountBefore) }
     proposer.markResolved(position)
   }
 }

@@ -25,12 +25,12 @@ extension Replica {
     }
     if !filling.awaited.isEmpty { copyVotes(at: filling.awaited, to: message.from) }
     withLeadership { replica, leadership in
-      if replica.config.commitsDirectly { replica.noteAsker(of: message, &leadership) }
+      if replica.config.rules.commitsDirectly { replica.noteAsker(of: message, &leadership) }
       if let wantedThrough = filling.wantedThrough { leadership.fast.wantedThrough = wantedThrough }
       for proposal in filling.overStaleSlots { replica.decide(overStaleSlot: proposal, &leadership) }
       if message.context == FastProposer.leaderOnlyContext { replica.decideLeaderOnlyProposal(&leadership) }
       replica.advanceFastTrack(&leadership)
-      if replica.config.movesLosers { replica.moveLosers(in: message, &leadership) }
+      if replica.config.rules.movesLosers { replica.moveLosers(in: message, &leadership) }
     }
   }
 
@@ -47,7 +47,7 @@ extension Replica {
       lastVoteTarget = nil
       return
     }
-    let repeatCount: Int = broken.contains(.votesNotRepeated) ? 0 : config.fastVoteRepeatsMax
+    let repeatCount: Int = broken.contains(.votesNotRepeated) ? 0 : config.rules.fastVoteRepeatsMax
     if hasStaleSlots {
       return voteForFreshSlots(from: first, through: last, repeatCount: repeatCount, omitsPayloads: votesByID)
     }

@@ -73,7 +73,7 @@ extension Replica {
       own[position].insertedBy = .self
     }
     slots.insert(own)
-    let isAwaited = config.commitsDirectly && message.wantsDirectCommit
+    let isAwaited = config.rules.commitsDirectly && message.wantsDirectCommit
     for position in own.indices {
       let index = own[position].index
       refreshSlot(at: index)
@@ -118,7 +118,7 @@ extension Replica {
     let proposer = message.from
     record(.slotRefused(index: entry.index, content: entry.content, reason: reason))
     guard proposer != id, proposer != noNode else { return }
-    let omitsPayload: Bool = config.votesByContentID && message.acceptsVotesByID
+    let omitsPayload: Bool = config.rules.votesByContentID && message.acceptsVotesByID
     var existing: [Entry] = log.entry(at: entry.index).map { [omitsPayload ? digest.omittingPayload(of: $0) : $0] } ?? []
     // An entry with no content ID stands for "another value" (rule E7.3).
     if existing.isEmpty && knowsCompactedLoss(of: entry) { existing = [Entry(index: entry.index)] }
@@ -126,10 +126,10 @@ extension Replica {
     var rejection: Message = Message(kind: .fastVote, to: proposer, index: entry.index, entries: existing, reject: true, rejectHint: free)
     // Rule E3: if a rejection reports the index as committed but carries no entry, the proposer assumes that the entry was compacted. So
     // don't report a commit if the entry is missing only because the storage read failed.
-    if config.avoidsStalls && (!existing.isEmpty || entry.index < log.firstIndex) {
+    if config.rules.avoidsStalls && (!existing.isEmpty || entry.index < log.firstIndex) {
       rejection.fastCommit = broken.contains(.rejectionOverstatesCommit) ? log.lastIndex : min(log.knownCommit, log.lastIndex)
     }
     send(rejection)
-    if config.movesLosers && logRulesOutMove(of: entry, in: message.moveTerm) { refuseMove(of: entry, in: message.moveTerm) }
+    if config.rules.movesLosers && logRulesOutMove(of: entry, in: message.moveTerm) { refuseMove(of: entry, in: message.moveTerm) }
   }
 }

@@ -5,7 +5,7 @@
 /// leader recovers only what more than half report.
 extension Replica {
   mutating func inheritMoveSupport(_ leadership: inout Leadership) {
-    guard proposer.wasMoveOffered || broken.contains(.silenceAllowsMoves) && config.movesLosers else { return }
+    guard proposer.wasMoveOffered || broken.contains(.silenceAllowsMoves) && config.rules.movesLosers else { return }
     leadership.moves.presumedSupporters = NodeIDSet(otherMembers)
   }
 
@@ -25,7 +25,7 @@ extension Replica {
     updateMoveOffer(&leadership)
     guard leadership.moves.isOffered != wasOffered else { return }
     // The followers would otherwise not hear of the change until the next heartbeat.
-    if leadership.moves.isOffered || config.avoidsDelays { broadcastAppend(&leadership) }
+    if leadership.moves.isOffered || config.rules.avoidsDelays { broadcastAppend(&leadership) }
   }
 
   mutating func updateMoveOffer(_ leadership: inout Leadership) {
@@ -38,7 +38,7 @@ extension Replica {
     leadership.moves.supporters = NodeIDSet(supporters)
     leadership.moves.presumedSupporters = NodeIDSet(presumed)
     leadership.moves.isOffered = isOffered
-    proposer.wasMoveOffered = isOffered && config.avoidsDelays
+    proposer.wasMoveOffered = isOffered && config.rules.avoidsDelays
   }
 
   private var otherMembers: [NodeID] { tracker.progress.ids.filter { $0 != id } }
@@ -63,22 +63,22 @@ extension Replica {
   /// Takes the offer, or its absence, from the leader's append or heartbeat.
   @inline(__always)
   mutating func noteMoveOffer(in message: Message) {
-    guard config.movesLosers else { return }
-    proposer.wasMoveOffered = message.allowsMoves && config.avoidsDelays
+    guard config.rules.movesLosers else { return }
+    proposer.wasMoveOffered = message.allowsMoves && config.rules.avoidsDelays
     guard message.allowsMoves != proposer.isMoveOffered else { return }
     proposer.isMoveOffered = message.allowsMoves
-    if message.allowsMoves && config.yieldsUnderContention { proposer.contention.assumeQuiet() }
+    if message.allowsMoves && config.rules.yieldsUnderContention { proposer.contention.assumeQuiet() }
   }
 
   /// Rule E10.3: without an offer, the node proposes through the leader, because a collision would take longer than classic Raft.
   @inline(__always)
-  package var awaitsMoveOffer: Bool { config.avoidsDelays && config.movesLosers && !proposer.isMoveOffered }
+  package var awaitsMoveOffer: Bool { config.rules.avoidsDelays && config.rules.movesLosers && !proposer.isMoveOffered }
 
-  /// Archives the state that exists only with ``Config/movesLosers``.
+  /// Archives the state that exists only with `ProtocolRules.movesLosers`.
   mutating func serializeMoves(through archive: inout some StateArchive) {
     proposer.serializeMoves(through: &archive)
     withLeadership { archive.serialize(&$1.moves) }
-    guard config.avoidsDelays else { return }
+    guard config.rules.avoidsDelays else { return }
     archive.serialize(&proposer.wasMoveOffered)
     withLeadership { archive.serialize(&$1.moves.presumedSupporters) }
   }

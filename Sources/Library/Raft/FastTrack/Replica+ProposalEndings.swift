@@ -1,8 +1,8 @@
 /// Rule E7: a bounded proposal neither outlives its expiry in the leader's tally, nor ends early because of a transfer or a compaction.
 extension Replica {
-  /// The rule comes with ``Config/commitsDirectly``, so that runs with ``Config/boundsProposals`` alone replay unchanged.
+  /// Stored runs with bounded proposals, but without direct commits, lack the rule.
   @inline(__always)
-  package var guardsProposalEndings: Bool { config.commitsDirectly && config.boundsProposals }
+  package var guardsProposalEndings: Bool { config.rules.commitsDirectly && config.rules.boundsProposals }
 
   /// The ticks after which a proposal expires (rule E4).
   var proposalLifetime: Int { 2 * config.electionTicks }
@@ -30,8 +30,9 @@ extension Replica {
     guard let reason: ProposalRefusal = submit(handover: handover) else { return }
     record(direct: .handoverHeld(proposer: handover.from, reason: reason))
     // Each entry waits by itself, because a busy leader may never have room for all of them at once.
-    for entry in handover.entries {
+    for (position, entry) in handover.entries.enumerated() {
       var part: Message = handover
+      part.proposalNumber = handover.proposalNumber.map { $0 &+ UInt64(position) }
       part.entries = [entry]
       part.handoverTicks = min(handover.handoverTicks, UInt64(proposalLifetime))
       direct.heldHandovers.append(part)
@@ -72,7 +73,7 @@ extension Replica {
 /// Rule E7.3. One compacted log does not make an outcome unknown, because another log or the leader's memory may still hold it.
 extension Replica {
   var looksBeyondCompaction: Bool {
-    guardsProposalEndings && config.avoidsStalls && !broken.contains(.compactionEndsProposal)
+    guardsProposalEndings && config.rules.avoidsStalls && !broken.contains(.compactionEndsProposal)
   }
 
   /// Whether a rejection from a compacted log leaves the proposer with nowhere else to look.

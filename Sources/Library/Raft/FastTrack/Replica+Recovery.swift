@@ -52,7 +52,7 @@ extension Replica {
       }
       guard let choice = found else { break }
       let byMajority: Bool = choice.supporters >= QuorumSize.reports(grants: grants.count)
-      if config.boundsProposals && !byMajority && !broken.contains(.minorityRecovered) { break }
+      if config.rules.boundsProposals && !byMajority && !broken.contains(.minorityRecovered) { break }
       recovered.append(
         Entry(term: choice.entry.term, index: index, kind: choice.entry.kind, content: choice.entry.content, data: choice.entry.data))
       record(

@@ -8,12 +8,12 @@ extension Replica {
   /// Whether this node's votes omit payloads. A follower omits them only if the leader has announced support for such votes, because a
   /// leader running an older release would mistake a missing payload for an empty one.
   @inline(__always)
-  var votesByID: Bool { leader == id ? config.votesByContentID : leaderAcceptsVotesByID }
+  var votesByID: Bool { leader == id ? config.rules.votesByContentID : leaderAcceptsVotesByID }
 
   /// Records whether the leader's message announces support for votes without payloads.
   @inline(__always)
   mutating func noteVoteFormat(ofLeader message: Message) {
-    if config.votesByContentID { leaderAcceptsVotesByID = message.acceptsVotesByID }
+    if config.rules.votesByContentID { leaderAcceptsVotesByID = message.acceptsVotesByID }
   }
 
   /// Asks a voter to resend its votes with their payloads. The leader can't decide an index without the payload.

@@ -1,5 +1,5 @@
 /// The indexes of the self-approved entries that are *fresh* (rule E5): the node received their proposals recently, and in its current term.
-/// Freshness is not persisted, and is tracked only with ``Config/boundsProposals``.
+/// Freshness is not persisted, and is tracked only with `ProtocolRules.boundsProposals`.
 package struct FreshSlots: Hashable, Sendable {
   fileprivate struct Mark: Hashable, Sendable, AtIndex {
     var index: LogIndex

@@ -73,7 +73,7 @@ extension MemoryStorage {
       let last = max(lastIndex(), write.snapshot?.index ?? 0)
       if first.index > last + 1 { throw .gap(last: last, first: first.index) }
     }
-    if let snapshot = write.snapshot, snapshot.index > latest.index { try applySnapshot(snapshot) }
+    if let snapshot = write.snapshot, isNewer(snapshot) { try applySnapshot(snapshot) }
     if let state = write.hardState { hardState = state }
     try append(write.entries)
     if !write.slotWrites.isEmpty { held.apply(write.slotWrites) }
@@ -85,13 +85,17 @@ extension MemoryStorage {
   /// Replaces the log with a snapshot. This method does not remove the self-approved entries that the snapshot covers. The ``SlotWrite``
   /// values in the same storage write remove them (rule R15).
   ///
+  /// Empty storage also takes a snapshot at index 0, which founds a cluster with the snapshot's members.
+  ///
   /// - Throws: ``StorageError/snapshotOutOfDate`` if the snapshot is no newer than the stored one.
   public mutating func applySnapshot(_ snapshot: Snapshot) throws(StorageError) {
-    if latest.index >= snapshot.index { throw .snapshotOutOfDate }
+    guard isNewer(snapshot) else { throw .snapshotOutOfDate }
     latest = snapshot
     appliedConfState = nil
     log = PagedArray([Entry(term: snapshot.term, index: snapshot.index)])
   }
+
+  private func isNewer(_ snapshot: Snapshot) -> Bool { snapshot.index > latest.index || lastIndex() == 0 }
 
   /// Stores a snapshot of the application's state at `index` as the latest snapshot. This does not compact the log.
   ///

@@ -3,7 +3,7 @@ extension Changer {
   /// change.
   ///
   /// - Throws: ``RaftError/invalidConfChange(_:)`` if no sequence of changes produces the configuration.
-  public func restore(_ state: ConfState) throws(RaftError) -> ProgressTracker {
+  package func restore(_ state: ConfState) throws(RaftError) -> ProgressTracker {
     var changer = self
     let incoming =
       state.voters.map { ConfChangeSingle(kind: .addNode, node: $0) }

@@ -1,16 +1,16 @@
 /// Computes the configuration that results from a change, and rejects unsafe changes (etcd/raft's `confchange.Changer`).
 ///
 /// Operations don't mutate the changer. Each returns an updated tracker.
-public struct Changer: Sendable {
+package struct Changer: Sendable {
   /// The membership and progress before the change.
-  public var tracker: ProgressTracker
+  package var tracker: ProgressTracker
   /// The leader's last index, where probing of new members starts.
-  public var lastIndex: LogIndex
+  package var lastIndex: LogIndex
   /// Disables the single-voter check for simple changes (`BrokenRule.severalVotersAtOnce`).
   var allowsSeveralAtOnce = false
 
   /// Creates a changer that works on a copy of `tracker`. The caller installs the result of each operation.
-  public init(tracker: ProgressTracker, lastIndex: LogIndex) {
+  package init(tracker: ProgressTracker, lastIndex: LogIndex) {
     self.tracker = tracker
     self.lastIndex = lastIndex
   }
@@ -19,7 +19,7 @@ public struct Changer: Sendable {
   /// incoming half (Raft thesis, section 4.3).
   ///
   /// - Throws: ``RaftError/invalidConfChange(_:)`` if the configuration is already joint, has no voters, or would be left with none.
-  public func enterJoint(autoLeave: Bool, changes: [ConfChangeSingle]) throws(RaftError) -> ProgressTracker {
+  package func enterJoint(autoLeave: Bool, changes: [ConfChangeSingle]) throws(RaftError) -> ProgressTracker {
     try tracker.checkMembership()
     if tracker.config.voters.isJoint { throw .invalidConfChange("config is already joint") }
     // Bootstrapping may add to an empty configuration, but a joint configuration cannot have an empty half.
@@ -35,7 +35,7 @@ public struct Changer: Sendable {
   /// Leaves a joint configuration. The outgoing voters are dropped, and those in `learnersNext` become learners.
   ///
   /// - Throws: ``RaftError/invalidConfChange(_:)`` if the configuration is not joint.
-  public func leaveJoint() throws(RaftError) -> ProgressTracker {
+  package func leaveJoint() throws(RaftError) -> ProgressTracker {
     try tracker.checkMembership()
     guard tracker.config.voters.isJoint else { throw .invalidConfChange("can't leave a non-joint config") }
     var result = tracker
@@ -58,7 +58,7 @@ public struct Changer: Sendable {
   ///
   /// - Throws: ``RaftError/invalidConfChange(_:)`` if they change more than one voter or remove all voters, or if the configuration is
   ///   joint.
-  public func simple(changes: [ConfChangeSingle]) throws(RaftError) -> ProgressTracker {
+  package func simple(changes: [ConfChangeSingle]) throws(RaftError) -> ProgressTracker {
     try tracker.checkMembership()
     if tracker.config.voters.isJoint { throw .invalidConfChange("can't apply simple config change in joint config") }
     var result = tracker

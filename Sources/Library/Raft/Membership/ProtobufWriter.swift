@@ -4,23 +4,14 @@ struct ProtobufWriter {
 
   /// Writes a varint field, even if it is zero, because the schema's fields are not optional.
   mutating func field(_ number: UInt64, _ value: UInt64) {
-    variableLength(number << 3)
-    variableLength(value)
+    Varint.write(number << 3, to: &bytes)
+    Varint.write(value, to: &bytes)
   }
 
   /// Writes a length-delimited field.
   mutating func field(_ number: UInt64, _ value: [UInt8]) {
-    variableLength(number << 3 | 2)
-    variableLength(UInt64(value.count))
+    Varint.write(number << 3 | 2, to: &bytes)
+    Varint.write(UInt64(value.count), to: &bytes)
     bytes += value
-  }
-
-  private mutating func variableLength(_ value: UInt64) {
-    var rest = value
-    while rest >= 0x80 {
-      bytes.append(UInt8(truncatingIfNeeded: rest) | 0x80)
-      rest >>= 7
-    }
-    bytes.append(UInt8(rest))
   }
 }

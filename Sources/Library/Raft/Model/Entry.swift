@@ -12,7 +12,7 @@ public struct Entry: Hashable, Sendable {
   /// empty entry that replaces a rejected configuration change. It adds two bytes to the entry's size.
   @usableFromInline package var namesNormalKind = false
   /// Nonzero if the payload was left out and replaced by this digest (rule E2). Such entries occur only in ``MessageKind/fastVote``
-  /// messages and in tallies, never in a log or among a node's self-approved entries. See ``Config/votesByContentID``.
+  /// messages and in tallies, never in a log or among a node's self-approved entries.
   public var payloadDigest: UInt32 = 0
   /// The payload's ID if the fast track is enabled, otherwise ``ContentID/none``.
   public var content: ContentID

@@ -16,8 +16,8 @@ public struct Message: Hashable, Sendable {
   public var wantsDirectCommit: Bool = false
   /// Whether this acknowledgement or fast vote is a copy for the proposer (rule E6.2).
   public var isCopy: Bool = false
-  /// In an append or a heartbeat, whether the leader offers to move losing proposals. In a response to one, whether the sender has
-  /// ``Config/movesLosers`` (rule E10.2).
+  /// In an append or a heartbeat, whether the leader offers to move losing proposals. In a response to one, whether the sender
+  /// understands moves (rule E10.2).
   public var allowsMoves: Bool = false
   /// The recipient.
   public var to: NodeID
@@ -29,8 +29,8 @@ public struct Message: Hashable, Sendable {
   /// In a fast proposal, and in a refusal to move one, the term whose leader may move it (rule E10.3).
   public var logTerm: Term
   /// Depending on the kind: the index preceding the entries, the last acknowledged index, or the target index of a fast proposal.
-  /// With ``Config/usesTimedLeases``, a heartbeat carries the leader's tick count here, and its response the tick at which the lease ends.
-  /// With ``Config/commitsDirectly``, a handover carries the ticks until its proposal expires.
+  /// With leases, a heartbeat carries the leader's tick count here, and its response the tick at which the lease ends.
+  /// A handover carries the ticks until its proposal expires.
   public var index: LogIndex
   /// The sender's classic commit index.
   public var commit: LogIndex
@@ -84,8 +84,8 @@ extension Message {
     set { attachments = attached.with(snapshot: .some(newValue)) }
   }
 
-  /// Opaque data that either identifies the read request that a heartbeat confirms, or indicates that an election was started by a
-  /// leadership transfer.
+  /// Opaque data. It identifies the read request that a heartbeat confirms, marks an election that a leadership transfer started, or numbers
+  /// forwarded entries in a proposal and in the appends that return them.
   public var context: [UInt8] {
     get { attachments?.context ?? [] }
     set { attachments = attached.with(context: newValue) }

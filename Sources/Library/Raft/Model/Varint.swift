@@ -1,4 +1,4 @@
-/// Decodes protobuf's variable-length integers: seven bits per byte, least significant first.
+/// Encodes and decodes protobuf's variable-length integers: seven bits per byte, least significant first.
 @usableFromInline
 package enum Varint {
   /// Why the bytes are not a varint.
@@ -25,5 +25,14 @@ package enum Varint {
       shift += 7
     }
     throw .truncated
+  }
+
+  static func write(_ number: UInt64, to bytes: inout [UInt8]) {
+    var rest: UInt64 = number
+    while rest >= 0x80 {
+      bytes.append(UInt8(truncatingIfNeeded: rest) | 0x80)
+      rest >>= 7
+    }
+    bytes.append(UInt8(rest))
   }
 }

@@ -26,14 +26,14 @@ public struct JointConfig: Hashable, Sendable {
   ///
   /// - Parameter acknowledged: Returns a voter's acknowledged index. Called for the voters of each half in ID order.
   @inlinable
-  public func committedIndex(of acknowledged: (NodeID) -> LogIndex?) -> LogIndex {
+  package func committedIndex(of acknowledged: (NodeID) -> LogIndex?) -> LogIndex {
     let index = incoming.committedIndex(of: acknowledged)
     return isJoint ? min(index, outgoing.committedIndex(of: acknowledged)) : index
   }
 
   /// Returns the result of a vote: won if both halves have won, lost if either has lost, and otherwise pending.
   @inlinable
-  public func voteResult(of granted: (NodeID) -> Bool?) -> VoteResult {
+  package func voteResult(of granted: (NodeID) -> Bool?) -> VoteResult {
     let result = incoming.voteResult(of: granted)
     guard isJoint else { return result }
     let other = outgoing.voteResult(of: granted)
@@ -42,7 +42,7 @@ public struct JointConfig: Hashable, Sendable {
   }
 
   /// Returns a text chart of the voters' acknowledged indexes; see ``MajorityConfig/describe(_:)``.
-  public func describe(_ acknowledged: (NodeID) -> LogIndex?) -> String { MajorityConfig(voters).describe(acknowledged) }
+  package func describe(_ acknowledged: (NodeID) -> LogIndex?) -> String { MajorityConfig(voters).describe(acknowledged) }
 }
 
 extension JointConfig: CustomStringConvertible {

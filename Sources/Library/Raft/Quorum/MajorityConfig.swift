@@ -19,7 +19,7 @@ public struct MajorityConfig: Hashable, Sendable {
   ///
   /// Complexity: an allocation-free insertion sort for up to 128 voters, and O(n log n) for more.
   @inlinable
-  public func committedIndex(of acknowledged: (NodeID) -> LogIndex?) -> LogIndex {
+  package func committedIndex(of acknowledged: (NodeID) -> LogIndex?) -> LogIndex {
     let count = voters.count
     if count == 0 { return .max }
     if count > 128 { return voters.map { acknowledged($0) ?? 0 }.sorted()[count - QuorumSize.classic(voters: count)] }
@@ -41,7 +41,7 @@ public struct MajorityConfig: Hashable, Sendable {
   ///
   /// - Parameter granted: Returns a voter's vote, or nil if it has not voted. Called once per voter, in ID order.
   @inlinable
-  public func voteResult(of granted: (NodeID) -> Bool?) -> VoteResult {
+  package func voteResult(of granted: (NodeID) -> Bool?) -> VoteResult {
     let count = voters.count
     if count == 0 { return .won }
     var grants = 0
@@ -64,7 +64,7 @@ extension MajorityConfig: CustomStringConvertible {
   public var description: String { voters.description }
 
   /// Returns a text chart of the voters' acknowledged indexes. The length of each bar is the number of voters with a lower index.
-  public func describe(_ acknowledged: (NodeID) -> LogIndex?) -> String {
+  package func describe(_ acknowledged: (NodeID) -> LogIndex?) -> String {
     if isEmpty { return "<empty majority quorum>" }
     let indexes = voters.map { (id: $0, index: acknowledged($0)) }
     let ascending = indexes.map { $0.index ?? 0 }.sorted()

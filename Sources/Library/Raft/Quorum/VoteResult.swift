@@ -1,5 +1,6 @@
 /// The result of an election, given the votes cast so far.
-public enum VoteResult: UInt8, Hashable, Sendable, CaseIterable, CustomStringConvertible {
+@usableFromInline
+package enum VoteResult: UInt8, Hashable, Sendable, CaseIterable, CustomStringConvertible {
   /// The result depends on votes that have not been cast yet.
   case pending = 1
   /// Too many voters have rejected the candidate for it to reach a quorum.
@@ -8,7 +9,7 @@ public enum VoteResult: UInt8, Hashable, Sendable, CaseIterable, CustomStringCon
   case won
 
   /// etcd/raft's name, such as `VoteWon`.
-  public var description: String {
+  @usableFromInline package var description: String {
     switch self {
     case .pending: "VotePending"
     case .lost: "VoteLost"

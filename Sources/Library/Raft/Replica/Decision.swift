@@ -56,7 +56,7 @@ public enum Decision: Hashable, Sendable {
   /// A new leader recovered a value that voters reported (rule R10).
   case recovered(index: LogIndex, content: ContentID, reports: [HintReport], grants: [NodeID], byMajority: Bool)
   /// The new leader ended recovery and appended its no-op, because no voter reported an entry at this index (rule R10) or, with
-  /// ``Config/boundsProposals``, no value there had a majority of the reports (rule E5).
+  /// `ProtocolRules.boundsProposals`, no value there had a majority of the reports (rule E5).
   case recoveryEnded(index: LogIndex, grants: [NodeID])
   /// Uncommitted entries that conflicted with the leader's log were truncated (Raft paper, section 5.3; rule R7).
   case entriesCut(leader: NodeID, positions: [EntryPosition], contents: [ContentID])
@@ -139,7 +139,7 @@ public enum ClassicReason: Hashable, Sendable {
   case confChange
   /// There is no known leader to count the votes.
   case noLeader
-  /// The node is yielding to other proposers (``Config/yieldsUnderContention``). Its last `quiet` proposals were uncontended, but it needs
+  /// The node is yielding to other proposers (`ProtocolRules.yieldsUnderContention`). Its last `quiet` proposals were uncontended, but it needs
   /// `caution` in a row to use the fast track.
   case contention(quiet: Int, caution: Int)
 }
@@ -179,8 +179,8 @@ public enum DecisionCause: Hashable, Sendable {
   /// for it (rule L1).
   case askedAlone
 
-  /// The leader decided the index without waiting for votes. Either the leader holds a proposal for this index (``Config/appendsEagerly``),
-  /// or it holds no proposal for this index but holds one for a later index (``Config/avoidsStalls``).
+  /// The leader decided the index without waiting for votes. Either the leader holds a proposal for this index (`ProtocolRules.appendsEagerly`),
+  /// or it holds no proposal for this index but holds one for a later index (`ProtocolRules.avoidsStalls`).
   public static let eager: DecisionCause = .overdue(ticks: 0)
 }
 
@@ -197,10 +197,6 @@ public enum FastTrackClosedReason: Hashable, Sendable {
   /// The barrier entry after the last configuration change is not classically committed yet.
   case barrierUncommitted(barrier: LogIndex, commit: LogIndex)
 }
-
-/// The former name of ``FastTrackClosedReason``.
-@available(*, deprecated, renamed: "FastTrackClosedReason")
-public typealias FastTrackClosure = FastTrackClosedReason
 
 /// The value that one voter reported holding at one index, which a new leader uses for recovery (rules R9, R10).
 public struct HintReport: Hashable, Sendable {

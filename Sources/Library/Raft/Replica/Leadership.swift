@@ -10,7 +10,7 @@ package struct Leadership: Hashable, Sendable {
   var heartbeatElapsed = 0
   /// Reads waiting for a quorum to confirm the leadership.
   package var readOnly = ReadOnlyRequests()
-  /// Unused without ``Config/usesTimedLeases``.
+  /// Unused without `ProtocolRules.usesTimedLeases`.
   var lease = TimedLease()
   /// The index of the outdated snapshot that the leader has asked the application to replace, or 0 if no such request is pending. The
   /// snapshot is outdated because a member joined after it was taken.
@@ -18,6 +18,7 @@ package struct Leadership: Hashable, Sendable {
   package var fast: FastLeadership
   package var direct = DirectLeadership()
   package var moves = MoveLeadership()
+  var forwarded = ForwardedBatches()
 
   init(pendingConfIndex: LogIndex, noop: LogIndex) {
     self.pendingConfIndex = pendingConfIndex
@@ -46,6 +47,7 @@ extension Leadership: StateEncodable {
     if direct != DirectLeadership() { encoder.encode(direct) }
     if snapshotOutgrown > 0 { encoder.encode(snapshotOutgrown) }
     if moves != MoveLeadership() { encoder.encode(moves) }
+    if !forwarded.isEmpty { encoder.encode(forwarded) }
   }
 }
 

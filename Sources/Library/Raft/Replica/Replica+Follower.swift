@@ -59,7 +59,7 @@ extension Replica {
   }
 
   private mutating func forgetLeader() {
-    if config.readOnlyOption == .leaseBased || config.usesTimedLeases {
+    if config.readOnlyOption == .leaseBased || config.rules.usesTimedLeases {
       note(.error, "ignoring MsgForgetLeader due to ReadOnlyLeaseBased")
       return
     }
@@ -86,7 +86,7 @@ extension Replica {
     response.index = makePromise(for: message)
     send(response)
     voteForHeldSlots()
-    if config.commitsDirectly { commitDirectly() }
+    if config.rules.commitsDirectly { commitDirectly() }
   }
 
   /// Clamps the leader's fast commit index to `lastMatching`, the last index at which the follower's log is known to match the leader's
@@ -125,6 +125,7 @@ extension Replica {
   mutating func handleAppend(_ message: Message) throws(RaftError) {
     noteVoteFormat(ofLeader: message)
     noteMoveOffer(in: message)
+    if awaitsSnapshotWrite { return }
     // Use the classic commit index, because the term of a fast-committed entry can still change (rule R15).
     let known = broken.contains(.appendShortcutReadsFast) ? log.knownCommit : log.committed
     if message.index < known {
@@ -138,9 +139,10 @@ extension Replica {
       return
     }
     let lastNew = message.index + LogIndex(message.entries.count)
-    let release: DirectRelease? = config.commitsDirectly ? message.release : nil
+    let release: DirectRelease? = config.rules.commitsDirectly ? message.release : nil
     let isNew: Bool = release != nil && log.termOrZero(at: lastNew) != term
     try append(message.entries, lastNew: lastNew, from: message.from)
+    if message.hasAttachments { takePlacements(from: message) }
     record(.appendAccepted(leader: message.from, previous: previous, last: lastNew, entries: message.entries.count))
     learnCommitIndexes(message, lastMatching: lastNew)
     send(
@@ -148,7 +150,7 @@ extension Replica {
         kind: .appendResponse, to: message.from, index: broken.contains(.acknowledgesBeyondMatch) ? log.lastIndex : lastNew))
     voteForHeldSlots()
     if let release { take(release, lastNew: lastNew, isNew: isNew) }
-    if config.commitsDirectly { commitDirectly() }
+    if config.rules.commitsDirectly { commitDirectly() }
   }
 
   /// Whether the log contains an entry with this index and term.
@@ -190,7 +192,7 @@ extension Replica {
     }
     let isConflict = conflict <= log.lastIndex
     let new = entries.part(Int(conflict - entries[0].index)..<entries.count)
-    if config.sharesCommitInElections && conflict <= log.applied { try requireNoConfChangeAtAppliedIndex(new) }
+    if config.rules.sharesCommitInElections && conflict <= log.applied { try requireNoConfChangeAtAppliedIndex(new) }
     if fastPath && (isConflict || !slots.isEmpty) { try requireSamePayloads(new) }
     let cut = try entriesToDemote(above: lastNew)
     if isConflict && config.recordsDecisions { recordTruncation(from: conflict, by: leader, keeping: cut, taking: new) }
@@ -198,7 +200,7 @@ extension Replica {
     log.append(new)
     defer { trace(.accept, demoting: cut) }
     guard fastPath else { return }
-    if config.yieldsUnderContention { proposer.contention.note(new, of: id, leader: leader) }
+    if config.rules.yieldsUnderContention { proposer.contention.note(new, of: id, leader: leader) }
     recordReplacedSlots(through: lastNew, by: leader)
     slots.removeCovered(through: lastNew)
     // Rule R7: keep the truncated entries as self-approved entries. Also keep the existing self-approved entries after the conflict.

@@ -89,7 +89,7 @@ extension Replica {
         )
       }
       // Rule E5: recovery ends at the first index without a majority. Fast commits are in order, so nothing above it is committed.
-      if config.boundsProposals && position >= recovered.count { return }
+      if config.rules.boundsProposals && position >= recovered.count { return }
       index += 1
     }
   }

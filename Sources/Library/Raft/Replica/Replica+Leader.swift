@@ -4,7 +4,7 @@ extension Replica {
     switch message.kind {
     case .beat: broadcastHeartbeat(leadership)
     case .checkQuorum: checkQuorumIsActive()
-    case .propose: try handleProposal(message.entries, awaitedBy: message.wantsDirectCommit ? message.from : noNode, &leadership)
+    case .propose: try handleProposal(message.entries, from: ProposalSource(of: message), &leadership)
     case .readIndex: handleReadRequest(message, &leadership)
     case .forgetLeader: break
     default:
@@ -13,7 +13,7 @@ extension Replica {
         return
       }
       handleFromMember(message, position, &leadership)
-      if config.movesLosers { noteMoveSupport(in: message, &leadership) }
+      if config.rules.movesLosers { noteMoveSupport(in: message, &leadership) }
     }
   }
 
@@ -33,8 +33,8 @@ extension Replica {
 
   /// Decides any pending fast-track indexes (rule L3), and then appends the proposed entries.
   ///
-  /// - Parameter waiter: The follower that asks to commit the entries directly, if any.
-  mutating func handleProposal(_ entries: consuming [Entry], awaitedBy waiter: NodeID = noNode, _ leadership: inout Leadership)
+  /// - Parameter source: Nil for the leader's own entries.
+  mutating func handleProposal(_ entries: consuming [Entry], from source: ProposalSource? = nil, _ leadership: inout Leadership)
     throws(RaftError)
   {
     guard tracker.progress.position(of: id) != nil else { throw .proposalDropped(.removed) }
@@ -44,30 +44,39 @@ extension Replica {
       throw .proposalDropped(.transferUnderWay(to: leadership.transferee))
     }
     let lastBefore = log.lastIndex
+    let count: Int = entries.count
+    let isAdmitted: Bool
     do throws(RaftError) {
       if fastPath && !broken.contains(.classicPassesHeld) && !decideAllHeld(cause: .classicFollows, &leadership) {
         throw .proposalDropped(.uncommittedTailFull(sizeInBytesMax: config.uncommittedEntriesSizeMax))
       }
-      try admitAndAppend(entries, &leadership)
+      isAdmitted = try admitAndAppend(entries, &leadership)
     } catch {
       // The proposal failed, but any fast-track entries that were decided above remain in the log. Replicate them now instead of waiting
       // for a heartbeat.
       if log.lastIndex != lastBefore { broadcastAppend(&leadership) }
       throw error
     }
-    if config.commitsDirectly && waiter != noNode { releaseLastEntry(to: waiter, &leadership) }
+    if let source {
+      if isAdmitted, let number: UInt64 = source.number { notePlacement(ofLast: count, numberedFrom: number, by: source.node, &leadership) }
+      if config.rules.commitsDirectly && source.wantsDirectCommit { releaseLastEntry(to: source.node, &leadership) }
+    }
     broadcastAppend(&leadership)
   }
 
-  private mutating func admitAndAppend(_ entries: consuming [Entry], _ leadership: inout Leadership) throws(RaftError) {
+  /// Returns false if it has replaced a configuration change with an empty entry.
+  private mutating func admitAndAppend(_ entries: consuming [Entry], _ leadership: inout Leadership) throws(RaftError) -> Bool {
+    var isAdmitted: Bool = true
     for position in entries.indices where entries[position].kind.isConfChange {
       if try admitConfChange(entries[position], at: log.lastIndex + 1 + LogIndex(position), &leadership) { continue }
       entries[position] = Entry()
       entries[position].namesNormalKind = true
+      isAdmitted = false
     }
     guard appendProposed(entries, &leadership) else {
       throw .proposalDropped(.uncommittedTailFull(sizeInBytesMax: config.uncommittedEntriesSizeMax))
     }
+    return isAdmitted
   }
 
   /// Whether a configuration change may be appended (Raft thesis, section 4.3; rule R14.1). If not, an empty entry is appended instead.

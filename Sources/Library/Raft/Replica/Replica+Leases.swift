@@ -1,4 +1,4 @@
-/// Timed leases (``Config/usesTimedLeases``; Raft thesis, section 6.4.1). <doc:ReadsAndLeases> states the rules T1 to T5.
+/// Timed leases (`ProtocolRules.usesTimedLeases`; Raft thesis, section 6.4.1). <doc:ReadsAndLeases> states the rules T1 to T5.
 ///
 /// ```
 /// leader     sends ├───────── leaseTicks ─────────┤
@@ -21,14 +21,14 @@ extension Replica {
   ///
   /// - Returns: The leader's tick until which it may rely on the promise, or 0 if none was made.
   mutating func makePromise(for heartbeat: Message) -> UInt64 {
-    guard config.usesTimedLeases, heartbeat.index > 0 else { return 0 }
+    guard config.rules.usesTimedLeases, heartbeat.index > 0 else { return 0 }
     promiseTicks = config.electionTicks
     return heartbeat.index + UInt64(config.leaseTicks)
   }
 
   /// Rule T2: a promise counts from when its heartbeat was sent, however late the response arrives.
   mutating func countPromise(in response: Message, _ leadership: inout Leadership) {
-    guard config.usesTimedLeases, response.index > 0 else { return }
+    guard config.rules.usesTimedLeases, response.index > 0 else { return }
     let latestEnd: UInt64 = leadership.lease.now + UInt64(config.leaseTicks)
     let end: UInt64 = broken.contains(.leaseStartsAtResponse) ? latestEnd : min(response.index, latestEnd)
     leadership.lease.addPromise(by: response.from, until: end)
@@ -36,17 +36,17 @@ extension Replica {
 
   /// Rule T3: promises are not stored, so a restarted node assumes that it has just made one. A node with an empty log has made none.
   mutating func assumePromiseAfterRestart() {
-    guard config.usesTimedLeases, log.lastIndex > 0, !broken.contains(.restartForgetsPromise) else { return }
+    guard config.rules.usesTimedLeases, log.lastIndex > 0, !broken.contains(.restartForgetsPromise) else { return }
     promiseTicks = config.electionTicks
   }
 
   /// Rule T4: the successor's election overrides all promises, and `MsgTimeoutNow` can arrive long after the transfer was abandoned.
   mutating func revokeLease(_ leadership: inout Leadership) {
-    if config.usesTimedLeases && !broken.contains(.transferKeepsLease) { leadership.lease.isRevoked = true }
+    if config.rules.usesTimedLeases && !broken.contains(.transferKeepsLease) { leadership.lease.isRevoked = true }
   }
 
   mutating func tickLease() {
-    guard config.usesTimedLeases else { return }
+    guard config.rules.usesTimedLeases else { return }
     if promiseTicks > 0 { promiseTicks -= 1 }
     withLeadership { $1.lease.now += 1 }
   }

@@ -35,7 +35,7 @@ extension Replica {
 
   /// Updates the leader after a configuration change, which may have removed or demoted it.
   private mutating func handleConfigChangeAsLeader(isVoter: Bool, _ leadership: inout Leadership) {
-    if config.movesLosers { updateMoveOffer(&leadership) }
+    if config.rules.movesLosers { updateMoveOffer(&leadership) }
     if !isVoter {
       if config.stepDownOnRemoval { return becomeFollower(term: term, leader: noNode) }
       if fastPath {

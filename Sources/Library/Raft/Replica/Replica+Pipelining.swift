@@ -1,7 +1,7 @@
 /// How many appends a leader has in flight to one follower.
 ///
 /// A slow disk holds back many responses. An old rejection among them starts a probe, and an old acknowledgement ends it. If each such
-/// pair made the leader resend a whole window, the responses would multiply. So with ``Config/avoidsDelays`` the leader resends one
+/// pair made the leader resend a whole window, the responses would multiply. So with `ProtocolRules.avoidsDelays` the leader resends one
 /// append at first, and then two for each that is acknowledged, as in TCP's slow start.
 extension Replica {
   /// Sends a follower as many appends as flow control allows.
@@ -23,11 +23,11 @@ extension Replica {
   mutating func stopPipelining(_ position: Int, sent: LogIndex) {
     guard tracker.progress[at: position].state == .replicate else { return }
     tracker.progress[at: position].becomeProbe()
-    guard config.avoidsDelays else { return }
+    guard config.rules.avoidsDelays else { return }
     tracker.progress[at: position].resendThrough = max(tracker.progress[at: position].resendThrough, sent)
   }
 
-  /// Archives the replication state that exists only with ``Config/avoidsDelays``.
+  /// Archives the replication state that exists only with `ProtocolRules.avoidsDelays`.
   mutating func serializeResends(through archive: inout some StateArchive) {
     for position in tracker.progress.indices { archive.serialize(counter: &tracker.progress[at: position].resendThrough) }
   }

@@ -24,13 +24,13 @@ extension Replica {
   /// a removed leader may still act as leader while the remaining voter elects itself.
   private var isOnlyVoter: Bool { tracker.isSingleton && (tracker.config.voters.contains(id) || trustsLoneVoter) }
 
-  private var trustsLoneVoter: Bool { (config.answersReadsOfLoneVoterAtOnce && !fastPath) || broken.contains(.loneVoterReadsAtOnce) }
+  private var trustsLoneVoter: Bool { (config.rules.answersReadsOfLoneVoterAtOnce && !fastPath) || broken.contains(.loneVoterReadsAtOnce) }
 
   private mutating func serve(_ message: Message, _ leadership: inout Leadership) {
     let commit: LogIndex = broken.contains(.readsAtClassicCommit) ? log.committed : log.knownCommit
     let index: LogIndex = readIndex(atLeast: commit, &leadership)
     trace(.read, in: .full, .index(index))
-    let hasLease: Bool = config.usesTimedLeases ? holdsLease(leadership.lease) : config.readOnlyOption == .leaseBased
+    let hasLease: Bool = config.rules.usesTimedLeases ? holdsLease(leadership.lease) : config.readOnlyOption == .leaseBased
     if isOnlyVoter || hasLease || broken.contains(.readsUnconfirmed) {
       respondOnceCommitted(to: message, index: index, &leadership)
       return
@@ -50,7 +50,7 @@ extension Replica {
 
   /// Counts a heartbeat response toward the pending reads, and answers those that a quorum has confirmed.
   mutating func confirmReads(_ message: Message, _ leadership: inout Leadership) {
-    guard config.readOnlyOption == .safe || config.usesTimedLeases else { return }
+    guard config.readOnlyOption == .safe || config.rules.usesTimedLeases else { return }
     guard var number = ReadOnlyRequests.number(in: message.context) else { return }
     if broken.contains(.olderRoundsConfirmReads) { number = leadership.readOnly.pending.last?.number ?? number }
     leadership.readOnly.acknowledge(message.from, number: number)

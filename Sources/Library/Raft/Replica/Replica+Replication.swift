@@ -5,7 +5,7 @@ extension Replica {
     for position in tracker.progress.indices where tracker.progress.ids[position] != id {
       guard maybeSendAppend(position, evenIfEmpty: true, batch: &batch, &leadership) else { continue }
       // A large value does not fit into one append with the no-op that the leader had to put before it.
-      if config.avoidsDelays && tracker.progress.next(at: position) <= log.lastIndex {
+      if config.rules.avoidsDelays && tracker.progress.next(at: position) <= log.lastIndex {
         sendRemainingEntries(position, resendWindow: 0, &leadership)
       }
     }
@@ -54,6 +54,10 @@ extension Replica {
       message.release = leadership.direct.release(from: next, through: message.index + LogIndex(batch.entries.count))
     }
     message.allowsMoves = leadership.moves.isOffered
+    if !leadership.forwarded.isEmpty && !batch.entries.isEmpty {
+      let context: [UInt8] = leadership.forwarded.context(for: message.to, indexes: next..<next + LogIndex(batch.entries.count))
+      if !context.isEmpty { message.context = context }
+    }
     send(consume message)
     tracker.progress[at: position].sentEntries(batch.entries.count, bytes: batch.payloadBytes)
     tracker.progress[at: position].sentCommit(log.committed)
@@ -79,7 +83,7 @@ extension Replica {
     if !context.isEmpty { message.context = context }
     message.allowsMoves = offersMoves
     // Rule T3: only a follower that has stored this term and an entry keeps its promise after a restart.
-    if config.usesTimedLeases && match > 0 { message.index = tick }
+    if config.rules.usesTimedLeases && match > 0 { message.index = tick }
     send(message)
     tracker.progress[at: position].sentCommit(commit)
     tracker.progress[at: position].sentFast(fast)
@@ -120,7 +124,7 @@ extension Replica {
   /// Whether the leader can delay announcing its commit index until the next append or heartbeat. This is the case if message merging is
   /// enabled and all committed entries are already fast-committed, because followers can apply such entries without the announcement.
   @inline(__always)
-  private var defersCommitIndex: Bool { config.mergesMessages && log.committed <= log.fast }
+  private var defersCommitIndex: Bool { config.rules.mergesMessages && log.committed <= log.fast }
 
   private mutating func canBumpCommitIndexes(_ position: Int) -> Bool {
     (!defersCommitIndex && tracker.progress[at: position].canBumpCommit(log.committed))
@@ -180,7 +184,7 @@ extension Replica {
       record(.committedClassic(from: from, to: index, count: count { tracker.progress.hasMatched(index, $0) ? true : nil }))
     }
     resolveProposals()
-    if config.commitsDirectly { finishReleasedEntries(&leadership) }
+    if config.rules.commitsDirectly { finishReleasedEntries(&leadership) }
     noteFastTrackState(&leadership)
     return true
   }

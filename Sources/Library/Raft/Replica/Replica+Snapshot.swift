@@ -18,8 +18,8 @@ extension Replica {
       haltWithoutSnapshot(for: position)
       return false
     }
-    if !config.sendsOutgrownSnapshots && !snapshot.confState.names(to) {
-      guard config.avoidsMembershipStalls && !broken.contains(.outgrownSnapshotWithheld) else {
+    if !config.rules.sendsOutgrownSnapshots && !snapshot.confState.names(to) {
+      guard config.rules.avoidsMembershipStalls && !broken.contains(.outgrownSnapshotWithheld) else {
         withhold(snapshot, from: position, &leadership)
         return false
       }
@@ -87,7 +87,7 @@ extension Replica {
       leadership.snapshotOutgrown = 0
       for position in replica.tracker.progress.indices where latest.confState.names(replica.tracker.progress.ids[position]) {
         // Rule E9.2: the old snapshot may be rejected, or be of no use once the log is compacted, so do not wait for its outcome.
-        if replica.config.avoidsMembershipStalls && replica.tracker.progress[at: position].pendingSnapshot == outgrown {
+        if replica.config.rules.avoidsMembershipStalls && replica.tracker.progress[at: position].pendingSnapshot == outgrown {
           replica.tracker.progress[at: position].abortSnapshot()
           replica.tracker.progress[at: position].becomeProbe()
         }
@@ -140,7 +140,7 @@ extension Replica {
     // A snapshot is obsolete only if it is at or below the classic commit index. The applied index must not be used here (rule R15).
     if snapshot.index <= commitIndexForSnapshots && !broken.contains(.olderSnapshotRestored) { return false }
     // Rule E9.2: the node ends up where replaying the log would have put it, and is no member until it applies the change that adds it.
-    let takesAnyMembership: Bool = config.avoidsMembershipStalls && !broken.contains(.outgrownSnapshotRejected)
+    let takesAnyMembership: Bool = config.rules.avoidsMembershipStalls && !broken.contains(.outgrownSnapshotRejected)
     guard snapshot.confState.names(id) || takesAnyMembership || broken.contains(.snapshotOfStrangersRestored) else {
       note(
         .warning,

@@ -12,7 +12,7 @@ extension Replica {
       if refusesDuringLease(message) { return }
       adoptHigherTerm(of: message)
     }
-    if config.sharesCommitInElections && (message.hasAttachments || message.isGrantedPreVote) { learnCommitPosition(from: message) }
+    if config.rules.sharesCommitInElections && (message.hasAttachments || message.isGrantedPreVote) { learnCommitPosition(from: message) }
     if message.term < term && message.term != 0 && !broken.acceptsOlderTerm(of: message.kind) {
       handleLowerTerm(message)
       return
@@ -141,7 +141,7 @@ extension Replica {
     if log.readPause.tick() { resumeReading() }
     if role == .leader { withLeadership { $0.tickLeader(&$1) } } else { tickElection() }
     // A member that has been sent a snapshot gets no appends, so nothing else would notice the newer one (rule E9.2).
-    if config.avoidsMembershipStalls && snapshotOutgrown > 0 { sendAwaitedSnapshot() }
+    if config.rules.avoidsMembershipStalls && snapshotOutgrown > 0 { sendAwaitedSnapshot() }
     if fastPath { tickProposals() }
   }
 
@@ -167,9 +167,9 @@ extension Replica {
       leadership.heartbeatElapsed = 0
       broadcastHeartbeat(leadership)
     }
-    if config.confirmsReadsAlone && !leadership.readOnly.pending.isEmpty { confirmReadsAlone(&leadership) }
+    if config.rules.confirmsReadsAlone && !leadership.readOnly.pending.isEmpty { confirmReadsAlone(&leadership) }
     if guardsProposalEndings { ageVotes(&leadership) }
-    if config.movesLosers { leadership.moves.ageWaiting() }
+    if config.rules.movesLosers { leadership.moves.ageWaiting() }
     if fastPath { tickUndecided(&leadership) }
   }
 

@@ -54,7 +54,7 @@ extension Replica {
     let isAll: Bool = !config.asyncStorageWrites && last == log.applying
     log.applied(to: last, sizeInBytes: isAll ? .max : entries.sizeInBytes)
     // The node may have been waiting to apply a configuration change (rule E6.3).
-    if config.commitsDirectly { commitDirectly() }
+    if config.rules.commitsDirectly { commitDirectly() }
     withLeadership { replica, leadership in
       replica.noteApplied(&leadership)
       leadership.reduceUncommittedSize(by: entries.payloadSizeInBytes)

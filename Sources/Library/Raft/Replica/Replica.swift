@@ -35,11 +35,11 @@ package struct Replica: Sendable {
   package internal(set) var tracker: ProgressTracker
   /// This node's in-flight fast proposals.
   package var proposer: FastProposer
-  /// Unused without ``Config/commitsDirectly``.
+  /// Unused without `ProtocolRules.commitsDirectly`.
   package internal(set) var direct = DirectState()
   package internal(set) var isLearner = false
 
-  /// Whether this node and its leader both have ``Config/votesByContentID`` enabled (rule E2).
+  /// Whether this node and its leader both have `ProtocolRules.votesByContentID` enabled (rule E2).
   var leaderAcceptsVotesByID: Bool = false
   var lastVoteTarget: LastVoteTarget?
   var messages: [Message] = []
@@ -53,6 +53,9 @@ package struct Replica: Sendable {
   package internal(set) var readStates: [ReadState] = []
   var fastOutcomes: [FastOutcome] = []
   var fastHandovers: [FastHandover] = []
+  var placements: [Placement] = []
+  /// The number of the next entry that this node forwards. No two runs of a node use the same numbers (rule D4).
+  var nextProposalNumber: UInt64 = 0
   /// A request for a newer snapshot, to be delivered in the next `Ready`.
   var snapshotRequest: SnapshotRequest?
 
@@ -100,6 +103,9 @@ package struct Replica: Sendable {
     tracker = ProgressTracker(inflightMessagesMax: config.inflightMessagesMax, inflightBytesMax: config.inflightBytesMax)
     let incarnation = broken.contains(.incarnationForgotten) ? 1 : initial.hardState.incarnation + 1
     proposer = FastProposer(node: config.id, incarnation: config.enableFastPath ? incarnation : 0)
+    if config.rules.revision >= .placesForwardedProposals {
+      nextProposalNumber = Self.firstProposalNumber(incarnation: proposer.incarnation)
+    }
     if !broken.contains(.otherFastPathAccepted) { try requireSameFastPath(as: initial) }
     slots.keepsFormer = broken.contains(.formerSlotContentWins)
     try tracing(as: .start) { replica throws(RaftError) in
@@ -113,6 +119,7 @@ package struct Replica: Sendable {
     trace(.initState)
     try restoreMembership(initial.confState)
     try load(initial.hardState)
+    if config.rules.revision >= .restartsFromPartialWrites { try catchUpWithLog() }
     try loadApplied()
     slots.removeCovered(through: log.lastIndex)
     // An older release may have demoted a moved entry (rule E10.1).
@@ -161,10 +168,12 @@ package struct Replica: Sendable {
 
   private mutating func load(_ state: HardState) throws(RaftError) {
     if state.isEmpty { return }
-    if state.commit < log.committed || state.commit > log.lastIndex {
+    // Rule D1: a snapshot may have been stored without the commit index that covers it.
+    let isBehindSnapshot: Bool = state.commit < log.committed && config.rules.revision < .restartsFromPartialWrites
+    if isBehindSnapshot || state.commit > log.lastIndex {
       throw .halted("\(name) state.commit \(state.commit) is out of range [\(log.committed), \(log.lastIndex)]")
     }
-    log.committed = state.commit
+    log.commit(to: state.commit)
     term = state.term
     durableTerm = state.term
     vote = broken.contains(.voteForgotten) ? noNode : state.voteOrNoNode
@@ -183,7 +192,7 @@ package struct Replica: Sendable {
     }
     if !fastPath { log.commit(to: config.applied) }
     if config.applied > 0 { log.applied(to: config.applied, sizeInBytes: 0) }
-    if config.sharesCommitInElections { try recommitAppliedConfChanges() }
+    if config.rules.sharesCommitInElections { try recommitAppliedConfChanges() }
   }
 
   /// Whether every index from the end of the log through `last` has a slot from an earlier term. A healthy log ends before the applied index
@@ -272,10 +281,10 @@ extension Replica {
   mutating func send(_ message: consuming Message) {
     if message.from == noNode { message.from = id }
     message.fastPath = fastPath
-    if config.votesByContentID { message.acceptsVotesByID = fastPath && message.kind.announcesVotesByID }
+    if config.rules.votesByContentID { message.acceptsVotesByID = fastPath && message.kind.announcesVotesByID }
     if message.kind.carriesSenderTerm && !(message.kind == .fastVote && message.reject) { message.term = term }
-    if config.movesLosers && message.kind.announcesMoves { message.allowsMoves = true }
-    if config.sharesCommitInElections { addCommitPosition(to: &message) }
+    if config.rules.movesLosers && message.kind.announcesMoves { message.allowsMoves = true }
+    if config.rules.sharesCommitInElections { addCommitPosition(to: &message) }
     trace(sending: message)
     if waitsForWrites(message.kind) && !(broken.sendsBeforeDurable(message.kind) && message.to != id) {
       if messagesAfterAppend.capacity == 0 { messagesAfterAppend.reserveCapacity(messageAfterAppendCountLast) }
@@ -296,7 +305,7 @@ extension Replica {
   @inline(__always)
   private mutating func waitsForWrites(_ kind: MessageKind) -> Bool {
     switch kind.promise.order {
-    case .atOnce: false
+    case .atOnce: kind == .propose && mayRepeatProposalNumbers
     case .afterIncarnation: !proposer.isIncarnationStable
     case .afterWrites: kind != .vote || holdsVoteRequests
     }
@@ -306,7 +315,7 @@ extension Replica {
   /// `Ready` is persisted before its messages are sent.
   @inline(__always)
   private var holdsVoteRequests: Bool {
-    config.asyncStorageWrites && !config.sendsVoteRequestsBeforeDurable
+    config.asyncStorageWrites && !config.rules.sendsVoteRequestsBeforeDurable
   }
 }
 
@@ -315,7 +324,7 @@ extension MessageKind {
   /// so it needs to know whether it can omit payloads from the response (rule E2).
   fileprivate var announcesVotesByID: Bool { self == .append || self == .heartbeat || self == .snapshot || self == .fastProposal }
 
-  /// Whether messages of this kind say that the sender has ``Config/movesLosers`` (rule E10.2).
+  /// Whether messages of this kind say that the sender has `ProtocolRules.movesLosers` (rule E10.2).
   var announcesMoves: Bool { self == .appendResponse || self == .heartbeatResponse }
 
   /// Whether `send` sets the sender's term. Vote messages carry the campaign's term, and proposals and forwarded reads carry none.
@@ -344,6 +353,7 @@ extension Replica: StateEncodable {
     encoder.encode(isLearner)
     if leaderAcceptsVotesByID { encoder.encode("votes by ID") }
     if direct != DirectState() { encoder.encode(direct) }
+    if nextProposalNumber > 0 { encoder.encode(nextProposalNumber) }
     // A `lastVoteTarget` from an earlier term is equivalent to nil, since it can never match again.
     encoder.encode(lastVoteTarget?.term == term ? lastVoteTarget : nil)
     encoder.encode(messages)
@@ -356,7 +366,7 @@ extension Replica: StateEncodable {
   private func encodeClocks(into encoder: inout StateEncoder) {
     // `electionElapsed` can matter even when timers are omitted. With CheckQuorum it determines the leader's lease, which affects
     // elections. With `avoidsStalls` it determines which track a new proposal takes.
-    if !encoder.omits(.clocks) || config.checkQuorum || config.avoidsStalls || role == .leader { encoder.encode(electionElapsed) }
+    if !encoder.omits(.clocks) || config.checkQuorum || config.rules.avoidsStalls || role == .leader { encoder.encode(electionElapsed) }
     if promiseTicks > 0 { encoder.encode(promiseTicks) }
     if !encoder.omits(.clocks) {
       encoder.encode(randomizedElectionTimeout)
@@ -387,13 +397,14 @@ extension Replica: StateArchivable {
     archive.serialize(natural: &randomizedElectionTimeout)
     archive.serialize(counter: &draws)
     archive.serialize(&haltReason, blank: "") { $0.serialize(&$1) }
-    if config.votesByContentID { archive.serialize(&leaderAcceptsVotesByID) }
-    if config.boundsProposals { serializeLifetimes(through: &archive) }
-    if config.usesTimedLeases { serializeLease(through: &archive) }
-    if config.commitsDirectly { serializeDirectCommits(through: &archive) }
-    if config.appliesAfterTermIsDurable { archive.serialize(&durableTerm) }
-    if config.movesLosers { serializeMoves(through: &archive) }
-    if config.avoidsDelays { serializeResends(through: &archive) }
+    if config.rules.votesByContentID { archive.serialize(&leaderAcceptsVotesByID) }
+    if config.rules.boundsProposals { serializeLifetimes(through: &archive) }
+    if config.rules.usesTimedLeases { serializeLease(through: &archive) }
+    if config.rules.commitsDirectly { serializeDirectCommits(through: &archive) }
+    if config.rules.appliesAfterTermIsDurable { archive.serialize(&durableTerm) }
+    if config.rules.movesLosers { serializeMoves(through: &archive) }
+    if config.rules.avoidsDelays { serializeResends(through: &archive) }
+    if config.rules.revision >= .placesForwardedProposals { serializeForwarding(through: &archive) }
   }
 
   /// Archives the queues that the next `Ready` drains.

@@ -1,7 +1,7 @@
 /// The leader's request for the application to take a newer snapshot.
 ///
 /// If a node joined after the latest snapshot was taken, it is not in that snapshot's configuration, and rejects the snapshot unless it has
-/// ``Config/avoidsMembershipStalls``. The leader makes this request once, then checks for a newer snapshot whenever the node responds.
+/// `ProtocolRules.avoidsMembershipStalls`. The leader makes this request once, then checks for a newer snapshot whenever the node responds.
 public struct SnapshotRequest: Hashable, Sendable {
   /// The node that needs the snapshot. The new snapshot's ``Snapshot/confState`` must include it.
   public var node: NodeID

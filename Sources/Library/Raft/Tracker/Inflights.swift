@@ -1,31 +1,31 @@
 /// A sliding window of unacknowledged append messages to a peer, limited by both count and size.
 ///
 /// It is a ring buffer that grows on demand, since most peers never fill their window.
-public struct Inflights: Sendable {
+package struct Inflights: Sendable {
   struct Message: Hashable, Sendable {
     var index: LogIndex
     var bytes: UInt64
   }
 
   /// The maximum number of messages in flight.
-  public let messagesMax: Int
+  package let messagesMax: Int
   /// The number of in-flight bytes at which the window is full. 0 means no limit.
-  public let bytesMax: UInt64
+  package let bytesMax: UInt64
   /// The number of messages in flight.
-  public private(set) var count = 0
+  package private(set) var count = 0
   /// The number of payload bytes in flight.
-  public private(set) var bytes: UInt64 = 0
+  package private(set) var bytes: UInt64 = 0
   private var start = 0
   private var ring: [Message] = []
 
   /// Creates an empty window with the given limits.
-  public init(messagesMax: Int, bytesMax: UInt64 = 0) {
+  package init(messagesMax: Int, bytesMax: UInt64 = 0) {
     self.messagesMax = messagesMax
     self.bytesMax = bytesMax
   }
 
   /// Whether the window has no room for another message.
-  public var isFull: Bool { count == messagesMax || (bytesMax != 0 && bytes >= bytesMax) }
+  package var isFull: Bool { count == messagesMax || (bytesMax != 0 && bytes >= bytesMax) }
 
   /// Records a sent message, given the index of its last entry and its payload size.
   ///
@@ -75,13 +75,13 @@ public struct Inflights: Sendable {
 
 extension Inflights: Hashable {
   /// Compares the limits and the in-flight messages, ignoring the layout of the ring buffer.
-  public static func == (left: Inflights, right: Inflights) -> Bool {
+  package static func == (left: Inflights, right: Inflights) -> Bool {
     left.messagesMax == right.messagesMax && left.bytesMax == right.bytesMax && left.count == right.count
       && (0..<left.count).allSatisfy { left.message($0) == right.message($0) }
   }
 
   /// Hashes the limits and the in-flight messages, consistent with ``==(_:_:)``.
-  public func hash(into hasher: inout Hasher) {
+  package func hash(into hasher: inout Hasher) {
     hasher.combine(messagesMax)
     hasher.combine(bytesMax)
     hasher.combine(count)

@@ -22,8 +22,8 @@ public struct PeerProgress: Hashable, Sendable {
   /// Whether the peer is a learner.
   public package(set) var isLearner: Bool
   /// The in-flight append messages, used in ``ProgressState/replicate``.
-  public package(set) var inflights: Inflights
-  /// The highest index that had been sent when replication last fell back to probing. It is 0 without ``Config/avoidsDelays``.
+  package var inflights: Inflights
+  /// The highest index that had been sent when replication last fell back to probing. It is 0 without `ProtocolRules.avoidsDelays`.
   package internal(set) var resendThrough: LogIndex = 0
 
   /// Creates a progress record in the probe state.

@@ -14,13 +14,13 @@ public struct ProgressMap: Hashable, Sendable {
   public var count: Int { ids.count }
 
   /// The positions of the members, for ``subscript(at:)``.
-  public var indices: Range<Int> { 0..<ids.count }
+  package var indices: Range<Int> { 0..<ids.count }
 
   /// Returns the position of a node, or nil if it is not a member. Membership changes invalidate positions.
-  public func position(of id: NodeID) -> Int? { ids.sortedPosition(of: id) }
+  package func position(of id: NodeID) -> Int? { ids.sortedPosition(of: id) }
 
   /// Accesses the progress at a position without copying it.
-  public package(set) subscript(at position: Int) -> PeerProgress {
+  package subscript(at position: Int) -> PeerProgress {
     _read { yield values[position] }
     _modify { yield &values[position] }
   }

@@ -1,17 +1,17 @@
 /// Tracks the configuration and each member's progress (etcd/raft's `tracker.ProgressTracker`, except that votes are stored by the
 /// candidate).
-public struct ProgressTracker: Hashable, Sendable {
+package struct ProgressTracker: Hashable, Sendable {
   /// The current membership configuration.
-  public package(set) var config = TrackerConfig()
+  package var config = TrackerConfig()
   /// The progress of each voter and learner.
-  public package(set) var progress = ProgressMap()
+  package var progress = ProgressMap()
   /// The maximum number of in-flight messages per member.
-  public let inflightMessagesMax: Int
+  package let inflightMessagesMax: Int
   /// The maximum number of in-flight bytes per member. 0 means no limit.
-  public let inflightBytesMax: UInt64
+  package let inflightBytesMax: UInt64
 
   /// Creates a tracker with no members. Use a ``Changer`` to add them.
-  public init(inflightMessagesMax: Int, inflightBytesMax: UInt64 = 0) {
+  package init(inflightMessagesMax: Int, inflightBytesMax: UInt64 = 0) {
     self.inflightMessagesMax = inflightMessagesMax
     self.inflightBytesMax = inflightBytesMax
   }
@@ -20,19 +20,19 @@ public struct ProgressTracker: Hashable, Sendable {
   package var emptyInflights: Inflights { Inflights(messagesMax: inflightMessagesMax, bytesMax: inflightBytesMax) }
 
   /// The configuration in its stored form.
-  public var confState: ConfState { config.confState }
+  package var confState: ConfState { config.confState }
 
   /// Whether the configuration has exactly one voter and is not joint.
-  public var isSingleton: Bool { config.voters.incoming.voters.count == 1 && !config.voters.isJoint }
+  package var isSingleton: Bool { config.voters.incoming.voters.count == 1 && !config.voters.isJoint }
 
   /// The incoming and outgoing voters, sorted by ID.
-  public var voterNodes: [NodeID] { config.voters.voters.ids }
+  package var voterNodes: [NodeID] { config.voters.voters.ids }
 
   /// The learners, sorted by ID.
-  public var learnerNodes: [NodeID] { config.learners.ids }
+  package var learnerNodes: [NodeID] { config.learners.ids }
 
   /// Calls `body` for each member in ID order.
-  public func visit(_ body: (NodeID, PeerProgress) -> Void) {
+  package func visit(_ body: (NodeID, PeerProgress) -> Void) {
     for position in progress.indices { body(progress.ids[position], progress[at: position]) }
   }
 
@@ -53,7 +53,7 @@ extension ProgressTracker {
   ///
   /// Complexity: quadratic in the number of voters for a small, non-joint configuration. Otherwise the voters' match indexes are sorted.
   /// Does not allocate for up to 128 voters.
-  public var committedIndex: LogIndex {
+  package var committedIndex: LogIndex {
     let voters = config.voters.incoming.voters.count
     if config.voters.isJoint || voters == 0 || voters > Self.smallClusterMax { return committedIndex { $0.match } }
     return progress.indexMatched(byAtLeast: QuorumSize.classic(voters: voters))
@@ -85,7 +85,7 @@ extension ProgressTracker {
   }
 
   /// Whether a quorum of voters has responded within the last election timeout.
-  public var quorumActive: Bool {
+  package var quorumActive: Bool {
     config.voters.voteResult { id in
       guard let position = progress.position(of: id), !progress[at: position].isLearner else { return nil }
       return progress[at: position].recentActive

@@ -71,7 +71,3 @@ public enum FaultCommand: Hashable, Sendable {
     }
   }
 }
-
-/// The former name of ``FaultCommand``.
-@available(*, deprecated, renamed: "FaultCommand")
-public typealias ClusterOrder = FaultCommand

@@ -3,7 +3,3 @@ public struct RecordingLoadError: Error, Hashable, Sendable, CustomStringConvert
   /// A one-line description that includes the file name.
   public let description: String
 }
-
-/// The former name of ``RecordingLoadError``.
-@available(*, deprecated, renamed: "RecordingLoadError")
-public typealias UnusableRecordings = RecordingLoadError

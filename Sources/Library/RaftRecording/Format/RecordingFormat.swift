@@ -12,8 +12,8 @@ public enum RecordingFormat {
   public static let version: UInt64 = 1
   /// The newest version of the protocol's behaviour that this library can replay. It can also replay every earlier version.
   ///
-  /// Each protocol change must be gated by a setting in `Config`. The header stores the node's configuration, and a header without the
-  /// setting selects the old behaviour. Increment this version only to make older builds refuse recordings that they would misread.
+  /// The header stores the node's `ProtocolRules`, so a change to the protocol needs no new version. Increment it only to make older builds
+  /// refuse recordings that they would misread.
   public static let behaviourVersion: UInt64 = 1
 
   /// The magic bytes at the start of every recording. The CRLF detects line-ending conversion during a transfer.

@@ -33,14 +33,14 @@ package struct RecordingHeader: Sendable {
     var reader = RecordReader(bytes, hashesPayloads: false, dropsLargeSnapshots: dropsLargeSnapshots)
     let version = reader.number()
     if version != RecordingFormat.version && reader.problem == nil { throw .otherFormat(version) }
-    config = Config(id: 1)
+    config = Config.published(id: 1)
     node = Self.placeholderNode
     passMetadata(through: &reader)
     if let problem = reader.problem { throw .damaged("its header is malformed: \(problem)") }
     if behaviourVersion > RecordingFormat.behaviourVersion { throw .otherBehaviour(behaviourVersion) }
     var rest = reader.rest(hashesPayloads: hashesPayloads)
     rest.serialize(&config)
-    let usesDigests: Bool = config.votesByContentID || config.commitsDirectly
+    let usesDigests: Bool = config.rules.votesByContentID || config.rules.commitsDirectly
     if hashesPayloads && usesDigests { config.hasRedactedPayloads = true }
     if rest.problem == nil {
       do { node = try RawNode(config: config, from: &rest) } catch { rest.refuse("\(error)") }

@@ -51,7 +51,7 @@
       guard factor > 1, let leader: NodeID = node.basicStatus.softState.leader else { return factor }
       // A follower must notice a leader's crash as quickly as ever.
       if leader != config.id { return 1 }
-      if config.usesTimedLeases && mayAskForPromises(node) { return 1 }
+      if config.readOnlyOption == .leaseBased && mayAskForPromises(node) { return 1 }
       // A new leader steps down unless a quorum responds within its first election timeout.
       return min(factor, Self.leaderFactorMax, config.electionTicks / config.heartbeatTicks / 2)
     }

@@ -10,7 +10,7 @@
     /// Passes a tick on to Raft, unless the node is paused or its election timeout has grown.
     func tickRaft() {
       // A lease is measured in ticks, so it would never expire at a paused leader.
-      let mayHoldLease: Bool = config.raft.usesTimedLeases && node.basicStatus.softState.role == .leader
+      let mayHoldLease: Bool = config.raft.readOnlyOption == .leaseBased && node.basicStatus.softState.role == .leader
       let isPaused: Bool = diskProblem != nil || isAwaitingWitnesses
       if isPaused && !mayHoldLease { return }
       // The node must not campaign, but its leader's lease must still expire, so that it can vote.

@@ -123,6 +123,7 @@
       config: ServerConfig, transport: any Transport, storage: Store, stateMachine: Machine, logger: Logger = Logger(label: "raft"),
       recorder: FlightRecorder? = nil
     ) throws {
+      try config.requireLinearizableReads()
       var config: ServerConfig = config
       if config.raft.seed == 0 { config.raft.seed = .random(in: 1 ... .max) }
       config.raft.asyncStorageWrites = true

@@ -39,6 +39,9 @@
     /// Whether a follower always tries the fast track and asks for direct commits, for demonstrations. Otherwise it measures whether they
     /// pay. See ``ReplicatedNode/track``.
     public var forcesFastTrack: Bool = false
+    /// Whether a distant follower may learn of its writes' commits straight from the voters. Reads wait for such writes, so turn this off
+    /// on every node if the latency of reads matters more.
+    public var allowsDirectCommits: Bool = true
 
     /// Creates the default settings: those of `Config.recommended(id:)`, and the recording of decisions for metrics.
     public init(id: NodeID, members: [NodeID: String]) {
@@ -50,30 +53,14 @@
   }
 
   extension ServerConfig {
+    func requireLinearizableReads() throws {
+      guard raft.usesUntimedLeases else { return }
+      throw StartupError("with Config.published, leaseBased reads can be stale; use Config(id:), or the readOnlyOption safe")
+    }
+
     func requireSupport(for version: UInt16) throws {
       if version <= stateMachineVersion { return }
       throw StartupError("the cluster uses state machine version \(version), but this program supports only \(stateMachineVersion)")
-    }
-
-    /// The former name of ``snapshotThresholdBytes``.
-    @available(*, deprecated, renamed: "snapshotThresholdBytes")
-    public var logByteCountMax: Int {
-      get { snapshotThresholdBytes }
-      set { snapshotThresholdBytes = newValue }
-    }
-
-    /// The former name of ``trailingEntries``.
-    @available(*, deprecated, renamed: "trailingEntries")
-    public var leadingEntries: Int {
-      get { trailingEntries }
-      set { trailingEntries = newValue }
-    }
-
-    /// The former name of ``requestTimeoutTicks``.
-    @available(*, deprecated, renamed: "requestTimeoutTicks")
-    public var answerTicksMax: Int {
-      get { requestTimeoutTicks }
-      set { requestTimeoutTicks = newValue }
     }
   }
 #endif

@@ -14,11 +14,13 @@
     /// 0 without `Config.recordsDecisions`.
     public var directCommitCount: UInt64 { metrics.directCommitCount }
 
-    var asksForDirectCommits: Bool { config.raft.commitsDirectly && (config.forcesFastTrack || leaderDistance.isFar) }
+    var asksForDirectCommits: Bool { canCommitDirectly && config.allowsDirectCommits && (config.forcesFastTrack || leaderDistance.isFar) }
+
+    private var canCommitDirectly: Bool { config.raft.enableFastPath && config.raft.rules.commitsDirectly }
 
     /// Suspends or resumes direct commits before a follower proposes. The choice is recorded as an input to the Raft node.
     func updateDirectCommits() {
-      guard config.raft.commitsDirectly, node.directCommitsSuspended == asksForDirectCommits else { return }
+      guard canCommitDirectly, node.directCommitsSuspended == asksForDirectCommits else { return }
       node.directCommitsSuspended = !asksForDirectCommits
       // Direct commits change the latency of both tracks.
       chooser.discardSamples()

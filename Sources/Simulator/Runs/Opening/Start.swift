@@ -19,9 +19,10 @@ package struct Start: Sendable {
   }
 
   /// Creates a cluster and elects a leader, so that the first screen shows a working cluster.
-  package init(newCluster settings: ClusterSettings) {
-    var settings: ClusterSettings = settings
-    settings.dropsWhenDown = true
+  package init(newCluster settings: ClusterSettings) { self.init(clusterWithExactly: settings.forNewCluster()) }
+
+  /// Like ``init(newCluster:)``, but adds nothing to the settings.
+  package init(clusterWithExactly settings: ClusterSettings) {
     run = Run(settings: settings)
     run.apply(.campaign(1))
     run.prepareForProposal()

@@ -46,10 +46,10 @@ struct RecordedNodeTraits: Sendable {
     settings.heartbeatTicks = config.heartbeatTicks
     settings.preVote = config.preVote
     settings.checkQuorum = config.checkQuorum
-    settings.readsByLease = config.readOnlyOption == .leaseBased
+    settings.readsByLease = config.usesUntimedLeases
     settings.hasSlowDisks = config.asyncStorageWrites
     settings.leadsWhenRemoved = !config.stepDownOnRemoval
-    settings.yieldsUnderContention = config.yieldsUnderContention
+    settings.yieldsUnderContention = config.rules.yieldsUnderContention
     settings.options = OptionalSettings(of: config)
     settings.messageBytesMax = config.sizePerMessageMax
     return settings

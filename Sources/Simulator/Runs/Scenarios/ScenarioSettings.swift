@@ -239,7 +239,7 @@ extension ClusterOption {
   fileprivate static let recommended = ClusterOption(
     name: "recommended", usage: "recommended",
     help: "The settings of real nodes: `prevote`, `checkquorum`, `yields`, `tuned`, `direct`, `share-commit`, "
-      + "`avoid-membership-stalls`, `move-losers` and `avoid-delays`. Later words override it.",
+      + "`avoid-membership-stalls`, `move-losers`, `avoid-delays` and `keep-timer`. Later words override it.",
     read: { _, settings throws(CommandSyntaxError) in settings.adoptRecommended() },
     text: { _ in nil })
 

@@ -146,9 +146,11 @@ extension SimulatedNode {
       return config
     }
     let limits = settings.limits
-    var config = Config(
+    var config = Config.published(
       id: id, electionTicks: settings.electionTicks, heartbeatTicks: settings.heartbeatTicks,
       sizePerMessageMax: settings.messageBytesMax, inflightMessagesMax: limits.inflightMessagesMax)
+    // Stored runs name no revision. The later ones concern only applications that drive a node differently from the simulator.
+    config.rules.revision = .original
     config.preVote = settings.preVote
     config.checkQuorum = settings.checkQuorum
     config.stepDownOnRemoval = !settings.leadsWhenRemoved
@@ -161,11 +163,11 @@ extension SimulatedNode {
     config.uncommittedEntriesSizeMax = UInt64(limits.uncommittedBytesMax)
     config.fastWindow = UInt64(limits.fastWindow)
     config.fastProposalsMax = limits.fastProposalsMax
-    config.fastVoteRepeatsMax = limits.fastVoteRepeatsMax
-    config.fastDecisionTicks = limits.fastDecisionTicks
-    config.fastRetransmitTicks = limits.fastRetransmitTicks
-    config.fastBackOffTicksMax = limits.fastBackOffTicksMax
-    config.yieldsUnderContention = settings.yieldsUnderContention
+    config.rules.fastVoteRepeatsMax = limits.fastVoteRepeatsMax
+    config.rules.fastDecisionTicks = limits.fastDecisionTicks
+    config.rules.fastRetransmitTicks = limits.fastRetransmitTicks
+    config.rules.fastBackOffTicksMax = limits.fastBackOffTicksMax
+    config.rules.yieldsUnderContention = settings.yieldsUnderContention
     settings.options.apply(to: &config)
     config.recordsDecisions = settings.recordsDecisions
     for own in ownSettings { own.apply(to: &config) }

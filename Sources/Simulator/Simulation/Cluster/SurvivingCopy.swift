@@ -141,7 +141,7 @@ extension Cluster {
     guard let first = held.first else { return nil }
     let isBounded = settings.options[.boundProposals] && settings.mutants.isEmpty && !settings.isRecorded
     let isUniform = nodes.allSatisfy { node in
-      node.raft?.replica.config.boundsProposals != false && !node.ownSettings.contains { $0.name == .boundProposals }
+      node.raft?.replica.config.rules.boundsProposals != false && !node.ownSettings.contains { $0.name == .boundProposals }
     }
     guard isBounded, isUniform else { return first.node }
     if let fresh = held.first(where: { running($0.node)?.replica.isFresh(at: $0.entry.index) == true }) { return fresh.node }

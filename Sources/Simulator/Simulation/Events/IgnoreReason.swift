@@ -29,7 +29,7 @@ package enum UncountedCopy: Hashable, Sendable {
       self = .alreadyCommitted
     } else if copy.term > replica.term {
       self = .laterTerm
-    } else if !replica.config.commitsDirectly {
+    } else if !replica.config.rules.commitsDirectly {
       self = .settingOff
     } else {
       self = replica.role == .follower ? .nothingNew : .notFollower

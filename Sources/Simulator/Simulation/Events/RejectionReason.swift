@@ -92,6 +92,6 @@ extension Replica {
   /// Explains why the node did not forget its leader.
   func forgetLeaderRejectionReason() -> RejectionReason {
     if role == .leader { return .cannotForgetSelf(term: term) }
-    return leader == noNode ? .noLeaderToForget : .leaseHolds(isTimed: config.usesTimedLeases)
+    return leader == noNode ? .noLeaderToForget : .leaseHolds(isTimed: config.rules.usesTimedLeases)
   }
 }

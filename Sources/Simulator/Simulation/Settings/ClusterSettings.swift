@@ -56,7 +56,7 @@ package struct ClusterSettings: Hashable, Sendable {
   /// Whether a removed or demoted leader keeps leading until it transfers leadership or is shut down. Such a leader does not count itself
   /// toward a quorum. This is etcd/raft's behavior without `StepDownOnRemoval`. By default the leader steps down.
   package var leadsWhenRemoved = false
-  /// Whether nodes fall back to the classic track when proposals collide (`Config.yieldsUnderContention`). The library enables this by
+  /// Whether nodes fall back to the classic track when proposals collide (`ProtocolRules.yieldsUnderContention`). The library enables this by
   /// default, but the simulation does not, so that every proposal demonstrates the fast track.
   package var yieldsUnderContention = false
   /// Whether a node's first proposal takes the fast track even with `yieldsUnderContention`, as if the node had already made an uncontended
@@ -87,6 +87,14 @@ package struct ClusterSettings: Hashable, Sendable {
     self.fastPath = fastPath
   }
 
+  /// Returns these settings with the words that every new cluster has, and that an old file may lack.
+  package func forNewCluster() -> ClusterSettings {
+    var settings: ClusterSettings = self
+    settings.dropsWhenDown = true
+    settings.options.formUnion(.repairs)
+    return settings
+  }
+
   /// Adopts the settings of `Config.recommended(id:)`, but leaves the choice of track as it is.
   package mutating func adoptRecommended() {
     let config = Config.recommended(id: 1)
@@ -94,6 +102,6 @@ package struct ClusterSettings: Hashable, Sendable {
     preVote = config.preVote
     checkQuorum = config.checkQuorum
     leadsWhenRemoved = !config.stepDownOnRemoval
-    yieldsUnderContention = config.yieldsUnderContention
+    yieldsUnderContention = config.rules.yieldsUnderContention
   }
 }

@@ -5,13 +5,13 @@ package struct NodeLimits: Hashable, Sendable {
   /// The maximum number of unresolved fast proposals per node (`Config.fastProposalsMax`).
   package var fastProposalsMax = 256
   /// The maximum number of earlier votes that are resent with each fast vote message, in case they were lost. Votes for the lowest indexes
-  /// are resent first (`Config.fastVoteRepeatsMax`, rule L4).
+  /// are resent first (`ProtocolRules.fastVoteRepeatsMax`, rule L4).
   package var fastVoteRepeatsMax = 4
-  /// The number of ticks after which a leader chooses an index's value without a quorum of votes (`Config.fastDecisionTicks`, rule L3).
+  /// The number of ticks after which a leader chooses an index's value without a quorum of votes (`ProtocolRules.fastDecisionTicks`, rule L3).
   package var fastDecisionTicks = 2
-  /// The number of ticks after which a fast proposal with no outcome is retransmitted (`Config.fastRetransmitTicks`, rule L1).
+  /// The number of ticks after which a fast proposal with no outcome is retransmitted (`ProtocolRules.fastRetransmitTicks`, rule L1).
   package var fastRetransmitTicks = 3
-  /// The maximum backoff, in ticks, after another value takes a proposal's index (`Config.fastBackOffTicksMax`, rule L1).
+  /// The maximum backoff, in ticks, after another value takes a proposal's index (`ProtocolRules.fastBackOffTicksMax`, rule L1).
   package var fastBackOffTicksMax = 16
   /// The maximum number of in-flight append messages per follower (`Config.inflightMessagesMax`).
   package var inflightMessagesMax = 256

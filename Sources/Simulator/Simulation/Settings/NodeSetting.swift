@@ -15,7 +15,7 @@ package struct NodeSetting: Hashable, Sendable {
     case uncommittedBytes
     /// Whether the ``OptionalSetting`` of the same name is on: 1 or 0.
     case direct, eager, avoidStalls, votesByID, mergeMessages, boundProposals, timedLeases, shareCommit, avoidMembershipStalls, moveLosers
-    case avoidDelays
+    case avoidDelays, keepTimer
 
     package var optionalSetting: OptionalSetting? {
       switch self {
@@ -31,6 +31,7 @@ package struct NodeSetting: Hashable, Sendable {
       case .avoidMembershipStalls: .avoidMembershipStalls
       case .moveLosers: .moveLosers
       case .avoidDelays: .avoidDelays
+      case .keepTimer: .keepTimer
       }
     }
   }
@@ -78,7 +79,7 @@ extension NodeSetting {
     default: name.optionalSetting?.declaration.set(&config, value == 1)
     }
     // Without rule E9, the node stands for release 0.6, which the others must be safe beside.
-    if name == .avoidMembershipStalls { config.guardsGrantedCommit = value == 1 }
+    if name == .avoidMembershipStalls { config.rules.guardsGrantedCommit = value == 1 }
   }
 }
 

@@ -1,10 +1,10 @@
 import Raft
 
-/// A protocol setting that is off by default. The cluster line, the command line, the manual, searches and recordings all derive what they
+/// A rule that a cluster line has to name. The cluster line, the command line, the manual, searches and recordings all derive what they
 /// know about it from its ``declaration``.
 package enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
   case eager, avoidStalls, votesByID, mergeMessages, boundProposals, timedLeases, direct, shareCommit, avoidMembershipStalls, moveLosers
-  case avoidDelays
+  case avoidDelays, keepTimer
 
   package struct Declaration: Sendable {
     /// The word in a cluster line, and the name of the command-line flag.
@@ -29,26 +29,26 @@ package enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
     case .eager:
       Declaration(
         name: "eager", label: "eager", help: "The leader appends a fast proposal at once, without waiting for votes.",
-        isOn: { $0.appendsEagerly }, set: { $0.appendsEagerly = $1 }, guards: [.eagerLeaderCountsAnyVote])
+        isOn: { $0.rules.appendsEagerly }, set: { $0.rules.appendsEagerly = $1 }, guards: [.eagerLeaderCountsAnyVote])
     case .avoidStalls:
       Declaration(
         name: "avoid-stalls", label: "avoiding stalls", help: "A proposer that lags or was removed uses the classic track.",
-        isOn: { $0.avoidsStalls }, set: { $0.avoidsStalls = $1 },
+        isOn: { $0.rules.avoidsStalls }, set: { $0.rules.avoidsStalls = $1 },
         guards: [.rejectionOverstatesCommit, .compactedRejectionMovesProposal])
     case .votesByID:
       Declaration(
         name: "votes-by-id", label: "votes by ID", help: "Fast votes carry a content ID instead of the value.",
-        isOn: { $0.votesByContentID }, set: { $0.votesByContentID = $1 }, guards: [.decidesWithoutPayload])
+        isOn: { $0.rules.votesByContentID }, set: { $0.rules.votesByContentID = $1 }, guards: [.decidesWithoutPayload])
     case .mergeMessages:
       Declaration(
         name: "merge-messages", label: "merged messages",
         help: "A node merges messages of the same kind that it sends to the same peer at once.",
-        isOn: { $0.mergesMessages }, set: { $0.mergesMessages = $1 }, guards: [.mergesAcrossTerms])
+        isOn: { $0.rules.mergesMessages }, set: { $0.rules.mergesMessages = $1 }, guards: [.mergesAcrossTerms])
     case .boundProposals:
       Declaration(
         name: "bound-proposals", label: "bounded proposals",
         help: "A fast proposal that loses its index continues on the classic track, and an unanswered one expires.",
-        isOn: { $0.boundsProposals }, set: { $0.boundsProposals = $1 },
+        isOn: { $0.rules.boundsProposals }, set: { $0.rules.boundsProposals = $1 },
         guards: [
           .loserAimsAgain, .proposalsNeverExpire, .expiredProposalHandedOver, .staleSlotsCountAsFresh, .staleSlotOverwritten,
           .minorityRecovered,
@@ -59,14 +59,14 @@ package enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
       Declaration(
         name: "timed-leases", label: "timed leases",
         help: "Leaders serve reads under a lease that ends before a successor can be elected. Turns check-quorum on.",
-        isOn: { $0.usesTimedLeases }, set: { $0.usesTimedLeases = $1 },
+        isOn: { $0.rules.usesTimedLeases }, set: { $0.rules.usesTimedLeases = $1 },
         guards: [.campaignDespitePromise, .leaseStartsAtResponse, .restartForgetsPromise, .transferKeepsLease], needsFastTrack: false,
         needsTimeouts: true)
     case .direct:
       Declaration(
         name: "direct", label: "direct commits",
         help: "A proposer counts acknowledgements and votes itself, instead of waiting for the leader.",
-        isOn: { $0.commitsDirectly }, set: { $0.commitsDirectly = $1 },
+        isOn: { $0.rules.commitsDirectly }, set: { $0.rules.commitsDirectly = $1 },
         guards: [
           .leaderAppendAcknowledges, .votesCountAsAcknowledgements, .directCommitOutOfOrder, .votesCommitWithoutEntry, .releasesWhileClosed,
           .countsWithLaggingConfiguration, .readsIgnoreRelease, .votesNeverExpire, .handoversNotHeld, .compactionEndsProposal,
@@ -76,7 +76,7 @@ package enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
       Declaration(
         name: "share-commit", label: "commit index in elections",
         help: "Vote requests and refusals carry the commit index, so that a membership change cannot prevent every election.",
-        isOn: { $0.sharesCommitInElections }, set: { $0.sharesCommitInElections = $1 },
+        isOn: { $0.rules.sharesCommitInElections }, set: { $0.rules.sharesCommitInElections = $1 },
         guards: [
           .electionSharesFastCommit, .sharedCommitUnmatched, .sharedCommitKeepsTerm, .sharedCommitKeepsCampaign,
           .appliedChangeNotRecommitted, .changeAtAppliedIndexTaken, .leaderTakesSharedCommit,
@@ -85,7 +85,7 @@ package enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
       Declaration(
         name: "avoid-membership-stalls", label: "avoiding membership stalls",
         help: "A new member accepts a snapshot from before it joined. With share-commit, granted votes carry the commit index too.",
-        isOn: { $0.avoidsMembershipStalls }, set: { $0.avoidsMembershipStalls = $1 },
+        isOn: { $0.rules.avoidsMembershipStalls }, set: { $0.rules.avoidsMembershipStalls = $1 },
         guards: [
           .grantsOmitCommit, .grantedCommitKeepsTerm, .outgrownSnapshotWithheld, .outgrownSnapshotRejected, .newerSnapshotNotRequested,
           .grantedCommitNotHidden,
@@ -94,16 +94,21 @@ package enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
       Declaration(
         name: "move-losers", label: "moving losers",
         help: "With tuned and direct, the leader appends the loser of a collision at once, at the next index.",
-        isOn: { $0.movesLosers }, set: { $0.movesLosers = $1 },
+        isOn: { $0.rules.movesLosers }, set: { $0.rules.movesLosers = $1 },
         guards: [.movedEntryRecovered, .movedTwice, .laterLeaderMoves, .handoverFollowsLostIndex, .handoverFollowsNewTerm],
         guardsNeed: OptionalSettings(OptionalSettings.tuned.enabled + [.direct]))
     case .avoidDelays:
       Declaration(
         name: "avoid-delays", label: "avoiding delays",
         help: "Moves survive a failover, large values are sent at once, and a slow disk does not multiply appends.",
-        isOn: { $0.avoidsDelays }, set: { $0.avoidsDelays = $1 },
+        isOn: { $0.rules.avoidsDelays }, set: { $0.rules.avoidsDelays = $1 },
         guards: [.movesOfferedWithoutQuorum, .silenceAllowsMoves, .wholeWindowResent],
         guardsNeed: OptionalSettings(OptionalSettings.tuned.enabled + [.direct, .moveLosers]), needsFastTrack: false)
+    case .keepTimer:
+      Declaration(
+        name: "keep-timer", label: "keeping the election timer",
+        help: "A node that refuses a vote keeps its election timer running, as in the Raft paper.",
+        isOn: { $0.rules.keepsElectionTimer }, set: { $0.rules.keepsElectionTimer = $1 }, needsFastTrack: false)
     }
   }
 }

@@ -2,11 +2,14 @@ import Raft
 
 /// A set of optional settings. The empty set gives the published protocol.
 package struct OptionalSettings: Hashable, Sendable, ExpressibleByArrayLiteral {
-  /// The settings that `Config.tune()` enables. Stored runs refer to this set by name, so it must never change.
+  /// The settings that `ProtocolRules.tune()` enables. Stored runs refer to this set by name, so it must never change.
   package static let tuned: OptionalSettings = [.eager, .avoidStalls, .votesByID, .mergeMessages, .boundProposals]
 
   /// The optional settings of `Config.recommended(id:)`. Later releases may add to them, so stored runs list them one by one.
   package static let recommended = OptionalSettings(of: Config.recommended(id: 1))
+
+  /// The repairs of etcd/raft's accidents, which no paper has. Every new cluster has these.
+  package static let repairs: OptionalSettings = [.shareCommit, .avoidMembershipStalls, .keepTimer]
 
   private var bits: UInt64 = 0
 
@@ -38,8 +41,8 @@ package struct OptionalSettings: Hashable, Sendable, ExpressibleByArrayLiteral {
     set { bits = newValue ? bits | Self.tuned.bits : bits & ~Self.tuned.bits }
   }
 
-  /// Whether all of ``recommended`` is on.
-  package var isRecommended: Bool { bits & Self.recommended.bits == Self.recommended.bits }
+  /// Whether all of ``recommended`` is on, apart from `keep-timer`, which stored runs may lack.
+  package var isRecommended: Bool { Self.recommended.bits & ~bits & ~Self.bit(of: .keepTimer) == 0 }
 
   /// The settings that are on, and that the word `tuned` does not already stand for.
   package var namedSeparately: [OptionalSetting] { isTuned ? enabled.filter { !Self.tuned[$0] } : enabled }

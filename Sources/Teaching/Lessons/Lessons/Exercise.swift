@@ -32,7 +32,7 @@ package struct Exercise: Hashable, Sendable {
     opening = (0..<run.cursor).compactMap { run.input(of: $0 + 1) }
     guard settings.options.isRecommended else { return }
     var formerSettings = settings
-    for setting in [OptionalSetting.avoidDelays, .moveLosers] {
+    for setting in [OptionalSetting.keepTimer, .avoidDelays, .moveLosers] {
       formerSettings.options[setting] = false
       var former = Run(settings: formerSettings)
       for command in commands { _ = try? former.perform(command) }
@@ -41,12 +41,14 @@ package struct Exercise: Hashable, Sendable {
     }
   }
 
-  /// The exercise as the release that made a hand-in posed it. The word `recommended` gained rule E9 in 0.7, E10 in 0.9 and
-  /// `avoid-delays` in 0.10.
+  /// The exercise as the release that made a hand-in posed it. The word `recommended` gained rule E9 in 0.7, E10 in 0.9,
+  /// `avoid-delays` in 0.10 and `keep-timer` in 0.11.
   func asPosed(for attempt: Run) -> Exercise {
     let options = attempt.settings.options
-    guard !options[.avoidDelays], let earlier = formerOpenings.first(where: { $0.settings.options[.moveLosers] == options[.moveLosers] })
-    else { return self }
+    let isOfSameRelease: (FormerOpening) -> Bool = { opening in
+      [OptionalSetting.avoidDelays, .moveLosers].allSatisfy { opening.settings.options[$0] == options[$0] }
+    }
+    guard !options[.keepTimer], let earlier = formerOpenings.first(where: isOfSameRelease) else { return self }
     var former = self
     former.opening = earlier.inputs
     former.settings = earlier.settings

@@ -8,7 +8,7 @@ package enum TrackMode: String, Hashable, Sendable {
   case fast
   /// Fast Raft with eager append (rule E1).
   case eager
-  /// Fast Raft with the optional settings of `Config.tune()`.
+  /// Fast Raft with the optional settings of `ProtocolRules.tune()`.
   case tuned
   /// Tuned, with direct commits (rule E6) but without fast proposals, so that the proposer counts only acknowledgements.
   case acks

@@ -45,7 +45,8 @@ extension SystemState {
     let members: ConfState = model.bounds.members(withClients: model.checksDirectCommits)
     let options: OptionalSettings = model.bounds.options.including(model.broken).filter { !$0.needsTimeouts }
     var nodes = ids.map { id in
-      var config = Config(id: id, electionTicks: 1_000_000)
+      var config = Config.published(id: id, electionTicks: 1_000_000)
+      config.rules.revision = .original
       config.enableFastPath = !model.bounds.isClassic
       options.apply(to: &config)
       config.asyncStorageWrites = model.bounds.hasSlowDisks || model.bounds.hasSlowApplication
@@ -60,7 +61,7 @@ extension SystemState {
     }
     Self.elect(&nodes)
     if model.checksDirectCommits { nodes[0].replica.assumeAskers(Content.clients(nodeCount: ids.count)) }
-    if nodes[0].replica.config.movesLosers { nodes[0].replica.assumeMoveSupport() }
+    if nodes[0].replica.config.rules.movesLosers { nodes[0].replica.assumeMoveSupport() }
     for (column, node) in nodes.enumerated() {
       let state = NodeState(
         raft: node, isDiskSlow: slowDisks >> UInt8(column) & 1 == 1, isApplicationSlow: column == slowApplication)

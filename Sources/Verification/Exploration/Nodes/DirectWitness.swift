@@ -50,9 +50,10 @@ struct DirectWitness: Hashable, Sendable {
   }
 
   private func proposer(_ id: NodeID, _ members: ConfState, _ table: NodeTable) -> RawNode<MemoryStorage> {
-    var config = Config(id: id)
+    var config = Config.published(id: id)
+    config.rules.revision = .original
     config.enableFastPath = true
-    config.commitsDirectly = true
+    config.rules.commitsDirectly = true
     let start: EntryPosition = table.log(log).previous
     let storage = MemoryStorage(snapshot: Snapshot(confState: members, index: start.index, term: start.term), hardState: HardState())
     do {

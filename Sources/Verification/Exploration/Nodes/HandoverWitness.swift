@@ -8,7 +8,7 @@ struct HandoverWitness: Sendable {
 
   init(of node: NodeState, nodeCount: Int, broken: BrokenRules) {
     let replica: Replica = node.raft.replica
-    guard replica.config.movesLosers, replica.haltReason == nil else { return }
+    guard replica.config.rules.movesLosers, replica.haltReason == nil else { return }
     let log: LogView = NodeSummarizer(node: node, nodeCount: nodeCount, change: nil).knownLog
     for index in stride(from: 2, through: min(log.last, ExplorationBounds.numberMax), by: 1) {
       for value in 0..<RejectionEffects.valueCount {

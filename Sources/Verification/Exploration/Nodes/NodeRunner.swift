@@ -23,8 +23,8 @@ struct NodeRunner {
 
   /// Applies a stimulus and processes all the work that results from it.
   mutating func execute(_ stimulus: Stimulus, table: NodeTable) {
-    defer { if raft.replica.config.commitsDirectly { raft.replica.assumeAskers(Content.clients(nodeCount: nodeCount)) } }
-    defer { if raft.replica.config.movesLosers { raft.replica.assumeMoveSupport() } }
+    defer { if raft.replica.config.rules.commitsDirectly { raft.replica.assumeAskers(Content.clients(nodeCount: nodeCount)) } }
+    defer { if raft.replica.config.rules.movesLosers { raft.replica.assumeMoveSupport() } }
     switch stimulus {
     case .proposal(let index, let value): step(proposal(index, value))
     case .proposalBeforeCrash(let index, let value):
@@ -94,7 +94,7 @@ struct NodeRunner {
       return step(Message(kind: .propose, to: raft.replica.id, entries: [Entry(data: Content.data(value, index))]))
     }
     step(proposal(index, value))
-    let isEager: Bool = raft.replica.config.appendsEagerly || raft.replica.config.commitsDirectly
+    let isEager: Bool = raft.replica.config.rules.appendsEagerly || raft.replica.config.rules.commitsDirectly
     if raft.replica.log.lastIndex < LogIndex(index) || !isEager { decide() }
   }
 
@@ -150,14 +150,14 @@ struct NodeRunner {
     let entry = Entry(index: LogIndex(index), content: content, data: Content.data(value, index))
     var message = Message(
       kind: .fastProposal, to: raft.replica.id, from: content.node, index: entry.index, entries: [entry], fastPath: true)
-    message.wantsDirectCommit = raft.replica.config.commitsDirectly
-    if raft.replica.config.movesLosers { message.moveTerm = Content.moveTerm }
+    message.wantsDirectCommit = raft.replica.config.rules.commitsDirectly
+    if raft.replica.config.rules.movesLosers { message.moveTerm = Content.moveTerm }
     return message
   }
 
   private mutating func decide() {
     let last = raft.replica.log.lastIndex
-    for _ in 0...raft.replica.config.fastDecisionTicks where raft.replica.log.lastIndex == last {
+    for _ in 0...raft.replica.config.rules.fastDecisionTicks where raft.replica.log.lastIndex == last {
       setNextContentID()
       raft.tick()
       drainReadys()
@@ -172,7 +172,7 @@ struct NodeRunner {
     var message = Message(
       kind: .append, to: raft.replica.id, from: from, term: Term(term), logTerm: log.term(at: behind) ?? 0, index: LogIndex(behind),
       entries: entries, commit: LogIndex(commit), fastCommit: isFast ? LogIndex(fast) : 0, fastPath: isFast)
-    message.acceptsVotesByID = raft.replica.config.votesByContentID
+    message.acceptsVotesByID = raft.replica.config.rules.votesByContentID
     return message
   }
 

@@ -22,7 +22,7 @@ struct RejectionEffects: Sendable {
 
   init(of node: NodeState, nodeCount: Int, broken: BrokenRules) {
     let replica: Replica = node.raft.replica
-    guard replica.config.enableFastPath, replica.config.avoidsStalls, replica.haltReason == nil else { return }
+    guard replica.config.enableFastPath, replica.config.rules.avoidsStalls, replica.haltReason == nil else { return }
     // Index 1 holds the first leader's no-op, so nothing is proposed there.
     for index in stride(from: 2, through: min(Int(replica.log.lastIndex), ExplorationBounds.numberMax), by: 1) {
       for value in 0..<Self.valueCount {
@@ -40,7 +40,7 @@ struct RejectionEffects: Sendable {
     var node: RawNode<MemoryStorage> = node
     var proposal = Message(
       kind: .fastProposal, to: node.replica.id, from: entry.content.node, index: entry.index, entries: [entry], fastPath: true)
-    proposal.acceptsVotesByID = node.replica.config.votesByContentID
+    proposal.acceptsVotesByID = node.replica.config.rules.votesByContentID
     try? node.step(proposal)
     return node.ready().messages.flatMap { [$0] + $0.responses }.first { $0.kind == .fastVote && $0.reject }
   }

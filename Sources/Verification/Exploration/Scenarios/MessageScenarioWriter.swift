@@ -106,7 +106,9 @@ struct MessageScenarioWriter {
   private mutating func tick(_ id: NodeID) -> Bool {
     guard let leader = run.cluster.node(id)?.raft?.replica else { return false }
     let last = leader.log.lastIndex
-    for _ in 0...leader.config.fastDecisionTicks where run.cluster.node(id)?.raft?.replica.log.lastIndex == last { run.apply(.tick(id)) }
+    for _ in 0...leader.config.rules.fastDecisionTicks where run.cluster.node(id)?.raft?.replica.log.lastIndex == last {
+      run.apply(.tick(id))
+    }
     return true
   }
 }

@@ -70,7 +70,7 @@ package struct ScheduleReader {
 
   private static func validationError(to settings: ClusterSettings) -> String? {
     if !settings.given.isEmpty { return "this search cannot start from a given state; use fastraft onward" }
-    if settings.options != [] {
+    if settings.options.enabled.contains(where: { !OptionalSettings.repairs[$0] }) {
       return "this search cannot start from a scenario with optional settings; use fastraft onward"
     }
     for mutant in settings.mutants {

@@ -1,19 +1,19 @@
 import Raft
 
 extension Config {
-  /// Returns a copy of the configuration with the fast track enabled or disabled. With the fast track disabled, the copy also turns off
-  /// this library's stricter defaults, so that the node behaves exactly like etcd/raft.
+  /// Returns a copy of the configuration that behaves exactly like etcd/raft, or one with the fast track. The fast track cannot be combined
+  /// with etcd/raft's unsafe behaviour.
   func transcribed(fast: Bool) -> Config {
-    var config = self
+    var config: Config = self
     config.enableFastPath = fast
-    config.sendsVoteRequestsBeforeDurable = !fast
-    config.takesTermlessMessages = !fast
-    config.sendsOutgrownSnapshots = !fast
-    config.answersReadsOfLoneVoterAtOnce = !fast
+    config.rules = fast ? .published : .etcd
+    config.rules.revision = .original
     // Rule R19 adds a response to some writes, and a transcript prints every response.
-    config.appliesAfterTermIsDurable = false
+    config.rules.appliesAfterTermIsDurable = false
     // Never fall back to the classic track under contention, so that transcripts exercise the fast track from the first proposal.
-    config.yieldsUnderContention = false
+    config.rules.yieldsUnderContention = false
+    config.rules.fastDecisionTicks = rules.fastDecisionTicks
+    config.rules.fastRetransmitTicks = rules.fastRetransmitTicks
     return config
   }
 }

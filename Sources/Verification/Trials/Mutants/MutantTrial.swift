@@ -90,6 +90,7 @@ extension ScheduleFailure {
     switch self {
     case .violation(let violation): violation.checker
     case .stuck: "never settles"
+    case .inEtcdLoop: "fails in etcd/raft's loop"
     case .unresolved: "not committed"
     case .overdue: "undecided"
     case .wrongOutcome: "wrong outcome"

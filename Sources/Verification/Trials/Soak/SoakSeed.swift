@@ -31,10 +31,12 @@ package struct SoakSeed: Sendable {
 
   /// Runs the schedule for a seed. Violations found by `ignoredCheckers` do not stop the run.
   ///
-  /// In half of the seeds, the nodes differ in the optional settings, unless `mayMixSettings` is false.
+  /// In half of the seeds, the nodes differ in the optional settings, unless `mayMixSettings` is false. With `runsEtcdLoop`, an
+  /// ``EtcdLoopTrial`` follows.
   package init(
     seed: UInt64, eventCount: Int, nodeCount: Int? = nil, fastPath: Bool = true, options: OptionalSettings = [],
-    isRecommended: Bool = false, mutants: [Mutant] = [], ignoredCheckers: [String] = [], mayMixSettings: Bool = true
+    isRecommended: Bool = false, mutants: [Mutant] = [], ignoredCheckers: [String] = [], mayMixSettings: Bool = true,
+    runsEtcdLoop: Bool = false
   ) {
     self.seed = seed
     self.ignoredCheckers = ignoredCheckers
@@ -52,7 +54,8 @@ package struct SoakSeed: Sendable {
     let enabled: OptionalSettings = schedule.cluster.settings.options.filter { $0.needsFastTrack }
     let compares: Bool = schedule.failure == nil && enabled[.eager] && enabled[.avoidStalls] && count > 1
     differential = compares ? DifferentialTrial(seed: seed, nodeCount: count, options: enabled, mutants: mutants) : nil
-    failure = schedule.failure ?? differential?.failure
+    let loopProblem: String? = runsEtcdLoop ? EtcdLoopTrial.problem(seed: seed, fastPath: fastPath, eventCount: eventCount) : nil
+    failure = schedule.failure ?? differential?.failure ?? loopProblem.map { .inEtcdLoop($0) }
   }
 
   /// Returns the schedule as a scenario file. A schedule that violates a safety property is shrunk first, which takes hundreds of replays.

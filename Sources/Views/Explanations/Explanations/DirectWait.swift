@@ -57,17 +57,17 @@ package struct DirectWait {
   package var tracks: [CommitTrack] { CommitTrack.allCases.filter { count(on: $0) != nil } }
 
   package func count(on track: CommitTrack) -> QuorumCount? {
-    guard proposer.config.commitsDirectly else { return nil }
+    guard proposer.config.rules.commitsDirectly else { return nil }
     if track == .fast { return votedEntry.map { proposer.directVotes(for: $0.content, at: index) } }
     return isWaiterAtLeader || proposer.direct.evidence.released == index ? proposer.directAcknowledgements(of: index) : nil
   }
 
   package var obstacle: Obstacle? {
     let released = proposer.direct.evidence.released
-    if !proposer.config.commitsDirectly { return .settingOff(proposer.id) }
+    if !proposer.config.rules.commitsDirectly { return .settingOff(proposer.id) }
     if released < index {
       guard let leader else { return .releaseNotReceived }
-      if !leader.config.commitsDirectly { return .settingOff(leader.id) }
+      if !leader.config.rules.commitsDirectly { return .settingOff(leader.id) }
       let isWithheld = index <= leader.log.lastIndex && index > (leader.leadership?.direct.released ?? 0)
       return isWithheld ? .notReleased(leader: leader.id) : .releaseNotReceived
     }

@@ -5,7 +5,7 @@ extension SimulatedNode {
   /// Whether the whole log is on disk.
   var hasWrittenLog: Bool { (try? disk.term(at: lastLogIndex)) == lastLogPosition.term }
   /// Whether the node is running with direct commits.
-  var commitsDirectly: Bool { raft?.replica.config.commitsDirectly == true }
+  var commitsDirectly: Bool { raft?.replica.config.rules.commitsDirectly == true }
 }
 
 extension Cluster {
@@ -201,7 +201,7 @@ extension Cluster {
       guard node.id != leader.id, node.commitsDirectly, node.raft?.replica.direct.isSuspended == false else { return false }
       return node.proposedEntries.contains { $0.index == index }
     }
-    let isEager = leader.config.appendsEagerly || leader.config.commitsDirectly && nodes.contains(where: asks)
+    let isEager = leader.config.rules.appendsEagerly || leader.config.rules.commitsDirectly && nodes.contains(where: asks)
     return isEager ? 0 : leader.decisionQuorum(voters: leader.tracker.voterNodes.count)
   }
 }

@@ -5,7 +5,7 @@ import Testing
 @Suite("The limit on committed entries per Ready") struct ApplyLimitTests {
   /// A single voter whose entries 3 to 7 are committed but not yet returned in a `Ready`. Each has a ten-byte payload.
   private func node(asynchronous: Bool, limit: UInt64) throws -> RawNode<MemoryStorage> {
-    var config = Config(id: 1)
+    var config = Config.published(id: 1)
     config.asyncStorageWrites = asynchronous
     config.committedSizePerReadyMax = limit
     let snapshot = Snapshot(confState: ConfState(voters: [1]), index: 2, term: 1)
@@ -62,7 +62,7 @@ import Testing
   }
 
   @Test("A limit of zero defaults to the message size limit") func zero() throws {
-    var config = Config(id: 1, sizePerMessageMax: entrySize)
+    var config = Config.published(id: 1, sizePerMessageMax: entrySize)
     config.committedSizePerReadyMax = 0
     var node = try RawNode(underTest: config, storage: try node(asynchronous: false, limit: 1).storage)
     #expect(node.ready().committedEntries.map(\.index) == [3])

@@ -116,7 +116,7 @@ import Testing
 
 @Suite("Bootstrapping a node") struct BootstrapTests {
   @Test("The initial members are committed changes in term 1") func members() throws {
-    var node = try RawNode(underTest: Config(id: 2), storage: MemoryStorage())
+    var node = try RawNode(underTest: Config.published(id: 2), storage: MemoryStorage())
     try node.bootstrap(peers: [Peer(id: 1, context: [5]), Peer(id: 2)])
     let ready = node.ready()
     #expect(ready.entries.map(\.position) == [EntryPosition(term: 1, index: 1), EntryPosition(term: 1, index: 2)])
@@ -126,7 +126,7 @@ import Testing
   }
 
   @Test("Bootstrapping fails without peers or with non-empty storage") func invalid() throws {
-    var node = try RawNode(underTest: Config(id: 1), storage: MemoryStorage())
+    var node = try RawNode(underTest: Config.published(id: 1), storage: MemoryStorage())
     let none = #expect(throws: RaftError.self) { try node.bootstrap(peers: []) }
     #expect(none == .invalidBootstrap("must provide at least one peer to Bootstrap"))
     try node.storage.append([Entry(term: 1, index: 1)])

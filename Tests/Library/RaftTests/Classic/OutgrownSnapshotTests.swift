@@ -5,12 +5,12 @@ import Testing
 @Suite("A snapshot that predates a member") struct OutgrownSnapshotTests {
   /// A three-node cluster whose leader, node 1, compacts its log and then proposes adding node 4.
   private func joined(asEtcd: Bool = false) throws -> TestCluster {
-    var cluster = try Classic.led(3) { $0.sendsOutgrownSnapshots = asEtcd }
+    var cluster = try Classic.led(3) { $0.rules.sendsOutgrownSnapshots = asEtcd }
     for number in UInt8(1)...4 { try cluster[1].propose([number]) }
     try cluster.settle()
     try cluster[1].storage.createSnapshot(at: 6, confState: cluster[1].replica.tracker.confState, data: [])
     try cluster[1].storage.compact(to: 6)
-    var config = Config(id: 4)
+    var config = Config.published(id: 4)
     config.seed = 4
     try cluster.add(config, storage: MemoryStorage())
     try cluster[1].proposeConfChange(.v1(ConfChange(kind: .addNode, node: 4)))

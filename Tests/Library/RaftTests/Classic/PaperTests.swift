@@ -15,7 +15,7 @@ import Testing
       let snapshot = Snapshot(confState: ConfState(voters: voters), index: 1, term: 1)
       var storage = MemoryStorage(snapshot: snapshot, hardState: HardState(term: term, commit: 1))
       try storage.append(entries(log))
-      try cluster.add(Config(id: voters[position]), storage: storage)
+      try cluster.add(Config.published(id: voters[position]), storage: storage)
     }
     return cluster
   }

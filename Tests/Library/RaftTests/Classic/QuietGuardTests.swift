@@ -6,7 +6,7 @@ import Testing
   @Test("In a joint configuration, a majority of the union does not win an election") func unionDoesNotElect() throws {
     let members = ConfState(voters: [1, 4, 5], votersOutgoing: [1, 2, 3])
     let disk = MemoryStorage(snapshot: Snapshot(confState: members, index: 1, term: 1), hardState: HardState(term: 1, commit: 1))
-    var node = try RawNode(underTest: Config(id: 1), storage: disk)
+    var node = try RawNode(underTest: Config.published(id: 1), storage: disk)
     try node.campaign()
     while node.hasReady() {
       try node.storage.write(node.ready().storageWrite)

@@ -64,11 +64,11 @@ import Testing
   @Test("After a restart, a Ready contains only the unapplied entries") func restarts() throws {
     let snapshot = Snapshot(confState: ConfState(voters: [1, 2]), index: 2, term: 1)
     let storage = MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 2))
-    #expect(try !RawNode(underTest: Config(id: 1), storage: storage).hasReady())
+    #expect(try !RawNode(underTest: Config.published(id: 1), storage: storage).hasReady())
     var longer = storage
     try longer.append([Entry(term: 1, index: 3, data: [3]), Entry(term: 1, index: 4, data: [4])])
     longer.setHardState(HardState(term: 1, commit: 3))
-    var config = Config(id: 1)
+    var config = Config.published(id: 1)
     config.applied = 2
     var node = try RawNode(underTest: config, storage: longer)
     let ready = node.ready()

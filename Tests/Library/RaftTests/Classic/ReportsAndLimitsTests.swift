@@ -92,7 +92,7 @@ import Testing
   }
 
   @Test("Bootstrap commits one change per peer in term 1, in order and with its context") func initialMembers() throws {
-    var node = try RawNode(config: Config(id: 3), storage: MemoryStorage())
+    var node = try RawNode(config: Config.published(id: 3), storage: MemoryStorage())
     try node.bootstrap(peers: [Peer(id: 3, context: [7]), Peer(id: 300), Peer(id: 3)])
     #expect(node.basicStatus.softState == SoftState(leader: nil, role: .follower))
     let ready = node.ready()
@@ -111,14 +111,14 @@ import Testing
   @Test("A bootstrapped node cannot campaign until it has applied the initial changes") func campaignTooEarly()
     throws
   {
-    var node = try RawNode(config: Config(id: 1), storage: MemoryStorage())
+    var node = try RawNode(config: Config.published(id: 1), storage: MemoryStorage())
     try node.bootstrap(peers: [Peer(id: 1)])
     try node.campaign()
     #expect(node.basicStatus.softState.role == .follower, "the changes are committed but not applied")
   }
 
   @Test("The Node actor passes on reports and respects disabled forwarding") func actor() async throws {
-    var config = Config(id: 2)
+    var config = Config.published(id: 2)
     config.disableProposalForwarding = true
     let snapshot = Snapshot(confState: ConfState(voters: [1, 2]), index: 1, term: 1)
     let storage = MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 1))

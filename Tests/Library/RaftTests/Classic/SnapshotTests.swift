@@ -171,7 +171,7 @@ private struct SlowSnapshotStorage: Storage {
   @Test("It is requested again at the next heartbeat response") func busy() throws {
     let snapshot = Snapshot(confState: ConfState(voters: [1], learners: [2]), index: 5, term: 1)
     let disk = MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 5))
-    var node = try RawNode(underTest: Config(id: 1), storage: SlowSnapshotStorage(disk: disk))
+    var node = try RawNode(underTest: Config.published(id: 1), storage: SlowSnapshotStorage(disk: disk))
     func drain(_ node: inout RawNode<SlowSnapshotStorage>) throws -> [Message] {
       var messages: [Message] = []
       while node.hasReady() {

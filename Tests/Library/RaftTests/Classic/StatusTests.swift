@@ -18,7 +18,7 @@ import Testing
   @Test("Node IDs are printed in hexadecimal") func hexadecimal() throws {
     let snapshot = Snapshot(confState: ConfState(voters: [255]), index: 1, term: 1)
     let storage = MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 1))
-    #expect(try RawNode(underTest: Config(id: 255), storage: storage).status.json.hasPrefix(#"{"id":"ff","term":1,"vote":"0","#))
+    #expect(try RawNode(underTest: Config.published(id: 255), storage: storage).status.json.hasPrefix(#"{"id":"ff","term":1,"vote":"0","#))
   }
 
   @Test("withProgress visits every member, at a leader and at a follower") func withProgress() throws {

@@ -6,7 +6,7 @@ import Testing
   private func leased(_ count: Int = 3, learners: Int = 0, configure: (inout Config) -> Void = { _ in }) throws -> TestCluster {
     var cluster = try TestCluster(count, learners: learners, fast: false, start: .empty) { config in
       config.checkQuorum = true
-      config.usesTimedLeases = true
+      config.rules.usesTimedLeases = true
       configure(&config)
     }
     try cluster[1].campaign()
@@ -29,7 +29,7 @@ import Testing
   }
 
   @Test("The margin covers one tick and 10% of drift") func margin() {
-    #expect([2, 3, 10, 12, 100].map { Config(id: 1, electionTicks: $0).leaseTicks } == [0, 1, 8, 10, 90])
+    #expect([2, 3, 10, 12, 100].map { Config.published(id: 1, electionTicks: $0).leaseTicks } == [0, 1, 8, 10, 90])
     #expect(throws: ConfigError.self) { try leased { $0.checkQuorum = false } }
   }
 
@@ -101,7 +101,7 @@ import Testing
   }
 
   @Test("Followers without the setting give no lease, and those with a shorter timeout a shorter one") func mixedSettings() throws {
-    #expect(try !hasLease(leased { $0.usesTimedLeases = $0.id == 1 }))
+    #expect(try !hasLease(leased { $0.rules.usesTimedLeases = $0.id == 1 }))
     var cluster = try leased { $0.electionTicks = $0.id == 1 ? 10 : 3 }
     #expect(hasLease(cluster))
     cluster[1].tickQuiesced()

@@ -19,9 +19,6 @@ struct AsynchronousServer {
   init(config: Config, storage: RecordStorage) throws {
     let latest = try storage.snapshot()
     if !latest.isEmpty { application = Notebook(restoring: latest) }
-    // Without this, the node would also deliver any entries before the snapshot that the log still holds.
-    var config = config
-    config.applied = latest.index
     node = try RawNode(config: config, storage: storage)
   }
 
@@ -33,12 +30,8 @@ struct AsynchronousServer {
     answers += tracker.tick()
   }
 
-  /// Handles a message from the network.
-  mutating func receive(_ message: Message) {
-    // A snapshot must not overtake a membership change that the apply thread has been given. The leader will send it again.
-    if message.kind == .snapshot && node.isApplyingConfChange { return }
-    try? node.step(message)
-  }
+  /// Handles a message from the network. A rejected message counts as lost.
+  mutating func receive(_ message: Message) { try? node.step(message) }
 
   /// The `Ready` loop. It does not call `advance()`, and can take the next `Ready` immediately.
   mutating func processReady() {

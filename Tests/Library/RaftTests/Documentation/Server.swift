@@ -18,9 +18,6 @@ struct Server {
   init(config: Config, storage: RecordStorage) throws {
     let latest = try storage.snapshot()
     if !latest.isEmpty { application = Notebook(restoring: latest) }
-    // Without this, the node would also deliver any entries before the snapshot that the log still holds.
-    var config = config
-    config.applied = latest.index
     node = try RawNode(config: config, storage: storage)
   }
 

@@ -4,7 +4,7 @@ import Testing
 @Suite("Handover and expiry (E4)") struct HandoverTests {
   private func cluster(_ configure: (inout Config) -> Void = { _ in }) throws -> TestCluster {
     var cluster = try TestCluster(3) { config in
-      config.tune()
+      config.rules.tune()
       config.preVote = true
       configure(&config)
     }
@@ -18,14 +18,6 @@ import Testing
     return try #require(content)
   }
 
-  @Test("tune() enables the five optional settings and nothing else") func tune() {
-    var (tuned, expected) = (Config(id: 1), Config(id: 1))
-    tuned.tune()
-    (expected.appendsEagerly, expected.avoidsStalls, expected.votesByContentID) = (true, true, true)
-    (expected.mergesMessages, expected.boundsProposals) = (true, true)
-    #expect(tuned == expected)
-  }
-
   @Test("A loser commits once through the leader, and the tracker follows it", arguments: [false, true])
   func handsOver(isAsync: Bool) throws {
     var cluster = try cluster { $0.asyncStorageWrites = isAsync }
@@ -35,7 +27,9 @@ import Testing
     let receipt = try cluster[3].propose([2])
     _ = tracker.follow(receipt, payload: [2])
     try cluster.settle()
-    let handover = FastHandover(content: try content(of: receipt), lostIndex: 3, payload: [2], receipt: .forwarded(leader: 1), term: 2)
+    let forwarded = try #require(cluster.handovers.first?.receipt)
+    #expect(forwarded.forwardedTo == 1)
+    let handover = FastHandover(content: try content(of: receipt), lostIndex: 3, payload: [2], receipt: forwarded, term: 2)
     #expect(cluster.handovers == [handover] && outcomes == [.committed(4)])
     try cluster.tick(25)
     #expect(cluster.payloads(3) == [[1], [2]] && cluster[1].replica.log.lastIndex == 4 && cluster.outcomes[2].isEmpty)
@@ -88,13 +82,13 @@ import Testing
     try cluster.tick(10)
     #expect(cluster[1].replica.log.lastIndex == 2 && cluster[3].fastStatus.slots.map(\.content) == [content])
     // The next proposal goes through the leader and covers the stale slot, so it needs no no-op below it.
-    #expect(try cluster[3].propose([1]) == .forwarded(leader: 1))
+    #expect(try cluster[3].propose([1]).forwardedTo == 1)
     try cluster.tick(4)
     #expect(cluster.payloads(3) == [[1]] && cluster[1].replica.log.lastIndex == 3 && cluster.handovers.isEmpty)
   }
 
   @Test("The setting may differ between nodes", arguments: [[3], [1, 2]] as [[NodeID]]) func mixed(enabled: [NodeID]) throws {
-    var cluster = try cluster { $0.boundsProposals = enabled.contains($0.id) }
+    var cluster = try cluster { $0.rules.boundsProposals = enabled.contains($0.id) }
     try cluster[1].propose([1])
     try cluster[3].propose([2])
     try cluster.tick(4)
@@ -103,7 +97,7 @@ import Testing
 }
 
 @Suite("Only fresh proposals get votes (E5)") struct FreshSlotTests {
-  private func script(_ count: Int = 5) throws -> ScriptedCluster { try ScriptedCluster(count) { $0.boundsProposals = true } }
+  private func script(_ count: Int = 5) throws -> ScriptedCluster { try ScriptedCluster(count) { $0.rules.boundsProposals = true } }
 
   /// The entries of a node's latest vote.
   private func lastVote(of node: NodeID, in script: ScriptedCluster) -> String {
@@ -111,7 +105,7 @@ import Testing
   }
 
   @Test("A slot is fresh for one election timeout after its proposal last arrived") func ages() throws {
-    var script = try ScriptedCluster(3, learners: 1) { $0.boundsProposals = true }
+    var script = try ScriptedCluster(3, learners: 1) { $0.rules.boundsProposals = true }
     try script.propose("2x", to: .d)
     for _ in 0..<9 { script[.d].tick() }
     try script.propose("3x", to: .d)

@@ -5,7 +5,7 @@ import Testing
   /// A cluster that node 1 leads, with its no-op committed at index 2.
   private func elected(_ count: Int, learners: Int = 0, _ configure: (inout Config) -> Void = { _ in }) throws -> TestCluster {
     var cluster = try TestCluster(count, learners: learners) {
-      $0.commitsDirectly = true
+      $0.rules.commitsDirectly = true
       configure(&$0)
     }
     try cluster[1].campaign()
@@ -59,7 +59,7 @@ import Testing
     lossy.isLost = \.isCopy
     var suspended = try elected(5)
     suspended[2].directCommitsSuspended = true
-    var olderLeader = try elected(5) { $0.commitsDirectly = $0.id != 1 }
+    var olderLeader = try elected(5) { $0.rules.commitsDirectly = $0.id != 1 }
     #expect(try [delays(&lossy), delays(&suspended), delays(&olderLeader)] == [3, 3, 3])
   }
 
@@ -124,7 +124,7 @@ import Testing
   }
 
   @Test("A merged append has the highest release and every waiting follower") func merged() throws {
-    var cluster = try elected(5) { $0.mergesMessages = true }
+    var cluster = try elected(5) { $0.rules.mergesMessages = true }
     for node in [2, 3] as [NodeID] {
       cluster[node].fastProposalsSuspended = true
       try cluster[node].propose([1])

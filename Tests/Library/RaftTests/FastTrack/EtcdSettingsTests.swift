@@ -7,11 +7,11 @@ import Testing
     case classic, fast, tuned, withoutMoves, recommended
 
     func config(id: NodeID) -> Config {
-      var config = self == .withoutMoves || self == .recommended ? Config.recommended(id: id) : Config(id: id)
+      var config = self == .withoutMoves || self == .recommended ? Config.recommended(id: id) : Config.published(id: id)
       config.enableFastPath = self != .classic
-      config.yieldsUnderContention = self == .recommended
-      config.movesLosers = self == .recommended
-      if self == .tuned { config.tune() }
+      config.rules.yieldsUnderContention = self == .recommended
+      config.rules.movesLosers = self == .recommended
+      if self == .tuned { config.rules.tune() }
       return config
     }
   }
@@ -39,7 +39,7 @@ import Testing
 
   @Test("A follower's proposal is fast in every mode but the classic one", arguments: Mode.allCases) func track(mode: Mode) throws {
     var cluster = try elected(mode)
-    #expect(try (cluster[2].propose([1]) == .forwarded(leader: 1)) == (mode == .classic))
+    #expect(try (cluster[2].propose([1]).forwardedTo == 1) == (mode == .classic))
   }
 
   @Test("DisableProposalForwarding: only the leader may propose", arguments: Mode.allCases) func forwarding(mode: Mode) throws {
@@ -55,7 +55,7 @@ import Testing
   @Test("A recording of release 0.9 keeps its fast proposals") func recordedForwarding() throws {
     var cluster = try elected(.recommended) { config in
       config.disableProposalForwarding = true
-      config.disablesFastProposals = false
+      config.rules.disablesFastProposals = false
     }
     try cluster[2].propose([1])
     try cluster.settle()
@@ -172,6 +172,8 @@ import Testing
     var cluster = try elected(mode) { config in
       config.checkQuorum = true
       config.readOnlyOption = usesLease ? .leaseBased : .safe
+      // A timed lease would keep these nodes, which start with a log, from campaigning at once.
+      config.rules.timesEveryLease = false
     }
     try cluster[2].propose([1])
     while values(cluster.applied[1]).isEmpty { try cluster.hop() }

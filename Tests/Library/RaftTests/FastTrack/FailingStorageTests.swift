@@ -32,7 +32,7 @@ private struct FailingStorage: Storage {
 @Suite("Storage read failures") struct FailingStorageTests {
   /// Returns a follower that has received entries at indexes 2 and 3 from node 1, the leader.
   private func follower() throws -> RawNode<FailingStorage> {
-    var config = Config(id: 2)
+    var config = Config.published(id: 2)
     config.enableFastPath = true
     let state = ConfState(voters: [1, 2, 3])
     let disk = MemoryStorage(snapshot: Snapshot(confState: state, index: 0, term: 0), hardState: HardState())
@@ -152,7 +152,7 @@ private struct FailingStorage: Storage {
     let state = ConfState(voters: [1], learners: [2])
     var disk = MemoryStorage(snapshot: Snapshot(confState: state, index: 1, term: 1), hardState: HardState(term: 1, commit: 3))
     try disk.append([Entry(term: 1, index: 2), Entry(term: 1, index: 3)])
-    var config = Config(id: 1)
+    var config = Config.published(id: 1)
     config.applied = 3
     config.recordsDecisions = true
     var node = try RawNode(underTest: config, storage: FailingStorage(disk: disk))
@@ -182,7 +182,7 @@ private struct FailingStorage: Storage {
     var storage = FailingStorage(disk: MemoryStorage())
     storage.error = .failed(Flicker())
     storage.isFailing = true
-    let error = #expect(throws: RaftError.self) { try RawNode(underTest: Config(id: 1), storage: storage) }
+    let error = #expect(throws: RaftError.self) { try RawNode(underTest: Config.published(id: 1), storage: storage) }
     #expect(error.map { "\($0)" } == "storage failed: Flicker()")
   }
 }

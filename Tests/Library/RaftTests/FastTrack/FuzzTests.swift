@@ -69,14 +69,14 @@ struct FuzzEpisode {
       config.fastWindow = UInt64(window)
       config.stepDownOnRemoval = stepsDown
       config.readOnlyOption = checkQuorum && stepsDown ? .leaseBased : .safe
-      config.appendsEagerly = seed % 2 == 0
-      config.avoidsStalls = seed % 3 == 0
-      config.votesByContentID = seed % 5 < 2
-      config.mergesMessages = seed % 7 < 3
-      config.boundsProposals = seed % 11 < 5
-      config.commitsDirectly = seed % 4 < 2
-      config.sharesCommitInElections = seed % 13 < 6
-      config.avoidsMembershipStalls = seed % 17 < 8
+      config.rules.appendsEagerly = seed % 2 == 0
+      config.rules.avoidsStalls = seed % 3 == 0
+      config.rules.votesByContentID = seed % 5 < 2
+      config.rules.mergesMessages = seed % 7 < 3
+      config.rules.boundsProposals = seed % 11 < 5
+      config.rules.commitsDirectly = seed % 4 < 2
+      config.rules.sharesCommitInElections = seed % 13 < 6
+      config.rules.avoidsMembershipStalls = seed % 17 < 8
       config.recordsDecisions = false
       config.seed = config.id.value &+ seed
     }

@@ -4,7 +4,7 @@ import Testing
 @Suite("E9: nobody waits for a newer configuration") struct MembershipStallTests {
   private func config(_ id: NodeID, avoidsStalls: Bool = true) -> Config {
     var config = Config.recommended(id: id)
-    config.avoidsMembershipStalls = avoidsStalls
+    config.rules.avoidsMembershipStalls = avoidsStalls
     return config
   }
 
@@ -17,7 +17,7 @@ import Testing
     try storage.append([Entry(term: 2, index: 2, content: ContentID(node: 2, incarnation: 1, sequence: 1), data: [7])])
     storage.setHardState(HardState(term: term, commit: commit, incarnation: 1))
     var config = config(1, avoidsStalls: avoidsStalls)
-    config.guardsGrantedCommit = !isOldRelease
+    config.rules.guardsGrantedCommit = !isOldRelease
     return try RawNode(underTest: config, storage: storage)
   }
 

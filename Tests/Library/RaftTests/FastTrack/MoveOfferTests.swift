@@ -8,7 +8,7 @@ import Testing
       config = .recommended(id: config.id)
       config.checkQuorum = false
       config.preVote = false
-      config.yieldsUnderContention = false
+      config.rules.yieldsUnderContention = false
       configure(&config)
     }
     try cluster[5].campaign()
@@ -35,8 +35,8 @@ import Testing
   /// Restarts a node as release 0.8, which neither allows moves nor follows rule E10.1.
   private func downgrade(_ id: NodeID, in cluster: inout TestCluster) throws {
     var config = cluster[id].replica.config
-    config.movesLosers = false
-    config.avoidsDelays = false
+    config.rules.movesLosers = false
+    config.rules.avoidsDelays = false
     cluster[id] = try RawNode(underTest: config, storage: cluster[id].storage, mutants: [.movedEntryRecovered])
   }
 
@@ -60,7 +60,7 @@ import Testing
 
   @Test("A member that never allowed moves prevents them while it is down", arguments: [false, true])
   func neverAllowed(isBroken: Bool) throws {
-    var cluster = try cluster(mutants: isBroken ? [.silenceAllowsMoves] : []) { $0.movesLosers = $0.id != 5 }
+    var cluster = try cluster(mutants: isBroken ? [.silenceAllowsMoves] : []) { $0.rules.movesLosers = $0.id != 5 }
     try elect(1, in: &cluster, without: [5])
     #expect(try proposesFast(cluster) == isBroken)
   }

@@ -9,7 +9,7 @@ import Testing
     var cluster = try TestCluster(count) { config in
       config = .recommended(id: config.id)
       config.checkQuorum = false
-      config.yieldsUnderContention = false
+      config.rules.yieldsUnderContention = false
       configure(&config)
     }
     try cluster[1].campaign()
@@ -51,9 +51,9 @@ import Testing
   @Test("One member without the setting, or without one that it needs, prevents the offer", arguments: [false, true])
   func mixed(lacksEagerAppend: Bool) throws {
     var cluster = try cluster { config in
-      config.avoidsDelays = false
+      config.rules.avoidsDelays = false
       guard config.id == 2 else { return }
-      if lacksEagerAppend { config.appendsEagerly = false } else { config.movesLosers = false }
+      if lacksEagerAppend { config.rules.appendsEagerly = false } else { config.rules.movesLosers = false }
     }
     #expect(try collide(&cluster).moveTerm == 0)
     try cluster.settle()
@@ -72,7 +72,7 @@ import Testing
   }
 
   @Test("A new member ends the offer until it has answered") func newMember() throws {
-    var cluster = try cluster { $0.avoidsDelays = false }
+    var cluster = try cluster { $0.rules.avoidsDelays = false }
     try cluster[1].proposeConfChange(.v2(ConfChangeV2(changes: [ConfChangeSingle(kind: .addLearnerNode, node: 4)])))
     try cluster.settle()
     #expect(try collide(&cluster).moveTerm == 0)

@@ -20,7 +20,7 @@ import Testing
     var fast = try TestCluster(1)
     try fast[1].campaign()
     try fast.settle()
-    var config = Config(id: 1)
+    var config = Config.published(id: 1)
     #expect(throws: RaftError.self) { try RawNode(underTest: config, storage: fast[1].storage) }
 
     // Even if the stored `incarnation` is reset to 0, the entries' content IDs show that the fast track was enabled.
@@ -39,7 +39,7 @@ import Testing
 
   @Test("An applied index beyond the commit index is rejected") func appliedBeyondCommit() throws {
     let ensemble = try TestCluster(1, fast: false)
-    var config = Config(id: 1)
+    var config = Config.published(id: 1)
     config.applied = 9
     #expect(throws: RaftError.self) { try RawNode(underTest: config, storage: ensemble[1].storage) }
   }

@@ -49,12 +49,12 @@ struct Chaos {
     let sizeMax = UInt64(random.pick([0, 1 << 20]))
     script = try ScriptedCluster(count, learners: changesMembers ? 1 : 0) {
       $0.asyncStorageWrites = isAsync
-      $0.yieldsUnderContention = seed % 2 == 0
-      $0.appendsEagerly = seed % 5 >= 3
-      $0.avoidsStalls = seed % 7 >= 5
-      $0.votesByContentID = (seed + $0.id.value / 3) % 11 >= 6
-      $0.mergesMessages = seed % 13 >= 7
-      $0.boundsProposals = (seed + $0.id.value / 3) % 17 >= 11
+      $0.rules.yieldsUnderContention = seed % 2 == 0
+      $0.rules.appendsEagerly = seed % 5 >= 3
+      $0.rules.avoidsStalls = seed % 7 >= 5
+      $0.rules.votesByContentID = (seed + $0.id.value / 3) % 11 >= 6
+      $0.rules.mergesMessages = seed % 13 >= 7
+      $0.rules.boundsProposals = (seed + $0.id.value / 3) % 17 >= 11
       $0.sizePerMessageMax = sizeMax
     }
     script.cluster.skipsInvalidConfChanges = true

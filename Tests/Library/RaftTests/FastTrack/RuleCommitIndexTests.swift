@@ -135,7 +135,11 @@ import Testing
       for (last, isGranted) in [(LogIndex(2), false), (3, true)] {
         var node = script[.a]
         try node.step(Message(kind: kind, to: .a, from: .c, term: 9, logTerm: 8, index: last, fastPath: true))
-        let answer = node.ready().messages.last { $0.to == .c }
+        var messages = node.ready().messages
+        // A leader's answer waits for its write.
+        node.advance()
+        messages += node.ready().messages
+        let answer = messages.last { $0.to == .c }
         #expect(answer?.reject == !isGranted, "\(kind) with a log up to \(last)")
       }
     }

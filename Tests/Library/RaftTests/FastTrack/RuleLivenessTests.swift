@@ -127,7 +127,7 @@ import Testing
   }
 
   @Test("L3: the leader decides an overdue slot by itself, and fills the gaps before it") func overdue() throws {
-    var script = try ScriptedCluster(5) { $0.fastDecisionTicks = 4 }
+    var script = try ScriptedCluster(5) { $0.rules.fastDecisionTicks = 4 }
     try script.propose("3x", to: .b)
     try script.votes(from: .b, to: .a)
     for _ in 0..<3 { script[.a].tick() }

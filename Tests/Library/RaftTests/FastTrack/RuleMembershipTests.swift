@@ -128,7 +128,7 @@ import Testing
     try node.campaign()
     #expect(node.basicStatus.softState.role == .follower)
 
-    var config = Config(id: .b)
+    var config = Config.published(id: .b)
     config.enableFastPath = true
     var restarted = try RawNode(underTest: config, storage: node.storage)
     try restarted.campaign()
@@ -161,7 +161,7 @@ import Testing
   }
 
   @Test("R14: the fast track requires configuration change validation") func validationStaysOn() {
-    var config = Config(id: 1)
+    var config = Config.published(id: 1)
     config.enableFastPath = true
     config.disableConfChangeValidation = true
     #expect { try RawNode(underTest: config, storage: MemoryStorage()) } throws: {

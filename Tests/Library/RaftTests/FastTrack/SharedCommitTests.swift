@@ -6,7 +6,7 @@ import Testing
     var cluster = try TestCluster(count, learners: learners) {
       $0 = Config.recommended(id: $0.id)
       $0.enableFastPath = fast
-      $0.sharesCommitInElections = isShared($0.id)
+      $0.rules.sharesCommitInElections = isShared($0.id)
     }
     try cluster[1].campaign()
     try cluster.settle()

@@ -14,9 +14,9 @@ struct SlowDisk {
   private var config: Config
 
   init(_ id: NodeID, of count: Int, storage: MemoryStorage? = nil) throws {
-    config = Config(id: id)
+    config = Config.published(id: id)
     config.enableFastPath = true
-    config.yieldsUnderContention = false
+    config.rules.yieldsUnderContention = false
     config.asyncStorageWrites = true
     config.recordsDecisions = true
     let state = ConfState(voters: (1...NodeID(count)).map { $0 })

@@ -4,7 +4,7 @@ import Testing
 @Suite("Avoiding stalls (E3)") struct StallAvoidanceTests {
   private func cluster(_ configure: (inout Config) -> Void = { _ in }) throws -> TestCluster {
     var cluster = try TestCluster(3) { config in
-      (config.appendsEagerly, config.avoidsStalls) = (true, true)
+      (config.rules.appendsEagerly, config.rules.avoidsStalls) = (true, true)
       configure(&config)
     }
     try cluster[1].campaign()
@@ -47,14 +47,14 @@ import Testing
     let index = 3 + LogIndex(lag)
     #expect(cluster.outcomes[2] == [.reproposed(content: content, from: 3, to: index), .committed(content: content, index: index)])
     #expect(cluster.payloads(1).count { $0 == [99] } == 1)
-    #expect(try cluster[3].propose([100]) == .forwarded(leader: 1))
+    #expect(try cluster[3].propose([100]).forwardedTo == 1)
   }
 
   @Test(
     "A rejection retargets a proposal only if both its sender and the proposer enable avoidsStalls",
     arguments: [[], [3], [1, 2]] as [[NodeID]])
   func needsTheSetting(enabled: [NodeID]) throws {
-    var cluster = try lagging(by: 1) { $0.avoidsStalls = enabled.contains($0.id) }
+    var cluster = try lagging(by: 1) { $0.rules.avoidsStalls = enabled.contains($0.id) }
     _ = try proposeFast(&cluster)
     try cluster.tick(8)
     #expect(cluster.outcomes[2].isEmpty && cluster[3].fastStatus.pending.map(\.index) == [3])
@@ -90,16 +90,16 @@ import Testing
   @Test("A node that was removed, or has missed two heartbeats, forwards new values") func forwards() throws {
     var cluster = try cluster()
     for _ in 0..<3 { cluster[2].tick() }
-    #expect(try cluster[2].propose([1]) == .forwarded(leader: 1))
+    #expect(try cluster[2].propose([1]).forwardedTo == 1)
     try cluster[1].proposeConfChange(.v1(ConfChange(kind: .removeNode, node: 3)))
     try cluster.settle()
-    #expect(try cluster[3].propose([2]) == .forwarded(leader: 1))
+    #expect(try cluster[3].propose([2]).forwardedTo == 1)
     try cluster.settle()
     #expect(cluster.payloads(1) == [[1], [2]])
   }
 
   @Test("The leader fills a gap below a proposal immediately, with a voted value if there is one") func fillsGaps() throws {
-    var script = try ScriptedCluster(5) { ($0.appendsEagerly, $0.avoidsStalls) = (true, true) }
+    var script = try ScriptedCluster(5) { ($0.rules.appendsEagerly, $0.rules.avoidsStalls) = (true, true) }
     try script.propose("3y", to: .b)
     try script.votes(from: .b, to: .a)
     try script.propose("4x", to: .a)

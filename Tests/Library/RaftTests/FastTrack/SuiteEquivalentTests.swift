@@ -17,9 +17,9 @@ import Testing
   @Test("fast commit at bootstrap") func bootstrap() throws {
     var cluster = try TestCluster(0)
     for id in NodeID(1)...3 {
-      var config = Config(id: id)
+      var config = Config.published(id: id)
       config.enableFastPath = true
-      config.yieldsUnderContention = false
+      config.rules.yieldsUnderContention = false
       try cluster.add(config, storage: MemoryStorage())
       try cluster[id].bootstrap(peers: [Peer(id: 1), Peer(id: 2), Peer(id: 3)])
     }

@@ -32,9 +32,9 @@ struct TestCluster {
     let voters = (0..<count).map { NodeID($0 + 1) }
     let others = (0..<learners).map { NodeID(count + 1 + $0) }
     for id in voters + others {
-      var config = Config(id: id)
+      var config = Config.published(id: id)
       config.enableFastPath = fast
-      config.yieldsUnderContention = false
+      config.rules.yieldsUnderContention = false
       config.recordsDecisions = true
       config.seed = id.value
       configure(&config)

@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// Rule L4: `Config.fastVoteRepeatsMax` limits how many votes are repeated. The cost of repeating votes does not depend on the window size,
+/// Rule L4: `ProtocolRules.fastVoteRepeatsMax` limits how many votes are repeated. The cost of repeating votes does not depend on the window size,
 /// yet every lost vote is still recovered.
 @Suite("Rule L4: the cost and benefit of repeated votes") struct VoteRepetitionCostTests {
   private func cluster(_ count: Int, window: Int, configure: (inout Config) -> Void = { _ in }) throws -> TestCluster {
@@ -41,7 +41,7 @@ import Testing
     let entryBytes = Int(Entry(term: 1, index: 1000, data: [7, 7, 7, 7]).sizeInBytes)
     // Each of the four followers votes for the entry, repeats its votes for its first few self-approved entries, and votes once more when
     // it learns who the leader is.
-    let most = 4 * entryBytes * (2 + Config(id: 1).fastVoteRepeatsMax)
+    let most = 4 * entryBytes * (2 + ProtocolRules.published.fastVoteRepeatsMax)
     for window in [4, 32, 128] {
       let bytes = try voteBytesPerEntry(window: window)
       #expect(bytes <= most, "window \(window): \(bytes) bytes an entry, at most \(most)")
@@ -49,7 +49,7 @@ import Testing
   }
 
   @Test("L4: a vote carries the lowest slots, followed by the slot that it is for") func shape() throws {
-    var script = try ScriptedCluster(3) { $0.fastVoteRepeatsMax = 2 }
+    var script = try ScriptedCluster(3) { $0.rules.fastVoteRepeatsMax = 2 }
     for name in ["2x", "3x", "4x", "5x", "6x"] { try script.propose(name, to: .b) }
     try script.propose("5x", "6x", to: .b)  // Duplicates, delivered one at a time.
     let votes = script.sent.filter { $0.kind == .fastVote && $0.from == .b }.map { ScriptedCluster.text($0.entries) }
@@ -73,7 +73,7 @@ import Testing
 
   @Test("L1, L3, L4: competing proposers commit everything although half of the votes and proposals are lost", arguments: 0..<8)
   func losses(_ seed: UInt64) throws {
-    var cluster = try cluster(5, window: 24) { $0.fastVoteRepeatsMax = seed % 2 == 0 ? 1 : 4 }
+    var cluster = try cluster(5, window: 24) { $0.rules.fastVoteRepeatsMax = seed % 2 == 0 ? 1 : 4 }
     let losses = Losses(seed: seed)
     cluster.isLost = { ($0.kind == .fastVote || $0.kind == .fastProposal) && losses.next() }
     for round in 0..<6 {

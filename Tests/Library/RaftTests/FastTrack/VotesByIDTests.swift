@@ -5,7 +5,7 @@ import Testing
   private func script(_ count: Int, mutants: BrokenRules = [], enabled: @escaping (NodeID) -> Bool = { _ in true }) throws
     -> ScriptedCluster
   {
-    try ScriptedCluster(count, mutants: mutants) { $0.votesByContentID = enabled($0.id) }
+    try ScriptedCluster(count, mutants: mutants) { $0.rules.votesByContentID = enabled($0.id) }
   }
 
   private func votes(_ script: ScriptedCluster, from voter: NodeID) -> [Entry] {
@@ -82,7 +82,7 @@ import Testing
 
   @Test("The digest detects one ID with two payloads, whichever arrives first", arguments: [false, true], [false, true])
   func conflict(voteFirst: Bool, isEager: Bool) throws {
-    var script = try ScriptedCluster(3) { ($0.votesByContentID, $0.appendsEagerly) = (true, isEager) }
+    var script = try ScriptedCluster(3) { ($0.rules.votesByContentID, $0.rules.appendsEagerly) = (true, isEager) }
     var forged = ScriptedCluster.entry("2x")
     forged.data = Array("2z".utf8)
     try script.step(Message(kind: .fastProposal, from: .client, entries: [forged]), at: .b)

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("Yielding under contention") struct YieldingTests {
   private func cluster(_ count: Int = 5) throws -> TestCluster {
-    var cluster = try TestCluster(count) { $0.yieldsUnderContention = true }
+    var cluster = try TestCluster(count) { $0.rules.yieldsUnderContention = true }
     try cluster[1].campaign()
     try cluster.settle()
     return cluster

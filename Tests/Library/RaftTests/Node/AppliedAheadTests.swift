@@ -18,7 +18,7 @@ import Testing
   }
 
   private func config(fast: Bool, asynchronous: Bool, applied: LogIndex) -> Config {
-    var config = Config(id: 1)
+    var config = Config.published(id: 1)
     config.enableFastPath = fast
     config.asyncStorageWrites = asynchronous
     config.applied = applied

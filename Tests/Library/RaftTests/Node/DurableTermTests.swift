@@ -38,8 +38,8 @@ import Testing
     #expect(disk.queue.map(\.mustSync) == [false])
   }
 
-  @Test("A synchronous Ready demands a sync of the term that comes with its entries") func synchronous() throws {
-    var config = Config(id: 2)
+  @Test("With synchronous writes too, an entry waits for the sync of the term") func synchronous() throws {
+    var config = Config.published(id: 2)
     config.enableFastPath = true
     var node = try RawNode(underTest: config, storage: try follower().node.storage)
     let start = node.ready()
@@ -47,8 +47,10 @@ import Testing
     node.advance()
     try node.step(Message(kind: .heartbeat, to: 2, from: 3, term: 3, commit: 1, fastPath: true))
     let ready = node.ready()
-    #expect(ready.committedEntries == [entry])
+    #expect(ready.committedEntries.isEmpty)
     #expect(ready.hardState?.term == 3)
     #expect(ready.mustSync)
+    node.advance()
+    #expect(node.ready().committedEntries == [entry])
   }
 }

@@ -4,10 +4,10 @@ import Testing
 /// Rules R11 and R18: which kinds of message must wait for a write, and which may be sent before it.
 @Suite("Which messages wait for a write") struct MessagePromiseTests {
   private func node(fast: Bool = false, asynchronous: Bool = true, early: Bool = false) throws -> RawNode<MemoryStorage> {
-    var config = Config(id: 1)
+    var config = Config.published(id: 1)
     config.enableFastPath = fast
     config.asyncStorageWrites = asynchronous
-    config.sendsVoteRequestsBeforeDurable = early
+    config.rules.sendsVoteRequestsBeforeDurable = early
     let snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3]), index: 0, term: 0)
     return try RawNode(config: config, storage: MemoryStorage(snapshot: snapshot, hardState: HardState()))
   }
@@ -50,7 +50,7 @@ import Testing
   }
 
   @Test("A pre-vote request is sent at once, since it promises nothing") func preVotesDoNotWait() throws {
-    var config = Config(id: 1)
+    var config = Config.published(id: 1)
     config.asyncStorageWrites = true
     config.preVote = true
     var node = try RawNode(config: config, storage: try node().storage)

@@ -14,7 +14,7 @@ import Testing
   private func bootstrapped(_ count: Int, _ configure: (inout Config) -> Void) throws -> [RawNode<MemoryStorage>] {
     let peers = (1...count).map { Peer(id: NodeID($0)) }
     return try peers.map { peer in
-      var config = Config(id: peer.id)
+      var config = Config.published(id: peer.id)
       configure(&config)
       var node = try RawNode(config: config, storage: MemoryStorage())
       try node.bootstrap(peers: peers)
@@ -50,7 +50,7 @@ import Testing
   private func proposeFast(isAsync: Bool, store: Store) throws -> (nodes: [RawNode<MemoryStorage>], votes: [Message]) {
     var nodes = try bootstrapped(5) {
       $0.enableFastPath = true
-      $0.yieldsUnderContention = false
+      $0.rules.yieldsUnderContention = false
       $0.asyncStorageWrites = isAsync
     }
     try settle(&nodes, store: store)
@@ -146,7 +146,7 @@ import Testing
   @Test("A corrected node clears its start count with its first write") func startCountCleared() throws {
     let snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3]), index: 1, term: 1)
     let storage = MemoryStorage(snapshot: snapshot, hardState: HardState(term: 5, commit: 1, incarnation: 1))
-    var node = try RawNode(config: Config(id: 1), storage: storage)
+    var node = try RawNode(config: Config.published(id: 1), storage: storage)
     #expect(node.ready().hardState == HardState(term: 5, commit: 1))
   }
 
@@ -154,7 +154,7 @@ import Testing
   func compactedFastLog(index: LogIndex, term: Term) throws {
     let snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3]), index: index, term: term)
     let storage = MemoryStorage(snapshot: snapshot, hardState: HardState(term: term, commit: index, incarnation: 1))
-    let error = #expect(throws: RaftError.self) { try RawNode(config: Config(id: 1), storage: storage) }
+    let error = #expect(throws: RaftError.self) { try RawNode(config: Config.published(id: 1), storage: storage) }
     #expect(error?.description.contains("enableFastPath must stay on") == true)
   }
 
@@ -228,7 +228,7 @@ import Testing
 
   @Test("A tracker gives up on each proposal after its own time, and only once") func trackerExpires() {
     var tracker = ProposalTracker(ticksMax: 3)
-    let first = tracker.follow(.forwarded(leader: 1), payload: [1])
+    let first = tracker.follow(.forwarded(leader: 1, number: 0), payload: [1])
     var expired = [tracker.tick()]
     let second = tracker.follow(.appended(index: 5, term: 1, content: .none), payload: [2])
     for _ in 1...4 { expired.append(tracker.tick()) }

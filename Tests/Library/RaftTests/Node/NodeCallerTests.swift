@@ -3,7 +3,7 @@ import Testing
 
 @Suite("The Node actor and its callers") struct NodeCallerTests {
   private func config(_ change: (inout Config) -> Void = { _ in }) -> Config {
-    var config = Config(id: 1)
+    var config = Config.published(id: 1)
     change(&config)
     return config
   }

@@ -31,9 +31,9 @@ import Testing
     var nodes: [NodeID: Node<MemoryStorage>] = [:]
     for peer in peers {
       // Use a huge election timeout, so that ticking in a tight loop never triggers an election.
-      var config = isRecommended ? Config.recommended(id: peer.id) : Config(id: peer.id)
+      var config = isRecommended ? Config.recommended(id: peer.id) : Config.published(id: peer.id)
       config.electionTicks = isRecommended ? 1 << 20 : 1 << 30
-      config.yieldsUnderContention = false
+      config.rules.yieldsUnderContention = false
       config.seed = peer.id.value
       config.enableFastPath = fastPath
       nodes[peer.id] = try Node.start(config: config, storage: MemoryStorage(), peers: peers)

@@ -4,7 +4,7 @@ import Testing
 @Suite("Awaiting the outcome of a proposal or a read") struct NodeOutcomeTests {
   /// One node of a two-node cluster. Each test processes its `Ready`s by hand.
   private func node(_ change: (inout Config) -> Void = { _ in }) throws -> Node<MemoryStorage> {
-    var config = Config(id: 1)
+    var config = Config.published(id: 1)
     change(&config)
     let snapshot = Snapshot(confState: ConfState(voters: [1, 2]), index: 1, term: 1)
     return try Node.restart(config: config, storage: MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 1)))
@@ -58,35 +58,42 @@ import Testing
 
   @Test("A fast proposal is followed across its handover to the classic track") func handedOver() async throws {
     let node = try node {
-      ($0.enableFastPath, $0.yieldsUnderContention) = (true, false)
-      $0.tune()
+      ($0.enableFastPath, $0.rules.yieldsUnderContention) = (true, false)
+      $0.rules.tune()
     }
-    func append(_ data: [UInt8], at index: LogIndex) async throws -> [Message] {
+    func append(_ data: [UInt8], at index: LogIndex, context: [UInt8] = []) async throws -> [Message] {
       let entry = Entry(
         term: 1, index: index, insertedBy: .leader, content: ContentID(node: 2, incarnation: 1, sequence: index), data: data)
-      try await node.step(
-        Message(kind: .append, to: 1, from: 2, term: 1, logTerm: 1, index: index - 1, entries: [entry], commit: index, fastPath: true))
+      var message = Message(kind: .append, to: 1, from: 2, term: 1, logTerm: 1, index: index - 1, entries: [entry], commit: index, fastPath: true)
+      message.context = context
+      try await node.step(message)
       return try await drain(node)
     }
     _ = try await append([], at: 2)
     let outcome = Task { try await node.commit([7]) }
     await wait { await node.waitingOutcomeCount == 1 }
     #expect(try await drain(node).contains { $0.kind == .fastProposal && $0.index == 3 })
-    #expect(try await append([8], at: 3).filter { $0.kind == .propose }.map { $0.entries.map(\.data) } == [[[7]]])
-    _ = try await append([7], at: 4)
+    let handover = try #require(try await append([8], at: 3).first { $0.kind == .propose })
+    #expect(handover.entries.map(\.data) == [[7]])
+    // The leader returns the proposal's number, with the index and the count of its entries.
+    _ = try await append([7], at: 4, context: handover.context + [4, 1])
     #expect(try await outcome.value == .committed(4))
   }
 
-  @Test("A forwarded proposal is matched by payload, and its outcome is unknown after a timeout") func forwarded() async throws {
+  @Test("A forwarded proposal is recognized by its number, and its outcome is unknown after a timeout") func forwarded() async throws {
     let node = try node()
     try await node.step(Message(kind: .heartbeat, to: 1, from: 2, term: 2))
     let first = Task { try await node.commit([7]) }
-    let second = Task { try await node.commit([8], ticksMax: 3) }
+    await wait { await node.waitingOutcomeCount == 1 }
+    let second = Task { try await node.commit([7], ticksMax: 3) }
     await wait { await node.waitingOutcomeCount == 2 }
-    let entries = [Entry(term: 2, index: 2), Entry(term: 2, index: 3, data: [7])]
-    try await node.step(Message(kind: .append, to: 1, from: 2, term: 2, logTerm: 1, index: 1, entries: entries, commit: 3))
+    let proposal = try #require(try await drain(node).first { $0.kind == .propose })
+    let entries = [Entry(term: 2, index: 2), Entry(term: 2, index: 3, data: [7]), Entry(term: 2, index: 4, data: [7])]
+    var append = Message(kind: .append, to: 1, from: 2, term: 2, logTerm: 1, index: 1, entries: entries, commit: 4)
+    append.context = proposal.context + [4, 1]
+    try await node.step(append)
     _ = try await drain(node)
-    #expect(try await first.value == .committed(3))
+    #expect(try await first.value == .committed(4))
     for _ in 0..<3 { await node.tick() }
     #expect(try await second.value == .unknown)
   }
@@ -190,19 +197,24 @@ import Testing
     #expect(outcomes(&follower, Self.ready(Entry(term: 5, index: 6, content: content, data: [3]))) == ["3 committed(6)"])
   }
 
-  @Test("A forwarded proposal is tracked by payload, and equal payloads complete in order") func forwarded() {
+  @Test("A forwarded proposal succeeds only at the place that the leader has named") func forwarded() {
     var follower = ProposalTracker()
-    for _ in 0..<2 { _ = follower.follow(.forwarded(leader: 2), payload: [1]) }
-    #expect(outcomes(&follower, Self.ready(Entry(term: 2, index: 5, data: [9]), Entry(term: 2, index: 6, data: [1]))) == ["1 committed(6)"])
-    var ready = Ready()
+    for number: UInt64 in 1...3 { _ = follower.follow(.forwarded(leader: 2, number: number), payload: [1]) }
+    var ready = Self.ready(Entry(term: 2, index: 5, data: [1]), Entry(term: 2, index: 6, data: [1]), Entry(term: 3, index: 7, data: [1]))
+    ready.placements = [
+      Placement(number: 2, position: EntryPosition(term: 2, index: 6), content: .none),
+      Placement(number: 3, position: EntryPosition(term: 2, index: 7), content: .none),
+    ]
+    #expect(outcomes(&follower, ready) == ["2 committed(6)", "3 unknown"])
+    ready = Ready()
     ready.snapshot = Snapshot(index: 9, term: 2)
-    #expect(outcomes(&follower, ready) == ["2 unknown"])
+    #expect(outcomes(&follower, ready) == ["1 unknown"])
   }
 
   @Test("A batch gets receipts with consecutive indexes") func batch() throws {
     var cluster = try Classic.led(3)
     let receipts = try cluster[1].propose(batch: [[1], [2]])
     #expect(receipts == [.appended(index: 3, term: 2, content: .none), .appended(index: 4, term: 2, content: .none)])
-    #expect(try cluster[2].propose(batch: [[1], [2]]) == [.forwarded(leader: 1), .forwarded(leader: 1)])
+    #expect(try cluster[2].propose(batch: [[1], [2]]) == [.forwarded(leader: 1, number: 0), .forwarded(leader: 1, number: 1)])
   }
 }

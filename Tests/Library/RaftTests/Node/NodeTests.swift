@@ -3,7 +3,7 @@ import Testing
 
 @Suite("The Node actor") struct NodeTests {
   private func config(_ change: (inout Config) -> Void = { _ in }) -> Config {
-    var config = Config(id: 1)
+    var config = Config.published(id: 1)
     change(&config)
     return config
   }
@@ -71,8 +71,8 @@ import Testing
 
   @Test("An invalid configuration or storage fails the start")
   func invalidStarts() async throws {
-    #expect(throws: RaftError.self) { try Node.start(config: config(), storage: MemoryStorage(), peers: []) }
-    #expect(throws: ConfigError.self) { try Node.restart(config: Config(id: noNode), storage: MemoryStorage()) }
+    #expect(try await Node.start(config: config(), storage: MemoryStorage(), peers: []).status.config.voters.voters.isEmpty)
+    #expect(throws: ConfigError.self) { try Node.restart(config: Config.published(id: noNode), storage: MemoryStorage()) }
     var used = MemoryStorage()
     try used.append([Entry(term: 1, index: 1)])
     #expect(throws: RaftError.self) { try Node.start(config: config(), storage: used, peers: [Peer(id: 1)]) }

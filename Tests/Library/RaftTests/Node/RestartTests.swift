@@ -19,7 +19,7 @@ import Testing
   }
 
   private func config(applied: LogIndex = 0) -> Config {
-    var config = Config(id: 1)
+    var config = Config.published(id: 1)
     config.applied = applied
     return config
   }
@@ -61,12 +61,12 @@ import Testing
     #expect(error?.description.contains("implement Storage.membershipSource") == true)
   }
 
-  @Test("Node skips the trailing entries that the snapshot covers, and RawNode delivers them") func trailingEntries() async throws {
+  @Test("A restart skips the trailing entries that the snapshot covers") func trailingEntries() async throws {
     let storage = try storage([Self.change(.addNode, 1), nil, nil, nil], snapshotAt: 3)
     let node = try Node.restart(config: config(), storage: storage)
     #expect(try await node.nextReady()?.committedEntries.map(\.index) == [4])
     var raw = try RawNode(config: config(), storage: storage)
-    #expect(raw.ready().committedEntries.map(\.index) == [1, 2, 3, 4])
+    #expect(raw.ready().committedEntries.map(\.index) == [4])
   }
 
   @Test("Node refuses a state machine that needs the snapshot", arguments: [false, true]) func behindSnapshot(isCompacted: Bool) throws {

@@ -12,7 +12,7 @@ private struct SlowNode {
 
   init(id: NodeID = 2, storesSlots: Bool) throws {
     self.storesSlots = storesSlots
-    var config = Config(id: id)
+    var config = Config.published(id: id)
     config.enableFastPath = true
     config.asyncStorageWrites = true
     let snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3, 4, 5]), index: 1, term: 1)

@@ -32,16 +32,18 @@ struct RandomNodes {
   init(seed: UInt64, describe: @escaping (Decision) -> String) throws {
     state = seed
     self.describe = describe
-    var config = Config(id: 1, electionTicks: 10, heartbeatTicks: 1, sizePerMessageMax: chance(4) ? 40 : 1 << 20, inflightMessagesMax: 64)
+    var config = Config.published(
+      id: 1, electionTicks: 10, heartbeatTicks: 1, sizePerMessageMax: chance(4) ? 40 : 1 << 20, inflightMessagesMax: 64)
     config.enableFastPath = !chance(4)
     config.asyncStorageWrites = chance(2)
-    config.appliesAfterTermIsDurable = false
+    config.rules.revision = .original
+    config.rules.appliesAfterTermIsDurable = false
     config.preVote = chance(2)
-    config.yieldsUnderContention = chance(2)
+    config.rules.yieldsUnderContention = chance(2)
     config.recordsDecisions = !chance(4)
     config.fastWindow = chance(3) ? 6 : 256
-    if chance(2) { config.tune() }
-    config.commitsDirectly = config.enableFastPath && chance(3)
+    if chance(2) { config.rules.tune() }
+    config.rules.commitsDirectly = config.enableFastPath && chance(3)
     let founders = ConfState(voters: chance(2) ? [1, 2, 3] : [1, 2, 3, 4])
     for number in 1...Self.nodeCount {
       config.id = NodeID(number)

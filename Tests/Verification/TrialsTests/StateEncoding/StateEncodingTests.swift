@@ -72,7 +72,7 @@ struct StateEncodingTests {
 
   /// A node between `ready()` and `advance()`, which a simulated node never is between events.
   private static func nodeWithOutstandingWrite() throws -> RawNode<MemoryStorage> {
-    var node = try RawNode(config: Config(id: 1), storage: MemoryStorage())
+    var node = try RawNode(config: Config.published(id: 1), storage: MemoryStorage())
     try node.bootstrap(peers: [Peer(id: 1)])
     _ = node.ready()
     return node

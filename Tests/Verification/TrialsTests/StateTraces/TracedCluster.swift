@@ -21,7 +21,7 @@ struct TracedCluster {
   }
 
   private static func config(_ id: NodeID) -> Config {
-    var config = Config(id: id)
+    var config = Config.published(id: id)
     config.seed = id.value
     return config
   }

@@ -218,7 +218,7 @@ extension Transition {
     case .windowFull, .confChange: !sent.contains { $0.message.kind == .fastProposal }
     case .proposalsFull(let count): node.proposer.pending.count >= count
     case .noLeader: node.leader == noNode
-    case .contention(let quiet, let caution): node.config.yieldsUnderContention && quiet < caution
+    case .contention(let quiet, let caution): node.config.rules.yieldsUnderContention && quiet < caution
     }
   }
 
@@ -226,9 +226,9 @@ extension Transition {
     switch cause {
     case .quorum(let quorum): votes >= quorum && ever(leader.id) { $0.decisionQuorum(voters: $0.tracker.voterNodes.count) == quorum }
     case .overdue(0):
-      leader.config.appendsEagerly || leader.config.avoidsStalls || leader.config.boundsProposals
+      leader.config.rules.appendsEagerly || leader.config.rules.avoidsStalls || leader.config.rules.boundsProposals
         || ever(leader.id) { $0.leadership?.direct.askers.isEmpty == false }
-    case .overdue(let ticks): ticks >= leader.config.fastDecisionTicks && message == nil
+    case .overdue(let ticks): ticks >= leader.config.rules.fastDecisionTicks && message == nil
     case .classicFollows: now(leader.id) { $0.log.lastIndex > leader.log.lastIndex + 1 || $0.config.uncommittedEntriesSizeMax > 0 }
     case .askedAlone: message?.kind == .fastProposal && message?.context.isEmpty == false
     case .fastTrackClosed: ever(leader.id) { $0.fastTrackClosedReason != nil }

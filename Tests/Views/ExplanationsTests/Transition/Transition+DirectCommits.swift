@@ -40,7 +40,7 @@ extension Transition {
   func isUncounted(by node: Replica, _ reason: UncountedCopy) -> Bool {
     switch reason {
     case .alreadyCommitted: message.map { $0.index <= node.log.knownCommit } == true
-    case .settingOff: !node.config.commitsDirectly
+    case .settingOff: !node.config.rules.commitsDirectly
     case .laterTerm: now(node.id) { $0.term < message?.term ?? 0 }
     case .notFollower: node.role != .follower
     case .nothingNew: message?.kind == .fastVote && now(node.id) { $0.log.knownCommit == node.log.knownCommit }

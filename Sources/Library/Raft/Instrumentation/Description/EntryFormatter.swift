@@ -1,2 +1,2 @@
-/// Formats payloads in the descriptions of entries, messages and ``Ready`` values. The default is ``quotedText(_:)``.
+/// Formats payloads in the descriptions of entries, messages and ``Ready`` values. Without one, they are quoted and escaped.
 public typealias EntryFormatter = ([UInt8]) -> String

@@ -3,9 +3,9 @@ extension Message {
   ///
   /// Fast-track fields appear only when set. `Fast:`, `Incarnation:`, `SlotSequence:` and `Hints:` come after the commit index, and
   /// `SlotWrites:` comes after the entries. `Hints:` gives the part number of a vote response that is split into several messages.
-  public func describe(_ formatter: EntryFormatter = quotedText) -> String { describe(formatter, indentation: "") }
+  public func describe(_ formatter: EntryFormatter? = nil) -> String { describe(formatter, indentation: "") }
 
-  private func describe(_ formatter: EntryFormatter, indentation: String) -> String {
+  private func describe(_ formatter: EntryFormatter?, indentation: String) -> String {
     var text = indentation + "\(from.targetName)->\(to.targetName) \(kind) Term:\(term) Log:\(logTerm)/\(index)"
     text += describeScalars()
     if !entries.isEmpty { text += " Entries:" + bracketed(entries.map { $0.describe(formatter) }, indentation) }

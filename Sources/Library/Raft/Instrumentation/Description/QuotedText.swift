@@ -1,7 +1,7 @@
 /// Returns the bytes as a double-quoted string with non-printable characters escaped, like Go's `%q`.
 ///
 /// Bytes that are not valid UTF-8 are written as `\x` followed by two hexadecimal digits.
-public func quotedText(_ bytes: [UInt8]) -> String {
+package func quotedText(_ bytes: [UInt8]) -> String {
   var text = "\""
   var rest = bytes[...]
   while !rest.isEmpty {

@@ -36,7 +36,7 @@ enum GivenCommand {
     let copy = ShownState(of: voters + learners, in: view)
     if let reason = copy.obstacle { return .problem("Cannot start from here: \(reason).") }
 
-    var settings = source.run?.settings ?? ClusterSettings(fastPath: view.fastTrack != .unsupported)
+    var settings = source.run?.settings ?? ClusterSettings(fastPath: view.fastTrack != .unsupported).forNewCluster()
     let keepsNumbers = voters.map { Int($0.id) } == Array(1...settings.nodeCount)
     if !keepsNumbers {
       settings.siteNames = []

@@ -10,10 +10,10 @@ enum NewClusterCommand {
   static func action(for words: String, in session: Session) -> ScreenAction {
     if let refusal = session.refusalToReplace { return refusal }
     if words.isEmpty { return .open(NewClusterOverlay(like: session.run?.settings ?? ClusterSettings())) }
-    let isWholeLine = words.split(separator: " ").first == "cluster"
     let settings: ClusterSettings
-    do { settings = try ScenarioSettings.parse(isWholeLine ? words : "cluster " + words) } catch { return .problem(error.description) }
-    if settings.isRecorded { return .problem("A new cluster is simulated, so it cannot be \"recorded\".") }
+    do { settings = try ScenarioSettings.changing(ClusterSettings().forNewCluster(), by: words) } catch {
+      return .problem(error.description)
+    }
     return session.confirmingLoss(.startCluster(settings))
   }
 
@@ -47,7 +47,7 @@ enum NewClusterCommand {
   private static func isUntouched(_ session: Session) -> Bool {
     guard let run = session.run, session.title == nil, session.unsavedCount == 0 else { return false }
     guard run.branches.count == 1, run.isAtHead else { return false }
-    return run.stateDigest() == Start(newCluster: run.settings).run.stateDigest()
+    return run.stateDigest() == Start(clusterWithExactly: run.settings).run.stateDigest()
   }
 }
 
@@ -63,7 +63,7 @@ extension Run {
   fileprivate func hasDirectCommits(_ isOn: Bool) -> Bool {
     cluster.nodes.allSatisfy { node in
       let configured = node.ownSettings.first { $0.name == .direct }.map { $0.value == 1 } ?? settings.options[.direct]
-      let current = node.raft?.replica.config.commitsDirectly ?? configured
+      let current = node.raft?.replica.config.rules.commitsDirectly ?? configured
       return configured == isOn && current == isOn
     }
   }

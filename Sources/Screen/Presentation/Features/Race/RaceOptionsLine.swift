@@ -35,7 +35,7 @@ struct RaceOptionsLine {
     ]
     let isRecommended = mode.race.fast.settings.options.isRecommended
     let isPaper = mode.race.fast.settings.options.filter { $0.needsFastTrack } == []
-    let rules = Item(actions: [.recommended], labels: ["mode: ", "mode: ", ""], value: isRecommended ? "recommended" : "paper's rules")
+    let rules = Item(actions: [.recommended], labels: ["mode: ", "mode: ", ""], value: isRecommended ? "recommended" : "Fast Raft")
     self.items = items + (isRecommended || isPaper ? [rules] : protocolItems)
   }
 

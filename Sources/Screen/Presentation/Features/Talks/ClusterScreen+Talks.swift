@@ -1,5 +1,6 @@
 import Lessons
 import Runs
+import Simulation
 
 // Presenter mode, which plays a scenario as a talk.
 extension ClusterScreen {
@@ -40,7 +41,7 @@ extension ClusterScreen {
   mutating func leaveTalk() {
     guard let settings = talk?.reader.recordedRun.settings else { return }
     present(false)
-    perform([.interrupt, session.confirmingLoss(.startCluster(settings)), .clearNotice])
+    perform([.interrupt, session.confirmingLoss(.startCluster(settings.forNewCluster())), .clearNotice])
   }
 
   mutating func returnToScript() {

@@ -42,7 +42,7 @@ extension ClusterScreen {
       replace(with: Run(settings: settings))
       perform(GivenCommand.finish(note: note, in: &session))
     case .startCluster(let settings):
-      let run = Start(newCluster: settings).run
+      let run = Start(clusterWithExactly: settings).run
       replace(with: run)
       session.playback.news.open(run)
       dispatch(.inform("Started a new \(settings.line)."))

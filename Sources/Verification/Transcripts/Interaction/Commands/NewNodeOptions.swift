@@ -11,7 +11,7 @@ struct NewNodeOptions {
   private static let indexMax: LogIndex = 1 << 62 - 1 << 32
 
   init() {
-    config = Config(id: noNode, electionTicks: 3, heartbeatTicks: 1, sizePerMessageMax: .max, inflightMessagesMax: Int(Int32.max))
+    config = Config.published(id: noNode, electionTicks: 3, sizePerMessageMax: .max, inflightMessagesMax: Int(Int32.max))
       .transcribed(fast: false)
   }
 
@@ -60,8 +60,8 @@ struct NewNodeOptions {
     case "max-size-per-msg": config.sizePerMessageMax = try directive.number(value, of: key)
     case "max-uncommitted-size": config.uncommittedEntriesSizeMax = try directive.number(value, of: key)
     case "fast-window": config.fastWindow = try directive.number(value, of: key)
-    case "fast-decision-ticks": config.fastDecisionTicks = try directive.number(value, of: key)
-    case "fast-retransmit-ticks": config.fastRetransmitTicks = try directive.number(value, of: key)
+    case "fast-decision-ticks": config.rules.fastDecisionTicks = try directive.number(value, of: key)
+    case "fast-retransmit-ticks": config.rules.fastRetransmitTicks = try directive.number(value, of: key)
     case "max-committed-size-per-ready": config.committedSizePerReadyMax = try directive.number(value, of: key)
     default: return false
     }

@@ -59,7 +59,7 @@ struct ReasonFinder {
   private func reasonsToForward(at id: NodeID) -> [ChoiceReason] {
     guard let node = after.replica(of: id) else { return [] }
     if let stale = node.slots.entries.first(where: { !node.isFresh(at: $0.index) }) { return [.staleEntry(index: stale.index)] }
-    guard node.config.avoidsStalls else { return [] }
+    guard node.config.rules.avoidsStalls else { return [] }
     if node.tracker.progress.position(of: id) == nil { return [.removed] }
     if node.proposer.taken > node.log.lastIndex { return [.behind(taken: node.proposer.taken, last: node.log.lastIndex)] }
     return [.missedHeartbeats(ticks: node.electionElapsed)]
@@ -73,10 +73,10 @@ struct ReasonFinder {
     if let slot = node.slots.entry(at: previous) { return [.selfApproved(index: previous, content: slot.content)] }
     if node.proposer.taken >= previous { return [.reportedTaken(index: previous)] }
     if node.proposer.reserved == previous { return [.roomForMoved(index: previous)] }
-    let yields = node.config.yieldsUnderContention
-    if attempt > 2 && node.role == .follower && (yields || node.config.avoidsStalls) { return [.aimsAhead(losses: attempt - 1)] }
+    let yields = node.config.rules.yieldsUnderContention
+    if attempt > 2 && node.role == .follower && (yields || node.config.rules.avoidsStalls) { return [.aimsAhead(losses: attempt - 1)] }
     // The core does not expose its count of forwarded proposals. A retry can also follow a reported commit or be limited by the window.
-    let hasNoOtherReason = attempt == 1 || (!node.config.avoidsStalls && node.slots.lastIndex < index)
+    let hasNoOtherReason = attempt == 1 || (!node.config.rules.avoidsStalls && node.slots.lastIndex < index)
     return yields && hasNoOtherReason ? [.roomForForwarded(first: node.log.lastIndex + 1, last: previous)] : []
   }
 
@@ -116,7 +116,7 @@ struct ReasonFinder {
     let lost = earlier.map { $0.entry }.filter { $0.index != 0 && waiting.contains($0.content) }
     guard !lost.isEmpty, !node.broken.contains(.refusalMovesProposal) else { return [] }
     let losses = lost.map { ChoiceReason.lostIndex(index: $0.index, content: $0.content) }
-    if node.config.boundsProposals { return losses + transfer(at: node) }
-    return node.config.yieldsUnderContention || node.config.avoidsStalls ? losses : losses + [.backsOff]
+    if node.config.rules.boundsProposals { return losses + transfer(at: node) }
+    return node.config.rules.yieldsUnderContention || node.config.rules.avoidsStalls ? losses : losses + [.backsOff]
   }
 }

@@ -44,7 +44,7 @@ extension EventWording {
   func handedOver(_ node: NodeID, _ handover: FastHandover) -> Line {
     let value: String = explainer.value(of: Entry(content: handover.content, data: handover.payload)).quoted
     var action: String = "proposes \(value) again"
-    if case .forwarded(let leader) = handover.receipt { action = "forwards \(value) to \(nodeName(leader))" }
+    if case .forwarded(let leader, _) = handover.receipt { action = "forwards \(value) to \(nodeName(leader))" }
     return line(node, "\(action) on the classic track, because another value won index \(handover.lostIndex)", .neutral, .e4)
       .because("The leader orders classic proposals, so the value does not have to compete for another index.")
   }

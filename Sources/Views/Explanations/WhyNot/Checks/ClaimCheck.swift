@@ -94,7 +94,7 @@ extension Claim {
     case .olderConfiguration(let node, let voters, let viewer): return check.olderConfiguration(node, voters, viewer)
     case .voterElsewhere(let node, let viewer): return check.voterElsewhere(node, viewer)
     case .unawareOfChange(let node, _, _, _): return cluster.unawarenessOfChange(at: node) == self
-    case .commitNotShared: return cluster.nodes.allSatisfy { $0.raft?.replica.config.sharesCommitInElections != true }
+    case .commitNotShared: return cluster.nodes.allSatisfy { $0.raft?.replica.config.rules.sharesCommitInElections != true }
     case .pendingChange(let node, let index, let change, let isCommitted): return check.pendingChange(node, index, change, isCommitted)
     case .votersAfterChange(let leader, let incoming, let outgoing): return check.votersAfterChange(leader, incoming, outgoing)
     case .stuckJoint(let leader): return check.stuckJoint(leader)

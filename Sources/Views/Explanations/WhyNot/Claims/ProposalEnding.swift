@@ -62,11 +62,13 @@ extension ProposalEnding {
   }
 
   private func isPrevented(in cluster: Cluster) -> Bool {
-    guard let replica = cluster.replica(of: node), replica.config.boundsProposals, !replica.guardsProposalEndings else { return false }
+    guard let replica = cluster.replica(of: node), replica.config.rules.boundsProposals, !replica.guardsProposalEndings else {
+      return false
+    }
     return switch cause {
     case .expiry, .heldTooLong, .dropped: false
     case .handoverDropped: true
-    case .compaction(let index, _): replica.config.avoidsStalls && replica.role != .leader && replica.log.firstIndex <= index
+    case .compaction(let index, _): replica.config.rules.avoidsStalls && replica.role != .leader && replica.log.firstIndex <= index
     }
   }
 }

@@ -14,7 +14,7 @@ import Testing
     var nodes: [RawNode<MemoryStorage>] = try ids.indices.map { position in
       let storage = MemoryStorage(
         snapshot: Snapshot(confState: ConfState(voters: ids), index: 1, term: 1), hardState: HardState(term: 1, commit: 1))
-      var node = try RawNode(config: Config(id: ids[position]), storage: storage)
+      var node = try RawNode(config: Config.published(id: ids[position]), storage: storage)
       recorders[position].add(streams[position])
       node.record(to: recorders[position])
       return node

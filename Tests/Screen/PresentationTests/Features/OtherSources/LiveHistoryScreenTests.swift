@@ -14,7 +14,7 @@ import Testing
     let storage = MemoryStorage(
       snapshot: Snapshot(confState: ConfState(voters: [1]), index: 1, term: 1), hardState: HardState(term: 1, commit: 1))
     driver = ScreenDriver(ClusterScreen(run: Run(settings: settings), scenarioTitle: "127.0.0.1:7201"))
-    follow([.begins(RecordedNode(try RawNode(config: Config(id: 1), storage: storage)), .first)])
+    follow([.begins(RecordedNode(try RawNode(config: Config.published(id: 1), storage: storage)), .first)])
     follow([.takes([.campaign, .ready, .advance, .ready, .advance, .ready, .advance])])
   }
 

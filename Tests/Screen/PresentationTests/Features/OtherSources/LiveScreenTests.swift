@@ -16,7 +16,7 @@ import Testing
     settings.isRecorded = true
     let storage = MemoryStorage(
       snapshot: Snapshot(confState: ConfState(voters: [1]), index: 1, term: 1), hardState: HardState(term: 1, commit: 1))
-    node = RecordedNode(try RawNode(config: Config(id: 1), storage: storage))
+    node = RecordedNode(try RawNode(config: Config.published(id: 1), storage: storage))
     driver = ScreenDriver(ClusterScreen(run: Run(settings: settings), scenarioTitle: "127.0.0.1:7201"))
     follow([.begins(node, .first), .takes([.campaign, .ready, .advance])])
   }

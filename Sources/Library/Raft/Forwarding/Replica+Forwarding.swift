@@ -1,0 +1,57 @@
+/// Rule D4: a forwarded proposal is recognized by its number, because another client's proposal may have the same payload.
+extension Replica {
+  /// The first proposal number of a run on the fast track. No run makes this many proposals.
+  static func firstProposalNumber(incarnation: UInt64) -> UInt64 { incarnation << 44 }
+
+  /// Whether a restart could still make the node reuse the numbers of this run.
+  @inline(__always)
+  var mayRepeatProposalNumbers: Bool {
+    guard config.rules.revision >= .placesForwardedProposals else { return false }
+    return fastPath ? !proposer.isIncarnationStable : durableTerm == 0
+  }
+
+  /// Creates the message that takes this node's own entries to the leader.
+  mutating func forwardedProposal(of entries: consuming [Entry]) -> Message {
+    let count: Int = entries.count
+    var message = Message(kind: .propose, from: id, entries: entries)
+    guard config.rules.revision >= .placesForwardedProposals else { return message }
+    message.proposalNumber = nextProposalNumber
+    nextProposalNumber &+= UInt64(count)
+    return message
+  }
+
+  /// Remembers where the leader has just appended the entries of a forwarded proposal.
+  mutating func notePlacement(ofLast count: Int, numberedFrom number: UInt64, by proposer: NodeID, _ leadership: inout Leadership) {
+    guard config.rules.revision >= .placesForwardedProposals, let position: Int = tracker.progress.position(of: proposer) else { return }
+    let batch = ForwardedBatch(firstNumber: number, firstIndex: log.lastIndex + 1 - LogIndex(count), count: UInt64(count))
+    // The node may have been elected while its proposal was on its way.
+    if proposer == id { return place(batch, among: log.unstable.entries) }
+    let neededFrom: LogIndex = max(tracker.progress.match(at: position) + 1, log.firstIndex)
+    leadership.forwarded.add(batch, of: proposer, neededFrom: neededFrom)
+  }
+
+  /// Takes the places of this node's proposals from an append that it has accepted.
+  mutating func takePlacements(from append: Message) {
+    guard config.rules.revision >= .placesForwardedProposals else { return }
+    let context: [UInt8] = append.context
+    var position: Int = 0
+    while let batch = ForwardedBatch(readingFrom: context, at: &position) { place(batch, among: append.entries) }
+  }
+
+  /// - Parameter entries: Consecutive entries, which may hold only a part of the batch.
+  private mutating func place(_ batch: ForwardedBatch, among entries: [Entry]) {
+    guard let first: LogIndex = entries.first?.index else { return }
+    var offset: UInt64 = max(batch.firstIndex, first) - first
+    while offset < UInt64(entries.count), let number: UInt64 = batch.number(at: first + offset) {
+      placements.append(Placement(number: number, position: entries[Int(offset)].position, content: entries[Int(offset)].content))
+      offset += 1
+    }
+  }
+
+  mutating func serializeForwarding(through archive: inout some StateArchive) {
+    archive.serialize(&nextProposalNumber)
+    archive.serialize(&placements, blank: .blank)
+    withLeadership { archive.serialize(&$1.forwarded) }
+    for position in fastHandovers.indices { fastHandovers[position].serializeProposalNumber(through: &archive) }
+  }
+}
