@@ -16,6 +16,14 @@ extension ClusterSettings {
     return Self.names("Fast Raft", differences: own.map { "+" + $0 })
   }
 
+  /// The `cluster` line without the words that every new cluster has.
+  package var lineOfNewCluster: String {
+    var settings: ClusterSettings = self
+    settings.dropsWhenDown = false
+    for repair in OptionalSettings.repairs.enabled { settings.options[repair] = false }
+    return settings.line
+  }
+
   private static let recommendedWords: [String] = {
     var settings = ClusterSettings()
     settings.adoptRecommended()

@@ -28,6 +28,15 @@ import Testing
     return log
   }
 
+  @Test("A snapshot at index 0 keeps the founders across a restart") func founders() throws {
+    var log = try LogUnderTest()
+    let founders = ConfState(voters: [1, 2, 3])
+    try log.write(StorageWrite(snapshot: Snapshot(confState: founders)), mustSync: true)
+    try log.write(StorageWrite(entries: entries(1...2)), mustSync: true)
+    let reopened = try log.reopened()
+    #expect(try reopened.initialState().confState == founders && reopened.lastIndex() == 2)
+  }
+
   /// Flips a bit at the first occurrence of `text`.
   private func damage(_ log: LogUnderTest, at text: String) throws {
     log.log.close()

@@ -42,7 +42,7 @@ import Testing
   func theBranchHasItsOwnSettingsWhereverItGoes(words: String) throws {
     let run = try Run.opened("propose 2 x; settle; propose 3 y; settle")
     var again = try replayed(run, with: words)
-    let settings = try ScenarioSettings.parse("cluster drop-when-down \(words)")
+    let settings = try ScenarioSettings.parse("cluster \(words)").forNewCluster()
     #expect(again.settings == settings)
     #expect(committedTags(again) == ["x", "y"])
     var log = WorkLog(settings: run.settings, known: 0)

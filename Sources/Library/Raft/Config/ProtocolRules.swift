@@ -31,7 +31,7 @@ package struct ProtocolRules: Hashable, Sendable {
   package var sharesCommitInElections: Bool = false
   /// Rule E9: granted votes carry the commit index too, and a snapshot is sent and restored even if it does not name the receiver.
   package var avoidsMembershipStalls: Bool = false
-  /// Rule E11: only a leader's message, a granted vote or a campaign restarts the election timer, as in Figure 2 of the Raft paper.
+  /// Rule E11: refusing a vote does not restart the election timer, as in Figure 2 of the Raft paper.
   package var keepsElectionTimer: Bool = false
   /// Whether the appends, acknowledgements, fast proposals and fast votes in one `Ready` become one message per peer and kind.
   package var mergesMessages: Bool = false

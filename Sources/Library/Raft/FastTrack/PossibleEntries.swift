@@ -93,6 +93,14 @@ package struct PossibleEntries: Hashable, Sendable {
   /// Whether this vote has already been counted. Duplicates are common, because votes are retransmitted (rule L4).
   func contains(_ content: ContentID, at index: LogIndex, of voter: NodeID) -> Bool { vote(of: voter, at: index) == content }
 
+  /// Whether a value at the entry's index has its content ID and its payload.
+  func hasValue(matching entry: Entry, digest: PayloadDigest) -> Bool {
+    guard let tally: Int = counted.position(at: entry.index), let value: Int = counted[tally].values.position(of: entry.content) else {
+      return false
+    }
+    return counted[tally].values.read(at: value) { digest.matches($0, entry) }
+  }
+
   /// Counts a vote.
   mutating func count(voter: NodeID, entry: Entry, digest: PayloadDigest, countsRepeats: Bool) -> VoteCount {
     let position = counted.position(of: entry.index)

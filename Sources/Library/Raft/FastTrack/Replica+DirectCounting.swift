@@ -41,7 +41,7 @@ extension Replica {
     if broken.contains(.votesCommitWithoutEntry) { commitByVotesAlone() }
     if direct.evidence.released > before {
       commitByAcknowledgements()
-      while commitByVotes() {}
+      commitByVotes()
     }
     direct.evidence.forget(through: log.knownCommit)
     if log.knownCommit > before { resolveProposals() }
@@ -65,18 +65,33 @@ extension Replica {
     }
   }
 
-  /// Commits the next index if a fast quorum voted for the leader's entry there. As at the leader, indexes commit in order (rule R5).
-  private mutating func commitByVotes() -> Bool {
-    let index: LogIndex = broken.contains(.directCommitOutOfOrder) ? direct.evidence.released : log.knownCommit + 1
-    guard index > log.knownCommit, index <= direct.evidence.released else { return false }
-    guard let tally: PossibleEntries.Tally = direct.evidence.votes.tally(at: index) else { return false }
-    guard let entry: Entry = log.entry(at: index), entry.term == term else { return false }
-    let count: QuorumCount = directVotes(for: entry.content, at: index)
-    guard count.isReached, knowsVoters(through: index) else { return false }
-    guard tally.values.contains(where: { $0.content == entry.content && digest.matches($0, entry) }) else { return false }
-    commitDirectly(through: index)
-    record(direct: .committedByVotes(index: index, count: count))
-    return true
+  /// Commits each next index at which a fast quorum voted for the leader's entry. As at the leader, indexes commit in order (rule R5).
+  private mutating func commitByVotes() {
+    let released: LogIndex = direct.evidence.released
+    var reader = LogReader()
+    while true {
+      let index: LogIndex = broken.contains(.directCommitOutOfOrder) ? released : log.knownCommit + 1
+      guard index > log.knownCommit, index <= released, hasFastQuorumOfCopies(at: index, &reader) else { return }
+      guard knowsVoters(through: index) else { return }
+      commitDirectly(through: index)
+      guard config.recordsDecisions, let content: ContentID = reader.label(at: index, in: &log)?.content else { continue }
+      record(direct: .committedByVotes(index: index, count: directVotes(for: content, at: index)))
+    }
+  }
+
+  /// Whether ``directVotes(for:at:)`` reaches its quorum for the leader's entry. This runs for every copy, so it avoids allocating.
+  private mutating func hasFastQuorumOfCopies(at index: LogIndex, _ reader: inout LogReader) -> Bool {
+    let voters: NodeIDSet = tracker.config.voters.incoming.voters
+    let quorum: Int = fastCommitQuorum(voters: voters.count)
+    let hasLeaderVoted: Bool = voters.contains(leader) && index <= direct.evidence.acknowledged(by: leader)
+    let leaderCount: Int = hasLeaderVoted ? 1 : 0
+    let copyCount: Int = direct.evidence.votes.voteCount(at: index)
+    guard copyCount > 0, copyCount + leaderCount >= quorum else { return false }
+    guard let entry: Entry = reader.entry(at: index, in: &log), entry.term == term else { return false }
+    // The leader's vote is its acknowledgement, and never a copy.
+    let hasLeaderCopy: Bool = voters.contains(leader) && direct.evidence.votes.contains(entry.content, at: index, of: leader)
+    let followerCount: Int = direct.evidence.votes.voteCount(at: index, for: entry.content, among: voters) - (hasLeaderCopy ? 1 : 0)
+    return followerCount + leaderCount >= quorum && direct.evidence.votes.hasValue(matching: entry, digest: digest)
   }
 
   mutating func commitDirectly(through index: LogIndex) {

@@ -20,22 +20,27 @@ struct LogReader {
   private var buffer: [Entry] = []
 
   /// Returns the label of the entry that ``RaftLog/entry(at:)`` would return. The log is passed `inout` only to avoid copying it.
-  mutating func label(at index: LogIndex, in log: inout RaftLog) -> Label? {
+  mutating func label(at index: LogIndex, in log: inout RaftLog) -> Label? { read(at: index, in: &log) { Label($0) } }
+
+  mutating func entry(at index: LogIndex, in log: inout RaftLog) -> Entry? { read(at: index, in: &log) { $0 } }
+
+  @inline(__always)
+  private mutating func read<Part>(at index: LogIndex, in log: inout RaftLog, _ part: (Entry) -> Part) -> Part? {
     if index >= log.unstable.offset {
       let position = Int(index - log.unstable.offset)
-      return position < log.unstable.entries.count ? Label(log.unstable.entries[position]) : nil
+      return position < log.unstable.entries.count ? part(log.unstable.entries[position]) : nil
     }
     var count: LogIndex = 1
     if !buffer.isEmpty && index >= buffer[0].index {
       let position: LogIndex = index - buffer[0].index
-      if position < LogIndex(buffer.count) { return Label(buffer[Int(position)]) }
+      if position < LogIndex(buffer.count) { return part(buffer[Int(position)]) }
       if position == LogIndex(buffer.count) { count = 2 * position }
     }
     guard index >= log.firstIndex, index <= log.lastIndex else { return nil }
     let end: LogIndex = min(index + count, log.unstable.offset, log.lastIndex + 1)
     buffer = (try? log.slice(from: index, to: end, sizeInBytesMax: Self.readBytesMax)) ?? []
-    if !buffer.isEmpty { return Label(buffer[0]) }
+    if !buffer.isEmpty { return part(buffer[0]) }
     // If reading several entries at once failed, try to read only the requested entry.
-    return count > 1 ? log.entry(at: index).map(Label.init) : nil
+    return count > 1 ? log.entry(at: index).map(part) : nil
   }
 }

@@ -14,6 +14,7 @@ package struct RaftLog: Sendable {
   var unstable: Unstable
   /// A cache of the end of `storage`, which is dropped once its entries are applied or replaced.
   private var lastWritten = WrittenBatch()
+  private(set) var confChanges: ConfChangeIndexes
   /// The highest index known to be committed on the classic track.
   package var committed: LogIndex
   /// The highest index known to be committed on the fast track. It is not persisted.
@@ -39,6 +40,7 @@ package struct RaftLog: Sendable {
     let first = storage.firstIndex()
     let last = storage.lastIndex()
     unstable = Unstable(offset: last + 1, termBefore: try storage.term(at: last))
+    confChanges = ConfChangeIndexes(unknownThrough: last)
     committed = first - 1
     applying = first - 1
     applied = first - 1
@@ -153,6 +155,7 @@ extension RaftLog {
   @discardableResult
   mutating func append(_ entries: some Collection<Entry>) -> LogIndex {
     unstable.truncateAndAppend(entries)
+    confChanges.noteAppended(entries)
     if unstable.offset < lastWritten.end { lastWritten = WrittenBatch() }
     return lastIndex
   }
@@ -202,6 +205,7 @@ extension RaftLog {
   mutating func restore(_ snapshot: Snapshot) {
     committed = snapshot.index
     lastWritten = WrittenBatch()
+    confChanges = ConfChangeIndexes(unknownThrough: 0)
     unstable.restore(snapshot)
   }
 
@@ -259,6 +263,7 @@ extension RaftLog {
   mutating func applied(to index: LogIndex, sizeInBytes: UInt64) {
     applied = max(applied, index)
     applying = max(applying, index)
+    confChanges.forget(through: index)
     applyingSize -= min(applyingSize, sizeInBytes)
     applyingPaused = applyingSize >= applyingSizeMax
   }
@@ -297,6 +302,7 @@ extension RaftLog: StateArchivable {
     archive.serialize(&readPause)
     archive.serialize(counter: &applyingSize)
     archive.serialize(&applyingPaused)
+    if archive.isReading { confChanges = ConfChangeIndexes(unknownThrough: .max) }
     if archive.isReading && !applyingPaused && applyingSize > applyingSizeMax { archive.refuse("\(applyingSize) bytes are being applied") }
   }
 }

@@ -55,8 +55,7 @@ public enum Decision: Hashable, Sendable {
   case frontiersLearned(leader: NodeID, commit: LogIndex, fast: LogIndex)
   /// A new leader recovered a value that voters reported (rule R10).
   case recovered(index: LogIndex, content: ContentID, reports: [HintReport], grants: [NodeID], byMajority: Bool)
-  /// The new leader ended recovery and appended its no-op, because no voter reported an entry at this index (rule R10) or, with
-  /// `ProtocolRules.boundsProposals`, no value there had a majority of the reports (rule E5).
+  /// The new leader ended recovery and appended its no-op, because no value at this index had a majority of the reports (rules R10, E5).
   case recoveryEnded(index: LogIndex, grants: [NodeID])
   /// Uncommitted entries that conflicted with the leader's log were truncated (Raft paper, section 5.3; rule R7).
   case entriesCut(leader: NodeID, positions: [EntryPosition], contents: [ContentID])
@@ -139,8 +138,8 @@ public enum ClassicReason: Hashable, Sendable {
   case confChange
   /// There is no known leader to count the votes.
   case noLeader
-  /// The node is yielding to other proposers (`ProtocolRules.yieldsUnderContention`). Its last `quiet` proposals were uncontended, but it needs
-  /// `caution` in a row to use the fast track.
+  /// The node is yielding to other proposers. Its last `quiet` proposals were uncontended, but it needs `caution` in a row to
+  /// use the fast track.
   case contention(quiet: Int, caution: Int)
 }
 
@@ -179,8 +178,8 @@ public enum DecisionCause: Hashable, Sendable {
   /// for it (rule L1).
   case askedAlone
 
-  /// The leader decided the index without waiting for votes. Either the leader holds a proposal for this index (`ProtocolRules.appendsEagerly`),
-  /// or it holds no proposal for this index but holds one for a later index (`ProtocolRules.avoidsStalls`).
+  /// The leader decided the index without waiting for votes. Either the leader holds a proposal for this index (rule E1), or it holds
+  /// one only for a later index (rule E3).
   public static let eager: DecisionCause = .overdue(ticks: 0)
 }
 

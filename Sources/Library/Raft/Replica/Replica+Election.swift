@@ -35,9 +35,13 @@ extension Replica {
   func hasUnappliedConfChanges(through index: LogIndex) -> Bool {
     let last = min(index, log.lastIndex)
     var first = log.applied + 1
-    while first <= last {
+    if first > last { return false }
+    // A snapshot that is not applied yet may hide a change.
+    if first < log.firstIndex || log.confChanges.containsAny(from: first, through: last) { return true }
+    let lastUnknown: LogIndex = min(last, log.confChanges.unknownThrough)
+    while first <= lastUnknown {
       // Scan in pages to avoid loading a long tail into memory at once.
-      guard let page = try? log.slice(from: first, to: last + 1, sizeInBytesMax: 1 << 16), let end = page.last else { return true }
+      guard let page = try? log.slice(from: first, to: lastUnknown + 1, sizeInBytesMax: 1 << 16), let end = page.last else { return true }
       if page.contains(where: { $0.kind.isConfChange }) { return true }
       first = end.index + 1
     }
@@ -74,6 +78,18 @@ extension Replica {
       message.overclaim = last.index - log.lastIndex
       send(message)
     }
+  }
+
+  /// Rule E11: the timer keeps running if the vote will be refused. Otherwise a node that can never win, but times out first, would keep
+  /// the others from ever campaigning.
+  mutating func enterTerm(ofVoteRequest request: Message) {
+    let elapsed: Int = electionElapsed
+    let timeout: Int = randomizedElectionTimeout
+    becomeFollower(term: request.term, leader: noNode)
+    let candidateLast = EntryPosition(term: request.logTerm, index: request.index)
+    guard voteRefusal(request, candidateLast: candidateLast, ownLast: comparedPosition) != nil else { return }
+    electionElapsed = elapsed
+    randomizedElectionTimeout = timeout
   }
 
   /// Responds to a vote or pre-vote request.

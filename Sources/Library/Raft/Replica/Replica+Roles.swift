@@ -1,5 +1,5 @@
 extension Replica {
-  /// Switches to a new role and term, resetting the replication progress.
+  /// Switches to a new role and term, resetting the election timer and replication progress.
   private mutating func reset(term newTerm: Term, state newState: RoleState) {
     if term != newTerm {
       term = newTerm
@@ -14,6 +14,8 @@ extension Replica {
     leader = noNode
     leaderAcceptsVotesByID = false
     state = newState
+    electionElapsed = 0
+    randomizedElectionTimeout = config.electionTicks + (broken.contains(.timeoutsNotRandom) ? 0 : draw(below: config.electionTicks))
     let last = log.lastIndex
     let inflights = tracker.emptyInflights
     let own = id
@@ -22,18 +24,9 @@ extension Replica {
     }
   }
 
-  private mutating func restartElectionTimer() {
-    electionElapsed = 0
-    randomizedElectionTimeout = config.electionTicks + (broken.contains(.timeoutsNotRandom) ? 0 : draw(below: config.electionTicks))
-  }
-
   /// Becomes a follower in `newTerm`. `newLeader` is `noNode` if the leader is unknown.
   mutating func becomeFollower(term newTerm: Term, leader newLeader: NodeID) {
-    // Rule E11: otherwise a node that can never win, but times out first, keeps the others from ever campaigning.
-    let isTimerRunning: Bool = role != .leader && randomizedElectionTimeout > 0
-    let keepsTimer: Bool = config.rules.keepsElectionTimer && isTimerRunning && newLeader == noNode
     reset(term: newTerm, state: .follower)
-    if !keepsTimer { restartElectionTimer() }
     leader = newLeader
     note(.info, "\(name) became follower at term \(term)")
     trace(.becomeFollower)
@@ -44,7 +37,6 @@ extension Replica {
   mutating func becomeCandidate() {
     precondition(role != .leader, "a leader does not campaign")
     reset(term: term + 1, state: .candidate(Candidacy(after: state, broken: broken)))
-    restartElectionTimer()
     vote = id
     // A node with a promise gets here only in a transfer, for which the leader has given up its lease (rule T4).
     promiseTicks = 0
@@ -72,7 +64,6 @@ extension Replica {
     let pendingConfIndex = broken.contains(.inheritedConfChangesForgotten) ? 0 : log.lastIndex
     var leadership = Leadership(pendingConfIndex: pendingConfIndex, noop: log.lastIndex + LogIndex(recovered.count) + 1)
     reset(term: term, state: .leading)
-    restartElectionTimer()
     leader = id
     tracker.withProgress(id) { progress in
       progress.becomeReplicate()

@@ -87,6 +87,7 @@ extension Replica {
         + "[term: \(message.term)]")
     switch message.kind {
     case .append, .heartbeat, .snapshot: becomeFollower(term: message.term, leader: message.from)
+    case .vote where config.rules.keepsElectionTimer && role != .leader: enterTerm(ofVoteRequest: message)
     default: becomeFollower(term: message.term, leader: noNode)
     }
   }

@@ -1,7 +1,6 @@
 /// The leader's request for the application to take a newer snapshot.
 ///
-/// If a node joined after the latest snapshot was taken, it is not in that snapshot's configuration, and rejects the snapshot unless it has
-/// `ProtocolRules.avoidsMembershipStalls`. The leader makes this request once, then checks for a newer snapshot whenever the node responds.
+/// The leader makes it once, when a node that joined after the latest snapshot needs one, and sends the new snapshot once it is stored.
 public struct SnapshotRequest: Hashable, Sendable {
   /// The node that needs the snapshot. The new snapshot's ``Snapshot/confState`` must include it.
   public var node: NodeID

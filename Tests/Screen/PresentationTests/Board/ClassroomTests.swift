@@ -109,6 +109,6 @@ import Testing
   }
 
   @Test func theStatusLineFollowsASwitchToDirectCommits() {
-    #expect(picture(seed: 1, "p\n}}}:direct\n").contains("paper's rules +direct"))
+    #expect(picture(seed: 1, "p\n}}}:direct\n").contains("Fast Raft +direct"))
   }
 }

@@ -11,10 +11,19 @@ import Testing
     let driver = ScreenDriver.opening()
     driver.type(keys)
     #expect(driver.application.run.stateDigest() == ScreenDriver.opening(nodes: 3, isFast: false).application.run.stateDigest())
-    #expect(driver.application.run.settings.line == "cluster nodes=3 seed=1 classic drop-when-down")
+    #expect(
+      driver.application.run.settings.line
+        == "cluster nodes=3 seed=1 classic share-commit avoid-membership-stalls keep-timer drop-when-down")
+    #expect(driver.noticeText == "Started a new cluster nodes=3 seed=1 classic.")
   }
 
-  @Test(arguments: [("nodes=12", "nodes=1 to nodes=9"), ("clasic", "did you mean \"classic\"?"), ("recorded", "simulated")])
+  @Test func aRepairCanBeSwitchedOff() {
+    let driver = ScreenDriver.opening()
+    driver.type(":new keep-timer off\n")
+    #expect(driver.application.run.settings.options == [.shareCommit, .avoidMembershipStalls])
+  }
+
+  @Test(arguments: [("nodes=12", "nodes=1 to nodes=9"), ("clasic", "did you mean \"classic\"?"), ("recorded", "a simulation cannot be")])
   func badWordsKeepTheRun(words: String, problem: String) {
     let driver = ScreenDriver.opening()
     driver.type("4x:new \(words)\n")

@@ -77,7 +77,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("classic", "classic Raft"), ("fast", "paper's rules"), ("recommended", "recommended"), ("tuned", "paper's rules +tuned"),
+    ("classic", "classic Raft"), ("fast", "Fast Raft"), ("recommended", "recommended"), ("tuned", "Fast Raft +tuned"),
     ("recommended direct off", "recommended -direct"),
   ])
   func theStatusLineNamesTheMode(words: String, name: String) throws {

@@ -7,6 +7,7 @@ enum NotInNodeFingerprint {
     "raft.replica.messages": settled, "raft.replica.messagesAfterAppend": settled,
     "raft.replica.readStates": settled, "raft.replica.fastOutcomes": settled,
     "raft.replica.fastHandovers": settled, "raft.replica.snapshotRequest": settled,
+    "raft.replica.placements": settled, "raft.awaitedChanges": settled, "raft.replica.log.confChanges": "follows from the log",
     "raft.replica.log.readPause": "no disk fails to read there",
     "raft.replica.messageCountLast": room, "raft.replica.messageAfterAppendCountLast": room,
     "raft.replica.postponedReads": "a copy of the node serves each read",

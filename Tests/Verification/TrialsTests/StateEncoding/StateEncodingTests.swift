@@ -78,6 +78,22 @@ struct StateEncodingTests {
     return node
   }
 
+  /// A leader that has appended a forwarded proposal, whose place a simulated leader never remembers.
+  private static func leaderWithForwardedProposal() throws -> Leadership {
+    var storage = MemoryStorage()
+    try storage.applySnapshot(Snapshot(confState: ConfState(voters: [1], learners: [2])))
+    var node = try RawNode(config: Config(id: 1), storage: storage)
+    try node.campaign()
+    while node.hasReady() {
+      try node.storage.write(node.ready().storageWrite)
+      node.advance()
+    }
+    var proposal = Message(kind: .propose, to: 1, from: 2, entries: [Entry(data: [7])])
+    proposal.context = [5]
+    try node.step(proposal)
+    return try #require(node.replica.leadership)
+  }
+
   private static var freshSlot: FreshSlots {
     var fresh = FreshSlots()
     fresh.refresh(2, ticks: 1)
@@ -103,6 +119,7 @@ struct StateEncodingTests {
     var values = FoundValues(skipping: NotEncoded.always.keys)
     for value in rareValues { values.search(value) }
     values.search(try leaseholder())
+    values.search(try leaderWithForwardedProposal())
     values.search(try nodeWithOutstandingWrite())
     for state in try directStates() + moveStates() { values.search(state) }
     for cluster in try intermediateStates() { values.search(cluster) }

@@ -45,7 +45,7 @@ extension ClusterScreen {
       let run = Start(clusterWithExactly: settings).run
       replace(with: run)
       session.playback.news.open(run)
-      dispatch(.inform("Started a new \(settings.line)."))
+      dispatch(.inform("Started a new \(settings.lineOfNewCluster)."))
 
     case .seek(let event): perform(session.visit(event))
     case .reach(let event): perform(session.reach(event))
