@@ -115,6 +115,7 @@ extension RawNode {
       merger.merge(&replica.messages)
       merger.merge(&replica.messagesAfterAppend)
     }
+    if replica.role == .leader { replica.addPlacementsToAppends() }
     swap(&ready.messages, &replica.messages)
     if isAsync {
       addStorageMessages(to: &ready, writesNewTerm: writesNewTerm)

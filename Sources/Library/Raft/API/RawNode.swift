@@ -47,7 +47,7 @@ public struct RawNode<Store: Storage>: Sendable {
       checksStoredLog = true
       // The classic track stores no start count, so only chance can tell this run's proposals from an earlier run's (rule D4).
       let mayHaveRunBefore: Bool = !slotCheck.hardStateAtStart.isEmpty || storage.lastIndex() > 0
-      if !config.enableFastPath && mayHaveRunBefore { replica.nextProposalNumber = .random(in: 1 ... .max) }
+      if !config.enableFastPath && mayHaveRunBefore { replica.nextProposalNumber = .random(in: 1..<numberMax / 2) }
     }
   #endif
 

@@ -74,6 +74,7 @@ extension Replica {
     }
     slots.insert(own)
     let isAwaited = config.rules.commitsDirectly && message.wantsDirectCommit
+    if isAwaited { filling.awaited.reserveCapacity(message.entries.count) }
     for position in own.indices {
       let index = own[position].index
       refreshSlot(at: index)

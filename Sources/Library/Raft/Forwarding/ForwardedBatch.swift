@@ -1,7 +1,7 @@
 /// Where the leader has appended the entries of one forwarded proposal (rule D4).
 ///
-/// The proposer numbers the entries, and sends the first number in the proposal's `context`. Every append that brings the proposer one of
-/// them has the batch in its own `context`. Any transport carries that field, and a node that knows nothing of this ignores it.
+/// The proposer numbers the entries, and sends the first number in the proposal's `rejectHint`. Every append that brings the proposer one of
+/// them has the batch in its `context`. Any transport carries those fields, and a node that knows nothing of this ignores them.
 struct ForwardedBatch: Hashable, Sendable {
   var firstNumber: UInt64
   var firstIndex: LogIndex
@@ -17,7 +17,9 @@ struct ForwardedBatch: Hashable, Sendable {
 }
 
 extension ForwardedBatch {
-  /// Appends the batch to a context. Two contexts are merged by concatenating them.
+  static let usualByteCount: Int = 16
+
+  /// Appends the batch to a context.
   func write(to context: inout [UInt8]) {
     Varint.write(firstNumber, to: &context)
     Varint.write(firstIndex, to: &context)
@@ -45,17 +47,7 @@ extension ForwardedBatch: StateArchivable {
 extension Message {
   /// In a classic proposal, the proposer's number for the first entry.
   var proposalNumber: UInt64? {
-    get {
-      guard hasAttachments else { return nil }
-      let bytes: [UInt8] = context
-      var position: Int = 0
-      return try? Varint.read(from: bytes, at: &position, end: bytes.count)
-    }
-    set {
-      guard let newValue else { return }
-      var bytes: [UInt8] = []
-      Varint.write(newValue, to: &bytes)
-      context = bytes
-    }
+    get { rejectHint == 0 ? nil : rejectHint }
+    set { rejectHint = newValue ?? 0 }
   }
 }

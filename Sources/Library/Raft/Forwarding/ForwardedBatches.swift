@@ -25,6 +25,7 @@ struct ForwardedBatches: Hashable, Sendable {
     var context: [UInt8] = []
     var position: Int = proposers[proposer].batches.partitionPoint { $0.lastIndex < indexes.lowerBound }
     while position < proposers[proposer].batches.count && proposers[proposer].batches[position].firstIndex < indexes.upperBound {
+      if context.isEmpty { context.reserveCapacity(ForwardedBatch.usualByteCount) }
       proposers[proposer].batches[position].write(to: &context)
       position += 1
     }

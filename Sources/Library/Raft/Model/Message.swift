@@ -38,6 +38,7 @@ public struct Message: Hashable, Sendable {
   /// fast proposal, the last index that the sender knows to be committed (rule E3).
   public var fastCommit: LogIndex
   /// In a rejection, the index that the sender suggests trying next. In a granted pre-vote, the term of the entry at ``commit`` (rule E9.3).
+  /// In a classic proposal, the proposer's number for the first entry.
   public var rejectHint: LogIndex
   /// The entries to append or propose. In fast votes and vote responses, the entries that the sender holds.
   public var entries: [Entry]
@@ -84,8 +85,8 @@ extension Message {
     set { attachments = attached.with(snapshot: .some(newValue)) }
   }
 
-  /// Opaque data. It identifies the read request that a heartbeat confirms, marks an election that a leadership transfer started, or numbers
-  /// forwarded entries in a proposal and in the appends that return them.
+  /// Opaque data. It identifies the read request that a heartbeat confirms, marks an election that a leadership transfer started, or tells
+  /// a follower which entries of an append it has forwarded.
   public var context: [UInt8] {
     get { attachments?.context ?? [] }
     set { attachments = attached.with(context: newValue) }

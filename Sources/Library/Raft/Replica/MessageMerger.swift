@@ -25,7 +25,7 @@ struct MessageMerger {
   private static func isMergeable(_ message: borrowing Message) -> Bool {
     let kind: MessageKind = message.kind
     return (kind == .append || kind == .appendResponse || kind == .fastProposal || kind == .fastVote) && !message.reject
-      && (!message.hasAttachments || kind == .append)
+      && (!message.hasAttachments || message.release != nil)
   }
 
   /// Merges later messages into the one at `head`, stopping at the first that cannot be merged. Each absorbed message is replaced by a
@@ -60,7 +60,6 @@ struct MessageMerger {
       (message.commit, message.fastCommit) = (later.commit, later.fastCommit)
       message.allowsMoves = later.allowsMoves
       if let release: DirectRelease = later.release { message.release = message.release?.merged(with: release) ?? release }
-      if !later.context.isEmpty { message.context += later.context }
     case .appendResponse: message.index = max(message.index, later.index)
     case .fastProposal:
       guard later.moveTerm == message.moveTerm else { return false }

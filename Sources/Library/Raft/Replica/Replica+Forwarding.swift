@@ -1,7 +1,7 @@
 /// Rule D4: a forwarded proposal is recognized by its number, because another client's proposal may have the same payload.
 extension Replica {
-  /// The first proposal number of a run on the fast track. No run makes this many proposals.
-  static func firstProposalNumber(incarnation: UInt64) -> UInt64 { incarnation << 44 }
+  /// The first proposal number of a run on the fast track. No run makes 2⁴⁴ proposals, and no message outlives 65,536 restarts.
+  static func firstProposalNumber(incarnation: UInt64) -> UInt64 { (incarnation & 0xffff) << 44 + 1 }
 
   /// Whether a restart could still make the node reuse the numbers of this run.
   @inline(__always)
@@ -28,6 +28,21 @@ extension Replica {
     if proposer == id { return place(batch, among: log.unstable.entries) }
     let neededFrom: LogIndex = max(tracker.progress.match(at: position) + 1, log.firstIndex)
     leadership.forwarded.add(batch, of: proposer, neededFrom: neededFrom)
+  }
+
+  /// Adds the places of forwarded entries to the queued appends that return them. Doing this once for each merged append saves work.
+  mutating func addPlacementsToAppends() {
+    withLeadership { replica, leadership in
+      if leadership.forwarded.isEmpty { return }
+      for position in replica.messages.indices where replica.messages[position].kind == .append {
+        // The node may have led an earlier term since the last `Ready`.
+        guard replica.messages[position].term == replica.term, !replica.messages[position].entries.isEmpty else { continue }
+        let first: LogIndex = replica.messages[position].index + 1
+        let end: LogIndex = first + LogIndex(replica.messages[position].entries.count)
+        let context: [UInt8] = leadership.forwarded.context(for: replica.messages[position].to, indexes: first..<end)
+        if !context.isEmpty { replica.messages[position].context = context }
+      }
+    }
   }
 
   /// Takes the places of this node's proposals from an append that it has accepted.

@@ -54,10 +54,6 @@ extension Replica {
       message.release = leadership.direct.release(from: next, through: message.index + LogIndex(batch.entries.count))
     }
     message.allowsMoves = leadership.moves.isOffered
-    if !leadership.forwarded.isEmpty && !batch.entries.isEmpty {
-      let context: [UInt8] = leadership.forwarded.context(for: message.to, indexes: next..<next + LogIndex(batch.entries.count))
-      if !context.isEmpty { message.context = context }
-    }
     send(consume message)
     tracker.progress[at: position].sentEntries(batch.entries.count, bytes: batch.payloadBytes)
     tracker.progress[at: position].sentCommit(log.committed)

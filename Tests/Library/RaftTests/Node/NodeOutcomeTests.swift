@@ -29,6 +29,12 @@ import Testing
     _ = try await drain(node)
   }
 
+  /// The context of an append: the proposal's number as a varint, and the index and the count of its entries.
+  private func placing(_ proposal: Message, at index: UInt8) -> [UInt8] {
+    let groups = (0..<9).map { UInt8(truncatingIfNeeded: proposal.rejectHint >> (7 * $0)) | 0x80 }
+    return groups + [0, index, 1]
+  }
+
   private func wait(until condition: () async -> Bool) async {
     while await !condition() { await Task.yield() }
   }
@@ -75,8 +81,7 @@ import Testing
     #expect(try await drain(node).contains { $0.kind == .fastProposal && $0.index == 3 })
     let handover = try #require(try await append([8], at: 3).first { $0.kind == .propose })
     #expect(handover.entries.map(\.data) == [[7]])
-    // The leader returns the proposal's number, with the index and the count of its entries.
-    _ = try await append([7], at: 4, context: handover.context + [4, 1])
+    _ = try await append([7], at: 4, context: placing(handover, at: 4))
     #expect(try await outcome.value == .committed(4))
   }
 
@@ -90,7 +95,7 @@ import Testing
     let proposal = try #require(try await drain(node).first { $0.kind == .propose })
     let entries = [Entry(term: 2, index: 2), Entry(term: 2, index: 3, data: [7]), Entry(term: 2, index: 4, data: [7])]
     var append = Message(kind: .append, to: 1, from: 2, term: 2, logTerm: 1, index: 1, entries: entries, commit: 4)
-    append.context = proposal.context + [4, 1]
+    append.context = placing(proposal, at: 4)
     try await node.step(append)
     _ = try await drain(node)
     #expect(try await first.value == .committed(4))
@@ -215,6 +220,6 @@ import Testing
     var cluster = try Classic.led(3)
     let receipts = try cluster[1].propose(batch: [[1], [2]])
     #expect(receipts == [.appended(index: 3, term: 2, content: .none), .appended(index: 4, term: 2, content: .none)])
-    #expect(try cluster[2].propose(batch: [[1], [2]]) == [.forwarded(leader: 1, number: 0), .forwarded(leader: 1, number: 1)])
+    #expect(try cluster[2].propose(batch: [[1], [2]]) == [.forwarded(leader: 1, number: 1), .forwarded(leader: 1, number: 2)])
   }
 }

@@ -89,7 +89,7 @@ struct StateEncodingTests {
       node.advance()
     }
     var proposal = Message(kind: .propose, to: 1, from: 2, entries: [Entry(data: [7])])
-    proposal.context = [5]
+    proposal.rejectHint = 5
     try node.step(proposal)
     return try #require(node.replica.leadership)
   }
