@@ -61,7 +61,7 @@ extension Run {
 }
 
 extension ChangeKind {
-  var mark: TimelineView.Kind {
+  package var mark: TimelineView.Kind {
     switch self {
     case .violation: .violation
     case .request, .command, .read: .request

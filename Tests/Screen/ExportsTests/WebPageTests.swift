@@ -141,6 +141,42 @@ extension Trait where Self == ConditionTrait {
     #expect(seen[5].hasPrefix("event \(seen[4]) of") && seen[6].contains("not every event is drawn. The pictures show event"))
   }
 
+  /// Its page opens at the end.
+  private func longRun(requestCount: Int) throws -> Run {
+    try elected(then: ["propose 2 early", "settle", "crash 3", "wait 20s", "restart 3", "load \(requestCount)", "wait 100s"])
+  }
+
+  @Test("A long run's page has its milestones, and every event near the one at which it opens")
+  func milestonesOnly() throws {
+    var run = try longRun(requestCount: 3)
+    let data = try data(of: WebPageExport.text(of: run))
+    let events = try #require(data["events"] as? [[String: Any]])
+    let parts = try #require(data["parts"] as? [Any])
+    let numbers = events.map { $0["number"] as? Int ?? 0 }
+    #expect(numbers == Set([0] + run.milestones.map(\.event) + Array(run.eventCount - 500...run.eventCount)).sorted())
+    var shown: [String: Any] = [:]
+    for (number, event) in zip(numbers, events).prefix(30) {
+      run.seek(to: number)
+      shown.merge(try #require(event["view"] as? [String: Any])) { $1 }
+      let roles = (shown["nodes"] as? [Int] ?? []).map { (parts[$0] as? [String: Any])?["role"] as? String }
+      #expect(roles == run.clusterView().nodes.map(\.role.rawValue))
+    }
+  }
+
+  @Test("A long run's page names its events by their numbers", .fullRunOnly, .needsBrowser) func milestonesInBrowser() throws {
+    let run = try longRun(requestCount: 3)
+    let crash = try #require(run.milestones.first { $0.kind == .fault }).event
+    let script = """
+      const seen = [text("#place"), text("#coverage")];
+      go(eventNumbered(\(crash)));
+      seen.push(text("#place"), text("#logs"), text("#headline"));
+      report(seen);
+      """
+    let seen = try Browser.report(from: WebPageExport.text(of: run), script: script)
+    #expect(seen[0] == "event \(run.eventCount) of \(run.eventCount)" && seen[1].contains("from \(run.eventCount - 500) to"))
+    #expect(seen[2].hasPrefix("event \(crash) of") && seen[3].contains("early") && !seen[3].contains("v1") && seen[4].contains("S3"))
+  }
+
   @Test("The page has the colours of the built-in themes", arguments: ["dark", "light"]) func colours(theme: String) throws {
     let root = SourceTree.root
     let lines = try String(contentsOf: root.appending(path: "themes/\(theme).toml"), encoding: .utf8).split(separator: "\n")

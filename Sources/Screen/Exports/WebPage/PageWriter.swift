@@ -18,6 +18,9 @@ struct PageWriter {
     views = ViewEncoder(names: names)
   }
 
+  /// The page refers to an event by its position, which is its number unless events are left out.
+  var eventCount: Int { events.count }
+
   /// - Parameters:
   ///   - details: Further members of the event's object.
   ///   - view: The cluster after the event, or nil to keep showing the previous one.

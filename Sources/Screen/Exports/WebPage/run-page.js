@@ -1,6 +1,10 @@
 
 // The page of a run. Each event's view lists only what changed, and refers to data.parts by position.
 const lastEvent = data.events.length - 1;
+// The page of a long run leaves events out. This script names an event by its position, and shows its number.
+const numberOf = (event) => data.events[event].number ?? event;
+const eventNumbered = (number) => (data.detailed ? lastPassing(data.events, (event) => (event.number ?? 0) <= number) : number);
+const [firstDetailed, lastDetailed] = data.detailed ?? [0, lastEvent];
 data.events.reduce((previous, event, number) => (event.view = event.view ? { ...previous, ...event.view, event: number } : previous), {});
 
 // While hundreds of messages are in flight, the data has a view of the cluster for only some events. The others reuse the latest view.
@@ -35,7 +39,7 @@ function drawStatus(view) {
   show(
     element("#status"), span("", `term ${view.term} `), span("bold", leaders.length ? `leader ${leaders.join(", ")} ` : view.track === "trace" ? "no known leader " : "no leader "),
     span("", `${view.track} `), view.faults.map((fault) => block("conflict filled bold", fault)), view.membership && span("leader", view.membership));
-  const note = `Hundreds of messages are waiting, so not every event is drawn. The pictures show event ${view.event}.`;
+  const note = `Hundreds of messages are waiting, so not every event is drawn. The pictures show event ${numberOf(view.event)}.`;
   const [ink, lead, detail] = view.event === current ? view.headline : ["text", `${data.events[current].lines[0] ?? ""}.`, block("election filled", note)];
   show(element("#headline"), span(`${ink} bold`, `${lead} `), detail);
 }
@@ -169,7 +173,7 @@ function drawEvents() {
   for (let event = current; event > 0 && items.length < 40; event--) {
     if (event !== current && !isStep(event)) continue;
     const attributes = { "data-event": event, ...(event === current && { "aria-current": "step" }) };
-    items.unshift(html("li", attributes, span("quiet", `${event}`), span("", data.events[event].lines.join("\n"))));
+    items.unshift(html("li", attributes, span("quiet", `${numberOf(event)}`), span("", data.events[event].lines.join("\n"))));
     items[0].addEventListener("click", to(event));
   }
   show(element("#events"), items);
@@ -194,10 +198,13 @@ function go(event) {
   current = Math.max(0, Math.min(lastEvent, event));
   const view = viewAt(current);
   element("#scrub").value = current;
-  show(element("#place"), `event ${current} of ${lastEvent}`);
+  show(element("#place"), `event ${numberOf(current)} of ${numberOf(lastEvent)}`);
   for (const draw of [drawStatus, drawCluster, drawLogs, drawMessages, drawVotes, drawEvents, drawMilestones]) draw(view);
-  showDiagram(current, data.events[current].time, leadersOf(view));
-  history.replaceState(null, "", `#event=${current}`);
+  const number = numberOf(current);
+  const isDetailed = number >= firstDetailed && number <= lastDetailed;
+  element("#diagram").parentNode.style.visibility = isDetailed ? "" : "hidden";
+  if (isDetailed) showDiagram(number, data.events[current].time, leadersOf(view));
+  history.replaceState(null, "", `#event=${number}`);
 }
 
 function step(direction, isWanted = isStep) {
@@ -262,4 +269,8 @@ bindControls(
 element("#scrub").max = lastEvent;
 element("#scrub").addEventListener("input", () => to(Number(element("#scrub").value))());
 window.addEventListener("resize", drawMilestones);
-go(Number(/^#event=(\d+)$/.exec(location.hash)?.[1] ?? data.start));
+if (data.detailed) {
+  element("#coverage").hidden = false;
+  show(element("#coverage"), `This run is long. The page has every event from ${firstDetailed} to ${lastDetailed}, and otherwise only its main milestones.`);
+}
+go(eventNumbered(Number(/^#event=(\d+)$/.exec(location.hash)?.[1] ?? data.start)));
