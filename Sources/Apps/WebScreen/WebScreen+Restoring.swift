@@ -1,5 +1,6 @@
 import Lessons
 import Presentation
+import Raft
 import Runs
 import Simulation
 

@@ -34,7 +34,7 @@ import Testing
       if playback.exercisePages.isEmpty {
         #expect(earlier.settings == playback.run.settings, "\(fields[0])")
         let inputs = earlier.branches[0].inputs.map { renamed($0, in: fields[0]) }
-        #expect(inputs == playback.run.branches[0].inputs, "\(fields[0])")
+        #expect(inputs == Array(playback.run.branches[0].inputs), "\(fields[0])")
       } else {
         #expect(playback.grade(earlier, pages: [1]).result == .solved, "\(fields[0])")
       }

@@ -1,3 +1,4 @@
+import Raft
 import Simulation
 
 /// One timeline of a run. The main branch starts at the beginning, and the others fork off when the user rewinds and then acts.
@@ -12,7 +13,8 @@ package struct Branch: Hashable, Sendable {
   /// The number of the last event that this branch shares with its parent.
   package var forkEvent: Int
   /// The inputs applied after the fork. The first of them is event `forkEvent + 1`.
-  package internal(set) var inputs: [Input] = []
+  /// They are paged, because a race keeps many copies of its runs.
+  package internal(set) var inputs = PagedArray<Input>()
   /// The events after the fork that are marked on the timeline, in order.
   package internal(set) var ownMilestones: [Milestone] = []
   /// The marks of those milestones. The timeline reads tens of thousands of them for each frame, so they lie close together.
@@ -21,7 +23,7 @@ package struct Branch: Hashable, Sendable {
   /// The events after the fork whose input was impossible, in order.
   var rejectedEvents: [Int] = []
   /// One for each of the inputs.
-  var ownTimings: [EventTiming] = []
+  var ownTimings = PagedArray<EventTiming>()
   var ownActions: [RunAction] = []
   var ownOccurrences: [Occurrence] = []
   /// The branch on which the user went back before starting this one.

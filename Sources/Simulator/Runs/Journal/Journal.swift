@@ -1,3 +1,4 @@
+import Raft
 import Simulation
 
 /// The inputs of a run, by branch. States are not stored; they are computed by replaying the inputs.
@@ -75,8 +76,8 @@ struct Journal: Hashable, Sendable {
 
   func timings(on branch: Branch.ID) -> [EventTiming] {
     let line = branches[branch]
-    guard let parent = line.parent else { return line.ownTimings }
-    return timings(on: parent).prefix(line.forkEvent) + line.ownTimings
+    guard let parent = line.parent else { return Array(line.ownTimings) }
+    return Array(timings(on: parent).prefix(line.forkEvent)) + Array(line.ownTimings)
   }
 
   func actions(on branch: Branch.ID) -> [RunAction] {

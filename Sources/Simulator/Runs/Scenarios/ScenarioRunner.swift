@@ -81,7 +81,7 @@ package struct ScenarioRunner: Sendable {
     guard case .passed? = outcome else { return nil }
     var script = scenario.scriptLines.script(of: scenario.steps, eventCounts: eventCounts, file: file)
     script.bulkEvents = bulkEvents
-    script.inputs = run.branches[0].inputs
+    script.inputs = Array(run.branches[0].inputs)
     return script
   }
 
@@ -113,7 +113,7 @@ package struct ScenarioRunner: Sendable {
   private mutating func write(from first: Int) {
     var first = first
     while first <= run.cursor {
-      let last = min(first + 511, run.cursor)
+      let last = min(first + RecordWindow.countMax - 1, run.cursor)
       output.append(contentsOf: describe(first...last, run).map { "  " + $0 })
       first = last + 1
     }

@@ -1,3 +1,4 @@
+import Raft
 import Simulation
 
 /// Writes all branches of a run as text that only ever grows, so that keeping it up to date costs one short line for each event.

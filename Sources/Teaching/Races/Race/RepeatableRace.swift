@@ -19,6 +19,12 @@ package struct RepeatableRace: Sendable {
     var isInterrupted: Bool = false
   }
 
+  private struct Checkpoint: Sendable {
+    let race: Race
+    let stepCount: Int
+    let stepTime: UInt64
+  }
+
   /// How long to wait for the next message in a race that makes no progress.
   private static let idleEventCountMax: Int = 2000
   /// This many steps take a few tens of milliseconds.
@@ -37,14 +43,14 @@ package struct RepeatableRace: Sendable {
   /// The steps that a long jump has yet to take. ``work()`` takes some of them.
   package private(set) var backlog: Int = 0
   private var settlesAfterBacklog: Bool = false
-  /// The race after every ``stepsPerSlice`` steps, so that stepping back need not replay it all.
-  private var checkpoints: [(race: Race, stepTime: UInt64)] = []
+  /// Earlier states of the race, so that stepping back need not replay it all.
+  private var checkpoints: [Checkpoint] = []
   /// The number of the original run's events before its first proposal.
   private let openingCount: Int
   private var start: Race
   /// The steps that have been taken, each with the race's play count just before it.
   private var taken: [(step: Step, playCount: Int)] = []
-  private var pending: [Step] = []
+  private var pending: ArraySlice<Step> = []
   private var lastStepTime: UInt64
   private var lastStepPlayCount: Int
 
@@ -64,7 +70,7 @@ package struct RepeatableRace: Sendable {
     lastStepPlayCount = start.playCount
     var previous = end.hasManyRequests() ? start.time : repeated.first?.time ?? 0
     for original in repeated {
-      if !original.isProposal && !original.followedIdle { pending[pending.count - 1].isInterrupted = true }
+      if !original.isProposal && !original.followedIdle { pending[pending.endIndex - 1].isInterrupted = true }
       let gap = original.time - min(previous, original.time)
       pending.append(Step(command: Command(for: original.input), original: original, gap: gap, followedIdle: original.followedIdle))
       previous = original.time
@@ -73,6 +79,7 @@ package struct RepeatableRace: Sendable {
 
   /// Whether the race has no proposals and no steps are waiting.
   package var isEmpty: Bool { pending.isEmpty && race.proposalCount == 0 }
+  package var proposalCount: Int { race.proposalCount }
   package var hasPendingSteps: Bool { !pending.isEmpty }
 
   /// The node of the first of the original run's proposals that is still to be repeated.
@@ -96,7 +103,7 @@ package struct RepeatableRace: Sendable {
     var next: Race = race
     try next.perform(command)
     race = next
-    if !pending.isEmpty { pending[0].gap -= min(pending[0].gap, step.gap) }
+    if !pending.isEmpty { pending[pending.startIndex].gap -= min(pending[pending.startIndex].gap, step.gap) }
     note(step, playCount: playCount)
   }
 
@@ -133,7 +140,7 @@ package struct RepeatableRace: Sendable {
     var target: Int = race.playCount - 1
     if race.playCount == lastStepPlayCount {
       guard let last = steps.popLast() else { return }
-      pending.insert(last.step, at: 0)
+      pending.insert(last.step, at: pending.startIndex)
       target = last.playCount
     }
     restart(keepingSteps: steps.count)
@@ -175,9 +182,10 @@ package struct RepeatableRace: Sendable {
 
   /// Goes on with a long jump, briefly enough for a caller to show progress and read keys.
   package mutating func work() {
-    let count = min(backlog, Self.stepsPerSlice)
-    for _ in 0..<count { skipToNextStep() }
-    backlog -= count
+    for _ in 0..<min(backlog, Self.stepsPerSlice) {
+      backlog -= 1
+      skipToNextStep()
+    }
     guard backlog == 0 && settlesAfterBacklog else { return }
     race.settle()
     while pending.isEmpty && !race.isOver { race.playForward() }
@@ -203,7 +211,7 @@ package struct RepeatableRace: Sendable {
 
   /// Goes back to before the first proposal. Playing forward repeats the steps.
   package mutating func rewind() {
-    pending = taken.map { $0.step } + pending
+    pending = ArraySlice(taken.map { $0.step } + Array(pending))
     restart()
   }
 
@@ -230,8 +238,8 @@ package struct RepeatableRace: Sendable {
 
   /// Goes back to the last checkpoint within so many steps, or to the start.
   private mutating func restart(keepingSteps count: Int = 0) {
-    checkpoints = Array(checkpoints.prefix(count / Self.stepsPerSlice))
-    taken = Array(taken.prefix(checkpoints.count * Self.stepsPerSlice))
+    checkpoints.removeAll { $0.stepCount > count }
+    taken = Array(taken.prefix(checkpoints.last?.stepCount ?? 0))
     race = checkpoints.last?.race ?? start
     lastStepTime = checkpoints.last?.stepTime ?? start.time
     lastStepPlayCount = race.playCount
@@ -266,7 +274,18 @@ package struct RepeatableRace: Sendable {
     taken.append((step, playCount))
     lastStepTime = max(race.time, keepsTime(step) ? lastStepTime + step.gap : 0)
     lastStepPlayCount = race.playCount
-    if taken.count % Self.stepsPerSlice == 0 { checkpoints.append((race, lastStepTime)) }
+    guard taken.count % Self.stepsPerSlice == 0 else { return }
+    let end = taken.count + backlog
+    checkpoints.removeAll { !Self.keepsCheckpoint(after: $0.stepCount, of: end) }
+    guard Self.keepsCheckpoint(after: taken.count, of: end) else { return }
+    checkpoints.append(Checkpoint(race: race, stepCount: taken.count, stepTime: lastStepTime))
+  }
+
+  /// Each checkpoint is as large as the race so far, so their spacing doubles with their distance from its end.
+  private static func keepsCheckpoint(after stepCount: Int, of end: Int) -> Bool {
+    var spacing = stepsPerSlice
+    while 2 * spacing < end - stepCount { spacing *= 2 }
+    return stepCount % spacing == 0
   }
 }
 
@@ -279,8 +298,8 @@ extension RepeatableRace {
       restart()
     }
     for added in position.addedSteps {
-      let place = min(added.position, pending.count)
-      if place < pending.count { pending[place].gap -= min(pending[place].gap, added.gap) }
+      let place = pending.startIndex + min(added.position, pending.count)
+      if place < pending.endIndex { pending[place].gap -= min(pending[place].gap, added.gap) }
       pending.insert(Step(command: added.command, gap: added.gap, followedIdle: added.followedIdle), at: place)
     }
     jump(over: min(position.takenCount, pending.count), thenSettling: position.eventCount == nil)
@@ -291,7 +310,7 @@ extension RepeatableRace {
 
   package var position: RacePosition {
     var position = RacePosition(options: options, takenCount: taken.count + backlog)
-    for (place, step) in (taken.map { $0.step } + pending).enumerated() where step.original == nil {
+    for (place, step) in (taken.map { $0.step } + Array(pending)).enumerated() where step.original == nil {
       let added = RacePosition.AddedStep(position: place, gap: step.gap, followedIdle: step.followedIdle, command: step.command)
       position.addedSteps.append(added)
     }
