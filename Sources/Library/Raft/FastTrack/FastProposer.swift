@@ -210,7 +210,7 @@ extension FastProposer {
   }
 
   /// The position of a proposal in flight. They are in the order of their content IDs.
-  func position(of content: ContentID) -> Int? {
+  package func position(of content: ContentID) -> Int? {
     let position: Int = inFlight.partitionPoint { $0.entry.content < content }
     return position < inFlight.count && inFlight[position].entry.content == content ? position : nil
   }

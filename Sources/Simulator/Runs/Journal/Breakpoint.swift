@@ -22,6 +22,8 @@ package struct Breakpoint: Sendable {
   /// The one that the cursor has passed last.
   fileprivate var hit: Hit?
   fileprivate var changes: [Change] = []
+  /// The tracker as it was after the last event, and that event.
+  fileprivate var tracked: (tracker: ConditionTracker, place: Bookmark)?
 }
 
 extension Run {
@@ -73,10 +75,15 @@ extension Run {
   }
 
   /// Call this before an event, and ``noteWatchHit(in:_:)`` after it.
-  var watchTracker: ConditionTracker? { watched.map { ConditionTracker($0, in: self) } }
+  var watchTracker: ConditionTracker? {
+    guard let watched else { return nil }
+    if let tracked = breakpoint.tracked, tracked.place == bookmark, tracked.tracker.condition == watched { return tracked.tracker }
+    return ConditionTracker(watched, in: self)
+  }
 
   mutating func noteWatchHit(in record: EventRecord, _ tracker: ConditionTracker?) {
-    guard var tracker, let clause = tracker.news(of: record, in: self) else { return }
-    breakpoint.hit = Breakpoint.Hit(place: bookmark, clause: clause)
+    guard var tracker else { return }
+    if let clause = tracker.news(of: record, in: self) { breakpoint.hit = Breakpoint.Hit(place: bookmark, clause: clause) }
+    breakpoint.tracked = (tracker, bookmark)
   }
 }

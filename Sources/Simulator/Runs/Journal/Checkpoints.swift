@@ -12,6 +12,8 @@ struct Checkpoints: Sendable {
   static let eventsApart = 256
   /// A seek fills in the missing checkpoints as it replays.
   static let eventsApartInHurry: Int = 4 * eventsApart
+  /// How many waiting messages, writes and requests the checkpoints may hold for each event of the run.
+  private static let backlogPerEventMax: Int = 4
   /// When a branch has more checkpoints than this, every other one is dropped and the spacing doubles.
   private let countMax: Int
 
@@ -56,6 +58,9 @@ struct Checkpoints: Sendable {
     defer { byBranch[branch] = kept }
     let place: Int = kept.lastIndex { $0.event < event }.map { $0 + 1 } ?? 0
     if place < kept.count && kept[place].event == event { return }
+    // A checkpoint has its own copy of all that is waiting. Spacing them by that size keeps their memory proportional to the events.
+    let backlog = cluster.wrappedValue.waitingCount + cluster.wrappedValue.requestHistory.openCount
+    if place > 0 && (event - kept[place - 1].event) * Self.backlogPerEventMax < backlog { return }
     kept.insert(Checkpoint(event: event, cluster: cluster.wrappedValue), at: place)
     if kept.count > countMax {
       eventsApart[branch] = apart * 2

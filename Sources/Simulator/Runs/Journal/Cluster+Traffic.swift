@@ -6,8 +6,11 @@ extension Cluster {
 
   /// Whether no message is on its way. Heartbeats on a link so slow that one is always in flight do not count.
   package var isNetworkQuiet: Bool {
-    network.messages.allSatisfy { item in
-      let isLingeringHeartbeat = item.isHeartbeat && 2 * item.dueAt >= 2 * item.sentAt + settings.tickMicroseconds
+    // Reading these from the cluster would copy it for each message.
+    let network = network
+    let tickMicroseconds = settings.tickMicroseconds
+    return network.messages.allSatisfy { item in
+      let isLingeringHeartbeat = item.isHeartbeat && 2 * item.dueAt >= 2 * item.sentAt + tickMicroseconds
       return isLingeringHeartbeat || network.status(of: item) != .inFlight
     }
   }

@@ -3,6 +3,7 @@ import Simulation
 /// Tells, event by event, whether a condition comes about: a happening happens, or a state holds that did not hold before.
 package struct ConditionTracker: Sendable {
   package let condition: Expectation
+  private var skippedCommitCount: Int = 0
   private var heldBefore: Bool = false
   /// What else must be true of a state.
   private let isWanted: @Sendable (Run) -> Bool
@@ -22,8 +23,9 @@ package struct ConditionTracker: Sendable {
     switch condition {
     case .happened(let happening): return record.developments.isEmpty ? nil : run().clause(about: happening, in: record)
     case .committed(let commit) where commit.node == nil:
-      // This check reads the whole history of commits.
       if record.developments.isEmpty && record.answeredRequests.isEmpty { return nil }
+    // What has happened stays so.
+    case .not(.happened): return nil
     default: break
     }
     let text = holdingText(in: run())
@@ -31,8 +33,8 @@ package struct ConditionTracker: Sendable {
     return heldBefore ? nil : text
   }
 
-  private func holdingText(in run: Run) -> String? {
-    guard case .holds = run.check(condition), isWanted(run) else { return nil }
+  private mutating func holdingText(in run: Run) -> String? {
+    guard run.holds(condition, skippedCommitCount: &skippedCommitCount), isWanted(run) else { return nil }
     return condition.clause
   }
 }

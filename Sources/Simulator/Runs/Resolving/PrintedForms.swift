@@ -16,6 +16,8 @@ package enum PrintedForms {
 
   /// Returns whether `typed` describes the node's log. Terms may be written as `[x1]`, `[x₁]`, `[x:1]` or, as on the screen, `[x t1]`.
   static func log(_ typed: String, is node: SimulatedNode, in cluster: Cluster) -> Bool {
+    // Each entry takes at least one character, so a long log need not be written out.
+    guard node.lastLogIndex < node.firstLogIndex + LogIndex(typed.utf8.count) else { return false }
     let namings: [(Entry) -> String] = [
       { "\(EntryValue($0).tag)\($0.term)" }, { "\(EntryValue($0).cellTag)\($0.term)" },
       { "\(EntryValue($0) == .noop ? "." : EntryValue($0).cellTag):\($0.term)" },

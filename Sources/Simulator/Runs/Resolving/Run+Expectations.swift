@@ -25,7 +25,7 @@ extension Run {
     return "playing and waiting stop when \(condition.clause)"
   }
 
-  private func evaluate(_ expectation: Expectation) throws(CommandFailure) -> ExpectationOutcome {
+  func evaluate(_ expectation: Expectation) throws(CommandFailure) -> ExpectationOutcome {
     switch expectation {
     case .not(let expectation):
       // Let errors propagate, so that an expectation about a missing node fails even when it is negated.

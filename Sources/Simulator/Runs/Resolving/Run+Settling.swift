@@ -59,15 +59,12 @@ extension Run {
 
   /// Runs events in order of simulated time until the expectation holds. Throws if it does not hold within `eventCountMax` events.
   private mutating func play(until expectation: Expectation, since start: Int, eventCountMax: Int) throws(CommandFailure) -> String {
-    while true {
-      switch check(expectation) {
-      case .holds(let seen): return "after \(counted(cursor - start, "event")): \(seen)"
-      case .fails(let seen):
-        guard cursor - start < eventCountMax else {
-          throw CommandFailure(.expectation, "\(expectation) did not hold within \(counted(eventCountMax, "event")): \(seen)")
-        }
-        playForward()
-      }
+    var skippedCommitCount = 0
+    while !holds(expectation, skippedCommitCount: &skippedCommitCount) && cursor - start < eventCountMax { playForward() }
+    switch check(expectation) {
+    case .holds(let seen): return "after \(counted(cursor - start, "event")): \(seen)"
+    case .fails(let seen):
+      throw CommandFailure(.expectation, "\(expectation) did not hold within \(counted(eventCountMax, "event")): \(seen)")
     }
   }
 

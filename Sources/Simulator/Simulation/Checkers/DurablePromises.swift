@@ -36,13 +36,15 @@ struct DurablePromises: Checker {
     let slots: [Entry]
   }
 
-  private var leaderLogs: [Term: LeaderLog] = [:]
+  private var leaderLogs = PagedDictionary<Term, LeaderLog>()
+  private var lastElectedLog = PagedArray<Entry>()
   private var campaigns: [NodeID: Campaign] = [:]
 
   mutating func check(_ observation: Observation) -> String? {
     switch observation {
     case .elected(let node, let term, let firstIndex, let log):
-      leaderLogs[term] = LeaderLog(leader: node, firstIndex: firstIndex, entries: PagedArray(log))
+      lastElectedLog = lastElectedLog.replaced(by: log)
+      leaderLogs[term] = LeaderLog(leader: node, firstIndex: firstIndex, entries: lastElectedLog)
       return nil
     case .appended(let node, _, let entries):
       note(entries, of: node)

@@ -7,7 +7,7 @@ struct ElectionSafety: Checker {
   static let rule = "R1, R18"
   static let property = "Each term has at most one leader, even across restarts."
 
-  private var leaders: [Term: NodeID] = [:]
+  private var leaders = PagedDictionary<Term, NodeID>()
 
   mutating func check(_ observation: Observation) -> String? {
     guard case .elected(let node, let term, _, _) = observation else { return nil }

@@ -14,6 +14,8 @@ struct LeaderAppendOnly: Checker {
   }
 
   private var leaderLogs: [NodeID: LeaderLog] = [:]
+  /// Later logs share its storage.
+  private var longestLog = PagedArray<Entry>()
 
   mutating func check(_ observation: Observation) -> String? {
     switch observation {
@@ -33,7 +35,9 @@ struct LeaderAppendOnly: Checker {
       // Replace the checker's copy of the leader's log with these entries. If the old copy is from the same term, check that the two agree
       // wherever they overlap.
       let before = leaderLogs[node]
-      leaderLogs[node] = LeaderLog(term: term, firstIndex: firstIndex, log: PagedArray(entries))
+      let log = longestLog.replaced(by: entries)
+      if log.count >= longestLog.count { longestLog = log }
+      leaderLogs[node] = LeaderLog(term: term, firstIndex: firstIndex, log: log)
       guard let before, before.term == term else { return nil }
       return note(node, term, firstIndex: before.firstIndex, Array(before.log))
     }

@@ -19,7 +19,7 @@ struct LeaderCompleteness: Checker {
     let leader: NodeID
     let term: Term
     let firstIndex: LogIndex
-    let log: [Entry]
+    let log: PagedArray<Entry>
   }
 
   private var committed = PagedDictionary<LogIndex, Committed>()
@@ -30,7 +30,7 @@ struct LeaderCompleteness: Checker {
     switch observation {
     case .committed(_, let entry, let term): return note(entry, term)
     case .elected(let node, let term, let firstIndex, let log):
-      let election = Election(leader: node, term: term, firstIndex: firstIndex, log: log)
+      let election = Election(leader: node, term: term, firstIndex: firstIndex, log: (latest?.log ?? PagedArray()).replaced(by: log))
       if latest.map({ $0.term < term }) ?? true { latest = election }
       return missing(in: election)
     default: return nil

@@ -4,10 +4,11 @@ extension RequestHistory {
   /// Marks the writes whose last copy the event has ended.
   mutating func noteLosses(in record: inout EventRecord, _ cluster: Cluster, horizon: CommitHorizon) {
     guard open.contains(where: { !$0.isCommitted && !$0.isLost }) else { return }
-    let changes = CopyChanges(record.input, record.facts, horizon: horizon)
+    let proposers = cluster.nodes.indices.compactMap(cluster.proposerProgress)
+    let changes = CopyChanges(record.input, record.facts, horizon: horizon, proposers: proposers)
     for place in open.indices where !open[place].isCommitted && !open[place].isLost {
       guard case .write(let write) = open[place].subject, open[place].copy.map(changes.mayHaveEnded) ?? true else { continue }
-      open[place].copy = cluster.survivingCopy(of: write, near: open[place].index, within: horizon)
+      open[place].copy = cluster.survivingCopy(of: write, near: open[place].index, content: open[place].content, within: horizon)
       if open[place].copy == nil { noteLoss(of: write, at: place, in: &record, cluster) }
     }
     if !record.touched.isEmpty { noteSuperseded(in: &record, cluster) }
@@ -21,7 +22,9 @@ extension RequestHistory {
     let kept = entries.compactMap { ApplicationCommand.request(in: $0.data) }
     for place in open.indices where !open[place].isCommitted && !open[place].isLost {
       guard case .write(let write) = open[place].subject, !kept.contains(write) else { continue }
-      guard cluster.survivingCopy(of: write, near: open[place].index, within: horizon) == nil else { continue }
+      guard cluster.survivingCopy(of: write, near: open[place].index, content: open[place].content, within: horizon) == nil else {
+        continue
+      }
       open[place].isLost = true
       lose(open[place].position, .superseded, in: &record)
     }

@@ -2,6 +2,16 @@ import Raft
 
 // The one count of message delays. The results, the title and the messages all read it from the same chains.
 extension RequestHistory {
+  /// Every delivery has to be weighed for every waiting request. With more than this many, that is done only for the newest. The others
+  /// get their counts from the chains of messages that commit and answer them.
+  package static let followedRequestCountMax: Int = 100
+
+  /// The places of the requests whose delays are counted while they wait, oldest first.
+  private var followedPlaces: [Int] {
+    let places = Array(open.indices.reversed().lazy.filter { !open[$0].isLost }.prefix(Self.followedRequestCountMax + 1))
+    return places.count > Self.followedRequestCountMax ? [places[0]] : places.reversed()
+  }
+
   /// What the client of a request has waited for, until its answer or until now. Empty for a lost request.
   package func wait(ofRequestAt position: Int, in cluster: Cluster) -> DelayPath {
     records[position].loss == nil ? chain(ofRequestAt: position) : DelayPath()
@@ -42,7 +52,7 @@ extension RequestHistory {
     }
     let receiver = item.message.to
     let beginsNextDelay = !record.sent.isEmpty
-    for place in open.indices where !open[place].isLost {
+    for place in followedPlaces {
       let index = open[place].index
       if receiver == open[place].node && index != open[place].settledIndex && cluster.knowsCommit(of: index, at: receiver) {
         open[place].settledIndex = index
@@ -76,26 +86,31 @@ extension RequestHistory {
   /// Whether a message in flight may still commit or answer the request within so many delays.
   private func canFinish(_ place: Int, within count: Int, in cluster: Cluster) -> Bool {
     let messages = cluster.network.messages
+    let canCountVotes = cluster.canCountVotes
     for position in messages.indices {
       let isFast = messages[position].message.kind == .fastProposal || messages[position].message.kind == .fastVote
-      if isFast && !cluster.canCountVotes { continue }
+      if isFast && !canCountVotes { continue }
       let rest = messages[position].message.kind.delaysToFollow(isCommitted: open[place].isCommitted)
-      guard rest < count, open[place].waits(for: messages[position].message, in: cluster) else { continue }
-      let number = chains.delay(of: messages[position].originalNumber, for: open[place].delays)
-      if number + rest <= count && cluster.network.status(of: messages[position]) == .inFlight { return true }
+      guard rest < count, cluster.network.status(of: messages[position]) == .inFlight else { continue }
+      guard open[place].waits(for: messages[position].message, in: cluster) else { continue }
+      if chains.delay(of: messages[position].originalNumber, for: open[place].delays) + rest <= count { return true }
     }
     return false
   }
 
   private func newestPlace(waitingFor message: Message, in cluster: Cluster) -> Int? {
-    open.indices.last { open[$0].waits(for: message, in: cluster) }
+    followedPlaces.last { open[$0].waits(for: message, in: cluster) }
   }
 }
 
 extension Cluster {
   /// False from a leader's crash until its successor has committed an entry.
   fileprivate var canCountVotes: Bool {
-    settings.options[.direct] || nodes.contains { $0.raft?.role == .leader && $0.raft?.term == commits.records.last?.entry.term }
+    settings.options[.direct] || nodes.indices.contains { nodes[$0].raft?.role == .leader && nodes[$0].raft?.term == lastCommittedTerm }
+  }
+
+  private var lastCommittedTerm: Term? {
+    commits.records.isEmpty ? nil : commits.records[commits.records.count - 1].entry.term
   }
 }
 

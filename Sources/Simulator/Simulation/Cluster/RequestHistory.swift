@@ -13,6 +13,9 @@ package struct RequestHistory: Sendable {
   /// Stands in for the history while that is being changed. Making an empty one for each event is slow.
   fileprivate static let placeholder = RequestHistory()
 
+  /// The number of requests that have no answer.
+  package var openCount: Int { open.count }
+
   var isIdle: Bool { open.isEmpty }
 
   package func record(of request: RequestID) -> RequestRecord? { records.last { $0.subject == .write(request) } }

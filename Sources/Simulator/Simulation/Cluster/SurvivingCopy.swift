@@ -5,7 +5,9 @@ import Raft
 /// Remembering one copy saves searching every log and message again after each event.
 enum SurvivingCopy: Sendable {
   case log(NodeID, EntryPosition)
-  /// A node proposes or holds the value, or has it only on a disk. It was found when this index was the last committed.
+  /// The client's node waits for the outcome of its fast proposal. That stays so until one of its proposals ends.
+  case proposal(ProposerProgress)
+  /// A node holds the value, or has it only on a disk. It was found when this index was the last committed.
   case node(NodeID, lastCommitted: LogIndex)
   /// Whether self-approved entries can commit depends on several nodes and on their votes, so any event may end that.
   case selfApproved
@@ -13,6 +15,14 @@ enum SurvivingCopy: Sendable {
   case movable
   /// A forwarded proposal has no position.
   case message(MessageNumber, EntryPosition?)
+}
+
+/// Changes whenever a node stops waiting for one of its fast proposals.
+struct ProposerProgress: Hashable, Sendable {
+  let node: NodeID
+  let startCount: Int
+  /// The number of content IDs that the node has assigned and no longer waits for.
+  let endedCount: UInt64
 }
 
 /// What an event may have done to the copies of writes.
@@ -23,9 +33,11 @@ struct CopyChanges {
   /// The only node that the event can have changed, or `noNode` if there is none. Nil if it can have changed any.
   private var changedNode: NodeID?
   private let horizon: CommitHorizon
+  private let proposers: [ProposerProgress]
 
-  init(_ input: Input, _ facts: [Fact], horizon: CommitHorizon) {
+  init(_ input: Input, _ facts: [Fact], horizon: CommitHorizon, proposers: [ProposerProgress]) {
     self.horizon = horizon
+    self.proposers = proposers
     switch input {
     case .drop: changedNode = noNode
     case .tick(let node?), .persist(let node): changedNode = node
@@ -49,6 +61,7 @@ struct CopyChanges {
     switch copy {
     case .log(let node, let position): shortenedLogs.contains(node) || !horizon.admits(position)
     case .node(let node, let lastCommitted): lastCommitted != horizon.lastCommitted || changedNode == nil || changedNode == node
+    case .proposal(let progress): !proposers.contains(progress)
     case .selfApproved, .movable: true
     case .message(let number, let position): removedMessages.contains(number) || position.map(horizon.admits) == false
     }
@@ -96,8 +109,17 @@ extension Cluster {
     return unapplied.contains { $0.kind.isConfChange } ? [] : Array(open[...end])
   }
 
-  /// - Parameter index: Where the write is most likely to be.
-  func survivingCopy(of write: RequestID, near index: LogIndex, within horizon: CommitHorizon) -> SurvivingCopy? {
+  /// Nil if the node is down.
+  func proposerProgress(at position: Int) -> ProposerProgress? {
+    guard let proposer = nodes[position].raft?.replica.proposer else { return nil }
+    let endedCount = proposer.sequence &- UInt64(proposer.pendingCount)
+    return ProposerProgress(node: nodes[position].id, startCount: Int(nodes[position].startCount), endedCount: endedCount)
+  }
+
+  /// - Parameters:
+  ///   - index: Where the write is most likely to be.
+  ///   - content: Its ID, if it was a fast proposal.
+  func survivingCopy(of write: RequestID, near index: LogIndex, content: ContentID, within horizon: CommitHorizon) -> SurvivingCopy? {
     func isCopy(_ entry: Entry) -> Bool { ApplicationCommand.request(in: entry.data) == write }
     func canCommit(_ entry: Entry) -> Bool { horizon.admits(entry.position) && isCopy(entry) }
     func hasCopy(_ disk: MemoryStorage) -> Bool {
@@ -109,8 +131,9 @@ extension Cluster {
     for place in nodes.indices where index > horizon.lastCommitted {
       if let entry = nodes[place].logEntry(at: index), canCommit(entry) { return .log(nodes[place].id, entry.position) }
     }
-    if let client = position(of: write.client), nodes[client].proposedEntries.reversed().contains(where: isCopy) {
-      return .node(write.client, lastCommitted: horizon.lastCommitted)
+    if let client = position(of: write.client), let progress = proposerProgress(at: client) {
+      let isInFlight = nodes[client].raft?.replica.proposer.position(of: content) != nil
+      if isInFlight || nodes[client].proposedEntries.reversed().contains(where: isCopy) { return .proposal(progress) }
     }
     for item in network.messages.reversed() where !item.isDoomed {
       if item.message.kind == .propose && item.message.entries.contains(where: isCopy) { return .message(item.number, nil) }

@@ -3,7 +3,9 @@ import Raft
 /// The elections in a run so far, built from its event records.
 package struct ElectionHistory: Sendable {
   /// The elections, in the order in which the campaigns began.
-  package private(set) var elections: [Election] = []
+  package private(set) var elections = PagedArray<Election>()
+  /// The positions of the elections that have no outcome yet, in order.
+  private var runningPositions: [Int] = []
   /// The nodes that have restarted and have not learned of a leader since then.
   private var forgetful: Set<NodeID> = []
 
@@ -28,7 +30,7 @@ package struct ElectionHistory: Sendable {
 
   /// Returns whether the node won the election for `term`.
   func hasLed(_ node: NodeID, _ term: Term) -> Bool {
-    elections.contains { election in
+    elections.reversed().contains { election in
       if case .won = election.outcome { election.candidate == node && election.term == term } else { false }
     }
   }
@@ -46,6 +48,7 @@ package struct ElectionHistory: Sendable {
   private mutating func note(_ decision: Decision, of node: NodeID, arrived: InFlightMessage?, event: Int) {
     switch decision {
     case .campaignStarted(let term, preVote: false, let last):
+      runningPositions.append(elections.count)
       elections.append(Election(candidate: node, term: term, event: event, logEnd: last))
     case .pollCounted(let voter, let granted, preVote: false, let count):
       noteBallot(of: node, voter: voter, isGrant: granted, count: count, event: event)
@@ -101,11 +104,13 @@ package struct ElectionHistory: Sendable {
   }
 
   private mutating func end(of node: NodeID, _ outcome: Election.Outcome) {
-    change(node) { $0.outcome = outcome }
+    guard let position = running(node) else { return }
+    elections[position].outcome = outcome
+    runningPositions.removeAll { $0 == position }
   }
 
   private func running(_ node: NodeID) -> Int? {
-    elections.lastIndex { $0.candidate == node && $0.isRunning }
+    runningPositions.last { elections[$0].candidate == node }
   }
 
   private mutating func change(_ node: NodeID, _ body: (inout Election) -> Void) {

@@ -27,6 +27,10 @@ extension LogIndex: PageKey {
   var page: UInt64 { self >> 5 }
 }
 
+extension Term: PageKey {
+  var page: UInt64 { value >> 5 }
+}
+
 extension EntryPosition: PageKey {
   var page: UInt64 { index >> 5 }
 }

@@ -70,7 +70,7 @@ package struct PageReadouts: Hashable, Sendable {
     case .memory: return subject(in: cluster).map { PaperState.memory(of: $0) }
     case .replication: return subject(in: cluster).flatMap { PaperState.replication(to: $0.id, in: cluster) }
     case .reports: return reports(in: run)
-    case .ballots: return ballots(in: cluster.elections.elections)
+    case .ballots: return ballots(in: Array(cluster.elections.elections))
     case .lease: return Self.lease(in: cluster)
     case .promises: return Self.promises(in: cluster)
     case .commits: return commitIndexes(in: run)

@@ -51,7 +51,13 @@ extension Run {
   /// The results of the requests that were answered after an event.
   package func results(answeredAfter event: Int) -> [RequestResult] {
     let records = cluster.requestHistory.records
-    return records.indices.filter { records[$0].answer?.event ?? 0 > event }.flatMap { results($0..<$0 + 1) }
+    guard event < cursor else { return [] }
+    // Read whichever are fewer, the events or the requests.
+    let positions: [Int] =
+      cursor - event < records.count
+      ? self.records(event + 1...cursor).flatMap { $0.answeredRequests }.sorted()
+      : records.indices.filter { records[$0].answer?.event ?? 0 > event }
+    return positions.flatMap { results($0..<$0 + 1) }
   }
 
   package func result(of write: RequestID) -> RequestResult? {
