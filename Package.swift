@@ -172,7 +172,7 @@ var tools: [Target] {
       ["Exports", "LatencyTables", "Lessons", "Platform", "Races", "RaftCoding", "Traces", "Transcripts", "Trials", "UserFiles"],
       exclude: ["Corpus", "fuzz"]),
     tool("native-page", at: "Tools/NativePage", ["Platform", "WebScreen"]),
-    tool("screen-monkey", at: "Tools/ScreenMonkey", ["NcursesTerminal", "Presentation"]),
+    tool("screen-monkey", at: "Tools/ScreenMonkey", ["NcursesTerminal", "Presentation", "UserFiles"]),
     tool("terminal-probe", at: "Tools/TerminalProbe", ["NcursesTerminal", "TerminalUI", "UserFiles"]),
   ]
 }

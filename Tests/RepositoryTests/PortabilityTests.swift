@@ -27,6 +27,8 @@ struct PortabilityTests {
     "Sources/Apps/fastraft/Attach/StreamSocket.swift": "socket constants, and how SIGPIPE is suppressed",
     "Tests/Screen/PresentationTests/Features/Export/PictureExportTests.swift": "where the XML parser is",
     "Tests/TestSupport/Traits.swift": "whether the SDK has the testing library",
+    "Tests/Apps/FastraftTests/TerminalControlTests.swift": "whether the system's ncurses can use 24-bit colour",
+    "Tools/ScreenMonkey/MonkeyDisk.swift": "the type of a resource constant",
     "Tools/ScreenMonkey/main.swift": "the type of a timer constant",
   ]
   private static let conditions = ["os(", "canImport(", "__APPLE__", "__linux__", "__GLIBC__"]

@@ -19,7 +19,10 @@ struct ActionGenerator {
 
   mutating func nextAction() -> MonkeyAction {
     switch random.number(1...100) {
-    case 1...40: .press((1...random.number(1...4)).map { _ in key() })
+    case 1...3: .proposeMarked(stepsBack: random.one(of: [0, 0, 1, 5]))
+    case 4...5: .leave(keys: random.one(of: ["q", "qs\n", "qs\ns\n", ":q\n", ":quit\ns\n", ":save a\ny", ":save a\nyq", "Q"]))
+    case 6: random.once(in: 4) ? .deleteAutosaveFolder : .fillDisk(fileSizeMax: random.once(in: 2) ? nil : random.number(0...2000))
+    case 7...40: .press((1...random.number(1...4)).map { _ in key() })
     case 41...42: .disturbPrompt(opener: random.one(of: Array(":p/o")), (0...random.number(0...5)).map { _ in disturbance() })
     case 43: .propose(pasted: random.once(in: 4) ? String(repeating: "v", count: random.one(of: [65_536, 65_537])) : text())
     case 44...46: .send(split(joinedKeys()), pausesBetween: random.once(in: 2))

@@ -15,7 +15,11 @@ struct HeadlessScreen {
   private var isDirty: Bool = true
   /// Whether a click on the last line, which has the labelled buttons, is left out.
   private var avoidsFooter: Bool = false
-  private var autosave: String?
+  private let disk = MonkeyDisk()
+  /// The typed values that the user has not agreed to drop.
+  private var markedValues: [String] = []
+  private var markedCount: Int = 0
+  private var isAskedAboutLoss: Bool = false
   /// The first broken promise.
   private(set) var problem: String?
 
@@ -33,6 +37,14 @@ struct HeadlessScreen {
       checkDecoder()
     case .disturbPrompt(let opener, let disturbances): disturbPrompt(openedBy: opener, with: disturbances)
     case .propose(let value): for key in [.character("p"), .paste(value), .enter] as [KeyEvent] { handle(key) }
+    case .proposeMarked(let stepsBack): proposeMarked(stepsBack: stepsBack)
+    case .leave(let keys):
+      closeEverything()
+      for key in keys { handle(key == "\n" ? .enter : .character(key)) }
+    case .fillDisk(let fileSizeMax): disk.fileSizeMax = fileSizeMax
+    case .deleteAutosaveFolder:
+      disk.deleteFolder()
+      answerRequests()
     case .command(let line):
       handle(.character(":"))
       for character in line { handle(.character(character)) }
@@ -84,7 +96,17 @@ struct HeadlessScreen {
     }
     eventCount += 1
     isDirty = true
+    // The help can answer the question below it.
+    if model.topOverlayName != "the help" { isAskedAboutLoss = model.topOverlayName == "the quit confirmation" }
+    let replacementCount = model.replacementCount
     model.handle(key)
+    // Opening a file takes more steps.
+    let isLeaving = model.effects.contains { effect in
+      if case .open = effect { return true }
+      return effect == .quit
+    }
+    let hasAgreed = isAskedAboutLoss && key != .character("Q") && (isLeaving || model.replacementCount != replacementCount)
+    if hasAgreed { markedValues = [] }
     answerRequests()
   }
 
@@ -95,11 +117,8 @@ struct HeadlessScreen {
       if answers % 3 == 0 { model.askToReplace(destination: path) }
       if answers % 3 == 1 { model.refuseDestination(because: "\(path): cannot be written") }
     }
-    switch model.takeAutosaveUpdate() {
-    case .nothing: autosave = nil
-    case .whole(_, let text): autosave = text
-    case .more(let text): autosave? += text
-    }
+    disk.apply(model.takeAutosaveUpdate())
+    model.report(autosaveProblem: disk.problem)
   }
 
   private mutating func answer(_ effect: ScreenEffect) {
@@ -111,12 +130,12 @@ struct HeadlessScreen {
       if model.isSavingRun { checkOpening(text) }
       switch answers % 3 {
       case 0: model.askToReplace(file: path, with: text)
-      case 1: model.report("saved \(path)")
+      case 1: finishSaving(text, to: path)
       default: model.report(problem: "\(path): cannot be written")
       }
     case .replace(let path, let text):
       if model.isSavingRun { checkOpening(text) }
-      model.report("saved \(path)")
+      finishSaving(text, to: path)
     case .picture(let path, let format, let part):
       _ = model.picture(format, of: part, size: size, glyphs: .unicode, theme: Theme(name: "plain"))
       model.report("saved \(path)")
@@ -126,6 +145,11 @@ struct HeadlessScreen {
         model.report(problem: "\(error)")
       }
     }
+  }
+
+  private mutating func finishSaving(_ text: String, to path: String) {
+    if model.isSavingRun { disk.savedTexts.append(text) }
+    model.report("saved \(path)")
   }
 }
 
@@ -169,9 +193,32 @@ extension HeadlessScreen {
     handle(.escape)
   }
 
+  private mutating func proposeMarked(stepsBack: Int) {
+    closeEverything()
+    markedCount += 1
+    let value = "mark\(markedCount)z"
+    for _ in 0..<stepsBack { handle(.character("h")) }
+    let requestCount = model.simulatedRun?.requestCount
+    perform(.command("propose 1 \(value)"))
+    // What the user does in a lesson is not kept.
+    let isWork = !model.hasCard && model.simulatedRun?.requestCount != requestCount && !isInLesson
+    if isWork { markedValues.append(value) }
+  }
+
+  private var isInLesson: Bool { if case .lesson? = model.origin { true } else { false } }
+
+  /// Unless the user has been told that the autosave fails, every marked value must be in some file.
+  mutating func checkDisk() {
+    let autosaves = disk.autosaveTexts
+    if autosaves.contains(where: { !$0.hasSuffix("\n") }) { fail("an autosave file ends within a line") }
+    guard disk.problem == nil else { return }
+    let texts = autosaves + disk.savedTexts
+    for value in markedValues where !texts.contains(where: { $0.contains(value) }) { fail("\(value) is not on disk") }
+  }
+
   /// Saves the run, which ``answer(_:)`` then opens.
   mutating func checkSaving() {
-    if let autosave { checkOpening(autosave) }
+    for text in disk.autosaveTexts { checkOpening(text) }
     // A trace or a transcript has no run to save.
     guard model.simulatedRun != nil else { return }
     perform(.command("save monkey.fastraft"))

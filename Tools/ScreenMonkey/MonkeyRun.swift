@@ -30,11 +30,13 @@ struct MonkeyRun {
       if chosen?.contains(number) == false { continue }
       if isVerbose { printUnbuffered("  \(number): \(action)") }
       headless.perform(action)
+      if number % 5 == 4 { headless.checkDisk() }
       if number % 50 == 49 { check(&headless) }
       if let problem = headless.problem { return (headless.eventCount, problem) }
     }
     headless.draw()
     check(&headless)
+    headless.checkDisk()
     headless.checkSaving()
     return (headless.eventCount, headless.problem)
   }

@@ -1,6 +1,7 @@
 #include "internal.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -39,6 +40,17 @@ void crash_guard_restore(void) {
   standard_error_restore();
 }
 
+void crash_guard_leave_if_in_background(void) {
+  if (!is_armed) return;
+  pid_t foreground = tcgetpgrp(terminal);
+  if (foreground <= 0 || foreground == getpgrp()) return;
+  int nowhere = open("/dev/null", O_RDWR);
+  if (nowhere < 0) return;
+  dup2(nowhere, STDIN_FILENO);
+  dup2(nowhere, STDOUT_FILENO);
+  close(nowhere);
+}
+
 // Calls the previous handler as if it had received the signal directly. If it returns, or if there was none, the signal is re-raised so
 // that its default action runs when this handler returns.
 static void chain(const struct sigaction *previous, int signal_number, siginfo_t *info, void *context) {
@@ -53,18 +65,20 @@ static void chain(const struct sigaction *previous, int signal_number, siginfo_t
 }
 
 // The message to print on a crash. It is double-buffered, so that a crash during an update still finds a complete message.
-static char crash_messages[2][1024];
+static struct { char text[1024], path[1024]; } crash_messages[2];
 static volatile sig_atomic_t current_message;
 
-void crash_guard_set_message(const char *text) {
+void crash_guard_set_message(const char *text, const char *path) {
   int next = 1 - current_message;
-  strncpy(crash_messages[next], text, sizeof crash_messages[next] - 1);
+  strncpy(crash_messages[next].text, text, sizeof crash_messages[next].text - 1);
+  strncpy(crash_messages[next].path, path, sizeof crash_messages[next].path - 1);
   current_message = next;
 }
 
 static void on_fatal_signal(int signal_number, siginfo_t *info, void *context) {
   crash_guard_restore();
-  write_all(STDERR_FILENO, crash_messages[current_message], strlen(crash_messages[current_message]));
+  const char *text = crash_messages[current_message].text;
+  if (access(crash_messages[current_message].path, F_OK) == 0) write_all(STDERR_FILENO, text, strlen(text));
   for (int i = 0; i < fatal_signal_count; i++) {
     if (fatal_signals[i] == signal_number) chain(&previous_actions[i], signal_number, info, context);
   }

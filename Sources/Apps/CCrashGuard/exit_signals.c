@@ -28,6 +28,9 @@ static void wake(void) {
 }
 
 static void on_exit_signal(int signal_number) {
+  int error = errno;
+  crash_guard_leave_if_in_background();
+  errno = error;
   if (received) {
     crash_guard_restore();
     struct sigaction standard = {.sa_handler = SIG_DFL};

@@ -66,6 +66,12 @@ package final class Terminal {
     return signalPipe
   }
 
+  /// tmux may also call itself `screen`.
+  package static func isGNUScreen(environment: (String) -> String?) -> Bool {
+    let type = environment("TERM") ?? ""
+    return type.hasPrefix("screen.") || (type.hasPrefix("screen") && environment("STY") != nil)
+  }
+
   package var size: Size { Self.screenSize() }
 
   static func screenSize() -> Size {
@@ -191,8 +197,8 @@ package final class Terminal {
     return key
   }
 
-  /// Sets an extra line to print if the program crashes. An empty string prints nothing.
-  package func setCrashMessage(_ text: String) { crash_guard_set_message(text.isEmpty ? "" : text + "\n") }
+  /// Sets an extra line to print if the program crashes. It is left out if the file that it speaks of is gone by then.
+  package func setCrashMessage(_ text: String, ifFileExists path: String) { crash_guard_set_message(text + "\n", path) }
 
   /// Restores the terminal and writes the buffered standard error. Idempotent.
   package func close() {

@@ -13,8 +13,8 @@ bool crash_guard_save_modes(int tty);
 /// modes and standard error. It then calls the previous signal handler so that the crash report is visible. The bytes are copied.
 void crash_guard_arm(const void *bytes, size_t length);
 
-/// Sets an extra line to print to standard error on a fatal signal. An empty string prints nothing. The text is copied.
-void crash_guard_set_message(const char *text);
+/// Sets an extra line to print to standard error on a fatal signal. It is printed only if a file exists at `path`. Both are copied.
+void crash_guard_set_message(const char *text, const char *path);
 
 /// Disarms the guard after the terminal has been restored normally.
 void crash_guard_disarm(void);

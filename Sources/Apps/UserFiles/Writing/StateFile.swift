@@ -17,10 +17,11 @@ package struct StateFile {
     return String(decoding: data, as: UTF8.self)
   }
 
-  /// Replaces the contents. Errors are ignored, because the state is only a convenience.
-  package func write(_ text: String) {
-    guard let directory else { return }
+  /// Replaces the contents, and returns whether it could.
+  @discardableResult
+  package func write(_ text: String) -> Bool {
+    guard let directory else { return false }
     try? FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
-    try? OutputFile(named: "\(directory)/\(name)") { _ in nil }.replace(with: text)
+    return (try? OutputFile(named: "\(directory)/\(name)") { _ in nil }.replace(with: text)) != nil
   }
 }

@@ -51,6 +51,9 @@ struct ScreenLoop {
       }
       throw Failure.unusable("\(error)")
     }
+    if setting.options.color == .trueColor && terminal.depth < .trueColor {
+      application.report(problem: "24-bit colour needs a TERM with 256 colours and ncurses 6.1 or later, so fewer colours are used.")
+    }
     if setting.options.isMouseOn { terminal.setMouse(true) }
     if setting.isThemeAutomatic && terminal.depth > .monochrome {
       assumedBackground = .dark
@@ -82,7 +85,8 @@ struct ScreenLoop {
   /// Offers to resume a session that ended before the user could save it.
   mutating func offerUnsavedSession() {
     let environment = ProcessInfo.processInfo.environment
-    if let path = SessionFiles.adoptLeftoverSessions(environment: { environment[$0] }) { application.offer(unsavedSession: path) }
+    let paths = SessionFiles.adoptLeftoverSessions(environment: { environment[$0] })
+    if let newest = paths.first { application.offer(unsavedSession: newest, otherCount: paths.count - 1) }
   }
 
   /// Runs until the user quits or a signal arrives. The terminal is always restored.
@@ -121,19 +125,26 @@ struct ScreenLoop {
         isDirty = true
       case .timeout: isDirty = isDirty || hasMoved
       case .ended(let signal):
-        terminal.close()
-        if let path = files.path { Output.error("fastraft: \(Self.exitMessage(path))") }
+        close()
         throw ExitCode(signal.exitStatus)
       }
       performEffects()
       checkDestination()
       listWantedFolder()
+      let problem = files.problem
       updateAutosave()
+      if files.problem != problem { isDirty = true }
     }
-    // Remove the autosave file, because the user quit deliberately.
-    files.remove()
-    terminal.close()
+    close()
     if let copied { try Output.line(copied) }
+  }
+
+  /// Restores the terminal, and says what has become of the work that the user has neither saved nor discarded.
+  private mutating func close() {
+    updateAutosave()
+    terminal.close()
+    if let path = files.path { Output.error(Self.exitMessage(path)) }
+    if let problem = files.problem { Output.error("fastraft: your latest changes are not saved: \(problem)") }
   }
 
   private mutating func paint() { terminal.paint(application.frame(size: terminal.size, glyphs: terminal.glyphs)) }
@@ -162,16 +173,17 @@ struct ScreenLoop {
   /// Updates the autosave file right away, so that a crash loses nothing.
   private mutating func updateAutosave() {
     let before = files.path
-    switch application.takeAutosaveUpdate() {
-    case .nothing: files.remove()
-    case .whole(let branch, let text): files.write(branch: branch, text)
-    case .more(let text): files.append(text)
-    }
-    if files.path != before { terminal.setCrashMessage(files.path.map { "fastraft: \(Self.exitMessage($0))" } ?? "") }
+    let update = application.takeAutosaveUpdate()
+    if update.leavesEarlierFiles { files.startAfresh() }
+    files.keep(branches: update.branches)
+    for write in update.writes { files.add(write.text, toBranch: write.branch, isWhole: write.isWhole) }
+    files.flush()
+    application.report(autosaveProblem: files.problem)
+    if files.path != before { terminal.setCrashMessage(files.path.map(Self.exitMessage) ?? "", ifFileExists: files.path ?? "") }
   }
 
   private static func exitMessage(_ path: String) -> String {
-    "your session is saved in \(path); you can resume it at the next start"
+    "fastraft: your session is saved in \(path); you can resume it at the next start"
   }
 
   /// The longest time that pending input can postpone a frame.
@@ -194,7 +206,7 @@ struct ScreenLoop {
         // Merge with the file, because another instance may have saved progress in the meantime.
         var progress = LessonProgress(text: text)
         progress.add(LessonProgress(text: StateFile.lessons.read()))
-        StateFile.lessons.write(progress.text)
+        application.report(isProgressSaved: StateFile.lessons.write(progress.text))
       case .copy(let text):
         terminal.copy(base64: Data(text.utf8).base64EncodedString())
         copied = text

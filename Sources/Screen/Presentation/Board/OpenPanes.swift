@@ -148,8 +148,7 @@ struct OpenPanes: Sendable {
   /// - Parameter isStillClosing: Whether the user has kept pressing the key since it closed a dialog, which is no decision to quit.
   func leave(by key: KeyEvent, isStillClosing: Bool, in session: Session) -> [ScreenAction] {
     if key == .escape { return focus.pane == .messages ? [.clearNotice, .focus(.cluster)] : [.clearNotice] }
-    guard session.unsavedCount > 0 else { return [.ask(.quit)] }
-    return [.open(ConfirmLeaveOverlay(opening: nil, unsavedCount: session.unsavedCount, ignoresQuitKey: isStillClosing))]
+    return [session.confirmingLoss(nil, ignoresQuitKey: isStillClosing)]
   }
 
   /// Answers a key that is bound to nothing in the focused pane.

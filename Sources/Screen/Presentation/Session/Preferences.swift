@@ -17,6 +17,8 @@ struct Preferences: Sendable {
   var prefersStage: Bool = false
   /// The path of the run that the user saved last.
   var savedRun: String?
+  /// False if the progress in the lessons could not be written.
+  var isProgressSaved: Bool = true
 
   var savedRunName: String? {
     savedRun?.utf8.split(separator: UInt8(ascii: "/")).last.map { String(decoding: $0, as: UTF8.self) }

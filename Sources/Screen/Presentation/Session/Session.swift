@@ -35,6 +35,8 @@ struct Session: Sendable {
   var notice: Notice?
   /// A warning about the whole run, shown whenever there is no other notice.
   let standingNotice: Notice?
+  /// Why unsaved work would not survive a crash. It too is shown whenever there is no other notice.
+  var autosaveWarning: Notice?
   var preferences: Preferences
   var presenter = Presenter()
 
@@ -73,7 +75,8 @@ struct Session: Sendable {
 
   /// An audience is not shown the commands behind the keys.
   var shownNotice: Notice? {
-    !presenter.viewer.echoesCommands && notice?.kind == .command ? standingNotice : notice ?? standingNotice
+    let isHidden = !presenter.viewer.echoesCommands && notice?.kind == .command
+    return (isHidden ? nil : notice) ?? autosaveWarning ?? standingNotice
   }
 
   /// The session as it is drawn: while a step is animated, with the run as it was before the step.
@@ -93,8 +96,8 @@ struct Session: Sendable {
   }
 
   mutating func takeAutosaveUpdate() -> AutosaveUpdate {
-    let hasUnsaved = unsavedCount > 0
-    return content.simulation?.lend { $0.autosave.takeAutosaveUpdate(of: $0.run, hasUnsaved: hasUnsaved) } ?? .nothing
+    guard countsChanges else { return AutosaveUpdate() }
+    return content.simulation?.lend { $0.autosave.takeUpdate(of: $0.run) } ?? AutosaveUpdate()
   }
 
   mutating func changeNames() -> [ScreenAction] {

@@ -33,7 +33,7 @@ extension ClusterScreen {
   }
 
   /// Whether the file that is being written is the run itself.
-  package var isSavingRun: Bool { session.content.simulation?.autosave.isSaving == true }
+  package var isSavingRun: Bool { session.content.simulation?.autosave.saving != nil }
   /// Whether the pictures have a card: in a lesson, and in the web page also in a talk.
   package var hasCard: Bool { traits.hasCard }
   package var hasPlayButtons: Bool { traits.hasPlayButtons }

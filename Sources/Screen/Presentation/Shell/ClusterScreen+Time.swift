@@ -69,8 +69,12 @@ extension ClusterScreen {
     guard let result = stack[position].result else { return }
     input.refusal = nil
     supervising { screen in
+      // The user may be in the middle of a line.
+      var prompt = screen.stack.last?.unwrapped(as: PromptOverlay.self)
+      prompt?.problem = nil
       screen.stack.removeSubrange(position...)
       screen.perform(result)
+      if let prompt { screen.stack.append(AnyDialog(prompt)) }
     }
   }
 }

@@ -25,6 +25,8 @@ package struct ClusterScreen: Sendable {
 
   /// Whether a dialog or a mode is in front of the user's run.
   var isCovered: Bool { !stack.isEmpty || !showsRun }
+  /// Whether a long command is running.
+  var hasJob: Bool { stack.contains { $0.kind.place == ProgressOverlay<SaveJob>.place } }
   var hasDialogOrView: Bool { isCovered || !panes.views.isEmpty }
   /// The keys of that dialog or mode.
   var coverKeyHints: [KeyHintSpec]? { stack.last?.keyHints ?? modes.cover?.keyHints }
@@ -73,9 +75,27 @@ package struct ClusterScreen: Sendable {
   }
 
   package mutating func takeAutosaveUpdate() -> AutosaveUpdate { session.takeAutosaveUpdate() }
-  package mutating func offer(unsavedSession path: String) { dispatch(Autosave.offerToResume(from: path)) }
+
+  /// Says why the autosave files are not up to date, or with nil that they are.
+  package mutating func report(autosaveProblem problem: String?) {
+    let warning = problem.map { Notice(text: "Autosave failed: \($0). Use :save FILE to keep your work.", kind: .problem) }
+    guard warning?.text != session.autosaveWarning?.text else { return }
+    if session.notice?.text == session.autosaveWarning?.text || warning != nil { session.notice = warning }
+    session.autosaveWarning = warning
+  }
+
+  package mutating func report(isProgressSaved: Bool) { session.preferences.isProgressSaved = isProgressSaved }
+
+  package mutating func offer(unsavedSession path: String, otherCount: Int = 0) {
+    dispatch(Autosave.offerToResume(from: path, otherCount: otherCount))
+  }
+
   package mutating func askToReplace(file path: String, with text: String) {
-    open(ConfirmationOverlay(replacing: path, by: [.ask(.replace(path: path, text: text))]))
+    // Nothing is being saved unless the user agrees.
+    let replacing: [ScreenAction] =
+      isSavingRun ? [.allowReplacing(path), .saveRun(path: path, text: text)] : [.ask(.replace(path: path, text: text))]
+    session.content.simulation?.autosave.saving = nil
+    open(ConfirmationOverlay(replacing: path, by: replacing))
   }
 
   /// The file that a long job has just begun to fill. A front end that has files checks it now, so that a refusal comes before the work.
@@ -95,14 +115,15 @@ package struct ClusterScreen: Sendable {
 
   /// Reports that an effect failed.
   package mutating func report(problem: String) {
-    session.content.simulation?.autosave.isSaving = false
+    session.content.simulation?.autosave.saving = nil
     perform([.problem(problem)] + input.retryFilePrompt(after: problem))
   }
 
   /// Reports that an effect succeeded.
   package mutating func report(_ information: String) {
     let prompt = input.filePrompt.take()?.unwrapped(as: PromptOverlay.self)
-    if session.content.simulation?.autosave.finishSaving() == true { perform(prompt?.onceSaved ?? []) }
+    let hasSavedRun = session.content.simulation?.lend { $0.autosave.finishSaving(of: $0.run) } ?? false
+    if hasSavedRun { perform(prompt?.onceSaved ?? []) }
     dispatch(exportWarning.take().map { .problem("saved, but \($0)") } ?? .inform(information))
   }
 }

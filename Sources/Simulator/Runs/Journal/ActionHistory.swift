@@ -51,11 +51,10 @@ package struct ActionHistory: Sendable {
 
 extension Run {
   /// Whether the current branch and another have the same history up to an event.
-  fileprivate func shares(_ event: Int, with other: Branch.ID) -> Bool {
-    func owner(on id: Branch.ID) -> Branch.ID {
-      guard event <= branches[id].forkEvent, let parent = branches[id].parent else { return id }
-      return owner(on: parent)
-    }
-    return branches.indices.contains(other) && owner(on: other) == owner(on: branch)
+  fileprivate func shares(_ event: Int, with other: Branch.ID) -> Bool { branch(branch, contains: Bookmark(branch: other, event: event)) }
+
+  /// Whether a branch passes through a place, which may be named by another branch.
+  package func branch(_ id: Branch.ID, contains place: Bookmark) -> Bool {
+    branches.indices.contains(place.branch) && journal.owner(of: place.event, on: place.branch) == journal.owner(of: place.event, on: id)
   }
 }

@@ -16,17 +16,14 @@ import Testing
     var file = ""
     for keys in steps {
       driver.type(keys)
-      switch driver.application.takeAutosaveUpdate() {
-      case .nothing: continue
-      case .whole(_, let text): file = text
-      case .more(let text): file += text
-      }
+      for write in driver.application.takeAutosaveUpdate().writes { file = write.isWhole ? write.text : file + write.text }
+      if file.isEmpty { continue }
       var resumed = try ScreenDriver().application
       try resumed.load(scenario: file, from: "unsaved")
       let left = driver.application.run
       #expect(resumed.run.cluster.nodes.map { $0.fingerprint() } == left.cluster.nodes.map { $0.fingerprint() }, "after \(keys)")
       #expect(resumed.eventCount - resumed.cursor == left.eventCount - left.cursor, "after \(keys)")
-      #expect(driver.application.takeAutosaveUpdate() == .more(""))
+      #expect(driver.application.takeAutosaveUpdate().writes.isEmpty)
     }
     #expect(!file.isEmpty)
   }

@@ -12,7 +12,7 @@ enum GivenCommand {
 
   /// Marks the run that has just started as unsaved, and introduces it unless it has a warning.
   static func finish(note: String, in session: inout Session) -> [ScreenAction] {
-    session.content.simulation?.autosave.unsavedCount = 1
+    session.content.simulation?.autosave.noteChange(at: Bookmark(branch: 0, event: 0))
     guard session.standingNotice == nil else { return [] }
     return [.inform("New run from these logs and terms\(note). :save FILE writes them as given lines.")]
   }
@@ -56,6 +56,7 @@ enum GivenCommand {
       return .problem("Cannot start from this state: \(error.problem); expected \(error.expected).")
     }
     let start = ScreenAction.start(settings, note: copy.note)
-    return source.eventCount > 0 ? session.confirmingLoss(start) : start
+    let hasEvents = source.run?.branches.contains { $0.eventCount > 0 } ?? false
+    return hasEvents ? session.confirmingLoss(start) : start
   }
 }

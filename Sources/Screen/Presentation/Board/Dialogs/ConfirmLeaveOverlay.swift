@@ -1,4 +1,8 @@
+import Explanations
+import Raft
+import Runs
 import TerminalUI
+import TextFormats
 
 /// Asks for confirmation before the user discards unsaved changes or leaves a mode.
 struct ConfirmLeaveOverlay: TextDialog {
@@ -23,7 +27,7 @@ struct ConfirmLeaveOverlay: TextDialog {
 
   /// The action to perform if the user confirms, or nil to quit.
   let opening: ScreenAction?
-  let unsavedCount: Int
+  var unsaved = UnsavedWork()
   var alternative: Alternative?
   /// Whether only Enter confirms, and not the key that opened the dialog.
   var ignoresQuitKey: Bool = false
@@ -40,24 +44,38 @@ struct ConfirmLeaveOverlay: TextDialog {
   }
 
   func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
-    let leaving: [ScreenAction] = [.close, opening ?? .ask(.quit)]
-    var outcomes: [Action: [ScreenAction]] = [.quitAnyway: leaving, .choose: leaving, .saveFirst: [.close, .open(savePrompt)]]
+    let leaving: [ScreenAction] = [.close] + (opening.map { [$0] } ?? [.discardChanges, .ask(.quit)])
+    var outcomes: [Action: [ScreenAction]] = [.quitAnyway: leaving, .choose: leaving, .saveFirst: [.close] + saving]
     if let action = alternative?.action { outcomes[action] = [.close, .main(action)] }
     return outcomes
   }
 
-  private var savePrompt: PromptOverlay {
+  /// Saves one branch, and then asks about the rest.
+  private var saving: [ScreenAction] {
     var prompt = PromptOverlay.saving
-    prompt.onceSaved = [opening ?? .ask(.quit)]
-    return prompt
+    var approach: [ScreenAction] = []
+    if let place = unsaved.placeOnOtherBranch {
+      // The usual name may be that of the branch that has just been saved.
+      prompt = PromptOverlay(
+        .fileName(command: "save"), suggestion: place.branch == 0 ? "main.fastraft" : "branch-\(place.branch).fastraft")
+      approach = [.closeCover, .go(to: place)]
+    }
+    prompt.onceSaved = [.leaveRun(opening: opening.map { Boxed(wrappedValue: $0) })]
+    return approach + [.open(prompt)]
   }
 
   private var lines: [StyledText] {
     if let alternative { return alternative.lines }
-    let isOne = unsavedCount == 1
+    let changes = counted(unsaved.count, "unsaved change")
+    guard let branches = unsaved.branchesText else {
+      return [
+        StyledText("You have \(changes).", .text), StyledText(),
+        StyledText("Save the run as a scenario to reopen or share it later.", .explanation),
+      ]
+    }
     return [
-      StyledText("You have \(unsavedCount) unsaved change\(isOne ? "" : "s").", .text), StyledText(),
-      StyledText("Save the run as a scenario to reopen or share it later.", .explanation),
+      StyledText("You have \(changes) on \(branches).", .text), StyledText(),
+      StyledText("Each branch is saved in a file of its own.", .explanation),
     ]
   }
 
@@ -69,9 +87,35 @@ struct ConfirmLeaveOverlay: TextDialog {
   }
 }
 
+/// The changes that leaving a run would lose.
+struct UnsavedWork: Sendable {
+  private static let namedBranchCountMax: Int = 3
+
+  var count: Int = 0
+  /// Such as `main and branch 2`. Nil if the current branch has all the changes.
+  var branchesText: String?
+  /// The latest change, if the current branch has none.
+  var placeOnOtherBranch: Bookmark?
+
+  init() {}
+
+  init(_ autosave: Autosave, in run: Run) {
+    count = autosave.unsavedCount
+    let countHere = autosave.changes.count { run.branch(run.branch, contains: $0) }
+    if countHere == 0 { placeOnOtherBranch = autosave.changes.last }
+    if countHere == count { return }
+    let names = autosave.changedBranches.map { run.branches[$0].name }
+    branchesText = names.count <= Self.namedBranchCountMax ? list(names) : "\(names.count) branches"
+  }
+}
+
 extension Session {
   /// Returns an action that replaces the run, or a question first if that would lose changes.
-  func confirmingLoss(_ action: ScreenAction) -> ScreenAction {
-    unsavedCount > 0 ? .open(ConfirmLeaveOverlay(opening: action, unsavedCount: unsavedCount)) : action
+  ///
+  /// - Parameter action: Nil to quit.
+  func confirmingLoss(_ action: ScreenAction?, ignoresQuitKey: Bool = false) -> ScreenAction {
+    guard unsavedCount > 0, let simulation = content.simulation else { return action ?? .ask(.quit) }
+    let unsaved = UnsavedWork(simulation.autosave, in: simulation.run)
+    return .open(ConfirmLeaveOverlay(opening: action, unsaved: unsaved, ignoresQuitKey: ignoresQuitKey))
   }
 }

@@ -52,7 +52,7 @@ extension ClusterScreen {
     show(stop: lessonStop)
     session.content.simulation?.run = earlier
     session.playback.news.open(earlier)
-    session.content.simulation?.autosave.unsavedCount = unsavedCount
+    session.content.simulation?.autosave.assumeChanges(count: unsavedCount, in: earlier)
     if lesson?.reader.phase(at: session.bookmark) == .moving { show(stop: lessonStop) }
     if var resumed = lesson {
       let actions = resumed.reader.attempt?.noteOutcome(in: earlier, from: 0, session.keys) ?? []

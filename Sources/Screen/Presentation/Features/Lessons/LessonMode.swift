@@ -77,15 +77,16 @@ struct LessonMode: Sendable {
   /// Esc returns to the page. The other key asks before it quits.
   func leave(by key: KeyEvent, isStillClosing: Bool, in session: Session) -> [ScreenAction] {
     guard key == .escape else {
-      let contents = session.title.map(Self.offerOfContents)
-      return [.open(ConfirmLeaveOverlay(opening: nil, unsavedCount: 0, alternative: contents, ignoresQuitKey: isStillClosing))]
+      let contents = session.title.map { Self.offerOfContents(leaving: $0, isProgressSaved: session.preferences.isProgressSaved) }
+      return [.open(ConfirmLeaveOverlay(opening: nil, alternative: contents, ignoresQuitKey: isStillClosing))]
     }
     // Only the notice tells a paused lesson from one that has stopped playing.
     return session.playback.autoplay.isOn ? [.focus(.lesson)] : [.clearNotice, .focus(.lesson)]
   }
 
-  private static func offerOfContents(leaving title: String) -> ConfirmLeaveOverlay.Alternative {
-    let lines = [StyledText("You are leaving the lesson \"\(title)\".", .text), StyledText("Your progress is saved.", .explanation)]
+  private static func offerOfContents(leaving title: String, isProgressSaved: Bool) -> ConfirmLeaveOverlay.Alternative {
+    let progress = isProgressSaved ? "Your progress is saved." : "Your progress could not be saved."
+    let lines = [StyledText("You are leaving the lesson \"\(title)\".", .text), StyledText(progress, .explanation)]
     return ConfirmLeaveOverlay.Alternative(lines: lines, action: .gallery, hint: "contents", button: "Contents")
   }
 

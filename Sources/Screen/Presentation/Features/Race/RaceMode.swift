@@ -89,6 +89,7 @@ struct RaceMode: Sendable {
 
   /// The message loss rates that the user can cycle through, in messages per thousand.
   private static let losses = [0, 50, 100, 200, 300]
+  private static let reportsPerDoubling: Int = 8
   private static let networks: [NetworkPlan?] = [nil, .regions, .farProposer]
 
   /// Creates a race that already has the results that the session's run has. Without any, it waits at its start.
@@ -150,6 +151,9 @@ struct RaceMode: Sendable {
     }
     if script.backlog > 0 {
       script.work()
+      // A report reads every row, so one for each slice of a long jump would take quadratic time.
+      let hasGrown = script.proposalCount - report.rows.count >= report.rows.count / Self.reportsPerDoubling
+      if script.backlog > 0 && !hasGrown { return false }
     } else {
       guard session.playback.play.isPlaying else { return false }
       guard play(milliseconds: milliseconds, in: &session) else { return session.playback.isAnimated }
@@ -329,6 +333,7 @@ struct RaceMode: Sendable {
     switch action {
     case .apply(let input, _): perform(Command(for: input), in: &session)
     case .perform(let command, _): perform(command, in: &session)
+    case .search: return [.inform("A race has no search; \(session.keys.name(of: .leave)) returns to your run")]
     default: return nil
     }
     report = RaceReport(script, unit: unit)

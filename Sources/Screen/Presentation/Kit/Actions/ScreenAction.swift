@@ -22,6 +22,10 @@ indirect enum ScreenAction: Sendable {
   case remember(String, prompt: String)
   /// Replace the current run.
   case replaceRun(RunSource, asksBeforeLosing: Bool = true)
+  /// Perform an action that replaces the run, or quit if there is none. Asks first if that would lose changes.
+  case leaveRun(opening: Boxed<ScreenAction>?)
+  /// The user has agreed to lose the unsaved changes.
+  case discardChanges
   /// Replace the current run with a new one. The note is added to the notice.
   case start(ClusterSettings, note: String)
   /// Replace the current run with a new cluster that has a leader.

@@ -61,7 +61,7 @@ extension Session {
     searchedBranch = nil
     playback.news = ShownNews()
     content.simulation?.history = ActionHistory()
-    content.simulation?.autosave.unsavedCount = 0
+    content.simulation?.autosave.forgetChanges()
     return [.rest, .forgetUndone, .showNewest]
   }
 

@@ -48,7 +48,7 @@ struct SimulationState: Sendable {
     if offersDrop, let node = crashedSender {
       text += "   \(nodeName(node))'s last messages can still arrive. Press \(keys.name(of: .drop)) to drop them."
     }
-    if input.isIntervention { autosave.unsavedCount += 1 }
+    if input.isIntervention { autosave.noteChange(at: run.bookmark) }
     undone = []
     return [.echo(text), .showNewest] + watchStop(after: start.event) + ScreenAction.stopping(at: record.violations.first)
   }
@@ -63,12 +63,13 @@ struct SimulationState: Sendable {
     do {
       let result = try command(&run)
       keepOffScript(since: start)
-      if run.branch != start.branch || run.eventCount != eventCount { autosave.unsavedCount += 1 }
       feedback = .echo(":\(text)" + (result.note.map { "   \($0)" } ?? ""))
     } catch {
       let offer = error.missingSettings.map { ConfirmationOverlay(replayingWith: $0, for: text, then: text) }
       feedback = offer.map { .open($0) } ?? .problem("\(error)")
     }
+    // A command that fails may have acted first.
+    if run.branch != start.branch || run.eventCount != eventCount { autosave.noteChange(at: run.bookmark) }
     return [feedback, .showNewest] + watchStop(after: start.event) + ScreenAction.stopping(at: run.violation(after: start.event))
   }
 
@@ -78,7 +79,7 @@ struct SimulationState: Sendable {
   mutating func follow(_ found: OnwardReport.Counterexample) -> [ScreenAction] {
     let note = branchingNote
     for input in found.inputs { run.apply(input) }
-    autosave.unsavedCount += 1
+    autosave.noteChange(at: run.bookmark)
     undone = []
     return [.showNewest, .problem("Violated: \(found.violation.checker): \(found.violation.explanation)" + note)]
   }
@@ -86,7 +87,7 @@ struct SimulationState: Sendable {
   /// Runs the commands that the "why not" dialog advised. On a live cluster, they start a simulated branch.
   mutating func follow(_ advice: WhyNot.Advice) -> [ScreenAction] {
     for input in advice.inputs { run.apply(input) }
-    autosave.unsavedCount += 1
+    autosave.noteChange(at: run.bookmark)
     return [.echo(advice.commands.map { ":" + $0 }.joined(separator: "  ")), .showNewest]
   }
 

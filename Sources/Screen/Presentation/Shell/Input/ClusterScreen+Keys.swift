@@ -1,4 +1,5 @@
 import Explanations
+import Narration
 import Raft
 import Runs
 import Simulation
@@ -14,6 +15,7 @@ extension ClusterScreen {
     { $0.offerToModes(.key($1)) },
     { $0.correctNumber(with: $1) },
     { $0.record($1) },
+    { $0.openPromptOverCover(by: $1) },
     { $0.handleInDialog($1) },
     { $0.finishMark(with: $1) },
     { $0.handleDigit($1) },
@@ -87,11 +89,35 @@ extension ClusterScreen {
     return nil
   }
 
+  /// A key that starts a line of text does so in a dialog or a race too, because the letters that follow would otherwise run as keys.
+  private func openPromptOverCover(by key: KeyEvent) -> [ScreenAction]? {
+    guard let keyHints = coverKeyHints, !isTyping, keyMap.action(for: key, among: keyHints) == nil else { return nil }
+    let prompt: PromptOverlay
+    switch keyMap.action(for: key, in: panes.focus.pane) {
+    case .command: prompt = PromptOverlay(.command)
+    case .search: prompt = PromptOverlay(.search, suggestion: session.eventSearch.text)
+    default: return nil
+    }
+    return hasJob ? [.open(prompt)] : [.interrupt, .open(prompt)]
+  }
+
+  /// Keeps a line that was typed during a job from acting on the run until the job is over. Returns whether it did.
+  private mutating func holdsLine(endedBy key: KeyEvent) -> Bool {
+    guard hasJob, var prompt = stack.last?.unwrapped(as: PromptOverlay.self) else { return false }
+    var endsLine = key == .enter
+    if case .paste(let text) = key { endsLine = text.contains { $0.isNewline } }
+    guard endsLine else { return false }
+    prompt.problem = "The last command is still running. Press Enter when it has finished."
+    stack[stack.count - 1] = AnyDialog(prompt)
+    return true
+  }
+
   /// The top dialog takes every key. It lets an action through by returning ``ScreenAction/main(_:)``.
   ///
   /// - Parameter meant: The action of a click, which replaces that of the key.
   mutating func handleInDialog(_ key: KeyEvent, as meant: Action? = nil) -> [ScreenAction]? {
     guard let top = stack.indices.last else { return nil }
+    if holdsLine(endedBy: key) { return [] }
     if stack[top].takesCounts && input.number.append(key) { return [] }
     let action = meant ?? keyMap.action(for: key, among: stack[top].keyHints)
     guard let press = takePress(of: key, as: action) else { return [] }

@@ -36,6 +36,8 @@ extension ClusterScreen {
       perform(session.forgetEvents())
 
     case .replaceRun(let source, asksBeforeLosing: true): dispatch(session.confirmingLoss(.replaceRun(source, asksBeforeLosing: false)))
+    case .leaveRun(let opening): dispatch(session.confirmingLoss(opening?.wrappedValue))
+    case .discardChanges: session.content.simulation?.autosave.discardChanges()
     case .replaceRun(.lesson(let name), _): openLesson(name)
     case .replaceRun(.scenario(let name), _): openScenario(name)
     case .start(let settings, let note):
@@ -99,11 +101,11 @@ extension ClusterScreen {
     case .close: if stack.popLast() == nil { panes.views.closeFront() }
     case .interrupt: interrupt()
     case .export(let effect, let warning):
-      session.content.simulation?.autosave.isSaving = false
+      session.content.simulation?.autosave.saving = nil
       exportWarning = warning
       effects.append(input.applyingConsent(to: effect))
     case .saveRun(let path, let text):
-      session.content.simulation?.autosave.isSaving = true
+      session.content.simulation?.lend { $0.autosave.saving = Bookmark(branch: $0.run.branch, event: $0.run.eventCount) }
       effects.append(input.applyingConsent(to: .save(path: path, text: text)))
     case .checkDestination(let path): if path != input.replaceableFile { input.uncheckedDestination = path }
     case .allowReplacing(let path): input.replaceableFile = path

@@ -207,7 +207,10 @@ extension ScreenKey {
       HelpText("Close the current view", "If none is open, quit (except with Esc). Asks first if there are unsaved changes.")
     )
     .performing { $0.leave(by: $1.key) },
-    KeyBinding([.character("Q"), .control("c")], .quit, .program, "quit", "Quit without asking.")
-      .once { $0.effects.append(.quit) },
+    KeyBinding(
+      [.character("Q"), .control("c")], .quit, .program, "quit",
+      HelpText("Quit without asking", "The next start offers to resume unsaved changes.")
+    )
+    .once { $0.effects.append(.quit) },
   ]
 }

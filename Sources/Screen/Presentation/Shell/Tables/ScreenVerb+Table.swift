@@ -85,7 +85,7 @@ extension ScreenVerb {
     switching("present", help: HelpText("Turn presenter mode on or off", "It shows the keys you press and a banner for each event.")) {
       $0.present($1 ?? !$0.session.presenter.isOn)
     },
-    performing("quit", help: "Quit.") { $0.effects.append(.quit) },
+    performing("quit", help: HelpText("Quit", "Asks first if there are unsaved changes.")) { $0.dispatch(.leaveRun(opening: nil)) },
     performing("reapply", help: "After going back and acting, repeat the later actions.") { $0.perform($0.session.reapplying()) }
       .repeatingActions,
     replay.repeatingActions,

@@ -82,15 +82,13 @@ import Testing
   }
 
   @Test("autosaves the user's actions, but not the cluster's own events") func autosave() {
-    #expect(driver.application.takeAutosaveUpdate() == .nothing)
+    #expect(driver.application.takeAutosaveUpdate().branches.isEmpty)
     driver.type("t")
-    guard case .whole(branch: 1, _) = driver.application.takeAutosaveUpdate() else {
-      Issue.record("the simulated branch was not autosaved")
-      return
-    }
+    #expect(driver.application.takeAutosaveUpdate().writes.map(\.branch) == [1])
     driver.type("G")
     advance(ticks: 5)
-    #expect(driver.application.takeAutosaveUpdate() == .more(""))
+    let update = driver.application.takeAutosaveUpdate()
+    #expect(update.branches == [1] && update.writes.isEmpty)
   }
 
   @Test("reports its lag and any missing input") func trouble() {

@@ -126,7 +126,7 @@ import UserFiles
     run.seek(to: run.cursor - 1)
     driver.application = ClusterScreen(run: run)
     driver.command("load 40 with crashes")
-    guard case .whole(_, let text) = driver.application.takeAutosaveUpdate() else { throw CancellationError() }
+    let text = try #require(driver.application.takeAutosaveUpdate().writes.last).text
     var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "autosave"), file: "autosave")
     #expect(runner.runToEnd() == .passed(eventCount: driver.application.eventCount - 1, expectationCount: 0))
     #expect(runner.run.results(0..<40) == driver.application.run.results(0..<40))

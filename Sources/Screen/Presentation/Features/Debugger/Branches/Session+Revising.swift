@@ -56,7 +56,7 @@ extension Session {
     let text = "This is a new branch, and \(source) is kept. Press \(keys.name(of: .undo)) to undo."
     let arrival = inSimulation { simulation in
       simulation.run = revised.run
-      simulation.autosave.unsavedCount += 1
+      simulation.autosave.noteChange(at: Bookmark(branch: revised.run.branch, event: revised.run.eventCount))
       return [.rest, .showNewest]
     }
     guard let line = revised.nextLine else { return arrival + [.open(ActionsOverlay()), .inform(text)] }
