@@ -10,7 +10,7 @@ struct TerminalKind {
   /// A terminal without a terminfo entry is usually newer than the database, and such terminals emulate xterm.
   private static let fallbackType: String = "xterm-256color"
 
-  /// Looks up `TERM`. If 24-bit colour is wanted, prefers a direct-colour entry for the same terminal.
+  /// Looks up `TERM`. If 24-bit colour is wanted, derives a direct-colour entry from it.
   init(environment: (String) -> String?, choice: ColorChoice) throws(TerminalError) {
     guard let requested = environment("TERM"), !requested.isEmpty else { throw .typeNotSet }
     let type = terminal_describe(requested).is_known ? requested : Self.fallbackType
@@ -19,7 +19,9 @@ struct TerminalKind {
     guard description.can_be_drawn_on else { throw .typeCannotBeDrawnOn(type) }
     name = type
     colors = ColorNumbers(count: Int(description.color_count), isDirect: description.is_direct_color)
-    let wanted = choice.depth(environment: environment, terminalColorCount: colors.count)
+    // GNU screen passes on the `COLORTERM` of the terminal around it, but has only 256 colours.
+    let hiddenVariable: String? = Terminal.isGNUScreen(environment: environment) ? "COLORTERM" : nil
+    let wanted = choice.depth(environment: { $0 == hiddenVariable ? nil : environment($0) }, terminalColorCount: colors.count)
     if let direct = Self.directEntry(for: type, isDirect: colors.isDirect, wanted: wanted) {
       name = direct.name
       colors = direct.colors
@@ -32,7 +34,7 @@ struct TerminalKind {
 
   private static func directEntry(for type: String, isDirect: Bool, wanted: ColorDepth) -> (name: String, colors: ColorNumbers)? {
     guard wanted == .trueColor, !isDirect else { return nil }
-    return names(for: type, ending: "-direct").lazy.compactMap(entry).first { $0.colors.isDirect }
+    return terminal_derive_direct_color(type).flatMap { entry(String(cString: $0)) }
   }
 
   /// Finds the 256-colour terminfo entry for the terminal type. A direct-colour entry interprets colour numbers as RGB values, so it can't
@@ -41,8 +43,8 @@ struct TerminalKind {
     names(for: type, ending: "-256color").lazy.compactMap(entry).first { !$0.colors.isDirect && $0.colors.count >= 256 }
   }
 
-  /// Returns candidate terminfo names for a variant of the terminal type. For example, if `ending` is `-direct`, the candidates for
-  /// `xterm-kitty` are `xterm-kitty-direct`, `kitty-direct` and `xterm-direct`. Colour suffixes such as `-256color` are removed first.
+  /// Returns candidate terminfo names for a variant of the terminal type. For example, if `ending` is `-256color`, the candidate for
+  /// `xterm-direct` is `xterm-256color`. Colour suffixes are removed first.
   static func names(for type: String, ending: String) -> [String] {
     let parts = type.split(separator: "-").filter { !["256color", "direct", "color", "16color", "88color"].contains($0) }
     guard let first = parts.first, let last = parts.last else { return [] }

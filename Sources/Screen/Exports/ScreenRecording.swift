@@ -2,23 +2,30 @@ import TerminalUI
 
 /// Turns frames into a recording for asciinema. Only rows that changed are written.
 package struct ScreenRecording: Sendable {
-  package private(set) var cast: Asciicast
-
+  private var frames: Asciicast
   private let theme: Theme
   private let depth: ColorDepth
   private var last: CellBuffer?
 
   package init(size: Size, theme: Theme, depth: ColorDepth = .trueColor, title: String) {
-    cast = Asciicast(width: size.width, height: size.height, title: title)
+    let line = PlainText.sanitized(title).split { $0 == "\n" || $0 == "\t" }.joined(separator: " ")
+    frames = Asciicast(width: size.width, height: size.height, title: line)
     self.theme = theme
     self.depth = depth
+  }
+
+  /// The frames so far. It ends by showing the cursor again, because a player may run in the viewer's own terminal.
+  package var cast: Asciicast {
+    var cast = frames
+    cast.add(Asciicast.Event(atMilliseconds: 0, .output("\u{1B}[\(cast.height);\(cast.width)H\u{1B}[?25h")))
+    return cast
   }
 
   /// Adds a frame, optionally with a marker that players can jump to.
   package mutating func add(_ frame: CellBuffer, atMilliseconds time: Int, marker: String? = nil) {
     let changes: String = text(of: frame)
-    if !changes.isEmpty { cast.add(Asciicast.Event(atMilliseconds: time, .output(changes))) }
-    if let marker { cast.add(Asciicast.Event(atMilliseconds: time, .marker(marker))) }
+    if !changes.isEmpty { frames.add(Asciicast.Event(atMilliseconds: time, .output(changes))) }
+    if let marker { frames.add(Asciicast.Event(atMilliseconds: time, .marker(marker))) }
     last = frame
   }
 

@@ -28,6 +28,12 @@ struct ConfigurationTests {
     #expect(result.status == 0)
   }
 
+  @Test func plainOutputIsASCIIIfTheFileSaysSo() throws {
+    let arguments = ["fast-commit", "--plain"]
+    #expect(try !run("", arguments).output.allSatisfy(\.isASCII))
+    #expect(try run("ascii = true\n", arguments).output.allSatisfy(\.isASCII))
+  }
+
   @Test("The template has the defaults that the manual states")
   func templateDefaults() throws {
     let manual = try SourceTree.text("Documentation/Reference/Configuration.md")

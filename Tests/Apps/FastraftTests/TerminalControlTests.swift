@@ -118,16 +118,33 @@ struct TerminalControlTests {
     #expect(try terminal.unrestoredState() == [])
   }
 
-  @Test("24-bit colour is used if terminfo has a direct-colour entry, and 256 colours otherwise")
-  func trueColor() throws {
-    let places = ["/usr/share/terminfo", "/usr/lib/terminfo", "/lib/terminfo", "/etc/terminfo"]
-    let hasDirect = places.contains { FileManager.default.fileExists(atPath: "\($0)/t/tmux-direct") }
-    let terminal = try TerminalHarness(environment: ["COLORTERM": "truecolor"])
+  @Test("24-bit colour is sent with semicolons, and needs no terminfo entry of its own", arguments: ["tmux-256color", "xterm-256color"])
+  func trueColor(type: String) throws {
+    let terminal = try TerminalHarness(environment: ["COLORTERM": "truecolor", "TERM": type])
+    try terminal.recordOutput()
     try terminal.start(probe)
-    try terminal.wait(for: "depth \(hasDirect ? "trueColor" : "indexed256")")
+    #if os(Linux)
+      try terminal.wait(for: "depth trueColor")
+      let _: Bool = try terminal.poll("a 24-bit colour") {
+        let output = String(decoding: (try? Data(contentsOf: terminal.file("output"))) ?? Data(), as: UTF8.self)
+        return output.contains("[38;2;") ? true : nil
+      }
+    #else
+      try terminal.wait(for: "depth ")
+    #endif
     try terminal.press("t", "t", "q")
     #expect(try terminal.exitStatus() == 0)
     #expect(try terminal.unrestoredState() == [])
+  }
+
+  @Test("In GNU screen, which holds back Esc while the mouse is on, the mouse starts off")
+  func gnuScreen() throws {
+    let terminal = try TerminalHarness(environment: ["TERM": "screen-256color", "STY": "1.pts-0.host"])
+    try terminal.start(Fastraft.path)
+    try terminal.wait(for: " event ")
+    #expect(try !terminal.isMouseOn())
+    try terminal.type(":mouse on")
+    let _: Bool = try terminal.poll("the mouse") { try terminal.isMouseOn() ? true : nil }
   }
 
   @Test("An ASCII or unknown locale gets ASCII", arguments: ["C", "xx_YY.nonsense"])

@@ -204,6 +204,8 @@ extension TerminalHarness {
     try click(column: place.column, row: place.row)
   }
 
+  func isMouseOn() throws -> Bool { try tmux("display-message", "-p", "#{mouse_any_flag}").hasPrefix("1") }
+
   /// The cursor's row, starting at 0.
   func cursorRow() throws -> Int {
     Int(try tmux("display-message", "-p", "#{cursor_y}").split(separator: "\n").joined()) ?? -1

@@ -23,6 +23,9 @@ struct terminal_description {
 /// Looks up a terminal type in terminfo.
 struct terminal_description terminal_describe(const char *name);
 
+/// Makes an entry that adds 24-bit colour to a terminal type, and returns its name. Returns NULL if this version of ncurses cannot use it.
+const char *terminal_derive_direct_color(const char *name);
+
 /// Whether the file descriptor is a terminal.
 bool terminal_is_tty(int descriptor);
 

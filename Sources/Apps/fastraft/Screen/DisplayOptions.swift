@@ -1,4 +1,6 @@
 import ArgumentParser
+import NcursesTerminal
+import Platform
 import TerminalUI
 import TextFormats
 import UserFiles
@@ -15,12 +17,15 @@ struct DisplayOptions: ParsableArguments {
     completion: .list(ColorChoice.allCases.map(\.rawValue)), transform: color)
   var color: ColorChoice?
 
-  @Flag(name: .long, inversion: .prefixedNo, help: "Take clicks and the wheel. To select text then, hold Shift. (default: on)")
+  @Flag(
+    name: .long, inversion: .prefixedNo,
+    help: "Take clicks and the wheel. To select text then, hold Shift. (default: on, except in GNU screen)")
   var mouse: Bool?
 
   var ascii: Bool { picture.ascii }
   var theme: String? { picture.theme }
-  var isMouseOn: Bool { mouse ?? true }
+  /// While the mouse is on, GNU screen holds back an Esc until the next key.
+  var isMouseOn: Bool { mouse ?? !Terminal.isGNUScreen { ProcessInfo.processInfo.environment[$0] } }
 
   /// Whether any of these options was given.
   var isGiven: Bool { ascii || mouse != nil || theme != nil || color != nil }

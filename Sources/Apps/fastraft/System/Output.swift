@@ -1,11 +1,12 @@
 import Platform
 import Runs
 import TerminalUI
+import UserFiles
 
 /// Writes all output other than the full-screen UI. Control characters are sanitized, so that user-supplied text can't send commands to the
 /// terminal.
 enum Output {
-  /// The character set for output. It is ASCII if `--ascii` was given or the locale requires it, and Unicode otherwise.
+  /// The character set for output. It is ASCII if `--ascii`, the configuration or the locale asks for that, and Unicode otherwise.
   static let glyphs = hasASCIIOnly ? GlyphSet.ascii : .unicode
 
   /// Writes one line to standard output, and throws if that fails. A line break, which a value may contain, is written as `\n`.
@@ -39,7 +40,8 @@ enum Output {
   /// Whether output is limited to ASCII. Looks for `--ascii` in the raw arguments, because some errors are printed before parsing.
   private static var hasASCIIOnly: Bool {
     let options = CommandLine.arguments.prefix { $0 != "--" }
-    return options.contains("--ascii") || !localeSupportsUnicode
+    if options.contains("--ascii") || !localeSupportsUnicode { return true }
+    return (try? Configuration.load { ProcessInfo.processInfo.environment[$0] })?.ascii == true
   }
 
   /// Whether the locale supports Unicode. If no locale is set, as in a container or cron job, this is true unless the output is a terminal.

@@ -18,9 +18,12 @@ package struct ScheduleFinder: Reviser {
   package init(_ run: Run, words: String) throws(CommandFailure) {
     if run.settings.isRecorded { throw .needsSimulation }
     original = run
-    condition = try Expectation.parse(argument: words, usage: Self.usage)
+    condition = try Expectation.parse(argument: words, usage: Self.usage).withoutDoubleNegation
     if let failure = run.unknownNode(in: condition) { throw failure }
     if Self.isTrueState(condition, in: run) { throw CommandFailure(.impossible, "Nothing to find: \(condition.clause) already.") }
+    if case .not(let past) = condition, case .happened = past, case .holds(let seen) = run.check(past) {
+      throw CommandFailure(.impossible, "Nothing to find: \(seen), and no schedule can undo that.")
+    }
     search = ScheduleSearch(for: condition, from: run)
   }
 
@@ -82,6 +85,13 @@ package struct ScheduleFinder: Reviser {
     let kinds = run.actions.filter { $0.event > original.cursor }.map { ActionKind($0.input) }
     let parts = ActionKind.allCases.filter(kinds.contains).map { kind in counted(kinds.count { $0 == kind }, kind.noun, kind.plural) }
     return parts.isEmpty ? "It took only time." : "It took \(list(parts))."
+  }
+}
+
+extension Expectation {
+  fileprivate var withoutDoubleNegation: Expectation {
+    guard case .not(.not(let inner)) = self else { return self }
+    return inner.withoutDoubleNegation
   }
 }
 

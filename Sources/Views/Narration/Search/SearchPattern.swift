@@ -1,4 +1,4 @@
-/// Text to look for among events. Quotation marks and the case of ASCII letters are ignored, so `commits x` finds `commits ‘x’`.
+/// Text to look for among events. Quotation marks and the case of letters are ignored, so `commits x` finds `commits ‘x’`.
 package struct SearchPattern: Sendable {
   /// Best first.
   package enum Fit: Comparable, Sendable {
@@ -47,7 +47,11 @@ package struct SearchPattern: Sendable {
   private static func folded(_ scalar: Unicode.Scalar) -> Unicode.Scalar {
     let isUppercase = scalar >= "A" && scalar <= "Z"
     if isUppercase { return Unicode.Scalar(UInt8(scalar.value) - UInt8(ascii: "A") + UInt8(ascii: "a")) }
-    return scalar == "‘" || scalar == "’" || scalar == "\"" ? quote : scalar
+    if scalar == "‘" || scalar == "’" || scalar == "\"" { return quote }
+    if scalar.isASCII { return scalar }
+    // Greek has a second small sigma, for the end of a word.
+    if scalar == "ς" { return "σ" }
+    return String(scalar).lowercased().unicodeScalars.first ?? scalar
   }
 
   private static func areInOneWord(_ one: Unicode.Scalar, _ other: Unicode.Scalar) -> Bool {

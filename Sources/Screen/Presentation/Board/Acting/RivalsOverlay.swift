@@ -17,7 +17,8 @@ struct RivalsOverlay: NodePrompt {
 
   init(_ rivalry: StagedRivalry) {
     self.rivalry = Boxed(wrappedValue: rivalry)
-    editor = NodeEditor(nodes: rivalry.listeners, separator: rivalry.rivals.count > 2 ? .character("|") : nil)
+    let separator: KeyEvent? = rivalry.rivals.count > 2 ? .character("|") : nil
+    editor = NodeEditor(nodes: rivalry.listeners, separator: separator, groupCount: rivalry.rivals.count)
   }
 
   private var rivals: [StagedRivalry.Rival] { rivalry.wrappedValue.rivals }
@@ -33,11 +34,21 @@ struct RivalsOverlay: NodePrompt {
     context.source.run.map { [.performStaged(rivalry.wrappedValue.commands(audiences: audiences, in: $0))] } ?? []
   }
 
-  func line(_ context: RenderContext) -> DialogLine {
+  /// Each rival gets its own line if one line is too short for them all.
+  func content(in room: Size, _ context: RenderContext) -> DialogContent {
+    let whole = line(context)
+    let lines = whole.text.columns <= room.width ? [whole] : rivals.indices.map { line(of: $0..<$0 + 1, context) }
+    return DialogContent(body: Array(lines.dropLast()), footer: Array(lines.suffix(1)), chosenNodes: editor.chosen)
+  }
+
+  func line(_ context: RenderContext) -> DialogLine { line(of: rivals.indices, context) }
+
+  private func line(of positions: Range<Int>, _ context: RenderContext) -> DialogLine {
     var line = DialogLine.row(StyledText(""), target: .nothing)
-    for (position, audience) in audiences.enumerated() {
-      let prompt = (position == 0 ? " " : "| ") + name(of: rivals[position]) + " first reaches "
-      line.cells.append(context.ui.glyphs.show(StyledText(prompt, .prompt)))
+    for (position, audience) in audiences.enumerated() where positions.contains(position) {
+      let prompt = (position == positions.lowerBound ? " " : "| ") + name(of: rivals[position]) + " first reaches "
+      let isPassedOver = position < editor.groups.count - 1
+      line.cells.append(context.ui.glyphs.show(StyledText(prompt, isPassedOver ? .dim : .prompt)))
       let isChosen = position < rivals.count - 1
       for node in audience {
         let box = isChosen ? StyledText("[\(nodeName(node))]", NodeEditor.chosenStyle) : StyledText(nodeName(node))

@@ -8,16 +8,19 @@ struct NodeEditor: Sendable {
   let nodes: [NodeID]
   /// The key that starts another group. Nil if there is only one.
   var separator: KeyEvent?
+  /// Set if each group has a meaning of its own, so that one may stay empty.
+  var groupCount: Int?
   /// Never empty. The user adds to the last one.
   private(set) var groups: [[NodeID]] = [[]]
 
   var chosen: [NodeID] { Array(groups.joined()) }
   private var last: Int { groups.count - 1 }
+  private var canStartGroup: Bool { groupCount.map { groups.count < $0 } ?? !groups[last].isEmpty }
 
   mutating func handle(_ press: KeyPress) {
     if let digit = press.digit {
       toggle(NodeID(digit))
-    } else if press.key == separator && !groups[last].isEmpty {
+    } else if press.key == separator && canStartGroup {
       groups.append([])
     } else if press.key == .backspace {
       let removed = groups[last].popLast()

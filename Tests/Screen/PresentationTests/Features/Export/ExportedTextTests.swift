@@ -97,7 +97,8 @@ import Testing
     #expect(PlainText.sanitized(text, isDocument: true).utf8.elementsEqual(text.utf8))
     let cast = ScreenFilm(screen, size: size, glyphs: .unicode, theme: theme).recording(of: run.cursor...run.cursor).text
     let objects = try lines(cast).map { try JSONSerialization.jsonObject(with: $0) }
-    #expect(strings(in: objects[0]).contains { $0.utf8.elementsEqual(value.utf8) })
+    let title = try #require((objects[0] as? [String: Any])?["title"] as? String)
+    #expect(!title.isEmpty && !title.unicodeScalars.contains { $0.properties.generalCategory == .control })
     #expect(objects.count > 1 && !strings(in: objects[1]).contains { contains($0, "\u{1B}[31m") || contains($0, "\u{9B}") })
   }
 

@@ -144,7 +144,7 @@ import Testing
     recording.add(buffer("one"), atMilliseconds: 100)
     recording.add(buffer("two"), atMilliseconds: 250, marker: "2 election")
     let events = recording.cast.events
-    #expect(events.map(\.atMilliseconds) == [0, 250, 250])
+    #expect(events.map(\.atMilliseconds) == [0, 250, 250, 250])
     guard case .output(let first) = events[0].kind, case .output(let second) = events[1].kind else {
       Issue.record("\(events)")
       return
@@ -152,6 +152,12 @@ import Testing
     #expect(first.hasPrefix("\u{1B}[?25l\u{1B}[2J\u{1B}[1;1H") && first.contains("\u{1B}[2;1H"))
     #expect(second == "\u{1B}[1;1H\u{1B}[0;38;2;230;159;0mtwo\u{1B}[0m         \u{1B}[0m")
     #expect(events[2].kind == .marker("2 election"))
+    #expect(events[3].kind == .output("\u{1B}[2;12H\u{1B}[?25h"))
+  }
+
+  @Test func aRecordingsTitleHasNoControlCharacters() {
+    let recording = ScreenRecording(size: Size(width: 12, height: 2), theme: theme, title: "a\u{1B}]0;b\u{7}\nc")
+    #expect(recording.cast.title == "a\\x1b]0;b\\x07 c")
   }
 }
 
