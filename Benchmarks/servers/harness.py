@@ -65,6 +65,11 @@ class Cluster:
         role = ["--members", members] if node in self.nodes else ["--join", f"127.0.0.1:{self.port + node}"]
         return [self.program, "--id", str(node), "--data", self.directory / str(node), *role, *self.options]
 
+    def initialize(self, node, log):
+        # The status is ignored, because releases before 0.11 neither know nor need the flag.
+        if not (self.directory / str(node)).exists():
+            subprocess.run([*self.command(node), "--init"], stdout=log, stderr=log, check=False)
+
     def start(self, node):
         # Check that the ports are free, so that the benchmark never writes to a server that it has not started.
         for port in (self.port + node, self.client_port(node)):
@@ -73,6 +78,7 @@ class Cluster:
             except OSError:
                 sys.exit(f"port {port} is in use; expected free ports from {PORT} to {PORT + 340}")
         with open(self.directory / f"{node}.txt", "ab") as log:
+            self.initialize(node, log)
             self.processes[node] = subprocess.Popen(self.command(node), stdout=log, stderr=log)
 
     def log(self, node):
@@ -99,6 +105,9 @@ class Cluster:
 
 
 class Etcd(Cluster):
+    def initialize(self, node, log):
+        pass
+
     def command(self, node):
         peers, clients = (f"http://127.0.0.1:{port}" for port in (self.port + node, self.client_port(node)))
         members = ",".join(f"n{other}=http://127.0.0.1:{self.port + other}" for other in self.nodes)

@@ -1,4 +1,4 @@
-# Three nodes with TLS. Create ./keys first; see Documentation/Operating/Deploying.md.
+# Three nodes with TLS. Create ./keys and initialize each node first; see Documentation/Operating/Deploying.md.
 name: fastraft
 
 x-node: &node

@@ -14,6 +14,7 @@ struct PortabilityTests {
     "Sources/Support/Platform/Subprogram.swift": "how a process is started",
     "Sources/Library/RaftRecording/Files/FileCalls.swift": "the C library",
     "Sources/Library/RaftServer/Background/BackgroundOutput.swift": "the C library",
+    "Sources/Library/RaftServer/Background/Worker+FreedMemory.swift": "only glibc must be asked to return freed memory",
     "Sources/Library/RaftServer/HTTP/HTTPDate.swift": "the C library",
     "Sources/Library/RaftServer/Network/HostLookup.swift": "the C library, and the type of a socket constant",
     "Sources/Library/RaftServer/Network/SocketLimits.swift": "the C library, and the TCP timeout options",

@@ -1,5 +1,6 @@
 import Platform
 import Raft
+import RaftServer
 import RaftStorage
 
 /// The directory of one node.
@@ -7,7 +8,7 @@ struct DataDirectory {
   let path: String
   let node: NodeID
 
-  /// The subdirectory in which `--restore` builds the log. While it exists, the node does not start as a new one.
+  /// The subdirectory in which `--restore` builds the log. While it exists, `--init` refuses the directory.
   var restorePath: String { "\(path)/unfinished-restore" }
   var recordingsPath: String { "\(path)/recordings" }
   var hasUnfinishedRestore: Bool { SystemFile.isDirectory(restorePath) != nil }
@@ -16,7 +17,10 @@ struct DataDirectory {
     ((try? FileManager.default.contentsOfDirectory(atPath: recordingsPath)) ?? []).filter { $0.hasSuffix(".frlog") }
   }
 
-  /// Opens the log without changing anything. Returns nil if the directory is fit for a new node.
+  /// The error for a start without a log. It has the absolute path, because the working directory may be the mistake.
+  var emptiness: NodeError { NodeError("\(URL(filePath: path).path): \(StartupError.emptyStorage(of: node))", status: .badData) }
+
+  /// Opens the log without changing anything. Returns nil if the directory is fit for `--init`.
   func examine(isReadOnly: Bool = false) throws -> WriteAheadLog? {
     let log: WriteAheadLog?
     do { log = hasUnfinishedRestore && !hasLogFile ? nil : try openLog(isReadOnly: isReadOnly) } catch {
@@ -26,7 +30,7 @@ struct DataDirectory {
     }
     if hasUnfinishedRestore && log?.lastIndex() ?? 0 == 0 {
       throw NodeError(
-        "\(path): a restore has not finished here; run --restore again, or use an empty directory for an empty store", status: .badData)
+        "\(path): a restore has not finished here; run --restore again, or --init another directory for an empty store", status: .badData)
     }
     if log == nil { try requireNoOtherData() }
     return log

@@ -14,6 +14,7 @@ import RaftServer
     discussion: """
       A local cluster: fastraft-node --nodes 3
       One node of three: fastraft-node --id 1 --members 1=10.0.0.1:7000,2=10.0.0.2:7000,3=10.0.0.3:7000 --data /var/lib/fastraft
+      Before that node's first start, run the same command once with --init.
 
       Exit status 64 means that an option is wrong, and 65 that the node's data is damaged or lost. Restarting the node helps with neither.
       """,
@@ -28,7 +29,11 @@ import RaftServer
   @Option(help: "Join a running cluster: listen at HOST:PORT and wait to be added.") var join: String?
   @Option(help: "Serve HTTP clients at HOST:PORT. (default: 127.0.0.1, at the node's port plus 100)") var clients: String?
   @Option(help: "Let fastraft attach observe this node at HOST:PORT. (default: off)") var observers: String?
-  @Option(help: "The data directory.") var data: String = "fastraft-data"
+  @Option(name: .customLong("data"), help: ArgumentHelp("The data directory. (default with --nodes: fastraft-data)", valueName: "data"))
+  var givenData: String?
+  @Flag(name: .customLong("init"), help: "With --id: prepare an empty directory for a node that has never run, and exit.")
+  var initializes: Bool = false
+  @Flag(help: "Start at a new address, because the node has moved. Give this once, and never to a copy.") var moved: Bool = false
   @Option(
     help: "With --nodes: the base port. Node N uses base+N for peers, base+100+N for clients and base+200+N for observers. (default: 7000)")
   var port: Int?
@@ -61,6 +66,8 @@ import RaftServer
   var tokenFile: String?
   @Flag(help: .hidden) var endWithInput: Bool = false
 
+  var data: String { givenData ?? "fastraft-data" }
+
   func validate() throws {
     if [nodes != nil, id != nil, observe != nil].count(where: \.self) != 1 {
       throw ValidationError("expected --nodes N for a cluster on this machine, --id N for one node, or --observe HOST:PORT")
@@ -69,6 +76,7 @@ import RaftServer
     if backup != nil && (id == nil || restore != nil) {
       throw ValidationError("--backup requires --id and cannot be combined with --restore")
     }
+    try validateDirectoryOptions()
     if withoutSelfApproved && backup == nil { throw ValidationError("--without-self-approved requires --backup") }
     if restore != nil && (id == nil || members == nil) { throw ValidationError("--restore requires --id and --members") }
     if id != nil && backup == nil && (members == nil) == (join == nil) {
@@ -84,7 +92,6 @@ import RaftServer
     if nodes != nil, let name: String = singleNodeOptions.first(where: { $0.value != nil })?.key {
       throw ValidationError("--\(name) applies only to a single node, started with --id; --nodes runs a cluster on loopback, without TLS")
     }
-    if data.isEmpty { throw ValidationError("expected a directory for --data") }
     if Set([certificate, key, authority].map { $0 == nil }).count > 1 {
       throw ValidationError("expected --certificate, --key and --authority together, or none of them")
     }
@@ -103,6 +110,17 @@ import RaftServer
       if address.port == 0 && peers.contains(text) { throw ValidationError("expected a port from 1 to 65535 in \(text)") }
       if peers.count(where: { $0 == text }) > 1 { throw ValidationError("--members lists the address \(text) twice") }
     }
+  }
+
+  private func validateDirectoryOptions() throws {
+    if data.isEmpty { throw ValidationError("expected a directory for --data") }
+    if id != nil && givenData == nil {
+      throw ValidationError("--id requires --data; earlier releases used fastraft-data in the working directory")
+    }
+    if initializes && id == nil { throw ValidationError("--init requires --id; --nodes prepares a new folder by itself") }
+    if initializes && backup != nil { throw ValidationError("expected --init or --backup, not both") }
+    let startsNode: Bool = !initializes && backup == nil && restore == nil && observe == nil
+    if moved && !startsNode { throw ValidationError("--moved applies only to the start of an existing node") }
   }
 
   @Sendable private static func node(_ text: String) throws -> NodeID {
@@ -141,19 +159,29 @@ import RaftServer
     let directory: DataDirectory = DataDirectory(path: data, node: id)
     if let backup { return try OfflineBackup(directory: directory).write(to: backup, includingSelfApproved: !withoutSelfApproved) }
     if let restore { return try OfflineBackup(directory: directory).restore(from: restore, members: memberList()) }
-    try await NodeTask(options: self, directory: directory, members: memberList()).run()
+    let task: NodeTask = try NodeTask(options: self, directory: directory, members: memberList())
+    if initializes {
+      try task.initialize()
+      return print("initialized \(data) for node \(id); start the node without --init")
+    }
+    try await task.run()
   }
 
   private func runCluster(_ cluster: LocalCluster) async throws {
-    try cluster.examineDirectories(isClassic: classic)
+    let isNew: Bool = cluster.isNew
+    if !isNew { try cluster.examineDirectories(isClassic: classic) }
     try await cluster.checkPorts(allowingFaults: allowFaults)
     try DataDirectory.create(data)
+    for node in cluster.nodes where isNew {
+      try NodeTask(options: self, directory: DataDirectory(path: cluster.directory(of: node), node: node), members: cluster.members)
+        .initialize()
+    }
     var options: [String] = ["--record", record.rawValue, "--quota-bytes", "\(quotaBytes)"] + allowHost.map { "--allow-host=\($0)" }
     options += ["--election-timeout", "\(electionTimeout)"]
     if classic { options.append("--classic") }
     if fast { options.append("--fast") }
     if let logBytes { options += ["--log-bytes", "\(logBytes)"] }
-    try await Supervisor(cluster: cluster, options: options, faults: faultAPI(beside: ":\(cluster.port)")).run()
+    try await Supervisor(cluster: cluster, options: options, hasMoved: moved, faults: faultAPI(beside: ":\(cluster.port)")).run()
   }
 
   func faultAPI(beside address: String) throws -> FaultAPI? {

@@ -23,6 +23,15 @@ struct NodeTask {
   private var clients: String { options.clients ?? Self.loopbackAddress(portOf: address, plus: 100) }
   private var hasFaultPort: Bool { options.allowFaults && !options.endWithInput }
 
+  /// Prepares the directory of a new node.
+  func initialize() throws {
+    var log: WriteAheadLog = try directory.examine() ?? WriteAheadLog(directory: directory.path, node: id)
+    defer { log.close() }
+    do { try log.initialize(for: config, at: address) } catch let error as StartupError {
+      throw NodeError("\(directory.path): \(error); start the node without --init", status: .badOption)
+    }
+  }
+
   /// Checks the options, the directory and the ports first, so that a start that is refused changes nothing.
   func run() async throws {
     let metrics: PrometheusMetrics = PrometheusMetrics()
@@ -30,20 +39,18 @@ struct NodeTask {
     var network: TCPTransport.Options = TCPTransport.Options()
     network.security = try options.security()
     let transport: TCPTransport = try TCPTransport(node: id, address: address, options: network)
-    var log: WriteAheadLog? = try directory.examine()
-    try checkCertificate(network.security, log: log)
+    let examined: WriteAheadLog? = try directory.examine()
+    try checkCertificate(network.security, log: examined)
     try await checkPorts(security: network.security)
+    guard let log: WriteAheadLog = consume examined else { throw directory.emptiness }
     Logger(label: "raft").info("fastraft-node \(programVersion) is starting node \(id) at \(address)")
     warnAboutUnusedOptions()
-    try DataDirectory.create(directory.path)
     let faults: FaultAPI? = hasFaultPort ? try options.faultAPI(beside: address) : nil
     let links: FaultyTransport? = options.allowFaults ? FaultyTransport(transport) : nil
     let disk: DiskFaults = DiskFaults()
     let recorder: FlightRecorder? = try options.record.recorder(in: directory) ?? options.observers.map { _ in FlightRecorder() }
     // Keep no copy of the log here, because it would keep the entries in memory after they are compacted.
-    let node: StoreNode = try makeNode(
-      transport: links ?? transport, storage: FaultyStorage(log.take() ?? WriteAheadLog(directory: directory.path, node: id), faults: disk),
-      recorder: recorder)
+    let node: StoreNode = try makeNode(transport: links ?? transport, storage: FaultyStorage(consume log, faults: disk), recorder: recorder)
     let keys: KeysAPI = KeysAPI(node: node, quota: Quota(byteCountMax: options.quotaBytes))
     let api: ClientAPI = ClientAPI(keys: keys, metrics: metrics)
     var http: HTTPListener.Options = HTTPListener.Options()
@@ -116,6 +123,7 @@ struct NodeTask {
   private var config: ServerConfig {
     var config: ServerConfig = ServerConfig(id: id, members: members)
     config.raft.enableFastPath = !options.classic
+    config.hasMoved = options.moved
     config.forcesFastTrack = options.fast
     // Keep the tick, so that heartbeats are frequent enough for a peer with a shorter timeout.
     config.raft.electionTicks = Int((Duration.milliseconds(options.electionTimeout) / config.tick).rounded(.up))

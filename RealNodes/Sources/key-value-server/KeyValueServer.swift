@@ -28,14 +28,16 @@ struct KeyValueStore: StateMachine {
 @main struct KeyValueServer {
   static func main() async throws {
     let arguments = CommandLine.arguments
-    guard arguments.count == 4, let id = NodeID(arguments[1]), let port = UInt64(arguments[2]) else {
-      fatalError("key-value-server ID PORT DIRECTORY")
+    guard arguments.count >= 4, let id = NodeID(arguments[1]), let port = UInt64(arguments[2]) else {
+      fatalError("key-value-server ID PORT DIRECTORY [--init]")
     }
     BackgroundOutput.bootstrapLogging()
-    let members: [NodeID: String] = [1: "127.0.0.1:\(port + 1)", 2: "127.0.0.1:\(port + 2)", 3: "127.0.0.1:\(port + 3)"]
-    let node = try ReplicatedNode(
-      config: ServerConfig(id: id, members: members), transport: TCPTransport(node: id, address: members[id] ?? ""),
-      storage: WriteAheadLog(directory: arguments[3], node: id), stateMachine: KeyValueStore())
+    let address = "127.0.0.1:\(port + id.value)"
+    let config = ServerConfig(id: id, members: [1: "127.0.0.1:\(port + 1)", 2: "127.0.0.1:\(port + 2)", 3: "127.0.0.1:\(port + 3)"])
+    var log = try WriteAheadLog(directory: arguments[3], node: id)
+    if arguments.last == "--init" { return try log.initialize(for: config, at: address) }
+    let transport = try TCPTransport(node: id, address: address)
+    let node = try ReplicatedNode(config: config, transport: transport, storage: consume log, stateMachine: KeyValueStore())
     let listener = HTTPListener(address: "127.0.0.1:\(port + 100 + id.value)") { request in
       let key = String(request.path.dropFirst())
       do {

@@ -11,7 +11,7 @@ struct CertificateAdviceTests {
   func otherHolder(holder: String) async throws {
     try await ServerProcesses.with(founderCount: 2) { servers in
       await servers.use(try Certificates.options(of: 1, authority: "own", uri: "fastraft:\(holder)", in: servers.directory))
-      try await servers.start(1)
+      try await servers.start(1, initializes: false)
       #expect(try await servers.exitStatus(of: 1) == 64)
       #expect(servers.log(of: 1).contains("was issued for fastraft:\(holder), not for node 1"))
       #expect(!FileManager.default.fileExists(atPath: servers.data(of: 1).path))

@@ -17,7 +17,7 @@ struct CertificateKindTests {
 
   private func expectRefusal(saying words: String, _ servers: ServerProcesses) async throws {
     let known = servers.log(of: 1).count
-    try await servers.start(1)
+    try await servers.start(1, initializes: false)
     #expect(try await servers.exitStatus(of: 1) == 64)
     #expect(servers.log(of: 1).dropFirst(known).contains(words), "\(servers.log(of: 1))")
     #expect(!FileManager.default.fileExists(atPath: servers.data(of: 1).path))

@@ -32,6 +32,23 @@ import Testing
     }
   }
 
+  @Test("The text and the bytes of a value have different ETags, and a write accepts either") func representations() async throws {
+    try await withNode { servers in
+      let asBytes = "Accept: application/octet-stream"
+      let text = try #require(try await servers.request("GET", 1, "keys/first").headers["etag"])
+      let bytes = try #require(try await servers.request("GET", 1, "keys/first", headers: [asBytes]).headers["etag"])
+      #expect(text != bytes)
+      for (headers, status) in [
+        ([asBytes, "If-None-Match: \(bytes)"], 304), ([asBytes, "If-None-Match: \(text)"], 200), (["If-None-Match: \(bytes)"], 200),
+      ] {
+        #expect(try await servers.request("GET", 1, "keys/first", headers: headers).status == status, "\(headers)")
+      }
+      for status in [200, 412] {
+        #expect(try await servers.request("PUT", 1, "keys/first", "new", headers: ["If-Match: \(bytes)"]).status == status)
+      }
+    }
+  }
+
   @Test("Queries, content types, invalid requests and the quota") func requests() async throws {
     try await withNode(["--quota-bytes", "100"]) { servers in
       try await servers.retryUntilOK(1, "keys/a?b=1", put: "plain")

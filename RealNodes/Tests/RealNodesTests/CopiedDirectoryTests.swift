@@ -70,14 +70,14 @@ import Testing
     try await servers.end()
   }
 
-  @Test("A copy at another address forms no quorum with a node that has lost the original") func copyBehindPartition() async throws {
+  @Test("A copy that claims to have moved forms no quorum with a node that has lost the original") func copyBehindPartition() async throws {
     try await ServerProcesses.with { servers in
       try await servers.start(1...3)
       try await servers.leader()
       // To node 2, this looks the same as a partition.
       for node in [1, 3] { await servers.kill(node) }
       try files.copyItem(at: servers.data(of: 3), to: servers.data(of: 4))
-      try await servers.start(4, withID: 3)
+      try await servers.start(4, withID: 3, hasMoved: true)
       try await servers.retryUntilOK(4, "status")
       for node in [2, 4] { try #require(try await servers.request("PUT", node, "keys/key", "split").status == 503) }
       try await eventually("the advice") { try await servers.status(of: 4).problem?.contains("if it is a copy, stop it") == true }
@@ -85,9 +85,44 @@ import Testing
 
       try await servers.start(3)
       try await servers.retryUntilOK(3, "keys/key", put: "value")
-      #expect(try await servers.exitStatus(of: 4) == 64)
+      await servers.kill(4)
+      await servers.kill(3)
+      try await servers.start(3)
+      try await servers.retryUntilOK(3, "health")
       #expect(try await servers.status(of: 2).unstoredAddresses == [:])
     }
+  }
+
+  /// The image announces the original's address, as it does if that host name resolves to its own machine there.
+  @Test("A disk image with the original's address does not lock the original out") func diskImage() async throws {
+    let servers = try steadyNodes()
+    let leader = try await servers.start(1)
+    let original = try await servers.start(2, mayCampaign: false)
+    _ = try await leader.propose([1])
+    var image = await original.identity
+    image.beginRun(at: Watermark(), stateMachineVersion: 0)
+    let founders = ClusterInfo.founders([1: servers.address(of: 1), 2: servers.address(of: 2), 3: servers.address(of: 3)])
+    let hello = Handshake(
+      cluster: "fastraft#\(founders)", from: 2, to: 1, address: servers.address(of: 2), credentials: fastCredentials(of: image).text)
+    let port = try NetworkAddress(servers.address(of: 1)).port
+    let replies = await onThread { () -> String in
+      guard let caller = HostilePeer(port: port) else { return "" }
+      defer { caller.hangUp() }
+      caller.sendFrame(hello.encoded)
+      caller.sendFrame([])
+      return String(decoding: caller.read { $0.contains("stop it".utf8) || $0.suffix(4) == [0, 0, 0, 0] }.bytes, as: UTF8.self)
+    }
+    try #require(replies.contains("has not answered"), "\(replies)")
+    #expect(try await original.propose([2]) == 2)
+    try await servers.stop(2)
+    #expect(try await servers.start(2, mayCampaign: false).propose([3]) == 3)
+    try await servers.end()
+  }
+
+  private func fastCredentials(of identity: StorageIdentity) -> Credentials {
+    var credentials = identity.credentials(for: 1)
+    credentials.flags.insert(.fastTrack)
+    return credentials
   }
 
   @Test("A copy at another address exits, and the original keeps running") func secondProcess() async throws {
@@ -97,7 +132,7 @@ import Testing
       try await eventually("all meet") { (1...3).allSatisfy { $0 == node || servers.hasConnected(node, to: $0) } }
       try files.copyItem(at: servers.data(of: node), to: servers.data(of: 9))
       let copy = try await servers.run(["--id", "\(node)", "--join", servers.address(of: 9), "--data", servers.data(of: 9).path])
-      #expect(copy.status == 64 && copy.output.contains("node \(node) is already running at \(servers.address(of: node))"), "\(copy)")
+      #expect(copy.status == 64 && copy.output.contains("--moved"), "\(copy)")
       try await servers.retryUntilOK(node, "keys/key", put: "value")
       await servers.kill(node)
       try await servers.start(node)

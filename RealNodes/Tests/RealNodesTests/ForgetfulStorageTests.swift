@@ -26,19 +26,28 @@ private struct ForgetfulStorage: ServerStorage {
 }
 
 @Suite("A storage that drops writes", .hangLimit) struct ForgetfulStorageTests {
-  @Test("stops its node before a command is answered", arguments: [0, 2] as [LogIndex]) func stops(lastKept: LogIndex) async throws {
+  @Test("stops its node before a command is answered", arguments: [1, 2] as [LogIndex]) func stops(lastKept: LogIndex) async throws {
     let servers = try ServerNodes()
     var config = ServerConfig(id: 1, members: [1: servers.address(of: 1)])
     config.tick = .milliseconds(10)
     config.startupWaitTicks = 0
     config.requestTimeoutTicks = 3000
+    var storage = ForgetfulStorage(lastKept: lastKept)
+    try storage.initialize(for: config, at: servers.address(of: 1))
     let node = try ReplicatedNode(
-      config: config, transport: try TCPTransport(node: 1, address: servers.address(of: 1)), storage: ForgetfulStorage(lastKept: lastKept),
+      config: config, transport: try TCPTransport(node: 1, address: servers.address(of: 1)), storage: storage,
       stateMachine: History(), logger: LogLines().logger)
     let run = Task { try await node.run() }
     await #expect(throws: ServerError.self) { try await node.propose([1]) }
     run.cancel()
     await #expect { try await run.value } throws: { "\($0)".contains("the stored log ends at index") }
     try await servers.end()
+  }
+
+  @Test("Without metadata, it still records that a joiner was initialized") func joiner() throws {
+    var storage = ForgetfulStorage(lastKept: .max)
+    let config = ServerConfig(id: 1, members: [:])
+    try storage.initialize(for: config, at: "127.0.0.1:1")
+    #expect(throws: StartupError.self) { try storage.initialize(for: config, at: "127.0.0.1:1") }
   }
 }

@@ -16,18 +16,21 @@ import Testing
     try FileManager.default.removeItem(at: servers.directory.appending(path: "\(node).txt"))
   }
 
-  /// Starts node 1, and sends it writes until it exits.
-  private func expectExitWithoutWrites(_ servers: ServerProcesses) async throws {
-    try await servers.start(1)
-    while await servers.isRunning(1) {
-      try #require(await servers.ask(1, "keys/key", put: "lost") == nil)
-      try await Task.sleep(for: .milliseconds(20))
-    }
+  private func expectRefusedStart(_ servers: ServerProcesses) async throws {
+    try await servers.start(1, initializes: false)
     #expect(try await servers.exitStatus(of: 1) == 65)
     #expect(try await servers.retryUntilOK(2, "keys/key") == "old")
   }
 
-  @Test("The founder of a restored cluster exits if it is wiped, and also if it is then restored again") func restored() async throws {
+  /// Starts node 1 as the only voter of a cluster of its own. Its former peers are strangers to it.
+  private func expectSeparateCluster(_ servers: ServerProcesses) async throws {
+    try await servers.start(1)
+    try await servers.retryUntilOK(1, "keys/key", put: "new")
+    try await eventually("the refusal") { servers.log(of: 1).contains("connection refused") }
+    for node in 2...3 { #expect(try await servers.retryUntilOK(node, "keys/key") == "old") }
+  }
+
+  @Test("The founder of a restored cluster exits if it is wiped, and stays apart if it is restored again") func restored() async throws {
     try await ServerProcesses.with(founderCount: 1) { servers in
       let backup = servers.directory.appending(path: "backup").path
       let node = ["--id", "1", "--data", servers.data(of: 1).path]
@@ -42,21 +45,19 @@ import Testing
       try await add(2...3, servers)
 
       try await wipe(1, servers)
-      try await expectExitWithoutWrites(servers)
-      try await wipe(1, servers)
+      try await expectRefusedStart(servers)
       try #require(try await servers.run(restore).status == 0)
-      try await expectExitWithoutWrites(servers)
+      try await expectSeparateCluster(servers)
     }
   }
 
-  @Test("The wiped founder of a grown cluster acknowledges no write") func grown() async throws {
+  @Test("The wiped founder of a grown cluster exits, and stays apart if it is initialized again") func grown() async throws {
     try await ServerProcesses.with(founderCount: 1) { servers in
       try await servers.start(1)
       try await add(2...3, servers)
       try await wipe(1, servers)
-      // Let the peers' pause between attempts to connect grow to its maximum.
-      try await Task.sleep(for: .seconds(2.6))
-      try await expectExitWithoutWrites(servers)
+      try await expectRefusedStart(servers)
+      try await expectSeparateCluster(servers)
     }
   }
 

@@ -7,7 +7,7 @@ import Testing
   private func moveFirstNode(of count: Int, _ servers: ServerProcesses) async throws {
     let address = servers.address(of: 11)
     try await servers.stop(1)
-    try await servers.start(1, members: servers.members(1...count).replacing(servers.address(of: 1), with: address))
+    try await servers.start(1, members: servers.members(1...count).replacing(servers.address(of: 1), with: address), hasMoved: true)
     try await servers.retryUntilOK(2, "members/1", put: address)
     try await servers.retryUntilOK(1, "leader/1", put: "")
     try await servers.retryUntilOK(1, "health")
@@ -79,7 +79,7 @@ import Testing
       try await servers.start(1)
       try await servers.retryUntilOK(1, "keys/key", put: "value")
       try await servers.stop(1)
-      try await servers.start(1, members: "1=\(moved)")
+      try await servers.start(1, members: "1=\(moved)", hasMoved: true)
       try await servers.leader(of: 1...1)
       try #require(try await servers.status(of: 1).unstoredAddresses == ["1": moved])
 
@@ -125,7 +125,7 @@ import Testing
       for node in 2...3 { await servers.kill(node) }
       for node in 2...3 {
         let members = servers.members(1...3).replacing(servers.address(of: node), with: servers.address(of: 10 + node))
-        try await servers.start(node, members: members)
+        try await servers.start(node, members: members, hasMoved: true)
         try await eventually("the advice") { try await servers.status(of: node).problem?.contains("PUT /members/\(node)") == true }
       }
       #expect(try await servers.request("GET", 1, "health").status == 503)

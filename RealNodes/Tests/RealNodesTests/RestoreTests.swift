@@ -49,6 +49,17 @@ import Testing
     }
   }
 
+  @Test("A node that was restored from another backup is told so") func wrongBackup() async throws {
+    try await ServerProcesses.with(founderCount: 2) { servers in
+      for (node, commit) in [(1, "cd5349e2"), (2, "38823c13")] {
+        let backup = try await releasedBackup(servers, commit: commit)
+        try #require(try await restore(backup, node, of: 2, servers) == 0)
+      }
+      try await servers.start(1...2)
+      try await eventually("the reason") { try await servers.status(of: 2).problem?.contains("not restored from one backup") == true }
+    }
+  }
+
   @Test("Two restores of one backup are different clusters, and issue different ETags") func twice() async throws {
     try await ServerProcesses.with { servers in
       let backup = try await releasedBackup(servers)

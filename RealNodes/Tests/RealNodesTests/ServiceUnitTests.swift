@@ -10,4 +10,12 @@ import Testing
     #expect(sections[0].contains("\nStartLimitIntervalSec=0\n"))
     #expect(sections[1].contains("\nRestart=always\n"))
   }
+
+  @Test("and the other examples never initialize or move a node by themselves") func noStatements() throws {
+    let packaging = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../../Packaging").standardized
+    for name in ["examples/fastraft-node.service", "examples/node.env", "docker/compose.yaml", "docker/Dockerfile"] {
+      let lines = try String(contentsOf: packaging.appending(path: name), encoding: .utf8).split(separator: "\n")
+      #expect(!lines.contains { !$0.hasPrefix("#") && ($0.contains("--init") || $0.contains("--moved")) }, "\(name)")
+    }
+  }
 }

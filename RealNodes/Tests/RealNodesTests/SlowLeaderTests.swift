@@ -54,6 +54,38 @@ import Testing
     try await servers.end()
   }
 
+  @Test("Its first slow sync makes a read wait for no second one") func onset() async throws {
+    let servers = try ServerNodes { config in
+      config.raft.electionTicks = 100
+      config.requestTimeoutTicks = 200
+      config.forcesFastTrack = true
+    }
+    let leader = try await servers.start(1, members: 1...5)
+    for id: NodeID in 2...5 { try await servers.start(id, members: 1...5) { $0.raft.electionTicks = 1000 } }
+    for node in await servers.nodes.values {
+      try await eventually("a write") { (try? await node.propose([0])) != nil }
+    }
+    let first = try #require(await servers.nodes[2])
+    let second = try #require(await servers.nodes[3])
+    let gate = try #require(await servers.gates[1])
+    try await eventually("the disk is idle") { await !leader.writes.isBusy }
+
+    gate.close()
+    defer { gate.open() }
+    let early = Task { try? await first.propose([1]) }
+    try await eventually("the slow sync") { gate.blocked.value > 0 }
+    let late = Task { try? await second.propose([2]) }
+    try await Task.sleep(for: .milliseconds(200))
+    let reads = [leader, first, second].map { node in Task { try await node.read { _ in } } }
+    try await Task.sleep(for: .milliseconds(200))
+    gate.admitOne()
+    for read in reads { await #expect(throws: Never.self) { try await read.value } }
+
+    gate.open()
+    #expect(await [early.value, late.value] == [1, 2])
+    try await servers.end()
+  }
+
   @Test("Its lease expires while its disk hangs") func lease() async throws {
     let servers = try ServerNodes { config in
       config.raft.electionTicks = 20

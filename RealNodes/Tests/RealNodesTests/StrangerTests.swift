@@ -33,7 +33,7 @@ import Testing
       try await servers.leader()
       for node in 1...3 { try await servers.stop(node) }
       for node in copied { try files.copyItem(at: servers.data(of: node), to: servers.data(of: 10 + node)) }
-      for node in copied { try await servers.start(10 + node, withID: node, peers: members(1...3, plus: 10, servers)) }
+      for node in copied { try await servers.start(10 + node, withID: node, peers: members(1...3, plus: 10, servers), hasMoved: true) }
       try await servers.retryUntilOK(11, "keys/key", put: "copy")
       try await servers.retryUntilOK(11, "leader/1", put: "")
 
@@ -47,6 +47,28 @@ import Testing
         try await servers.start(restarted)
       }
       try await servers.retryUntilOK(3, "keys/after", put: "value")
+    }
+  }
+
+  @Test("A node that was added to a copy of the cluster cannot stop the original") func rehearsedAddition() async throws {
+    try await ServerProcesses.with(founderCount: 1) { servers in
+      try await servers.start(1)
+      try await servers.retryUntilOK(1, "keys/key", put: "original")
+      try await servers.stop(1)
+      try files.copyItem(at: servers.data(of: 1), to: servers.data(of: 11))
+      try await servers.start(11, withID: 1, peers: members(1...1, plus: 10, servers), hasMoved: true)
+      try await servers.start(4)
+      try await servers.retryUntilOK(11, "members/4", put: servers.address(of: 4))
+      try await servers.retryUntilOK(4, "keys/key", put: "copy")
+      await servers.kill(11)
+
+      try await servers.start(1)
+      try await servers.leader(of: 1...1)
+      let reply = try await servers.request("PUT", 1, "members/4", servers.address(of: 4))
+      #expect(reply.status == 409 && reply.text.contains("a copy of node 1"), "\(reply.text)")
+      try await servers.stop(1)
+      try await servers.start(1)
+      #expect(try await servers.retryUntilOK(1, "keys/key") == "original")
     }
   }
 

@@ -153,22 +153,16 @@ import Testing
       try await servers.leader(of: 1...2)
       for node in 1...2 { await servers.kill(node) }
       try FileManager.default.removeItem(at: servers.data(of: 1))
-      try await servers.start(2, withID: 2, peers: ["--join", servers.address(of: 2).replacing("127.0.0.1", with: "localhost")])
+      try await servers.start(
+        2, withID: 2, peers: ["--join", servers.address(of: 2).replacing("127.0.0.1", with: "localhost")], hasMoved: true)
       try await servers.start(1)
       #expect(try await servers.exitStatus(of: 1) == 65)
     }
   }
 
-  @Test("The only voter waits for witnesses at every start") func soleVoterWaits() async throws {
-    for _ in 1...2 {
-      let node = try await servers.start(1, members: 1...1) {
-        $0.raft.electionTicks = 5
-        $0.startupWaitTicks = 50
-      }
-      _ = try await node.propose([1])
-      #expect(await node.now > 50)
-      try await servers.stop(1)
-    }
+  @Test("The only voter waits for no witness") func soleVoter() async throws {
+    let node = try await servers.start(1, members: 1...1) { $0.startupWaitTicks = .max }
+    #expect(try await node.propose([1]) == 1)
     try await servers.end()
   }
 

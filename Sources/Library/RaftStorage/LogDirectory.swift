@@ -24,6 +24,8 @@ final class LogDirectory: @unchecked Sendable {
   private(set) var previous: PreviousLog
   /// The length of the log's intact records, until ``WriteAheadLog`` has repaired what a crash left behind.
   var byteCountToRecover: Int?
+  /// The end of those records, which may exist only in the page cache.
+  private var unprovenTail: [UInt8] = []
 
   var byteCount: Int { file.byteCount + (previous.byteCount ?? 0) }
   var isBroken: Bool { file.permanentError != nil }
@@ -73,26 +75,32 @@ final class LogDirectory: @unchecked Sendable {
   func contents() throws(SystemError) -> [UInt8] { try file.read(at: 0, count: file.byteCount) }
 
   /// Records what reading the log has shown, without changing any file.
-  func examined(version: Int, byteCount: Int, previousByteCount: Int?) {
-    (self.version, byteCountToRecover, previous.byteCount) = (version, byteCount, previousByteCount)
+  func examined(by reader: LogReader, previousByteCount: Int?) {
+    version = reader.version
+    byteCountToRecover = reader.offset
+    unprovenTail = reader.unprovenTail
+    previous.byteCount = previousByteCount
   }
 
-  /// Removes unfinished replacement files and any torn tail, then syncs the log, since the previous process may have died before syncing.
+  /// Removes unfinished replacement files and any torn tail, and makes the rest of the log durable.
   func recover(byteCount: Int) throws {
     if isReadOnly { throw SystemError("write", filePath, number: EROFS) }
     try lock.lockFile()
     unlink("\(path)/log.new")
     unlink("\(path)/log.next")
     if byteCount < file.byteCount { try file.truncate(to: byteCount) }
+    // After a failed sync, the kernel keeps the unwritten pages in its cache but marks them as clean, so another sync would skip them.
+    try file.overwrite(at: byteCount - unprovenTail.count, with: unprovenTail)
     try file.sync()
     try Self.sync(directory: path, calls)
+    unprovenTail = []
   }
 
   /// Upgrades the log file's format version by overwriting the version number in the file's first line.
   func upgrade(to version: Int) throws(SystemError) {
     if version <= self.version { return }
     abandonSuccessor()
-    try file.overwrite(at: LogFormat.opening.utf8.count, with: UInt8(ascii: "0") + UInt8(version))
+    try file.overwrite(at: LogFormat.opening.utf8.count, with: [UInt8(ascii: "0") + UInt8(version)])
     try file.sync()
     self.version = version
   }

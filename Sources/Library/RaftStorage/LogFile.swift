@@ -88,13 +88,8 @@ final class LogFile {
 
   func append(_ bytes: [UInt8]) throws(SystemError) {
     if let permanentError { throw permanentError }
-    var written = 0
-    while written < bytes.count {
-      let step = bytes.withUnsafeBytes { calls.write(descriptor, UnsafeRawBufferPointer(rebasing: $0[written...]), byteCount + written) }
-      if step > 0 { written += step } else if errno != EINTR { break }
-    }
-    if written == bytes.count {
-      byteCount += written
+    if write(bytes, at: byteCount) {
+      byteCount += bytes.count
       return
     }
     let failure = SystemError("write", path)
@@ -132,10 +127,20 @@ final class LogFile {
     cachedFrom = byteCount
   }
 
-  /// Overwrites one byte in place. A single-byte write cannot be torn by a crash.
-  func overwrite(at offset: Int, with byte: UInt8) throws(SystemError) {
+  /// Overwrites bytes in place. A crash can tear the write, so it may change at most one byte.
+  func overwrite(at offset: Int, with bytes: [UInt8]) throws(SystemError) {
     if let permanentError { throw permanentError }
-    if [byte].withUnsafeBytes({ calls.write(descriptor, $0, offset) }) != 1 { throw SystemError("write", path) }
+    if !write(bytes, at: offset) { throw SystemError("write", path) }
+  }
+
+  /// Returns whether all bytes were written. Otherwise `errno` has the cause.
+  private func write(_ bytes: [UInt8], at offset: Int) -> Bool {
+    var written: Int = 0
+    while written < bytes.count {
+      let step: Int = bytes.withUnsafeBytes { calls.write(descriptor, UnsafeRawBufferPointer(rebasing: $0[written...]), offset + written) }
+      if step > 0 { written += step } else if errno != EINTR { return false }
+    }
+    return true
   }
 
   func truncate(to count: Int) throws(SystemError) {

@@ -11,6 +11,8 @@ struct LogReader {
   private let firstRecordOffset: Int
   /// Whether every record read so far belongs to the file's image (its initial records). See ``LogFormat``.
   private var isInImage: Bool = true
+  /// The length of the prefix that the records read so far prove to be durable.
+  private var syncedByteCount: Int
   let version: Int
   /// The end of the last record that was read.
   private(set) var offset: Int
@@ -27,7 +29,11 @@ struct LogReader {
     self.version = version
     firstRecordOffset = line.count + 1
     offset = firstRecordOffset
+    syncedByteCount = firstRecordOffset
   }
+
+  /// The bytes of the intact records that no record proves to be durable.
+  var unprovenTail: [UInt8] { Array(bytes[syncedByteCount..<offset]) }
 
   /// Reads all records up to the end of the file or a torn tail.
   mutating func remainingRecords() throws(LogFileError) -> [LogRecord] {
@@ -47,6 +53,7 @@ struct LogReader {
       throw .damaged(file: file, offset: offset, reason: "\(error)")
     }
     offset = found.payload.upperBound
+    syncedByteCount = max(syncedByteCount, found.synced)
     if found.synced > 0 { isInImage = false }
     if case .split(let byteCount) = record, byteCount > 0 { isInImage = false }
     return record

@@ -70,7 +70,7 @@ public struct WriteAheadLog: DurableStorage {
       throw damage("the log is empty, but the directory has a snapshot at index \(index)")
     }
     do { try replay(records) } catch { throw damage("the log's records contradict each other: \(error)") }
-    directory.examined(version: reader.version, byteCount: reader.offset, previousByteCount: split?.previousByteCount)
+    directory.examined(by: reader, previousByteCount: split?.previousByteCount)
   }
 
   private func recoverIfNeeded() throws {

@@ -30,6 +30,37 @@ import Testing
     }
   }
 
+  @Test("Recordings give way as the disk fills, and resume when there is room") func fullDisk() throws {
+    let directory = try TemporaryDirectory()
+    let path = directory.path
+    @Sendable func recordedByteCount() -> Int {
+      let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
+      return names.reduce(0) { $0 + (FileManager.default.contents(atPath: "\(path)/\($1)")?.count ?? 0) }
+    }
+    let unused = Mutex(1_000_000)
+    var options = RecorderOptions()
+    options.bytesMax = 40_000
+    options.freeByteCount = { _ in unused.withLock { $0 } - recordedByteCount() }
+    let recorder = FlightRecorder(directory: path, options: options)
+    var node = try node()
+    node.record(to: recorder)
+    // Reads fill the recording without making the node's state grow.
+    while recordedByteCount() < 30_000 {
+      node.readIndex(context: [UInt8](repeating: 1, count: 500))
+      processReady(&node)
+    }
+
+    unused.withLock { $0 = 60_000 }
+    node.tick()
+    #expect((1...20_000).contains(recordedByteCount()) && recorder.problem == nil)
+    unused.withLock { $0 = 39_000 }
+    node.tick()
+    #expect(recordedByteCount() == 0 && recorder.problem?.contains("bytes free") == true)
+    unused.withLock { $0 = 1_000_000 }
+    for _ in 0...4096 { node.tick() }
+    #expect(recordedByteCount() > 0 && recorder.problem == nil)
+  }
+
   @Test("Recording files stay contiguous when their large headers are written in the background")
   func largeHeaders() throws {
     let directory = try TemporaryDirectory()

@@ -8,6 +8,10 @@ struct KeysAPI {
   private static let idempotencyKeyByteCountMax: Int = 255
   /// How long a write waits for the writes in flight, if they decide whether it fits in the quota.
   private static let quotaTimeout: Duration = .seconds(5)
+  /// The size above which a value is sent from the store's own memory, instead of from a copy for each reader.
+  private static let copiedByteCountMax: Int = 1 << 20
+  /// Ends the entity tag of a value's exact bytes. A strong tag must differ from that of the text, which has an added newline.
+  private static let bytesTagSuffix: String = "-bytes"
 
   let node: StoreNode
   let quota: Quota
@@ -23,10 +27,17 @@ struct KeysAPI {
 
   func respond(to request: HTTPListener.Request, key: [UInt8]) async throws -> Response {
     var command: KeyValueCommand = KeyValueCommand(key: key)
-    command.ifMatch = try request.headers["if-match"].map { try Self.revisions(in: $0, allowingWeak: false) }
-    command.ifNoneMatch = try request.headers["if-none-match"].map { try Self.revisions(in: $0, allowingWeak: true) }
+    let isRead: Bool = request.method == "GET" || request.method == "HEAD"
+    let asBytes: Bool = isRead && request.headers["accept"].map(AcceptHeader.init)?.prefersBytes == true
+    let anySuffix: [String] = ["", Self.bytesTagSuffix]
+    // A cache asks whether it has the representation that it would get now. Any other condition is about the value.
+    let cachedSuffixes: [String] = isRead ? [asBytes ? Self.bytesTagSuffix : ""] : anySuffix
+    command.ifMatch = try request.headers["if-match"].map { try Self.revisions(in: $0, suffixes: anySuffix, allowingWeak: false) }
+    command.ifNoneMatch = try request.headers["if-none-match"].map {
+      try Self.revisions(in: $0, suffixes: cachedSuffixes, allowingWeak: true)
+    }
     switch request.method {
-    case "GET", "HEAD": return try await read(command, asBytes: request.headers["accept"].map(AcceptHeader.init)?.prefersBytes ?? false)
+    case "GET", "HEAD": return try await read(command, asBytes: asBytes)
     case "PUT":
       guard String(validating: request.body, as: UTF8.self) != nil else { throw HTTPError(400, "a value must be UTF-8 text") }
       command.value = request.body[...]
@@ -49,10 +60,21 @@ struct KeysAPI {
     }
     // State machine version 0 has no revisions, so fall back to revision 0, which matches only `*`.
     if query.ifMatch?.contains(revision ?? 0) == false { throw HTTPError(412, "the ETag does not match") }
-    var response: Response = Response(status: query.ifNoneMatch?.contains(revision ?? 0) == true ? 304 : 200, text: "")
-    response.body = Array(value) + (asBytes ? [] : [UInt8(ascii: "\n")])
-    if asBytes { response.headers["content-type"] = "application/octet-stream" }
-    return response.with("etag", revision.map { "\"\($0)\"" }).with("vary", "Accept")
+    let isCached: Bool = query.ifNoneMatch?.contains(revision ?? 0) == true
+    let response: Response = try await isCached ? Response(status: 304, body: []) : Self.response(with: value, asBytes: asBytes)
+    let tag: String? = revision.map { "\"\($0)\(asBytes ? Self.bytesTagSuffix : "")\"" }
+    let type: String = asBytes ? "application/octet-stream" : "text/plain; charset=utf-8"
+    return response.with("content-type", type).with("etag", tag).with("vary", "Accept")
+  }
+
+  private static func response(with value: ArraySlice<UInt8>, asBytes: Bool) async throws -> Response {
+    let ending: ArraySlice<UInt8> = asBytes ? [] : [UInt8(ascii: "\n")]
+    if value.count <= copiedByteCountMax { return Response(status: 200, body: Array(value) + ending) }
+    let source: ByteSource = ByteSource { sink in
+      try sink(value)
+      try sink(ending)
+    }
+    return try await Response(status: 200, streaming: source)
   }
 
   func write(_ command: KeyValueCommand) async throws -> Response {
@@ -121,8 +143,8 @@ struct KeysAPI {
         + (outdated.isEmpty ? "" : "; waiting for \(outdated.joined(separator: ", "))"))
   }
 
-  /// Parses `*` or a list of entity tags. Tags that this server never issues match nothing.
-  private static func revisions(in header: String, allowingWeak: Bool) throws -> KeyValueCommand.Revisions {
+  /// Parses `*` or a list of entity tags. A tag matches nothing unless it is a revision followed by one of `suffixes`.
+  private static func revisions(in header: String, suffixes: [String], allowingWeak: Bool) throws -> KeyValueCommand.Revisions {
     if header == "*" { return .any }
     var revisions: [UInt64] = []
     var rest: ArraySlice<UInt8> = Array(header.utf8).drop { ", \t".utf8.contains($0) }
@@ -133,7 +155,9 @@ struct KeysAPI {
         throw HTTPError(400, "expected * or quoted ETags in If-Match and If-None-Match")
       }
       let tag: String = String(decoding: rest[..<end], as: UTF8.self)
-      if allowingWeak || !isWeak, let revision: UInt64 = UInt64(tag), revision > 0, "\(revision)" == tag { revisions.append(revision) }
+      let revision: UInt64 = UInt64(tag.prefix { $0.isNumber }) ?? 0
+      let isIssued: Bool = revision > 0 && suffixes.contains { tag == "\(revision)\($0)" }
+      if isIssued && (allowingWeak || !isWeak) { revisions.append(revision) }
       rest = rest[(end + 1)...].drop { ", \t".utf8.contains($0) }
     } while !rest.isEmpty
     return .oneOf(revisions)

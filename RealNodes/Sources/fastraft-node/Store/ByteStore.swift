@@ -35,7 +35,15 @@ struct ByteStore {
   /// Leaves `count` revisions unused. Stored values keep theirs.
   mutating func skipRevisions(_ count: UInt64) { revision &+= count }
 
-  var sortedItems: [(key: [UInt8], value: Item)] { items.elements.sorted { $0.key.lexicographicallyPrecedes($1.key) } }
+  /// Sorting a large store takes seconds, so `sink` gets an empty piece now and then, at which it can stop the work.
+  func sortedItems(for sink: ByteSource.Sink) throws -> [(key: [UInt8], value: Item)] {
+    var comparisonCount: Int = 0
+    return try items.elements.sorted { left, right in
+      comparisonCount += 1
+      if comparisonCount.isMultiple(of: 4096) { try sink([]) }
+      return left.key.lexicographicallyPrecedes(right.key)
+    }
+  }
 
   func hasReceipt(for command: KeyValueCommand) -> Bool { command.idempotencyKey.flatMap { receipts[$0] } != nil }
 
@@ -82,7 +90,7 @@ extension ByteStore {
       try write(UInt64(bytes.count))
       try sink(bytes)
     }
-    let items: [(key: [UInt8], value: Item)] = sortedItems
+    let items: [(key: [UInt8], value: Item)] = try sortedItems(for: sink)
     try sink(Self.magic[...])
     try write(revision)
     try write(UInt64(items.count))

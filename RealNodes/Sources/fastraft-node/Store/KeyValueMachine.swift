@@ -40,7 +40,7 @@ struct KeyValueMachine: StateMachine {
   var json: ByteSource {
     ByteSource { sink in
       guard let store else { return try sink(legacy.snapshot[...]) }
-      try JSON.writeObject(store.sortedItems.map { ($0.key, $0.value.value) }, to: sink)
+      try JSON.writeObject(store.sortedItems(for: sink).map { ($0.key, $0.value.value) }, to: sink)
     }
   }
 
@@ -70,6 +70,8 @@ struct KeyValueMachine: StateMachine {
 
   /// The size of all keys and values. Version 0 does not track it, and has to add it up.
   var byteCount: Int { store?.byteCount ?? legacy.values.reduce(0) { $0 + $1.key.utf8.count + $1.value.utf8.count } }
+
+  var estimatedByteCount: Int? { store?.byteCount }
 
   /// By how many bytes `command` would grow the keys and values. Always 0 in version 0, which has no quota.
   func growth(by command: KeyValueCommand) -> Int {

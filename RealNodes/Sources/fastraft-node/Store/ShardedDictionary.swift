@@ -8,7 +8,17 @@ struct ShardedDictionary<Key: Hashable & Sendable, Value: Sendable>: Sendable {
 
   subscript(key: Key) -> Value? {
     get { shards[shard(of: key)][key] }
-    set { shards[shard(of: key)][key] = newValue }
+    set {
+      let position: Int = shard(of: key)
+      shards[position][key] = newValue
+      if newValue == nil { shrinkShard(at: position) }
+    }
+  }
+
+  /// A dictionary never gives up its capacity by itself.
+  private mutating func shrinkShard(at position: Int) {
+    let isMostlyEmpty: Bool = shards[position].capacity > 8 * (shards[position].count + 1)
+    if isMostlyEmpty { shards[position] = Dictionary(uniqueKeysWithValues: shards[position].lazy.map { ($0.key, $0.value) }) }
   }
 
   private func shard(of key: Key) -> Int { key.hashValue & (shards.count - 1) }

@@ -14,6 +14,7 @@ actor Supervisor {
 
   private let cluster: LocalCluster
   private let options: [String]
+  private let hasMoved: Bool
   private let faults: FaultAPI?
   private var processes: [NodeID: NodeProcess] = [:]
   private var restarted: Set<NodeID> = []
@@ -23,7 +24,8 @@ actor Supervisor {
 
   private var nodes: [NodeID] { cluster.nodes }
 
-  init(cluster: LocalCluster, options: [String], faults: FaultAPI?) {
+  init(cluster: LocalCluster, options: [String], hasMoved: Bool, faults: FaultAPI?) {
+    self.hasMoved = hasMoved
     (self.cluster, self.faults) = (cluster, faults)
     self.options = options + (faults == nil ? [] : ["--allow-faults"])
   }
@@ -93,7 +95,8 @@ actor Supervisor {
 
   private func start(_ node: NodeID) throws {
     let members = nodes.map { "\($0)=\(address(of: $0, 0))" }.joined(separator: ",")
-    let arguments = ["--id", "\(node)", "--members", members, "--observers", address(of: node, 200)] + options
+    var arguments = ["--id", "\(node)", "--members", members, "--observers", address(of: node, 200)] + options
+    if hasMoved && processes[node] == nil { arguments.append("--moved") }
     let process = try NodeProcess(arguments: arguments, directory: cluster.directory(of: node)) { [events] in
       events.continuation.yield(.ended(node, process: $0))
     }

@@ -19,10 +19,12 @@ final class ModelNetwork {
 
   var running: [ModelNode] { nodes.filter(\.isRunning) }
 
-  /// Every port has two spellings.
-  func node(at address: String) -> ModelNode? {
+  /// Who answers a call of `caller`. Every port has two spellings.
+  func node(at address: String, calledBy caller: ModelNode? = nil) -> ModelNode? {
     let port = address.split(separator: ":").last
-    return running.first { $0.listening.split(separator: ":").last == port }
+    let listeners = running.filter { $0.listening.split(separator: ":").last == port }
+    let image = caller?.isImage == true ? listeners.first(where: \.isImage) : nil
+    return image ?? listeners.first { !$0.isImage }
   }
 
   func newHistory() -> Int {
@@ -30,9 +32,14 @@ final class ModelNetwork {
     return historyCount
   }
 
-  func start(_ id: NodeID, at listening: String, members: [NodeID: String], directory: ModelDirectory = ModelDirectory()) -> ModelNode {
-    nodes = running + [ModelNode(id, listening: listening, members: members, directory: directory, fixes: fixes)]
-    return nodes[nodes.count - 1]
+  /// Starts a process. Without a directory, it runs `--init` first.
+  func start(_ id: NodeID, at listening: String, members: [NodeID: String], directory: ModelDirectory? = nil, hasMoved: Bool = false)
+    -> ModelNode
+  {
+    let directory = directory ?? .initialized(at: listening, members: members)
+    let node = ModelNode(id, listening: listening, members: members, directory: directory, hasMoved: hasMoved, fixes: fixes)
+    nodes = running + [node]
+    return node
   }
 
   /// Runs until a round changes nothing, twice in a row. A probe takes effect only in the round after it.
@@ -54,16 +61,18 @@ final class ModelNetwork {
     for peer in Set(caller.directory.addresses.keys).union(caller.callers.keys).sorted() where peer != caller.id {
       let addresses = [caller.directory.addresses[peer], caller.members[peer], caller.callers[peer]?.acceptedAddress]
       let targets = Set(addresses.compactMap(\.self)).sorted()
-      if targets.contains(where: { node(at: $0)?.callers[caller.id]?.node === caller }) { continue }
+      if targets.contains(where: { node(at: $0, calledBy: caller)?.callers[caller.id]?.node === caller }) { continue }
       for address in targets where caller.isRunning { dial(peer, at: address, from: caller) }
     }
   }
 
   /// Exchanges the first two frames. Returns the node that answered, if each side has accepted the other's.
   private func greet(_ peer: NodeID, at address: String, from caller: ModelNode) -> ModelNode? {
-    guard let callee = node(at: address), callee.id == peer else { return nil }
+    guard let callee = node(at: address, calledBy: caller), callee.id == peer else { return nil }
     let verdict = callee.judge(caller.handshake(to: peer))
-    if case .refuseDirectory = verdict { _ = caller.judge(callee.handshake(to: caller.id), called: address) }
+    var presentsCredentials = verdict == .refuse("foreign")
+    if case .refuseDirectory = verdict { presentsCredentials = true }
+    if presentsCredentials { _ = caller.judge(callee.handshake(to: caller.id), called: address) }
     guard verdict == .accept, !isDuplicate(caller, at: callee) else { return nil }
     return caller.judge(callee.handshake(to: caller.id), called: address) == .accept ? callee : nil
   }
@@ -78,12 +87,12 @@ final class ModelNetwork {
     guard let callee = greet(peer, at: address, from: caller) else { return }
     accept(callee.handshake(to: caller.id), at: caller)
     let check = callee.addressCheck(of: caller.id)
-    if let accepted = check.acceptedAddress(of: hello) {
-      accept(hello, at: callee)
-      callee.callers[caller.id] = ModelNode.Caller(node: caller, acceptedAddress: accepted)
-    } else {
-      for case let address? in check.given + [check.addressInNewerLog(of: hello)] { _ = greet(caller.id, at: address, from: callee) }
+    if check.acceptedAddress(of: hello) == nil {
+      for address in check.candidates(for: hello) where callee.isRunning { _ = greet(caller.id, at: address, from: callee) }
     }
+    guard let accepted = callee.addressCheck(of: caller.id).acceptedAddress(of: hello), callee.judge(hello) == .accept else { return }
+    accept(hello, at: callee)
+    callee.callers[caller.id] = ModelNode.Caller(node: caller, acceptedAddress: accepted)
   }
 
   private func accept(_ peer: Handshake, at node: ModelNode) {

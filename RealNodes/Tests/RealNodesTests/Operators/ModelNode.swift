@@ -4,7 +4,7 @@ import Raft
 
 /// The fixes that a test can switch off, to show that it would notice their absence.
 enum IdentityFix: CaseIterable {
-  case strangersStopNobody, origins, joinersCommit, adoptersReconnect, adoptersWait
+  case strangersStopNobody, onlyVotersStop, directoriesStay, callersAnswer, origins, joinersCommit, adoptersReconnect, adoptersWait
 }
 
 /// A node's directory. Every entry of its log is committed and applied.
@@ -29,6 +29,15 @@ struct ModelDirectory {
   private(set) var voters: Set<NodeID> = []
   private(set) var origin: Origin?
   private(set) var generation: UInt64?
+
+  /// The directory that `--init` makes.
+  static func initialized(at address: String, members: [NodeID: String]) -> ModelDirectory {
+    var directory = ModelDirectory()
+    directory.identity.remember(address: address)
+    if !members.isEmpty { directory.founders = ClusterInfo.founders(members) }
+    for (member, address) in members.sorted(by: { $0.key < $1.key }) { directory.append(.founder(member, address)) }
+    return directory
+  }
 
   mutating func append(_ entry: Entry) {
     log.append(entry)
@@ -57,6 +66,8 @@ final class ModelNode {
   let id: NodeID
   let listening: String
   let members: [NodeID: String]
+  /// Whether the process runs from a disk image on another machine. It can call out, but only other images find it at its address.
+  var isImage = false
   var directory: ModelDirectory
   var callers: [NodeID: Caller] = [:]
   var isLeader = false
@@ -69,16 +80,16 @@ final class ModelNode {
   private var evidence: [NodeID: AddressEvidence] = [:]
   private var hasMetPeer = false
 
-  init(_ id: NodeID, listening: String, members: [NodeID: String], directory: ModelDirectory, fixes: Set<IdentityFix>) {
+  init(_ id: NodeID, listening: String, members: [NodeID: String], directory: ModelDirectory, hasMoved: Bool, fixes: Set<IdentityFix>) {
     self.id = id
     self.listening = listening
     self.members = members
     self.directory = directory
     self.fixes = fixes
-    if directory.log.isEmpty && !members.isEmpty {
-      self.directory.founders = ClusterInfo.founders(members)
-      for (member, address) in members.sorted(by: { $0.key < $1.key }) { self.directory.append(.founder(member, address)) }
-    }
+    let check = StartAddressCheck(id: id, identity: directory.identity, loggedAddress: directory.addresses[id], foundingAddress: nil)
+    isRunning = hasMoved || check.allows(listening) || !fixes.contains(.directoriesStay)
+    guard isRunning else { return }
+    self.directory.identity.remember(address: listening)
     self.directory.identity.beginRun(at: Watermark(), stateMachineVersion: 0)
   }
 
@@ -93,9 +104,10 @@ final class ModelNode {
   }
 
   private var identityCheck: IdentityCheck {
-    IdentityCheck(
+    let stoppers = fixes.contains(.onlyVotersStop) ? directory.voters : Set(directory.addresses.keys)
+    return IdentityCheck(
       id: id, identity: directory.identity, generation: directory.generation, origin: directory.origin ?? joinedOrigin,
-      otherVoters: directory.voters.subtracting([id]), isUnused: directory.term <= 1,
+      otherVoters: stoppers.subtracting([id]), isUnused: directory.term <= 1,
       hasForgottenCluster: directory.log.isEmpty && !directory.identity.peers.isEmpty && !hasMetPeer)
   }
 
@@ -122,15 +134,20 @@ final class ModelNode {
   func judge(_ peer: Handshake, called: String? = nil) -> IdentityCheck.Verdict {
     guard let credentials = peer.nodeCredentials else { return .refuse("malformed") }
     let isForeign = cluster.mismatch(with: ClusterID(peer.cluster)) != nil
-    if let called, !isForeign { evidence[peer.from, default: AddressEvidence()].respondents[called] = peer.runID }
-    let isNamed = addressCheck(of: peer.from).names(peer) || !fixes.contains(.strangersStopNobody)
+    let candidates = addressCheck(of: peer.from).candidates(for: peer)
+    let answered = called ?? (fixes.contains(.callersAnswer) ? nil : peer.address)
+    if let answered, !isForeign, candidates.contains(answered) {
+      evidence[peer.from, default: AddressEvidence()].respondents[answered] = peer.runID
+    }
+    let check = addressCheck(of: peer.from)
+    let isNamed = (isForeign ? called.map(check.given.contains) == true : check.names(peer)) || !fixes.contains(.strangersStopNobody)
     let verdict =
       isForeign
       ? identityCheck.stop(byForeign: peer.from, credentials, isNamed: isNamed) ?? .refuse("foreign")
       : identityCheck.verdict(on: peer.from, credentials, isNamed: isNamed)
     switch verdict {
     case .accept, .refuse, .refuseDirectory: break
-    case .stopForGood, .stopFounding, .stopLeftBehind:
+    case .stopForGood:
       stopVerdict = verdict
       isRunning = false
     }

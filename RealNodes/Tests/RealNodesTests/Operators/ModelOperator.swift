@@ -3,10 +3,13 @@ import Raft
 @testable import RaftServer
 
 /// Takes random actions on model clusters, mistakes included, and checks after each that no intact cluster has been harmed.
+///
+/// It leaves a sequence out only if the operator has said something untrue in it: `--init` for an ID that has run, or `--moved` for a copy.
 struct ModelOperator {
   enum Action: CaseIterable {
     case write, stop, restart, add, addByAlias, reuseID, remove, move, wipe, restore
-    case copy, storeMovesOfCopies, replaceAll, found, foundAgain, addUsedNode, addToTwoClusters
+    case addAbsent, startAbsent, image, stopImages, copy, copyAsMove, rehearseAddition
+    case storeMovesOfCopies, replaceAll, found, foundAgain, addUsedNode, addToTwoClusters
   }
 
   private final class Cluster {
@@ -14,6 +17,11 @@ struct ModelOperator {
     /// The latest process of each member that has its own directory.
     var members: [NodeID: ModelNode] = [:]
     var removedIDs: [NodeID] = []
+    /// Whether a former founder still runs at its address in the others' options, although its ID was added at another. It can then take
+    /// the new member's place, and stall the nodes that call the new address. The manual forbids this.
+    var hasTwoProcessesWithOneID = false
+    /// Learners whose processes have not started yet.
+    var absentLearners: [NodeID: String] = [:]
 
     init(founders: [NodeID: String]) { self.founders = founders }
 
@@ -46,24 +54,14 @@ struct ModelOperator {
     }
   }
 
-  /// Whether `node` has exited by rule 4, because its cluster has lost a voter, and another was founded at that voter's address.
-  private func isLeftBehind(_ node: ModelNode, in cluster: Cluster) -> Bool {
-    guard node.stopVerdict == .stopLeftBehind else { return false }
-    let lostVoters = node.directory.voters.filter { cluster.members[$0] == nil }
-    return lostVoters.contains { voter in
-      clusters.contains { $0 !== cluster && $0.founders[voter] == node.directory.addresses[voter] && $0.leader?.id == voter }
-    }
-  }
-
   private func check(_ cluster: Cluster) throws {
-    cluster.members = cluster.members.filter { !isLeftBehind($0.value, in: cluster) }
     if let stopped = cluster.all.first(where: { $0.stopVerdict != nil }) {
       throw ModelNetwork.Violation(kind: .stopped, detail: "node \(stopped.id): \(String(describing: stopped.stopVerdict))")
     }
     let running = cluster.all.filter(\.isRunning)
     guard let newest = cluster.all.map(\.directory).max(by: { $0.log.count < $1.log.count }) else { return }
     let hasMajority = running.count { newest.voters.contains($0.id) } > newest.voters.count / 2
-    if hasMajority, let stalled = running.first(where: { !$0.hearsLeader }) {
+    if hasMajority, !cluster.hasTwoProcessesWithOneID, let stalled = running.first(where: { !$0.hearsLeader }) {
       throw ModelNetwork.Violation(kind: .stalled, detail: "node \(stalled.id) at \(stalled.listening) has no leader")
     }
   }
@@ -82,7 +80,11 @@ struct ModelOperator {
     case .stop: member.isRunning = false
     case .restart: for node in cluster.all where node === member || !node.isRunning { restart(node, in: cluster) }
     case .wipe: return wipe(member, in: cluster)
-    case .copy: copy(cluster)
+    case .startAbsent: return startAbsentLearners(of: cluster)
+    case .image: startImages(of: cluster)
+    case .stopImages: for node in network.running where node.isImage { node.isRunning = false }
+    case .copy: try copy(cluster)
+    case .copyAsMove: copyAsMove(cluster)
     case .storeMovesOfCopies: return try storeMovesOfCopies()
     case .restore: try restore(cluster, from: member)
     case .found where clusters.count < 3: try found()
@@ -97,21 +99,30 @@ struct ModelOperator {
     switch action {
     case .write: try network.commit(.write(next()), at: leader)
     case .add, .addByAlias: try add(NodeID(next()), to: cluster, byAlias: action == .addByAlias)
+    case .addAbsent:
+      let id = NodeID(next())
+      let address = newAddress()
+      cluster.absentLearners[id] = address
+      try network.commit(.learner(id, address), at: leader)
+    case .rehearseAddition: return try rehearseAddition(to: cluster, leader: leader)
     case .reuseID:
       guard cluster.all.allSatisfy(\.isRunning), let id = cluster.removedIDs.popLast(), leader.directory.addresses[id] == nil else {
         return false
       }
       stopFormerFounder(id, of: cluster)
       try add(id, to: cluster, byAlias: false)
-      // A member that remembers the ID keeps the new node from starting.
-      if case .stopFounding? = cluster.members[id]?.stopVerdict { cluster.members[id] = nil }
+      // The members that remember the ID refuse or stop the new node.
+      let isCaught = cluster.members[id].map { !$0.hearsLeader || $0.stopVerdict != nil } ?? false
+      if isCaught { cluster.members.removeValue(forKey: id)?.isRunning = false }
     case .remove: return try remove(member.id, from: cluster)
     case .move: return try move(member, in: cluster)
     case .replaceAll: return try replaceAll(in: cluster)
     case .addUsedNode:
       guard let used = clusters.filter({ $0 !== cluster }).flatMap(\.all).first(where: { leader.directory.addresses[$0.id] == nil })
       else { return false }
-      stopFormerFounder(used.id, of: cluster)
+      if let address = cluster.founders[used.id], let former = network.node(at: address), former !== used {
+        cluster.hasTwoProcessesWithOneID = true
+      }
       try network.commit(.learner(used.id, used.listening), at: leader)
     case .addToTwoClusters:
       guard let otherLeader = other?.leader else { return false }
@@ -126,7 +137,7 @@ struct ModelOperator {
     return true
   }
 
-  /// A founder's first address stays in the others' options, so the manual forbids leaving a process there once its ID has another.
+  /// A founder's first address stays in the others' options, so they would trust its old process after an untrue `--init` of its ID.
   private func stopFormerFounder(_ id: NodeID, of cluster: Cluster) {
     guard let address = cluster.founders[id], let node = network.node(at: address) else { return }
     if !clusters.contains(where: { $0.members[id] === node }) { node.isRunning = false }
@@ -138,7 +149,7 @@ struct ModelOperator {
     try found(founders)
   }
 
-  private mutating func found(_ founders: [NodeID: String], directory: () -> ModelDirectory = { ModelDirectory() }) throws {
+  private mutating func found(_ founders: [NodeID: String], directory: () -> ModelDirectory? = { nil }) throws {
     let cluster = Cluster(founders: founders)
     let earlierOrigins = Set(network.running.compactMap { $0.directory.origin ?? $0.joinedOrigin })
     for (id, address) in founders.sorted(by: { $0.key < $1.key }) {
@@ -146,8 +157,6 @@ struct ModelOperator {
       cluster.members[id] = network.start(id, at: address, members: founders, directory: directory())
     }
     try network.settle()
-    // A new sole founder cannot tell whether it was wiped, so any witness may keep it from starting.
-    if case .stopFounding? = cluster.all.first?.stopVerdict { return }
     // An earlier cluster with the same ID may have a founder's address in its log. Whoever it reaches first is no part of the new one.
     let remaining = cluster.members.filter { !($0.value.joinedOrigin.map(earlierOrigins.contains) ?? false) }
     if remaining.count < founders.count && cluster.leader == nil { return }
@@ -158,7 +167,7 @@ struct ModelOperator {
 
   /// Founds a cluster with the options of one whose processes have left those addresses.
   private mutating func foundAgain(_ cluster: Cluster) throws -> Bool {
-    // A copy has its original's origin, so a new node that both call can follow both. That is a documented limit.
+    // A copy that has claimed to be a move has its original's origin, so a new node that both call can follow both.
     let copies = network.running.filter { copiedHistories.contains($0.directory.history) }
     let inUse = clusters.flatMap(\.all).map(\.listening) + copies.flatMap(\.directory.addresses.values)
     guard !cluster.founders.values.contains(where: inUse.contains) else { return false }
@@ -217,22 +226,81 @@ struct ModelOperator {
     try network.commit(.voter(node.id, address), at: leader)
     var members = node.members
     if !members.isEmpty { members[node.id] = address }
-    cluster.members[node.id] = network.start(node.id, at: address, members: members, directory: node.directory)
+    cluster.members[node.id] = network.start(node.id, at: address, members: members, directory: node.directory, hasMoved: true)
     return true
   }
 
-  /// A peer that has never met the node could not notice, which is a documented limit.
+  /// Runs `--init` on a used ID. A peer that has never met the node could not notice that this is untrue, and a copy that has claimed
+  /// to be a move could take the node over.
   private func wipe(_ node: ModelNode, in cluster: Cluster) -> Bool {
     let others = cluster.all.filter { $0 !== node }
     guard !others.isEmpty, others.allSatisfy({ $0.directory.identity.peers[node.id] != nil }) else { return false }
+    let copies = network.running.filter { copiedHistories.contains($0.directory.history) }
+    if copies.contains(where: { $0.directory.addresses[node.id] != nil }) { return false }
     node.isRunning = false
     cluster.members[node.id] = nil
     _ = network.start(node.id, at: node.listening, members: node.members)
     return true
   }
 
-  /// Starts copies of some or all directories, with only new addresses in their options.
-  private mutating func copy(_ cluster: Cluster) {
+  private func startAbsentLearners(of cluster: Cluster) -> Bool {
+    defer { cluster.absentLearners = [:] }
+    for (id, address) in cluster.absentLearners.sorted(by: { $0.key < $1.key }) {
+      cluster.members[id] = network.start(id, at: address, members: [:])
+    }
+    return !cluster.absentLearners.isEmpty
+  }
+
+  /// Starts disk images of some nodes on other machines, with the same options and host names.
+  private mutating func startImages(of cluster: Cluster) {
+    let history = network.newHistory()
+    for node in network.running where node.isImage { node.isRunning = false }
+    for node in cluster.all where Bool.random(using: &random) {
+      var directory = node.directory
+      directory.history = history
+      network.start(node.id, at: node.listening, members: node.members, directory: directory).isImage = true
+    }
+  }
+
+  /// Starts copies of some directories at new addresses.
+  private mutating func copy(_ cluster: Cluster) throws {
+    let history = network.newHistory()
+    var members: [NodeID: String] = [:]
+    for node in cluster.all { members[node.id] = newAddress() }
+    var copies: [ModelNode] = []
+    for node in cluster.all where Bool.random(using: &random) {
+      var directory = node.directory
+      directory.history = history
+      copies.append(network.start(node.id, at: members[node.id] ?? "", members: members, directory: directory))
+    }
+    try network.settle()
+    guard let leader = copies.first(where: \.isLeader) else { return }
+    for node in network.followers(of: leader) + [leader] { try network.commit(.voter(node.id, node.listening), at: leader) }
+  }
+
+  /// Adds a node to copies that have claimed to be moves, stops those, and adds the same node to the original. Only a node that was
+  /// copied can tell that this node has followed the copies, so the leader must be one, and the operator then gives up.
+  private mutating func rehearseAddition(to cluster: Cluster, leader: ModelNode) throws -> Bool {
+    guard let rehearsal = wholeCopy.first(where: { $0.isRunning && $0.isLeader }), rehearsal.id == leader.id else { return false }
+    let id = NodeID(next())
+    let address = newAddress()
+    let joiner = network.start(id, at: address, members: [:])
+    try network.commit(.learner(id, address), at: rehearsal)
+    try network.settle()
+    for node in wholeCopy { node.isRunning = false }
+    try network.commit(.learner(id, address), at: leader)
+    try network.settle()
+    joiner.isRunning = false
+    return true
+  }
+
+  /// Starts copies of some or all directories with `--moved`, and with only new addresses in their options.
+  private mutating func copyAsMove(_ cluster: Cluster) {
+    // A node that has followed no leader yet could follow both the copies and the originals.
+    let addresses = Set(cluster.all.flatMap(\.directory.addresses.values))
+    for address in addresses where network.node(at: address)?.directory.history == nil { network.node(at: address)?.isRunning = false }
+    cluster.members = cluster.members.filter { $0.value.directory.history != nil }
+    cluster.absentLearners = [:]
     let isWhole = Bool.random(using: &random)
     let history = network.newHistory()
     copiedHistories.insert(history)
@@ -243,7 +311,7 @@ struct ModelOperator {
     for node in cluster.all where isWhole || Bool.random(using: &random) {
       var directory = node.directory
       directory.history = history
-      copies.append(network.start(node.id, at: members[node.id] ?? "", members: members, directory: directory))
+      copies.append(network.start(node.id, at: members[node.id] ?? "", members: members, directory: directory, hasMoved: true))
     }
     wholeCopy = isWhole ? copies : []
   }

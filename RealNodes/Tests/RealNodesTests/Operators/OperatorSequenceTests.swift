@@ -28,6 +28,7 @@ import Testing
     "Without a fix, a sequence finds its fault",
     arguments: [
       (IdentityFix.strangersStopNobody, ModelNetwork.Violation.Kind.stopped), (.origins, .twoHistories), (.joinersCommit, .twoHistories),
+      (.onlyVotersStop, .stopped), (.directoriesStay, .twoHistories), (.callersAnswer, .stopped),
     ])
   func withoutFix(fix: IdentityFix, kind: ModelNetwork.Violation.Kind) {
     let isFound = (1...UInt64(400)).contains { seed in
@@ -42,8 +43,7 @@ import Testing
   private func addFounderToEarlierCluster(fixes: Set<IdentityFix>) throws -> [ModelNode] {
     let network = ModelNetwork(fixes: fixes)
     let members: [NodeID: String] = [1: "host:1", 2: "host:2", 3: "host:3"]
-    var directory = ModelNode(1, listening: "host:1", members: members, directory: ModelDirectory(), fixes: fixes).directory
-    directory.identity = StorageIdentity()
+    var directory = ModelDirectory.initialized(at: "host:4", members: members)
     directory.append(.voter(4, "host:4"))
     for id in members.keys.sorted() { directory.append(.removal(id)) }
     directory.append(.learner(1, "host:1"))

@@ -11,6 +11,8 @@ final class Gate: Sendable {
   /// Counts the threads that have had to wait.
   let blocked = Counter()
 
+  var isOpen: Bool { !isClosed.load(ordering: .relaxed) }
+
   func close() { isClosed.store(true, ordering: .relaxed) }
   func open() { isClosed.store(false, ordering: .relaxed) }
 

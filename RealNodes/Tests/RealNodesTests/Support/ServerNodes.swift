@@ -71,7 +71,7 @@ actor ServerNodes {
 
   nonisolated func address(of node: NodeID) -> String { "127.0.0.1:\(port + Int(node))" }
 
-  /// Starts a founding member, or a joining node if `members` is nil.
+  /// Starts a founding member, or a joining node if `members` is nil. An empty directory is initialized first.
   @discardableResult
   func start(
     _ id: NodeID, members: ClosedRange<NodeID>? = 1...3, disk: DiskFaults = DiskFaults(), security: (any ConnectionSecurity)? = nil,
@@ -98,9 +98,10 @@ actor ServerNodes {
     for peer: NodeID in 1...5 where peer != id {
       for change in outgoing { transport.change(linkTo: peer, change) }
     }
-    let log = GatedLog(
+    var log = GatedLog(
       base: try WriteAheadLog(directory: directory.appending(path: "\(id)").path, node: id), hasSnapshotDirectory: hasSnapshotDirectory,
       syncMilliseconds: syncMilliseconds)
+    if log.lastIndex() == 0 && log.metadata.isEmpty { try log.base.initialize(for: config, at: address(of: id)) }
     gates[id] = log.gate
     let node = try Node(
       config: config, transport: isLegacy ? LegacyTransport(base: transport) : transport,

@@ -64,24 +64,32 @@ actor ServerProcesses {
   /// - Parameters:
   ///   - node: the node's ID.
   ///   - executable: another build of the program.
-  ///   - offset: a number that is added to the peer ports of all founding members.
+  ///   - offset: a number that is added to the peer ports of all founding members. The node is then told that it has moved.
   ///   - output: a file descriptor that takes the place of the node's log file.
-  func start(_ node: Int, executable: String? = nil, offset: Int = 0, output: Int32? = nil) throws {
-    let command = [executable ?? program.path] + arguments(for: node, offset: offset) + options
-    processes[node] =
-      try output.map { try Shell.start(command, output: $0) } ?? Shell.start(command, log: directory.appending(path: "\(node).txt"))
+  ///   - initializes: whether to run `--init` first if the directory has no log.
+  func start(_ node: Int, executable: String? = nil, offset: Int = 0, output: Int32? = nil, initializes: Bool = true) throws {
+    let command = [executable ?? program.path] + arguments(for: node, offset: offset)
+    try launch(node, command, hasMoved: offset != 0, output: output, initializes: initializes)
   }
 
   /// Starts a founding member with its own `--members`, and with environment variables such as `NAME=value`.
-  func start(_ node: Int, members: String, environment: [String] = []) throws {
-    let command = environment + [program.path] + arguments(for: node, offset: 0).dropLast() + [members]
-    processes[node] = try Shell.start(command + options, log: directory.appending(path: "\(node).txt"))
+  func start(_ node: Int, members: String, environment: [String] = [], hasMoved: Bool = false) throws {
+    try launch(node, environment + [program.path] + arguments(for: node, offset: 0).dropLast() + [members], hasMoved: hasMoved)
   }
 
   /// Starts a process with the ID `id`, and the directory and the ports of `node`. `peers` takes the place of its `--join`.
-  func start(_ node: Int, withID id: Int, peers: [String]? = nil) throws {
+  func start(_ node: Int, withID id: Int, peers: [String]? = nil, hasMoved: Bool = false) throws {
     let places = ["--data", data(of: node).path] + (peers ?? ["--join", address(of: node)])
-    processes[node] = try Shell.start([program.path, "--id", "\(id)"] + places + options, log: directory.appending(path: "\(node).txt"))
+    try launch(node, [program.path, "--id", "\(id)"] + places, hasMoved: hasMoved)
+  }
+
+  private func launch(_ node: Int, _ words: [String], hasMoved: Bool, output: Int32? = nil, initializes: Bool = true) throws {
+    let isEmpty = !FileManager.default.fileExists(atPath: data(of: node).appending(path: "log").path)
+    // The status is ignored, because earlier releases neither know nor need the flag.
+    if initializes && isEmpty && !options.contains("--restore") { _ = try Shell.runBlocking(words + options + ["--init"]) }
+    let command = words + options + (hasMoved ? ["--moved"] : [])
+    processes[node] =
+      try output.map { try Shell.start(command, output: $0) } ?? Shell.start(command, log: directory.appending(path: "\(node).txt"))
   }
 
   private func arguments(for node: Int, offset: Int) -> [String] {

@@ -10,8 +10,9 @@ struct ServeCommand: ParsableCommand {
       "fastraft serve --nodes <number> [--allow-faults] [--no-screen] | fastraft serve --id <number> --members <list> --data <directory>",
     discussion: """
       --nodes starts a cluster on this machine, restarts any node that exits, and shows the cluster on the screen until you quit. With \
-      --no-screen, or without a terminal, it prints the nodes' addresses instead. --id starts one node. Clients use HTTP, for example \
-      with curl. With --allow-faults, you can kill real processes and cut real links from the screen. \
+      --no-screen, or without a terminal, it prints the nodes' addresses instead. --id starts one node, after one run with --init. \
+      Clients use HTTP, for example with curl. \
+      With --allow-faults, you can kill real processes and cut real links from the screen. \
       The nodes run fastraft-node, which is installed with fastraft. fastraft-node --help lists all options.
       """)
 

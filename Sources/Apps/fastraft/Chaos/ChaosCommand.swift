@@ -78,8 +78,7 @@ struct ChaosCommand: ParsableCommand {
     }
     let addresses: [HostAddress] = try (1...nodes).map { try HostAddress("127.0.0.1:\(port + 100 + $0)") }
     var chaos = ChaosRun(
-      addresses: addresses, unusedAddress: "127.0.0.1:\(port + nodes + 1)", directory: data, faultSender: faultSender,
-      requestsPerSecond: rate,
+      addresses: addresses, program: program, port: port, directory: data, faultSender: faultSender, requestsPerSecond: rate,
       seed: seed, clients: ChaosClients(count: 64, nodes: addresses, seed: seed), counter: ChaosCounter(nodes: addresses))
     do {
       // Before writing any data, check that the nodes accept our authentication token. This proves that the ports belong to the nodes that

@@ -5,8 +5,23 @@ import Simulation
 
 /// An operator's mistakes, which the node or the cluster must reject. One node is killed or paused before each of them.
 extension ChaosRun {
+  /// Every other time, the operator also runs `--init`, as if the node were new. Only its peers can then stop it.
   mutating func startWithoutDirectory(_ node: NodeID) throws {
-    try startFromOtherDirectory(node, filledBy: { _ in }, printing: ["has lost acknowledged state"], after: "an empty directory")
+    if faultCounts[.lostDirectory, default: 0] % 2 == 1 {
+      return try startFromOtherDirectory(node, filledBy: { _ in }, printing: ["is missing or empty"], after: "an empty directory")
+    }
+    try startFromOtherDirectory(
+      node, filledBy: { [self] path in try initialize(node, in: path) }, printing: ["has lost acknowledged state"],
+      after: "a directory that was initialized again")
+  }
+
+  private func initialize(_ node: NodeID, in path: String) throws {
+    let members: String = (1...addresses.count).map { "\($0)=127.0.0.1:\(port + $0)" }.joined(separator: ",")
+    let nowhere: Int32 = open("/dev/null", O_RDWR | O_CLOEXEC)
+    defer { close(nowhere) }
+    let arguments: [String] = ["--init", "--id", "\(node)", "--members", members, "--data=\(path)"]
+    let process: Subprogram = try Subprogram(program, arguments, files: [nowhere, nowhere, STDERR_FILENO])
+    if process.waitUntilExit() != .status(0) { throw Failure.failed("--init refused an empty directory for node \(node)") }
   }
 
   /// Copies the directory of a paused node, lets the node acknowledge more writes, and then starts it from the copy.
@@ -99,6 +114,8 @@ extension ChaosRun {
     try? faultSender.send(.node(node, .crash))
   }
 
+  /// A loopback address in the cluster's port range where nothing listens.
+  private var unusedAddress: String { "127.0.0.1:\(port + addresses.count + 1)" }
   private var unreachableMember: String { "/members/\(addresses.count + 1)" }
 
   mutating func addUnreachableMember(besides dead: NodeID) throws {

@@ -19,8 +19,10 @@ struct ChaosRun {
 
   /// The client address of each node.
   let addresses: [HostAddress]
-  /// A loopback address in the cluster's port range where nothing listens.
-  let unusedAddress: String
+  /// The path of `fastraft-node`.
+  let program: String
+  /// Node N listens for its peers at this port plus N.
+  let port: Int
   let directory: String
   let faultSender: FaultSender
   let requestsPerSecond: Int

@@ -60,6 +60,14 @@ enum FileCalls {
     return Int(status.st_size)
   }
 
+  /// The space that is available to this user on the file system of `path`, or nil if the path doesn't exist.
+  static func freeByteCount(at path: String) -> Int? {
+    var status = statvfs()
+    guard statvfs(path, &status) == 0, status.f_blocks > 0 else { return nil }
+    let (product, overflow): (Int, Bool) = Int(clamping: status.f_bavail).multipliedReportingOverflow(by: Int(clamping: status.f_frsize))
+    return overflow ? .max : product
+  }
+
   static func isDirectory(_ path: String) -> Bool {
     var status = stat()
     return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR

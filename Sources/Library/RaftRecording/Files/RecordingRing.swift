@@ -67,11 +67,24 @@ struct RecordingRing {
     }
     files[last].bytes += bytes.count
     var total = files.reduce(0) { $0 + $1.bytes }
-    while total > bytesMax && files.count > 1 {
-      let oldest = files.removeFirst()
-      if let deleted = FileCalls.removeKeepingOpen(path(of: oldest.number)) { discardQueue.async { FileCalls.end(deleted) } }
-      total -= oldest.bytes
-    }
+    while total > bytesMax && files.count > 1 { total -= removeOldest() }
+  }
+
+  /// Deletes the oldest files until `byteCount` bytes are gone. Returns false if that took all of them, or was not enough.
+  mutating func free(byteCount: Int) -> Bool {
+    var remaining: Int = byteCount
+    while remaining > 0 && !files.isEmpty { remaining -= removeOldest() }
+    if files.isEmpty { close() }
+    // The next look at the free space must see the result.
+    discardQueue.sync {}
+    return !files.isEmpty
+  }
+
+  /// Returns the size of the deleted file.
+  private mutating func removeOldest() -> Int {
+    let oldest: (number: Int, bytes: Int) = files.removeFirst()
+    if let deleted: Int32 = FileCalls.removeKeepingOpen(path(of: oldest.number)) { discardQueue.async { FileCalls.end(deleted) } }
+    return oldest.bytes
   }
 
   mutating func close() {

@@ -32,6 +32,9 @@ public final class FlightRecorder: Sendable {
   /// Tells the current observers which track the node is using. Observers that connect later miss the report, so call this periodically.
   package func report(_ track: TrackReport) { encoder.withLock { $0.note(track) } }
 
+  /// Deletes recordings of `node` if the disk is getting full. This also happens at each of the node's ticks.
+  package func makeRoom(for node: NodeID) { encoder.withLock { $0.makeRoom(for: node) } }
+
   /// The reason that the recorder can't currently write files, or nil if there is no error.
   public var problem: String? { encoder.withLock { $0.problem } }
 

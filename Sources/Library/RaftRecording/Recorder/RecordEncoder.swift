@@ -71,6 +71,10 @@ struct RecordEncoder {
   mutating func note(_ input: NodeInput, _ replica: inout Replica) -> Bool {
     inputCount += 1
     limitRate(input)
+    switch input {
+    case .tick, .tickQuiesced: makeRoom(for: replica.config.id)
+    default: break
+    }
     if isRecording { record(input, &replica) }
     answeredReadCount = replica.readStates.count
     switch input {
@@ -84,6 +88,8 @@ struct RecordEncoder {
     asked = !isReadyOutstanding && (isFileDue || !newObservers.isEmpty) ? (isFileDue, !newObservers.isEmpty) : nil
     return asked != nil
   }
+
+  mutating func makeRoom(for node: NodeID) { file?.makeRoom(for: node) }
 
   /// Pauses recording to the file while the payload rate is too high, and starts a new file once the rate has dropped.
   private mutating func limitRate(_ input: NodeInput) {

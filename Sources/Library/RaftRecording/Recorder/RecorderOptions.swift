@@ -14,6 +14,8 @@ public struct RecorderOptions: Sendable {
 
   /// The maximum total size of a node's files, in bytes. The oldest files are deleted first. Each file starts with the node's complete
   /// state, including the contents of its storage, so set this limit to several times the size of that state.
+  ///
+  /// The recorder also leaves this much space free on its disk, up to 256 MiB. It deletes its files and pauses if necessary.
   public var bytesMax = 256 << 20
   /// The payload rate, in bytes per second, above which recording to files pauses, or nil for no limit. At high rates, recording would slow
   /// the node down and reach ``bytesMax`` within seconds. A burst of up to three seconds' worth of payloads at this rate is still recorded.
@@ -25,6 +27,8 @@ public struct RecorderOptions: Sendable {
   public var clock: (@Sendable () -> UInt64)?
   /// Called when recording fails, for example because the disk is full, and again when it resumes. The node keeps running either way.
   public var report: (@Sendable (String) -> Void)?
+  /// Returns the free space on the disk of a directory. Tests replace it.
+  package var freeByteCount: @Sendable (_ directory: String) -> Int? = FileCalls.freeByteCount
 
   /// Creates the default options.
   public init() {}

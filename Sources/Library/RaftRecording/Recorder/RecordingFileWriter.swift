@@ -9,6 +9,8 @@ struct RecordingFileWriter {
   /// The largest node state that is written on the node's own thread. A larger one is written in the background, so that the node can keep
   /// sending heartbeats.
   private static let foregroundByteCountMax: Int = 1 << 20
+  /// The most space that is left free for the node's own data. No disk takes this much between two ticks.
+  private static let reserveByteCountMax: Int = 256 << 20
 
   private let directory: String
   private let options: RecorderOptions
@@ -28,6 +30,7 @@ struct RecordingFileWriter {
   /// If the node's state was too large to record, this is the log's first index at that time. Otherwise it is nil. Only compaction can
   /// shrink the state, so recording isn't retried until the first index changes.
   private var oversizedFrom: LogIndex?
+  private var isShortOfSpace: Bool = false
 
   init(directory: String, options: RecorderOptions) {
     self.directory = directory
@@ -36,14 +39,34 @@ struct RecordingFileWriter {
 
   /// Returns whether it is time to rotate the file or, after a failure, to retry.
   func isDue(atInput inputCount: UInt64, firstIndex: @autoclosure () -> LogIndex) -> Bool {
-    if next != nil { return false }
+    if next != nil || isShortOfSpace { return false }
     if !isRecording { return problem != nil && inputCount % Self.inputsPerRetry == 0 && firstIndex() != oversizedFrom }
     return (ring?.bytesInFile ?? 0) >= max(ring?.bytesInFileMax ?? .max, 2 * fileHeaderByteCount)
+  }
+
+  /// Deletes old files of `node` if the disk is getting full, and pauses if that is not enough.
+  mutating func makeRoom(for node: NodeID) {
+    let reserve: Int = min(options.bytesMax, Self.reserveByteCountMax)
+    // Resume only with room for a file, so that recording does not stop again at once.
+    let wanted: Int = isShortOfSpace ? reserve + reserve / 4 : reserve
+    guard let free: Int = options.freeByteCount(directory), free < wanted else {
+      isShortOfSpace = false
+      return
+    }
+    if isShortOfSpace { return }
+    finishHeader()
+    ring = ring ?? (try? RecordingRing(directory: directory, node: node, bytesMax: options.bytesMax))
+    if ring?.free(byteCount: wanted - free) == true { return }
+    isShortOfSpace = true
+    stop("the disk of \(directory) has less than \(reserve) bytes free")
   }
 
   /// Starts a new file.
   mutating func begin(with header: RecordingHeader) {
     finishHeader()
+    try? FileCalls.createDirectory(directory)
+    makeRoom(for: header.config.id)
+    if isShortOfSpace { return }
     let storage: MemoryStorage = header.node.storage
     let indexes: Range<LogIndex> = storage.firstIndex()..<storage.lastIndex() + 1
     let payloadByteCount: Int = indexes.reduce(storage.snapshot().data.count) { $0 + (storage.entry(at: $1)?.data.count ?? 0) }

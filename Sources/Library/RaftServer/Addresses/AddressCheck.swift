@@ -1,8 +1,8 @@
 #if RealNodes
   import Raft
 
-  /// Decides whether one peer may take part at its address. A copy of a node's directory looks exactly like a node that has moved, and
-  /// only an operator knows which it is. The rules are under "Addresses" in Documentation/Internals/NodeIdentity.md.
+  /// Decides whether one peer may take part at its address. Of several processes with one ID, only the one that answers this node's
+  /// call does. The rules are under "Addresses" in Documentation/Internals/NodeIdentity.md.
   struct AddressCheck {
     /// The peer's addresses that an operator has given to this node.
     let given: [String]
@@ -15,21 +15,28 @@
     /// Whether this node has met a peer with this ID.
     let remembersPeer: Bool
 
-    /// Whether `peer` is the process at one of the given addresses.
+    /// Whether `peer` is the process that answers at one of the given addresses.
     func names(_ peer: Handshake) -> Bool { given.contains { evidence.locates(peer, at: $0) } }
 
-    /// The address at which to call `caller` back, or nil if it must be refused.
-    func acceptedAddress(of caller: Handshake) -> String? {
-      guard let credentials: Credentials = caller.nodeCredentials else { return nil }
-      if names(caller) { return caller.address }
-      if let address: String = addressInNewerLog(of: caller), evidence.locates(caller, at: address) { return address }
-      guard given.isEmpty else { return nil }
+    /// The addresses at which an answer of `caller` lets it take part.
+    func candidates(for caller: Handshake) -> [String] {
+      guard let credentials: Credentials = caller.nodeCredentials else { return [] }
+      var addresses: [String] = given
+      if let address: String = addressInNewerLog(of: caller) { addresses.append(address) }
       let isFormerMember: Bool = remembersPeer && !credentials.flags.contains(.unstoredAddress)
-      return isCatchingUp || isFormerMember || !credentials.hasAddressEvidence ? caller.address : nil
+      let isTakenAtItsWord: Bool = isCatchingUp || isFormerMember || !credentials.hasAddressEvidence
+      if given.isEmpty && isTakenAtItsWord { addresses.append(caller.address) }
+      return addresses
+    }
+
+    /// The address at which to call `caller` back, or nil if it has answered at none of its ``candidates(for:)``.
+    func acceptedAddress(of caller: Handshake) -> String? {
+      if names(caller) { return caller.address }
+      return candidates(for: caller).first { evidence.locates(caller, at: $0) }
     }
 
     /// The caller's address in its own log, if this node may have missed the membership change that stored it.
-    func addressInNewerLog(of caller: Handshake) -> String? {
+    private func addressInNewerLog(of caller: Handshake) -> String? {
       guard !hearsLeader, let credentials: Credentials = caller.nodeCredentials else { return nil }
       if credentials.addressIndex > appliedIndex { return caller.address }
       guard let alias: Credentials.Alias = credentials.alias, alias.appliedIndex > appliedIndex else { return nil }

@@ -15,9 +15,9 @@
     /// The peer's latest call, until the peer is known to be at the address in the log.
     var strayCall: Handshake?
 
-    /// Whether `caller` listens at `address`, or is the process that answers there, as it is behind a proxy or an alias.
+    /// Whether `caller` is the process that answers at `address`. The address that it announces proves nothing: it differs behind a proxy,
+    /// and a disk image on another machine announces the same one as its original.
     func locates(_ caller: Handshake, at address: String) -> Bool {
-      if caller.address == address { return true }
       guard let respondent: UInt64 = respondents[address] else { return false }
       return respondent == caller.runID
     }

@@ -19,7 +19,7 @@
     private func requestedAddress(of peer: NodeID) -> String? { requestedSteps.last { $0.change.node == peer }?.address }
 
     /// The addresses of `peer` that an operator has given to this node.
-    private func givenAddresses(of peer: NodeID) -> [String] {
+    func givenAddresses(of peer: NodeID) -> [String] {
       [state.cluster.addresses[peer], config.members[peer], requestedAddress(of: peer)].compactMap(\.self)
     }
 
@@ -34,26 +34,43 @@
     func isNamed(_ peer: Handshake) -> Bool { addressCheck(of: peer.from).names(peer) }
 
     func peerAnswered(_ reply: Handshake, at address: String) {
-      let check: AddressCheck = addressCheck(of: reply.from)
-      guard check.given.contains(address) || check.addressInNewerLog(of: reply) == address else { return }
+      guard addressCheck(of: reply.from).candidates(for: reply).contains(address) else { return }
       addressEvidence[reply.from, default: AddressEvidence()].respondents[address] = reply.runID
       if address == state.cluster.addresses[reply.from] { addressEvidence[reply.from]?.strayCall = nil }
     }
 
-    func acceptedAddress(of caller: Handshake) throws -> String {
+    /// See ``AddressVerifier/locate(_:completion:)``.
+    func locate(_ caller: Handshake, completion: @escaping @Sendable (Result<String, any Error>) -> Void) {
       let peer: NodeID = caller.from
-      let stored: String? = state.cluster.addresses[peer]
-      if let stored { addressEvidence[peer, default: AddressEvidence()].strayCall = caller.address == stored ? nil : caller }
-      let check: AddressCheck = addressCheck(of: peer)
-      if let address: String = check.acceptedAddress(of: caller) { return address }
-      // The transport calls the stored address. If the caller answers at another that counts, its next call succeeds.
-      let candidates: [String?] = check.given + [check.addressInNewerLog(of: caller)]
-      for case let address? in Set(candidates) where address != stored {
-        Task { [connections] in await connections?.probe(address, for: peer) }
+      let known: String? = addressCheck(of: peer).acceptedAddress(of: caller)
+      if let stored: String = state.cluster.addresses[peer] {
+        addressEvidence[peer, default: AddressEvidence()].strayCall = caller.address == stored ? nil : caller
       }
-      throw PeerRejection(
-        "node \(peer) listens at \(caller.address), and has not answered at an address that node \(config.raft.id) was given; "
-          + "if it has moved, send its new address to node \(config.raft.id) (PUT /members/\(peer)); if it is a copy, stop it")
+      if let known { return completion(.success(known)) }
+      Task { completion(await self.callBack(caller)) }
+    }
+
+    /// Calls all addresses at which `caller` may be, and waits until it answers at one.
+    private func callBack(_ caller: Handshake) async -> Result<String, any Error> {
+      let peer: NodeID = caller.from
+      let probes = AsyncStream.makeStream(of: Void.self)
+      let candidates: Set<String> = Set(addressCheck(of: peer).candidates(for: caller))
+      for address in candidates {
+        Task { [connections] in
+          _ = await connections?.probe(address, for: peer)
+          probes.continuation.yield()
+        }
+      }
+      for await _ in probes.stream.prefix(candidates.count) {
+        if let address: String = addressCheck(of: peer).acceptedAddress(of: caller) { return .success(address) }
+      }
+      let id: NodeID = config.raft.id
+      let advice: String =
+        givenAddresses(of: peer).contains(caller.address)
+        ? "if the network lets node \(id) call that address, this process is a copy; stop it"
+        : "if it has moved, send its new address to node \(id) (PUT /members/\(peer)); if it is a copy, stop it"
+      return .failure(
+        PeerRejection("node \(peer) listens at \(caller.address), and has not answered at an address that node \(id) was given; \(advice)"))
     }
 
     /// Alternates between a peer's address in the log and another that the operator has given, so that a cluster can reconnect after its

@@ -9,6 +9,7 @@
     private let produce: @Sendable (Sink) throws -> Void
 
     /// - Parameter produce: passes the bytes to the sink, in pieces of any size. It may run several times, and must always give the same bytes.
+    ///   During slow work that yields no bytes, it can pass empty pieces, which let the sink stop it.
     public init(_ produce: @escaping @Sendable (Sink) throws -> Void) { self.produce = produce }
 
     /// A source of bytes that are already in memory.

@@ -3,7 +3,7 @@
 
   /// A serial queue for blocking work, which must not occupy the node's thread or the cooperative pool.
   struct Worker: Sendable {
-    private static let releasing = DispatchQueue(label: "raft.release")
+    static let releasing = DispatchQueue(label: "raft.release")
 
     private let queue: DispatchQueue
 

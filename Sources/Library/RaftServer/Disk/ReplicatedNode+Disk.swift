@@ -69,8 +69,8 @@
       }
     }
 
-    /// Delays two kinds of message: an append response for entries that this leader has not written yet, and any message until its
-    /// sender's identity and this node's join index are saved. Returns whether the message was delayed.
+    /// Delays an append response for entries that this leader has not written yet, a message that ``awaitsEndOfSync(_:)``, and any message
+    /// until its sender's identity and this node's join index are saved. Returns whether the message was delayed.
     ///
     /// Raft allows a leader to commit with only its followers' acknowledgements. However, followers treat the leader's commit index as
     /// proof that the entries are on the leader's disk (see ``Watermark``). If the leader crashed before writing them, the followers would
@@ -78,7 +78,7 @@
     func delayUntilWritten(_ message: Message) -> Bool {
       let isCountedByLeader: Bool = message.kind == .appendResponse && !message.reject && !message.isCopy
       let isEarly: Bool = isCountedByLeader && writes.isBusy && message.index > disk.summary.lastIndex
-      guard isEarly || isJoinIndexUnsaved || unsavedPeers.contains(message.from) else { return false }
+      guard isEarly || awaitsEndOfSync(message) || isJoinIndexUnsaved || unsavedPeers.contains(message.from) else { return false }
       delayedMessages.hold(message, until: now + 10 * config.raft.electionTicks)
       return true
     }

@@ -141,6 +141,8 @@
   extension FaultyTransport: ConnectingTransport {
     private var connections: (any ConnectingTransport)? { base as? any ConnectingTransport }
 
+    var listeningAddress: String? { connections?.listeningAddress }
+
     func setLimits(_ limits: ConnectionLimits) { connections?.setLimits(limits) }
 
     func connectionFailure(of peer: NodeID) -> String? { connections?.connectionFailure(of: peer) }

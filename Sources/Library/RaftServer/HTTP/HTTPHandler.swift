@@ -10,11 +10,17 @@
     private enum State {
       case idle
       case reading(HTTPRequestHead)
-      case responding(Task<Void, Never>)
+      case responding(to: HTTPRequestHead, Task<Void, Never>)
+      case streaming
+      /// The response is in the channel's buffer. The next request waits until the client has read it.
+      case flushing(keepsAlive: Bool)
       /// The request was rejected. Its body is still read, since closing with unread data would reset the connection and lose the response.
       case draining
       case closing
     }
+
+    /// How long a request may run after its client has closed its side, before the client is tested.
+    private static let halfClosedPatience: TimeAmount = .milliseconds(100)
 
     private let options: HTTPListener.Options
     private var origins: OriginPolicy
@@ -45,7 +51,7 @@
     }
 
     func handlerRemoved(context: ChannelHandlerContext) {
-      if case .responding(let task) = state { task.cancel() }
+      if case .responding(_, let task) = state { task.cancel() }
       (self.context, state) = (nil, .closing)
       timer?.cancel()
       timer = nil
@@ -69,9 +75,22 @@
       guard case ChannelEvent.inputClosed = event else { return context.fireUserInboundEventTriggered(event) }
       isInputClosed = true
       switch state {
-      case .responding, .closing: break
+      case .responding: context.eventLoop.assumeIsolated().scheduleTask(in: Self.halfClosedPatience) { self.testClient() }
+      case .streaming, .flushing, .closing: break
       case .idle, .reading, .draining: closeAfterWrites()
       }
+    }
+
+    /// A client that has left looks like one that has only finished sending, until something is written to it. It then resets the
+    /// connection, which cancels its request. Writes are left to finish.
+    private func testClient() {
+      guard case .responding(let head, _) = state, head.method == .GET || head.method == .HEAD, head.version == .http1_1 else { return }
+      context?.writeAndFlush(wrapOutboundOut(.head(HTTPResponseHead(version: .http1_1, status: .continue))), promise: nil)
+    }
+
+    func channelWritabilityChanged(context: ChannelHandlerContext) {
+      if case .flushing(let keepsAlive) = state, context.channel.isWritable { endResponse(keepsAlive: keepsAlive && !isInputClosed) }
+      context.fireChannelWritabilityChanged()
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
@@ -82,7 +101,7 @@
         sendRejection(.init(status: 400, text: "malformed HTTP request"), isHead: false)
         closeAfterWrites()
       case .draining: closeAfterWrites()
-      case .responding, .closing: break
+      case .responding, .streaming, .flushing, .closing: break
       }
     }
 
@@ -146,6 +165,7 @@
       let bound: NIOLoopBound<HTTPHandler> = NIOLoopBound(self, eventLoop: context.eventLoop)
       let eventLoop: any EventLoop = context.eventLoop
       state = .responding(
+        to: head,
         Task(executorPreference: executor) { [respond] in
           let response: HTTPListener.Response = await respond(request)
           if eventLoop.inEventLoop { return bound.value.finish(head, with: response) }
@@ -162,6 +182,11 @@
     }
 
     private func finish(_ head: HTTPRequestHead, with response: HTTPListener.Response) {
+      guard let context else { return }
+      var response: HTTPListener.Response = response
+      if response.stream == nil && response.body.count > HTTPListener.Response.bufferedByteCountMax {
+        response.stream = (response.body.count, ByteSource(response.body))
+      }
       let isStreamed: Bool = response.stream != nil && head.method != .HEAD
       let permit: StreamPermit? = isStreamed ? StreamPermit.take() : nil
       if isStreamed && permit == nil {
@@ -171,7 +196,14 @@
       let keepsAlive: Bool = head.isKeepAlive && !isInputClosed && !connections.isClosing
       let connection: String? = keepsAlive ? (head.version == .http1_0 ? "keep-alive" : nil) : "close"
       let hasBody: Bool = sendHead(of: response, isHead: head.method == .HEAD, connection: connection)
-      guard hasBody, let source: ByteSource = response.stream?.source, let context else { return endResponse(keepsAlive: keepsAlive) }
+      timer?.close(after: options.idleTimeout)
+      guard hasBody, let source: ByteSource = response.stream?.source else {
+        if context.channel.isWritable { return endResponse(keepsAlive: keepsAlive) }
+        state = .flushing(keepsAlive: keepsAlive)
+        connections.mark(context.channel, isBusy: false)
+        return context.flush()
+      }
+      state = .streaming
       let (eventLoop, channel): (any EventLoop, any Channel) = (context.eventLoop, context.channel)
       let bound: NIOLoopBound<HTTPHandler> = NIOLoopBound(self, eventLoop: eventLoop)
       Worker("http").start {

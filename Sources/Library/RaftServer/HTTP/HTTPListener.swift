@@ -28,8 +28,10 @@
       public var headers: [String: String] = [:]
     }
 
-    /// A response.
+    /// A response. A process sends at most 64 bodies of more than 1 MiB at once, and answers further requests for one with status 503.
     public struct Response: Sendable {
+      static let bufferedByteCountMax: Int = 1 << 20
+
       /// The status code.
       public var status: Int
       /// The body.
@@ -49,16 +51,15 @@
       }
 
       /// A binary response of any size. A background thread first reads the source to find its length. A source larger than 1 MiB is not
-      /// buffered, so it is read a second time while the response is being sent. A process sends at most 64 such responses at once, and
-      /// answers further requests for one with status 503.
+      /// buffered, so it is read a second time while the response is being sent.
       ///
-      /// - Throws: any error from the first pass over the source. A later error closes the connection.
+      /// - Throws: `CancellationError`, or any error from the first pass over the source. A later error closes the connection.
       public init(status: Int, streaming source: ByteSource) async throws {
-        let (byteCount, body): (Int, [UInt8]) = try await WorkerPool.shared.run {
+        let (byteCount, body): (Int, [UInt8]) = try await WorkerPool.shared.read(source) { source in
           var (byteCount, body): (Int, [UInt8]) = (0, [])
           try source.write { piece in
             byteCount += piece.count
-            if byteCount <= 1 << 20 { body += piece } else { body = [] }
+            if byteCount <= Self.bufferedByteCountMax { body += piece } else { body = [] }
           }
           return (byteCount, body)
         }
@@ -91,7 +92,7 @@
       public var connectionsMax: Int = min(SocketLimits.descriptorCountMax / 2, 16_384)
       /// How long a new connection may take for the TLS handshake and the headers of its first request.
       public var handshakeTimeout: Duration = .seconds(10)
-      /// How long a connection may be silent, between requests or within a body.
+      /// How long a connection may be silent, between requests or within a body, or leave a response unread.
       public var idleTimeout: Duration = .seconds(60)
       /// Whether requests are handled on their connection's event loop, which saves thread switches. The handler must then never block.
       public var respondsOnEventLoop: Bool = false
@@ -110,7 +111,7 @@
     /// - Parameters:
     ///   - address: the address to listen on. Without `security` it must be a loopback address.
     ///   - security: encrypts connections and requires a client certificate.
-    ///   - respond: handles a request. It is called concurrently.
+    ///   - respond: handles a request. It is called concurrently. Its task is cancelled when the client is known to have left.
     public init(address: String, security: (any ConnectionSecurity)? = nil, respond: @escaping @Sendable (Request) async -> Response) {
       var options = Options()
       options.security = security

@@ -47,6 +47,8 @@
       static let leader = Flags(rawValue: 16)
       /// The sender's log has another address for it than the one at which it listens.
       static let unstoredAddress = Flags(rawValue: 32)
+      /// The sender's cluster was restored from a backup. Release 0.10 does not set this flag.
+      static let restored = Flags(rawValue: 64)
     }
 
     /// The version of the protocol for non-Raft messages between servers. Version 1 adds snapshot files and ``SnapshotSignal``. Version 2

@@ -6,18 +6,12 @@
     /// What happened and what to do about it.
     public let description: String
 
-    /// The error for a node whose storage is empty, or lacks state that the node has already acknowledged.
+    /// The error for a node whose storage lacks state that the node has already acknowledged.
     static func ownState(of node: NodeID, evidence: String) -> DataLossError {
       DataLossError(
         description: "node \(node) has lost acknowledged state: \(evidence). If its real data directory still exists, start the node from "
-          + "that directory. Otherwise remove node \(node) from the cluster, and add a node with a new id and an empty directory. If most "
+          + "that directory. Otherwise remove node \(node) from the cluster, and add a node with a new id and a new directory. If most "
           + "nodes have stopped, restore a backup made from one of their directories")
-    }
-
-    /// The error for a new node that a peer outside its cluster remembers with another directory.
-    static func doubtedFounding(of node: NodeID, evidence: String) -> DataLossError {
-      let loss: DataLossError = ownState(of: node, evidence: evidence)
-      return DataLossError(description: "\(loss). If that peer is left over from an earlier cluster, stop it and restart this node")
     }
 
     /// The error that a node reports when the leader's log is missing an entry that the node has committed.

@@ -14,10 +14,6 @@
       case refuseDirectory(String)
       /// This node has lost state, and marks its directory.
       case stopForGood(evidence: String)
-      /// This node has no data and no other voter, so going on would found a second cluster.
-      case stopFounding(evidence: String)
-      /// The cluster has been founded again without this node, which may have the only copy of the earlier writes.
-      case stopLeftBehind
     }
 
     let id: NodeID
@@ -30,7 +26,7 @@
     /// Whether a cluster reached this joiner in an earlier run, and only the peers that it remembers can tell it which.
     let hasForgottenCluster: Bool
 
-    /// Judges a peer whose ``ClusterID`` matches. `isNamed` says whether it is at an address that an operator has given to this node.
+    /// Judges a peer whose ``ClusterID`` matches. `isNamed` says whether it answers at an address that an operator has given to this node.
     func verdict(on peer: NodeID, _ credentials: Credentials, isNamed: Bool) -> Verdict {
       let objection: String? = identity.objection(to: credentials.sender, of: peer)
       let isWitness: Bool = identity.isOtherDirectory(rememberedIn: credentials)
@@ -38,44 +34,40 @@
       // Until both nodes know their generation, only the directories tell two restores of one backup apart.
       let knowsGenerations: Bool = generation != 0 && credentials.flags.contains(.hasGeneration)
       if generation != nil && !knowsGenerations && (isWitness || objection != nil) {
-        return stop(by: peer, credentials, isBelieved: false)
-          ?? .refuse("nodes \(id) and \(peer) belong to different restores of the same backup")
+        return .refuse("nodes \(id) and \(peer) belong to different restores of the same backup")
       }
       if let objection { return .refuseDirectory(objection) }
       if isWitness {
+        if isNamedVoter, let stop: Verdict = stop(byWitness: peer, credentials) { return stop }
         let causes: String = "either node \(peer) is left over from an earlier cluster, or node \(id) has lost its data"
-        return stop(by: peer, credentials, isBelieved: isNamedVoter)
-          ?? .refuse("node \(peer) remembers node \(id) with a different data directory; \(causes)")
+        return .refuse("node \(peer) remembers node \(id) with a different data directory; \(causes)")
       }
       if hasOtherOrigin(peer, credentials) {
-        if isNamedVoter && !isUnused && credentials.flags.contains(.leader) { return .stopLeftBehind }
-        return .refuse("nodes \(id) and \(peer) belong to clusters that were founded separately; a new member needs an empty directory")
+        return .refuse("nodes \(id) and \(peer) belong to clusters that were founded separately; a new member needs a new directory")
       }
       if let memory: Credentials.Memory = credentials.receiver, let evidence: String = identity.rollback(accordingTo: memory, of: peer) {
-        if isNamed { return .stopForGood(evidence: evidence) }
-        return .refuse("node \(peer) remembers another run of node \(id), and is not at an address that node was given; it may be a copy")
+        if isNamedVoter { return .stopForGood(evidence: evidence) }
+        return .refuse("node \(peer) remembers another run of node \(id); either it has met a copy of node \(id), or this is an old copy")
       }
       if hasForgottenCluster && identity.peers[peer] == nil {
-        return .refuse("node \(id) waits for the cluster that reached it first; to join another, it needs an empty directory")
+        return .refuse("node \(id) waits for the cluster that reached it first; to join another, it needs a new directory")
       }
       return .accept
     }
 
-    /// Returns why this node must stop because of a peer with another ``ClusterID``, if it must. An empty directory derives its ID from
+    /// Returns why this node must stop because of a peer with another ``ClusterID``, if it must. A new directory derives its ID from
     /// the configured members, so that ID is wrong if the node's cluster was restored or has moved.
     func stop(byForeign peer: NodeID, _ credentials: Credentials, isNamed: Bool) -> Verdict? {
       // Restoring a backup replaces the original cluster on purpose.
       guard isUnused, generation == nil else { return nil }
-      let isNamedVoter: Bool = isNamed && otherVoters.contains(peer)
-      return stop(by: peer, credentials, isBelieved: isNamedVoter && credentials.flags.contains(.hasGeneration))
+      guard isNamed, otherVoters.contains(peer), credentials.flags.contains(.hasGeneration) else { return nil }
+      return stop(byWitness: peer, credentials)
     }
 
-    private func stop(by peer: NodeID, _ credentials: Credentials, isBelieved: Bool) -> Verdict? {
+    private func stop(byWitness peer: NodeID, _ credentials: Credentials) -> Verdict? {
       let isDiscredited: Bool = credentials.flags.contains(.removed) || identity.objection(to: credentials.sender, of: peer) != nil
       guard identity.isOtherDirectory(rememberedIn: credentials), !isDiscredited else { return nil }
-      let evidence: String = "node \(peer) remembers this node with a different data directory"
-      if isBelieved { return .stopForGood(evidence: evidence) }
-      return isUnused && otherVoters.isEmpty ? .stopFounding(evidence: evidence) : nil
+      return .stopForGood(evidence: "node \(peer) remembers this node with a different data directory")
     }
 
     private func hasOtherOrigin(_ peer: NodeID, _ credentials: Credentials) -> Bool {

@@ -22,6 +22,7 @@
       if runs.confirmedAt == nil { credentials.flags.insert(.provisionalRun) }
       if config.raft.enableFastPath { credentials.flags.insert(.fastTrack) }
       if state.cluster.generation ?? 0 > 0 { credentials.flags.insert(.hasGeneration) }
+      if state.cluster.generation != nil { credentials.flags.insert(.restored) }
       if isRemoved { credentials.flags.insert(.removed) }
       if node.basicStatus.softState.role == .leader { credentials.flags.insert(.leader) }
       credentials.origin = origin
@@ -39,7 +40,7 @@
       legacyPeers.insert(peer)
     }
 
-    /// Throws unless `peer` may connect. It can stop this node only if `isNamed`, or if this node is new and alone.
+    /// Throws unless `peer` may connect. It can stop this node only if `isNamed`.
     @discardableResult
     func check(_ text: String, of peer: NodeID, isNamed: Bool) throws -> Credentials {
       // The peer shows the latest reason to its operator, so keep giving the real one while this node stops.
@@ -70,12 +71,10 @@
       switch verdict {
       case .accept: return
       case .refuse(let reason):
-        _ = refusals.add(reason, of: peer, at: now)
+        refusals.add(reason, of: peer, at: now)
         throw PeerRejection(reason)
       case .refuseDirectory(let reason): throw PeerRejection(reason, presentsCredentials: true)
       case .stopForGood(let evidence): stop(havingLostState: evidence)
-      case .stopFounding(let evidence): fail(DataLossError.doubtedFounding(of: config.raft.id, evidence: evidence))
-      case .stopLeftBehind: fail(DataLossError.clusterState(leader: peer, index: storedCommit))
       }
       throw failure ?? ServerError.notRunning
     }
@@ -124,14 +123,7 @@
       saveIdentity()
     }
 
-    func connectionRefused(by peer: NodeID, reason: String) {
-      let duration: Int = refusals.add(reason, of: peer, at: now)
-      // The peer would have dropped a dead connection by now, so the other process is alive.
-      if duration >= 20 * config.raft.electionTicks, runs.confirmedAt == nil, reason.hasPrefix(Handshake.duplicateReply(to: config.raft.id))
-      {
-        fail(StartupError(settings: "node \(peer) reports that \(reason); this process may have started from a copy of its directory"))
-      }
-    }
+    func connectionRefused(by peer: NodeID, reason: String) { refusals.add(reason, of: peer, at: now) }
 
     /// Whether messages are waiting for the identity to be durable.
     var needsIdentitySync: Bool { !unsavedPeers.isEmpty || isJoinIndexUnsaved }

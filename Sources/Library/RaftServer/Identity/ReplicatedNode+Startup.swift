@@ -8,13 +8,12 @@
     /// Whether the election timer is held so that witnesses can connect first. See ``ServerConfig/startupWaitTicks``.
     var isAwaitingWitnesses: Bool {
       if now > config.startupWaitTicks || node.basicStatus.softState.leader != nil { return false }
-      // Even a used directory may be a copy from before the cluster grew.
-      if otherVoters.isEmpty { return true }
       return isUnused && !otherVoters.allSatisfy { identity.peers[$0] != nil || legacyPeers.contains($0) }
     }
 
-    /// Reads the node's identity from storage, or creates one. Then records this start of the node as a new run in the identity's history.
+    /// Reads the node's identity from storage. Then records this start of the node as a new run in the identity's history.
     static func beginRun(on storage: Store, config: ServerConfig) throws -> StorageIdentity {
+      guard try storage.isInitialized else { throw StartupError.emptyStorage(of: config.raft.id) }
       var identity: StorageIdentity = try storage.metadata.isEmpty ? StorageIdentity() : StorageIdentity(decoding: storage.metadata)
       if let evidence: String = identity.evidenceOfLoss { throw DataLossError.ownState(of: config.raft.id, evidence: evidence) }
       // Only a download can put a snapshot beyond the end of the log, and a node saves its peer's identity before it downloads anything.
@@ -33,6 +32,16 @@
       let start = Watermark(term: try storage.initialState().hardState.term.value, index: storage.lastIndex())
       identity.beginRun(at: start, stateMachineVersion: config.stateMachineVersion)
       return identity
+    }
+
+    /// Throws if the storage may be a copy, because it belongs at another address.
+    static func check(address: String, config: ServerConfig, identity: StorageIdentity, stored: StoredCluster, logger: Logger) throws {
+      let id: NodeID = config.raft.id
+      let check = StartAddressCheck(
+        id: id, identity: identity, loggedAddress: stored.addresses[id],
+        foundingAddress: stored.wasFounded(by: config.members) ? config.members[id] : nil)
+      guard config.hasMoved else { return try check.check(address) }
+      if check.allows(address) { logger.warning("--moved is not needed; remove it, or a copy of this directory would pass for a move") }
     }
 
     static func compareMembers(of config: ServerConfig, with stored: StoredCluster, logger: Logger) throws {

@@ -32,18 +32,16 @@
         node?.assumeIsolated { $0.weighForeignPeer(peer, credentials, isNamed: true) }
       }
 
-      func foreignPeerRefused(_ peer: Handshake) {
-        guard let credentials: String = peer.credentials else { return }
-        node?.assumeIsolated { $0.weighForeignPeer(peer.from, credentials, isNamed: $0.isNamed(peer)) }
+      func foreignPeerAnswered(_ reply: Handshake, at address: String) {
+        guard let credentials: String = reply.credentials else { return }
+        node?.assumeIsolated { $0.weighForeignPeer(reply.from, credentials, isNamed: $0.givenAddresses(of: reply.from).contains(address)) }
       }
-
-      func listens(at address: String) { node?.assumeIsolated { $0.listeningAddress = address } }
 
       func peerAnswered(_ reply: Handshake, at address: String) { node?.assumeIsolated { $0.peerAnswered(reply, at: address) } }
 
-      func acceptedAddress(of caller: Handshake) throws -> String {
-        guard let node else { throw ServerError.notRunning }
-        return try node.assumeIsolated { try $0.acceptedAddress(of: caller) }
+      func locate(_ caller: Handshake, completion: @escaping @Sendable (Result<String, any Error>) -> Void) {
+        guard let node else { return completion(.failure(ServerError.notRunning)) }
+        node.assumeIsolated { $0.locate(caller, completion: completion) }
       }
     }
   }

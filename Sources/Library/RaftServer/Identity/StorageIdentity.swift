@@ -31,10 +31,24 @@
     var isRestored: Bool = false
     /// The leader's commit index when it first reached this node. It is 0 for a member that took part from the start.
     var joinIndex: LogIndex = 0
+    /// A hash of the address at which the node listens. It is 0 after a restore, and in a directory of release 0.10 or earlier.
+    private var addressHash: UInt64 = 0
 
     init() {}
 
     var runID: UInt64 { runs.last?.id ?? 0 }
+
+    var remembersAddress: Bool { addressHash != 0 }
+
+    func remembers(address: String) -> Bool { addressHash == Self.hash(of: address) }
+
+    mutating func remember(address: String) { addressHash = Self.hash(of: address) }
+
+    private static func hash(of address: String) -> UInt64 {
+      var encoder = StateEncoder()
+      encoder.encode(Array(NetworkAddress.normalize(address).utf8))
+      return max(encoder.fingerprint.high, 1)
+    }
 
     mutating func beginRun(at start: Watermark, stateMachineVersion: UInt16) {
       runNumber += 1
@@ -93,10 +107,11 @@
   }
 
   extension StorageIdentity {
-    /// The join index is stored as the watermark of a peer with the ID 0, which earlier releases keep and never use.
+    /// The address and the join index are stored as the storage ID and the watermark of a peer with the ID 0, so that earlier releases
+    /// can still read the metadata.
     private var storedPeers: [NodeID: Credentials.Memory] {
-      if joinIndex == 0 { return peers }
-      let nobody = Credentials.Identity(storageID: 0, runNumber: 0, runID: 0, stateMachineVersion: 0)
+      if joinIndex == 0 && addressHash == 0 { return peers }
+      let nobody = Credentials.Identity(storageID: addressHash, runNumber: 0, runID: 0, stateMachineVersion: 0)
       var stored: [NodeID: Credentials.Memory] = peers
       stored[noNode] = Credentials.Memory(identity: nobody, watermark: Watermark(index: joinIndex))
       return stored
@@ -134,7 +149,9 @@
         let words: [UInt64] = try read(1 + Credentials.Memory.wordCount)
         peers[NodeID(words[0])] = Credentials.Memory(words: Array(words[1...]))
       }
-      joinIndex = peers.removeValue(forKey: noNode)?.watermark.index ?? 0
+      let nobody: Credentials.Memory? = peers.removeValue(forKey: noNode)
+      addressHash = nobody?.identity.storageID ?? 0
+      joinIndex = nobody?.watermark.index ?? 0
       evidenceOfLoss = buffer.readableBytes == 0 ? nil : String(buffer: buffer)
     }
   }

@@ -11,6 +11,8 @@
     public let contactedNodes: Set<NodeID>
     /// Whether the fast track is on. Nil if the node has never seen a leader, and may still change that setting.
     public let usesFastTrack: Bool?
+    /// The latest address of each node in the log, including former members.
+    private(set) var addresses: [NodeID: String]
     private let founders: String
 
     /// Reads a storage without changing it. Returns nil if the node does not belong to a cluster yet.
@@ -31,9 +33,12 @@
       usesFastTrack = hardState.term > 1 ? hardState.incarnation > 0 : nil
       (founders, contactedNodes) = (try storage.founders(cluster), Set(identity.peers.keys))
       (voters, knownNodes) = (Set(latest.confState.voters), Set(identity.peers.keys).union(latest.confState.all))
+      addresses = cluster.addresses
       if storage.lastIndex() <= latest.index { return }
       for entry in try storage.entries(from: latest.index + 1, to: storage.lastIndex() + 1, sizeInBytesMax: .max) {
-        for step in (try? entry.confChange())?.asV2.changes ?? [] where step.kind != .updateNode {
+        guard let change: ConfChangeV2 = (try? entry.confChange())?.asV2 else { continue }
+        addresses.merge(MembershipNote(decoding: change.context).cluster.addresses) { _, newer in newer }
+        for step in change.changes where step.kind != .updateNode {
           knownNodes.insert(step.node)
           if step.kind == .addNode { voters.insert(step.node) } else { voters.remove(step.node) }
         }

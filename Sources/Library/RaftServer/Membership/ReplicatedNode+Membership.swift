@@ -9,7 +9,7 @@
 
     /// Changes the membership. Multiple steps are applied atomically, through a joint configuration.
     ///
-    /// Before adding a node, start it with an empty directory and no list of members. The leader adds the node as a learner and promotes it
+    /// Before adding a node, initialize and start it with no list of members. The leader adds the node as a learner and promotes it
     /// to voter once it has caught up. If adding the node is the only step, the node is promoted even if this call has already timed out.
     ///
     /// Removed nodes may be switched off as soon as this call returns. If it throws, keep them running. A leader hands over to one of the

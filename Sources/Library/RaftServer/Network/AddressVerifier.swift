@@ -3,9 +3,6 @@
 
   /// A verifier that also takes a peer's address into account.
   protocol AddressVerifier: PeerVerifier {
-    /// Reports the address that this node announces, before the first connection.
-    func listens(at address: String)
-
     /// Reports the process that has answered a call to `address`.
     func peerAnswered(_ reply: Handshake, at address: String)
 
@@ -13,9 +10,10 @@
     func check(_ peer: Handshake) throws
 
     /// Takes the place of ``PeerVerifier/foreignPeerRefused(_:credentials:)``.
-    func foreignPeerRefused(_ peer: Handshake)
+    func foreignPeerAnswered(_ reply: Handshake, at address: String)
 
-    /// Returns the address at which to call `caller` back. Throws unless an operator has given its address.
-    func acceptedAddress(of caller: Handshake) throws -> String
+    /// Finds the address at which to call `caller` back, which may take a call. Fails unless `caller` answers at an address that counts.
+    /// `completion` runs on the transport's executor, at once if the answer is known.
+    func locate(_ caller: Handshake, completion: @escaping @Sendable (Result<String, any Error>) -> Void)
   }
 #endif

@@ -27,11 +27,18 @@
     }
 
     /// Explains why `other` identifies a different cluster. Returns nil if the two IDs may identify the same cluster.
-    func mismatch(with other: ClusterID) -> String? {
+    ///
+    /// - Parameter isEitherRestored: whether one of the clusters was restored, so that its hash also covers a backup.
+    func mismatch(with other: ClusterID, isEitherRestored: @autoclosure () -> Bool = false) -> String? {
       if other.name != name { return "it belongs to cluster \"\(other.name)\", not \"\(name)\"" }
       if founders.isEmpty || other.founders.isEmpty || founders == other.founders { return nil }
       let (own, theirs): ([Substring], [Substring]) = (founders.split(separator: "."), other.founders.split(separator: "."))
-      if own.first != theirs.first { return "it belongs to another cluster, which was founded with other members or addresses" }
+      if own.first != theirs.first {
+        if isEitherRestored() {
+          return "it belongs to another cluster: the two nodes were not restored from one backup with one list of members"
+        }
+        return "it belongs to another cluster, which was founded with other members or addresses"
+      }
       return own.count == theirs.count ? "it belongs to another cluster, which was restored from the same backup" : nil
     }
   }

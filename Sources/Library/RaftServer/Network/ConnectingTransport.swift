@@ -3,6 +3,9 @@
 
   /// What a node can ask of a transport that keeps connections.
   protocol ConnectingTransport: Sendable {
+    /// The address that this node listens at and announces.
+    var listeningAddress: String? { get }
+
     /// Called before the transport starts.
     func setLimits(_ limits: ConnectionLimits)
 

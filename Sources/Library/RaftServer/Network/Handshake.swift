@@ -15,7 +15,7 @@
     /// The reply to a version 2 handshake from a node that supports only version 1. The exact text is part of the protocol.
     static let unknownVersionReply: String = "it does not greet as a node does"
 
-    /// The start of the reply to a second process that claims to be `node`. The exact text is part of the protocol.
+    /// The start of the reply to a second process that claims to be `node`. Release 0.10 looks for this text.
     static func duplicateReply(to node: NodeID) -> String { "node \(node) is already running at " }
 
     /// The reply to a process that has called itself.

@@ -32,6 +32,9 @@
     /// The address in the form that ``init(_:)`` reads.
     public var description: String { host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)" }
 
+    /// Spells an address as ``description`` does. Returns other text unchanged.
+    static func normalize(_ text: String) -> String { (try? NetworkAddress(text))?.description ?? text }
+
     /// Listens at the address for a moment. A program can use this to find a wrong address before it opens its storage.
     ///
     /// - Throws: ``ServerError/unprotectedAddress(_:)``; `SystemError` if the address cannot be bound; the resolver's error.

@@ -11,9 +11,14 @@
     private enum State {
       case awaitingHandshake
       case awaitingConfirmation(Handshake, credentials: String)
+      /// The handshake is complete, and the peer has yet to answer this node's own call.
+      case locating
       case open(isLegacy: Bool)
       case closed
     }
+
+    /// How many bytes of messages wait while the peer is being located. Later ones are dropped.
+    private static let waitingByteCountMax: Int = 4 << 20
 
     private let shared: PeerContext
     /// Throws if the transport has no room for the peer.
@@ -26,6 +31,7 @@
     private var timeout: Scheduled<Void>?
     /// The messages of the current read burst, which are delivered as one batch.
     private var messages: [Message] = []
+    private var waitingByteCount: Int = 0
 
     init(
       shared: PeerContext, admit: @escaping (Handshake) throws -> Void, onOpen: @escaping (Handshake, String?) -> Void,
@@ -39,7 +45,10 @@
       timeout = context.eventLoop.scheduleTask(in: TimeAmount(shared.limits.handshake)) { channel.close(promise: nil) }
     }
 
-    func handlerRemoved(context: ChannelHandlerContext) { timeout?.cancel() }
+    func handlerRemoved(context: ChannelHandlerContext) {
+      timeout?.cancel()
+      state = .closed
+    }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
       let frame: ByteBuffer = unwrapInboundIn(data)
@@ -48,13 +57,11 @@
         case .awaitingHandshake: try answerHandshake(Array(frame.readableBytesView), on: context.channel)
         case .awaitingConfirmation(let handshake, let credentials):
           if frame.readableBytes > 0 { throw PeerRejection("expected an empty frame to complete the handshake") }
-          // A joining node may have committed to another cluster since its reply.
-          try shared.check(handshake, on: context.channel)
-          // This follows the reply, because two nodes behind proxies each need the other's reply to pass the check.
-          let address: String? = try shared.addressVerifier?.acceptedAddress(of: handshake)
-          try shared.accept(credentials, of: peer, on: context.channel)
           try KeepAlive.start(on: context.channel, with: handshake, shared: shared)
-          open(handshake, acceptedAddress: address)
+          locate(handshake, credentials: credentials, context)
+        case .locating:
+          waitingByteCount += frame.readableBytes
+          if frame.readableBytes > 0 && waitingByteCount <= Self.waitingByteCountMax { messages.append(try message(decoding: frame)) }
         case .open(isLegacy: false) where frame.readableBytes == 0: break  // A keep-alive.
         case .open: messages.append(try message(decoding: frame))
         case .closed: break
@@ -66,9 +73,37 @@
       if case .open(isLegacy: true) = state {
         do { try shared.verifier?.check(nil, of: peer) } catch { close(context, because: error) }
       }
-      if !messages.isEmpty { deliver(.messages(messages)) }
-      messages = []
+      deliverMessages()
       context.fireChannelReadComplete()
+    }
+
+    private func deliverMessages() {
+      guard case .open = state, !messages.isEmpty else { return }
+      deliver(.messages(messages))
+      messages = []
+    }
+
+    /// This follows the reply to the handshake, because each of two nodes needs the other's reply to locate it.
+    private func locate(_ handshake: Handshake, credentials: String, _ context: ChannelHandlerContext) {
+      state = .locating
+      // The calls that locate the peer have their own limits.
+      timeout?.cancel()
+      func finish(_ address: Result<String?, any Error>) {
+        guard case .locating = state else { return }
+        do {
+          // A joining node may have committed to another cluster since its reply.
+          try shared.check(handshake, on: context.channel)
+          let accepted: String? = try address.get()
+          try admit(handshake)
+          try shared.accept(credentials, of: peer, on: context.channel)
+          open(handshake, acceptedAddress: accepted)
+          deliverMessages()
+        } catch { close(context, because: error) }
+      }
+      guard let verifier: any AddressVerifier = shared.addressVerifier else { return finish(.success(nil)) }
+      let result: EventLoopPromise<String> = context.eventLoop.makePromise()
+      result.futureResult.assumeIsolated().whenComplete { address in finish(address.map { $0 }) }
+      verifier.locate(handshake) { result.completeWith($0) }
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) { close(context, because: error) }

@@ -97,7 +97,7 @@
     /// Refuses a second process with the ID of a connected peer, unless it is at the address that this node has for that peer.
     /// Keep-alive probes close the old connection of a peer that has really moved, even after a power failure.
     private func admit(_ handshake: Handshake) throws {
-      // A peer behind a proxy or an alias is refused until it has answered a call, so skip the backoff.
+      // The peer takes no part until it has answered a call, so skip the backoff.
       links[handshake.from]?.connect()
       guard let current: String = incomingByPeer[handshake.from]?.handshake.address else { return }
       if handshake.address == current || handshake.address == addresses[handshake.from] { return }
@@ -134,12 +134,7 @@
     public func setFounders(_ founders: String) { onEventLoop { self.shared.cluster.learn(founders: founders) } }
 
     /// Checks every new connection with `verifier`.
-    public func setVerifier(_ verifier: any PeerVerifier) {
-      onEventLoop { [self] in
-        shared.verifier = verifier
-        shared.addressVerifier?.listens(at: shared.address.description)
-      }
-    }
+    public func setVerifier(_ verifier: any PeerVerifier) { onEventLoop { self.shared.verifier = verifier } }
 
     private func forget(_ peer: NodeID) {
       handshakeOnlyPeers.remove(peer)
@@ -205,6 +200,8 @@
   }
 
   extension TCPTransport: ConnectingTransport {
+    var listeningAddress: String? { shared.address.description }
+
     func setLimits(_ limits: ConnectionLimits) { onEventLoop { self.shared.limits = limits } }
 
     func connectionFailure(of peer: NodeID) -> String? { links[peer]?.failure }

@@ -123,7 +123,7 @@
     ///
     /// - Throws: ``Unusable`` if the storage is not empty; ``ServerError/invalidAddress(_:)``; any error from the storage.
     public func restore(into storage: inout some ServerStorage, members: [NodeID: String]) throws {
-      if storage.lastIndex() > 0 || !storage.metadata.isEmpty {
+      if try storage.isInitialized {
         throw Unusable(description: "a backup can only be restored into an empty directory")
       }
       if members.isEmpty { throw Unusable(description: "a new cluster needs at least one member") }
@@ -147,7 +147,7 @@
     /// - Throws: the same errors as ``read(_:)``.
     public nonisolated func backup() async throws -> Backup {
       let (version, source): (UInt16, ByteSource) = try await captureBackup()
-      return Backup(version: version, snapshot: try await WorkerPool.shared.run { try source.collect() })
+      return Backup(version: version, snapshot: try await WorkerPool.shared.read(source) { try $0.collect() })
     }
 
     /// The ``Backup/encoded`` bytes of ``backup()``, without holding them in memory.
@@ -155,9 +155,9 @@
     /// - Throws: the same errors as ``read(_:)``.
     public nonisolated func backupSource() async throws -> ByteSource {
       let (version, source): (UInt16, ByteSource) = try await captureBackup()
-      return try await WorkerPool.shared.run {
+      return try await WorkerPool.shared.read(source) { cancellable in
         var sum = UInt32(version)
-        try source.write { piece in sum = piece.withUnsafeBytes { [sum] in CheckSum.sum(of: $0, after: sum) } }
+        try cancellable.write { piece in sum = piece.withUnsafeBytes { [sum] in CheckSum.sum(of: $0, after: sum) } }
         return source.prefixed(with: Backup.firstLine(version: version, checksum: sum))
       }
     }

@@ -124,6 +124,7 @@
       if entry.kind != .normal { return applyConfChange(entry) }
       if let request = RequestID(prefixOf: entry.data) {
         let answer: Machine.Answer = state.apply(entry)
+        schedule.stateChanged(toByteCount: state.machine.estimatedByteCount)
         guard request.session == session else { return }
         measureLatency(ofApplied: request.number)
         proposals.answer(request.number, answer)

@@ -84,8 +84,6 @@
     var peerLevels: [NodeID: UInt64] = [:]
     /// The peers that have connected with version 1 of the handshake.
     var legacyPeers: Set<NodeID> = []
-    /// The address that this node announces, if the transport has reported one.
-    var listeningAddress: String?
     var addressEvidence: [NodeID: AddressEvidence] = [:]
     var ownAddressTest: OwnAddressTest?
     /// The steps of the membership changes that callers are waiting for, oldest first.
@@ -103,6 +101,7 @@
     private var requestCount: UInt64 = 0
 
     var connections: (any ConnectingTransport)? { transport as? any ConnectingTransport }
+    var listeningAddress: String? { connections?.listeningAddress }
 
     /// The transport's executor.
     public nonisolated var unownedExecutor: UnownedSerialExecutor { transport.executor.asUnownedSerialExecutor() }
@@ -112,7 +111,7 @@
     /// - Parameters:
     ///   - config: the settings.
     ///   - transport: the connection to the peers.
-    ///   - storage: the node's log, empty for a new node.
+    ///   - storage: the node's log. For a new node, call ``ServerStorage/initialize(for:at:)`` first.
     ///   - stateMachine: the initial state. If the storage holds a snapshot, the state is restored from the snapshot instead.
     ///   - logger: the logger.
     ///   - recorder: records every input to the node, for `fastraft open`.
@@ -143,21 +142,18 @@
       let state: ReplicatedState<Machine> =
         try latest.isEmpty ? ReplicatedState(stateMachine) : ReplicatedState(restoring: latest, from: snapshots)
       try config.requireSupport(for: state.cluster.stateMachineVersion)
-      if storage.lastIndex() > 0 {
-        try Self.compareMembers(of: config, with: StoredCluster(storage, cluster: state.cluster, identity: identity), logger: logger)
+      let stored: StoredCluster = try StoredCluster(storage, cluster: state.cluster, identity: identity)
+      if storage.lastIndex() > 0 { try Self.compareMembers(of: config, with: stored, logger: logger) }
+      if let address: String = (transport as? any ConnectingTransport)?.listeningAddress {
+        try Self.check(address: address, config: config, identity: identity, stored: stored, logger: logger)
+        identity.remember(address: address)
       }
       identity.isRestored = state.cluster.generation != nil
-      // Bootstrap whenever the log is empty. This is safe even after a crash, because a node acknowledges nothing before it writes its
-      // first entry.
-      let members: [NodeID: String] = storage.lastIndex() == 0 ? config.members : [:]
-      let founders: String = members.isEmpty ? try storage.founders(state.cluster) : ClusterInfo.founders(members)
-      transport.setFounders(state.cluster.generation == nil ? founders : state.cluster.id)
-      let peers: [Peer] = members.sorted { $0.key < $1.key }.map {
-        Peer(id: $0.key, context: MembershipNote(cluster: ClusterInfo([$0.key: $0.value], founders: founders)).encoded)
-      }
+      transport.setFounders(state.cluster.generation == nil ? try storage.founders(state.cluster) : state.cluster.id)
       storedCommit = try storage.initialState().hardState.commit
       var node: RawNode<MemoryStorage> = try RawNode(
         config: config.raft, storage: MemoryStorage(mirroring: storage), logger: CoreLogger(logger))
+      recorder?.makeRoom(for: config.raft.id)
       try storage.saveMetadata(identity.encoded, mustSync: true)
       if storage.truncatedByteCount > 0 {
         logger.warning("truncated \(storage.truncatedByteCount) bytes at the end of the log: the last record is incomplete or damaged")
@@ -165,7 +161,6 @@
       hasIdentity = !storage.metadata.isEmpty
       disk = Disk(storage)
       node.record(to: recorder)
-      if !peers.isEmpty { try node.bootstrap(peers: peers) }
       elections = ElectionBackoff(config: config.raft, term: node.basicStatus.hardState.term)
       self.node = node
       self.config = config
@@ -173,7 +168,8 @@
       self.identity = identity
       gate = MembershipGate(electionTicks: config.raft.electionTicks)
       self.snapshots = snapshots
-      schedule = SnapshotSchedule(thresholdBytes: config.snapshotThresholdBytes, latest: latest)
+      schedule = SnapshotSchedule(
+        thresholdBytes: config.snapshotThresholdBytes, latest: latest, stateByteCount: state.machine.estimatedByteCount)
       metrics = NodeMetrics(node: config.raft.id)
       syncTimer = Metrics.Timer(label: "raft_sync_duration_seconds", dimensions: [("node", "\(config.raft.id)")])
       refusals = PeerRefusals(lifetimeTicks: 20 * config.raft.electionTicks)
@@ -252,6 +248,8 @@
       pingPeers()
       reviewStrayCalls()
       reportHangingDisk()
+      // A paused node gives the recorder no ticks.
+      if diskProblem != nil { recorder?.makeRoom(for: config.raft.id) }
       announceRun()
       tickTransfers()
       repairSnapshotIfDamaged()
@@ -349,7 +347,7 @@
       if isRemoved { return Self.removalReason }
       if hasPredecessorsVote { return Self.joiningReason }
       if let damage: SnapshotTransfers.Damage = transfers.damage { return damage.description }
-      if let leader: NodeID = node.basicStatus.softState.leader { return problem(reaching: leader) }
+      if let leader: NodeID = node.basicStatus.softState.leader { return problem(reaching: leader) ?? schedule.problem }
       var reasons: [NodeID: String] = refusals.reasons
       for peer in state.members.all where reasons[peer] == nil { reasons[peer] = connections?.connectionFailure(of: peer) }
       let causes: [String] = reasons.sorted { $0.key < $1.key }.map { "node \($0.key) is not connected: \($0.value)" }

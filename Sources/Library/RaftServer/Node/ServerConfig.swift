@@ -7,16 +7,19 @@
     public var raft: Config
     /// The founding members and their addresses. Every founding member must be given the same list. Empty for a node that joins later.
     ///
-    /// This list is used to bootstrap empty storage. After that, the membership comes from the log, and an address listed here is tried
-    /// only when the address in the log is unreachable. A peer may take part at either address.
+    /// ``ServerStorage/initialize(for:at:)`` writes this list to the log. After that, the membership comes from the log, and an address
+    /// listed here is tried only when the address in the log is unreachable. A peer may take part at either address.
     public var members: [NodeID: String]
+    /// Whether an operator has said, for this start only, that the node has moved. Otherwise a node refuses to start at a new address,
+    /// unless its log has that address, because its storage may be a copy.
+    public var hasMoved: Bool = false
     /// The length of a tick. The election timeout is 10 to 20 ticks (`Config.electionTicks`), and grows while elections keep failing. If a
     /// disk write takes more than 100 ticks, the node pauses until the write completes.
     ///
     /// With timed leases, every node needs the same tick. To give one node another election timeout, change its `electionTicks`.
     public var tick: Duration = .milliseconds(50)
     /// The log size that triggers a snapshot. If two thirds of the state machine's size is larger, that value is the threshold instead, so
-    /// that a large state is not rewritten constantly.
+    /// that a large state is not rewritten constantly. See also ``StateMachine/estimatedByteCount``.
     ///
     /// While another node is taking a snapshot, this node postpones its own until the log reaches 1.5 times the threshold. While a
     /// follower is catching up, the leader postpones its snapshot until the log reaches three times the threshold.
@@ -28,10 +31,10 @@
     public var proposalsMax: Int = 4_096
     /// The timeout of proposals, reads and membership changes, in ticks.
     public var requestTimeoutTicks: Int = 100
-    /// How many ticks a node that has just started holds its election timer, so that peers which know that it has lost its data can stop it
-    /// before it acknowledges a write. This should exceed the transport's longest pause between attempts to connect.
+    /// How many ticks a new founder holds its election timer, so that a voter that remembers an earlier node with its ID can stop it before
+    /// it acknowledges a write. This should exceed the transport's longest pause between attempts to connect.
     ///
-    /// A node waits if it is the only voter, or if it is new and has not met all the voters. It stops waiting once it knows a leader.
+    /// The node stops waiting once it has met all the voters, or knows a leader.
     public var startupWaitTicks: Int = 50
     /// The highest version of the state machine that this program supports. See ``StateMachine/upgrade(to:)``. A node refuses to start with a
     /// lower version than it has run with before.

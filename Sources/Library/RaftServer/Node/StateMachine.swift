@@ -34,6 +34,12 @@
     /// The serialized state.
     var snapshot: [UInt8] { get }
 
+    /// Roughly how many bytes the state takes, or nil if that is unknown. It is read after every command, so it must be cheap.
+    ///
+    /// When the state has shrunk to less than half, the node takes a snapshot, which frees the deleted data in its log and its previous
+    /// snapshot. Without this number, that data stays until new commands have filled the log.
+    var estimatedByteCount: Int? { get }
+
     /// Captures the current state and returns a byte source for its ``snapshot``. A background thread reads the source while the node
     /// continues to apply commands.
     ///
@@ -56,6 +62,9 @@
 
     /// The default implementation does nothing.
     public mutating func beginGeneration(_ generation: UInt64) {}
+
+    /// By default, the size is unknown.
+    public var estimatedByteCount: Int? { nil }
 
     /// By default, serializes the whole state immediately.
     public func captureSnapshot() -> ByteSource { ByteSource(snapshot) }

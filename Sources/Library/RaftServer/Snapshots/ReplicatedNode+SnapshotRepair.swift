@@ -45,6 +45,7 @@
           let data: [UInt8] = try await server.snapshotWorker.run { try snapshots.save(source, at: file.index, inlineByteCountMax: 0) }
           if data == file.reference {
             server.transfers.damage = nil
+            server.schedule.problem = nil
             return server.logger.notice("rewrote the damaged snapshot", metadata: ["raft.index": "\(file.index)"])
           }
           // The state machine serializes the same state differently each time. An empty entry makes room for a snapshot at a later index.

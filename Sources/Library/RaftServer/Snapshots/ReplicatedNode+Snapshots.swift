@@ -12,6 +12,8 @@
       let rank: Int = state.members.all.count { $0 < config.raft.id }
       guard schedule.shouldStartNow(logByteCount: size, at: now, rank: rank, hasLaggingFollower: hasLaggingFollower) else { return }
       (schedule.isRequested, schedule.runningMembers) = (false, state.members)
+      let hasStateShrunk: Bool = schedule.hasStateShrunk
+      schedule.forgetPeak()
       announceSnapshot()
       let source: ByteSource = state.captureSnapshot()
       let draft = Snapshot(confState: state.members, index: state.appliedIndex)
@@ -22,6 +24,7 @@
           server.snapshotFailed(error)
         }
         Worker.release(source)
+        if hasStateShrunk { Worker.returnFreedMemory() }
         server.schedule.runningMembers = nil
       }
     }
@@ -104,6 +107,7 @@
       if disk.summary.isBroken { return fail(error) }
       schedule.backoff.failed(at: now)
       if case StorageError.snapshotOutOfDate = error { return }
+      schedule.problem = "snapshots fail, so the log keeps growing: \(error)"
       logger.error("could not save a snapshot, will retry: \(error)")
     }
 
@@ -140,6 +144,8 @@
       let former: ClusterInfo = state.cluster
       Worker.release(state)
       state = restored
+      schedule.stateChanged(toByteCount: state.machine.estimatedByteCount)
+      schedule.forgetPeak()
       try config.requireSupport(for: state.cluster.stateMachineVersion)
       updateTransport(since: former)
       if state.cluster.generation != nil && !identity.isRestored { (identity.isRestored, hasUnsavedIdentity) = (true, true) }

@@ -18,14 +18,21 @@
     /// The members in the snapshot that is being taken, or nil if none is.
     var runningMembers: ConfState?
     var backoff = Backoff(20...600)
+    /// Why the latest attempt to save a snapshot has failed, until one succeeds.
+    var problem: String?
     private let thresholdBytes: Int
+    private var stateByteCount: Int
+    /// The state's largest size since the latest snapshot began. The log and that snapshot hold at least this much.
+    private var peakByteCount: Int
     private var dueByteCount: Int = 0
     /// The tick at which this node began to wait for its turn to take a snapshot, or nil if no snapshot is due.
     private var waitingSince: Int?
     private var peerBusyUntil: Int = 0
 
-    init(thresholdBytes: Int, latest: Snapshot) {
+    init(thresholdBytes: Int, latest: Snapshot, stateByteCount: Int? = nil) {
       self.thresholdBytes = thresholdBytes
+      self.stateByteCount = stateByteCount ?? 0
+      peakByteCount = self.stateByteCount
       stored(latest)
     }
 
@@ -35,7 +42,19 @@
       let proportional: Int = snapshot.file.map { $0.byteCount / 3 * 2 } ?? 2 * snapshot.data.count + thresholdBytes / 2
       dueByteCount = max(thresholdBytes, proportional)
       waitingSince = nil
+      problem = nil
     }
+
+    mutating func stateChanged(toByteCount byteCount: Int?) {
+      stateByteCount = byteCount ?? 0
+      peakByteCount = max(peakByteCount, stateByteCount)
+    }
+
+    /// Notes that a snapshot of the current state replaces the earlier data.
+    mutating func forgetPeak() { peakByteCount = stateByteCount }
+
+    /// Whether a snapshot would free more than it writes. The trailing entries may take a quarter of the threshold anyway.
+    var hasStateShrunk: Bool { peakByteCount - stateByteCount > max(stateByteCount, thresholdBytes / 4) }
 
     var isRunning: Bool { runningMembers != nil }
 
@@ -51,7 +70,7 @@
 
     /// Whether a snapshot is due. If so, ``shouldStartNow(logByteCount:at:rank:hasLaggingFollower:)`` decides when to start it.
     func isDue(logByteCount: Int, at tick: Int) -> Bool {
-      !isRunning && backoff.allowsAttempt(at: tick) && (isRequested || logByteCount > dueByteCount)
+      !isRunning && backoff.allowsAttempt(at: tick) && (isRequested || hasStateShrunk || logByteCount > dueByteCount)
     }
 
     /// Whether to start a snapshot that is due.
