@@ -23,7 +23,7 @@ package struct Fan: Hashable, Sendable {
     package internal(set) var notes: [BoardNote] = []
   }
 
-  /// Never empty, and at most one for each peer. The wires of replies all have the same status.
+  /// Never empty, and at most one for each peer. In a wave, the wires of replies all have the same status.
   package var wires: [Wire]
   package let kind: MessageKind
   /// Whether the messages were sent with an earlier wave.

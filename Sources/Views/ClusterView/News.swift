@@ -27,13 +27,16 @@ package struct News: Hashable, Sendable {
     for (previous, item) in zip([lead] + others, others) {
       // In the order of their ranks, an election and what surrounds it could be read backwards.
       let followsCommit = item.kind == .election && previous.kind == .commit
+      let followsAction = item.kind == .election && [.crash, .restart, .network, .command].contains(previous.kind)
       let followsElection = [.answer, .campaign].contains(item.kind) && previous.kind == .election
       let followsSuccessor = item.kind == .stepDown && [.election, .read].contains(previous.kind)
-      let isReversed = (followsCommit || followsElection || followsSuccessor) && item.event < previous.event
+      let isReversed = (followsCommit || followsAction || followsElection || followsSuccessor) && item.event < previous.event
       headline.moments.append(isReversed ? "Before that, " + item.sentence : item.sentence)
     }
     let hasRoomForProgress = headline.moments.isEmpty && (lead.reasons.isEmpty || !lead.kind.isMoment)
-    guard hasRoomForProgress, let next = rest.first else { return headline }
+    // The board shows all other progress.
+    let untold: [NewsItem.Kind] = [.remark, .ballots, .lostMessages]
+    guard hasRoomForProgress, let next = rest.first(where: { untold.contains($0.kind) }) else { return headline }
     let isOfEarlierCampaign = lead.kind == .campaign && next.kind == .ballots && next.event < lead.event
     headline.explanations.append(isOfEarlierCampaign ? "Before that, " + next.sentence : next.sentence)
     return headline
@@ -57,7 +60,7 @@ package struct NewsItem: Hashable, Sendable {
     case leadersCommit
     case answer
     // Progress.
-    case choice, campaign, remark, ballots, lag, holding, counting, appending, acknowledgement, following, learning, readRound, resend
+    case choice, campaign, remark, ballots, poll, lag, holding, counting, appending, acknowledgement, following, learning, readRound, resend
     case diskWrite, lostMessages
     /// A role, a term or a log changed, and no other kind tells it.
     case stateChange
@@ -105,6 +108,12 @@ package struct NewsItem: Hashable, Sendable {
     self.init(kind, event: event, tone, statement + (cause.map { ": " + $0 } ?? "") + ".")
     clauses = cause.map { Headline.Clauses(statement: statement, cause: $0 + ".") }
     self.nodes = nodes
+  }
+
+  package var withoutReasons: NewsItem {
+    var item = self
+    item.reasons = []
+    return item
   }
 
   /// The latest moments come first, then the earlier ones, then progress.

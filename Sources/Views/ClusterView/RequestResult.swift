@@ -50,7 +50,9 @@ package struct RequestResult: Hashable, Sendable {
   package var isAnswered: Bool = false
   /// Whether the reasons begin with a wait that was longer than any message's.
   package var hasPause: Bool = false
-  /// The ways to give the reason for the outcome, longest first.
+  /// False if a timer or an election was on the way.
+  package var isCountable: Bool = true
+  /// The ways to give the reason for the outcome, longest first. Empty while only ordinary messages are awaited.
   package var reasons: [String] = []
   /// How long the client has waited, until its answer or until now. Empty for a lost request.
   package var timeText: String = ""
@@ -65,20 +67,18 @@ package struct RequestResult: Hashable, Sendable {
   package var delayCount: Int { steps.count { !$0.isTimer } }
   package var answeredAfter: Int? { isAnswered ? delayCount : nil }
 
-  /// The ways to name both counts, longest first. Empty until there is an outcome.
+  /// The ways to name both counts, longest first. Empty until there is an outcome, and if only the time tells the cost.
   package var counts: [String] {
-    let hasWaited = steps.contains { $0.isTimer }
-    let timer = hasWaited ? " and a timer" : ""
+    guard isCountable else { return outcome == .lost ? ["never answered"] : [] }
     switch (committedAfter, answeredAfter) {
     case (let committed?, let answered?):
-      let start = "committed after \(Self.delays(committed)), answered after \(answered)"
       return [
-        start + (hasWaited ? ", with a wait for a timer" : ""), start, "committed after \(committed), answered after \(answered)",
+        "committed after \(Self.delays(committed)), answered after \(answered)", "committed after \(committed), answered after \(answered)",
         "committed \(committed), answered \(answered)",
       ]
     case (let committed?, nil):
       return ["committed after \(Self.delays(committed)), not answered", "committed \(committed), unanswered"]
-    case (nil, let answered?): return ["answered after \(Self.delays(answered))\(timer)", "answered \(answered)"]
+    case (nil, let answered?): return ["answered after \(Self.delays(answered))", "answered \(answered)"]
     case (nil, nil): return outcome == .lost ? ["never answered"] : []
     }
   }
@@ -87,7 +87,8 @@ package struct RequestResult: Hashable, Sendable {
   package var text: String {
     let time = timeText.isEmpty ? "" : " (\(timeText))"
     let cost = counts.first.map { ", " + $0 } ?? ""
-    return "\(label) at \(place): \(word)\(cost); \(reasons.first ?? "")\(time)"
+    let reason = reasons.first.map { "; " + $0 } ?? ""
+    return "\(label) at \(place): \(word)\(cost)\(reason)\(time)"
   }
 
   private static func delays(_ count: Int) -> String { count == 1 ? "1 delay" : "\(count) delays" }

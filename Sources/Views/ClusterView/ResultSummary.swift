@@ -7,9 +7,6 @@ package struct ResultSummary: Hashable, Sendable {
     package let waits: [UInt64]
     /// Whether the requests were made at the leader. They save the trip to it on either track, so they are a group of their own.
     package let isAtLeader: Bool
-    /// What the same requests wait in classic Raft, in ascending order. Empty if that is not known.
-    package var classicWaits: [UInt64] = []
-
     package init(outcome: RequestResult.Outcome, count: Int, waits: [UInt64], isAtLeader: Bool = false) {
       self.outcome = outcome
       self.count = count

@@ -104,6 +104,8 @@ package struct VoteTally: Hashable, Sendable {
   package var indexes: ClosedRange<LogIndex>?
   /// The number of equal votes that commit fast, even if no value can get them any more. Nil if votes do not decide the index.
   package var fastQuorum: Int?
+  /// The number of nodes that commit on the classic track, if these votes do not. Nil for other counts.
+  package var classicQuorum: Int?
   /// The number of votes that can still arrive, if nodes that are down or cut off are the obstacle.
   package var reachableCount: Int?
   /// The ways to say why a full tally would commit nothing, longest first.

@@ -84,7 +84,7 @@ package struct BoardHistory: Hashable, Sendable {
       items[items.count - 1].note.value = value.displayText
       return
     }
-    add(.refusal, "drops request", at: node, record)
+    add(.refusal, "drops " + record.facts.requestName(at: node), at: node, record)
   }
 
   private mutating func add(_ decision: Decision, at node: NodeID, of record: EventRecord) {

@@ -81,7 +81,7 @@ struct DirectTallyBuilder {
   private static func note(for obstacle: DirectWait.Obstacle) -> String {
     switch obstacle {
     case .settingOff(let node): "\(nodeName(node)) runs without direct commits"
-    case .notReleased: "the leader has not released this index"
+    case .notReleased: "the leader has not allowed a direct commit"
     case .releaseNotReceived: "it needs the leader's append"
     case .unappliedChange: "it has to apply a membership change first"
     case .earlierIndex(let index): "it waits to learn that index \(index) is committed"

@@ -44,6 +44,7 @@ struct FastTallyBuilder {
   func tally(_ record: FastTally) -> VoteTally {
     var tally = VoteTally(index: record.index, purpose: .fastTrack)
     tally.fastQuorum = record.fastQuorum
+    tally.classicQuorum = record.classicQuorum
     tally.counter = leader.id
     if record.index > leader.log.lastIndex + 1 { tally.reservations = Self.waiting(for: leader.log.lastIndex + 1) }
     let explainer = Explainer(cluster)

@@ -158,9 +158,9 @@ package struct MessageHistory: Hashable, Sendable {
     case .linksHealed(let links):
       Note(kind: .heal, text: record.input == .heal ? "links are healed" : reconnection(of: links), links: links)
     case .denied(let node, .noLeader):
-      Note(kind: .other, node: node, text: "\(nodeName(node)) has no leader for \(record.facts.requestName)")
+      Note(kind: .other, node: node, text: "\(nodeName(node)) has no leader for \(record.facts.requestName(at: node))")
     case .denied(let node, .handingOver), .denied(let node, .removed), .denied(let node, .tailFull):
-      Note(kind: .other, node: node, text: "\(nodeName(node)) drops \(record.facts.requestName)")
+      Note(kind: .other, node: node, text: "\(nodeName(node)) drops \(record.facts.requestName(at: node))")
     case .diskFailed(let fault):
       Note(kind: .other, node: fault.node, text: "\(nodeName(fault.node))'s disk \(fault.kind == .wiped ? "is wiped" : "loses writes")")
     case .direct(let node, let step): note(for: step, at: node, in: run.cluster)

@@ -3,6 +3,13 @@ import Testing
 
 @Suite("fastraft run checks scenarios without a screen")
 struct RunTests {
+  @Test("fastraft lesson lists the talk, and takes its name") func talk() throws {
+    let name = "fast-raft-in-ten-minutes"
+    #expect(try Fastraft.run(["lesson", "--list"]).output.contains("\n\(name) "))
+    #expect(try Fastraft.run(["lesson", name, "--text"]).output.contains("Four votes commit it"))
+    #expect(try Fastraft.run(["lesson", name, "--check"]).status == 0)
+  }
+
   @Test("Every built-in scenario passes")
   func builtIn() throws {
     let list = try Fastraft.run(["run", "--list"])

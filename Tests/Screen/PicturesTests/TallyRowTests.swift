@@ -27,7 +27,7 @@ import Testing
   }
 
   @Test func votesInFlightHaveAPlaceButDoNotCount() {
-    #expect(lines(of: votes) == ["index 2 x S1 S2 S3▷ S4▷ ┃ S1 has 2 votes, needs 4 to commit fast"])
+    #expect(lines(of: votes) == ["index 2 x S1 S2 S3▷ S4▷ ┃ S1 has enough votes in flight to commit fast"])
   }
 
   @Test func aVoteThatCannotArriveHasNoPlace() {
@@ -35,7 +35,7 @@ import Testing
     tally.options[0].marks.merge([4: .unreachable, 5: .unreachable]) { $1 }
     tally.obstacle = "two nodes are down"
     tally.reachableCount = 3
-    #expect(lines(of: tally) == ["index 2 x S1 S2 S3▷ · ┃ S1 has 2 votes, needs 4, can get at most 3"])
+    #expect(lines(of: tally) == ["index 2 x S1 S2 S3▷ · ┃ too few votes, so S1 falls back to acks"])
   }
 
   @Test func eachHalfOfAJointQuorumHasARow() {
@@ -54,6 +54,6 @@ import Testing
     var tally = votes
     tally.fastQuorum = 7
     tally.options[0].marks = Dictionary(uniqueKeysWithValues: (1...9).map { (NodeID(UInt64($0)), $0 == 1 ? .own : .inFlight) })
-    #expect(lines(of: tally)[0].hasSuffix("1 vote, needs 7"))
+    #expect(lines(of: tally)[0].hasSuffix("enough in flight"))
   }
 }

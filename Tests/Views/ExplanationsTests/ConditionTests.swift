@@ -102,10 +102,10 @@ import Testing
     let run = try Self.run("nodes=3 classic", "cut 2>1; propose 1 a; propose 1 b; propose 2 c; read 1 k")
     #expect(
       run.waitingRequests(countMax: 9).texts == [
-        "‘a’ at S1 is waiting: its appends are in flight to S2 and S3.",
-        "‘b’ at S1 is waiting: its appends are in flight to S2 and S3.",
+        "‘a’ at S1 is waiting.",
+        "‘b’ at S1 is waiting.",
         "‘c’ at S2 is waiting: it cannot reach the leader: S2 is cut off from S1.",
-        "The read of ‘k’ at S1 is waiting: its heartbeats are in flight to S2 and S3.",
+        "The read of ‘k’ at S1 is waiting.",
       ])
     #expect(run.waitingRequests(countMax: 1).omittedCount == 3)
   }

@@ -48,7 +48,9 @@ import Testing
     ("nodes=5 direct", appended + "; crash 1", second, "Or run `deliver "),
     ("nodes=5 direct", appended + "; drop all to 3; deliver all to 1", second, "copies are not resent"),
     ("nodes=5 direct", acknowledged, second, "committed index 2 directly"),
-    ("nodes=5 direct", "propose 3 x; deliver all MsgFastProp; deliver all MsgFastVote to 3", second, "until it accepts an append"),
+    (
+      "nodes=5 direct", "propose 3 x; deliver all MsgFastProp; deliver all MsgFastVote to 3", second, "until it accepts the leader's append"
+    ),
     ("nodes=5 direct", "configure 3 direct=off; crash 3; restart 3; tick; settle; " + appended, second, "it runs without direct commits"),
     ("nodes=5 direct", read, .read(1), "S1 holds the read until it knows that index 2 is committed"),
     ("nodes=3 tuned direct", held, third, "S1 holds its handover"),

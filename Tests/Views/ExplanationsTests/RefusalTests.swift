@@ -94,7 +94,7 @@ import Testing
       nil),
     Case(
       "nodes=3 classic", "campaign 1\nsettle\nread 1 k\nremove 1\ndeliver 1>2 MsgApp\ndeliver 2>1 MsgAppResp\ntick 10 at 1",
-      "drops the request: it does not know of a leader in term 1", .throughLeader),
+      "drops the read of ‘k’: it does not know of a leader in term 1", .throughLeader),
     Case(
       "nodes=3 classic prevote", "campaign 1\nsettle\nisolate 1\ncampaign 2\nsettle\nheal\ntick\ndeliver 1>2 MsgHeartbeat",
       "ignores MsgHeartbeat from S1: term 1 is older than 2, and it answers with its own", .terms),

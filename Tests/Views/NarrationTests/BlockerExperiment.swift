@@ -13,7 +13,7 @@ struct BlockerExperiment {
 
   /// Nil if the request only waits for what is under way.
   var kind: Kind? {
-    if reason.contains(/in flight|on a slow link|disk write|other messages/) { return nil }
+    if reason.contains(/in flight|a slow link|disk write/) { return nil }
     if reason.contains(/there is no leader|waits for a new leader|waits for an election|no other node leads/) { return .leader }
     if reason.contains(/timer|heartbeat round|more votes|has not retried|not on its way/) { return .timer }
     if reason.contains(/no-op to commit|waits for index|outcome at index|has not heard of that|transferring|holds it until/) {

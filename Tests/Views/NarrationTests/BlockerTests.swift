@@ -1,5 +1,6 @@
 import ClusterView
 import ClusterViewBuilder
+import Explanations
 import Narration
 import Raft
 import Runs
@@ -50,10 +51,12 @@ import Testing
   }
 
   private mutating func checkRows(of run: Run, _ journal: JournalCount, seed: UInt64) {
-    for (row, fate) in zip(run.results(0..<run.requestCount), journal.fates) where !row.isAnswered && row.outcome != .lost {
-      // A committed value's row tells its route first.
-      let blocker = fate.commit == nil ? row.reasons[0] : String(row.reasons[0].split(separator: "; ").last ?? "")
-      check(blocker, fate, in: run.cluster, "seed \(seed), row")
+    for (position, row) in run.results(0..<run.requestCount).enumerated() where !row.isAnswered && row.outcome != .lost {
+      // A committed value's row tells its route first. Ordinary messages in flight are no blocker.
+      var finder = StatusFinder(run.cluster)
+      guard let blocker = finder.status(ofRequestAt: position).cause?.wordings.first else { continue }
+      #expect(row.reasons[0].hasSuffix(blocker), "seed \(seed): \(row.text)")
+      check(blocker, journal.fates[position], in: run.cluster, "seed \(seed), row")
     }
   }
 
@@ -78,15 +81,12 @@ import Testing
   }
 
   @Test(arguments: [
-    ("recommended", "propose 2 x; deliver all MsgFastProp; crash 1", "waiting; its votes are in flight to S2"),
-    (
-      "fast", "propose 2 x; deliver all MsgFastProp; crash 1; campaign 2; deliver all MsgVote; crash 3 4",
-      "waiting; it waits for the election votes in flight to S2"
-    ),
+    ("recommended", "propose 2 x; deliver all MsgFastProp; crash 1", "waiting ("),
+    ("fast", "propose 2 x; deliver all MsgFastProp; crash 1; campaign 2; deliver all MsgVote; crash 3 4", "waiting ("),
     ("fast", "isolate 2; propose 2 x; crash 1; campaign 3; deliver all MsgVote; crash 5", "waiting; S2 has no majority"),
     ("fast", "isolate 2; propose 2 x; propose 3 y", "waiting; it cannot reach the leader: S2 is cut off from S1"),
     ("fast", "contend 2 y 4 x; step 10; crash 1; settle", " s for an election; it lost index 2 to"),
-    ("fast", "propose 2 x; play until committed any x; crash 1; drop all; settle", "delayed, committed after 2 delays"),
+    ("fast", "propose 2 x; play until committed any x; crash 1; drop all; settle", "delayed; it waited"),
     ("fast", "propose 2 x; play until committed any x; crash 2; wait 2s; restart 2; settle", " s for S2 to restart"),
   ])
   func row(mode: String, script: String, phrase: String) throws {

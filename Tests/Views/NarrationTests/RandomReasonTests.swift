@@ -34,7 +34,7 @@ import Testing
       }
       checkLives(of: run, journal)
     }
-    #expect(Set(checkCounts.keys).isSuperset(of: ["in flight", "fault", "lost", "stranded", "waiting", "waits"]))
+    #expect(Set(checkCounts.keys).isSuperset(of: ["fault", "lost", "stranded", "waiting", "waits"]))
   }
 
   private mutating func check(_ claim: String, _ holds: Bool?, _ text: String, in run: Run) {
@@ -56,8 +56,8 @@ import Testing
   private mutating func checkRows(of run: Run, _ journal: JournalCount) {
     let rows = Array(zip(run.results(0..<run.requestCount), journal.fates)).filter { !$0.0.isAnswered }
     for (result, fate) in rows where result.outcome != .lost {
-      let experiment = ReasonExperiment(reason: result.reasons[0], fate: fate, cluster: run.cluster)
-      check("in flight", experiment.areMessagesReal, result.text, in: run)
+      guard let reason = result.reasons.first else { continue }
+      let experiment = ReasonExperiment(reason: reason, fate: fate, cluster: run.cluster)
       check("fault", experiment.doesRepairHelp, result.text, in: run)
     }
     let waiting = rows.filter { $0.0.word == "waiting" }.compactMap(\.1.write)

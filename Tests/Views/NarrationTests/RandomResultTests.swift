@@ -59,7 +59,8 @@ import Testing
     if (result.committedAfter == nil) != (fate.commit == nil) { return "the journal disagrees about the commit" }
     if result.isAnswered != (fate.answer != nil) { return "the journal disagrees about the answer" }
     if wasLost && result.outcome != .lost { return "it was lost earlier" }
-    if result.reasons.isEmpty { return "it has no reason" }
+    let isUnderWay = run.cluster.network.messages.contains { run.cluster.network.status(of: $0) == .inFlight }
+    if result.reasons.isEmpty && !(isUnderWay && result.outcome == .waiting) { return "it has no reason" }
     if let answer = fate.answer, fate.commit == nil, !result.steps.contains(where: \.isTimer) {
       let chain = journal.chain(to: answer, since: fate.request.event)
       if chain.hasTimer && chain.delays == result.delayCount { return "it waited for a timer" }

@@ -13,46 +13,7 @@ struct ReasonExperiment {
 
   private func nodes(in text: Substring) -> [NodeID] { text.matches(of: /S(\d)/).compactMap { UInt64($0.1).map { NodeID($0) } } }
 
-  // MARK: Messages
-
-  /// Nil if the reason names no message.
-  var areMessagesReal: Bool? {
-    guard reason.contains("in flight to"), let match = reason.firstMatch(of: /its ([a-z ]+) (?:is|are) in flight to ([^;]+)/) else {
-      return nil
-    }
-    let moving = cluster.network.messages.filter { cluster.network.status(of: $0) == .inFlight }
-    return nodes(in: match.2).allSatisfy { receiver in
-      moving.contains { $0.message.to == receiver && isOwn($0, called: match.1) }
-    }
-  }
-
   private func isOwnWrite(_ entry: Entry) -> Bool { fate.write.map(entry.isWrite) == true }
-
-  private func isOwn(_ item: InFlightMessage, called name: Substring) -> Bool {
-    let message = item.message
-    let read = cluster.node(fate.request.node)?.reads.first { $0.number == fate.read }
-    let isCarrier = message.entries.contains { entry in
-      guard let write = fate.write else { return entry.data == read?.context }
-      return entry.isWrite(write) || cluster.node(item.sender)?.entry(at: entry.index)?.isWrite(write) == true
-    }
-    if name.hasPrefix("forwarded") { return isCarrier && [.propose, .readIndex].contains(message.kind) }
-    if name.hasPrefix("proposal") { return isCarrier && message.kind == .fastProposal }
-    if name.hasPrefix("vote") { return isCarrier && message.kind == .fastVote }
-    if name.hasPrefix("read index") { return isCarrier && message.kind == .readIndexResponse }
-    if name.hasPrefix("heartbeat") { return read != nil && !message.context.isEmpty && item.sentByEvent >= fate.request.event }
-    if name.hasPrefix("commit") {
-      return max(message.commit, message.fastCommit, message.snapshot?.index ?? 0) >= fate.index ?? read?.index ?? .max
-    }
-    // A sender that has crashed may have lost the entry.
-    if name.hasPrefix("append") && message.kind == .append && message.entries.contains(where: isOwnWrite) { return true }
-    let isAck = name.hasPrefix("ack")
-    guard message.kind == (isAck ? .appendResponse : .append), let leader = cluster.node(isAck ? message.to : message.from) else {
-      return false
-    }
-    let reach = message.index + LogIndex(message.entries.count)
-    guard let write = fate.write else { return reach > leader.currentHardState.commit }
-    return leader.logEntries(from: 1).contains { $0.index <= reach && $0.isWrite(write) }
-  }
 
   // MARK: Timers, disks and no-ops
 

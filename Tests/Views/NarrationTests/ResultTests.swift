@@ -22,11 +22,8 @@ import Testing
       "fast", "crash 4; crash 5; propose 2 x; settle",
       "x at S2: fell back, committed after 4 delays, answered after 5; fast needs 4 votes; S4 and S5 were down"
     ),
-    (
-      "fast", "contend 2 y 4 x; settle",
-      "y at S2: retried, committed after 6 delays, answered after 7, with a wait for a timer; it lost index 2"
-    ),
-    ("fast", "propose 2 x; crash 1; settle", "x at S2: recovered, committed after 5 delays"),
+    ("fast", "contend 2 y 4 x; settle", "y at S2: retried; it lost index 2"),
+    ("fast", "propose 2 x; crash 1; settle", "x at S2: recovered; it waited 1.3 s for an election"),
     ("classic", "propose 2 x; drop all", "x at S2: lost, never answered; it never reached S1"),
     ("fast", "crash 3; crash 4; crash 5; propose 2 x; step 9", "x at S2: waiting; "),
     ("fast", "read 2 k; settle", "read k at S2: read, answered after 4 delays; the key has no value"),
@@ -45,8 +42,7 @@ import Testing
 
   @Test("A sole voter commits at a tick, without any message") func commitAtTick() throws {
     let run = try run("nodes=1", "crash 1 after-write; propose 1 x; settle; restart 1; tick 30")
-    let text = try #require(run.results(0..<1).first).text
-    #expect(text.contains("committed after 0 delays"))
+    #expect(try #require(run.results(0..<1).first).committedAfter == 0)
   }
 
   @Test("A client is at its node from the request until the next one") func clients() throws {

@@ -26,15 +26,6 @@ import Testing
     #expect(headline.lead == "The votes of S3, S4 and S5 arrive.")
   }
 
-  @Test(arguments: [("deliver all MsgFastProp", true), ("deliver all MsgFastProp; deliver 3>1; deliver 4>1; deliver all MsgApp", false)])
-  func onlySelfApprovedEntriesAreCalledThat(step: String, isSelfApproved: Bool) throws {
-    var run = try Run("nodes=5 fast", "propose 2 x")
-    let event = run.cursor
-    try run.perform(lines: step)
-    let holding = try #require(run.news(since: event)?.items.first { $0.kind == .holding })
-    #expect(holding.reasons.joined().contains("self-approved") == isSelfApproved)
-  }
-
   @Test func aChangeOfTermIsNews() throws {
     let start = "crash 1; campaign 2 with 3; settle; restart 1; campaign 1; deliver all MsgPreVote"
     let headline = try headline("nodes=3 classic prevote drop-when-down", after: start, of: "deliver all MsgPreVoteResp")

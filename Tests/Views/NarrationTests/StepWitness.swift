@@ -94,7 +94,7 @@ struct StepWitness {
     case .learning: return item.indexes.allSatisfy { after.commits[$0] != nil }
     case .following: return item.nodes.allSatisfy { after.running($0)?.replica.leader != noNode }
     case .lag: return item.nodes.allSatisfy { id in after.nodes.contains { $0.raft?.role == .leader && end($0.id) != end(id) } }
-    case .ballots: return after.nodes.contains { $0.raft?.role != .leader }
+    case .ballots, .poll: return after.nodes.contains { $0.raft?.role != .leader }
     case .readRound: return after.nodes.contains { !$0.reads.isEmpty }
     case .resend: return states.contains { $0.node(item.nodes[0])?.proposedEntries.isEmpty == false }
     case .diskWrite: return item.nodes.allSatisfy { id in states.contains { $0.node(id)?.waitingWrites.isEmpty == false } }
@@ -114,7 +114,10 @@ struct StepWitness {
   /// A direct answer can shorten the way to the commit afterwards.
   private func hasCount(_ count: Int?, _ item: NewsItem, unlessAnswered position: Int? = nil) -> Bool {
     if let position, resultsAfter[position].outcome == .direct { return true }
-    guard let said = item.sentence.firstMatch(of: /after (\d+) delay/) else { return count == 0 || item.requests.count > 1 }
+    guard let said = item.sentence.firstMatch(of: /after (\d+) delay/) else {
+      // Across a timer or an election, the sentence gives the time.
+      return count == 0 || item.requests.count > 1 || item.sentence.contains(/\d (ms|s)\b/)
+    }
     return Int(said.1) == count
   }
 

@@ -65,7 +65,7 @@ import Testing
       let life = try #require(run.life(of: fate.request.event))
       checkEnd(of: life, against: row)
       checkWaits(of: life, fate, states)
-      if !row.isAnswered && row.outcome != .lost { checkCause(row.reasons[0], fate, in: run.cluster) }
+      if !row.isAnswered && row.outcome != .lost, let reason = row.reasons.first { checkCause(reason, fate, in: run.cluster) }
     }
     checkHeadline(of: run, since: start, rows)
     checkWhyNot(in: run, rows)
@@ -74,9 +74,9 @@ import Testing
 
   /// Whether a view's words end with the row's fate and its blocker.
   private func agrees(_ text: String, with row: RequestResult) -> Bool {
-    guard row.committedAfter != nil else { return text.hasSuffix("\(row.word): \(row.reasons[0])") }
-    guard let blocker = text.firstMatch(of: /committed, but not answered: (.*)/) else { return false }
-    return row.reasons[0].contains(blocker.1)
+    guard row.committedAfter != nil else { return text.hasSuffix(([row.word] + row.reasons.prefix(1)).joined(separator: ": ")) }
+    guard let end = text.firstMatch(of: /committed, but not answered(?:: (.*))?/) else { return false }
+    return end.1.map { row.reasons[0].contains($0) } ?? true
   }
 
   private mutating func checkEnd(of life: RequestLife, against row: RequestResult) {
@@ -175,7 +175,6 @@ import Testing
 
   private mutating func checkFacts(_ experiment: ReasonExperiment) {
     let text = experiment.text
-    check("in flight", experiment.areMessagesReal, text)
     check("timer", experiment.isTimerNeeded, text)
     check("disk", experiment.areDisksNeeded, text)
     check("no-op", experiment.isNoOpOpen, text)

@@ -7,7 +7,9 @@ import Simulation
 /// Shell completion for arguments that are files or built-in names.
 enum Completions {
   static let scenarios = CompletionKind.custom { _, _, typed in BuiltInScenario.all.map(\.name).beginning(with: typed) + files(typed) }
-  static let lessons = CompletionKind.custom { _, _, typed in BuiltInLesson.course.map(\.name).beginning(with: typed) + files(typed) }
+  static let lessons = CompletionKind.custom { _, _, typed in
+    (BuiltInLesson.course.map(\.name) + BuiltInTalk.all.map(\.name)).beginning(with: typed) + files(typed)
+  }
 
   private static func files(_ typed: String) -> [String] {
     // Let bash complete file names itself. It would split our suggestions at spaces and expand the special characters in them.

@@ -27,7 +27,7 @@ struct LessonCommand: ParsableCommand {
   @Argument(help: ArgumentHelp("Lesson files, or names of built-in lessons.", valueName: "file"), completion: Completions.lessons)
   var files: [String] = []
 
-  @Flag(name: .long, help: "List the built-in lessons and exercises in course order, with the chapter, length and summary of each.")
+  @Flag(name: .long, help: "List the built-in lessons, exercises and talk in course order, with the chapter, length and summary of each.")
   var list = false
 
   @Flag(name: .long, help: "Run the lessons and check every claim. Without a file, check all built-in lessons.")
@@ -88,6 +88,10 @@ struct LessonCommand: ParsableCommand {
     var hasFailed = false
     let names = files.isEmpty && check ? BuiltInLesson.course.map(\.name) : files
     for name in names {
+      if let talk = BuiltInTalk(named: name) {
+        try run(talk)
+        continue
+      }
       let source = try LessonSource.load(name)
       let playback: LessonPlayback
       do throws(ScenarioFailure) { playback = try LessonPlayback(source.lesson, file: source.file, checksProse: check) } catch {
@@ -126,6 +130,24 @@ struct LessonCommand: ParsableCommand {
     try loop.run()
   }
 
+  private func run(_ talk: BuiltInTalk) throws {
+    let start = try Start(file: talk.name, settings: ClusterSettings())
+    let first = try TalkSource.slide(page ?? "1", of: start)
+    let handout = first.talk.handout
+    if html { return try Output.document(WebPageExport.text(of: handout, names: audience.naming.names ?? .paper)) }
+    if check { return try Output.line("\(talk.name): holds; \(counted(handout.stops.count, "slide"))") }
+    if text { return try Output.document(handout.text) }
+    let setting = try ScreenSetting(look)
+    var model = setting.screen(for: start.run, title: start.title)
+    model.adopt(start.script)
+    try audience.apply(to: &model, setting.configuration)
+    model.presentFromStart()
+    model.show(stop: first.position)
+    if audience.autoplay { model.autoplay(true) }
+    var loop = try ScreenLoop(model: model, setting: setting)
+    try loop.run()
+  }
+
   private func printGrades() throws {
     var grading = try Grading(arguments: files, page: page)
     if csv { return try grading.report(as: .csv) }
@@ -141,6 +163,8 @@ struct LessonCommand: ParsableCommand {
         let title = lesson.difficulty == nil ? parsed.title : "Exercise: \(parsed.title)"
         rows.append([lesson.name, "\(position) \(chapter.title)", effort, "\(title) – \(parsed.teaches)"])
       }
+      guard position == 0 else { continue }
+      rows += BuiltInTalk.all.map { [$0.name, "\(position) \(chapter.title)", $0.effort, "Talk: \($0.title) – \($0.teaches)"] }
     }
     // There are no heading lines, because scripts take the first word of every line for a name.
     let widths = (0..<3).map { column in rows.map { $0[column].count }.max() ?? 0 }

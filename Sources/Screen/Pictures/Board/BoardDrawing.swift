@@ -10,6 +10,10 @@ package struct BoardDrawing {
   package var contents: BoardContents
   /// The simulated time while messages move. Nil for a still picture.
   package var time: UInt64?
+  /// The event that is drawn.
+  package var event: Int = 0
+  /// The event from which the run has played to this one. Nil if it has not.
+  package var playedFrom: Int?
   /// The news that the headline tells. The messages and tallies are chosen to explain it.
   package var subject: NewsItem?
   /// The figures that a lesson states under the board.
@@ -99,7 +103,7 @@ package struct BoardDrawing {
 
     var line = NoteLine(layout)
     line.add(situation(layout.rows) + partition.note)
-    let waves = contents.hasMessages ? waves(of: story, layout, values, canvas.glyphs) : nil
+    let waves = contents.hasMessages ? waves(of: story, layout, values, on: &canvas) : nil
     waves?.drawBackground(on: &canvas)
     partition.drawWalls(on: &canvas)
     if let waves { draw(waves, nodes, on: &canvas) }
@@ -147,18 +151,24 @@ package struct BoardDrawing {
     return notes
   }
 
-  private func waves(of story: WaveStory, _ layout: BoardLayout, _ values: BoardValues, _ glyphs: GlyphSet) -> WavesDrawing {
+  private func waves(of story: WaveStory, _ layout: BoardLayout, _ values: BoardValues, on canvas: inout PictureCanvas) -> WavesDrawing {
     // The paper's names are long, so a lesson's last fan may touch the nodes.
     let margin = look.traits.fillsRoom && !layout.rows.needsLetters ? 0 : 1
     var style = WaveStyle(
-      glyphs: glyphs, values: values, width: layout.waves.width - margin, hasTwoLabelLines: layout.rows.header.height > 1)
+      glyphs: canvas.glyphs, values: values, width: layout.waves.width - margin, hasTwoLabelLines: layout.rows.header.height > 1)
     if layout.rows.step > 1 { style.nodesWithSpareLine = layout.rows.ids }
+    style.downNodes = view.nodes.filter { !$0.isRunning }.map { $0.id }
     style.usesPaperNames = usesPaperNames
     style.committedValue = view.committedValue
     style.nameOfKind = nameOfKind
     style.nameOfNode = view.name
     style.hasTitles = layout.rows.header.height == NodeRows.fullHeaderHeight
-    let slots = WaveLayout(story, style, from: layout.waves.x).slots
+    let grown = playedFrom.flatMap { start in
+      canvas.columns?.growing(with: story, look, style, in: layout.waves, events: min(start, event)...event)
+    }
+    let columns = grown ?? ShownColumns(WaveLayout(story, style, from: layout.waves.x), in: layout.waves, event: event)
+    canvas.columns = columns
+    let slots = columns.slots(of: story, style)
     return WavesDrawing(slots, view, look, layout.rows, style, span: layout.waves.x..<layout.waves.maxX)
   }
 

@@ -30,6 +30,7 @@ struct LogsDrawing {
         drawEntry(of: node, column: column, y: y, on: &canvas)
         drawTrace(of: node, column: column, y: y, on: &canvas)
       }
+      drawMarks(of: node, y: y, on: &canvas)
       drawSnapshot(of: node, y: y, on: &canvas)
       drawFold(of: node, y: y, on: &canvas)
     }
@@ -107,6 +108,15 @@ struct LogsDrawing {
     let isOverwritten = cell(of: node, at: indexes[column]).hasEntry
     if isOverwritten && rows.step == 1 { return }
     canvas.write(firstOf: trace(of: removed), aligned: .center, in: frame.place(column, y: isOverwritten ? y + rows.margin + 1 : y))
+  }
+
+  private func drawMarks(of node: NodeView, y: Int, on canvas: inout PictureCanvas) {
+    guard rows.step > 1 else { return }
+    for mark in look.logMarks where mark.node == node.id {
+      guard let column = indexes.firstIndex(of: mark.index) else { continue }
+      let forms = ["↑" + mark.word, mark.word].map { StyledText($0, .milestone, .bold) }
+      canvas.write(firstOf: forms, aligned: .center, in: frame.place(column, y: y + rows.margin + 1))
+    }
   }
 
   private func trace(of removed: RemovedEntry) -> [StyledText] {

@@ -18,10 +18,13 @@ package struct RaceBar {
   }
 
   /// Bars of time are scaled so that the longest ends with the last delay.
-  static func draw(_ bars: [RaceBar], along ruler: RaceRuler, in area: Rect, on canvas: inout PictureCanvas) {
+  static func draw(
+    _ bars: [RaceBar], along ruler: RaceRuler, finish: (delayCount: Int, microseconds: UInt64)?, in area: Rect,
+    on canvas: inout PictureCanvas
+  ) {
     guard !bars.isEmpty else { return }
-    let longestTime = max(bars.compactMap { $0.microseconds }.max() ?? 0, 1)
-    let fullLength = ruler.length(ofDelays: max(bars.map { $0.delayCount }.max() ?? 0, 1))
+    let longestTime = max(bars.compactMap { $0.microseconds }.max() ?? 0, finish?.microseconds ?? 0, 1)
+    let fullLength = ruler.length(ofDelays: max(bars.map { $0.delayCount }.max() ?? 0, finish?.delayCount ?? 0, 1))
     var free = area
     for bar in bars {
       let block = free.takeTop(area.height / bars.count)

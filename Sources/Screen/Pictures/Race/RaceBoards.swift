@@ -10,6 +10,8 @@ package struct RaceBoards {
     let summaries: [String]
     /// Its last request is the one that is drawn.
     let view: ClusterView
+    /// The time on its own clock while messages move.
+    package var time: UInt64?
 
     package init(title: StyledText, summaries: [String], view: ClusterView) {
       self.title = title
@@ -20,12 +22,12 @@ package struct RaceBoards {
 
   private let lanes: [Lane]
   private let look: ClusterLook
-  private let time: UInt64?
   /// The node of the latest request, if there are so many requests that only that one is drawn.
   package var soleProposer: NodeID?
   /// One for each lane, to stand under the ruler. May be empty.
   package var bars: [RaceBar] = []
-
+  /// Where the slower lane will end. While the race plays, the scales are made for that.
+  package var finish: (delayCount: Int, microseconds: UInt64)?
   private static let labelWidth: Int = " S1 LEADER ".count
   private static let nameWidth: Int = " S1 ".count
   private static let widthForLongValues: Int = 110
@@ -36,11 +38,11 @@ package struct RaceBoards {
   private static let nodeCountBeforeBars: Int = 5
   private static let heightForThickBars: Int = 44
 
-  /// - Parameter time: The simulated time while messages move.
-  package init(_ lanes: [Lane], selectedNode: NodeID?, time: UInt64?) {
+  package init(_ lanes: [Lane], selectedNode: NodeID?) {
     self.lanes = lanes
-    look = ClusterLook(selectedNode: selectedNode)
-    self.time = time
+    var look = ClusterLook(selectedNode: selectedNode)
+    look.traits.labelsMessages = true
+    self.look = look
   }
 
   /// The least height of the ruler and two lanes, each with a title and labels.
@@ -59,7 +61,7 @@ package struct RaceBoards {
     let nodesWidth = rect.width < BoardLayout.fullWidthMin ? Self.nameWidth : Self.labelWidth
     let span = rect.columns(nodesWidth + 1)
     let parts = zip(lanes, areas).map { part(of: $0, in: $1, span: span, canvas.glyphs) }
-    let ruler = RaceRuler(delayCounts: parts.map { $0.delayCount }, over: span)
+    let ruler = RaceRuler(delayCounts: parts.map { $0.delayCount }, finalCount: finish?.delayCount, over: span)
     ruler.draw(in: rulerLine, on: &canvas)
     for (position, part) in parts.enumerated() {
       let slots = part.delayCount > 0 ? ruler.slots(of: part.story, part.style) : WaveLayout(part.story, part.style, from: span.x).slots
@@ -67,9 +69,9 @@ package struct RaceBoards {
       drawTitle(of: lanes[position], drawing, in: areas[position].row(0), on: &canvas)
       drawNodes(of: drawing, in: areas[position].columns(0, count: nodesWidth), on: &canvas)
       drawing.drawBackground(on: &canvas)
-      drawing.draw(at: time, on: &canvas)
+      drawing.draw(at: lanes[position].time, on: &canvas)
     }
-    RaceBar.draw(bars, along: ruler, in: barsArea, on: &canvas)
+    RaceBar.draw(bars, along: ruler, finish: finish, in: barsArea, on: &canvas)
   }
 
   private struct Part {

@@ -13,18 +13,26 @@ struct RaceRuler {
 
   private static let columnWidthMin: Int = "delay 1 ".count
 
-  init(delayCounts: [Int], over span: Rect) {
+  /// - Parameter finalCount: While the race plays, the delays that it will take. The columns then keep one width, and the oldest leave.
+  init(delayCounts: [Int], finalCount: Int? = nil, over span: Rect) {
     let count = delayCounts.max() ?? 0
     let room = span.width + 1
     var delays = Array(stride(from: 1, through: count, by: 1))
     func gapCount() -> Int { zip(delays, delays.dropFirst()).count { $1 > $0 + 1 } }
     func width() -> Int { (room - gapCount() * WaveLayout.elisionWidth) / max(delays.count, WaveLayout.usualCount) }
-    // The start and the end of each lane stay.
-    while width() < Self.columnWidthMin, let dropped = delays.firstIndex(where: { $0 > 1 && !delayCounts.contains($0) }) {
-      delays.remove(at: dropped)
+    if let finalCount {
+      let columnCount = max(min(finalCount, room / Self.columnWidthMin), WaveLayout.usualCount)
+      let first = max(count - columnCount, 0) + 1
+      delays = Array(stride(from: first, through: max(count, min(finalCount, columnCount)), by: 1))
+      columnWidth = max(room / columnCount, FanShape.bareWidth)
+    } else {
+      // The start and the end of each lane stay.
+      while width() < Self.columnWidthMin, let dropped = delays.firstIndex(where: { $0 > 1 && !delayCounts.contains($0) }) {
+        delays.remove(at: dropped)
+      }
+      columnWidth = max(width(), FanShape.bareWidth)
     }
     start = span.x
-    columnWidth = max(width(), FanShape.bareWidth)
     var x = span.x
     for delay in delays {
       if let last = marks.last, delay > last.delay + 1 {

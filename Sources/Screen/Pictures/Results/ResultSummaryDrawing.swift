@@ -8,12 +8,7 @@ package struct ResultSummaryDrawing {
     let style: Style
     let count: Int
     let waits: [UInt64]
-    let classicWaits: [UInt64]
-
-    var meanText: String { Self.meanText(of: waits) }
-    var classicText: String { classicWaits.count == waits.count ? Self.meanText(of: classicWaits) : "" }
-
-    private static func meanText(of waits: [UInt64]) -> String { ResultSummary.mean(of: waits).map(durationText) ?? "" }
+    var meanText: String { ResultSummary.mean(of: waits).map(durationText) ?? "" }
   }
 
   let summary: ResultSummary
@@ -21,7 +16,6 @@ package struct ResultSummaryDrawing {
 
   private static let widths: (name: Int, count: Int, share: Int, mean: Int) = (9, 6, 6, 8)
   private static let gapWidthMax: Int = 2
-  private static let widthForLongTitle: Int = 48
 
   package init(_ summary: ResultSummary, hasFastTrack: Bool) {
     self.summary = summary
@@ -70,9 +64,7 @@ package struct ResultSummaryDrawing {
   /// - Parameter size: The pane's interior.
   package func lines(in size: Size, glyphs: GlyphSet) -> [StyledText] {
     let hasHeading = size.height > 2
-    let hasClassic = hasHeading && summary.groups.contains { !$0.classicWaits.isEmpty }
-    let classicTitle = size.width < Self.widthForLongTitle ? "in Raft" : "in classic Raft"
-    let heading = Self.cells("", "count", "share", "mean") + (hasClassic ? classicTitle + "  " : "")
+    let heading = Self.cells("", "count", "share", "mean")
     let axis = summary.medianWait.flatMap { WaitAxis(median: $0, width: size.width - heading.columns) }
     let rows = rows(countMax: size.height - (hasHeading ? 1 : 0))
     let peak = axis?.peak(of: rows.map { $0.waits }) ?? 0
@@ -80,7 +72,6 @@ package struct ResultSummaryDrawing {
       let figures = Self.cells("", "\(row.count)", summary.shareText(row.count), row.meanText).dropFirst(Self.widths.name)
       var line = StyledText(row.name.padded(toColumns: Self.widths.name), row.style)
       line.append(String(figures))
-      if hasClassic { line.append(row.classicText.padded(toColumns: classicTitle.columns, .right) + "  ", .leaderApproved) }
       line.append(axis?.histogram(of: row.waits, peak: peak, glyphs: glyphs) ?? "", Style(row.style.role))
       return line
     }
@@ -89,16 +80,12 @@ package struct ResultSummaryDrawing {
 
   /// The rarest outcomes share a row if there is no room for all.
   func rows(countMax: Int) -> [Row] {
-    let all = summary.groups.map {
-      Row(name: $0.name, style: $0.outcome.style, count: $0.count, waits: $0.waits, classicWaits: $0.classicWaits)
-    }
+    let all = summary.groups.map { Row(name: $0.name, style: $0.outcome.style, count: $0.count, waits: $0.waits) }
     guard all.count > countMax else { return all }
     let commonest = all.indices.sorted { (all[$1].count, $0) < (all[$0].count, $1) }
     let keptCount = max(countMax - 1, 0)
     let rest = commonest.dropFirst(keptCount).map { all[$0] }
-    let other = Row(
-      name: "other", style: .text, count: rest.reduce(0) { $0 + $1.count }, waits: rest.flatMap { $0.waits }.sorted(),
-      classicWaits: rest.flatMap { $0.classicWaits }.sorted())
+    let other = Row(name: "other", style: .text, count: rest.reduce(0) { $0 + $1.count }, waits: rest.flatMap { $0.waits }.sorted())
     return commonest.prefix(keptCount).sorted().map { all[$0] } + [other]
   }
 

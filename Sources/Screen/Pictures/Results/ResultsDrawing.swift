@@ -72,7 +72,7 @@ package struct ResultsDrawing {
       }
       // Where nothing went wrong, the counts say more than the reason.
       let isPlain = result.isAnswered && !result.hasPause && [.fast, .classic].contains(result.outcome)
-      let prefersCounts = width < Self.widthForCounts && isPlain
+      let prefersCounts = width < Self.widthForCounts && isPlain && !result.counts.isEmpty
       return [line + StyledText(fitting(prefersCounts ? result.counts : result.reasons, width - line.columns), .dim)]
     }
   }

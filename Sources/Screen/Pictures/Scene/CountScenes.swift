@@ -136,8 +136,7 @@ extension ResultSummaryDrawing {
     let notes = (summary.verdict.map { [$0] + classes } ?? []).map { ResultsPicture.Row.note(SceneText(text: $0, ink: .text)) }
     let remark = notes.isEmpty ? sentence ?? "" : ""
     let outcomes = rows(countMax: rowCountMax - notes.count).map { row -> ResultsPicture.Row in
-      var mean = row.waits.isEmpty ? "" : ", mean \(row.meanText)"
-      if !row.classicText.isEmpty { mean += "; classic \(row.classicText)" }
+      let mean = row.waits.isEmpty ? "" : ", mean \(row.meanText)"
       let text = SceneText(text: "\(row.name): \(row.count) (\(summary.shareText(row.count)))\(mean)", ink: row.style.role)
       return .outcome(text, counts: axis?.counts(of: row.waits) ?? [])
     }

@@ -14,6 +14,7 @@ package struct ClusterLook {
   package var stepStart: Int = .max
   /// The last index to show, if the user has scrolled the logs.
   package var lastIndex: LogIndex?
+  package var logMarks: [LogMark] = []
   package var traits: PictureTraits
   var highlights: Set<Highlight> = []
   var stage: StageLook?

@@ -11,6 +11,8 @@ package struct FanTokens: Sendable {
   }
 
   let tracks: [Track]
+  /// The screen columns that a label may cover. Nil if the tokens stay on their wires.
+  let labelSpan: Range<Int>?
 
   /// Draws each token as far along its wire as it has come.
   package func draw(at time: UInt64, on canvas: inout PictureCanvas) {
@@ -24,14 +26,27 @@ package struct FanTokens: Sendable {
       if takenLines.contains(point.y) { continue }
       takenLines.append(point.y)
       let content = track.message.content
-      let end = path[path.count - 1].x + 1
-      let start = path[0].x
-      let text = Self.token(of: content, widthMax: end - start, canvas.glyphs)
+      let label = labelSpan.flatMap { Self.label(of: content, widthMax: $0.count, canvas.glyphs) }
+      let span = label == nil ? nil : labelSpan
+      let end = span?.upperBound ?? path[path.count - 1].x + 1
+      let text = label ?? Self.token(of: content, widthMax: end - path[0].x, canvas.glyphs)
+      let start = min(path[0].x, end - text.columns)
       let left = min(max(point.x - text.columns / 2, start), end - text.columns)
       let place = Rect(x: left, y: point.y, width: text.columns, height: 1)
       canvas.buffer.write(text, Style(content.isRefusal ? .linkCut : content.role, [.bold, .reverse]), row: 0, in: place)
       canvas.hit(place, .message(track.message.number))
     }
+  }
+
+  private static func label(of content: MessageView.Content, widthMax: Int, _ glyphs: GlyphSet) -> String? {
+    guard content.kind != .heartbeat, content.kind != .heartbeatResponse else { return nil }
+    let word = content.kind == .append && !content.hasEntries && content.index != nil ? "commit" : content.word
+    var forms = [" \(word) ", word]
+    if content.hasEntries && !content.isRefusal {
+      let full = content.kind.isResponse ? " \(word) \(content.value) " : "  \(content.value)  "
+      forms = [full, " \(content.value) "] + forms
+    }
+    return forms.map(glyphs.show).first { $0.columns <= widthMax }
   }
 
   private static func token(of content: MessageView.Content, widthMax: Int, _ glyphs: GlyphSet) -> String {

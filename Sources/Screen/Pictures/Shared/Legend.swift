@@ -80,16 +80,5 @@ package enum Legend {
         LegendEntry("delay 2", sign: "delay", "Two message delays have passed since a request or timeout.", Style(.dim)),
         LegendEntry("⋮", "Older rows are hidden here.", Style(.dim)),
       ]),
-    Group(
-      title: "Votes",
-      entries: [
-        LegendEntry("●", sign: "● counted", "A vote or an acknowledgement that has been counted."),
-        LegendEntry("◆", "The leader's or candidate's own vote."),
-        LegendEntry("○", sign: "○ in flight", "A vote in flight."),
-        LegendEntry("◌", "A late vote, which came after the choice, commit or win.", Style(.dim)),
-        LegendEntry("✗", sign: "✗ refused", "A voter that refused.", Style(.linkCut)),
-        LegendEntry("□", "A node that has the value, but no vote that is counted for it."),
-        LegendEntry("·", "A voter whose answer is missing or was not needed.", Style(.dim)),
-      ]),
   ]
 }

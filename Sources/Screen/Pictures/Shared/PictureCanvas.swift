@@ -19,6 +19,8 @@ package struct PictureCanvas: Sendable {
   package var places: [(rect: Rect, element: PictureElement)] = []
   /// If set, tokens are collected here instead of being drawn, so that the rest of the board can be reused.
   package var heldTokens: [FanTokens]?
+  /// The columns of the last board that was drawn. While a run plays, the next board keeps them.
+  package var columns: ShownColumns?
 
   /// The columns of a frame's bottom edge that a legend cannot use.
   package static let legendMargin: Int = 5

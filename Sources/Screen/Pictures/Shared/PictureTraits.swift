@@ -18,6 +18,8 @@ package struct PictureTraits: Hashable, Sendable {
   /// Whether the logs leave their room to the messages, apart from the subject's index.
   var showsFewIndexes: Bool = false
   var marksConflicts: Bool = true
+  /// Whether a moving message is a label with its value.
+  var labelsMessages: Bool = false
   var legend: Legend = .always
   /// The greatest distance from one node to the next.
   var stepMax: Int = 4
@@ -37,7 +39,8 @@ package struct PictureTraits: Hashable, Sendable {
   package static let freePlay = PictureTraits()
   /// Talks, presenter mode and the race.
   package static let audience = PictureTraits(
-    showsAsides: false, showsOneTally: true, showsFewIndexes: true, marksConflicts: false, legend: .never, stepMax: largeStep)
+    showsAsides: false, showsOneTally: true, showsFewIndexes: true, marksConflicts: false, labelsMessages: true, legend: .never,
+    stepMax: largeStep)
   package static let lesson = PictureTraits(
     numbersDelays: false, prefersPaperNames: true, showsBookkeeping: true, showsAsides: false, showsOneTally: true, legend: .ifRoom,
     stepMax: largeStep, keepsOutcomes: true, choosesDetails: false, reportsViolations: true, fillsRoom: true, selectsMessages: true)

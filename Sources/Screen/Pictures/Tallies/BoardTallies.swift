@@ -34,10 +34,13 @@ struct BoardTallies {
     let pointed = look.pointedIndexes
     if look.hasText && !pointed.isEmpty { tallies = Self.tallies(among: tallies, about: pointed) }
     tallies = Self.ordered(tallies, in: view, about: subject, isOnPage: look.hasText)
+    let counted = tallies
     if !look.traits.showsOneTally {
       tallies = Self.awaitedFirst(tallies)
     } else if let first = tallies.first {
-      tallies = tallies.filter { Self.belongs($0, with: first) }
+      // An open index would look forgotten without its row.
+      let open = look.hasText ? nil : tallies.first { $0.outcome == .open && $0.indexes != nil && !$0.countsReports }
+      tallies = tallies.filter { Self.belongs($0, with: first) || $0.title == open?.title }
     }
     for tally in tallies.prefix(Self.countMax) {
       rows += TallyRow.rows(of: tally, in: view) { Self.name(of: $0, in: tally, view, values) }
@@ -46,8 +49,18 @@ struct BoardTallies {
     // Only a page draws the replies that came after a commit.
     if !look.hasText { rows = rows.map { $0.withoutLateReplies } }
     if !look.showsTerms { rows = rows.map { $0.title.hasPrefix("term") ? $0.titled("election") : $0 } }
-    let hasRoom = !look.traits.showsOneTally || (rows.isEmpty && !look.hasText)
-    if contents.hasLogs && view.isComplete && hasRoom { rows += Self.uncounted(in: view, values) }
+    guard contents.hasLogs, view.isComplete, !look.hasText else { return }
+    rows += Self.uncounted(in: view, besides: counted, values)
+  }
+
+  /// The rows of every tally, however old.
+  init(everyTallyIn view: ClusterView, values: BoardValues, countMax: Int) {
+    for tally in view.tallies.prefix(countMax) {
+      rows += TallyRow.rows(of: tally, in: view) { Self.name(of: $0, in: tally, view, values) }
+    }
+    guard view.isComplete else { return }
+    let firstDecided = rows.firstIndex { $0.isDecided } ?? rows.count
+    rows.insert(contentsOf: Self.uncounted(in: view, besides: view.tallies, values), at: firstDecided)
   }
 
   /// Leaves out the counts of other entries, except the one with which a marked entry commits.
@@ -125,20 +138,28 @@ struct BoardTallies {
     return term.map { "t\($0)" } ?? values[value]
   }
 
-  /// A row for the oldest open index, if it has entries and no tally.
-  private static func uncounted(in view: ClusterView, _ values: BoardValues) -> [TallyRow] {
+  /// A row for each open index that has entries and no tally.
+  private static func uncounted(in view: ClusterView, besides tallies: [VoteTally], _ values: BoardValues) -> [TallyRow] {
     let running = view.nodes.filter { $0.isRunning }
-    let index = running.reduce(0) { max($0, $1.commitIndex) } + 1
-    let isCounted = view.tallies.contains { $0.covers(index) && $0.outcome == .open }
-    guard !isCounted, let position = view.position(of: index) else { return [] }
-    let cells = running.map { $0.cells[position] }.filter { $0.hasEntry }
-    let held = cells.indices.filter { place in !cells[..<place].contains { $0.value == cells[place].value } }.map { cells[$0] }
-    let supports = held.map { cell in
-      let role = cell.isSelfApproved ? MessageView.Purpose.fastTrack.role(colourNumber: cell.colourNumber) : .leaderApproved
-      return TallyRow.Support(label: name(of: cell.value, at: index, values), role: role)
+    let committed = running.reduce(0) { max($0, $1.commitIndex) }
+    let counts = tallies.filter { !TallyRow.rows(of: $0, in: view) { $0 }.isEmpty }
+    return view.columns.indices.compactMap { position in
+      let index = view.columns[position].index
+      guard index > committed, !counts.contains(where: { $0.covers(index) }) else { return nil }
+      let cells = running.map { $0.cells[position] }.filter { $0.hasEntry }
+      let held = cells.indices.filter { place in !cells[..<place].contains { $0.value == cells[place].value } }.map { cells[$0] }
+      let supports = held.map { cell in
+        let role = cell.isSelfApproved ? MessageView.Purpose.fastTrack.role(colourNumber: cell.colourNumber) : .leaderApproved
+        return TallyRow.Support(label: name(of: cell.value, at: index, values), role: role)
+      }
+      if supports.isEmpty { return nil }
+      return TallyRow(title: "index \(index)", supports: supports, sentences: outlook(ofUncountedIn: view), style: Style(.dim))
     }
-    let sentences = [view.leader.map { "\(view.name(of: $0)) has nothing to count at this index" } ?? "no leader is counting"]
-    return supports.isEmpty ? [] : [TallyRow(title: "index \(index)", supports: supports, sentences: sentences, style: Style(.dim))]
+  }
+
+  private static func outlook(ofUncountedIn view: ClusterView) -> [String] {
+    guard let leader = view.leader.map(view.name) else { return ["no leader is counting, so it waits for one", "no leader is counting"] }
+    return ["\(leader) has nothing to count, so it cannot commit yet", "\(leader) has nothing to count"]
   }
 }
 

@@ -36,10 +36,8 @@ struct TalliesDrawing {
     var endings: [(line: Rect, sentence: StyledText, start: Int)] = []
     for (position, row) in rows.enumerated() {
       let line = area.row(position)
-      let title = row.title == previousTitle ? "" : row.title
+      let text = canvas.glyphs.show(head(of: row, after: previousTitle))
       previousTitle = row.title
-      let opening = StyledText((title + " ").padded(toColumns: max(Self.titleWidth, title.columns + 1)), .dim)
-      let text = canvas.glyphs.show(opening + voters(of: row))
       canvas.buffer.write(text, row: 0, in: line)
       let sentences = row.sentences.map { canvas.glyphs.show(StyledText($0, row.style)) }
       let start = text.columns + 1
@@ -49,6 +47,27 @@ struct TalliesDrawing {
     let usual = Self.titleWidth + labelWidth + view.nodes.count * placeWidth + "┃ ".count + 1
     let column = endings.reduce(usual) { min($0, area.width - $1.sentence.columns) }
     for ending in endings { canvas.buffer.write(ending.sentence, row: 0, column: max(column, ending.start), in: ending.line) }
+  }
+
+  /// The same rows for a narrow pane, where a sentence that does not fit goes below its voters.
+  func lines(glyphs: GlyphSet) -> [StyledText] {
+    var lines: [StyledText] = []
+    var previousTitle = ""
+    for row in rows {
+      let text = glyphs.show(head(of: row, after: previousTitle))
+      previousTitle = row.title
+      let sentence = glyphs.show(StyledText(" " + (row.sentences.first ?? ""), row.style))
+      let below = (StyledText(" ") + sentence).wrapped(toColumns: max(area.width, 1), hangingIndent: 2)
+      let block = text.columns + sentence.columns <= area.width ? [text + sentence] : [text] + below
+      if !lines.isEmpty && lines.count + block.count > area.height { break }
+      lines += block
+    }
+    return lines
+  }
+
+  private func head(of row: TallyRow, after previousTitle: String) -> StyledText {
+    let title = row.title == previousTitle ? "" : row.title
+    return StyledText((title + " ").padded(toColumns: max(Self.titleWidth, title.columns + 1)), .dim) + voters(of: row)
   }
 
   private func voters(of row: TallyRow) -> StyledText {

@@ -43,13 +43,6 @@ struct TallySentence {
     return [progress + ending, brief + ending, progress, brief, amount + need]
   }
 
-  /// The count with an ending, and with the voters that it has to do without.
-  private func progress(explaining ending: String) -> [String] {
-    let reasons = (refusals + absences).joined(separator: "; ")
-    if reasons.isEmpty { return progress(ending) }
-    return ["\(progress)\(ending); \(reasons)", "\(progress); \(reasons)"] + progress(ending)
-  }
-
   private func voters(_ mark: VoteTally.Mark) -> [NodeID] { option.marks.keys.filter { option.marks[$0] == mark }.sorted() }
 
   private var refusals: [String] {
@@ -84,9 +77,38 @@ struct TallySentence {
     if option.hasLost { return ["\(counter) has another value at this index", "the index is taken"] }
     if tally.obstacle != nil || tally.isSpent { return formsWithoutFastQuorum }
     let possibleCount = option.marks.values.count { $0 != .unreachable && $0 != .refused }
-    if tally.fastQuorum == nil, let needed, possibleCount < needed { return progress(explaining: shortage(possibleCount)) }
+    if tally.fastQuorum == nil, let needed, possibleCount < needed { return formsOfStandstill }
     if need.isEmpty { return progress(half == nil ? "" : ", which is enough") }
-    return progress(explaining: " " + goal)
+    return isEnoughInFlight ? formsOfApproach : formsOfWaiting
+  }
+
+  private var isEnoughInFlight: Bool { count + voters(.inFlight).count >= needed ?? .max }
+
+  private var formsOfApproach: [String] {
+    let supply = "enough \(noun)s in flight \(goal)"
+    return [
+      "\(progress) \(goal), and enough are in flight", "\(counter) has \(amount), and enough in flight \(goal)", "\(counter) has \(supply)",
+      supply, "enough in flight \(goal)", "enough in flight",
+    ]
+  }
+
+  /// Beside voters that are missing for good, says which ones the count can still get.
+  private var formsOfWaiting: [String] {
+    let hasVoted = tally.options.flatMap { $0.marks }.filter { $0.value != .missing }.map { $0.key }
+    let awaited = voters(.missing).filter { !hasVoted.contains($0) }
+    let isHindered = !(refusals + absences).isEmpty
+    guard isHindered, !awaited.isEmpty else { return progress(" " + goal) }
+    let wait = "waits for \(view.list(awaited))"
+    return ["\(progress) \(goal), and \(wait)", "\(counter) has \(amount)\(need), and \(wait)"] + progress(" " + goal)
+  }
+
+  /// The line is out of reach until something is repaired.
+  private var formsOfStandstill: [String] {
+    let verdict = "cannot" + goal.dropFirst("to".count)
+    let reasons = (refusals + absences).joined(separator: "; ")
+    let plain = ["\(counter) has \(amount), and \(verdict)", "\(counter) \(verdict)"]
+    if reasons.isEmpty { return ["\(progress), and \(verdict)"] + plain }
+    return (["\(progress), and \(verdict)"] + plain).map { "\($0): \(reasons)" } + plain
   }
 
   private func forms(ofEntryFrom term: Term, awaiting index: LogIndex) -> [String] {
@@ -120,18 +142,18 @@ struct TallySentence {
     return tally.purpose == .fastTrack ? commit + " fast" : commit
   }
 
-  private func shortage(_ possibleCount: Int) -> String {
-    possibleCount <= count ? ", can get no more" : ", can get at most \(possibleCount)"
-  }
-
   private var formsWithoutFastQuorum: [String] {
-    let target = needed.map { "\($0)" } ?? "enough"
-    if option.isChosen && tally.options.count > 1 {
-      let choice = "\(counter) chose it"
-      let obstacle = "cannot get \(target) votes"
-      return ["\(choice), but \(obstacle) to commit it fast", "\(choice), but \(obstacle)", "\(counter) \(obstacle)", choice]
+    let obstacle = "cannot get \(needed.map { "\($0)" } ?? "enough") votes"
+    if let reachable = tally.reachableCount, reachable < tally.classicQuorum ?? 0 {
+      let cause = absences.isEmpty ? [] : ["\(counter) cannot commit: \(absences.joined(separator: "; "))"]
+      return cause + ["\(counter) cannot commit without a majority", "\(counter) cannot commit"]
     }
-    return progress(tally.reachableCount.map(shortage) ?? ", but they are split")
+    var opening = "\(counter) has \(amount), but \(obstacle)"
+    if option.isChosen && tally.options.count > 1 { opening = "\(counter) chose it, but \(obstacle)" }
+    let isUndecided = tally.options.count > 1 && !option.isChosen
+    if isUndecided { return ["\(opening), so it will choose a value", "votes are split: \(counter) will choose"] }
+    let outlook = "falls back to acks"
+    return ["\(opening), so it \(outlook)", "\(counter) \(obstacle), so it \(outlook)", "too few votes, so \(counter) \(outlook)", outlook]
   }
 
   static func forms(ofReports tally: VoteTally, in view: ClusterView, naming name: (String) -> String) -> [String] {

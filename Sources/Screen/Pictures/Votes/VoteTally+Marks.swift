@@ -15,22 +15,4 @@ extension VoteTally.Mark {
     case .missing: "·"
     }
   }
-
-  /// The marks that need a legend, in its order.
-  static let meanings: [(mark: Self, meaning: String)] = [
-    (.counted, "counted"), (.late, "late"), (.refused, "refused"), (.holding, "has it"), (.own, "own"), (.inFlight, "in flight"),
-    (.unreachable, "unreachable"),
-  ]
-
-  /// - Parameter role: The colour of the value or candidate.
-  func role(whenCast role: StyleRole) -> StyleRole {
-    switch self {
-    case .missing, .late: .dim
-    case .refused, .unreachable: .linkCut
-    case .counted, .own, .inFlight, .holding: role
-    }
-  }
-
-  /// The usual fallback for a refusal, `x`, would look like a value.
-  func symbol(in glyphs: GlyphSet) -> String { self == .refused && !glyphs.hasHalfBlocks ? "!" : glyphs.show(symbol) }
 }

@@ -8,6 +8,7 @@ struct FanDrawing {
   private let rows: NodeRows
   /// The screen column of the fan's left edge.
   private let x: Int
+  private let width: Int
   private let trunkX: Int
   /// The length of the wire between the trunk and an arrowhead.
   private let reach: Int
@@ -24,6 +25,7 @@ struct FanDrawing {
     self.shape = shape
     self.rows = rows
     self.x = x
+    self.width = max(width, 1)
     weight = shape.fan.has(.inFlight) ? .bold : []
     let trunkMax = max(width - max(shape.fateWidth + 2, shape.reasonWidth), 1)
     opening = shape.openings.first { $0.columns < trunkMax } ?? StyledText()
@@ -44,6 +46,7 @@ struct FanDrawing {
       let text = start(of: end)
       let wire = StyledText(String(repeating: "─", count: trunkX - x - text.columns), end.message.content.role)
       canvas.write(weighted(text + wire), at: Point(x: x, y: y))
+      if let mark = markOfStraggler(end.message) { canvas.write(mark, at: Point(x: trunkX - 1, y: y)) }
     }
     for end in shape.receivers {
       guard let y = rows.line(of: end.node) else { continue }
@@ -58,6 +61,12 @@ struct FanDrawing {
       if end.message.status.isPending { canvas.hit(arm, .message(end.message.number)) }
       if end.message.number == selectedMessage { canvas.buffer.select(arm) }
     }
+  }
+
+  /// What stands before the trunk if a reply has not come as far as the arrowhead says.
+  private func markOfStraggler(_ message: MessageView) -> StyledText? {
+    guard shape.fan.isReply, message.status != shape.receivers[0].message.status else { return nil }
+    return message.status.isStopped ? StyledText("ø", .linkCut, .bold) : StyledText("▷", .title)
   }
 
   /// Writes what each receiver did after its arrow, or else on the line below. It comes after all wires, and takes the room they leave.
@@ -83,9 +92,11 @@ struct FanDrawing {
     }
   }
 
-  var tokens: FanTokens {
+  /// - Parameter areLabels: Whether the tokens are large enough for an audience.
+  func tokens(areLabels: Bool) -> FanTokens {
     let moving = shape.fan.wires.map { $0.message }.filter { $0.status == .inFlight }
-    return FanTokens(tracks: moving.map { FanTokens.Track(message: $0, path: path(of: $0)) })
+    return FanTokens(
+      tracks: moving.map { FanTokens.Track(message: $0, path: path(of: $0)) }, labelSpan: areLabels ? x..<x + width - 1 : nil)
   }
 
   private func path(of message: MessageView) -> [Point] {

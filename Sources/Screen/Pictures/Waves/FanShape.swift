@@ -9,7 +9,7 @@ struct FanShape {
     let node: NodeID
     let message: MessageView
     /// A sender's answer, or what became of the message at its receiver.
-    let text: StyledText
+    var text: StyledText
     /// The ways to say what the receiver did, longest first.
     var deeds: [StyledText] = []
   }
@@ -34,8 +34,11 @@ struct FanShape {
     role = fan.ownMessages.allSatisfy { $0.content.role == firstRole } ? firstRole : .message
     senders = (fan.isReply ? fan.wires : [fan.wires[0]]).map { sender(of: $0.message, style) }
     for wires in fan.isReply ? [fan.wires] : fan.wires.map({ [$0] }) {
-      let message = wires[0].message
+      let message = Self.furthest(of: wires)
       var end = End(node: message.to, message: message, text: fate(message.status, style))
+      let cameSecond = !fan.isReply && wires[0].notes.contains { $0.kind == .earlierRival }
+      let isExpectedLoss = message.status == .lost && style.downNodes.contains(message.to)
+      if cameSecond || isExpectedLoss { end.text = end.text.restyled { _ in Style(.dim) } }
       end.deeds = deeds(on: wires, style)
       receivers.append(end)
       // A reason or a change of leader is worth its width. Among numbered delays, a commit can do with a check mark.
@@ -47,6 +50,12 @@ struct FanShape {
       if isRefused && hasSpareLine { reasonWidth = max(reasonWidth, deed.columns) }
       deedsWidth = max(deedsWidth, deed.columns + 1 + (hasSpareLine ? 1 : answerWidth + Self.bareWidth))
     }
+  }
+
+  /// While a run plays, replies share a fan although they have come unequally far.
+  private static func furthest(of wires: [Fan.Wire]) -> MessageView {
+    let wire = wires.first { $0.message.status == .received } ?? wires.first { $0.message.status == .inFlight }
+    return (wire ?? wires[0]).message
   }
 
   /// A piece of wire, the trunk, an arrowhead and the gap to the next fan.

@@ -11,7 +11,7 @@ struct WaveStory {
   private(set) var request: RequestDelays?
   let traffic: Traffic
 
-  private let view: ClusterView
+  let view: ClusterView
   private let look: ClusterLook
   private let subject: NewsItem?
   /// The positions of the fans that have a column.
@@ -54,6 +54,9 @@ struct WaveStory {
   var keepsBeginning: Bool { !look.hasText || past.first?.start ?? 0 > look.stepStart }
 
   // MARK: The subject
+
+  /// Whether the headline tells what has come of an action.
+  var tellsOutcome: Bool { subject.map { $0.kind.isMoment && !$0.kind.isAction } ?? false }
 
   /// Whether the headline tells of the fan's arrival or loss.
   private func isTold(_ fan: Fan) -> Bool {

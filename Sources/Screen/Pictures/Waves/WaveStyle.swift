@@ -11,6 +11,7 @@ struct WaveStyle {
   let hasTwoLabelLines: Bool
   /// The nodes under which a line is free for what they did.
   var nodesWithSpareLine: [NodeID] = []
+  var downNodes: [NodeID] = []
   /// Whether the delays are numbered.
   var hasTitles: Bool = true
   /// Whether messages have the names of the Raft paper.

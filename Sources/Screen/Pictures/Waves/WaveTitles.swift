@@ -14,7 +14,8 @@ struct WaveTitles {
       let style = isDelayUnderWay ? Style(.title, .bold) : Style(.dim)
       canvas.write(StyledText(WaveStyle.title(ofDelay: delay), style), at: Point(x: slot.x, y: row.y))
     }
-    let moving = slots.filter { slot in
+    let afterDelays = slots.lastIndex { $0.shape?.column.delay != nil }.map { $0 + 1 } ?? 0
+    let moving = slots.dropFirst(afterDelays).filter { slot in
       guard let column = slot.shape?.column else { return false }
       return column.delay == nil && column.isInFlight && !column.fans.contains { $0.has(.received) }
     }

@@ -15,13 +15,14 @@ struct WavesDrawing {
   private let notes: [BoardNote]
 
   init(_ slots: [WaveLayout.Slot], _ view: ClusterView, _ look: ClusterLook, _ rows: NodeRows, _ style: WaveStyle, span: Range<Int>) {
-    self.slots = slots
+    let notes = view.waves.flatMap { $0.notes }
+    self.slots = slots.map { $0.inArrivalOrder(notes: notes, style) }
     self.view = view
     self.look = look
     self.rows = rows
     self.style = style
     self.span = span
-    notes = view.waves.flatMap { $0.notes }
+    self.notes = notes
   }
 
   /// The messages in the network that no fan shows.
@@ -65,7 +66,7 @@ struct WavesDrawing {
     // From the right, so that a long word leaves the later ones their room.
     for drawing in drawings.reversed() { drawing.drawDeeds(upTo: span.upperBound, spareLines: style.nodesWithSpareLine, on: &canvas) }
     guard let time else { return }
-    for drawing in drawings { canvas.draw(drawing.tokens, at: time) }
+    for drawing in drawings { canvas.draw(drawing.tokens(areLabels: look.traits.labelsMessages), at: time) }
   }
 
   private func drawLabels(of fans: [FanShape], in slot: WaveLayout.Slot, on canvas: inout PictureCanvas) {
@@ -98,7 +99,8 @@ struct WavesDrawing {
     let kind = StyledText(fans[0].label.rivalsKind)
     let names = fans.map { StyledText($0.label.rivalsName, labelStyle(of: $0)) }
     guard style.hasTwoLabelLines else {
-      let list = names.dropFirst().reduce(names[0]) { $0 + "," + $1 }
+      let distinct = names.indices.dropFirst().filter { !names[..<$0].contains(names[$0]) }
+      let list = distinct.reduce(names[0]) { $0 + "," + names[$1] }
       return canvas.write(firstOf: [kind + " " + list, kind], in: area)
     }
     canvas.write(kind, row: 0, in: area)
@@ -149,6 +151,12 @@ struct WavesDrawing {
 }
 
 extension WaveLayout.Slot {
+  /// Divides rivals by the order of their arrival, if there is room for that.
+  fileprivate func inArrivalOrder(notes: [BoardNote], _ style: WaveStyle) -> WaveLayout.Slot {
+    guard let shape, shape.fans.count > 1, shape.widthInArrivalOrder <= width else { return self }
+    return WaveLayout.Slot(shape: ColumnShape(shape.column.inArrivalOrder, notes: notes, style), x: x, width: width)
+  }
+
   /// Rivals have equal shares.
   fileprivate var fanWidth: Int { width / max(shape?.fans.count ?? 1, 1) }
 

@@ -130,6 +130,7 @@ struct Session: Sendable {
     context.ui.viewer = presenter.viewer
     context.ui.isPlaying = playback.isRunning || playback.autoplay.isOn
     context.ui.isAnimated = playback.isAnimated
+    context.ui.playedFrom = playback.scene(at: source.bookmark)?.start
     context.ui.restProgress = playback.scene(at: source.bookmark)?.restProgress ?? 1
     if let message = source.subject?.message { context.ui.highlights = [.message(message)] }
     if let followed, let run = source.run { context.ui.highlights = Set(followed.cells(in: run)) }

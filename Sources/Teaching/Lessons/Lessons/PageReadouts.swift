@@ -114,13 +114,27 @@ package struct PageReadouts: Hashable, Sendable {
     return nil
   }
 
-  /// The commit indexes of the node that the page cites, or else of the leader.
-  private func commitIndexes(in run: Run) -> String? {
+  /// The node whose commit indexes the page is about.
+  private func committer(in run: Run) -> Replica? {
     var selector = NodeSelector.leader
     for case .cluster(.commitIndexes(let cited)) in queries { selector = cited }
-    guard let node = try? run.node(selector), let log = node.raft?.replica.log else { return nil }
-    guard run.settings.fastPath else { return "\(nodeName(node.id))'s commit index: \(log.committed)" }
-    return "\(nodeName(node.id))'s commit indexes: fast \(log.knownCommit), classic \(log.committed)"
+    return (try? run.node(selector))?.raft?.replica
+  }
+
+  private func commitIndexes(in run: Run) -> String? {
+    guard let node = committer(in: run) else { return nil }
+    guard run.settings.fastPath else { return "\(nodeName(node.id))'s commit index: \(node.log.committed)" }
+    return "\(nodeName(node.id))'s commit indexes: fast \(node.log.knownCommit), classic \(node.log.committed)"
+  }
+
+  /// The same as marks in that node's log.
+  package func logMarks(in run: Run) -> [LogMark] {
+    guard readouts.contains(.commits), let node = committer(in: run) else { return [] }
+    let classic = node.log.committed
+    guard run.settings.fastPath else { return [LogMark(node: node.id, index: classic, "commit")] }
+    let fast = node.log.knownCommit
+    if fast == classic { return [LogMark(node: node.id, index: fast, "both")] }
+    return [LogMark(node: node.id, index: classic, "classic"), LogMark(node: node.id, index: fast, "fast")]
   }
 
   /// Describes the first message, and names all the senders of the same report.

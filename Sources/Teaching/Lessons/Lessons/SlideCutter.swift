@@ -34,9 +34,8 @@ package struct SlideCutter {
     let stop = stops[position]
     let neighbours = [position - 1, position + 1].filter { stops.indices.contains($0) }
     let isShared = neighbours.contains { stops[$0].paragraphs == stop.paragraphs }
-    guard !stop.paragraphs.isEmpty, !isShared, var lead = stop.news?.lead, lead.kind != .violation else { return }
-    lead.reasons = []
-    stops[position].news = News([lead])
+    guard !stop.paragraphs.isEmpty, !isShared, let lead = stop.news?.lead, lead.kind != .violation else { return }
+    stops[position].news = News([lead.withoutReasons])
   }
 
   private init(_ script: ScenarioScript, _ run: Run) {

@@ -110,12 +110,4 @@ extension BackgroundRace {
     }
     return WaitComparison(rows.filter { $0.originalEvent ?? 0 <= run.cursor }).map { ($0.verdict + ".", $0.table) }
   }
-
-  /// What each request waits in classic Raft, in microseconds. Nil for a read, and for a write that is not answered there.
-  package func classicWaits(for run: Run) -> [UInt64?] {
-    guard isComplete, !rows.isEmpty else { return [] }
-    var waitsByEvent: [Int: UInt64] = [:]
-    for row in rows { waitsByEvent[row.originalEvent ?? 0] = row.classic.microsecondsAtProposer }
-    return run.cluster.requestHistory.records.map { waitsByEvent[$0.event] }
-  }
 }

@@ -15,6 +15,8 @@ package struct Race: Sendable {
   private var fastLane: RaceLane
   private var classicLane: RaceLane
   private let isLossy: Bool
+  /// How far each lane's own clock is behind the race's. An idle cluster's clock stands at its last event, so two would differ.
+  private var lags: (fast: UInt64, classic: UInt64) = (0, 0)
   private var lastActionTime: UInt64 = 0
   /// The number of user actions so far. The action number identifies a proposal in both clusters. Request IDs can't, because they differ
   /// between the clusters after a retry.
@@ -43,9 +45,12 @@ package struct Race: Sendable {
   /// The run without the fast track.
   package var classic: Run { classicLane.run }
   /// The race's current simulated time, in microseconds.
-  package var time: UInt64 { max(fastLane.time, classicLane.time) }
+  package var time: UInt64 { max(fastLane.time + lags.fast, classicLane.time + lags.classic) }
   /// The simulated time of the next event in either cluster, in microseconds.
-  package var nextDue: UInt64 { min(fastLane.nextDue, classicLane.nextDue) }
+  package var nextDue: UInt64 { min(fastLane.nextDue + lags.fast, classicLane.nextDue + lags.classic) }
+
+  /// What a lane's own clock shows at a time of the race.
+  package func time(_ time: UInt64, on track: CommitTrack) -> UInt64 { time - min(track == .fast ? lags.fast : lags.classic, time) }
 }
 
 extension Race {
@@ -53,7 +58,7 @@ extension Race {
   @discardableResult
   package mutating func playForward() -> CommitTrack {
     playCount += 1
-    if fastLane.nextDue <= classicLane.nextDue {
+    if fastLane.nextDue + lags.fast <= classicLane.nextDue + lags.classic {
       fastLane.playForward()
       return .fast
     }
@@ -64,7 +69,7 @@ extension Race {
   /// Runs both clusters up to a simulated time in microseconds.
   package mutating func play(until time: UInt64) {
     // The clusters do not affect each other, so their events need not alternate.
-    playCount += fastLane.play(until: time) + classicLane.play(until: time)
+    playCount += fastLane.play(until: self.time(time, on: .fast)) + classicLane.play(until: self.time(time, on: .classic))
   }
 
   /// Repeats an input of the original run at its exact time. Events at that very time keep their order with the input.
@@ -72,8 +77,9 @@ extension Race {
   /// As in that run, the client does not send a lost value again, unless the race loses messages of its own.
   mutating func transfer(_ original: RaceInput, at time: UInt64) {
     if time > 0 { play(until: time - 1) }
-    playCount += classicLane.play(until: time)
-    while fastLane.nextDue <= time && (fastLane.time < time || fast.cursor + 1 < original.event) {
+    playCount += classicLane.play(until: self.time(time, on: .classic))
+    let ownTime = self.time(time, on: .fast)
+    while fastLane.nextDue <= ownTime && (fastLane.time < ownTime || fast.cursor + 1 < original.event) {
       fastLane.playForward()
       playCount += 1
     }
@@ -88,9 +94,16 @@ extension Race {
 
   /// An idle cluster's clock stands at its last event. If the two clocks differ, this runs on past the next heartbeats.
   mutating func alignClocks() {
-    guard time - min(fastLane.time, classicLane.time) > fast.settings.jitterMicroseconds else { return }
-    play(until: fast.cluster.nextTickAt)
+    guard time - min(fastLane.time + lags.fast, classicLane.time + lags.classic) > fast.settings.jitterMicroseconds else { return }
+    play(until: fast.cluster.nextTickAt + lags.fast)
     settle()
+  }
+
+  /// Makes both lanes start from the race's present time, so that neither has a head start.
+  mutating func lineUp() {
+    let now = time
+    lags.fast = now - fastLane.time
+    lags.classic = now - classicLane.time
   }
 
   /// Runs until both clusters are idle, for at most `timeoutsMax` election timeouts.
@@ -122,6 +135,7 @@ extension Race {
       let fastInputs = try meant(fast)
       let classicInputs = try meant(classic)
       if let input = fastInputs.first { prepareLanes(for: input) }
+      if case .propose? = fastInputs.first { lineUp() }
       for (offset, input) in fastInputs.enumerated() { fastLane.apply(input, action: actionCount + offset) }
       for (offset, input) in classicInputs.enumerated() { classicLane.apply(input, action: actionCount + offset) }
       actionCount += max(fastInputs.count, classicInputs.count)
@@ -134,8 +148,8 @@ extension Race {
 
   private mutating func prepareLanes(for input: Input) {
     let now = time
-    fastLane.prepare(for: input, at: now)
-    classicLane.prepare(for: input, at: now)
+    fastLane.prepare(for: input, at: time(now, on: .fast))
+    classicLane.prepare(for: input, at: time(now, on: .classic))
   }
 
   /// Returns the number of events that a step or play command asks for, or nil for other commands.
@@ -196,15 +210,16 @@ extension Race {
       let first: ProposalMeter.Proposal = fastLane.firstAttempt(of: submission)
       let fastResult = fastLane.result(of: submission)
       let classicResult = classicLane.result(of: other)
+      let elapsed = max(time(time, on: .fast), first.proposedAt) - first.proposedAt
       return RaceRow(
         request: first.request, tag: first.tag, proposedAt: first.proposedAt, fast: fastResult,
-        classic: classicResult, fastProgress: fastLane.progress(of: submission, fastResult),
-        classicProgress: classicLane.progress(of: other, classicResult), jitterMicroseconds: jitter,
+        classic: classicResult, fastProgress: fastLane.progress(of: submission, fastResult, elapsed: elapsed),
+        classicProgress: classicLane.progress(of: other, classicResult, elapsed: elapsed), jitterMicroseconds: jitter,
         precision: precision, originalEvent: submission.originalEvent)
     }
   }
 
-  var proposalCount: Int { fastLane.submissions.count }
+  package var proposalCount: Int { fastLane.submissions.count }
 
   /// The network traffic of each cluster since the first proposal.
   package var traffic: (fast: RaceTraffic, classic: RaceTraffic) { (fastLane.traffic, classicLane.traffic) }

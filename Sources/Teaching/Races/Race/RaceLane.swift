@@ -289,12 +289,11 @@ extension RaceLane {
     return result
   }
 
-  func progress(of submission: Submission, _ outcome: ProposalResult) -> RaceProgress {
-    let first: ProposalMeter.Proposal = firstAttempt(of: submission)
+  /// - Parameter elapsed: The race's time since the proposal.
+  func progress(of submission: Submission, _ outcome: ProposalResult, elapsed: UInt64) -> RaceProgress {
     let request = record(ofAttempt: decisiveAttempt(of: submission))
     let hasTimer = request?.answer?.path.hasTimer == true
     let counted = hasTimer || submission.attempts.count > 1 || !outcome.isAnswered ? nil : request
-    let elapsed: UInt64 = cluster.time - min(first.proposedAt, cluster.time)
     let isLost = !submission.isRetriedIfLost && request?.loss != nil
     let wait: RaceWait? = isLost ? nil : wait(of: submission, outcome, hasTimer: hasTimer)
     return RaceProgress(

@@ -7,10 +7,13 @@ import TextFormats
 package struct RaceReport: Sendable {
   package enum Tone: Hashable, Sendable {
     case neutral, waiting, elected
+    case leads(CommitTrack)
     case won(CommitTrack)
   }
 
   package let rows: [RaceRow]
+  /// The request that the headline and the lanes follow: the latest or, of rivals, the one that loses.
+  package let shownRow: RaceRow?
   /// Of the requests so far. It is the headline only once they have all ended.
   package let comparison: WaitComparison?
   /// Has no full stop.
@@ -22,10 +25,13 @@ package struct RaceReport: Sendable {
 
   package var hasManyRows: Bool { rows.count > Run.fewRequestsMax }
 
-  package init(_ script: RepeatableRace, unit: RaceUnit = .time) {
-    rows = script.race.rows
+  /// - Parameter finish: Which request to follow, if that is known in advance.
+  package init(_ script: RepeatableRace, unit: RaceUnit = .time, finish: RaceFinish? = nil) {
+    let rows = script.race.rows
+    self.rows = rows
     comparison = WaitComparison(rows)
-    guard let latest = rows.last else { return }
+    shownRow = rows.last { $0.request == finish?.request } ?? rows.slowestRival
+    guard let latest = shownRow else { return }
     let score = RaceScore(rows)
     commitsText = "commits: fast \(score.fastCommitCount)/\(rows.count), classic \(score.classicCommitCount)/\(rows.count)"
     let total = rows.count + script.pendingProposalCount
@@ -48,10 +54,26 @@ package struct RaceReport: Sendable {
     } else if isComplete && !latest.fast.isAnswered && !latest.classic.isAnswered {
       headline = "No winner: neither lane has answered ‘\(latest.tag)’"
     } else {
-      headline = "\(nodeName(latest.request.client)) proposes \(latest.tag)"
+      tellLead(in: latest)
     }
   }
 
+  /// Says which lane is ahead while at least one has not answered.
+  private mutating func tellLead(in row: RaceRow) {
+    let fastCommit = row.fast.isCommitted ? row.fast.microseconds ?? 0 : .max
+    let classicCommit = row.classic.isCommitted ? row.classic.microseconds ?? 0 : .max
+    let hasAnswer = row.fast.isAnswered || row.classic.isAnswered
+    guard hasAnswer || fastCommit != classicCommit else {
+      let rivalCount = rows.latestRivals.count
+      headline = "\(nodeName(row.request.client)) proposes \(row.tag)"
+      if rivalCount > 1 { headline = "\(rivalCount) proposals collide; the lanes follow ‘\(row.tag)’" }
+      return
+    }
+    let isFastAhead = hasAnswer ? row.fast.isAnswered : fastCommit < classicCommit
+    let deed = hasAnswer ? "has answered its client" : "committed ‘\(row.tag)’ first"
+    headline = "\(isFastAhead ? row.fastLaneName : "Classic Raft") leads: it \(deed)"
+    tone = .leads(isFastAhead ? .fast : .classic)
+  }
   private mutating func tell(_ lead: RaceLead, of row: RaceRow) {
     headline = "It is a tie"
     if let track = lead.track {
@@ -78,6 +100,17 @@ package struct RaceReport: Sendable {
     }
     headline = fast == classic ? "\(nodeName(fast)) is the new leader" : "The two clusters have different leaders"
     tone = .elected
+  }
+}
+
+extension [RaceRow] {
+  /// The latest proposal, and those that were made with it.
+  var latestRivals: [RaceRow] { reversed().prefix { $0.proposedAt == last?.proposedAt }.reversed() }
+
+  /// Of those, the one that has lost its index in the fast lane, or else the one that waits longest there.
+  var slowestRival: RaceRow? {
+    func rank(_ row: RaceRow) -> (index: LogIndex, wait: UInt64) { (row.fast.index ?? .max, row.fastProgress.microseconds) }
+    return latestRivals.reversed().max { rank($0) < rank($1) }
   }
 }
 

@@ -198,14 +198,6 @@ package struct RepeatableRace: Sendable {
     row.originalEvent.flatMap { event in finishedOrigin.cluster.requestHistory.records.firstIndex { $0.event == event } }
   }
 
-  /// The lane that sends a proposal the way the original run did. Nil if the fast track was off but commits were direct, as in neither lane.
-  package func laneLikeOriginal(of row: RaceRow) -> CommitTrack? {
-    guard let event = row.originalEvent else { return nil }
-    let lastSwitch = finishedOrigin.actions.last { $0.event < event && $0.switchesFastTrack != nil }
-    guard lastSwitch?.switchesFastTrack == false else { return .fast }
-    return origin.settings.options[.direct] ? nil : .classic
-  }
-
   /// The proposals that are still to be repeated.
   package var pendingProposalCount: Int { pending.count { $0.original?.isProposal == true } }
 
@@ -262,6 +254,7 @@ package struct RepeatableRace: Sendable {
     } else if let original = step.original {
       race.play(until: race.time)
       if step.isInterrupted && waitsForIdle(step) { race.alignClocks() }
+      if original.isProposal { race.lineUp() }
       race.transfer(original)
     } else {
       // A command may no longer apply, such as restarting a node that is running.

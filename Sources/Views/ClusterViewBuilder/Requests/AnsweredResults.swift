@@ -83,15 +83,12 @@ package struct AnsweredResults: Sendable {
   }
 
   /// The summary at the cursor of the run that the last update saw.
-  ///
-  /// - Parameter classicWaits: What the requests wait in classic Raft.
-  package func summary(of run: Run, classicWaits: [UInt64?] = []) -> ResultSummary {
+  package func summary(of run: Run) -> ResultSummary {
     let cursor = run.cursor
     let count = run.requestCount
     var open = unanswered.filter { $0 < count }
     var allWaits: [UInt64] = []
     var waitsByGroup = [[UInt64]](repeating: [], count: Self.groups.count)
-    var classicByGroup = waitsByGroup
     var last: Row?
     allWaits.reserveCapacity(rows.count)
     for row in rows where row.position < count {
@@ -102,8 +99,6 @@ package struct AnsweredResults: Sendable {
       allWaits.append(row.wait)
       waitsByGroup[row.groupNumber].append(row.wait)
       last = row
-      guard row.position < classicWaits.count, let classicWait = classicWaits[row.position] else { continue }
-      classicByGroup[row.groupNumber].append(classicWait)
     }
     let records = run.cluster.requestHistory.records
     let commits = run.cluster.commits
@@ -111,10 +106,7 @@ package struct AnsweredResults: Sendable {
     let groups = Self.groups.enumerated().map { number, key in
       let waits = waitsByGroup[number]
       let count = waits.count + openGroups.count { $0 == number }
-      var group = ResultSummary.OutcomeGroup(outcome: key.outcome, count: count, waits: waits, isAtLeader: key.isAtLeader)
-      // Means of different requests would not compare like with like.
-      if classicByGroup[number].count == waits.count { group.classicWaits = classicByGroup[number].sorted() }
-      return group
+      return ResultSummary.OutcomeGroup(outcome: key.outcome, count: count, waits: waits, isAtLeader: key.isAtLeader)
     }
     let slowest = last.map { ResultSummary.Slowest(position: $0.position, microseconds: $0.wait, events: $0.events) }
     return ResultSummary(groups: groups, slowest: slowest, medianWait: ResultSummary.median(ofSorted: allWaits))

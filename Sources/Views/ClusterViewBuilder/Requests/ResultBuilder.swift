@@ -32,6 +32,7 @@ package struct ResultBuilder {
     result.reasons = withSecondCommit(pause.map { pause in causes.map { "\(pause); \($0)" } + [pause] } ?? causes)
     if result.outcome != .lost { result.timeText = durationText((request.answer?.time ?? cluster.time) - request.time) }
     let path = cluster.requestHistory.wait(ofRequestAt: position, in: cluster)
+    result.isCountable = path.plainCount != nil
     var start = request.time
     for step in path.steps {
       // Until the request's own first messages have arrived, it cannot be waiting for a timer.
@@ -86,7 +87,7 @@ package struct ResultBuilder {
     let route = route
     if request.directTrack != nil && [.direct, .delayed].contains(outcome) {
       let counted = "\(name) counted the \(request.directTrack == .fast ? "votes" : "acks") itself"
-      // Where only one fits, it is the reason that the commit was not fast.
+      // Where only one fits, it is the reason that the value took this route.
       return route.isEmpty ? [counted] : route.map { "\(counted); \($0)" } + route
     }
     if [.fast, .delayed].contains(outcome) {
@@ -107,9 +108,8 @@ package struct ResultBuilder {
 
   private func withMissingAnswer(_ reasons: [String], _ cause: WaitCause) -> [String] {
     let wordings = cause.wordings
+    if wordings.isEmpty { return reasons }
     let both = reasons.suffix(1).flatMap { reason in wordings.map { "\(reason); \($0)" } }
-    // Where only one fits, an answer that is simply on its way matters less.
-    if case .commitNotice = cause { return both + reasons.suffix(1) }
     return both + wordings.suffix(1).flatMap { ["no answer: " + $0, $0] }
   }
 
@@ -117,6 +117,14 @@ package struct ResultBuilder {
     guard request.secondIndex != 0 else { return reasons }
     let twice = "it was committed twice, at indexes \(request.index) and \(request.secondIndex)"
     return reasons.map { "\($0); \(twice)" } + [twice, "it was committed twice"]
+  }
+}
+
+extension DelayPath {
+  /// The number of message delays. Nil if a timer or an election is on the way, because only the time then tells the cost.
+  package var plainCount: Int? {
+    let hasElection = steps.contains { $0.message == .vote || $0.message == .voteResponse }
+    return hasTimer || hasElection ? nil : count
   }
 }
 

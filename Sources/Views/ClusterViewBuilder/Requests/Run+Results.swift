@@ -34,10 +34,10 @@ extension Run {
   /// Reads the record of every request.
   package var resultSummary: ResultSummary { resultSummary(reusing: AnsweredResults()) }
 
-  package func resultSummary(reusing answered: AnsweredResults, classicWaits: [UInt64?] = []) -> ResultSummary {
+  package func resultSummary(reusing answered: AnsweredResults) -> ResultSummary {
     var answered = answered
     answered.update(for: self)
-    return answered.summary(of: self, classicWaits: classicWaits)
+    return answered.summary(of: self)
   }
 
   package func add(_ part: ClusterView.Part, to view: inout ClusterView) {

@@ -34,7 +34,7 @@ extension Explainer {
   }
 
   private func release(in append: Message) -> String {
-    append.release.map { ", released to \(nodeNames($0.waiting.ids))" } ?? ""
+    append.release.map { ", direct commit by \(nodeNames($0.waiting.ids))" } ?? ""
   }
 
   private func fastVote(_ message: Message) -> String {

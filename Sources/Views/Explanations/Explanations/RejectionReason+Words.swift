@@ -92,14 +92,16 @@ extension TransferRefusal {
 
 extension [Fact] {
   /// Names what an event brought to a node, from its client or in a message, such as `‘x’` or `the read of ‘k’`.
-  package var requestName: String {
+  package func requestName(at node: NodeID) -> String {
     for fact in self {
       switch fact {
       case .requested(_, let value): return FallBack.label(value)
       case .readAsked(let read): return "the read of " + FallBack.label(.text(read.key))
+      case .readRepeated(let read) where read.node == node: return "the read of " + FallBack.label(.text(read.key))
+      case .recorded(node, .proposed(let values)): return list(values.map(FallBack.label))
       case .memberAsked, .jointAsked, .leaveAsked: return "the membership change"
       case .delivered(let item) where item.message.kind == .readIndex: return "a read from \(nodeName(item.message.from))"
-      case .delivered(let item) where item.message.kind == .propose && !item.message.entries.isEmpty:
+      case .delivered(let item) where [.propose, .fastProposal].contains(item.message.kind) && !item.message.entries.isEmpty:
         return list(item.message.entries.map { FallBack.label(EntryValue($0)) })
       default: break
       }

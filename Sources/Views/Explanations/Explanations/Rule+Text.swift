@@ -123,7 +123,7 @@ extension Rule {
     case .e6:
       Text(
         "E6", "direct commit",
-        "a proposer counts copies of the replies itself, and commits an entry that the leader has released. Reads wait for released entries."
+        "a proposer counts copies of the replies itself, and commits an entry if the leader allows it. Reads wait for such entries."
       )
     case .e7:
       Text(

@@ -58,8 +58,7 @@ extension FallBack {
     case .proposalsFull: ["too many proposals were in flight"]
     case .confChange: ["it changes the membership"]
     case .noLeader: ["its node knew no leader"]
-    case .contention(_, let caution):
-      ["its node needed a quiet period first: \(counted(caution, "proposal")) without rivals", "its node needed a quiet period"]
+    case .contention: ["its node avoided the fast track after recent collisions", "its node had seen collisions"]
     }
   }
 

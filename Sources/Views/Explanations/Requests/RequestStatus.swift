@@ -23,13 +23,17 @@ package enum RequestStatus: Hashable, Sendable {
   /// Such as `waiting: there is no leader`.
   package var text: String {
     switch self {
-    case .waiting(let cause): "waiting: " + cause.wordings[0]
-    case .stranded(let cause): "stranded: " + cause.wordings[0]
-    case .committed(let cause): "committed, but not answered: " + cause.wordings[0]
+    case .waiting(let cause): "waiting" + cause.ending
+    case .stranded(let cause): "stranded" + cause.ending
+    case .committed(let cause): "committed, but not answered" + cause.ending
     case .answered: "answered"
     case .lost(let reason): "lost: " + reason
     }
   }
+}
+
+extension WaitCause {
+  fileprivate var ending: String { wordings.first.map { ": " + $0 } ?? "" }
 }
 
 extension Cluster {

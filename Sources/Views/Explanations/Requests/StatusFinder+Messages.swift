@@ -45,10 +45,6 @@ extension StatusFinder {
     guard case .deliver(let number) = deliveries[step.event - cluster.eventCount - 1], let item = cluster.network.message(number) else {
       return ownTravel(of: request)
     }
-    let isNotice = request.isCommitted && item.link.to == request.node && item.message.announcesCommit(of: request.index)
-    // An append that is rejected tells nothing, and the chain goes on after it.
-    let isAccepted = step == chain?.steps.last
-    if isNotice && isAccepted && !cluster.isSlowed(item.link) { return .commitNotice(to: request.node) }
     let isOwn = request.owns(item, in: cluster)
     // Until a request gets further, its chain also has the messages of a candidate that loses.
     let staysBehind = !hasEnded && nextStage == nil
@@ -86,9 +82,8 @@ extension StatusFinder {
       guard other.message.kind == item.message.kind, isCompanion else { return false }
       return request.owns(other, in: cluster) == isOwn && cluster.isSlowed(other.link) == cluster.isSlowed(item.link)
     }
-    let links = Set(alike.map { $0.link })
-    let receivers = Set(links.map { $0.to }).sorted()
-    return .messages(item.message.kind, to: receivers, count: links.count, isOwn: isOwn, isOnSlowLinks: cluster.isSlowed(item.link))
+    let receivers = Set(alike.map { $0.link.to }).sorted()
+    return .messages(item.message.kind, to: receivers, isOnSlowLinks: cluster.isSlowed(item.link))
   }
 }
 

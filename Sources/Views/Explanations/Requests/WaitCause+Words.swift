@@ -8,8 +8,7 @@ extension WaitCause {
     case .resend: "it is not on its way to the leader"
     // The time without a leader may have begun before the request.
     case .noLeader: "it waits for an election"
-    case .messages(let kind, _, _, let isOwn, let isOnSlowLinks):
-      "the \(kind.waitNoun(isOwn: isOwn)) is in flight" + (isOnSlowLinks ? " on a slow link" : "")
+    case .messages(_, _, isOnSlowLinks: false), .otherTraffic: "messages are in flight"
     case .rival(let index, let value, let proposer, isKnown: true):
       "\(nodeName(proposer)) has not retried, although index \(index) went to \(FallBack.label(value))"
     // The fault may be older than this wait, and may outlast it.
@@ -18,15 +17,13 @@ extension WaitCause {
     }
   }
 
-  /// The ways to give the cause, longest first.
+  /// The ways to give the cause, longest first. Empty for ordinary messages in flight, which the board draws.
   package var wordings: [String] {
     switch self {
-    case .messages(let kind, let receivers, let count, let isOwn, let isOnSlowLinks):
-      let noun = count == 1 ? kind.waitNoun(isOwn: isOwn) : plural(kind.waitNoun(isOwn: isOwn))
-      let start = isOwn ? "its \(noun) \(count == 1 ? "is" : "are")" : "it waits for the \(noun)"
-      let whole = "\(start) in flight to \(nodeNames(receivers))"
-      return isOnSlowLinks ? ["\(whole) on a slow link", "\(start) on a slow link"] : [whole, "\(start) in flight"]
-    case .commitNotice(let node): return ["its commit notice is in flight to \(nodeName(node))", "its commit notice is in flight"]
+    case .messages(_, _, isOnSlowLinks: false), .otherTraffic: return []
+    case .messages(_, let receivers, isOnSlowLinks: true):
+      let wait = "it waits for a slow link"
+      return receivers.isEmpty ? [wait] : ["\(wait) to \(nodeNames(receivers))", wait]
     case .disks(let nodes): return ["it waits for a disk write at \(nodeNames(nodes))", "it waits for a disk"]
     case .obstructed(let obstruction): return obstruction.wordings
     case .noLeader: return ["there is no leader"]
@@ -41,7 +38,6 @@ extension WaitCause {
       guard hasSuccessor else { return ["\(wait), because too many voters have left the term of the leader \(name)", wait] }
       return ["\(name) is a stale leader, without a majority", "\(name) is a stale leader"]
     case .heartbeat(let leader): return ["it waits for \(nodeName(leader))'s heartbeat round", "it waits for a heartbeat round"]
-    case .otherTraffic: return ["it waits for other messages or writes", "it waits for other traffic"]
     case .resend(let node): return ["it waits for \(nodeName(node))'s timer to send it again", "it waits to be sent again"]
     case .moreVotes(let leader, let hasHeldMessages):
       let wait = "\(nodeName(leader)) waits for more votes"
@@ -80,7 +76,7 @@ extension WaitCause {
   /// What ended the wait, as in "it waited for …". Nil for messages, and for a lost index, which a row tells anyway.
   package var awaited: String? {
     switch self {
-    case .messages, .commitNotice, .otherTraffic, .disks, .rival: nil
+    case .messages, .otherTraffic, .disks, .rival: nil
     case .noLeader, .election, .successor, .laterTerm, .staleLeader(_, hasSuccessor: false): "an election"
     case .staleLeader(_, hasSuccessor: true): "a majority"
     case .transfer: "a transfer of leadership"
@@ -91,28 +87,6 @@ extension WaitCause {
     case .timer, .resend: "a timer"
     case .handover, .stranded, .strayMessage, .abandoned, .removedCarrier, .givingUp: "a leader to take it"
     case .notMember(let node): "\(nodeName(node)) to hear of it"
-    }
-  }
-}
-
-extension MessageKind {
-  /// - Parameter isOwn: Whether the message is known to support the request. Any other reply may be a rejection.
-  fileprivate func waitNoun(isOwn: Bool) -> String {
-    switch self {
-    case .propose, .readIndex: "forwarded request"
-    case .fastProposal: "proposal"
-    case .fastVote: isOwn ? "vote" : "reply"
-    case .append: "append"
-    case .appendResponse: isOwn ? "ack" : "reply"
-    case .heartbeat: "heartbeat"
-    case .heartbeatResponse: "heartbeat reply"
-    case .readIndexResponse: "read index"
-    case .snapshot: "snapshot"
-    case .vote: "vote request"
-    case .voteResponse: "election vote"
-    case .preVote: "pre-vote request"
-    case .preVoteResponse: "pre-vote"
-    default: "message"
     }
   }
 }

@@ -3,9 +3,7 @@ import Simulation
 
 /// What a request is waiting for at one moment.
 package enum WaitCause: Hashable, Sendable {
-  /// `isOwn` says that they carry the request, or answer a message that did.
-  case messages(MessageKind, to: [NodeID], count: Int, isOwn: Bool, isOnSlowLinks: Bool)
-  case commitNotice(to: NodeID)
+  case messages(MessageKind, to: [NodeID], isOnSlowLinks: Bool)
   case disks([NodeID])
   case obstructed(Obstruction)
   case noLeader
@@ -51,7 +49,7 @@ package enum WaitCause: Hashable, Sendable {
   /// Whether the request needs only what is already under way.
   package var isTravel: Bool {
     switch self {
-    case .messages, .commitNotice, .otherTraffic, .disks: true
+    case .messages, .otherTraffic, .disks: true
     default: false
     }
   }
@@ -59,8 +57,8 @@ package enum WaitCause: Hashable, Sendable {
   /// Whether it is a message delay, such as every request has.
   package var isOrdinary: Bool {
     switch self {
-    case .messages(_, _, _, _, let isOnSlowLinks): !isOnSlowLinks
-    case .commitNotice, .otherTraffic: true
+    case .messages(_, _, let isOnSlowLinks): !isOnSlowLinks
+    case .otherTraffic: true
     default: false
     }
   }

@@ -53,7 +53,7 @@ package struct WaitReader {
     for step in position.map(last.requestHistory.chain)?.steps ?? [] where step.event > reached.event && step.event <= end {
       if step.startTime > reached.time { addPauses(until: step.startEvent) }
       guard let kind = step.message else { continue }
-      let travel = WaitCause.messages(kind, to: [], count: 1, isOwn: !step.isRejection, isOnSlowLinks: isOnSlowLink(step))
+      let travel = WaitCause.messages(kind, to: [], isOnSlowLinks: isOnSlowLink(step))
       // A leader may have crashed in the same instant, before the message set out.
       if travel.isElectionMessage { reached = Moment(event: max(reached.event, step.startEvent), time: reached.time) }
       add(waitForElection(continuedBy: travel) ?? travel, until: Moment(event: step.event, time: step.time))
@@ -104,11 +104,19 @@ package struct WaitReader {
       let hasHindsight = successes.contains { $0 >= event }
       let cause = hasHindsight ? finder.presentCause(of: present) : finder.triedCause(of: present)
       let commitsElsewhere = hasHindsight && finder.commitsElsewhere(present, despite: cause)
-      parts.append((withHindsight(cause, at: event, commitsElsewhere: commitsElsewhere), moment))
+      let seen = withHindsight(cause, at: event, commitsElsewhere: commitsElsewhere)
+      let isFlight = seen.isTimer && !ticksBeforeSuccess(after: event)
+      parts.append((isFlight ? .otherTraffic : seen, moment))
       next = cause.isTravel ? start(of: cause, in: state) : nil
     }
     for part in parts.reversed() { add(waitForElection(continuedBy: part.cause) ?? part.cause, until: part.end) }
     reached = Moment(event: last, time: reached.time)
+  }
+
+  /// Whether any timer can have fired between an event and the request's next success, if it has one.
+  private func ticksBeforeSuccess(after event: Int) -> Bool {
+    guard let success = successes.first(where: { $0 >= event }) else { return true }
+    return (event...success).contains { if case .tick? = run.input(of: $0) { true } else { false } }
   }
 
   /// The event that sent the messages, or the last tick if that is later. Nil if neither is within the pause.
@@ -190,17 +198,23 @@ package struct WaitReader {
 }
 
 extension WaitCause {
+  fileprivate var isTimer: Bool {
+    switch self {
+    case .timer, .resend: true
+    default: false
+    }
+  }
+
   fileprivate var isElectionMessage: Bool {
-    guard case .messages(let kind, _, _, _, _) = self else { return false }
+    guard case .messages(let kind, _, _) = self else { return false }
     return [.preVote, .preVoteResponse, .vote, .voteResponse].contains(kind)
   }
 
   fileprivate func names(_ item: InFlightMessage, in cluster: Cluster) -> Bool {
     guard cluster.network.status(of: item) == .inFlight else { return false }
     switch self {
-    case .messages(let kind, let receivers, _, _, let isOnSlowLinks):
+    case .messages(let kind, let receivers, let isOnSlowLinks):
       return item.message.kind == kind && receivers.contains(item.link.to) && cluster.isSlowed(item.link) == isOnSlowLinks
-    case .commitNotice(let node): return item.link.to == node
     default: return false
     }
   }

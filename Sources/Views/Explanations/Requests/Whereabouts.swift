@@ -5,19 +5,15 @@ import TextFormats
 /// Where the copies of a value are.
 package struct Whereabouts {
   private var logs: [NodeID] = []
-  private var snapshots: [NodeID] = []
   private var slots: [NodeID] = []
   package private(set) var diskQueues: [NodeID] = []
   /// The nodes that have dropped the value from their memory, but not yet from their disk.
   private var disks: [NodeID] = []
   /// The nodes that hold it as a handover (rule E7.2).
   private(set) var handovers: [NodeID] = []
-  /// The nodes that still have it at an index that has gone to another value.
-  private var losers: [NodeID] = []
   /// The proposer's own copy, which it resends.
   let proposal: Entry?
   let messages: [InFlightMessage]
-  private let proposer: NodeID
 
   package init(of request: TrackedRequest, in cluster: Cluster) {
     func isLiveCopy(_ entry: Entry) -> Bool {
@@ -26,21 +22,16 @@ package struct Whereabouts {
     for node in cluster.nodes {
       if request.logIndex(at: node, in: cluster) != nil {
         logs.append(node.id)
-      } else if request.isCommitted && request.index < node.firstLogIndex {
-        snapshots.append(node.id)
       } else if node.slotEntries.contains(where: isLiveCopy) {
         slots.append(node.id)
       } else if node.disk.entry(at: request.index).map(isLiveCopy) == true || node.disk.slots.contains(where: isLiveCopy) {
         disks.append(node.id)
-      } else if node.openEntries.contains(where: request.isCopy) {
-        losers.append(node.id)
       }
       let isSlotUnwritten = slots.last == node.id && !node.disk.slots.contains(where: isLiveCopy)
       let isEntryUnwritten = node.waitingWrites.contains { $0.entries.contains(where: isLiveCopy) }
       if isSlotUnwritten || isEntryUnwritten { diskQueues.append(node.id) }
       if node.heldEntries.contains(where: request.isCopy) { handovers.append(node.id) }
     }
-    proposer = request.node
     proposal = cluster.node(request.node)?.proposedEntries.first(where: request.isCopy)
     messages = cluster.network.messages.filter { !$0.isDoomed && request.isCarried(by: $0.message, in: cluster) }
   }
@@ -49,15 +40,4 @@ package struct Whereabouts {
   package var holders: [NodeID] { Set(logs + slots + diskQueues + disks).sorted() }
 
   package var isEmpty: Bool { holders.isEmpty && messages.isEmpty && handovers.isEmpty && proposal == nil }
-
-  package var text: String {
-    let places: [(words: String, nodes: [NodeID])] = [
-      ("in the log at", logs), ("in the snapshot at", snapshots), ("self-approved at", slots),
-      ("not yet on disk at", diskQueues), ("only on disk at", disks), ("held by", handovers),
-      ("kept for resending by", proposal == nil ? [] : [proposer]), ("at an index that it has lost at", losers),
-    ]
-    var parts = places.filter { !$0.nodes.isEmpty }.map { "\($0.words) \(nodeNames($0.nodes))" }
-    if !messages.isEmpty { parts.append("in " + counted(messages.count, "message")) }
-    return parts.joined(separator: "; ")
-  }
 }

@@ -168,10 +168,10 @@ struct BranchComparer {
     case .lost: statement = "Lost"
     case .waiting where result.isStranded: statement = "Stranded"
     case .waiting: statement = request.keptBy.map { "Kept by the new leader \(nodeName($0)), and still waiting" } ?? "Still waiting"
-    case .read: statement = "Answered" + after(delays: result.answeredAfter)
+    case .read: statement = "Answered" + request.cost(until: request.answer)
     default:
       let isFast = end.cluster.commits.track(of: request.index) == .fast
-      statement = "Committed \(isFast ? "fast " : "")at index \(request.index)" + after(delays: result.committedAfter)
+      statement = "Committed \(isFast ? "fast " : "")at index \(request.index)" + request.cost(until: request.commit)
     }
     return statement + (result.reasons.first.map { ": " + $0 } ?? "") + "."
   }

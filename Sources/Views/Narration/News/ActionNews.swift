@@ -124,24 +124,8 @@ struct ActionNews {
     let object = isOnePerNode ? list(parts) : "\(values.newsNames) at \(subject.names)"
     let sentence = (subject.isOne ? "A client proposes " : "Clients propose ") + object + "."
     var item = NewsItem(.request, event: group.lastEvent, .neutral, sentence, about: subject)
-    item.reasons = (values.count == 1 ? route(in: group.lastEvent) : collision).map { [$0] } ?? []
+    if values.count > 1, let collision { item.reasons = [collision] }
     return item
-  }
-
-  /// Says what a node does with a new proposal: it drops, broadcasts, appends or forwards it.
-  private func route(in event: Int) -> String? {
-    guard let record = step.run.record(of: event), record.number == step.run.cursor else { return nil }
-    for case .decision(let node, .fastProposed(let index, _, _)) in record.facts {
-      let receivers = Subject(record.context.sent.filter { $0.kind == .fastProposal }.map { $0.link.to })
-      guard !receivers.nodes.isEmpty else { break }
-      let names = receivers.nodes.count == cluster.nodes.count - 1 ? "all other nodes" : receivers.names
-      return "\(nodeName(node)) sends it to \(names) for index \(index)."
-    }
-    for case .decision(let node, .appended(let index, _, _, .proposal)) in record.facts {
-      return "As the leader, \(nodeName(node)) appends it at index \(index)."
-    }
-    let forward = record.context.sent.first { $0.kind == .propose }?.link
-    return forward.map { "\(nodeName($0.from)) forwards it to \(nodeName($0.to))." }
   }
 
   private var collision: String? {

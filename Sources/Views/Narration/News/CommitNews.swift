@@ -29,53 +29,57 @@ struct CommitNews {
     let commit = group.last
     let isOne = group.values.count == 1
     let start = "\(nodeName(commit.committedBy)) commits \(group.values.map { $0.value }.newsNames)"
-    let detour = isOne ? detour(of: commit) : nil
-    let statement = start + (isOne ? circumstances(of: commit, detour: detour) : circumstances(ofSeveral: group.values))
-    var item = NewsItem(.commit, event: group.lastEvent, .commit, statement, cause: detour?.text, nodes: [commit.committedBy])
+    let statement = start + (isOne ? circumstances(of: commit) : circumstances(ofSeveral: group.values))
+    let cause = isOne ? pause(before: commit) ?? detour(of: commit) : nil
+    var item = NewsItem(.commit, event: group.lastEvent, .commit, statement, cause: cause, nodes: [commit.committedBy])
     item.indexes = group.values.map { $0.index }
     item.requests = group.values.compactMap { $0.requestPosition }
-    if isOne { item.reasons = reasons(for: commit) }
+    if isOne && savesOneDelay(commit) { item.reasons = ["Classic Raft needs 3."] }
     return item
   }
 
-  private func delays(of commit: CommitRecord) -> Int? { cluster.request(of: commit)?.commit?.path.count }
-
-  private func hasTimer(_ commit: CommitRecord) -> Bool { cluster.request(of: commit)?.commit?.path.hasTimer == true }
-
-  /// Why a commit is not fast, or why it came late.
-  private struct Detour {
-    let text: String
-    let explainsTrack: Bool
+  /// Such as ` after 2 delays`.
+  private func cost(of commit: CommitRecord) -> String {
+    guard let request = cluster.request(of: commit) else { return "" }
+    return request.cost(until: request.commit)
   }
 
-  private func detour(of commit: CommitRecord) -> Detour? {
-    guard !commit.isDirect, let position = commit.requestPosition else { return nil }
-    let builder = ResultBuilder(cluster: cluster, position: position)
-    let request = builder.request
-    // A lost index explains the wait, but not the track of the retry.
-    let isNotFast = cluster.settings.fastPath && commit.track != .fast && request.lostIndex == nil
-    let isRecovered = request.keptBy != nil
-    if !isNotFast || isRecovered, let pause = step.run.pauseText(ofRequestAt: position, until: request.commit) {
-      return Detour(text: pause, explainsTrack: false)
+  /// Whether a value went through the leader in a cluster that has the fast track. A lost index does not explain the track of the retry.
+  private func missedFastTrack(_ commit: CommitRecord) -> Bool {
+    guard cluster.settings.fastPath, !commit.isDirect, commit.track != .fast, let request = cluster.request(of: commit) else {
+      return false
     }
-    // A new leader that kept a fast proposal is not why it missed the fast track.
-    let explainsTrack = isNotFast && !(isRecovered && request.isFastProposal)
-    return builder.route.last.map { Detour(text: $0, explainsTrack: explainsTrack) }
+    return request.lostIndex == nil && request.keptBy == nil && request.directTrack == nil
   }
 
-  private func circumstances(of commit: CommitRecord, detour: Detour?) -> String {
-    let cost = after(delays: delays(of: commit))
-    if commit.isDirect { return " directly" + cost }
-    if let detour { return cost + (detour.explainsTrack ? ", not fast" : "") }
-    let path = cost.isEmpty ? nil : cluster.request(of: commit)?.commit?.path
-    let timer = path.map { timers(on: $0) } ?? ""
-    return (cluster.settings.fastPath ? track(of: commit) : " at index \(commit.index)") + cost + timer
+  /// Why a commit came late.
+  private func pause(before commit: CommitRecord) -> String? {
+    guard !commit.isDirect, !missedFastTrack(commit), let position = commit.requestPosition else { return nil }
+    return step.run.pauseText(ofRequestAt: position, until: cluster.request(of: commit)?.commit)
+  }
+
+  /// Why a value did not simply take the fast track.
+  private func detour(of commit: CommitRecord) -> String? {
+    guard !commit.isDirect, let position = commit.requestPosition else { return nil }
+    return ResultBuilder(cluster: cluster, position: position).route.last
+  }
+
+  private func circumstances(of commit: CommitRecord) -> String {
+    if commit.isDirect { return " directly" + cost(of: commit) }
+    // The pause gives the time.
+    if pause(before: commit) != nil { return "" }
+    if detour(of: commit) != nil {
+      // With direct commits, the leader's count is not the one that the client waits for.
+      let isNotFast = missedFastTrack(commit) && !cluster.settings.options[.direct]
+      return cost(of: commit) + (isNotFast ? ", not fast" : "")
+    }
+    return (cluster.settings.fastPath ? track(of: commit) : " at index \(commit.index)") + cost(of: commit)
   }
 
   /// Only what holds for all of them. A value that took a detour was not simply fast.
   private func circumstances(ofSeveral commits: [CommitRecord]) -> String {
     let first = commits[0]
-    let cost = commits.allSatisfy { delays(of: $0) == delays(of: first) } ? after(delays: delays(of: first)) : ""
+    let cost = commits.allSatisfy { self.cost(of: $0) == self.cost(of: first) } ? self.cost(of: first) : ""
     if commits.allSatisfy({ $0.isDirect }) { return " directly" + cost }
     let isOneTrack = commits.allSatisfy { $0.track == first.track && cluster.request(of: $0)?.lostIndex == nil }
     return (cluster.settings.fastPath && isOneTrack ? track(of: first) : "") + cost
@@ -83,30 +87,10 @@ struct CommitNews {
 
   private func track(of commit: CommitRecord) -> String { commit.track == .fast ? " on the fast track" : " on the classic track" }
 
-  private func reasons(for commit: CommitRecord) -> [String] {
-    var sentences: [String] = []
-    let request = cluster.request(of: commit)
-    let savesOne = commit.track == .fast && !commit.isDirect && delays(of: commit) == 2 && request?.node != commit.committedBy
-    let couldForward = request.map { cluster.isConnected($0.node, commit.committedBy) } ?? true
-    if savesOne && couldForward && !hasTimer(commit) { sentences.append("Classic Raft needs 3.") }
-    if let count = commit.count, count.outgoing == nil {
-      sentences.append(commit.isDirect ? count.directCountSentence(on: commit.track) : Self.holders(count.incoming, on: commit.track))
-    }
-    if request?.answer?.event == commit.event { sentences.append("It answers its client at once.") }
-    if commit.delaysAtNodes.count == 1 && cluster.nodes.count > 1 {
-      sentences.append("Only \(nodeName(commit.committedBy)) knows about the commit.")
-    }
-    return sentences
-  }
-
-  /// The count is a lower bound, because other nodes may have stored the value without the leader knowing yet.
-  private static func holders(_ half: QuorumCount.Half, on track: CommitTrack) -> String {
-    let voters = half.voters.count
-    if voters == 1 { return "There is only one voter." }
-    let all = voters == 2 ? "Both voters" : "All \(voters) voters"
-    let holders = half.agreeing.count < voters ? "At least \(half.agreeing.count) of \(voters) voters" : all
-    let size = track == .fast ? QuorumSize.fast(voters: voters) : QuorumSize.classic(voters: voters)
-    return "\(holders) have it; \(track.quorumName) is \(size)."
+  private func savesOneDelay(_ commit: CommitRecord) -> Bool {
+    guard commit.track == .fast, !commit.isDirect, let request = cluster.request(of: commit) else { return false }
+    let couldForward = request.node != commit.committedBy && cluster.isConnected(request.node, commit.committedBy)
+    return couldForward && request.commit?.path.plainCount == 2
   }
 
   private func leadersItem(_ group: Group<CommitRecord>) -> NewsItem {
@@ -114,7 +98,6 @@ struct CommitNews {
     let sentence = "\(nodeName(commit.committedBy)) commits \(commit.value.newsName) at index \(commit.index)."
     var item = NewsItem(.leadersCommit, event: commit.event, .commit, sentence, about: Subject([commit.committedBy]))
     item.indexes = group.values.map { $0.index }
-    item.reasons = reasons(for: commit)
     return item
   }
 
@@ -149,15 +132,5 @@ struct CommitNews {
       }
       return item
     }
-  }
-}
-
-extension CommitTrack {
-  fileprivate var quorumName: String { self == .fast ? "a fast quorum" : "a majority" }
-}
-
-extension QuorumCount {
-  func directCountSentence(on track: CommitTrack) -> String {
-    "It has counted \(counted(incoming.agreeing.count, "node")) itself; \(track.quorumName) is \(incoming.needed)."
   }
 }

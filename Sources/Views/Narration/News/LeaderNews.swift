@@ -22,7 +22,7 @@ struct LeaderNews {
       var item = NewsItem(.election, event: found.event, .election, sentence, about: Subject([winner.node]))
       item.term = winner.term
       let election = step.election(of: winner.node, in: winner.term)
-      item.reasons = [election.flatMap(recovery), election.flatMap(majority), staleLeader(before: winner.term)].compactMap { $0 }
+      item.reasons = [election.flatMap(recovery), staleLeader(before: winner.term)].compactMap { $0 }
       return item
     }
   }
@@ -33,12 +33,6 @@ struct LeaderNews {
     return "From the voters' reports it recovers \(values.newsNames) at \(indexRange(first.index, last.index))."
   }
 
-  private func majority(in election: Election) -> String? {
-    guard let count = election.count, count.outgoing == nil else { return nil }
-    let verdict = count.missing("vote") == nil ? "a majority" : "which is not a majority"
-    return "It has \(count.incoming.agreeing.count) of \(counted(count.incoming.voters.count, "vote")), \(verdict)."
-  }
-
   private func staleLeader(before term: Term) -> String? {
     guard let stale = cluster.nodes.lazy.compactMap({ $0.raft }).first(where: { $0.role == .leader && $0.term < term }) else { return nil }
     return "\(nodeName(stale.replica.id)) is stale: it still acts as leader of term \(stale.term)."
@@ -47,12 +41,10 @@ struct LeaderNews {
   private var splitVotes: [NewsItem] {
     step.milestones { if case .voteSplit(let split) = $0 { split } else { nil } }.reversed().map { found in
       let split = found.value
-      let cause = "nobody can win \(split.contest)"
       let candidates = Subject(split.shares.map { $0.candidate })
-      var item = NewsItem(.splitVote, event: found.event, .election, "The vote is split", cause: cause, nodes: candidates.nodes)
+      let sentence = "The vote in term \(split.term) is split" + (candidates.isOne ? "." : " between \(candidates.names).")
+      var item = NewsItem(.splitVote, event: found.event, .election, sentence, about: candidates)
       item.term = split.term
-      let shares = split.shares.map { "\($0.count.agreeing.count) for \(nodeName($0.candidate))" }
-      item.reasons = ["The nodes have voted \(list(shares))."]
       return item
     }
   }

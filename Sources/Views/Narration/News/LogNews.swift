@@ -31,10 +31,9 @@ struct LogNews {
       let conflict = cut.values.count == 1 ? "which conflicts" : "which conflict"
       var sentence = "\(subject.says("drop")) \(cut.values.newsNames), \(conflict) with \(leader)'s log."
       if cut.isSameValues { sentence = "\(subject.says("rewrite")) \(cut.values.newsNames) with the term in \(leader)'s log." }
-      var item = NewsItem(.truncation, event: group.lastEvent, .fault, sentence, about: subject)
+      var item = NewsItem(.truncation, event: group.lastEvent, cut.isSameValues ? .replication : .fault, sentence, about: subject)
       item.indexes = group.values.map { $0.from }
       if !cut.isSameValues && areCommitted(cut.values, after: cut.from) { item.standing = .outdated }
-      if subject.isOne { item.reasons = ["It truncates its log at index \(cut.from), and takes the leader's entries."] }
       return item
     }
   }
@@ -49,9 +48,8 @@ struct LogNews {
       let byNode = group.values.sorted { $0.node < $1.node }
       let old = Group.groups(of: byNode.map { Occurrence(event: 0, value: $0.old) }, areAlike: ==).map { $0.first }
       let sentence = "\(subject.says("replace")) \(old.newsNames) with \(group.first.new?.newsName ?? "the leader's entry")."
-      var item = NewsItem(.replacement, event: group.lastEvent, .fault, sentence, about: subject)
+      var item = NewsItem(.replacement, event: group.lastEvent, .replication, sentence, about: subject)
       item.indexes = [group.first.index]
-      item.reasons = ["At index \(group.first.index), the leader's entry overrides a self-approved one."]
       if areCommitted(old, after: group.first.index) { item.standing = .outdated }
       return item
     }
@@ -82,9 +80,6 @@ struct LogNews {
       let sentence = "\(subject.says("catch", one: "catches")) up on \(counted(indexes.count, "entry", "entries"))."
       var item = NewsItem(.catchUp, event: group.lastEvent, .replication, sentence, about: subject)
       item.indexes = [indexes.lowerBound, indexes.upperBound]
-      let entries = indexes.count == 1 ? "entry" : "entries"
-      let place = indexRange(indexes.lowerBound, indexes.upperBound)
-      item.reasons = ["\(subject.own("log").asSentence) lacked the leader's \(entries) at \(place)."]
       return item
     }
   }

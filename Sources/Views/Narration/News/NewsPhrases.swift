@@ -24,17 +24,12 @@ struct Subject {
   func owning(_ noun: String) -> String { isOne ? "\(names)'s \(noun)" : "the \(plural(noun)) of \(names)" }
 }
 
-/// ` after 2 delays`, or nothing if there were none.
-func after(delays: Int?) -> String {
-  guard let delays, delays > 0 else { return "" }
-  return " after " + counted(delays, "delay")
-}
-
-/// ` and a timer`, or nothing if there was none.
-func timers(on path: DelayPath) -> String {
-  let count = path.steps.count { $0.message == nil }
-  if count == 0 { return "" }
-  return count == 1 ? " and a timer" : " and timers"
+extension RequestRecord {
+  /// ` after 2 delays` or, across an election or a timer, ` after 1.2 s`. Empty if the stage took no message.
+  func cost(until stage: Stage?) -> String {
+    guard let stage, stage.path.count > 0 else { return "" }
+    return " after " + (stage.path.plainCount.map { counted($0, "delay") } ?? durationText(stage.time - time))
+  }
 }
 
 extension EntryValue {

@@ -23,17 +23,13 @@ struct ProgressNews {
     let value: EntryValue
     let votesForValue: Int
     let votes: Int
-    let voters: Int
     let cause: DecisionCause
   }
 
   private var choices: [NewsItem] {
     step.milestones { development -> Choice? in
-      guard case .chosen(let leader, let index, let value, let votesForValue, let votes, let voters, let cause) = development else {
-        return nil
-      }
-      let choice = Choice(
-        leader: leader, index: index, value: value, votesForValue: votesForValue, votes: votes, voters: voters, cause: cause)
+      guard case .chosen(let leader, let index, let value, let votesForValue, let votes, _, let cause) = development else { return nil }
+      let choice = Choice(leader: leader, index: index, value: value, votesForValue: votesForValue, votes: votes, cause: cause)
       return step.commits(index) ? nil : choice
     }.map { found in
       let choice = found.value
@@ -41,10 +37,6 @@ struct ProgressNews {
       let ground = Self.ground(of: choice)
       var item = NewsItem(.choice, event: found.event, .replication, start + ground.manner, cause: ground.cause, nodes: [choice.leader])
       item.indexes = [choice.index]
-      let needed = QuorumSize.fast(voters: choice.voters)
-      if case .quorum = choice.cause, choice.votesForValue < needed {
-        item.reasons = ["It may choose once a majority has voted; a fast commit needs \(needed) equal votes."]
-      }
       return item
     }
   }
@@ -96,21 +88,16 @@ struct ProgressNews {
     var item = NewsItem(.holding, event: event, .fastTrack, clauses.joined(separator: "; ") + ".")
     item.nodes = Subject(groups.flatMap { $0.first.holders }).nodes
     item.indexes = held.map { $0.value.index }
-    let isInAnyLog = held.contains { found in found.value.holders.contains { cluster.node($0)?.logEntry(at: found.value.index) != nil } }
-    if !isInAnyLog { item.reasons = ["Such an entry is self-approved: it came from a proposer, not from the leader."] }
     return [item]
   }
 
   private static let clauseCountMax: Int = 3
 
   private func counts(except chosen: [LogIndex]) -> [NewsItem] {
-    let votes = step.facts {
-      fact, record -> (leader: NodeID, index: LogIndex, voter: NodeID, content: ContentID, total: Int, voters: Int)? in
-      guard case .decision(let leader, .fastVoteCounted(let index, let voter, let content, let total, _, let voters)) = fact else {
-        return nil
-      }
+    let votes = step.facts { fact, record -> (leader: NodeID, index: LogIndex, voter: NodeID, content: ContentID)? in
+      guard case .decision(let leader, .fastVoteCounted(let index, let voter, let content, _, _, _)) = fact else { return nil }
       let isNews = !step.isCommitted(index) && !chosen.contains(index) && voter != leader && !record.isUsersAction
-      return isNews ? (leader, index, voter, content, total, voters) : nil
+      return isNews ? (leader, index, voter, content) : nil
     }
     return Group.groups(of: votes) { $0.leader == $1.leader && $0.index == $1.index && $0.content == $1.content }.map { group in
       let vote = group.last
@@ -119,15 +106,6 @@ struct ProgressNews {
       let sentence = "\(nodeName(vote.leader)) counts \(subject.owning("vote")) for \(value) at index \(vote.index)."
       var item = NewsItem(.counting, event: group.lastEvent, .fastTrack, sentence, about: subject)
       item.indexes = [vote.index]
-      guard let leader = cluster.running(vote.leader), leader.role == .leader else { return item }
-      let needed = QuorumSize.fast(voters: vote.voters, broken: cluster.settings.mutants.broken)
-      if let entry = leader.replica.log.entry(at: vote.index), entry.content != vote.content {
-        item.reasons = ["That is too late: \(nodeName(vote.leader)) has chosen \(EntryValue(entry).newsName)."]
-      } else if vote.total < needed && leader.fastStatus.closedReason == nil
-        && !cluster.isFastQuorumOutOfReach(at: vote.index, of: vote.leader)
-      {
-        item.reasons = ["That makes \(vote.total) of the \(needed) needed for a fast commit."]
-      }
       return item
     }
   }
@@ -189,7 +167,6 @@ struct ProgressNews {
       let sentence = "\(nodeName(group.first.leader)) learns that \(subject.says("have", one: "has")) \(value)index \(index)."
       var item = NewsItem(.acknowledgement, event: group.lastEvent, .replication, sentence, about: subject)
       item.indexes = [index]
-      item.reasons = ["It cannot commit that index yet."]
       return item
     }
   }

@@ -10,12 +10,7 @@ struct QuietNews {
   let step: StepFacts
 
   var item: NewsItem {
-    if let raisedCommits {
-      var item = NewsItem(.quiet, event: step.run.cursor, .neutral, activity.asSentence + ".")
-      item.reasons = [raisedCommits]
-      return item
-    }
-    if raisesDirectTally { return NewsItem(.quiet, event: step.run.cursor, .neutral, activity.asSentence + ".") }
+    if raisesCommitIndex || raisesDirectTally { return NewsItem(.quiet, event: step.run.cursor, .neutral, activity.asSentence + ".") }
     var item = NewsItem(.quiet, event: step.run.cursor, .neutral, "Nothing new", cause: activity)
     // Someone who steps through single events wants to know why this one did nothing.
     if step.records.count == 1 && !step.records[0].isRoutine {
@@ -31,15 +26,12 @@ struct QuietNews {
   }
 
   /// A commit index can rise over entries whose commit is no news.
-  private var raisedCommits: String? {
-    var nodes: [NodeID] = []
+  private var raisesCommitIndex: Bool {
     for record in step.outerRecords {
-      for case .decision(let node, .frontiersLearned) in record.facts { nodes.append(node) }
-      for case .decision(let node, .committedClassic) in record.facts { nodes.append(node) }
+      for case .decision(_, .frontiersLearned) in record.facts { return true }
+      for case .decision(_, .committedClassic) in record.facts { return true }
     }
-    let subject = Subject(nodes)
-    let index = step.cluster.settings.fastPath ? "classic commit index" : "commit index"
-    return nodes.isEmpty ? nil : "\(subject.says("raise")) \(subject.isOne ? "its \(index)" : "their \(index)es")."
+    return false
   }
 
   var activity: String {

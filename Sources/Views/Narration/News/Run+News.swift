@@ -16,6 +16,9 @@ extension Run {
     return News(items.isEmpty ? [QuietNews(step: step).item] : items)
   }
 
+  /// The event of the latest request, fault or command up to the cursor.
+  package var lastAction: Int? { milestones.last { $0.event <= cursor && $0.kind.isAction }?.event }
+
   /// The news of the event at the cursor alone.
   package var latestNews: News? { news(since: cursor - 1) }
 }

@@ -1,4 +1,5 @@
 import ClusterView
+import Explanations
 import Runs
 import Simulation
 
@@ -41,16 +42,16 @@ package struct ShownNews: Sendable {
   /// Shows what an action has led to. If that is nothing of note, the action stays the news.
   package mutating func tell(resultOf action: Int, in run: Run) {
     tell(since: action, in: run)
+    if let current, let ending = Self.failover(endingWith: current, in: run) { self.current = ending }
     if current?.news.lead.kind.isMoment != true { tell(since: action - 1, in: run) }
   }
 
   /// Shows what has happened since the last action of a run that has just been opened.
   package mutating func open(_ run: Run) {
-    let action = run.milestones.last { $0.event <= run.cursor && $0.kind.isAction }
-    tell(since: action?.event ?? 0, in: run)
+    tell(since: run.lastAction ?? 0, in: run)
   }
 
-  /// Keeps up with a run that is playing. Quiet events leave the news in place, and a wave's messages add up to one sentence.
+  /// Keeps up with a run that is playing. A moment stays until the next one, and a wave's messages add up to one sentence.
   package mutating func follow(from place: Bookmark, in run: Run) {
     let shown = current?.place == place ? current : nil
     let isRoutine = run.cursor == place.event + 1 && run.record(of: run.cursor)?.isRoutine == true
@@ -59,14 +60,27 @@ package struct ShownNews: Sendable {
       current = latest
       return
     }
-    guard let latest, !latest.news.isQuiet else {
+    guard let latest, Self.replaces(shown.news.lead, with: latest.news.lead, in: run) else {
       shown.place = run.bookmark
       current = shown
       return
     }
     let kind = latest.news.lead.kind
     let continuesWave = kind == shown.news.lead.kind && (!kind.isMoment || kind == .replacement)
-    current = continuesWave ? Self.entry(since: shown.start, in: run) : latest
+    current = Self.failover(endingWith: latest, in: run) ?? (continuesWave ? Self.entry(since: shown.start, in: run) : latest)
+  }
+
+  private static func replaces(_ shown: NewsItem, with latest: NewsItem, in run: Run) -> Bool {
+    if latest.kind == .quiet { return false }
+    let isOutcome = shown.kind.isMoment && !shown.kind.isAction
+    guard isOutcome, !latest.kind.isMoment else { return true }
+    // Without a leader, the election is the story.
+    return latest.kind == .remark || (latest.tone == .election && run.cluster.actingLeader == nil)
+  }
+
+  private static func failover(endingWith latest: Entry, in run: Run) -> Entry? {
+    guard let failover = FailoverNews(run, latest: latest.news.lead) else { return nil }
+    return Entry(place: run.bookmark, start: failover.start, news: failover.news)
   }
 
   private static func entry(since event: Int, in run: Run) -> Entry? {

@@ -47,7 +47,6 @@ struct TrafficNews {
       let removed = cluster.unawareRemovedNodes.filter(subject.nodes.contains)
       item.reasons = removed.map { "\(nodeName($0)) does not know that it was removed." }
       if group.values.allSatisfy({ $0.isTimeout }) { item.reasons.append("\(subject.own("election timer").asSentence) ran out.") }
-      if subject.isOne && !campaign.isPreVote { item.reasons.append("It votes for itself.") }
       return item
     }
   }
@@ -126,7 +125,7 @@ struct TrafficNews {
       let statement = hasFailed ? "\(name) gives up" : "\(name) counts its \(votes)"
       let cause = hasFailed ? "its pre-vote has failed" : poll.count.progress
       guard poll.isPreVote ? role == .preCandidate || role == .follower : role == .candidate else { return nil }
-      return NewsItem(.ballots, event: group.lastEvent, .election, statement, cause: cause, nodes: [poll.node])
+      return NewsItem(hasFailed ? .ballots : .poll, event: group.lastEvent, .election, statement, cause: cause, nodes: [poll.node])
     }
   }
 
@@ -235,7 +234,7 @@ struct TrafficNews {
     let found = step.facts { fact, _ -> InFlightMessage? in
       switch fact {
       case .dropped(let item): item
-      case .lost(let item, _): includingBlocked && !item.isHeartbeat ? item : nil
+      case .lost(let item, let status): includingBlocked && !item.isHeartbeat && status != .receiverDown ? item : nil
       default: nil
       }
     }

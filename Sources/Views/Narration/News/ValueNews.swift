@@ -90,9 +90,9 @@ struct ValueNews {
 
   /// The commits that proposers found on their own count, after the value had been announced as committed.
   private var directAnswers: [NewsItem] {
-    step.milestones { development -> (node: NodeID, indexes: ClosedRange<LogIndex>, track: CommitTrack, count: QuorumCount)? in
-      guard case .countedDirectly(let node, let indexes, let track, let count) = development else { return nil }
-      return (node, indexes, track, count)
+    step.milestones { development -> (node: NodeID, indexes: ClosedRange<LogIndex>)? in
+      guard case .countedDirectly(let node, let indexes, _, _) = development else { return nil }
+      return (node, indexes)
     }.map { found in
       let direct = found.value
       let commits = direct.indexes.compactMap { cluster.commits[$0] }
@@ -104,7 +104,6 @@ struct ValueNews {
         sentence += cost(ofAnswering: answered.map(request)) + "."
       }
       var item = NewsItem(.answer, event: found.event, .commit, sentence, about: Subject([direct.node]))
-      item.reasons = [direct.count.directCountSentence(on: direct.track)]
       item.requests = answered
       return item
     }
@@ -124,21 +123,13 @@ struct ValueNews {
       "\(subject.says("answer")) \(subject.own("client")) for \(writes.map { $0.value }.newsNames)\(cost(ofAnswering: writes))."
     var item = NewsItem(.answer, event: group.lastEvent, .commit, sentence, about: subject)
     item.requests = group.values
-    guard writes.count == 1 else { return item }
-    let result = ResultBuilder(cluster: cluster, position: group.first)
-    if let pause = step.run.pauseText(ofRequestAt: group.first) {
-      item.reasons = [pause.asSentence + "."]
-    } else if let committed = result.request.commit?.path.count, let reason = result.commitReasons.last {
-      item.reasons = ["The commit took \(counted(committed, "delay")): \(reason)."]
-    }
+    if writes.count == 1, let pause = step.run.pauseText(ofRequestAt: group.first) { item.reasons = [pause.asSentence + "."] }
     return item
   }
 
   /// Empty unless it is the same for all.
   private func cost(ofAnswering requests: [RequestRecord]) -> String {
-    let paths = requests.compactMap { $0.answer?.path }
-    guard let path = paths.first, path.count > 0 else { return "" }
-    guard paths.allSatisfy({ $0.count == path.count && $0.hasTimer == path.hasTimer }) else { return "" }
-    return after(delays: path.count) + timers(on: path)
+    let costs = requests.map { $0.cost(until: $0.answer) }
+    return costs.allSatisfy { $0 == costs[0] } ? costs.first ?? "" : ""
   }
 }

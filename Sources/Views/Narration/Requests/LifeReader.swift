@@ -121,12 +121,6 @@ package struct LifeReader: Sendable {
 extension LifeReader {
   package func isCopy(_ entry: Entry) -> Bool { request.isCopy(entry) }
 
-  /// Where the copies are. Empty if none can still commit.
-  package func whereabouts(in run: Run) -> String {
-    if let row = life.row, row < run.requestCount, run.cluster.requestHistory.records[row].loss != nil { return "" }
-    return request(in: run).map { Whereabouts(of: $0, in: run.cluster).text } ?? ""
-  }
-
   /// The "why not" question that is about this request.
   package func question(in run: Run) -> WhyNot.Subject? {
     guard let request = request(in: run) else { return nil }
@@ -134,6 +128,8 @@ extension LifeReader {
     let isUntold = request.isCommitted && run.cluster.running(request.node)?.knownCommit ?? 0 < request.index
     if isUntold { return .lag(request.node) }
     guard request.index != 0 else {
+      // No index was ever proposed for a value that its node dropped.
+      if let row = life.row, run.cluster.requestHistory.records[row].loss != nil { return nil }
       let last = run.cluster.actingLeader.flatMap(run.cluster.node)?.lastLogIndex ?? run.cluster.commits.lastIndex
       return .commit(index: last + 1, content: nil)
     }

@@ -40,15 +40,15 @@ extension LifeSteps {
   private mutating func describeEnd(_ event: LifeEvent) {
     if let commit = event.commit {
       let track = commit.track == .fast ? " on the fast track" : ""
-      let cost = after(delays: event.result?.request.commit?.path.count)
-      let detour = event.result?.outcome == .fellBack ? event.result?.route.last : nil
+      let cost = event.result.map { $0.request.cost(until: $0.request.commit) } ?? ""
+      let detour = event.result?.outcome == .fellBack && !commit.isDirect ? event.result?.route.last : nil
       add(.commit, "\(nodeName(commit.committedBy)) commits it" + track + cost + (detour.map { ", not fast: \($0)" } ?? ""))
     }
     let name = nodeName(event.request.node)
     if let loss = event.loss {
       add(.loss, "it is lost: " + loss)
-    } else if let answer = event.result?.request.answer {
-      add(.answer, "\(name) answers its client" + after(delays: answer.path.count))
+    } else if let request = event.result?.request, let answer = request.answer {
+      add(.answer, "\(name) answers its client" + request.cost(until: answer))
     } else if event.isAnswered {
       add(.answer, "\(name) knows that the change is committed")
     }

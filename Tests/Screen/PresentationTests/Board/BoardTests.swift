@@ -53,11 +53,12 @@ import Testing
   }
 
   @Test func aTallySaysThatItsFastQuorumIsOutOfReach() {
-    #expect(driver(after: "45xp\n}").picture(80, 24).contains("S1 has 2 votes, needs 4, can get at most 3"))
+    #expect(driver(after: "45xp\n}").picture(80, 24).contains("too few votes, so S1 falls back to acks"))
   }
 
-  @Test(arguments: ["45xp\n}}", "p\n}Kd3t}}}"]) func acksTakeOverFromAnUncontestedChoice(keys: String) {
-    #expect(driver(after: keys).picture(80, 24).contains("has 1 ack, needs 3"))
+  @Test(arguments: [("45xp\n}}", "has 1 ack, needs 3, and waits for S2,S3"), ("p\n}Kd3t}}}", "enough acks in flight to commit")])
+  func acksTakeOverFromAnUncontestedChoice(keys: String, sentence: String) {
+    #expect(driver(after: keys).picture(80, 24).contains(sentence))
   }
 
   @Test func theWinnersProposalIsDrawnBeforeTheLosers() throws {

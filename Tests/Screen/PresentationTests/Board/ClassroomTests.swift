@@ -22,7 +22,6 @@ import Testing
   @Test func aRaceDrawsALastRequestThatEndedEarly() {
     let picture = picture(seed: 7, ":load 30 every 5\nF")
     #expect(picture.ranges(of: /▶ .*answers/).count == 2, "\(picture)")
-    #expect(!picture.contains("with a wait for a timer"))
   }
 
   @Test func replacedValuesAreInTheOrderOfTheirNodes() {
@@ -76,10 +75,6 @@ import Testing
 
   @Test func recoveryShowsAValueThatEveryLogHad() {
     #expect(picture(seed: 53, "P}K:settle\nR").contains("S2 kept ‘x’ at index 2"))
-  }
-
-  @Test func aRaceGivesTheRunsOwnWaitIfThatDiffers() {
-    #expect(picture(seed: 53, ":slow 3\n3p\n1p\n:settle\nFE").contains(/Your run differed: retried, .* 704 ms/))
   }
 
   @Test func aLeaderAwaitsNoVotesDuringATransfer() {

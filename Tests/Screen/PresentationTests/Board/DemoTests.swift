@@ -70,7 +70,7 @@ import Testing
     let driver = try screen("cluster nodes=5 classic\ncampaign 1\ncampaign 3\ncampaign 5")
     #expect(driver.picture(80, 24).ranges(of: "1 vote, needs 3").count == 3)
     driver.press(.tab, .tab)
-    #expect(driver.picture(80, 24).ranges(of: /1 vote, needs 3|cand\. 1\/3/).count == 3)
+    #expect(Set(driver.picture(80, 24).matches(of: /(S\d) has 1 vote, needs 3/).map(\.1)).count == 3)
   }
 
   @Test("three competing values have three colours") func colours() throws {
@@ -99,8 +99,8 @@ import Testing
   @Test("an index that is listed for both tracks says what each row counts") func bothTracks() {
     let driver = ScreenDriver.opening()
     driver.type("p\nL")
-    let rows = lines(driver, 240, 60).filter { $0.contains("index 2 x ") }
-    #expect(rows.count == 2 && rows.first?.contains("3 votes") == true && rows.last?.contains("1 ack") == true)
+    let pane = lines(driver, 240, 60).drop { !$0.contains("─ Votes ─") }.joined(separator: "\n")
+    #expect(pane.contains(/(?s)index 2 +x .*S1 has 3 votes.* x .*S1 has 1 ack/), "\(pane)")
   }
 
   @Test("an election is suggested only at a node that can win it", arguments: [(2, true), (3, false)])

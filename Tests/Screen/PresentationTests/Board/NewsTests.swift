@@ -120,13 +120,13 @@ import Testing
   @Test func aSlowLinkIsNotBlamedForAnElection() throws {
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=38122 recommended")).run))
     driver.type(":slow 5 200\n:crash 4\n:propose 2 x\n}}}:transfer 3\n:propose 2 y\n}}")
-    #expect(driver.picture(150, 45).contains(/y S2 .*waiting +it waits for other/), "\(driver.picture(150, 45))")
+    #expect(driver.picture(150, 45).contains(/y S2 .*waiting\n/), "\(driver.picture(150, 45))")
   }
 
   @Test func theNoticeOfACommitTakesADelay() throws {
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=40067 recommended")).run))
     driver.type(":isolate 1\n:propose 1 old\n:propose 2 new\n}:reconnect 1>2 1>3\n:step 170\n:heal\n}}}")
-    #expect(driver.picture(150, 45).contains("committed 9, answered 10"), "\(driver.picture(150, 45))")
+    #expect(driver.picture(150, 45).contains(/9 ?▲ ?10 ?✓/), "\(driver.picture(150, 45))")
   }
 
   @Test func aLifeOmitsTheAckOfARival() throws {
@@ -150,7 +150,7 @@ import Testing
     driver.press(.escape)
     driver.type(":partition 1 2 3 | 4 5\n:step 6\n:follow x\n")
     let picture = driver.picture(150, 45)
-    #expect(picture.contains("S1 commits it after 10 delays") && !picture.contains("13 ms"), "\(picture)")
+    #expect(picture.contains("S1 commits it after 125 ms") && !picture.contains("13 ms"), "\(picture)")
   }
 
   @Test func aVoteThatARestartForgetsIsNotCalledLate() throws {
@@ -195,7 +195,6 @@ import Testing
     let driver = try presenter()
     driver.type("p\n}}Kd7}v")
     #expect(driver.picture(180, 50).contains(/1 +2 ▲~(timer~ +)?3/))
-    #expect(driver.picture(180, 50).contains("committed after 2 delays, answered after 7"))
   }
 
   @Test func aLeaderThatHasSteppedDownIsNotCalledStale() throws {
@@ -229,7 +228,7 @@ import Testing
   @Test(
     "L stops at each textbook moment, and H comes back to it",
     arguments: [
-      ("classic nodes=4", "cut 1 3; cut 2 4; campaign 2; campaign 3", "The vote is split: nobody can win term 2."),
+      ("classic nodes=4", "cut 1 3; cut 2 4; campaign 2; campaign 3", "The vote in term 2 is split between S2 and S3."),
       ("classic", "isolate 4; campaign 4", "S4 did not win term 2: it had 1 of the 3 votes needed."),
       ("classic", "campaign 2", "S1 steps down: it has heard of term 2."),
       ("classic nodes=3", "isolate 1; propose 1 x; campaign 2; settle; heal", "S1 drops ‘x’, which conflicts with S2's log."),

@@ -41,7 +41,7 @@ import Testing
     driver.type("]]]]]")
     driver.wait(8000)
     #expect(driver.application.run.cursor > 3000)
-    #expect(driver.picture(120, 36).contains(/now knows? that ‘x’ is committed/))
+    #expect(driver.picture(120, 36).contains("S2 answers its client for ‘x’"))
     #expect(driver.picture(180, 50).contains("S1 commits x FAST, 2 delays"))
     driver.type(" hl")
     #expect(driver.picture(180, 50).contains("S1 commits x FAST, 2 delays"))

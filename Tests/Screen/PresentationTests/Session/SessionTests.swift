@@ -17,9 +17,7 @@ import Testing
     #expect(driver.block(2, 2) == "(x)")
     driver.type("7l")
     #expect(driver.block(1, 2) == "xt1✓")
-    #expect(
-      driver.words(120, 36).contains(
-        "S1 commits ‘x’ on the fast track after 2 delays. Classic Raft needs 3. At least 4 of 5 voters have it"))
+    #expect(driver.words(120, 36).contains("S1 commits ‘x’ on the fast track after 2 delays. Classic Raft needs 3. Press w"))
   }
 
   @Test("f switches proposals between the classic track and the fast track")

@@ -73,7 +73,7 @@ import Testing
   @Test func aRecoveredValueIsAnnouncedRatherThanTheNoOp() throws {
     let driver = try presenter()
     driver.type("p\n}K}}}}}")
-    #expect(banner(driver).contains("commits ‘x’ after 5 delays"))
+    #expect(banner(driver).contains("commits ‘x’: it waited 1.0 s for an election"))
   }
 
   @Test func anEarlierHeadlineDoesNotReturn() throws {
@@ -200,17 +200,5 @@ import Testing
     let driver = try ScreenDriver(keys: [("kill-leader", ["}"])])
     driver.type("}")
     #expect(driver.application.run.cluster.leader == nil)
-  }
-
-  @Test("A race says where it differs from the user's run") func race() {
-    let same = ScreenDriver.opening()
-    same.type("p\n6}FL")
-    #expect(!same.shows("Your run differed"))
-    let different = ScreenDriver.opening()
-    different.type("p\n6}FDL")
-    #expect(different.shows("Your run differed: FAST, committed after 2 delays, answered after 3, "))
-    let hidden = ScreenDriver.opening()
-    hidden.type("p\n6}1p\n6}1p\n6}1p\n6}FDLLLLE")
-    #expect(hidden.picture(80, 24).contains("your run differed"))
   }
 }

@@ -9,7 +9,7 @@ import Testing
     ("|", "1-9 choose your own sides"),
     ("p\n\ts", "s release"),
     ("2p\n}:hold S3>S1 FastVote\n:drop S4>S1 FastVote\n}W", "Or run :deliver"),
-    ("|\n2p\n}}}3t}}}}4p\n}}}}}}W", "Then ‘x’ commits"),
+    ("|\n2p\n}}}3t}}}}4p\n}}}}}}W", "‘x’ at S2 is waiting: S1 is a stale leader"),
     ("345x2p\n:wait 1000\n3X:settle\nF", "both lanes waited for a repair"),
     (":cut 2-1\n2p\n}}}}}C}}}}}}F", "The fast track wins"),
     ("345x2p\n}}}3XLLL", "ms for a majority"),

@@ -56,7 +56,7 @@ import Testing
     driver.type("v")
     #expect(driver.shows("v slides"))
     driver.type("Kv")
-    #expect(driver.shows("q quit    2 of 24"))
+    #expect(driver.shows("q quit    2 of 23"))
     driver.application.presentFromStart()
     #expect(!driver.shows("v explore  q quit"))
   }

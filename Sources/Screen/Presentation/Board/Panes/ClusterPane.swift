@@ -1,4 +1,5 @@
 import ClusterView
+import Lessons
 import Pictures
 import Runs
 import Simulation
@@ -45,10 +46,13 @@ extension BoardDrawing {
     // The counts would give away the answer.
     if context.ui.isQuestionOpen { self.contents.hasTallies = false }
     time = context.ui.time
+    event = context.cursor
+    playedFrom = context.ui.playedFrom
     look.showsIdleHeartbeats = context.source.run?.settings.isRecorded != true
     subject = context.ui.subject
     if context.ui.prefersNames { nameOfKind = context.ui.names.name(of:) }
     readouts = context.readouts
+    if let run = context.source.run { look.logMarks = context.ui.readouts?.logMarks(in: run) ?? [] }
   }
 }
 

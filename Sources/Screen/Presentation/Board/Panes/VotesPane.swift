@@ -14,9 +14,6 @@ struct VotesPane: PaneContent {
     }
     let room: Rect = canvas.panel(.votes, StyledText("Votes", .title, .bold), isFocused: context.ui.isFocused, in: rect)
     for (row, line) in Self.lines(context, size: room.size).enumerated() { canvas.write(line, row: row, in: room) }
-    guard !context.ui.isQuestionOpen else { return }
-    let drawing = VotesDrawing(view: context.cluster, glyphs: canvas.glyphs)
-    canvas.writeLegend(drawing.key, below: rect)
   }
 
   static func lines(_ context: RenderContext, size: Size) -> [StyledText] {
@@ -34,7 +31,7 @@ struct VotesPane: PaneContent {
       let lines: [StyledText] = context.ui.glyphs.show(StyledText(choice, .dim)).wrapped(toColumns: size.width, hangingIndent: 2)
       if notes.count + lines.count <= size.height / 2 { notes += lines }
     }
-    return VotesDrawing(view: context.cluster, glyphs: context.ui.glyphs).lines(width: size.width, height: size.height - notes.count)
-      + notes
+    let drawing = VotesDrawing(view: context.cluster, glyphs: context.ui.glyphs)
+    return drawing.lines(in: Size(width: size.width, height: max(size.height - notes.count, 0))) + notes
   }
 }

@@ -35,13 +35,13 @@ struct AnimationExport: StepwiseExport {
 
   mutating func writeStep() {
     defer { event += 1 }
-    screen.show(event: event)
+    screen.play(to: event, from: events.lowerBound)
     if event == events.upperBound { return addFrame(milliseconds: ScreenFilm.Hold.last) }
     let isHeld = event == events.lowerBound || !screen.session.source.milestoneNames.isEmpty
     addFrame(milliseconds: isHeld ? ScreenFilm.Hold.milestone : ScreenFilm.Hold.event)
     guard part == nil || part == .cluster else { return }
     for time in screen.simulatedRun.map(Self.movingTimes) ?? [] {
-      screen.session.playback.scene = Playback.Scene(position: screen.session.bookmark, pace: Pace(at: time))
+      screen.session.playback.scene?.pace = Pace(at: time)
       addFrame(milliseconds: ScreenFilm.Hold.moving)
     }
   }

@@ -1,4 +1,6 @@
 import Exports
+import Narration
+import Pictures
 import Races
 import Runs
 import TerminalUI
@@ -14,6 +16,8 @@ struct AsciicastExport: StepwiseExport {
   private var source: any EventSource
   private var recording: ScreenRecording
   private var cache = FrameCache()
+  private var news = ShownNews()
+  private var columns: ShownColumns?
   private var event: Int
   private var milliseconds: Int = 0
 
@@ -29,14 +33,22 @@ struct AsciicastExport: StepwiseExport {
   var stepCount: Int { min(events.count, Self.eventCountMax + 1) }
 
   mutating func writeStep() {
+    let before = source.bookmark
     source = source.moved(to: Bookmark(branch: source.bookmark.branch, event: event))
     var preferences = Preferences(themeName: film.theme.name, themeNames: [], keyMap: .standard, isMouseOn: false)
     preferences.messageNames = film.screen.session.preferences.messageNames
     var still = ClusterScreen(source, preferences, title: film.title)
-    if let run = source.run { cache.backgroundRace.finish(run) }
+    if let run = source.run {
+      cache.backgroundRace.finish(run)
+      if event == events.lowerBound { news.tell(since: event, in: run) } else { news.follow(from: before, in: run) }
+      still.session.playback.news = news
+      still.session.playback.scene = Playback.Scene(at: run, start: events.lowerBound)
+    }
+    still.input.columns = columns
     still.cache = cache
     let frame = still.frame(size: film.size, glyphs: film.glyphs)
     cache = still.cache
+    columns = still.input.columns
     let milestones = source.milestoneNames
     let marker = milestones.isEmpty ? nil : "\(event) " + milestones.joined(separator: ", ")
     recording.add(frame, atMilliseconds: milliseconds, marker: marker)

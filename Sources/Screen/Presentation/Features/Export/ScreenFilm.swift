@@ -1,4 +1,6 @@
 import Exports
+import Narration
+import Runs
 import TerminalUI
 
 /// Exports a range of events as a moving picture of the screen.
@@ -41,6 +43,18 @@ package struct ScreenFilm: Sendable {
 }
 
 extension ClusterScreen {
+  /// Shows the next event of a film as playing would: with the words and the columns that the earlier ones have left.
+  mutating func play(to event: Int, from start: Int) {
+    let before = session.bookmark
+    let earlierNews = session.playback.news
+    show(event: event)
+    guard let run = session.run else { return }
+    session.playback.scene = Playback.Scene(at: run, start: start)
+    guard event > start else { return }
+    session.playback.news = earlierNews
+    session.playback.news.follow(from: before, in: run)
+  }
+
   /// Answers ``ScreenEffect/film(_:)``. The finished file comes back as ``ScreenEffect/save(path:text:)``.
   package mutating func export(_ request: FilmRequest, size: Size, glyphs: GlyphSet, theme: Theme) {
     // A lesson or a talk would draw its own pages instead of the events.

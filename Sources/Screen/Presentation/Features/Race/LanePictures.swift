@@ -40,9 +40,10 @@ struct LanePictures {
     let position = requestPosition
     let result = run.results(position..<position + 1).first
     // The client may send a lost value again, and its delays are then those of the last attempt.
+    let isSentAgain = position > 0 && run.cluster.requestHistory.records[position].event > start
     let hasCounts = result?.committedAfter != nil && result?.outcome != .lost
     var counts = hasCounts ? result?.counts ?? [] : []
-    if position > 0 && run.cluster.requestHistory.records[position].event > start { counts = counts.map { "sent again, then " + $0 } }
+    if isSentAgain { counts = ["sent again"] }
     var view = view(indexes: 1...1)
     view.requestDelays.removeAll { $0.position > position }
     let name = run.requestCount > 1 ? view.requestDelays.last.map { ": " + $0.label } : nil

@@ -36,11 +36,10 @@ struct RaceDrawing {
     RaceOptionsLine(mode, proposer: ui.selectedNode).draw(in: free.takeTop(1), on: &canvas)
     if mode.sweeps != nil { return drawRace(in: free) }
     let headline = report.banner
-    let difference = mode.prefersLogs || report.hasManyRows ? nil : mode.latestDifference
-    let detail = report.rows.isEmpty && canvas.showsKeyHints ? invitation : difference ?? report.detail
+    let detail = report.rows.isEmpty && canvas.showsKeyHints ? invitation : report.detail
     if ui.viewer.prefersLargePictures && free.height >= Self.heightForBanner {
       // The lanes' titles give the delays of a single request.
-      let needsDetail = report.rows.isEmpty || report.hasManyRows || difference != nil
+      let needsDetail = report.rows.isEmpty || report.hasManyRows
       let text = needsDetail ? headline.text + (headline.text.last == "?" ? " " : ". ") + detail : headline.text
       Banner(text: text, role: headline.role).draw(in: free.takeTop(3), on: &canvas)
     } else {
@@ -90,14 +89,16 @@ struct RaceDrawing {
       let result = row.flatMap { mode.race.result(of: $0, on: track) }
       let progress = track == .fast ? row?.fastProgress : row?.classicProgress
       let traffic = track == .fast ? mode.race.traffic.fast : mode.race.traffic.classic
+      var microseconds = progress?.microseconds ?? 0
       var parts: [String] = []
-      if let result {
-        parts = [result.outcome == .lost ? "lost" : result.timeText + (result.isAnswered ? "" : " so far")]
+      if let row, let result {
+        if !result.isAnswered && result.outcome != .lost { microseconds += timeSinceEvent }
+        parts = [result.outcome == .lost ? "lost" : row.precision.text(microseconds) + (result.isAnswered ? "" : " so far")]
         parts.append(counted(traffic.messageCount, "message") + (report.rows.count > 1 ? " in all" : ""))
       }
       return RaceBar(
         name: track == .fast ? "fast" : "classic", role: track.laneRole, delayCount: result?.delayCount ?? 0,
-        microseconds: mode.unit == .time ? progress?.microseconds ?? 0 : nil, text: parts.joined(separator: ", "))
+        microseconds: mode.unit == .time ? microseconds : nil, text: parts.joined(separator: ", "))
     }
   }
 
@@ -105,7 +106,13 @@ struct RaceDrawing {
 
   private mutating func drawBoards(in rect: Rect, bars: [RaceBar] = []) {
     guard !rect.isEmpty else { return }
-    var boards = RaceBoards(lanes.map { $0.board }, selectedNode: markedNode, time: ui.isPlaying ? shownTime : nil)
+    let timedLanes = zip(lanes, [CommitTrack.fast, .classic]).map { lane, track in
+      var board = lane.board
+      if ui.isPlaying, let shownTime { board.time = mode.race.time(shownTime, on: track) }
+      return board
+    }
+    var boards = RaceBoards(timedLanes, selectedNode: markedNode)
+    boards.finish = mode.finish.map { (delayCount: $0.delayCount, microseconds: $0.microseconds) }
     boards.bars = bars
     if report.hasManyRows { boards.soleProposer = report.shownRow?.request.client }
     canvas.paint { boards.draw(in: rect, on: &$0) }
@@ -127,6 +134,7 @@ struct RaceDrawing {
 
   private var shownTime: UInt64? { ui.isAnimated ? mode.pace?.time : nil }
 
+  private var timeSinceEvent: UInt64 { max(shownTime ?? 0, mode.race.time) - mode.race.time }
   private mutating func drawStatus(in rect: Rect, _ play: PlayState) {
     var left = StyledText(" fastraft", .statusBarStrong, .bold)
     var right = ""

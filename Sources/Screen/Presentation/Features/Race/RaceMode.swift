@@ -84,7 +84,8 @@ struct RaceMode: Sendable {
   private(set) var prefersLogs: Bool = false
   /// The time between the two clusters' events. Nil unless the last event was played rather than stepped.
   private(set) var pace: Pace?
-
+  /// Set once the race has played, until a key changes it.
+  @Boxed private(set) var finish: RaceFinish?
   var race: Race { script.race }
 
   /// The message loss rates that the user can cycle through, in messages per thousand.
@@ -158,10 +159,18 @@ struct RaceMode: Sendable {
       guard session.playback.play.isPlaying else { return false }
       guard play(milliseconds: milliseconds, in: &session) else { return session.playback.isAnimated }
     }
-    report = RaceReport(script, unit: unit)
+    updateReport(isPlaying: pace != nil)
     return true
   }
 
+  private mutating func updateReport(isPlaying: Bool) {
+    if !isPlaying {
+      finish = nil
+    } else if finish?.proposalCount != race.proposalCount {
+      finish = RaceFinish(script)
+    }
+    report = RaceReport(script, unit: unit, finish: finish)
+  }
   /// Returns whether an event was due.
   private mutating func play(milliseconds: Int, in session: inout Session) -> Bool {
     var current = pace ?? Pace(at: race.time)
@@ -228,7 +237,8 @@ struct RaceMode: Sendable {
     let playCount: Int = race.playCount
     defer {
       if race.playCount != playCount || press.action == .start { pace = nil }
-      report = RaceReport(script, unit: unit)
+      if pace == nil { finish = nil }
+      updateReport(isPlaying: pace != nil || session.playback.play.isPlaying)
     }
     if [.forward, .nextWave, .playPause].contains(press.action) { script.abandonJump() }
     let isIntervention = [.propose, .contend, .killLeader, .crash, .restart, .campaign, .heal].contains(press.action)
@@ -336,7 +346,8 @@ struct RaceMode: Sendable {
     case .search: return [.inform("A race has no search; \(session.keys.name(of: .leave)) returns to your run")]
     default: return nil
     }
-    report = RaceReport(script, unit: unit)
+    finish = nil
+    updateReport(isPlaying: session.playback.play.isPlaying)
     return []
   }
 

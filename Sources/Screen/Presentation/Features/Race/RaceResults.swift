@@ -9,9 +9,6 @@ import TerminalUI
 
 /// As many of a race's latest proposals as fit, each as a pair of results with the winner and the margin.
 struct RaceResults {
-  /// How many of the proposals that do not fit are compared with the user's run, in every frame.
-  private static let hiddenCountMax: Int = 8
-
   private let mode: RaceMode
   private(set) var pairs: ResultPairs
 
@@ -26,19 +23,14 @@ struct RaceResults {
 
   var title: String {
     let rows = mode.report.rows
-    let scope = pairs.count < rows.count ? "Results: the last \(pairs.count) of \(rows.count)" : nil
-    if pairs.cutsNotes && rows.last.flatMap(mode.difference) != nil { return (scope ?? "Results") + "; your run differed" }
-    guard let scope else { return "Results in message delays" + (mode.unit == .time ? ", to scale in time" : "") }
-    let hidesDifference = rows.dropLast(pairs.count).suffix(Self.hiddenCountMax).contains { mode.difference(in: $0) != nil }
-    return scope + (hidesDifference ? "; your run differed in an earlier one" : "")
+    if pairs.count < rows.count { return "Results: the last \(pairs.count) of \(rows.count)" }
+    return "Results in message delays" + (mode.unit == .time ? ", to scale in time" : "")
   }
 
-  /// The line under a pair says where it was proposed and who won. Another says if the user's own run turned out differently.
+  /// The line under a pair says where it was proposed and who won.
   private func notes(on row: RaceRow) -> [StyledText] {
     let origin = mode.race.fast.settings.siteName(of: row.request.client) ?? nodeName(row.request.client)
-    let winner = StyledText("  from \(origin): ", .dim) + verdict(on: row)
-    guard let difference = mode.difference(in: row) else { return [winner] }
-    return [winner, StyledText("  " + difference, .warning)]
+    return [StyledText("  from \(origin): ", .dim) + verdict(on: row)]
   }
 
   private func verdict(on row: RaceRow) -> StyledText {
@@ -64,6 +56,7 @@ extension Race {
     result.timeText = row.precision.text(progress.microseconds)
     guard progress.retryCount > 0 || result.outcome == .lost else { return result }
     // This client does not give up on a value that was lost.
+    result.isCountable = false
     result.steps.insert(RequestResult.Step(nil, microseconds: 0), at: 0)
     result.outcome = result.committedAfter == nil ? .waiting : .retried
     result.reasons = [progress.retryCount > 0 ? "the client sent it again" : "the client will send it again"]
@@ -83,18 +76,12 @@ extension CommitTrack {
 }
 
 extension RaceReport {
-  /// The request that the lanes draw: the latest or, of rivals, the one that waits longest on the fast track.
-  var shownRow: RaceRow? {
-    let rivals = rows.reversed().prefix { $0.proposedAt == rows.last?.proposedAt }
-    return rivals.max { $0.fastProgress.microseconds < $1.fastProgress.microseconds }
-  }
-
   var banner: Banner {
     switch tone {
     case .neutral: Banner(text: headline, role: .text)
     case .waiting: Banner(text: headline, role: .candidate)
     case .elected: Banner(text: headline, role: .leader)
-    case .won(let track): Banner(text: headline, role: track.laneRole)
+    case .leads(let track), .won(let track): Banner(text: headline, role: track.laneRole)
     }
   }
 }

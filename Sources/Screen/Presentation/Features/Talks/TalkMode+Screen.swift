@@ -52,7 +52,7 @@ extension TalkMode: ScreenMode {
   }
 
   func describe(in context: inout RenderContext, of session: Session, isInFront: Bool) {
-    guard let news = news(at: session.bookmark, isMoving: session.playback.movement != nil) else { return }
+    guard let news = news(at: session.bookmark, played: context.stepNews) else { return }
     context.stepNews = news
     context.ui.changesStart = reader.movementStart(at: session.bookmark) ?? context.ui.changesStart
   }

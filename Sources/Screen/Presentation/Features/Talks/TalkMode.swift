@@ -44,10 +44,16 @@ struct TalkMode: Sendable {
 
   func isOnDetour(at place: Bookmark) -> Bool { isSuspended || reader.phase(at: place) == .away }
 
-  /// The news of the slide, from the start of its movement. Nil if the speaker has stepped to an event of their own choice.
-  func news(at place: Bookmark, isMoving: Bool) -> News? {
-    guard !isOnDetour(at: place), !reader.wasSteppedTo, isMoving || place.event == reader.stop.event else { return nil }
-    return reader.stop.news
+  /// The news of the slide. Nil if the speaker has stepped to an event of their own choice.
+  ///
+  /// - Parameter played: What the movement has shown so far, because a headline may not run ahead of the picture.
+  func news(at place: Bookmark, played: News?) -> News? {
+    guard !isOnDetour(at: place), !reader.wasSteppedTo else { return nil }
+    let stop = reader.stop
+    let hasHappened = stop.news?.items.allSatisfy { $0.event <= place.event } == true
+    if place.event == stop.event || (hasHappened && stop.news?.lead.kind.isMoment == true) { return stop.news }
+    if let played, !played.isQuiet, played.lead.event > stop.firstEvent { return News([played.lead.withoutReasons]) }
+    return reader.position > 0 ? reader.stops[reader.position - 1].news : nil
   }
 
   /// Whether there is a footer. Otherwise the last line is left to the slide.

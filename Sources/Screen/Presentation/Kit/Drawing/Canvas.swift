@@ -27,12 +27,19 @@ struct Canvas: Sendable {
   func blank(size: Size) -> Canvas {
     var canvas = self
     canvas.picture = PictureCanvas(size: size, glyphs: glyphs)
+    canvas.columns = columns
     return canvas
   }
 
   var buffer: CellBuffer {
     _read { yield picture.buffer }
     _modify { yield &picture.buffer }
+  }
+
+  /// The columns of the last board that was drawn, in this frame or an earlier one.
+  var columns: ShownColumns? {
+    get { picture.columns }
+    set { picture.columns = newValue }
   }
 
   var glyphs: GlyphSet { picture.glyphs }

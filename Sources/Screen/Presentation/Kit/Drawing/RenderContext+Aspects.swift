@@ -25,6 +25,7 @@ extension RenderContext.UIState {
     if !aspects.contains(.message) { selectedMessage = nil }
     if !aspects.contains(.time) {
       time = nil
+      playedFrom = nil
       restProgress = 1
     }
   }

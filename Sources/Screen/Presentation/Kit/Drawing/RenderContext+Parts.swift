@@ -8,7 +8,7 @@ extension RenderContext {
   func cluster(with part: ClusterView.Part) -> ClusterView {
     var view = cluster
     if case .resultSummary = part, let run = source.run {
-      view.resultSummary = run.resultSummary(reusing: answeredResults, classicWaits: backgroundRace.classicWaits(for: run))
+      view.resultSummary = run.resultSummary(reusing: answeredResults)
       let comparison = backgroundRace.comparison(for: run)
       view.resultSummary?.verdict = comparison?.sentence
       view.resultSummary?.comparison = comparison?.table ?? []

@@ -38,6 +38,8 @@ struct RenderContext: Sendable {
     var isAnimated = false
     /// The simulated time to draw while messages move. Nil for a still picture of the current event.
     var time: UInt64?
+    /// The event from which the run has played to this one. Nil if the cursor came here in another way.
+    var playedFrom: Int?
     /// Descriptions of a live cluster's latest events. Set only while the screen is following the cluster.
     var liveLines: [EventLine]?
     /// One line per follower of a live cluster, saying whether it proposes on the fast or the classic track, and why.

@@ -124,7 +124,7 @@ extension Playback {
 
   /// Advances simulated time, and plays the events that fall due.
   private mutating func advanceScene(milliseconds: Int, in run: inout Run, _ around: Surroundings) -> Update {
-    var current = scene(at: run.bookmark) ?? Scene(position: run.bookmark, pace: Pace(at: run.cluster.time))
+    var current = scene(at: run.bookmark) ?? Scene(at: run)
     let timeBefore = current.pace.time
     let isPageMoving = movement != nil
     let action = movement?.action

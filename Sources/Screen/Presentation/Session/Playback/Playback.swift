@@ -10,8 +10,16 @@ struct Playback: Sendable {
   struct Scene: Sendable {
     var position: Bookmark
     var pace: Pace
+    /// The event at which playing began.
+    let start: Int
     /// How far the tokens have glided toward their resting places since simulated time stopped, from 0 to 1.
     var restProgress: Double = 1
+
+    init(at run: Run, start: Int? = nil, holding hold: Double = 0) {
+      position = run.bookmark
+      pace = Pace(at: run.cluster.time, holding: hold)
+      self.start = start ?? run.cursor
+    }
   }
 
   /// Events that play once: those of a lesson's page, or those that follow an action on a stage.
@@ -72,7 +80,7 @@ struct Playback: Sendable {
   mutating func startMovement(to end: Int, in run: Run) {
     movement = Movement(from: run.cursor, to: end)
     guard scene(at: run.bookmark) == nil else { return }
-    scene = Scene(position: run.bookmark, pace: Pace(at: run.cluster.time, holding: Self.openingHoldMilliseconds))
+    scene = Scene(at: run, holding: Self.openingHoldMilliseconds)
   }
 
   /// Plays on from the action at the run's cursor to its result.

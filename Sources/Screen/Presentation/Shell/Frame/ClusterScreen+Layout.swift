@@ -72,6 +72,7 @@ extension ClusterScreen {
     canvas.showsKeyHints = !isExported
     canvas.showsSheets = context.ui.paintsVectors
     canvas.tokenPlaces = input.tokenPlaces
+    canvas.columns = input.columns
     return canvas
   }
 

@@ -41,12 +41,14 @@ struct InputState: Sendable {
   var hits: [HitArea] = []
   var hosted = HostedParts()
   var tokenPlaces = TokenPlaces()
+  var columns: ShownColumns?
   var dragged: HitArea?
 
   mutating func remember(_ frame: Canvas) {
     hits = frame.hits
     hosted = frame.hosted
     tokenPlaces = frame.tokenPlaces
+    columns = frame.columns
   }
 
   mutating func remember(_ answer: String, inPrompt name: String) {

@@ -7,9 +7,9 @@ extension EventWording {
     let name = nodeName(node)
     switch step {
     case .released(let index, let proposer):
-      return line(node, "releases index \(index), so that \(nodeName(proposer)) may commit it directly", .neutral, .e6)
+      return line(node, "allows \(nodeName(proposer)) to commit index \(index) directly", .neutral, .e6)
         .because("\(nodeName(proposer)) asked to count for itself. It needs a majority of acknowledgements or a fast quorum of votes.")
-        .inGeneral("A leader releases entries only while the fast track is open, so that no membership change is under way.")
+        .inGeneral("A leader allows direct commits only while the fast track is open, so that no membership change is under way.")
     case .acknowledgementCounted(let index, let voter, let count):
       return copyCounted(node, voter, "acknowledgement of index \(index)", count, .leaderApproved)
     case .voteCounted(let index, let voter, let count):
@@ -17,7 +17,7 @@ extension EventWording {
     case .committedByAcknowledgements(let from, let to, let count):
       let text = "commits \(committedValues(node, from + 1, to)) directly: \(Self.acknowledgers(count, areSeveral: from + 1 < to))"
       return line(node, text, .classicCommit, .e6)
-        .because("The leader has released index \(to), and \(name) has counted acknowledgements from \(nodeNames(count.agreeing)).")
+        .because("The leader allows a direct commit of index \(to), and \(name) has acks from \(nodeNames(count.agreeing)).")
         .inGeneral("An entry of the leader's term is committed once a majority has it on disk, whichever node finds that out.")
         .comparing(count.comparisons)
     case .committedByVotes(let index, let count):
@@ -25,13 +25,13 @@ extension EventWording {
       return line(node, "commits \(committedValues(node, index, index)) directly, on the fast track: it has \(votes)", .fastCommit, .e6)
         .because("\(name) has counted votes from \(nodeNames(count.agreeing)). A leader's acknowledgement counts as its vote.")
         .inGeneral(
-          "The leader has appended and released this value, and all earlier indexes are committed, so every later leader keeps it."
+          "The leader has appended this value for a direct commit, and all earlier indexes are committed, so every later leader keeps it."
         )
         .comparing(count.comparisons)
     case .readHeld(let index, let from):
       return line(node, "holds \(whose(from, at: node)) read until it knows that index \(index) is committed", .read, .e6)
         .because(
-          "\(name) has released index \(index), so the proposer may already have answered its client, and the read must include that write. "
+          "\(name) has allowed a direct commit of index \(index), so a client may have its answer, and the read must include that write. "
             + "But as far as \(name) knows, the entry can still be lost.")
     case .votesExpired(let index):
       return line(node, "discards the votes for index \(index), which it could not decide for an election timeout", .refused, .e7)

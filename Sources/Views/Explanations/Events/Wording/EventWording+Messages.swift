@@ -82,7 +82,7 @@ extension EventWording {
   }
 
   func rejected(_ node: NodeID, _ reason: RejectionReason) -> Line {
-    let (text, rule, principle): (String, Rule?, String) = reason.words(at: node, event: event, request: facts.requestName)
+    let (text, rule, principle): (String, Rule?, String) = reason.words(at: node, event: event, request: facts.requestName(at: node))
     for case .replaced(_, let other, let newer) in claims.details {
       guard case .leads(let term) = reason else { break }
       let text: String =

@@ -26,8 +26,8 @@ extension Wording {
     case .settingOff(proposer): ", because it runs without direct commits"
     case .settingOff(let leader): ", because its leader, \(nodeName(leader)), runs without direct commits"
     case .notReleased(let leader):
-      ", because \(nodeName(leader)) appended it without a release. That takes a proposer that asks for one, and an open fast track"
-    case .releaseNotReceived: " until it accepts an append that releases that index"
+      ", because \(nodeName(leader)) did not allow it when it appended the entry. The proposer has to ask, and the fast track has to be open"
+    case .releaseNotReceived: " until it accepts the leader's append that allows it"
     case .unappliedChange: " until it has applied the membership changes in its log"
     case .earlierIndex(let index): " on these votes until it knows that index \(index) is committed"
     }

@@ -205,7 +205,7 @@ extension Run {
     let next: LogIndex = (cluster.leader.flatMap(cluster.node)?.knownCommit ?? cluster.commits.lastIndex) + 1
     let isProposed: Bool =
       cluster.nodes.contains { $0.lastLogIndex >= next || $0.slotEntries.contains { $0.index >= next } }
-      || !cluster.pendingProposals.isEmpty || cluster.requests.last.map(cluster.isLost) == true
+      || cluster.pendingProposals.contains { $0.entry.index >= next || $0.entry.index == 0 }
     func isLagging(_ id: NodeID) -> Bool { cluster.leader.map { $0 != id } == true && !Goal(subject: .lag(id)).isDecided(in: cluster) }
     // With nothing to commit, another running node's lag says more than how this one could be elected.
     let others: [NodeID] = isProposed ? [] : cluster.nodes.filter { $0.isAlive && $0.lastLogIndex + 1 < next }.map { $0.id }

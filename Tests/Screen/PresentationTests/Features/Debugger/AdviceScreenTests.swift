@@ -25,11 +25,18 @@ import Testing
     #expect(answer.contains("its own log is more up to date") && !answer.contains("could win"), "\(answer)")
   }
 
+  @Test func anIndexThatNobodyHasProposedIsNoTopic() throws {
+    let driver = try ScreenDriver()
+    for line in ["fast off", "cut 2>1", "propose 2 x", "tick"] { driver.command(line) }
+    driver.type("W")
+    #expect(driver.picture(120, 50).contains(/│ +elect S2 +fast track/))
+  }
+
   @Test(
     "can be typed into the palette as it is printed",
     arguments: [
       ["propose 2 x"], ["propose 1 x", "drop all"], ["propose 2 x", "deliver all", "crash 1"], ["propose 1 x", "isolate 1"],
-      ["fast off", "cut 2>1", "propose 2 x", "tick"], ["crash 3", "crash 4", "crash 5", "propose 1 x"],
+      ["crash 3", "crash 4", "crash 5", "propose 1 x"],
     ])
   func typed(lines: [String]) throws {
     let driver = try ScreenDriver()

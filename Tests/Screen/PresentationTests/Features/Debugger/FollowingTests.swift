@@ -61,7 +61,7 @@ import Testing
 
   @Test func aMessageIsInFlightForOneTripAtMost() throws {
     let keys = ":slow 4 150\n5xp\n}}}4p\n}K" + String(repeating: "}", count: 11)
-    let trips = try life(of: "y", after: keys, in: "seed=18310 recommended").waits.filter { $0.cause.contains("in flight") }
+    let trips = try life(of: "y", after: keys, in: "seed=18310 recommended").waits.filter { $0.cause.contains("a slow link") }
     let longest = try #require(trips.map(\.microseconds).max())
     #expect((150_000..<200_000).contains(longest))
   }

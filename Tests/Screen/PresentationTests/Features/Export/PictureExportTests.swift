@@ -64,7 +64,7 @@ import Testing
     #expect(lines.first?.isEmpty == false && lines.last?.isEmpty == false && lines.contains { !$0.hasPrefix(" ") })
     switch part {
     case .logs: #expect(text.contains("S5 follower") && text.contains("x t1 ✓") && !text.contains("Votes"))
-    case .votes: #expect(text.contains("to commit fast") && !text.contains("follower"))
+    case .votes: #expect(text.contains("committed it fast") && !text.contains("follower"))
     case .messages: #expect(text.contains("S3→all propose x"))
     case .cluster: #expect(text.contains(/┄ S\d LEADER/))
     case .race: #expect(text.contains("Classic Raft"))

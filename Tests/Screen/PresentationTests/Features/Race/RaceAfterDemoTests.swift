@@ -43,22 +43,13 @@ import Testing
     }
   }
 
-  @Test func aClassicRequestIsComparedWithTheClassicLane() throws {
-    let driver = try presenting("fast")
-    driver.type("fp\n")
-    driver.command("delay 2>1 by 200")
-    driver.command("settle")
-    driver.type("F")
-    #expect(driver.shows("Your run differed: classic"))
-  }
-
-  @Test func afterACollisionANodeSaysThatItNeedsAQuietPeriod() throws {
+  @Test func afterACollisionANodeSaysWhyItAvoidsTheFastTrack() throws {
     let driver = try presenting("recommended")
     driver.application.present(false)
     driver.type("P")
     driver.command("settle")
     for (node, reason) in [
-      (2, "quiet period"), (2, "counted the votes"), (3, "quiet period"), (3, "quiet period"), (3, "counted the votes"),
+      (2, "collisions"), (2, "counted the votes"), (3, "collisions"), (3, "collisions"), (3, "counted the votes"),
     ] {
       driver.type("\(node)p\n")
       driver.command("settle")

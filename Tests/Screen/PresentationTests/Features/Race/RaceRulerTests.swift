@@ -39,7 +39,7 @@ import Testing
         #expect(widths.count == 1, screen)
         #expect(String(ruler).matches(of: /\d+/).map { Int($0.0) } == marks.indices.map { $0 + 1 }, screen)
 
-        let lanes = lanes(in: rows, marks: marks + [size.width])
+        let lanes = lanes(in: rows, marks: marks + [size.width], of: race.fast)
         try #require(lanes.count == 2, screen)
         #expect(lanes.map(\.statedDelays).max() == marks.count, screen)
         for (lane, run) in zip(lanes, [race.fast, race.classic]) {
@@ -52,10 +52,13 @@ import Testing
     #expect(laneCount > 0)
   }
 
-  private func lanes(in rows: [[Character]], marks: [Int]) -> [Lane] {
+  private func lanes(in rows: [[Character]], marks: [Int], of fast: Run) -> [Lane] {
     let titles = rows.indices.filter { rows[$0][0] == "─" }
     return zip(titles, titles.dropFirst() + [rows.count]).compactMap { top, end in
-      guard let count = String(rows[top]).firstMatch(of: /answered after (\d+)/).flatMap({ Int($0.1) }) else { return nil }
+      // Across a timer, the title has no count.
+      let value = String(rows[top]).firstMatch(of: /─ (?:Fast|Recommended)[^:]*: (\w)/).map { String($0.1) }
+      let recorded = fast.cluster.requestHistory.records.last { $0.value.tag == value }?.answer?.path.count
+      guard let count = String(rows[top]).firstMatch(of: /answered after (\d+)/).flatMap({ Int($0.1) }) ?? recorded else { return nil }
       var lane = Lane(statedDelays: count)
       for (left, right) in zip(marks, marks.dropFirst()) {
         var senders: Set<NodeID> = []

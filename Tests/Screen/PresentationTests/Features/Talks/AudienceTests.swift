@@ -60,7 +60,7 @@ import Testing
     let driver = try ScreenDriver()
     for line in ["put 1 k v", "settle", "read \(node) k", "settle"] { driver.command(line) }
     driver.press(.tab, .tab)
-    #expect(driver.shows("enough acks to confirm the read ✓"))
+    #expect(driver.shows("S1 confirmed the read with 3 acks"))
   }
 
   @Test("A value has its own colour, also in ASCII and across spans", arguments: [GlyphSet.unicode, .ascii])
@@ -102,7 +102,7 @@ import Testing
     driver.type("KtL")
     #expect(driver.picture(80, 24).contains(/▶ wins|↑wins/))
     driver.press(.tab, .tab)
-    #expect(driver.picture(120, 36).contains(/term \d +S\d +[◆●○◌· ]+elected/), "\(driver.picture(120, 36))")
+    #expect(driver.picture(120, 36).contains(/│ term \d .* won with 3 votes/), "\(driver.picture(120, 36))")
   }
 
   @Test("The message diagram has a column for each node") func lanes() throws {

@@ -63,8 +63,8 @@ import UserFiles
 
   @Test("A load is compared with the same requests in classic Raft, and the race agrees") func likeWithLike() throws {
     driver.command("load 50")
-    #expect(picture.contains(/FAST +\d+ +\d+% +3\d ms +4\d ms/))
-    #expect(picture.contains(/at leader +\d+ +\d+% +2\d ms +2\d ms/))
+    #expect(picture.contains(/FAST +\d+ +\d+% +3\d ms/))
+    #expect(picture.contains(/at leader +\d+ +\d+% +2\d ms/))
     let comparison = try #require(driver.words().firstMatch(of: /Over 50 requests, .*? ms\./))
     #expect(picture.contains(/fast keeps up +\d+ +3\d ms/))
     driver.type("F")

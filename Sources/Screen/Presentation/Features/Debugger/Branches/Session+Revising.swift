@@ -59,7 +59,11 @@ extension Session {
       simulation.autosave.noteChange(at: Bookmark(branch: revised.run.branch, event: revised.run.eventCount))
       return [.rest, .showNewest]
     }
-    guard let line = revised.nextLine else { return arrival + [.open(ActionsOverlay()), .inform(text)] }
+    guard let line = revised.nextLine else {
+      // The headline would otherwise tell the whole branch as if it had followed the last action.
+      if let run, let action = run.lastAction { playback.news.tell(resultOf: action, in: run) }
+      return arrival + [.open(ActionsOverlay()), .inform(text)]
+    }
     // Undo takes back the command and the replay one at a time.
     content.simulation?.history.finishAction()
     return arrival + perform(line, afterRevision: revision)

@@ -48,7 +48,7 @@ struct LifeOverlay: TextDialog {
   }
 
   func content(in room: Size, _ context: RenderContext) -> DialogContent {
-    guard let followed = context.followed, let run = context.source.run else { return DialogContent() }
+    guard let followed = context.followed else { return DialogContent() }
     let lines = followed.life.lines
     let current = Self.current(among: lines, context)
     let eventWidth = "\(followed.life.lastStep(upTo: .max))".count
@@ -59,9 +59,7 @@ struct LifeOverlay: TextDialog {
       if let revealed { line.isSelected = position == revealed || position == revealed + 1 }
       return line
     }
-    let places = followed.reader.whereabouts(in: run)
-    if !places.isEmpty { content.footer = [.paragraph(StyledText("Now: ", .dim) + StyledText(places), hangingIndent: 2)] }
-    let rowCount = (content.body + content.footer).flatMap { $0.wrapped(toColumns: room.width, context.ui.glyphs) }.count
+    let rowCount = content.body.flatMap { $0.wrapped(toColumns: room.width, context.ui.glyphs) }.count
     if rowCount > room.height || context.ui.paintsVectors, let longest = lines.first(where: { $0.isLongestWait }) {
       content.header = [.paragraph(StyledText("Longest wait: ", .warning, .bold) + StyledText(longest.text), hangingIndent: 2)]
     }

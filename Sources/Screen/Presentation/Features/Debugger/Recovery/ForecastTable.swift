@@ -4,6 +4,7 @@ import Raft
 import Runs
 import Simulation
 import TerminalUI
+import TextFormats
 
 /// Lays out a forecast: a line for each group of elections, with the voters' reports at one index or with what the winner overwrites.
 /// If the answer depends on a message or a write, both cases stand side by side.
@@ -55,9 +56,9 @@ struct ForecastTable {
 
   private func voters(of group: ElectionForecast.Group) -> StyledText {
     let isSelected = group.rows.contains { $0 == selected }
-    let names = example(of: group).voters.map { "\($0)" }.joined(separator: " ")
+    let example = example(of: group).voters.map { "\($0)" }.joined(separator: " ")
+    let names = group.quorumCount > 1 ? counted(group.quorumCount, "quorum") : example
     return StyledText((isSelected ? glyphs.pointer : " ") + names, .text, isSelected ? [.bold, .reverse] : [])
-      + StyledText(group.quorumCount > 1 ? " +\(group.quorumCount - 1)" : "", .dim)
   }
 
   private var votersWidth: Int { groups.reduce(" voters".columns) { max($0, voters(of: $1).columns) } + Self.gap }

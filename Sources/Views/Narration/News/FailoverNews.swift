@@ -1,0 +1,91 @@
+import ClusterView
+import ClusterViewBuilder
+import Explanations
+import Raft
+import Runs
+import Simulation
+import TextFormats
+
+/// Sums up an election that has followed the last action: who leads now, and what has become of the values that were open.
+struct FailoverNews {
+  /// The last event before the win.
+  let start: Int
+  private let step: StepFacts
+  private let action: Int
+  private let election: NewsItem
+  private let latest: NewsItem
+
+  /// How many of the latest requests are searched for open values.
+  private static let requestCountMax: Int = 64
+  /// The sentence takes the place of these.
+  private static let summedKinds: [NewsItem.Kind] = [.election, .commit, .secondCommit, .leadersCommit, .answer, .loss]
+
+  /// Returns nil unless the latest news is a moment after the present leader's election.
+  init?(_ run: Run, latest: NewsItem) {
+    guard latest.kind.isMoment, !latest.kind.isAction, latest.kind != .violation, latest.kind != .election else { return nil }
+    action = run.lastAction ?? 0
+    guard action < run.cursor, let win = run.milestones(in: action + 1...run.cursor).last(where: { $0.kind == .election }) else {
+      return nil
+    }
+    start = win.event - 1
+    step = StepFacts(run, since: start)
+    guard let election = LeaderNews(step: step).items.first(where: { $0.kind == .election }) else { return nil }
+    guard election.nodes.first == run.cluster.actingLeader else { return nil }
+    self.election = election
+    self.latest = latest
+  }
+
+  var news: News {
+    guard !Self.summedKinds.contains(latest.kind) else { return News([summary]) }
+    var aside = latest
+    aside.standing = .earlier
+    return News([summary, aside])
+  }
+
+  private var summary: NewsItem {
+    let requests = openRequests
+    let committed = requests.filter { $0.commit != nil }
+    let lost = requests.filter { $0.commit == nil && $0.loss != nil }
+    let waiting = requests.filter { $0.commit == nil && $0.loss == nil }
+    let fates = [fate("committed", of: committed), fate("lost", of: lost), fate("still open", of: waiting)].compactMap { $0 }
+    let commit = latestCommit
+    guard !fates.isEmpty || commit != nil else { return election }
+
+    let leadership = "\(nodeNames(election.nodes)) now leads term \(election.term ?? 0)"
+    let sentence = leadership + (fates.isEmpty ? ", and has committed its no-op." : "; \(list(fates)).")
+    let outcome: Headline.Tone = commit == nil ? .election : .commit
+    let kind: NewsItem.Kind = commit == nil ? .election : .commit
+    var item = NewsItem(kind, event: commit?.event ?? election.event, lost.isEmpty ? outcome : .fault, sentence)
+    item.nodes = election.nodes
+    item.term = election.term
+    item.indexes = commit.map { [$0.index] } ?? []
+    return item
+  }
+
+  /// The last commit since the election.
+  private var latestCommit: CommitRecord? {
+    let commits = step.cluster.commits
+    return commits[commits.lastIndex].flatMap { $0.event > start ? $0 : nil }
+  }
+
+  /// The writes that were neither answered nor lost before the last action.
+  private var openRequests: [RequestRecord] {
+    let records = step.cluster.requestHistory.records
+    var lostSince: [Int] = []
+    for milestone in step.run.milestones(in: max(action, 1)...step.run.cursor) {
+      if case .lost(let position, _) = milestone.development { lostSince.append(position) }
+    }
+    let positions = records.indices.suffix(Self.requestCountMax).filter { position in
+      let request = records[position]
+      if request.isRead { return false }
+      if request.commit == nil && request.loss != nil { return lostSince.contains(position) }
+      return request.answer?.event ?? .max >= action
+    }
+    return positions.map { records[$0] }
+  }
+
+  private func fate(_ word: String, of requests: [RequestRecord]) -> String? {
+    if requests.isEmpty { return nil }
+    return "\(requests.map { $0.value }.newsNames) \(requests.count == 1 ? "is" : "are") \(word)"
+  }
+}

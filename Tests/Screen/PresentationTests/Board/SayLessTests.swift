@@ -1,0 +1,64 @@
+import Narration
+import Presentation
+import Runs
+import Simulation
+import TerminalUI
+import Testing
+
+@Suite("What the screen says is true, and tells what comes next") struct SayLessTests {
+  private func screen(_ cluster: String, _ commands: String) throws -> ScreenDriver {
+    let settings = try ScenarioSettings.parse("cluster drop-when-down " + cluster)
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
+    for line in commands.split(separator: "; ") { driver.command(String(line)) }
+    return driver
+  }
+
+  @Test(arguments: [
+    ("classic", "partition 1 2 3 | 4 5; propose 1 x", "S1 has 1 ack, needs 3 to commit, and waits for S2,S3"),
+    ("classic", "partition 1 2 3 | 4 5; propose 1 x; deliver all MsgApp", "needs 3 to commit, and enough are in flight"),
+    ("classic", "partition 1 2 | 3 4 5; propose 1 x", "and cannot commit: S3,S4,S5 are cut off"),
+    ("fast", "crash 3 4 5; propose 2 x; deliver all MsgFastProp", "S1 cannot commit: S3,S4,S5 are down"),
+  ])
+  func aTallySaysWhatHappensNext(cluster: String, commands: String, sentence: String) throws {
+    let picture = try screen(cluster, commands).picture(140, 40)
+    #expect(picture.contains(sentence), "\(picture)")
+  }
+
+  @Test func everyOpenIndexHasARow() throws {
+    let picture = try screen("classic", "propose 1 x; propose 1 y; deliver all MsgApp; crash 1").picture(120, 36)
+    #expect(picture.contains(/index 2 +x +no leader/) && picture.contains(/index 3 +y +no leader/), "\(picture)")
+  }
+
+  @Test func aReplayDoesNotAnnounceItsFirstElection() throws {
+    let driver = try screen("fast", "isolate 5; tick 40; heal; settle; replay prevote")
+    driver.wait(5000)
+    driver.press(.escape)
+    let picture = driver.picture(120, 36)
+    #expect(picture.contains("The network is healed.") && !picture.contains("is elected"), "\(picture)")
+  }
+
+  @Test func aDroppedReadIsNamed() throws {
+    let run = try screen("nodes=3 classic", "crash 1; crash 2; campaign 3; read 3 k; tick 11").application.run
+    let drops = (1...run.cursor).flatMap { run.lines(of: $0) }.map(\.text).filter { $0.hasPrefix("drops") }
+    #expect(drops.count > 1 && drops.allSatisfy { $0.hasPrefix("drops the read of ‘k’") }, "\(drops)")
+  }
+
+  @Test func aSplitVoteBlamesNoAbsentNode() throws {
+    var run = try screen("seed=23 classic", "crash 1").application.run
+    let start = run.cursor
+    for node in 2...5 { _ = try run.perform(line: "campaign \(node)") }
+    let headline = try #require(run.news(since: start)).headline
+    #expect(!(headline.lead + headline.detail).contains("without"))
+    #expect(headline.lead.hasPrefix("The vote in term 2 is split"))
+  }
+
+  /// On each node's row, the first arrow must be that of the value that the node keeps.
+  @Test func rivalsAreDrawnInTheOrderOfTheirArrival() throws {
+    let script = "contend 2 x 3 y; deliver 2>4 MsgFastProp; deliver 3>5 MsgFastProp; deliver 2>1 MsgFastProp; deliver all MsgFastProp"
+    let driver = try screen("seed=7 fast", script)
+    let frame = driver.application.frame(size: Size(width: 140, height: 40), glyphs: .unicode)
+    let proposals = try BoardReader(frame).fans().filter { $0.label.hasPrefix("propose") }
+    let firstSenders = [1, 4, 5].map { node in proposals.first { $0.wires.contains { $0.to.map { "\($0)" } == "\(node)" } }?.wires[0].from }
+    #expect(firstSenders == [2, 2, 3], "\(frame.picture())")
+  }
+}

@@ -1,0 +1,169 @@
+import ClusterView
+import Raft
+import Runs
+import Simulation
+import TerminalUI
+import TestSupport
+import Testing
+
+@testable import Pictures
+@testable import Presentation
+
+@Suite("Every frame of a playing run tells its story") struct FilmTests {
+  private static let size = Size(width: 100, height: 30)
+  private static let modes = ["fast", "recommended", "classic"]
+  /// A commit, a collision, two failovers and a partition.
+  private static let stories = ["p\n", "P", "p\n}}K", "p\nK", ":partition 1 2\n2p\n4p\n"]
+
+  private func opening(_ mode: String, seed: UInt64) throws -> ScreenDriver {
+    let settings = try ScenarioSettings.parse("cluster nodes=5 seed=\(seed) \(mode) drop-when-down")
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
+    driver.application.isAnimationEnabled = true
+    return driver
+  }
+
+  /// Plays for a time, and hands over the first frame and each one that follows an event.
+  private func film(_ driver: ScreenDriver, milliseconds: Int, _ check: (CellBuffer) throws -> Void) rethrows {
+    var cursor: Int?
+    for _ in 0..<milliseconds / Pace.frameMilliseconds {
+      if cursor != driver.application.run.cursor { try check(driver.application.frame(size: Self.size, glyphs: .unicode)) }
+      cursor = driver.application.run.cursor
+      guard driver.application.wakeAfterMilliseconds != nil else { return }
+      _ = driver.application.elapse(milliseconds: Pace.frameMilliseconds)
+    }
+  }
+
+  /// Fifteen seeds in a row cover every story in every mode.
+  @Test func freePlayAndPresenting() throws {
+    for seed in Seeds.chosen(usual: 60, sample: [2, 6]) {
+      let driver = try opening(Self.modes[Int(seed % 3)], seed: seed)
+      driver.type((seed % 2 == 0 ? "v" : "") + Self.stories[Int(seed % 5)] + " ")
+      var widths: [Int: Int] = [:]
+      try film(driver, milliseconds: 24_000) { frame in
+        let errors = wordErrors(in: frame, driver.application.run.cluster) + columnErrors(in: frame, driver, &widths)
+        try #require(errors.isEmpty, "seed \(seed)\n\(frame.picture())")
+      }
+      #expect(!widths.isEmpty)
+    }
+  }
+
+  @Test func aFailoverRestsOnItsEnd() throws {
+    let driver = try opening("fast", seed: 1)
+    driver.type("vp\n}}K ")
+    var frames: [String] = []
+    film(driver, milliseconds: 24_000) { frames.append($0.picture()) }
+    let leader = try #require(driver.application.run.leaderID)
+    let ending = frames.drop { !$0.contains("S\(leader) now leads term 2; ‘x’ is committed.") }
+    #expect(ending.count > 10)
+    #expect(ending.allSatisfy { $0.contains("now leads term 2") && $0.contains("↑commits") })
+    #expect(!frames.contains { $0.contains("are dropped") })
+  }
+
+  @Test func theTalkNeverSpeaksAhead() throws {
+    let driver = try opening("fast", seed: 1)
+    driver.command("open fast-raft-in-ten-minutes")
+    driver.press(.escape)
+    for slide in 2...Sample.size(9, full: 23) {
+      _ = driver.application.frame(size: Self.size, glyphs: .unicode)
+      driver.press(.pageDown)
+      var widths: [Int: Int] = [:]
+      try film(driver, milliseconds: 60_000) { frame in
+        let errors = wordErrors(in: frame, driver.application.run.cluster) + columnErrors(in: frame, driver, &widths)
+        try #require(errors.isEmpty, "slide \(slide)\n\(frame.picture())")
+      }
+    }
+  }
+
+  @Test func aRaceHasOneClock() throws {
+    var leadCount = 0
+    for seed in Seeds.chosen(usual: 24, sample: [1]) {
+      let driver = try opening(Self.modes[Int(seed / 4 % 2)], seed: seed)
+      driver.type("vF" + ["P", "", "pK", "P"][Int(seed % 4)] + " ")
+      var rulers: Set<[Int]> = []
+      for _ in 0..<Sample.size(40, full: 150) where driver.application.wakeAfterMilliseconds != nil {
+        _ = driver.application.elapse(milliseconds: 250)
+        let frame = driver.application.frame(size: Self.size, glyphs: .unicode)
+        let picture = frame.picture()
+        let waits = picture.matches(of: /(\d+) ms so far/).map(\.1)
+        try #require(Set(waits).count <= 1, "seed \(seed)\n\(picture)")
+        let bars = (0..<frame.size.height).filter { String(frame.row($0).map(\.character)).contains("so far") }
+        let lengths = bars.map { y in frame.row(y).count { $0.style.attributes.contains(.reverse) } }
+        try #require(Set(lengths).count <= 1, "seed \(seed)\n\(picture)")
+        if let ruler = picture.split(separator: "\n").first(where: { $0.contains("│delay") }) {
+          rulers.insert(Array(ruler.enumerated().filter { $0.element == "│" }.map(\.offset).prefix(4)))
+        }
+        guard let lead = picture.firstMatch(of: /(fast track|fast lane|Classic Raft) leads: it (has answered|committed)/) else { continue }
+        leadCount += 1
+        let own = lead.1 == "Classic Raft" ? "classic" : "fast"
+        let isTrue = lead.2 == "committed" ? !picture.contains("\(own) 0/") : !picture.contains(try Regex(" \(own) +\\d+ ms so far"))
+        try #require(isTrue, "seed \(seed)\n\(picture)")
+      }
+      #expect(rulers.count == 1, "seed \(seed)")
+    }
+    #expect(leadCount > 0)
+  }
+
+  @Test func aMessageIsALabelForAnAudience() throws {
+    let driver = try opening("fast", seed: 1)
+    driver.type("vp\n ")
+    _ = driver.picture(100, 30)
+    driver.wait(1500)
+    let frame = driver.application.frame(size: Self.size, glyphs: .unicode)
+    let filled = (0..<frame.size.height).map { y in String(frame.row(y).filter { $0.style.attributes.contains(.reverse) }.map(\.character))
+    }
+    #expect(filled.contains { $0.contains(" vote x ") })
+  }
+
+  @Test func anAnimationHasTheSameWords() throws {
+    let driver = try opening("fast", seed: 1)
+    driver.type("p\n}}K ")
+    let start = driver.application.run.cursor
+    driver.wait(20_000)
+    let film = ScreenFilm(driver.application, size: Self.size, glyphs: .unicode, theme: Theme(name: "dark"))
+    let events = start...driver.application.run.cursor
+    for text in [film.animation(of: events, part: nil).text, film.recording(of: events).text] { #expect(text.contains("now leads term 2")) }
+  }
+
+  /// Compares what the sentences claim with the nodes' labels, the tallies and the cluster.
+  private func wordErrors(in frame: CellBuffer, _ cluster: Cluster) -> [String] {
+    let picture = frame.picture()
+    var errors: [String] = []
+    let committed = (0...cluster.commits.lastIndex).compactMap { cluster.commits[$0]?.value.tag }
+    for claim in picture.matches(of: /S(\d) commits ‘(\w)’/) {
+      let isStillCounting = picture.contains(try! Regex(" \(claim.2) +S.*  S\(claim.1) has \\d \\w+, needs"))
+      if !committed.contains(String(claim.2)) || isStillCounting { errors.append(String(claim.0)) }
+    }
+    for claim in picture.matches(of: /(?:; |and )‘(\w)’ is committed|client for ‘(\w)’/) {
+      if !committed.contains(String(claim.1 ?? claim.2 ?? "")) { errors.append(String(claim.0)) }
+    }
+    for claim in picture.matches(of: /S(\d) (?:is elected leader of|now leads) term (\d+)/) {
+      if !picture.contains(try! Regex("S\(claim.1) LEADER +t\(claim.2)")) { errors.append(String(claim.0)) }
+    }
+    for claim in picture.matches(of: /S(\d) won with/) {
+      if !cluster.elections.elections.contains(where: { $0.isWon && "\($0.candidate)" == claim.1 }) { errors.append(String(claim.0)) }
+    }
+    for row in picture.split(separator: "\n") where row.contains("enough are in flight") {
+      if row.prefix(while: { $0 != "┃" }).contains("·") { errors.append(String(row)) }
+    }
+    return errors
+  }
+
+  /// - Parameter widths: The width of the column in which each message was first drawn.
+  private func columnErrors(in frame: CellBuffer, _ driver: ScreenDriver, _ widths: inout [Int: Int]) -> [String] {
+    guard let columns = driver.application.input.columns, frame.picture().contains("log index") else { return [] }
+    let labelRow = (0..<frame.size.height).first { String(frame.row($0).map(\.character)).contains("log index") }! - 1
+    var errors: [String] = []
+    var x = columns.area.x
+    for place in columns.places {
+      defer { x += place.width }
+      guard place.column?.rank != .aside, let fan = place.fans.first else { continue }
+      if !frame[x, labelRow].character.isLetter { errors.append("no label at \(x)") }
+      for wire in fan.wires {
+        let first = widths[wire.message.number] ?? place.width
+        widths[wire.message.number] = first
+        if first != place.width { errors.append("the column at \(x) was \(first) wide") }
+      }
+    }
+    return errors
+  }
+}
