@@ -10,6 +10,10 @@ import Trials
     }
   }
 
+  @Test("A node of 0.10 is driven as its manual says, which keeps a snapshot from overtaking a change") func formerNode() {
+    #expect(EtcdLoopTrial.problem(seed: 7_120_021, fastPath: true, eventCount: 1000) == nil)
+  }
+
   /// Each search starts at a seed that is known to fail, to save time.
   @Test(
     "Without a fix, the trial finds its fault",

@@ -37,17 +37,17 @@ package struct EtcdLoopTrial {
     dice = LoopDice(seed: seed)
     habits = LoopHabits(drawnWith: &dice, fastPath: fastPath)
     hasNarrowTransport = dice.happens(percent: 15)
-    let isUpgraded: Bool = dice.happens(percent: 85)
+    let startsUpgraded: Bool = dice.happens(percent: 85)
     config.rules.revision = revision
     config.enableFastPath = fastPath
     config.seed = seed
     config.electionTicks = 5
-    if isUpgraded && dice.happens(percent: 30) { config.readOnlyOption = .leaseBased }
+    if startsUpgraded && dice.happens(percent: 30) { config.readOnlyOption = .leaseBased }
     if dice.happens(percent: 20) { config.sizePerMessageMax = 0 }
-    try found(isUpgraded: isUpgraded)
+    try found(startsUpgraded: startsUpgraded)
   }
 
-  private mutating func found(isUpgraded: Bool) throws {
+  private mutating func found(startsUpgraded: Bool) throws {
     let founders: [NodeID] = (1...dice.pick(from: [1, 2, 3, 3, 3, 3, 4, 5])).map { NodeID($0) }
     let isDurable: Bool = dice.happens(percent: 50)
     let foundsBySnapshot: Bool = dice.happens(percent: 30)
@@ -56,7 +56,7 @@ package struct EtcdLoopTrial {
     for number in 1...Self.nodeCount {
       let id = NodeID(number)
       var node = LoopNode(config: formerConfig(of: id), habits: .none, isDurable: isDurable, disk: disk)
-      if isUpgraded { node.upgrade(to: currentConfig(of: id), habits: habits) }
+      if startsUpgraded { node.upgrade(to: currentConfig(of: id), habits: habits) }
       try node.start()
       if founders.contains(id) && !foundsBySnapshot { try node.raw?.bootstrap(peers: founders.map { Peer(id: $0) }) }
       nodes.append(node)
@@ -79,6 +79,8 @@ package struct EtcdLoopTrial {
     former.seed = config.seed
     return former
   }
+
+  private func isUpgraded(_ position: Int) -> Bool { nodes[position].config.rules == config.rules }
 
   mutating func restart(_ position: Int) throws {
     let id: NodeID = nodes[position].config.id
@@ -110,7 +112,9 @@ package struct EtcdLoopTrial {
   mutating func deliver(_ message: Message, isLost: Bool = false) {
     let receiver: Int = Int(message.to) - 1
     let isCut: Bool = isolated.contains(message.to) || isolated.contains(message.from)
-    let arrives: Bool = !isLost && !isCut && nodes[receiver].raw != nil
+    // The manual of release 0.10 tells its applications to drop such a snapshot themselves.
+    let isDropped: Bool = message.kind == .snapshot && !isUpgraded(receiver) && nodes[receiver].raw?.isApplyingConfChange == true
+    let arrives: Bool = !isLost && !isCut && !isDropped && nodes[receiver].raw != nil
     if arrives { try? nodes[receiver].raw?.step(hasNarrowTransport ? message.withPlainFieldsOnly : message) }
     if message.kind == .snapshot { nodes[Int(message.from) - 1].raw?.reportSnapshot(message.to, succeeded: arrives) }
   }
@@ -125,7 +129,7 @@ package struct EtcdLoopTrial {
   /// Ends all faults, and requires that every voter's client can then write.
   private mutating func requireRecovery() throws {
     isolated = []
-    for position in nodes.indices where nodes[position].raw == nil || nodes[position].config.rules != config.rules { try restart(position) }
+    for position in nodes.indices where nodes[position].raw == nil || !isUpgraded(position) { try restart(position) }
     let countsBefore: [Int] = nodes.map { $0.clients.committedCount }
     let ticksMax: Int = 100 * config.electionTicks
     for _ in 0..<ticksMax {
