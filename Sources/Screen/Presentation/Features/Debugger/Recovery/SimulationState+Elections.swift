@@ -1,3 +1,4 @@
+import Raft
 import Runs
 import Simulation
 
