@@ -70,7 +70,8 @@ import Testing
     func append(_ data: [UInt8], at index: LogIndex, context: [UInt8] = []) async throws -> [Message] {
       let entry = Entry(
         term: 1, index: index, insertedBy: .leader, content: ContentID(node: 2, incarnation: 1, sequence: index), data: data)
-      var message = Message(kind: .append, to: 1, from: 2, term: 1, logTerm: 1, index: index - 1, entries: [entry], commit: index, fastPath: true)
+      var message = Message(
+        kind: .append, to: 1, from: 2, term: 1, logTerm: 1, index: index - 1, entries: [entry], commit: index, fastPath: true)
       message.context = context
       try await node.step(message)
       return try await drain(node)
