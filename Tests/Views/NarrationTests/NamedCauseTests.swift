@@ -52,7 +52,7 @@ import Testing
 
   @Test(arguments: [
     ("nodes=3 classic slow-disks", "propose 1 x", "crash 1", "S1 had not written ‘x’ to disk."),
-    ("nodes=5 fast", "crash 1; campaign 2; campaign 3; deliver 2>4", "deliver 3>5", "is split between S2 and S3"),
+    ("nodes=5 fast", "crash 1; campaign 2; campaign 3; deliver 2>4", "deliver 3>5", "The vote in term 2 is split."),
     ("nodes=5 fast slow-disks", "stall 3 on; propose 2 x", "deliver 2>3", "S2 and S3 have yet to write ‘x’ to disk"),
     ("nodes=5 fast", "add 6", "settle", "A majority is now 4 of 6 voters, and a fast quorum 5."),
     ("nodes=5 fast", "", "propose 2 \"one\\ntwo\"", "‘one two’"),

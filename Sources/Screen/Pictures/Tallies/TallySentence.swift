@@ -50,6 +50,15 @@ struct TallySentence {
     return voters.isEmpty ? [] : [view.list(voters) + " refused"]
   }
 
+  /// The voters that have yet to reply, but have given their one vote of the term to another candidate.
+  private var rivalVoters: [NodeID] {
+    guard tally.purpose == .election, noun == "vote" else { return [] }
+    let elections = view.tallies.filter { $0.purpose == .election && $0.title == tally.title && !$0.countsReports }
+    let rivals = elections.filter { $0.counter != tally.counter }.flatMap { $0.options }
+    let given: [VoteTally.Mark] = [.own, .counted, .inFlight]
+    return voters(.missing).filter { id in rivals.contains { given.contains($0.marks[id] ?? .missing) } }
+  }
+
   /// Such as `S4,S5 are down`.
   private var absences: [String] {
     let unreachable = voters(.unreachable)
@@ -76,7 +85,7 @@ struct TallySentence {
     }
     if option.hasLost { return ["\(counter) has another value at this index", "the index is taken"] }
     if tally.obstacle != nil || tally.isSpent { return formsWithoutFastQuorum }
-    let possibleCount = option.marks.values.count { $0 != .unreachable && $0 != .refused }
+    let possibleCount = option.marks.values.count { $0 != .unreachable && $0 != .refused } - rivalVoters.count
     if tally.fastQuorum == nil, let needed, possibleCount < needed { return formsOfStandstill }
     if need.isEmpty { return progress(half == nil ? "" : ", which is enough") }
     return isEnoughInFlight ? formsOfApproach : formsOfWaiting
@@ -94,7 +103,7 @@ struct TallySentence {
 
   /// Beside voters that are missing for good, says which ones the count can still get.
   private var formsOfWaiting: [String] {
-    let hasVoted = tally.options.flatMap { $0.marks }.filter { $0.value != .missing }.map { $0.key }
+    let hasVoted = tally.options.flatMap { $0.marks }.filter { $0.value != .missing }.map { $0.key } + rivalVoters
     let awaited = voters(.missing).filter { !hasVoted.contains($0) }
     let isHindered = !(refusals + absences).isEmpty
     guard isHindered, !awaited.isEmpty else { return progress(" " + goal) }
@@ -105,10 +114,19 @@ struct TallySentence {
   /// The line is out of reach until something is repaired.
   private var formsOfStandstill: [String] {
     let verdict = "cannot" + goal.dropFirst("to".count)
-    let reasons = (refusals + absences).joined(separator: "; ")
+    let reasons = causesOfStandstill.joined(separator: "; ")
     let plain = ["\(counter) has \(amount), and \(verdict)", "\(counter) \(verdict)"]
     if reasons.isEmpty { return ["\(progress), and \(verdict)"] + plain }
     return (["\(progress), and \(verdict)"] + plain).map { "\($0): \(reasons)" } + plain
+  }
+
+  /// Absent voters are not to blame for a split vote that they could not decide.
+  private var causesOfStandstill: [String] {
+    let taken = rivalVoters
+    if taken.isEmpty { return refusals + absences }
+    let causes = refusals + ["\(view.list(taken)) voted for \(taken.count == 1 ? "another" : "others")"]
+    let freeCount = option.marks.count - voters(.refused).count - taken.count
+    return freeCount < needed ?? 0 ? causes : causes + absences
   }
 
   private func forms(ofEntryFrom term: Term, awaiting index: LogIndex) -> [String] {

@@ -42,8 +42,8 @@ struct LeaderNews {
     step.milestones { if case .voteSplit(let split) = $0 { split } else { nil } }.reversed().map { found in
       let split = found.value
       let candidates = Subject(split.shares.map { $0.candidate })
-      let sentence = "The vote in term \(split.term) is split" + (candidates.isOne ? "." : " between \(candidates.names).")
-      var item = NewsItem(.splitVote, event: found.event, .election, sentence, about: candidates)
+      // More candidates can join the term after it is split, so the sentence names none.
+      var item = NewsItem(.splitVote, event: found.event, .election, "The vote in term \(split.term) is split.", about: candidates)
       item.term = split.term
       return item
     }

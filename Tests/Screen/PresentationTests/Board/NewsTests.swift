@@ -228,7 +228,7 @@ import Testing
   @Test(
     "L stops at each textbook moment, and H comes back to it",
     arguments: [
-      ("classic nodes=4", "cut 1 3; cut 2 4; campaign 2; campaign 3", "The vote in term 2 is split between S2 and S3."),
+      ("classic nodes=4", "cut 1 3; cut 2 4; campaign 2; campaign 3", "The vote in term 2 is split."),
       ("classic", "isolate 4; campaign 4", "S4 did not win term 2: it had 1 of the 3 votes needed."),
       ("classic", "campaign 2", "S1 steps down: it has heard of term 2."),
       ("classic nodes=3", "isolate 1; propose 1 x; campaign 2; settle; heal", "S1 drops ‘x’, which conflicts with S2's log."),

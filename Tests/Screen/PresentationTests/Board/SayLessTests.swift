@@ -18,6 +18,8 @@ import Testing
     ("classic", "partition 1 2 3 | 4 5; propose 1 x; deliver all MsgApp", "needs 3 to commit, and enough are in flight"),
     ("classic", "partition 1 2 | 3 4 5; propose 1 x", "and cannot commit: S3,S4,S5 are cut off"),
     ("fast", "crash 3 4 5; propose 2 x; deliver all MsgFastProp", "S1 cannot commit: S3,S4,S5 are down"),
+    ("classic", "crash 1; campaign 2; campaign 3", "S2 has 1 vote, needs 3 to win, and waits for S4,S5"),
+    ("classic", "crash 1; campaign 2; campaign 3; campaign 4; campaign 5", "and cannot win: S3,S4,S5 voted for others"),
   ])
   func aTallySaysWhatHappensNext(cluster: String, commands: String, sentence: String) throws {
     let picture = try screen(cluster, commands).picture(140, 40)
@@ -49,7 +51,7 @@ import Testing
     for node in 2...5 { _ = try run.perform(line: "campaign \(node)") }
     let headline = try #require(run.news(since: start)).headline
     #expect(!(headline.lead + headline.detail).contains("without"))
-    #expect(headline.lead.hasPrefix("The vote in term 2 is split"))
+    #expect(headline.lead.hasPrefix("The vote in term 2 is split."))
   }
 
   /// On each node's row, the first arrow must be that of the value that the node keeps.
