@@ -43,14 +43,14 @@ extension RawNode {
   /// Whether the node needs an acknowledgement when a write completes, even if the write has no snapshot.
   @inline(__always)
   var hasUnstableState: Bool {
-    if !replica.log.unstable.entries.isEmpty { return true }
+    if !replica.log.unstable.held.isEmpty { return true }
     return replica.fastPath && (replica.slots.hasUnstableWrites || !replica.proposer.isIncarnationStable)
   }
 
   /// Builds the acknowledgement of a write of all unstable state.
   @inline(__always)
   mutating func writeAcknowledgement() -> WriteAcknowledgement {
-    let last = replica.log.unstable.entries.isEmpty ? EntryPosition(term: 0, index: 0) : replica.log.lastPosition
+    let last = replica.log.unstable.held.isEmpty ? EntryPosition(term: 0, index: 0) : replica.log.lastPosition
     return WriteAcknowledgement(
       term: replica.term, last: last, incarnation: replica.proposer.incarnation, slotSequence: replica.fastPath ? replica.slots.sequence : 0
     )

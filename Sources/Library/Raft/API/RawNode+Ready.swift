@@ -23,14 +23,15 @@ extension RawNode {
     if replica.log.unstable.hasNextEntries { ready.entries = replica.log.unstable.nextEntries }
     let delaysSlots = replica.broken.contains(.slotsWrittenAfterEntries) && !ready.entries.isEmpty
     if !delaysSlots && replica.slots.hasNextWrites { ready.slotWrites = replica.slots.nextWrites }
-    if !awaitsDurableTerm {
+    let deliversEntries: Bool = replica.log.applying < replica.log.knownCommit && !awaitsDurableTerm
+    if deliversEntries {
       do { ready.committedEntries = try replica.log.nextCommittedEntries(allowUnstable: appliesUnstable) } catch {
         replica.handleReadFailure("the entries to apply", error)
       }
     }
     let hasMovedEntry: Bool = replica.fastPath && ready.committedEntries.hasMovedEntry
     if hasMovedEntry { Self.restoreProposedIDs(in: &ready.committedEntries) }
-    if ready.committedEntries.isEmpty && hasEntriesToApply { replica.halt("storage has none of the entries to apply") }
+    if deliversEntries && ready.committedEntries.isEmpty && hasEntriesToApply { replica.halt("storage has none of the entries to apply") }
     if replica.log.hasNextOrInProgressSnapshot { ready.snapshot = replica.log.unstable.nextSnapshot }
     let writesNewTerm = replica.term != previousHardState.term
     takeState(into: &ready)
@@ -53,7 +54,8 @@ extension RawNode {
 
   @inline(__always)
   var hasEntriesToApply: Bool {
-    replica.haltReason == nil && replica.log.hasNextCommittedEntries(allowUnstable: appliesUnstable) && !awaitsDurableTerm
+    guard replica.log.applying < replica.log.knownCommit else { return false }
+    return replica.haltReason == nil && replica.log.hasNextCommittedEntries(allowUnstable: appliesUnstable) && !awaitsDurableTerm
   }
 
   /// Rule R19: nothing is applied until the current term is durable. Otherwise a crash could return the node to a term before the commit,

@@ -378,7 +378,7 @@ extension RawNode {
     if replica.hardState != previousHardState && !replica.hardState.isEmpty { return true }
     return replica.log.unstable.nextSnapshot != nil || !replica.readStates.isEmpty || replica.slots.hasNextWrites
       || !replica.fastOutcomes.isEmpty || !replica.fastHandovers.isEmpty || !replica.placements.isEmpty
-      || replica.snapshotRequest != nil || hasVotesToRelease
+      || replica.snapshotRequest != nil || !slotCheck.heldVotes.isEmpty && hasVotesToRelease
   }
 }
 

@@ -34,9 +34,9 @@ struct SlotStorageCheck: Sendable {
 }
 
 extension RawNode {
-  /// Whether the next `Ready` may release votes.
+  /// Whether the next `Ready` may release the votes that are held.
   var hasVotesToRelease: Bool {
-    if slotCheck.heldVotes.isEmpty || replica.haltReason != nil { return false }
+    if replica.haltReason != nil { return false }
     if !slotCheck.isWaiting { return true }
     // A storage may show a write before it is synced. The votes can then follow that write, instead of a later one.
     return isAsync && (try? replica.log.storage.initialState())?.slots.isEmpty == false

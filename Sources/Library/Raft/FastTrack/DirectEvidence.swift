@@ -30,7 +30,7 @@ package struct DirectEvidence: Hashable, Sendable {
   mutating func forget(through index: LogIndex) {
     if released <= index { released = 0 }
     votes.forget(through: index)
-    acknowledgements.removeAll { $0.index <= index }
+    if acknowledgements.contains(where: { $0.index <= index }) { acknowledgements.removeAll { $0.index <= index } }
   }
 }
 

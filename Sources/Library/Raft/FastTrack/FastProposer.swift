@@ -36,6 +36,10 @@ package struct FastProposer: Hashable, Sendable {
   var isSuspended = false
   /// The proposals in flight, oldest first.
   private(set) var inFlight = FrontTrimmedArray<Pending>()
+  /// Whether every proposal in flight still targets its first index, and those indexes ascend. That spares most scans of `inFlight`.
+  private(set) var isInOrder: Bool = true
+  /// How many proposals in flight are marked as resolved.
+  private var resolvedCount: Int = 0
   /// The proposals that lost their indexes and have yet to be submitted as classic proposals (rule E4).
   private(set) var lost: [Pending] = []
   package var pending: [Pending] { lost.isEmpty ? inFlight.elements : lost + inFlight.elements }
@@ -96,6 +100,7 @@ package struct FastProposer: Hashable, Sendable {
 extension FastProposer {
   /// Starts tracking a proposal that targets `entry.index`.
   package mutating func add(_ entry: Entry, moveTerm: Term = 0) {
+    if !inFlight.isEmpty && entry.index <= inFlight[inFlight.count - 1].entry.index { isInOrder = false }
     inFlight.append(Pending(entry: entry))
     inFlight[inFlight.count - 1].move.term = moveTerm
     inFlight[inFlight.count - 1].foreignEntryCountBefore = contention.foreignEntryCount
@@ -108,6 +113,7 @@ extension FastProposer {
     inFlight[position].lostAt = nil
     inFlight[position].ticks = 0
     inFlight[position].attempt += 1
+    isInOrder = false
     inFlight[position].entry.index = index
     firstIndex = min(firstIndex, index)
     lastIndex = max(lastIndex, index)
@@ -118,6 +124,7 @@ extension FastProposer {
     inFlight[position].lostAt = inFlight[position].entry.index
     inFlight[position].ticks = ticks
     inFlight[position].entry.index = 0
+    isInOrder = false
   }
 
   /// Makes a proposal due for retransmission on the next tick.
@@ -132,25 +139,37 @@ extension FastProposer {
   }
 
   /// Marks a proposal as resolved. The next ``removeResolved()`` removes it.
-  mutating func markResolved(_ position: Int) { inFlight[position].isResolved = true }
+  mutating func markResolved(_ position: Int) {
+    if !inFlight[position].isResolved { resolvedCount += 1 }
+    inFlight[position].isResolved = true
+  }
 
-  /// Removes the resolved proposals. This takes linear time, so call it once per message rather than once per proposal.
+  /// Removes the resolved proposals. If they are not the oldest, this takes linear time, so call it only once per message.
   mutating func removeResolved() {
-    var count = 0
-    while count < inFlight.count && inFlight[count].isResolved { count += 1 }
-    inFlight.removeFirst(count)
+    var oldestCount: Int = 0
+    while oldestCount < inFlight.count && inFlight[oldestCount].isResolved { oldestCount += 1 }
+    if oldestCount > 0 { inFlight.removeFirst(oldestCount) }
+    if oldestCount < resolvedCount { inFlight.removeAll { $0.isResolved } }
+    resolvedCount = 0
     firstIndex = .max
     lastIndex = 0
-    var isAnyResolved = false
-    for position in inFlight.indices {
-      if inFlight[position].isResolved {
-        isAnyResolved = true
-      } else if inFlight[position].lostAt == nil {
-        firstIndex = min(firstIndex, inFlight[position].entry.index)
-        lastIndex = max(lastIndex, inFlight[position].entry.index)
-      }
+    if isInOrder && !inFlight.isEmpty {
+      firstIndex = inFlight[0].entry.index
+      lastIndex = inFlight[inFlight.count - 1].entry.index
+      return
     }
-    if isAnyResolved { inFlight.removeAll { $0.isResolved } }
+    for position in inFlight.indices where inFlight[position].lostAt == nil {
+      firstIndex = min(firstIndex, inFlight[position].entry.index)
+      lastIndex = max(lastIndex, inFlight[position].entry.index)
+    }
+    checkOrder()
+  }
+
+  private mutating func checkOrder() {
+    isInOrder = inFlight.indices.allSatisfy { position in
+      let hasFirstTarget: Bool = inFlight[position].attempt == 1 && inFlight[position].lostAt == nil
+      return hasFirstTarget && (position == 0 || inFlight[position - 1].entry.index < inFlight[position].entry.index)
+    }
   }
 }
 
@@ -268,6 +287,8 @@ extension FastProposer: StateArchivable {
     archive.serialize(counter: &taken)
     archive.serialize(&contention)
     archive.serialize(counter: &sequence)
+    resolvedCount = inFlight.count { $0.isResolved }
+    checkOrder()
   }
 }
 

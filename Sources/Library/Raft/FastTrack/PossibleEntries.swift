@@ -12,6 +12,7 @@ package struct PossibleEntries: Hashable, Sendable {
 
     init(index: LogIndex) { self.index = index }
 
+    @inline(__always)
     mutating func count(voter: NodeID, entry: Entry, digest: PayloadDigest, countsRepeats: Bool) -> VoteCount {
       let position = values.position(of: entry.content)
       if let position {

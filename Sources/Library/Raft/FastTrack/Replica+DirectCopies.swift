@@ -25,9 +25,8 @@ extension Replica {
   }
 
   /// Copies the votes for proposals that this node has just stored. The leader sends none, because its acknowledgement is its vote.
-  mutating func copyVotes(at indexes: [LogIndex], to proposer: NodeID) {
+  mutating func copyVotes(_ votes: [Entry], to proposer: NodeID) {
     guard role == .follower, leader != noNode, proposer != leader, !formsQuorumWithLeader(proposer) else { return }
-    let votes: [Entry] = slots.digestEntries(atIndexes: indexes, digest)
     if let last: Entry = votes.last { sendCopy(Message(kind: .fastVote, to: proposer, index: last.index, entries: votes)) }
   }
 

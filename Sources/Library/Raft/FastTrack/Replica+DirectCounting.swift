@@ -23,8 +23,10 @@ extension Replica {
 
   mutating func countVotes(inCopy copy: Message) {
     guard tracker.progress.position(of: copy.from) != nil else { return }
+    let commit: LogIndex = log.knownCommit
+    let end: LogIndex = windowEnd(behind: log.lastIndex)
     for vote in copy.entries where vote.content.node == id {
-      guard vote.index > log.knownCommit, vote.index <= windowEnd(behind: log.lastIndex) else { continue }
+      guard vote.index > commit, vote.index <= end else { continue }
       let result: PossibleEntries.VoteCount = direct.evidence.votes.count(
         voter: copy.from, entry: vote, digest: digest, countsRepeats: false)
       if broken.contains(.votesCountAsAcknowledgements) { direct.evidence.acknowledge(vote.index, by: copy.from) }

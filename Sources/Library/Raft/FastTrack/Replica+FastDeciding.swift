@@ -28,6 +28,8 @@ extension Replica {
       return advanceFastTrack(&leadership)
     }
     var withoutPayloads: [Entry] = []
+    let last: LogIndex = log.lastIndex
+    let end: LogIndex = max(windowEnd(behind: last), slots.lastIndex)
     // An older release may vote for a moved entry that it has demoted (rule E10.1).
     for position in message.entries.indices where !message.entries[position].content.isMoved {
       let index = message.entries[position].index
@@ -44,9 +46,9 @@ extension Replica {
         record(.fastVoteIgnored(voter: message.from, index: index, reason: .repeated))
         continue
       }
-      count(message.entries[position], from: message.from, countsRepeats: countsRepeats, &leadership)
+      count(message.entries[position], from: message.from, through: end, &leadership)
       if haltReason != nil { return }
-      if lacksPayload && index > log.lastIndex && !slots.isFilled(at: index) { withoutPayloads.append(message.entries[position]) }
+      if lacksPayload && index > last && !slots.isFilled(at: index) { withoutPayloads.append(message.entries[position]) }
     }
     advanceFastTrack(&leadership)
     if !withoutPayloads.isEmpty { requestPayloads(of: withoutPayloads, from: message.from, &leadership) }
@@ -54,11 +56,12 @@ extension Replica {
 
   /// Counts a voter's vote at one index (rules R2, R4, R14.6). Votes from other terms and at committed indexes are already
   /// filtered out.
-  private mutating func count(_ entry: Entry, from voter: NodeID, countsRepeats: Bool, _ leadership: inout Leadership) {
-    guard entry.index <= max(windowEnd(behind: log.lastIndex), slots.lastIndex) else {
+  private mutating func count(_ entry: Entry, from voter: NodeID, through end: LogIndex, _ leadership: inout Leadership) {
+    guard entry.index <= end else {
       record(.fastVoteIgnored(voter: voter, index: entry.index, reason: .outOfRange))
       return
     }
+    let countsRepeats: Bool = broken.contains(.repeatedVoteCounts)
     switch leadership.fast.possibleEntries.count(voter: voter, entry: entry, digest: digest, countsRepeats: countsRepeats) {
     case .counted(let isNewValue):
       // On the first vote for a value, check the vote's payload against the leader's own entry. Later votes skip this check, because the

@@ -180,7 +180,7 @@ extension Replica {
   /// Immediately retries each proposal whose index was just taken by another entry. Applies only when retries go to the leader alone
   /// rather than to every node. Such retries need no backoff, because the leader orders competing proposals.
   private mutating func retryLostProposals(committed: LogIndex = 0) {
-    guard retriesWithLeaderOnly else { return }
+    guard retriesWithLeaderOnly, !proposer.isInOrder else { return }
     for position in proposer.inFlight.indices where proposer.inFlight[position].ticks == 0 {
       if let lostAt = proposer.inFlight[position].lostAt { retryAtNewIndex(position, lostAt: lostAt, committed: committed) }
     }
@@ -196,7 +196,11 @@ extension Replica {
     let first = log.firstIndex
     var reader: LogReader = LogReader()
     for position in proposer.inFlight.indices where proposer.inFlight[position].lostAt == nil {
-      if proposer.inFlight[position].entry.index <= known { resolve(position, first: first, &reader) }
+      if proposer.inFlight[position].entry.index <= known {
+        resolve(position, first: first, &reader)
+      } else if proposer.isInOrder {
+        break
+      }
     }
     proposer.removeResolved()
     if config.rules.movesLosers && proposer.firstIndex <= known { resolveMoves(through: known) }

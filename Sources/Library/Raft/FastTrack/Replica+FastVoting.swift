@@ -20,10 +20,10 @@ extension Replica {
       if broken.contains(.votesForWhatIsProposed) {
         voteForProposed(message.entries)
       } else {
-        voteForSlots(from: held.lowerBound, through: held.upperBound)
+        voteForSlots(from: held.lowerBound, through: held.upperBound, prepared: filling.awaited)
       }
     }
-    if !filling.awaited.isEmpty { copyVotes(at: filling.awaited, to: message.from) }
+    if !filling.awaited.isEmpty { copyVotes(filling.awaited, to: message.from) }
     withLeadership { replica, leadership in
       if replica.config.rules.commitsDirectly { replica.noteAsker(of: message, &leadership) }
       if let wantedThrough = filling.wantedThrough { leadership.fast.wantedThrough = wantedThrough }
@@ -41,7 +41,9 @@ extension Replica {
   /// The leader decides indexes in order, so the lowest indexes block all others. Once they are decided, the next indexes become the lowest
   /// and their votes are repeated in turn. Every lost vote is therefore recovered eventually, and the repeat count affects only how long
   /// that takes.
-  private mutating func voteForSlots(from first: LogIndex, through last: LogIndex) {
+  ///
+  /// - Parameter prepared: Votes without payloads for some of the range. Usually they are all that is needed.
+  private mutating func voteForSlots(from first: LogIndex, through last: LogIndex, prepared: [Entry] = []) {
     guard leader != noNode else {
       // Clear the last vote target, so that the node sends its votes for all self-approved entries once it learns of a leader.
       lastVoteTarget = nil
@@ -59,6 +61,7 @@ extension Replica {
       recordVote(new)
       recordVote(repeated)
     }
+    if votesByID && repeated.isEmpty && prepared.count == new.count { return sendVotes(prepared) }
     sendVotes(votesByID ? slots.digestEntries(at: repeated, new, digest) : slots.entries(at: repeated, new))
   }
 

@@ -2,8 +2,8 @@
 struct SlotFilling {
   /// The lowest and the highest index at which the node can vote, for this proposal or for an earlier one.
   var held: ClosedRange<LogIndex>?
-  /// The newly filled indexes whose votes the proposer wants copies of (rule E6).
-  var awaited: [LogIndex] = []
+  /// The votes for the newly filled indexes, without payloads, if the proposer wants copies of them (rule E6).
+  var awaited: [Entry] = []
   /// The end of the fast window, if an entry was beyond it (rule L5).
   var wantedThrough: LogIndex?
   /// The entries that the leader could not store, because it has a stale self-approved entry with another value there (rule E5).
@@ -78,7 +78,7 @@ extension Replica {
     for position in own.indices {
       let index = own[position].index
       refreshSlot(at: index)
-      if isAwaited { filling.awaited.append(index) }
+      if isAwaited { filling.awaited.append(digest.omittingPayload(of: own[position])) }
       guard config.recordsDecisions else { continue }
       record(.slotFilled(index: index, content: own[position].content, proposer: message.from, lastLeaderTerm: lastLeaderTerm, term: term))
     }

@@ -30,6 +30,7 @@ package struct FreshSlots: Hashable, Sendable {
 
   /// Makes an index fresh for the next `ticks` ticks.
   package mutating func refresh(_ index: LogIndex, ticks: Int) {
+    if index > lastIndex { return marks.append(Mark(index: index, ticksLeft: ticks)) }
     let position: Int = marks.position(of: index)
     if position < marks.count && marks[position].index == index {
       marks[position].ticksLeft = ticks

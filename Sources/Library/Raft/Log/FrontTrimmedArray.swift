@@ -10,6 +10,12 @@ struct FrontTrimmedArray<Element> {
   /// The elements as an array. Complexity: constant if no removed elements are still buffered, otherwise linear.
   var elements: [Element] { start == 0 ? storage : Array(storage[start...]) }
 
+  /// The elements at `positions`. If that is all of the buffer, the result shares it.
+  @inline(__always)
+  func part(_ positions: Range<Int>) -> [Element] {
+    positions.count == storage.count ? storage : Array(storage[start + positions.lowerBound..<start + positions.upperBound])
+  }
+
   mutating func append(_ element: consuming Element) { storage.append(element) }
 
   /// Appends elements. An empty array shares their storage instead of copying them.

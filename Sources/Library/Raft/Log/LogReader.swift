@@ -28,7 +28,7 @@ struct LogReader {
   private mutating func read<Part>(at index: LogIndex, in log: inout RaftLog, _ part: (Entry) -> Part) -> Part? {
     if index >= log.unstable.offset {
       let position = Int(index - log.unstable.offset)
-      return position < log.unstable.entries.count ? part(log.unstable.entries[position]) : nil
+      return position < log.unstable.held.count ? part(log.unstable.held[position]) : nil
     }
     var count: LogIndex = 1
     if !buffer.isEmpty && index >= buffer[0].index {

@@ -116,7 +116,7 @@ extension RaftLog {
   package func entry(at index: LogIndex) -> Entry? {
     if index >= unstable.offset {
       let position = Int(index - unstable.offset)
-      return position < unstable.entries.count ? unstable.entries[position] : nil
+      return position < unstable.held.count ? unstable.held[position] : nil
     }
     guard index >= firstIndex, index <= lastIndex else { return nil }
     return readPause.isActive ? nil : try? storage.entries(from: index, to: index + 1, sizeInBytesMax: .max).first
@@ -273,7 +273,7 @@ extension RaftLog: CustomStringConvertible {
   /// The log's indexes, in etcd/raft's format.
   package var description: String {
     "committed=\(committed), applied=\(applied), applying=\(applying), unstable.offset=\(unstable.offset), "
-      + "unstable.offsetInProgress=\(unstable.offsetInProgress), len(unstable.Entries)=\(unstable.entries.count)"
+      + "unstable.offsetInProgress=\(unstable.offsetInProgress), len(unstable.Entries)=\(unstable.held.count)"
   }
 }
 

@@ -81,16 +81,6 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     return entries
   }
 
-  /// Returns the entries at `indexes`, with digests in place of the payloads.
-  func digestEntries(atIndexes indexes: [LogIndex], _ digest: PayloadDigest) -> [Entry] {
-    var entries: [Entry] = []
-    entries.reserveCapacity(indexes.count)
-    for index in indexes {
-      if let position: Int = held.position(at: index) { entries.append(digest.omittingPayload(of: held[position])) }
-    }
-    return entries
-  }
-
   /// Whether one of `entries`, which are in index order, has the content ID of the self-approved entry at its index, but another payload.
   func conflicts(with entries: [Entry]) -> Bool {
     var own = entries.isEmpty ? 0 : held.position(of: entries[0].index)

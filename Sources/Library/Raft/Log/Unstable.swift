@@ -10,7 +10,7 @@ package struct Unstable: Hashable, Sendable {
   /// Whether the snapshot is being written.
   package var snapshotInProgress = false
   /// The unstable entries, starting at index ``offset``.
-  package var entries: [Entry] = []
+  private(set) var held = FrontTrimmedArray<Entry>()
   /// The index of the first entry.
   package var offset: LogIndex
   /// The index of the first entry that is not being written.
@@ -23,6 +23,12 @@ package struct Unstable: Hashable, Sendable {
     self.offset = offset
     self.termBefore = termBefore
     self.offsetInProgress = offset
+  }
+
+  /// The entries as an array, which can take linear time.
+  package var entries: [Entry] {
+    get { held.elements }
+    set { held = FrontTrimmedArray(newValue) }
   }
 
   /// The first index of the log if there is an unstable snapshot, otherwise nil.
@@ -39,8 +45,8 @@ package struct Unstable: Hashable, Sendable {
   /// and a later acknowledgement marked those entries stable. In that case the snapshot's index takes precedence, as in etcd/raft.
   @inline(__always)
   var lastIndex: LogIndex {
-    if let index = snapshot?.index, entries.isEmpty { return index }
-    return offset + LogIndex(entries.count) - 1
+    if let index = snapshot?.index, held.isEmpty { return index }
+    return offset + LogIndex(held.count) - 1
   }
 
   /// The term of the entry at `index`, if it is known without reading storage.
@@ -51,21 +57,21 @@ package struct Unstable: Hashable, Sendable {
       return index == offset - 1 ? termBefore : nil
     }
     let position = Int(index - offset)
-    return position < entries.count ? entries[position].term : nil
+    return position < held.count ? held[position].term : nil
   }
 
   /// The entries that are not being written yet.
-  var nextEntries: [Entry] { entries.part(Int(offsetInProgress - offset)..<entries.count) }
+  var nextEntries: [Entry] { held.part(Int(offsetInProgress - offset)..<held.count) }
 
   /// Whether there are entries that are not being written yet.
-  var hasNextEntries: Bool { Int(offsetInProgress - offset) < entries.count }
+  var hasNextEntries: Bool { Int(offsetInProgress - offset) < held.count }
 
   /// The snapshot, unless it is being written.
   var nextSnapshot: Snapshot? { snapshotInProgress ? nil : snapshot }
 
   /// Marks all entries and the snapshot as being written.
   mutating func acceptInProgress() {
-    if let last = entries.last { offsetInProgress = last.index + 1 }
+    if !held.isEmpty { offsetInProgress = offset + LogIndex(held.count) }
     if snapshot != nil { snapshotInProgress = true }
   }
 
@@ -84,11 +90,11 @@ package struct Unstable: Hashable, Sendable {
   /// Drops the entries up to `position`, which are now stable. The acknowledgement must have been validated first.
   mutating func stable(to position: EntryPosition) {
     let count = Int(position.index + 1 - offset)
-    if count < entries.count {
-      entries.removeFirst(count)
+    if count < held.count {
+      held.removeFirst(count)
     } else {
       // Release the buffer, so that the next append can adopt the incoming array without copying it.
-      entries = []
+      held = FrontTrimmedArray()
     }
     offset = position.index + 1
     termBefore = position.term
@@ -107,7 +113,7 @@ package struct Unstable: Hashable, Sendable {
     offset = snapshot.index + 1
     offsetInProgress = offset
     termBefore = snapshot.term
-    entries = []
+    held = FrontTrimmedArray()
     self.snapshot = snapshot
     snapshotInProgress = false
   }
@@ -116,23 +122,22 @@ package struct Unstable: Hashable, Sendable {
   mutating func truncateAndAppend(_ new: some Collection<Entry>) {
     if new.isEmpty { return }
     let first = new[new.startIndex].index
-    if first == offset + LogIndex(entries.count) {
-      if entries.isEmpty {
+    if first == offset + LogIndex(held.count) {
+      if held.isEmpty {
         // If `new` is already an array, this adopts its buffer without copying.
-        entries = Array(new)
+        held = FrontTrimmedArray(Array(new))
       } else if new.count == 1 {
-        entries.append(new[new.startIndex])
+        held.append(new[new.startIndex])
       } else {
-        entries.append(contentsOf: new)
+        held.append(contentsOf: Array(new))
       }
     } else if first <= offset {
       if first < offset { termBefore = nil }
-      entries = Array(new)
+      held = FrontTrimmedArray(Array(new))
       offset = first
       offsetInProgress = first
     } else {
-      entries.removeSubrange(Int(first - offset)...)
-      entries.append(contentsOf: new)
+      held = FrontTrimmedArray(held.part(0..<Int(first - offset)) + new)
       offsetInProgress = min(offsetInProgress, first)
     }
   }
@@ -140,7 +145,7 @@ package struct Unstable: Hashable, Sendable {
   /// Returns the entries in `first..<end`, all of which must be unstable.
   @inline(__always)
   func slice(from first: LogIndex, to end: LogIndex) -> [Entry] {
-    entries.part(Int(first - offset)..<Int(end - offset))
+    held.part(Int(first - offset)..<Int(end - offset))
   }
 }
 

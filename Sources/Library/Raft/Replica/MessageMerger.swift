@@ -10,8 +10,37 @@ struct MessageMerger {
   let ignoresTerms: Bool
 
   /// Merges `messages` in place. Complexity: linear in the number of messages and entries, times the number of peers.
+  @inline(__always)
   func merge(_ messages: inout [Message]) {
-    guard messages.count > 1 else { return }
+    if messages.count > 1 && Self.mayHavePair(messages) { mergePairs(in: &messages) }
+  }
+
+  /// False only if no two messages have the same recipient and kind, which is the rule under a light load.
+  private static func mayHavePair(_ messages: [Message]) -> Bool {
+    var seen: UInt64 = 0
+    for position in messages.indices {
+      let bit: UInt64 = 1 &<< (messages[position].to.value &+ 8 &* UInt64(messages[position].kind.rawValue))
+      if seen & bit != 0 { return true }
+      seen |= bit
+    }
+    return false
+  }
+
+  /// Merges an acknowledgement into one that ends the queue, and returns whether it did. A leader that decides a batch index by index
+  /// would otherwise queue two for each: its own, and the proposer's copy.
+  @inline(__always)
+  static func absorb(acknowledgement later: borrowing Message, into queue: inout [Message]) -> Bool {
+    for position in (max(queue.count - 2, 0)..<queue.count).reversed() where queue[position].to == later.to {
+      let isAlike: Bool = queue[position].kind == .appendResponse && queue[position].isCopy == later.isCopy
+      let arePlain: Bool = !queue[position].reject && !queue[position].hasAttachments && !later.reject && !later.hasAttachments
+      guard isAlike, arePlain, queue[position].term == later.term else { return false }
+      queue[position].index = max(queue[position].index, later.index)
+      return true
+    }
+    return false
+  }
+
+  private func mergePairs(in messages: inout [Message]) {
     var keptCount: Int = 0
     for position in messages.indices where messages[position].to != noNode {
       if Self.isMergeable(messages[position]) { absorbSuccessors(of: position, in: &messages) }

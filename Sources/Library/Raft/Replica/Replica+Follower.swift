@@ -228,7 +228,7 @@ extension Replica {
   }
 
   private mutating func logTruncation(before index: LogIndex) {
-    if index == log.unstable.offset + LogIndex(log.unstable.entries.count) { return }
+    if index == log.unstable.offset + LogIndex(log.unstable.held.count) { return }
     if index <= log.unstable.offset {
       note(.info, "replace the unstable entries from index \(index)")
     } else {

@@ -56,6 +56,7 @@ extension Replica {
   /// - Parameter entries: Consecutive entries, which may hold only a part of the batch.
   private mutating func place(_ batch: ForwardedBatch, among entries: [Entry]) {
     guard let first: LogIndex = entries.first?.index else { return }
+    if placements.isEmpty { placements.reserveCapacity(Int(min(batch.count, UInt64(entries.count)))) }
     var offset: UInt64 = max(batch.firstIndex, first) - first
     while offset < UInt64(entries.count), let number: UInt64 = batch.number(at: first + offset) {
       placements.append(Placement(number: number, position: entries[Int(offset)].position, content: entries[Int(offset)].content))

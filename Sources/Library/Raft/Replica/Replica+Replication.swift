@@ -47,18 +47,25 @@ extension Replica {
       }
     }
     if batch.entries.isEmpty && !evenIfEmpty { return false }
-    var message = Message(
-      kind: .append, to: tracker.progress.ids[position], logTerm: batch.previousTerm, index: next - 1, entries: batch.entries,
-      commit: log.committed, fastCommit: log.fast)
-    if leadership.direct.released >= next {
-      message.release = leadership.direct.release(from: next, through: message.index + LogIndex(batch.entries.count))
+    if leadership.direct.released >= next && batch.release === nil {
+      let release: DirectRelease? = leadership.direct.release(from: next, through: next - 1 + LogIndex(batch.entries.count))
+      batch.release = release.map { MessageAttachments(release: $0) }
     }
-    message.allowsMoves = leadership.moves.isOffered
-    send(consume message)
+    send(&batch, to: tracker.progress.ids[position], offersMoves: leadership.moves.isOffered)
     tracker.progress[at: position].sentEntries(batch.entries.count, bytes: batch.payloadBytes)
     tracker.progress[at: position].sentCommit(log.committed)
     tracker.progress[at: position].sentFast(log.fast)
     return true
+  }
+
+  @inline(__always)
+  private mutating func send(_ batch: inout AppendBatch, to peer: NodeID, offersMoves: Bool) {
+    var message = Message(
+      kind: .append, to: peer, logTerm: batch.previousTerm, index: batch.first - 1, entries: batch.entries, commit: log.committed,
+      fastCommit: log.fast)
+    if let release: MessageAttachments = batch.release { message = message.attaching(release) }
+    message.allowsMoves = offersMoves
+    send(consume message)
   }
 
   /// Sends a heartbeat to every peer. It identifies the newest pending read (``ReadOnlyRequests/context``).
@@ -217,6 +224,8 @@ private struct AppendBatch {
   /// Whether the entries were omitted because the in-flight window is full.
   var omitsEntries = false
   var payloadBytes: UInt64 = 0
+  /// The attachments with the entries' ``DirectRelease``, which all appends of the batch share.
+  var release: MessageAttachments?
 
   init() {}
 

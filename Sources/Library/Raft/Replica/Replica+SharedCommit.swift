@@ -3,10 +3,8 @@ extension Replica {
   /// Adds the classic commit index to a message of an election. The fast commit index would be unsafe, because the term of a
   /// fast-committed entry can still change (rule R15).
   func addCommitPosition(to message: inout Message) {
-    let isRequest: Bool = message.kind == .vote || message.kind == .preVote
     let isResponse: Bool = message.kind == .voteResponse || message.kind == .preVoteResponse
     let isGrant: Bool = isResponse && !message.reject
-    guard isRequest || isResponse else { return }
     if isGrant && !sharesCommit(withGrantTo: message.to) { return }
     let index: LogIndex = broken.contains(.electionSharesFastCommit) ? min(log.knownCommit, log.lastIndex) : log.committed
     let committedTerm: Term = log.termOrZero(at: index)

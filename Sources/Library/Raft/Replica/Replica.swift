@@ -284,16 +284,25 @@ extension Replica {
     if config.rules.votesByContentID { message.acceptsVotesByID = fastPath && message.kind.announcesVotesByID }
     if message.kind.carriesSenderTerm && !(message.kind == .fastVote && message.reject) { message.term = term }
     if config.rules.movesLosers && message.kind.announcesMoves { message.allowsMoves = true }
-    if config.rules.sharesCommitInElections { addCommitPosition(to: &message) }
+    if config.rules.sharesCommitInElections && message.kind.belongsToElection { addCommitPosition(to: &message) }
     trace(sending: message)
     if waitsForWrites(message.kind) && !(broken.sendsBeforeDurable(message.kind) && message.to != id) {
-      if messagesAfterAppend.capacity == 0 { messagesAfterAppend.reserveCapacity(messageAfterAppendCountLast) }
+      let mayMerge: Bool = message.kind == .appendResponse && mergesAcknowledgementsEarly
+      if mayMerge && MessageMerger.absorb(acknowledgement: message, into: &messagesAfterAppend) { return }
+      if messagesAfterAppend.capacity == 0 { messagesAfterAppend.reserveCapacity(messageAfterAppendCapacity) }
       messagesAfterAppend.append(message)
     } else {
-      if messages.capacity == 0 { messages.reserveCapacity(messageCountLast) }
+      if messages.capacity == 0 { messages.reserveCapacity(max(messageCountLast, tracker.progress.count)) }
       messages.append(message)
     }
   }
+
+  /// Runs of earlier releases have digests of the queued messages, so their rules merge only when the `Ready` is taken.
+  @inline(__always)
+  private var mergesAcknowledgementsEarly: Bool { config.rules.mergesMessages && config.rules.revision > .original }
+
+  /// A node on the fast track votes to two nodes, and acknowledges to two.
+  private var messageAfterAppendCapacity: Int { max(messageAfterAppendCountLast, fastPath ? 4 : 1) }
 
   /// Saves the queue sizes as capacity hints. Call this before draining the queues.
   mutating func noteMessageCount() {
@@ -323,6 +332,8 @@ extension MessageKind {
   /// Whether messages of this kind carry `acceptsVotesByID`. The recipient may respond to such a message with a fast vote or a rejection,
   /// so it needs to know whether it can omit payloads from the response (rule E2).
   fileprivate var announcesVotesByID: Bool { self == .append || self == .heartbeat || self == .snapshot || self == .fastProposal }
+
+  fileprivate var belongsToElection: Bool { self == .vote || self == .preVote || self == .voteResponse || self == .preVoteResponse }
 
   /// Whether messages of this kind say that the sender has `ProtocolRules.movesLosers` (rule E10.2).
   var announcesMoves: Bool { self == .appendResponse || self == .heartbeatResponse }
