@@ -2,6 +2,7 @@ import HistoryChecker
 import Raft
 import Runs
 import Simulation
+import TestSupport
 import Testing
 
 /// Each operation is written as its kind, its value and the events of its invocation and response. `?` means no response.
@@ -177,6 +178,37 @@ import Testing
     for _ in 0..<6 { _ = try? run.perform(line: "deliver all") }
     try run.perform(line: "read 1 k")
     return run
+  }
+
+  @Test("A read that is accepted without a search is one that the search accepts") func shortcut() {
+    var acceptedCount = 0
+    for seed in Seeds.range(usual: 2_000, sample: 200) {
+      func draw(_ subject: UInt64, _ event: Int, below bound: Int) -> Int {
+        Int(Randomness(seed: seed).draw(.differential, subject: subject, ordinal: UInt64(event), below: UInt64(bound)))
+      }
+      var latest = LatestWrites()
+      var history: [ClientOperation] = []
+      for event in 3..<16 {
+        let open = history.indices.filter { history[$0].answered == nil }
+        let value = ["a", "b", "c"][draw(0, event, below: 3)]
+        switch draw(1, event, below: 4) {
+        case 0:
+          latest.begin(key: "k", value: value)
+          history.append(ClientOperation(key: "k", action: .write(value), invoked: event, answered: nil))
+        case 1 where !open.isEmpty:
+          latest.end(key: "k", event: event)
+          history[open[draw(2, event, below: open.count)]].answered = event
+        default:
+          let read = ClientOperation(key: "k", action: .read(value), invoked: event - draw(3, event, below: 3), answered: event)
+          let isLinearizable = Linearizability.verdict(of: history + [read]) == .linearizable
+          if isLinearizable { history.append(read) }
+          guard latest.explains(readOf: "k", value: value, invoked: read.invoked) else { continue }
+          #expect(isLinearizable, "seed \(seed)")
+          acceptedCount += 1
+        }
+      }
+    }
+    #expect(acceptedCount > 0)
   }
 
   @Test("Lease reads are checked only until a successor is elected, since they can then be stale, as in etcd/raft")

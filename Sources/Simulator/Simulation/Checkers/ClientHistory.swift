@@ -13,18 +13,23 @@ package struct ClientHistory: Sendable {
   /// The keys for which a violation has already been reported. Later reads of these keys are not checked.
   private var brokenKeys: [String] = []
 
+  private var latestWrites = LatestWrites()
+
   package init() {}
 
   /// Records the invocation of a write.
   mutating func begin(_ request: RequestID, key: String, value: String, event: Int) {
     waiting.append((request, operations.count))
+    latestWrites.begin(key: key, value: value)
     operations.append(ClientOperation(key: key, action: .write(value), invoked: event, answered: nil))
   }
 
   /// Marks a write as complete. Called when the node that the client is attached to applies the write.
   package mutating func end(_ request: RequestID, event: Int) {
     guard let place = waiting.firstIndex(where: { $0.request == request }) else { return }
-    operations[waiting.remove(at: place).position].answered = event
+    let position: Int = waiting.remove(at: place).position
+    operations[position].answered = event
+    latestWrites.end(key: operations[position].key, event: event)
   }
 
   /// Abandons the pending writes of a crashed node's client, leaving their outcome unknown.
@@ -43,6 +48,7 @@ package struct ClientHistory: Sendable {
     operations.append(contentsOf: [read] + later)
     for position in waiting.indices where waiting[position].position >= place { waiting[position].position += 1 }
     if brokenKeys.contains(read.key) { return nil }
+    if latestWrites.explains(readOf: read.key, value: answer.value, invoked: read.invoked) { return nil }
     let sameKey = operations.filter { $0.key == read.key }
     guard Linearizability.verdict(of: sameKey) == .violated else { return nil }
     brokenKeys.append(read.key)

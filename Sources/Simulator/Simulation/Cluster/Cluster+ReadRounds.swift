@@ -12,7 +12,7 @@ extension Cluster {
   /// Records which nodes had responded when a read was confirmed. Does nothing unless a heartbeat response confirmed a read in this event.
   mutating func noteReadRound(_ record: EventRecord) {
     guard readCount > 0, case .delivered(let item)? = record.facts.first, item.message.kind == .heartbeatResponse else { return }
-    for case .decision(let leader, .readIndexed(_, let asker)) in record.facts {
+    for case .decision(let leader, .readIndexed(_, let asker)) in record.facts.reversed() {
       guard let replica = running(leader)?.replica, let leadership = replica.leadership,
         let request = confirmedRead(of: asker, by: leader)
       else { continue }
@@ -20,6 +20,7 @@ extension Cluster {
       let confirmed = replica.tracker.config.voters.committedIndex { $0 == leader ? .max : rounds.acknowledged(by: $0) }
       let count = replica.count { $0 == leader || rounds.acknowledged(by: $0) >= max(confirmed, 1) ? true : nil }
       lastReadRound = ReadRound(request: request, event: record.number, count: count)
+      return
     }
   }
 

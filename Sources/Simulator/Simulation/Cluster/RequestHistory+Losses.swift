@@ -3,7 +3,7 @@ import Raft
 extension RequestHistory {
   /// Marks the writes whose last copy the event has ended.
   mutating func noteLosses(in record: inout EventRecord, _ cluster: Cluster, horizon: CommitHorizon) {
-    guard open.contains(where: { !$0.isCommitted && !$0.isLost }) else { return }
+    guard hasOpenWrite, open.contains(where: { !$0.isCommitted && !$0.isLost }) else { return }
     let proposers = cluster.nodes.indices.compactMap(cluster.proposerProgress)
     let changes = CopyChanges(record.input, record.facts, horizon: horizon, proposers: proposers)
     for place in open.indices where !open[place].isCommitted && !open[place].isLost {

@@ -5,6 +5,7 @@ package struct RequestHistory: Sendable {
   /// The requests, oldest first.
   package internal(set) var records = PagedArray<RequestRecord>()
   var open: [OpenRequest] = []
+  private var openReadCount: Int = 0
   /// The last event in which a request was made, committed, answered or lost.
   package internal(set) var lastChange: Int = 0
   var chains = CausalChains()
@@ -17,6 +18,8 @@ package struct RequestHistory: Sendable {
   package var openCount: Int { open.count }
 
   var isIdle: Bool { open.isEmpty }
+
+  var hasOpenWrite: Bool { open.count > openReadCount }
 
   package func record(of request: RequestID) -> RequestRecord? { records.last { $0.subject == .write(request) } }
 
@@ -54,16 +57,20 @@ extension RequestHistory {
   private mutating func note(_ fact: Fact, of record: inout EventRecord, in cluster: Cluster) {
     switch fact {
     case .requested(let request, let value): begin(.write(request), value, at: request.client, record, cluster)
-    case .readAsked(let read): begin(.read(number: read.number), .text(read.key), at: read.node, record, cluster)
+    case .readAsked(let read):
+      openReadCount += 1
+      begin(.read(number: read.number), .text(read.key), at: read.node, record, cluster)
     case .readAnswered(let answer):
       guard let place = place(of: .read(number: answer.request.number)) else { return }
       records[open[place].position].readValue = answer.value
       record.developments.append(.readAnswered(request: open[place].position))
+      openReadCount -= 1
       self.answer(place, in: &record)
     case .readsLost(let node, let reads):
       let crash = RequestRecord.Mishap(cause: .crash, node: node, event: record.number)
       for read in reads {
         guard let place = place(of: .read(number: read.number)) else { continue }
+        openReadCount -= 1
         lose(open.remove(at: place).position, .mishap(crash), in: &record)
       }
     case .crashed(let node, _):
@@ -240,7 +247,7 @@ extension RequestHistory {
   /// A node answers a write as soon as it knows that the write's index is committed.
   private mutating func noteAnswers(of record: inout EventRecord, in cluster: Cluster) {
     var place = 0
-    while place < open.count {
+    while hasOpenWrite && place < open.count {
       let index = open[place].index
       guard open[place].isCommitted, cluster.knowsCommit(of: index, at: open[place].node) else {
         place += 1
