@@ -38,7 +38,9 @@ import Testing
       #expect(head.hasSuffix("\r\n\r\n") && head.contains("content-length: 5") && head.contains("x-content-type-options: nosniff"))
       let both = try #require(
         await exchange("GET /a HTTP/1.1\r\n\r\nGET http://localhost/b HTTP/1.1\r\n\r\n", port: port, closesOutput: true))
-      #expect(both.contains("/a 0\nHTTP/1.1 200") && both.hasSuffix("\r\n/b 0\n"))
+      // If an answer is slow, the listener first tests whether the client is still there.
+      let answers = both.replacing("HTTP/1.1 100 Continue\r\n\r\n", with: "")
+      #expect(answers.contains("/a 0\nHTTP/1.1 200") && answers.hasSuffix("\r\n/b 0\n"))
       #expect(await exchange("nonsense\r\n\r\n", port: port)?.hasPrefix("HTTP/1.1 400") == true)
     }
   }

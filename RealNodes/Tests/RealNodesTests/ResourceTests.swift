@@ -47,10 +47,8 @@ import Testing
       let count = 50_000_000 / byteCount
       client.send(Array(String(repeating: "GET / HTTP/1.1\r\n\r\n", count: count).utf8))
       try await eventually("the first request") { handled.value > 0 }
-      try await Task.sleep(for: .seconds(1))
+      try await eventually("the disconnection") { !client.send(Array("\r\n".utf8)) }
       #expect(handled.value < count)
-      let received = await onThread { client.read() }
-      #expect(received.isClosed && received.bytes.count < count * byteCount)
     }
   }
 

@@ -14,11 +14,12 @@ struct HostilePeer {
     setsockopt(socket.descriptor, SOL_SOCKET, SO_RCVTIMEO, &timeout, socklen_t(MemoryLayout<timeval>.size))
   }
 
-  func send(_ bytes: [UInt8]) {
+  /// - Returns: false once the other side has reset the connection.
+  @discardableResult func send(_ bytes: [UInt8]) -> Bool {
     #if canImport(Darwin)
-      _ = Foundation.send(socket.descriptor, bytes, bytes.count, 0)
+      Foundation.send(socket.descriptor, bytes, bytes.count, 0) >= 0
     #else
-      _ = Foundation.send(socket.descriptor, bytes, bytes.count, Int32(MSG_NOSIGNAL))
+      Foundation.send(socket.descriptor, bytes, bytes.count, Int32(MSG_NOSIGNAL)) >= 0
     #endif
   }
 
