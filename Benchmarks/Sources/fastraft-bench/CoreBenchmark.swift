@@ -20,6 +20,7 @@ struct CoreBenchmark: ParsableCommand {
   }
 
   private func measureRest() throws {
+    try printLagTable(scale: scale)
     var driver = try CoreDriver<MemoryStorage>(nodes: 5, isFast: false)
     try driver.elect()
     var meter = Meter()
