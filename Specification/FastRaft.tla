@@ -37,7 +37,6 @@ CONSTANTS
   FastPath,      \* R17. The servers that use the fast track: all or none. With none, this is classic Raft.
   Bounded,       \* E5. The servers that vote only for fresh proposals, and recover only what a majority reports. Any subset is safe.
   Direct,        \* E6. The servers that release indexes as leaders, and commit them directly as followers. Any subset is safe.
-  Older,         \* E10.2. The servers that a leader did not hear from, and that returned with a release that lacks E10.1.
   Proposal(_),   \* The values that may be proposed at an index. Each value targets one index at a time (L1).
   IsChange(_),   \* Whether a value is a membership change. A change is represented by the server that joins or leaves.
   IsMoved(_),    \* E10. Whether a value is a moved entry.
@@ -117,8 +116,8 @@ End(n) == IF Without("M6") THEN Highest({Last(n)} \cup {k \in Index : slots[n][k
 Reaches(lastTerm, last, v) == lastTerm > LastTerm(v) \/ (lastTerm = LastTerm(v) /\ last >= End(v))
 UpToDate(c, v) == Reaches(LastTerm(c), End(c), v)
 
-\* R13, E10.1. Membership changes and moved entries are never stored in slots or reported in hints. An older release keeps moved entries.
-MayBeKept(n, value) == IF IsMoved(value) THEN n \in Older \/ Without("movedEntryRecovered") ELSE ~IsChange(value) \/ Without("M21")
+\* R13, E10.1. Membership changes and moved entries are never stored in slots or reported in hints.
+MayBeKept(n, value) == IF IsMoved(value) THEN Without("movedEntryRecovered") ELSE ~IsChange(value) \/ Without("M21")
 
 \* R9. A voter reports everything that it holds above the candidate's log: both slots and entries from earlier leaders.
 Hints(v, above) ==
@@ -318,15 +317,9 @@ DecideAndCrash(l, value) ==
   /\ \E sending \in {[Releasing(l) EXCEPT ![term[l]].log = Append(@, [term |-> term[l], value |-> value])]} :
        FollowSending(commit, [fast EXCEPT ![l] = commit[l]], sending)
 
-\* E10.2. A fast quorum has told the leader that it allows moves. The others told an earlier leader, so they have E5, which moves need.
-Offers(l) ==
-  /\ l \notin Older
-  /\ FastQuorum(Server \ Older, voters[l]) \/ Without("movesOfferedWithoutQuorum")
-  /\ Older \subseteq Bounded \/ Without("silenceAllowsMoves")
-
 \* E10.4. The leader of the term that proposal p names has another value at its index. It appends the moved entry, at most once.
 MoveLoser(l, p) ==
-  /\ Leads(l) /\ Offers(l) = TRUE /\ p.index <= Last(l) /\ log[l][p.index].value # p.value
+  /\ Leads(l) /\ p.index <= Last(l) /\ log[l][p.index].value # p.value
   /\ Last(l) + TermMax - term[l] < IndexMax    \* The model leaves room for the later no-ops.
   /\ term[l] = p.term \/ Without("laterLeaderMoves")
   /\ (\A k \in 1..Last(l) : log[l][k].value # p.moved) \/ Without("movedTwice")

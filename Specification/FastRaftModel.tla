@@ -30,9 +30,6 @@ Handover(k) == CASE k = 2 -> {x2, y2} [] k = 3 -> {x3} [] OTHER -> {}
 \* E10. The leader of term 1, or of term 2, may move x2. The `check` script sets MoveTerm.
 Loser(k) == OneIndex(k)
 LateLoser(k) == OneIndex(k)
-\* E10.2. The last server, or the last two, run an older release. The `check` script sets Older.
-OneOlder(k) == OneIndex(k)
-TwoOlder(k) == OneIndex(k)
 IsM2(value) == value = m2
 MovableX2 == IF MoveTerm = 0 THEN {} ELSE {[index |-> 2, value |-> x2, moved |-> m2, term |-> MoveTerm]}
 JoinThenOne(k) == CASE k = 2 -> {d} [] k = 3 -> {x3, y3} [] OTHER -> {}
@@ -45,7 +42,7 @@ TwoChanges(k) == CASE k = 2 -> {x2} [] k = 3 -> {x3, a} [] k = 4 -> {d} [] k = 6
 \* Servers are symmetric, and so are the values that compete for an index.
 Symmetry == Permutations(Server) \cup Permutations({x2, y2}) \cup Permutations({x3, y3})
 \* `Moving` and `Handover` retry only x2, and `Uncontended` proposes only x2, so the values are not symmetric.
-ServerSymmetry == Permutations(Server \ Older)
+ServerSymmetry == Permutations(Server)
 
 \* All matching appends produce the same log, so it is enough to try the one that starts at the commit index.
 OneStart(n, last) == {Min(commit[n], last)}
@@ -55,23 +52,12 @@ TwoStarts(n, last) == {Min(commit[n], last), Min(Max(fast[n] - 1, 0), last)}
 -----------------------------------------------------------------------------
 (* Fixed opening steps, for mutants whose counterexamples are too deep for a search from Init. Server a leads term 1. *)
 
-\* Only e gets the moved entry of x2. Then b recovers x2 at its own index.
-MovedAndRecovered == <<
-  <<"insert", b, 2, x2>>, <<"insert", c, 2, x2>>, <<"decide", a, y2>>, <<"move", a>>, <<"accept", e, 1, 3>>, <<"campaign", b>>,
-  <<"answer", c, b>>, <<"answer", d, b>>, <<"win", b, {b, c, d}>>>>
-
 Schedule ==
   CASE Prefix = "none" -> <<>>
     [] Prefix = "two leaders" -> <<
          <<"decide", a, x2>>, <<"insert", b, 2, y2>>, <<"insert", c, 2, y2>>, <<"campaign", d>>>>
     [] Prefix = "loser kept" -> <<
          <<"insert", b, 2, x2>>, <<"decide", a, y2>>, <<"campaign", c>>, <<"answer", b, c>>, <<"win", c, {b, c}>>>>
-    [] Prefix = "older holds" -> MovedAndRecovered
-    [] Prefix = "older demotes" -> MovedAndRecovered \o <<<<"accept", e, 2, 2>>, <<"campaign", e>>, <<"answer", c, e>>>>
-    [] Prefix = "two older demote" -> MovedAndRecovered \o <<
-         <<"campaign", e>>, <<"answer", a, e>>, <<"answer", b, e>>, <<"answer", d, e>>, <<"win", e, {a, d, e}>>, <<"accept", d, 3, 3>>,
-         <<"campaign", b>>, <<"answer", c, b>>, <<"answer", d, b>>, <<"win", b, {b, c, d}>>, <<"accept", d, 4, 2>>, <<"accept", e, 4, 2>>,
-         <<"campaign", e>>, <<"answer", c, e>>>>
     [] Prefix = "two indexes" -> <<
          <<"insert", b, 2, x2>>, <<"insert", c, 2, x2>>, <<"insert", b, 3, x3>>, <<"insert", c, 3, x3>>, <<"campaign", b>>,
          <<"answer", c, b>>, <<"decide", a, x2>>, <<"decide", a, x3>>>>

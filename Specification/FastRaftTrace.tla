@@ -51,7 +51,7 @@ Nothing(k) == {}
 
 F == INSTANCE FastRaft WITH
   Founder <- {}, FastPath <- Server, Bounded <- {}, Direct <- {}, Proposal <- Nothing, Movable <- {}, TermMax <- 0, Event <- {},
-  Late <- {}, Busy <- {}, Older <- {}, Broken <- {}, copies <- <<>>, stale <- [s \in Server |-> {}],
+  Late <- {}, Busy <- {}, Broken <- {}, copies <- <<>>, stale <- [s \in Server |-> {}],
   term <- Each("term"), vote <- Each("vote"), log <- Each("log"), slots <- Each("slots"), commit <- Each("commit"),
   compacted <- Each("compacted"), voters <- [s \in Server |-> node[s].conf[1]], applied <- Each("applied"), role <- Each("role"),
   fast <- Each("fast"), votes <- Each("votes"), barrier <- Each("barrier"), sent <- led, chosen <- Range(chosen)

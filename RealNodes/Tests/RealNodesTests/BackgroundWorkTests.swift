@@ -156,15 +156,15 @@ import Testing
     try await servers.end()
   }
 
-  @Test("An older release gets the contents of a snapshot file in one message") func legacyJoiner() async throws {
+  @Test("Nodes without credentials fetch snapshot files too") func unverifiedJoiner() async throws {
     let servers = try ServerNodes { ($0.snapshotThresholdBytes, $0.requestTimeoutTicks) = (2000, 3000) }
-    let first = try await servers.start(1, members: 1...1)
+    let first = try await servers.start(1, members: 1...1, hasVerifier: false)
     try await first.changeMembership([.addLearner(3, at: servers.address(of: 3))])
     for number in 1...40 { _ = try await first.propose(command(number, size: 100)) }
     try await eventually("a snapshot") { try !snapshotFiles(of: 1, servers).isEmpty }
-    try await servers.start(3, members: nil, isLegacy: true)
+    try await servers.start(3, members: nil, hasVerifier: false)
     let states = try await servers.states(count: 40)
-    #expect(try states[0].count == 40 && states[0] == states[1] && snapshotFiles(of: 3, servers).isEmpty)
+    #expect(try states[0].count == 40 && states[0] == states[1] && !snapshotFiles(of: 3, servers).isEmpty)
     try await servers.end()
   }
 

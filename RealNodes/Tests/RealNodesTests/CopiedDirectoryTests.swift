@@ -13,7 +13,7 @@ import Testing
   }
 
   private func waitUntil(_ id: NodeID, meets peer: NodeID, _ servers: ServerNodes) async throws {
-    try await eventually("they meet") { await servers.nodes[id]?.peerLevels[peer] != nil }
+    try await eventually("they meet") { await servers.nodes[id]?.acceptedPeers.contains(peer) == true }
   }
 
   private func swap(_ servers: ServerNodes) throws {

@@ -5,12 +5,14 @@ import RaftServer
 import Testing
 
 @Suite("A node with misbehaving peers", .serialized, .hangLimit) struct HostilityTests {
-  private let greeting = Array("fastraft 1 fastraft 2 1 127.0.0.1:9".utf8)
+  /// The handshake of a peer that announces an unused port of the node's own block.
+  private func greeting(of peer: Int = 2, to port: Int) -> [UInt8] { Array("fastraft 1 fastraft \(peer) 1 127.0.0.1:\(port + 8)".utf8) }
 
-  /// Runs `body` against a node's peer port, then checks that the node still responds.
+  /// Runs `body` against a node's peer port, then checks that the node still responds. The node has no verifier, so that it
+  /// takes messages from a caller that it cannot call back.
   private func withNode(_ body: (Int) throws -> Void) async throws {
     let servers = try ServerNodes()
-    let node = try await servers.start(1, members: 1...1)
+    let node = try await servers.start(1, members: 1...1, hasVerifier: false)
     _ = try await node.propose(Array("before".utf8))
     try body(try #require(Int(servers.address(of: 1).split(separator: ":")[1])))
     #expect(try await node.propose(Array("after".utf8)) == 2)
@@ -50,7 +52,7 @@ import Testing
       ]
       for lie in lies {
         let peer = try #require(HostilePeer(port: port))
-        peer.sendFrame(greeting)
+        peer.sendFrame(greeting(to: port))
         peer.sendFrame(lie.encoded())
         #expect(peer.closingReason()?.hasPrefix("node 2 sent an unexpected ") == true)
         peer.hangUp()
@@ -63,8 +65,7 @@ import Testing
       var peers: [HostilePeer] = []
       for number in 2..<40 {
         let peer = try #require(HostilePeer(port: port))
-        // Each peer advertises an address that nothing listens on.
-        peer.sendFrame(Array("fastraft 1 fastraft \(number) 1 127.0.0.1:9".utf8))
+        peer.sendFrame(greeting(of: number, to: port))
         peers.append(peer)
       }
       #expect(peers.last?.closingReason() == "")
@@ -78,7 +79,7 @@ import Testing
     try await withNode { port in
       for round in 0..<300 {
         guard let peer = HostilePeer(port: port) else { continue }
-        if round % 3 > 0 { peer.sendFrame(greeting) }
+        if round % 3 > 0 { peer.sendFrame(greeting(to: port)) }
         if round % 3 == 2 {
           var bytes = append
           // Don't corrupt the term. Any peer that is accepted as a member can start a new term, so a corrupted term could make this node

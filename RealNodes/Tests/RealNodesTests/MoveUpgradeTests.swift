@@ -7,15 +7,13 @@ import Testing
   private static let previous = ProcessInfo.processInfo.environment["FASTRAFT_PREVIOUS_NODE"]
 
   @Test(
-    "Colliding writes commit once through an upgrade, a downgrade and crashes of the leader, and move only if every node can",
-    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.3 or later"))
+    "Colliding writes commit once through an upgrade, a downgrade and crashes of the leader, and keep moving",
+    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.10"))
   func thereAndBack() async throws {
     try await ServerProcesses.with { servers in
       await servers.use(["--fast", "--allow-faults"])
       var executables = [String?](repeating: Self.previous, count: 3)
       for node in 1...3 { try await servers.start(node, executable: Self.previous) }
-      let version = try await Shell.run([try #require(Self.previous), "--version"]).output
-      let previousMinor = version.firstMatch(of: #/^fastraft-node 0\.(\d+)/#).flatMap { Int($0.1) } ?? 0
       var acknowledged: [String] = []
       for executable in [nil, Self.previous] {
         for node in 1...3 {
@@ -26,8 +24,7 @@ import Testing
             let before = try await moveCount(at: node, servers)
             for _ in 1...3 { acknowledged += await collide(servers) }
             let hasMoved = try await moveCount(at: node, servers) > before
-            let canMove = previousMinor >= 9 || executables.allSatisfy { $0 == nil }
-            if !isReplacement { #expect(hasMoved == canMove, "node \(node) of \(executables)") }
+            if !isReplacement { #expect(hasMoved, "node \(node) of \(executables)") }
             acknowledged += try await collide(crashing: node, servers)
             try await servers.start(node, executable: executables[node - 1])
           }
@@ -43,7 +40,7 @@ import Testing
     }
   }
 
-  /// Writes at every node, as the manual asks between two downgrades. The latency makes later writes collide.
+  /// Elects `leader`, and adds the latency that makes later writes collide.
   private func prepare(leader: Int, _ servers: ServerProcesses) async throws {
     try await servers.leader()
     try await servers.retryUntilOK(leader, "leader/\(leader)", put: "")

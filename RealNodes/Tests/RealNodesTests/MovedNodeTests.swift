@@ -1,5 +1,6 @@
 import Raft
 import RaftCoding
+import RaftServer
 import Testing
 
 @Suite("A node that moves to another address", .serialized, .hangLimit) struct MovedNodeTests {
@@ -147,7 +148,7 @@ import Testing
       await servers.kill(2)
       let stranger = try #require(HostilePeer(port: servers.port + 1))
       defer { stranger.hangUp() }
-      stranger.sendFrame(Array("fastraft 2 fastraft 2 1 \(servers.address(of: 12)) 1:1:1:1:0:0:0:0:0:0:4:2".utf8))
+      stranger.sendFrame(Array("fastraft 2 fastraft 2 1 \(servers.address(of: 12)) \(FixedVerifier.current)".utf8))
       #expect(stranger.closingReason()?.contains("a different data directory") == true)
       try await eventually("the old address") { try await servers.status(of: 1).problem?.contains(servers.address(of: 2)) == true }
       #expect(!servers.log(of: 1).contains(servers.address(of: 12)))
@@ -171,10 +172,14 @@ import Testing
     try await ServerProcesses.with { servers in
       try await servers.start(1)
       try await servers.retryUntilOK(1, "status")
-      // The test plays node 2, and does not listen. Without credentials, the address that it announces is never called.
+      // The test plays node 2, which stops listening once node 1 has called it.
+      let listener = try await FixedVerifier(credentials: FixedVerifier.current).listen(as: 2, at: servers.address(of: 2))
+      try await eventually("the call") { servers.hasConnected(1, to: 2) }
+      await listener.stop()
       let leader = try #require(HostilePeer(port: servers.port + 1))
       defer { leader.hangUp() }
-      leader.sendFrame(Array("fastraft 1 fastraft 2 1 \(servers.address(of: 12))".utf8))
+      leader.sendFrame(Array("fastraft 2 fastraft 2 1 \(servers.address(of: 2)) \(FixedVerifier.current)".utf8))
+      leader.sendFrame([])
       let expected = "this node cannot reach its leader, node 2: at \(servers.address(of: 2)), nothing accepts the connection"
       try await eventually("the problem") {
         leader.sendFrame(Message(kind: .heartbeat, to: 1, from: 2, term: 2, fastPath: true).encoded())

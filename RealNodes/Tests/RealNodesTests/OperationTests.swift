@@ -97,13 +97,13 @@ import Testing
       $0.requestTimeoutTicks = 400
       $0.raft.checkQuorum = false
     }
-    for id: NodeID in 1...3 { try await servers.start(id, isLegacy: true, mayCampaign: id == 1) }
+    for id: NodeID in 1...3 { try await servers.start(id, hasVerifier: false, mayCampaign: id == 1) }
     for number in 1...5 { _ = try await servers.nodes[1]?.propose(Array("\(number)".utf8)) }
     _ = try await servers.states(count: 5)
     let follower: NodeID = 2
     try await servers.stop(follower)
     try FileManager.default.removeItem(at: servers.directory.appending(path: "\(follower)"))
-    let node = try await servers.start(follower, isLegacy: true, mayCampaign: false)
+    let node = try await servers.start(follower, hasVerifier: false, mayCampaign: false)
     try await eventually("the node stops") { await node.problem?.contains("it acknowledged index") == true }
     await #expect(throws: DataLossError.self) { try await servers.stop(follower) }
     try await servers.end()

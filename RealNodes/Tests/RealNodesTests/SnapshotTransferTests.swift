@@ -14,7 +14,6 @@ import Testing
     /// The ticks at which the connection breaks, and loses everything in transit.
     var resets: [Int] = []
     var lossPercent = 0
-    var hasFixedChunks = false
     var ticksMax: Int
     var overheadPercentMax = 2
   }
@@ -26,12 +25,11 @@ import Testing
     Link(testDescription: "a round trip of 1.2 s", megabitsPerSecond: 100, latencyTicks: 24, ticksMax: 300),
     Link(testDescription: "broken connections", megabitsPerSecond: 10, resets: [30, 90, 170], ticksMax: 300),
     Link(testDescription: "10% loss", megabitsPerSecond: 10, lossPercent: 10, ticksMax: 300, overheadPercentMax: 20),
-    Link(testDescription: "1 Mbit/s from a node of 0.3", pauses: [200..<224], hasFixedChunks: true, ticksMax: 1800, overheadPercentMax: 6),
   ]
 
   @Test("10 MB arrive in time, and the link carries little more than that", arguments: links) func download(link: Link) throws {
     let size = 10_000_000
-    var download = SnapshotDownload(byteCount: size, retryTicks: 10, hasFixedChunks: link.hasFixedChunks)
+    var download = SnapshotDownload(byteCount: size, retryTicks: 10)
     var (queue, random): ([(range: Range<Int>, due: Int)], SeededNumbers) = ([], SeededNumbers(state: 1))
     var (tick, credit, carried, taken) = (0, 0, 0, 0)
     func handle(_ event: SnapshotDownload.Event) {

@@ -1,11 +1,11 @@
 import Foundation
 import RaftRecording
+import RaftServer
 import Testing
 
 @Suite("Upgrading from earlier releases", .serialized, .hangLimit) struct UpgradeTests {
   private struct Expected: Decodable { var keys: [String: String] }
 
-  private static let released = ProcessInfo.processInfo.environment["FASTRAFT_RELEASED_NODE"]
   private static let previous = ProcessInfo.processInfo.environment["FASTRAFT_PREVIOUS_NODE"]
 
   @Test("The old release's data directories open, and every key is served") func storedCluster() async throws {
@@ -32,60 +32,31 @@ import Testing
   }
 
   @Test(
-    "A rolling upgrade never diverges, and afterwards the old release is refused with an error that names the node",
-    .enabled(if: released != nil, "FASTRAFT_RELEASED_NODE does not name the fastraft-node of f82a46a"))
-  func rollingUpgrade() async throws {
-    try await ServerProcesses.with { servers in
-      func expectEqualStates() async throws {
-        var states: Set<[UInt8]> = []
-        for node in 1...3 { states.insert(Array(try await servers.retryUntilOK(node, "keys").utf8)) }
-        #expect(states.count == 1)
-      }
-      await servers.use(["--log-bytes", "1024"])
-      for node in 1...3 { try await servers.start(node, executable: Self.released) }
-      for (key, value) in [("g", "\u{301}x=y"), ("caf%C3%A9", "1"), ("cafe%CC%81", "2")] {
-        try await servers.retryUntilOK(1, "keys/\(key)", put: value)
-      }
-      let oldLog = try Data(contentsOf: servers.data(of: 3).appending(path: "log"))
-      for node in 1...2 {
-        try await servers.stop(node)
-        // Write enough that the stopped node needs a snapshot when it restarts. The loop tests snapshot transfer in both directions: first
-        // from an old leader to an upgraded node, and later from an upgraded leader to the old node.
-        for number in 1...30 { try await servers.retryUntilOK(3, "keys/\(node)-\(number)", put: "value") }
-        try await servers.start(node)
-        try await expectEqualStates()
-        for (key, value) in [("h", "\u{301}x=y"), ("cafe%CC%81", "3")] {
-          let reply = try await servers.request("PUT", node, "keys/\(key)", value)
-          #expect(reply.status == 409 && reply.text.contains("node 3"))
-        }
-        try await servers.retryUntilOK(node, "keys/gr%C3%B6%C3%9Fe", put: "na\u{EF}ve \(node)")
-      }
-      try await servers.retryUntilOK(1, "leader/3", put: "")
-      #expect(try await servers.request("DELETE", 1, "members/2").text.contains("leader 3 runs an older release"))
-      try await servers.stop(3)
-      for number in 1...30 { try await servers.retryUntilOK(1, "keys/3-\(number)", put: "value") }
-      try await servers.start(3, executable: Self.released)
-      try await expectEqualStates()
+    "A node refuses a peer of 0.9 or earlier, whoever calls, and says how to upgrade",
+    // The credentials of 0.9 and of 0.3. Release 0.2 has none.
+    arguments: ["1:1:1:1:0:0:0:0:0:0:5:2:0", "1:1:1:1:0:0:0:0:0:0:1", nil])
+  func unsupportedPeer(credentials: String?) async throws {
+    let advice = "upgrade every node to 0.10 first, or stop the whole cluster and restart it with this release"
+    let servers = try ServerNodes()
+    let node = try await servers.start(1, members: 1...2)
+    let old = try TCPTransport(node: 2, address: servers.address(of: 2), logger: LogLines().logger)
+    if let credentials { old.setVerifier(FixedVerifier(credentials: credentials)) }
+    try await old.start { _ in }
+    try await eventually("the node's own call is refused") { await node.problem?.contains(advice) == true }
+    await old.stop()
 
-      try await servers.stop(3)
-      try await servers.start(3)
-      try await servers.retryUntilOK(1, "keys/h", put: "\u{301}x=y")
-      try await expectEqualStates()
-
-      try await servers.stop(3)
-      try await servers.start(3, executable: Self.released)
-      #expect(try await servers.exitStatus(of: 3) != 0 && servers.log(of: 3).contains("found \"fastraft log 2, node 3\""))
-      try oldLog.write(to: servers.data(of: 3).appending(path: "log"))
-      for node in 3...4 { try await servers.start(node, executable: Self.released) }
-      #expect(try await servers.request("PUT", 1, "members/4", servers.address(of: 4)).status == 409)
-      #expect(servers.log(of: 3).contains("upgrade node 3") && servers.log(of: 1).contains("upgrade node 4"))
-      #expect(try await servers.status(of: 4).voters.isEmpty)
-    }
+    let caller = try #require(HostilePeer(port: NetworkAddress(servers.address(of: 1)).port))
+    defer { caller.hangUp() }
+    let names = "fastraft 2 1 \(servers.address(of: 2))"
+    caller.sendFrame(Array((credentials.map { "fastraft 2 \(names) \($0)" } ?? "fastraft 1 \(names)").utf8))
+    let reason = try #require(caller.closingReason())
+    #expect(reason.hasPrefix("node 2 ") && reason.hasSuffix(advice))
+    try await servers.end()
   }
 
   @Test(
-    "Nodes go from an earlier release to this release and back, one at a time, and send each other snapshots",
-    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.3 or later"))
+    "Nodes go from 0.10 to this release and back, one at a time, and send each other snapshots",
+    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.10"))
   func thereAndBack() async throws {
     try await ServerProcesses.with { servers in
       await servers.use(["--log-bytes", "1024", "--fast"])
@@ -130,13 +101,12 @@ import Testing
 
   @Test(
     "Upgraded nodes commit directly beside older ones, every node reads their writes, and the recordings agree",
-    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.3 or later"))
+    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.10"))
   func directCommits() async throws {
     try await ServerProcesses.with { servers in
       await servers.use(["--fast", "--allow-faults"])
       for node in 1...3 { try await servers.start(node, executable: Self.previous) }
       try await servers.leader()
-      let hadDirectCommits = try await servers.status(of: 1).directCommits != nil
       for upgraded in 1...3 {
         try await servers.stop(upgraded)
         try await servers.start(upgraded)
@@ -151,9 +121,8 @@ import Testing
             #expect(await servers.ask((writer + number % 2) % 3 + 1, path) == "value")
           }
         }
-        // A direct commit needs a proposer and a leader that both have them.
         let count = try #require(try await servers.status(of: upgraded).directCommits)
-        #expect((count > 0) == (hadDirectCommits || upgraded > 1))
+        #expect(count > 0)
       }
       for node in 1...3 { await servers.kill(node) }
       let report = try MergeReport(checking: [servers.directory.path])
@@ -162,8 +131,8 @@ import Testing
   }
 
   @Test(
-    "A removal does not wait for nodes of an earlier release to confirm it",
-    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.3 or later"))
+    "Nodes of 0.10 confirm a removal",
+    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.10"))
   func removal() async throws {
     try await ServerProcesses.with { servers in
       try await servers.start(1)
@@ -175,11 +144,11 @@ import Testing
     }
   }
 
-  @Test("The state machine upgrades once every member speaks protocol 2") func versionGate() async throws {
+  @Test("The state machine upgrades once every member supports the version") func versionGate() async throws {
     let servers = try ServerNodes { ($0.stateMachineVersion, $0.requestTimeoutTicks) = (3, 1000) }
     let first = try await servers.start(1)
     try await servers.start(2)
-    try await servers.start(3, isLegacy: true)
+    try await servers.start(3) { $0.stateMachineVersion = 0 }
     _ = try await first.propose(Array("a".utf8))
     #expect(try await servers.states(count: 1) == [["a"], ["a"], ["a"]])
     #expect(await first.memberVersions[3] == 0)

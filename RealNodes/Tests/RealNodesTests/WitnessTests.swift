@@ -107,7 +107,7 @@ import Testing
       let verdicts = await [first.hasJudged(2), second.hasJudged(1)]
       return failures.contains { $0 != nil } || verdicts == [true, true]
     }
-    let isConnected = await first.peerLevels[2] != nil
+    let isConnected = await first.acceptedPeers.contains(2)
     var stopped: [NodeID] = []
     for id: NodeID in 1...2 {
       do { try await servers.stop(id) } catch is DataLossError { stopped.append(id) }
@@ -178,5 +178,5 @@ import Testing
 }
 
 extension ReplicatedNode {
-  fileprivate func hasJudged(_ peer: NodeID) -> Bool { peerLevels[peer] != nil || refusals.reasons[peer] != nil }
+  fileprivate func hasJudged(_ peer: NodeID) -> Bool { acceptedPeers.contains(peer) || refusals.reasons[peer] != nil }
 }

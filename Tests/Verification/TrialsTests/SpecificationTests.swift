@@ -35,14 +35,11 @@ import Testing
     "movedEntryRecovered", "movedTwice", "laterLeaderMoves", "handoverFollowsLostIndex", "handoverFollowsNewTerm",
   ]
 
-  /// The mutants of rule E10.2. They are unsafe only beside an older release, which only the specification models.
-  private static let besideOlderReleases: Set = ["movesOfferedWithoutQuorum", "silenceAllowsMoves"]
-
   @Test("All but one of the fast track's unsafe mutants have a search that catches them")
   func mutants() throws {
     let unsafe = Mutant.all.filter { ($0.number != nil || Self.extensions.contains($0.name)) && $0.verdict == .unsafe }.map(\.name)
     let broken = try Self.searches().filter { $0.result == "breaks" && !$0.name.hasSuffix("-random") }.map(\.name)
-    #expect(Set(broken) == Set(unsafe).subtracting(Self.missing).union(Self.besideOlderReleases))
+    #expect(Set(broken) == Set(unsafe).subtracting(Self.missing))
   }
 
   @Test(

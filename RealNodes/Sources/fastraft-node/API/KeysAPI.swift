@@ -139,7 +139,7 @@ struct KeysAPI {
     let outdated: [String] = await node.memberVersions.filter { $0.value == 0 }.keys.sorted().map { "node \($0)" }
     throw HTTPError(
       409,
-      "this key, value or header needs every member to have joined with fastraft 0.3 or later"
+      "this key, value or header needs store version 1, which begins once every member has connected"
         + (outdated.isEmpty ? "" : "; waiting for \(outdated.joined(separator: ", "))"))
   }
 

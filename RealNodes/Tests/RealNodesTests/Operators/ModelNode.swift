@@ -120,7 +120,6 @@ final class ModelNode {
 
   func handshake(to peer: NodeID) -> Handshake {
     var credentials = directory.identity.credentials(for: peer)
-    if isLeader { credentials.flags.insert(.leader) }
     if directory.generation ?? 0 > 0 { credentials.flags.insert(.hasGeneration) }
     if directory.log.last == .removal(id) { credentials.flags.insert(.removed) }
     credentials.origin = directory.origin ?? joinedOrigin

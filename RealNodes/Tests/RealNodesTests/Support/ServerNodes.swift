@@ -36,8 +36,8 @@ struct History: StateMachine {
   }
 }
 
-/// A transport written against the API of fastraft 0.2. It has no `setVerifier`, so it uses version 1 of the peer protocol.
-private struct LegacyTransport: Transport {
+/// A transport that ignores `setVerifier`, so its handshakes have no credentials.
+private struct UnverifiedTransport: Transport {
   let base: any Transport
 
   var executor: any SerialExecutor { base.executor }
@@ -75,7 +75,7 @@ actor ServerNodes {
   @discardableResult
   func start(
     _ id: NodeID, members: ClosedRange<NodeID>? = 1...3, disk: DiskFaults = DiskFaults(), security: (any ConnectionSecurity)? = nil,
-    recorder: FlightRecorder? = nil, isLegacy: Bool = false, hasSnapshotDirectory: Bool = true, lines: LogLines? = nil,
+    recorder: FlightRecorder? = nil, hasVerifier: Bool = true, hasSnapshotDirectory: Bool = true, lines: LogLines? = nil,
     mayCampaign: Bool = true, syncMilliseconds: UInt32 = 0, outgoing: [FaultCommand.LinkChange] = [],
     adjust: @Sendable (inout ServerConfig) -> Void = { _ in }
   ) throws -> Node {
@@ -88,7 +88,6 @@ actor ServerNodes {
     config.startupWaitTicks = 0
     configure(&config)
     adjust(&config)
-    if isLegacy { config.stateMachineVersion = 0 }
     var logger = Logger(label: "test")
     logger.logLevel = ProcessInfo.processInfo.environment["FASTRAFT_LOG"].flatMap { Logger.Level(rawValue: $0) } ?? .critical
     logger = lines?.logger ?? logger
@@ -104,7 +103,7 @@ actor ServerNodes {
     if log.lastIndex() == 0 && log.metadata.isEmpty { try log.base.initialize(for: config, at: address(of: id)) }
     gates[id] = log.gate
     let node = try Node(
-      config: config, transport: isLegacy ? LegacyTransport(base: transport) : transport,
+      config: config, transport: hasVerifier ? transport : UnverifiedTransport(base: transport),
       storage: FaultyStorage(log, faults: disk),
       stateMachine: History(), logger: logger, recorder: recorder)
     nodes[id] = node

@@ -85,7 +85,7 @@ actor ServerProcesses {
 
   private func launch(_ node: Int, _ words: [String], hasMoved: Bool, output: Int32? = nil, initializes: Bool = true) throws {
     let isEmpty = !FileManager.default.fileExists(atPath: data(of: node).appending(path: "log").path)
-    // The status is ignored, because earlier releases neither know nor need the flag.
+    // The status is ignored, because release 0.10 neither knows nor needs the flag.
     if initializes && isEmpty && !options.contains("--restore") { _ = try Shell.runBlocking(words + options + ["--init"]) }
     let command = words + options + (hasMoved ? ["--moved"] : [])
     processes[node] =
@@ -114,7 +114,9 @@ actor ServerProcesses {
   }
 
   /// Only a completed handshake logs the protocol. A failed one names the peer too.
-  nonisolated func hasConnected(_ node: Int, to peer: Int) -> Bool { log(of: node).contains("raft.peer=\(peer) raft.protocol=") }
+  nonisolated func hasConnected(_ node: Int, to peer: Int) -> Bool {
+    log(of: node).split(separator: "\n").contains { $0.contains("raft.peer=\(peer) ") && $0.hasSuffix("] connected") }
+  }
 
   nonisolated func data(of node: Int) -> URL { directory.appending(path: "\(node)") }
   nonisolated func address(of node: Int) -> String { "127.0.0.1:\(port + node)" }

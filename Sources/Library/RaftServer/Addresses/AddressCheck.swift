@@ -24,7 +24,7 @@
       var addresses: [String] = given
       if let address: String = addressInNewerLog(of: caller) { addresses.append(address) }
       let isFormerMember: Bool = remembersPeer && !credentials.flags.contains(.unstoredAddress)
-      let isTakenAtItsWord: Bool = isCatchingUp || isFormerMember || !credentials.hasAddressEvidence
+      let isTakenAtItsWord: Bool = isCatchingUp || isFormerMember
       if given.isEmpty && isTakenAtItsWord { addresses.append(caller.address) }
       return addresses
     }

@@ -3,8 +3,7 @@
 
   /// What a node presents to a peer in a handshake: its own identity, and what it remembers about the peer.
   ///
-  /// Credentials are encoded as colon-separated hexadecimal numbers. The address of an ``Alias`` follows them. Earlier
-  /// releases ignore what they do not know.
+  /// Credentials are encoded as colon-separated hexadecimal numbers. The address of an ``Alias`` follows them.
   struct Credentials: Hashable {
     /// Identifies a node's storage and one run of the node. A run lasts from when the node starts until it stops.
     struct Identity: Hashable {
@@ -32,7 +31,7 @@
       var appliedIndex: LogIndex
     }
 
-    /// Facts about the sender. Peers below level 2 send none.
+    /// Facts about the sender.
     struct Flags: OptionSet, Hashable {
       let rawValue: UInt64
 
@@ -41,37 +40,32 @@
       static let fastTrack = Flags(rawValue: 2)
       /// The sender's cluster was restored from a backup, and has chosen its generation. See ``GenerationEntry``.
       static let hasGeneration = Flags(rawValue: 4)
-      /// The sender knows that it has been removed from its cluster. Release 0.4 neither sets nor reads this flag.
+      /// The sender knows that it has been removed from its cluster.
       static let removed = Flags(rawValue: 8)
-      /// The sender is the leader. Release 0.9 takes that as evidence for its address.
-      static let leader = Flags(rawValue: 16)
       /// The sender's log has another address for it than the one at which it listens.
       static let unstoredAddress = Flags(rawValue: 32)
       /// The sender's cluster was restored from a backup. Release 0.10 does not set this flag.
       static let restored = Flags(rawValue: 64)
     }
 
-    /// The version of the protocol for non-Raft messages between servers. Version 1 adds snapshot files and ``SnapshotSignal``. Version 2
-    /// adds ``Flags``, ``PeerSignal``, ``GenerationEntry`` and snapshot chunks of any size. Version 3 adds the confirmation of removals.
-    /// Version 4 adds pings. Version 5 adds ``KeepAlive`` and the evidence for an address. Version 6 adds the ``Origin`` and the ``Alias``.
-    static let currentLevel: UInt64 = 6
-
+    /// The version of the protocol between servers, which is the same since release 0.10.
+    private static let protocolVersion: UInt64 = 6
     private static let wordCount: Int = 15
+    /// How many numbers the credentials of releases 0.3 to 0.9 have.
+    private static let formerWordCounts: ClosedRange<Int> = 10...13
 
     var sender: Identity
     var receiver: Memory?
-    var level: UInt64 = Credentials.currentLevel
     var flags: Flags = []
     /// The sender's applied index if its log has the address at which it listens, and otherwise 0.
     var addressIndex: UInt64 = 0
     var origin: Origin?
     var alias: Alias?
 
-    var hasAddressEvidence: Bool { level >= 5 }
-
     var text: String {
       let memory: [UInt64] = receiver?.words ?? [UInt64](repeating: 0, count: Memory.wordCount)
-      let words: [UInt64] = sender.words + memory + [level, flags.rawValue, addressIndex, origin?.number ?? 0, alias?.appliedIndex ?? 0]
+      let facts: [UInt64] = [Self.protocolVersion, flags.rawValue, addressIndex, origin?.number ?? 0, alias?.appliedIndex ?? 0]
+      let words: [UInt64] = sender.words + memory + facts
       var parts: [String] = words.map { String($0, radix: 16) }
       if let alias { parts.append(alias.address) }
       return parts.joined(separator: ":")
@@ -79,17 +73,17 @@
   }
 
   extension Credentials {
+    static func isFromUnsupportedRelease(_ text: String) -> Bool { formerWordCounts.contains(text.split(separator: ":").count) }
+
     init?(_ text: String) {
       let parts: [String] = text.utf8.split(separator: UInt8(ascii: ":"), maxSplits: Self.wordCount).map {
         String(decoding: $0, as: UTF8.self)
       }
       let words: [UInt64] = parts.prefix(Self.wordCount).compactMap { UInt64($0, radix: 16) }
-      guard words.count >= 10 else { return nil }
+      guard words.count == Self.wordCount else { return nil }
       self.init(sender: Identity(words: Array(words[..<4])), receiver: words[4] == 0 ? nil : Memory(words: Array(words[4...])))
-      level = words.count > 10 ? words[10] : 0
-      flags = Flags(rawValue: words.count > 11 ? words[11] : 0)
-      addressIndex = words.count > 12 ? words[12] : 0
-      guard words.count == Self.wordCount else { return }
+      flags = Flags(rawValue: words[11])
+      addressIndex = words[12]
       origin = Origin(words[13])
       if let address: String = parts.dropFirst(Self.wordCount).first, (try? NetworkAddress(address)) != nil {
         alias = Alias(address: address, appliedIndex: words[14])

@@ -2,15 +2,15 @@
   /// A random number that tells apart two clusters that were founded with the same members and addresses.
   ///
   /// A leader that knows none appends one, as an entry such as `o3f0a9c1b52d6`. The entry is shorter than a ``RequestID``, so it cannot be
-  /// mistaken for a command, and earlier releases skip it.
+  /// mistaken for a command.
   struct Origin: Hashable {
     private static let prefix = UInt8(ascii: "o")
     private static let numbers: Range<UInt64> = 1 << 44..<1 << 48
 
     let number: UInt64
 
-    /// Whether the leader's log was already compacted. Earlier releases leave the origin out of their snapshots, so other members may
-    /// still have one that this replaces.
+    /// Whether the leader's log was already compacted. A snapshot that release 0.9 or earlier wrote has no origin, so other members
+    /// may still have one that this replaces.
     var isLate: Bool { !number.isMultiple(of: 2) }
 
     var entryData: [UInt8] { [Self.prefix] + String(number, radix: 16).utf8 }

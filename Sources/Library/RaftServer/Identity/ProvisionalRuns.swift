@@ -26,9 +26,7 @@
   extension ReplicatedNode {
     /// Confirms this node's run if one of `messages` binds it and can be delivered.
     func confirmRun(ifBoundBy messages: [Message]) {
-      guard runs.confirmedAt == nil,
-        messages.contains(where: { $0.bindsSender && (peerLevels[$0.to] != nil || legacyPeers.contains($0.to)) })
-      else { return }
+      guard runs.confirmedAt == nil, messages.contains(where: { $0.bindsSender && acceptedPeers.contains($0.to) }) else { return }
       runs.confirmedAt = now
       announceRun()
     }
@@ -37,7 +35,7 @@
     func announceRun() {
       guard let start: Int = runs.confirmedAt, (now - start) % config.raft.electionTicks == 0, now - start <= 12 * config.raft.electionTicks
       else { return }
-      signal(.runConfirmed(id: identity.runID), to: peerLevels.keys.sorted())
+      signal(.runConfirmed(id: identity.runID), to: acceptedPeers.sorted())
     }
 
     /// Replaces the run that this node remembers of `peer` by its provisional one, if it has one.

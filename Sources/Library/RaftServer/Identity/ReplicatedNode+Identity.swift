@@ -14,7 +14,7 @@
     private var identityCheck: IdentityCheck {
       IdentityCheck(
         id: config.raft.id, identity: identity, generation: state.cluster.generation, origin: origin, otherVoters: otherVoters,
-        isUnused: isUnused, hasForgottenCluster: node.storage.lastIndex() == 0 && !identity.peers.isEmpty && peerLevels.isEmpty)
+        isUnused: isUnused, hasForgottenCluster: node.storage.lastIndex() == 0 && !identity.peers.isEmpty && acceptedPeers.isEmpty)
     }
 
     func credentials(for peer: NodeID) -> Credentials {
@@ -24,20 +24,11 @@
       if state.cluster.generation ?? 0 > 0 { credentials.flags.insert(.hasGeneration) }
       if state.cluster.generation != nil { credentials.flags.insert(.restored) }
       if isRemoved { credentials.flags.insert(.removed) }
-      if node.basicStatus.softState.role == .leader { credentials.flags.insert(.leader) }
       credentials.origin = origin
       if let listeningAddress, let stored: String = state.cluster.addresses[config.raft.id] {
         credentials.addAddress(stored: stored, listening: listeningAddress, appliedIndex: state.appliedIndex)
       }
       return credentials
-    }
-
-    func checkLegacy(_ peer: NodeID) throws {
-      if identity.peers[peer] != nil || state.cluster.stateMachineVersion > 0 || state.cluster.generation != nil {
-        throw PeerRejection(
-          "node \(peer) has gone back to peer protocol 1, or the cluster no longer supports that protocol; upgrade node \(peer)")
-      }
-      legacyPeers.insert(peer)
     }
 
     /// Throws unless `peer` may connect. It can stop this node only if `isNamed`.
@@ -46,11 +37,9 @@
       // The peer shows the latest reason to its operator, so keep giving the real one while this node stops.
       if let refusal: StartupError = failure as? StartupError { throw refusal }
       if phase == .ended || failure != nil { throw ServerError.notRunning }
+      if Credentials.isFromUnsupportedRelease(text) { throw PeerRejection.unsupportedRelease(of: peer) }
       guard let credentials = Credentials(text) else { throw PeerRejection("node \(peer) sent malformed credentials") }
       try checkTrack(of: peer, credentials)
-      if state.cluster.generation != nil && credentials.level < 2 {
-        throw PeerRejection("this cluster was restored by a later release; upgrade node \(peer)")
-      }
       try obey(identityCheck.verdict(on: peer, credentials, isNamed: isNamed), on: peer)
       if credentials.sender.stateMachineVersion < state.cluster.stateMachineVersion {
         throw PeerRejection(
@@ -81,12 +70,12 @@
 
     /// Rule R17: all nodes must agree on whether the fast track is on. If a node that is joining disagrees, it is the one that is wrong.
     private func checkTrack(of peer: NodeID, _ credentials: Credentials) throws {
-      guard credentials.level >= 2, credentials.flags.contains(.fastTrack) != config.raft.enableFastPath else { return }
+      guard credentials.flags.contains(.fastTrack) != config.raft.enableFastPath else { return }
       let (fast, classic): (NodeID, NodeID) = config.raft.enableFastPath ? (config.raft.id, peer) : (peer, config.raft.id)
       let reason: String = "node \(classic) runs classic Raft (--classic) and node \(fast) does not; all nodes need the same setting"
       // Earlier releases let such nodes meet. Raft keeps that safe, so a cluster that already runs this way may go on.
       if identity.peers[peer] != nil && node.storage.lastIndex() > 0 { return logger.warning("\(reason)") }
-      if node.storage.lastIndex() == 0 && peerLevels.isEmpty { fail(StartupError(settings: reason)) }
+      if node.storage.lastIndex() == 0 && acceptedPeers.isEmpty { fail(StartupError(settings: reason)) }
       throw PeerRejection(reason)
     }
 
@@ -108,8 +97,8 @@
       remember(sender, of: peer)
       adoptOrigin(from: credentials)
       runs.peers = runs.peers.filter { identity.peers[$0.key] != nil }
-      peerLevels = peerLevels.filter { identity.peers[$0.key] != nil }
-      peerLevels[peer] = credentials.level
+      acceptedPeers = acceptedPeers.filter { identity.peers[$0] != nil }
+      acceptedPeers.insert(peer)
       refusals.connected(to: peer)
     }
 
@@ -117,7 +106,6 @@
     func remember(_ run: Credentials.Identity, of peer: NodeID) {
       if identity.peers[peer]?.identity == run { return }
       identity.remember(run, of: peer, members: state.members)
-      legacyPeers.remove(peer)
       unsavedPeers.insert(peer)
       hasUnsavedIdentity = true
       saveIdentity()

@@ -8,7 +8,7 @@
     /// Whether the election timer is held so that witnesses can connect first. See ``ServerConfig/startupWaitTicks``.
     var isAwaitingWitnesses: Bool {
       if now > config.startupWaitTicks || node.basicStatus.softState.leader != nil { return false }
-      return isUnused && !otherVoters.allSatisfy { identity.peers[$0] != nil || legacyPeers.contains($0) }
+      return isUnused && !otherVoters.allSatisfy { identity.peers[$0] != nil }
     }
 
     /// Reads the node's identity from storage. Then records this start of the node as a new run in the identity's history.

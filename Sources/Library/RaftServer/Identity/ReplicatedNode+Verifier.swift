@@ -12,7 +12,7 @@
 
       func check(_ credentials: String?, of peer: NodeID) throws {
         guard let node else { throw ServerError.notRunning }
-        guard let credentials else { return try node.assumeIsolated { try $0.checkLegacy(peer) } }
+        guard let credentials else { throw PeerRejection.missingCredentials(of: peer) }
         _ = try node.assumeIsolated { try $0.check(credentials, of: peer, isNamed: true) }
       }
 

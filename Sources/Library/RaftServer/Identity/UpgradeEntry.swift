@@ -3,7 +3,7 @@
 
   /// The log entry that raises the cluster's state machine version, such as `v1 3f0a9c1b`.
   ///
-  /// The entry is shorter than a ``RequestID``, so it cannot be mistaken for a command, and older releases skip it. It includes a hash of
+  /// The entry is shorter than a ``RequestID``, so it cannot be mistaken for a command. It includes a hash of
   /// the members whose versions the leader checked, and has no effect if the membership has changed since.
   enum UpgradeEntry {
     static func data(version: UInt16, members: ConfState) -> [UInt8] {

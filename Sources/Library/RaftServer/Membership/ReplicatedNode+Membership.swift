@@ -46,10 +46,6 @@
       for change in changes.takeDue(at: now, interval: config.raft.electionTicks) {
         if leader == config.raft.id {
           gate.submit(change, from: leader, at: now)
-        } else if legacyPeers.contains(leader) {
-          let reason: String =
-            "leader \(leader) runs an older release that does not check membership changes; upgrade it, or transfer leadership"
-          changes.refuse(MembershipNote(decoding: change.context).request.number, MembershipRefusal(reason: .unsafe, description: reason))
         } else {
           _ = try? node.proposeConfChange(.v2(change))
         }
@@ -64,13 +60,13 @@
       for action in gate.actions(in: view, at: now) {
         switch action {
         case .propose(let change): _ = try? node.proposeConfChange(.v2(change))
-        case .handOver(let voters): startHandover(to: successors().filter { voters.contains($0) && !legacyPeers.contains($0) })
+        case .handOver(let voters): startHandover(to: successors().filter { voters.contains($0) })
         case .probe(let member, let address, let request): probe(address, for: member, in: request)
         case .refuse(let request, let origin, let refusal):
           logger.warning("membership change not made: \(refusal)")
           if origin == leader {
             changes.refuse(request.number, refusal)
-          } else if !legacyPeers.contains(origin) {
+          } else {
             send([refusal.message(answering: request, to: origin, from: leader)])
           }
         }
@@ -133,7 +129,9 @@
 
     /// A removed node may still be connected, and must not take the place of a new member with its ID.
     private func disconnectPredecessors(ofMembersNotIn former: [NodeID]) {
-      for member in state.members.learners where !former.contains(member) && peerLevels[member] != nil { connections?.disconnect(member) }
+      for member in state.members.learners where !former.contains(member) && acceptedPeers.contains(member) {
+        connections?.disconnect(member)
+      }
     }
 
     func updateTransport(since former: ClusterInfo) {

@@ -10,7 +10,7 @@
       for (number, removal) in changes.removals.sorted(by: { $0.key < $1.key }) {
         // A removed node may never receive the entry, so its own membership can be the one from before the change.
         let voters: Set<NodeID> = removal.change.voters(whenAppliedTo: state.members)
-        let awaited: [NodeID] = voters.subtracting(removal.storedBy).filter(isAbleToConfirm).sorted()
+        let awaited: [NodeID] = voters.subtracting(removal.storedBy).sorted()
         if voters.count - awaited.count > voters.count / 2 {
           changes.finish(number)
           continue
@@ -18,14 +18,6 @@
         if awaited.contains(config.raft.id) { storeCommit(through: removal.index, for: config.raft.id) }
         signal(.storeCommit(index: removal.index), to: awaited)
       }
-    }
-
-    /// False for a node of an earlier release, and for every peer if the transport does not tell releases apart. Waiting for those would
-    /// make every removal time out.
-    private func isAbleToConfirm(_ voter: NodeID) -> Bool {
-      if voter == config.raft.id { return true }
-      if peerLevels.isEmpty || legacyPeers.contains(voter) { return false }
-      return peerLevels[voter, default: Credentials.currentLevel] >= PeerSignal.commitLevel
     }
 
     /// Syncs the commit index and then tells `asker`. Does nothing until this node has completed the membership change at `index`.

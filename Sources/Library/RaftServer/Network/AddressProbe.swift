@@ -8,7 +8,7 @@
     /// Something else, or a node that cannot be connected, with the reason.
     case other(String)
     case nobody
-    /// The transport or the peer cannot tell.
+    /// The transport cannot tell.
     case unknown
   }
 
@@ -19,9 +19,9 @@
     private let peer: NodeID
     private let address: String
     private let shared: PeerContext
-    private let result: EventLoopPromise<ProbeResult?>
+    private let result: EventLoopPromise<ProbeResult>
 
-    private init(peer: NodeID, address: String, shared: PeerContext, result: EventLoopPromise<ProbeResult?>) {
+    private init(peer: NodeID, address: String, shared: PeerContext, result: EventLoopPromise<ProbeResult>) {
       self.peer = peer
       self.address = address
       self.shared = shared
@@ -29,8 +29,8 @@
     }
 
     /// Must be called on the event loop of `channel`, which is a new connection.
-    static func run(on channel: any Channel, for peer: NodeID, at address: String, shared: PeerContext) -> EventLoopFuture<ProbeResult?> {
-      let result: EventLoopPromise<ProbeResult?> = channel.eventLoop.makePromise()
+    static func run(on channel: any Channel, for peer: NodeID, at address: String, shared: PeerContext) -> EventLoopFuture<ProbeResult> {
+      let result: EventLoopPromise<ProbeResult> = channel.eventLoop.makePromise()
       let timeout: Scheduled<Void> = channel.eventLoop.scheduleTask(in: TimeAmount(shared.limits.handshake)) { result.succeed(.nobody) }
       channel.closeFuture.whenComplete { _ in result.succeed(.nobody) }
       result.futureResult.whenComplete { _ in
@@ -41,7 +41,7 @@
         try shared.options.security?.protect(channel, isServer: false)
         try channel.pipeline.syncOperations.addHandler(ByteToMessageHandler(FrameDecoder(byteCountMax: Handshake.byteCountMax)))
         try channel.pipeline.syncOperations.addHandler(AddressProbe(peer: peer, address: address, shared: shared, result: result))
-        channel.sendFrame(shared.handshake(to: peer, isLegacy: false).encoded)
+        channel.sendFrame(shared.handshake(to: peer).encoded)
       } catch { result.fail(error) }
       return result.futureResult
     }
@@ -54,8 +54,7 @@
       result.succeed(error is IOError ? .nobody : .other(PeerRejection.explaining(error)))
     }
 
-    private func interpret(_ reply: [UInt8], on channel: any Channel) -> ProbeResult? {
-      if reply.elementsEqual(Handshake.unknownVersionReply.utf8) { return nil }
+    private func interpret(_ reply: [UInt8], on channel: any Channel) -> ProbeResult {
       if peer == shared.node && reply.elementsEqual(Handshake.ownCallReply.utf8) { return .expectedNode }
       guard let handshake = Handshake(decoding: reply) else { return .other("the reply is \(quotedText(reply))") }
       if handshake.from != peer { return .other("node \(handshake.from) does") }

@@ -15,7 +15,7 @@
     /// Closes the connections to and from `peer`, and forgets its address.
     func disconnect(_ peer: NodeID)
 
-    /// Tests an address without disturbing the connections. Returns nil if the transport or the peer cannot tell.
+    /// Tests an address without disturbing the connections. Returns nil if the transport cannot tell.
     func probe(_ address: String, for node: NodeID) async -> ProbeResult?
   }
 #endif

@@ -8,11 +8,12 @@
   /// fastraft 2 shop 2 1 10.0.0.2:7001 CREDENTIALS
   /// ```
   ///
-  /// In version 1, messages follow immediately. In version 2, the receiver replies with its own handshake, and the sender confirms with an
-  /// empty frame. Either side may instead reject the connection by sending the reason for the rejection and closing the connection.
+  /// Version 2 is for nodes with a ``PeerVerifier``. The receiver replies with its own handshake, and the sender confirms with an empty
+  /// frame. Version 1 is for nodes without one, such as those whose storage has no metadata, and messages follow immediately. Either side
+  /// may instead send the reason why it rejects the connection, and close it.
   struct Handshake: Hashable, Sendable {
     static let byteCountMax: Int = 512
-    /// The reply to a version 2 handshake from a node that supports only version 1. The exact text is part of the protocol.
+    /// The reply to a version 2 handshake from a node without a verifier. The exact text is part of the protocol.
     static let unknownVersionReply: String = "it does not greet as a node does"
 
     /// The start of the reply to a second process that claims to be `node`. Release 0.10 looks for this text.
@@ -33,8 +34,6 @@
 
     /// Tells the sender's process from any other with the same ID.
     var runID: UInt64? { nodeCredentials?.sender.runID }
-
-    var sendsKeepAlives: Bool { nodeCredentials?.level ?? 0 >= 5 }
 
     var encoded: [UInt8] {
       Array("fastraft \(credentials == nil ? 1 : 2) \(cluster) \(from) \(to) \(address)\(credentials.map { " \($0)" } ?? "")".utf8)
@@ -64,10 +63,20 @@
 
     /// The reason for a connection on which only one side uses TLS.
     static let tlsMismatch: String = "only one of the two nodes uses TLS; give every node a certificate, or none"
+    private static let upgradeAdvice: String =
+      "upgrade every node to 0.10 first, or stop the whole cluster and restart it with this release"
 
     init(_ description: String, presentsCredentials: Bool = false) {
       self.description = description
       self.presentsCredentials = presentsCredentials
+    }
+
+    static func unsupportedRelease(of peer: NodeID) -> PeerRejection {
+      PeerRejection("node \(peer) runs fastraft 0.9 or earlier; \(upgradeAdvice)")
+    }
+
+    static func missingCredentials(of peer: NodeID) -> PeerRejection {
+      PeerRejection("node \(peer) sends no credentials, so its storage has no metadata, or it runs fastraft 0.2; if so, \(upgradeAdvice)")
     }
 
     /// Describes a connection's error, in plain words if it is a failure of TLS.

@@ -21,9 +21,8 @@
       self.onSilence = onSilence
     }
 
-    /// Starts to watch a connection whose handshake is complete, if the peer's release does the same.
+    /// Starts to watch a connection whose handshake is complete.
     static func start(on channel: any Channel, with peer: Handshake, shared: PeerContext) throws {
-      guard peer.sendsKeepAlives else { return }
       let limit: Duration = shared.limits.acknowledgement
       let handler = KeepAlive(limit: limit) {
         shared.logger.warning(

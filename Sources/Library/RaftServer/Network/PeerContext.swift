@@ -25,7 +25,7 @@
     var addressVerifier: (any AddressVerifier)? { verifier as? any AddressVerifier }
 
     /// The origin that this node presents.
-    var origin: Origin? { handshake(to: node, isLegacy: false).nodeCredentials?.origin }
+    var origin: Origin? { handshake(to: node).nodeCredentials?.origin }
 
     /// Starts a look-up, unless an earlier one is still running or valid.
     func lookUp(_ target: NetworkAddress, on eventLoop: any EventLoop) -> HostLookup {
@@ -35,10 +35,10 @@
       return lookup
     }
 
-    func handshake(to peer: NodeID, isLegacy: Bool) -> Handshake {
+    func handshake(to peer: NodeID) -> Handshake {
       var handshake = Handshake(
         cluster: cluster.text, from: node, to: peer, address: address.description,
-        credentials: isLegacy ? nil : verifier?.credentials(for: peer))
+        credentials: verifier?.credentials(for: peer))
       if handshake.encoded.count > Handshake.byteCountMax, var credentials: Credentials = handshake.nodeCredentials {
         credentials.alias = nil
         handshake.credentials = credentials.text
@@ -47,8 +47,8 @@
     }
 
     /// Sends this node's handshake on a connection that is meant to carry messages.
-    func greet(_ peer: NodeID, on channel: any Channel, isLegacy: Bool) {
-      channel.sendFrame(handshake(to: peer, isLegacy: isLegacy).encoded)
+    func greet(_ peer: NodeID, on channel: any Channel) {
+      channel.sendFrame(handshake(to: peer).encoded)
       guard origin == nil else { return }
       let key = ObjectIdentifier(channel)
       channelsWithoutOrigin[key] = channel
@@ -72,7 +72,7 @@
       }
       if handshake.to != node { throw PeerRejection("it is trying to reach node \(handshake.to); this is node \(node)") }
       if handshake.from == node {
-        let isOwnCall: Bool = handshake.runID != nil && handshake.runID == self.handshake(to: node, isLegacy: false).runID
+        let isOwnCall: Bool = handshake.runID != nil && handshake.runID == self.handshake(to: node).runID
         throw PeerRejection(isOwnCall ? Handshake.ownCallReply : "it claims to be node \(node), which is this node")
       }
       try checkCertificate(of: handshake.from, on: channel)
@@ -85,7 +85,7 @@
     }
 
     private func isEitherRestored(_ peer: Handshake) -> Bool {
-      let both: [Credentials] = [peer, handshake(to: peer.from, isLegacy: false)].compactMap(\.nodeCredentials)
+      let both: [Credentials] = [peer, handshake(to: peer.from)].compactMap(\.nodeCredentials)
       return both.contains { !$0.flags.isDisjoint(with: [.restored, .hasGeneration]) }
     }
 

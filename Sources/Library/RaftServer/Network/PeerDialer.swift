@@ -7,20 +7,13 @@
   final class PeerDialer: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 
-    enum Reply {
-      /// Each side has accepted the other's handshake.
-      case accepted(Handshake)
-      /// The peer knows only version 1 of the handshake.
-      case legacy
-    }
-
     private let peer: NodeID
     private let address: String
     private let shared: PeerContext
-    /// The callback for the peer's reply. It is nil after it has been called, and on a connection that expects no handshake.
-    private var onReply: ((Reply) -> Void)?
+    /// Called when each side has accepted the other's handshake. It is nil after the reply, and on a connection that expects no handshake.
+    private var onReply: ((Handshake) -> Void)?
 
-    init(peer: NodeID, address: String, shared: PeerContext, onReply: ((Reply) -> Void)?) {
+    init(peer: NodeID, address: String, shared: PeerContext, onReply: ((Handshake) -> Void)?) {
       self.peer = peer
       self.address = address
       self.shared = shared
@@ -31,7 +24,7 @@
       let bytes: [UInt8] = Array(unwrapInboundIn(data).readableBytesView)
       let isKeepAlive: Bool = bytes.isEmpty && self.onReply == nil
       if isKeepAlive { return }
-      let onReply: ((Reply) -> Void)? = self.onReply
+      let onReply: ((Handshake) -> Void)? = self.onReply
       self.onReply = nil
       do {
         if let onReply, let handshake = Handshake(decoding: bytes), let credentials: String = handshake.credentials {
@@ -39,17 +32,12 @@
           try shared.check(handshake, called: address, on: context.channel)
           try shared.accept(credentials, of: peer, on: context.channel)
           try KeepAlive.start(on: context.channel, with: handshake, shared: shared)
-          return onReply(.accepted(handshake))
+          return onReply(handshake)
         }
-        if let onReply, bytes.elementsEqual(Handshake.unknownVersionReply.utf8) {
-          try shared.checkCertificate(of: peer, on: context.channel)
-          try shared.verifier?.check(nil, of: peer)
-          onReply(.legacy)
-        } else {
-          shared.logger.warning("the peer refused this node: \(quotedText(bytes))", metadata: ["raft.peer": "\(peer)"])
-          let printable: [UInt8] = bytes.map { (0x20...0x7E).contains($0) ? $0 : UInt8(ascii: "?") }
-          shared.verifier?.connectionRefused(by: peer, reason: String(decoding: printable, as: UTF8.self))
-        }
+        if onReply != nil && bytes.elementsEqual(Handshake.unknownVersionReply.utf8) { throw PeerRejection.missingCredentials(of: peer) }
+        shared.logger.warning("the peer refused this node: \(quotedText(bytes))", metadata: ["raft.peer": "\(peer)"])
+        let printable: [UInt8] = bytes.map { (0x20...0x7E).contains($0) ? $0 : UInt8(ascii: "?") }
+        shared.verifier?.connectionRefused(by: peer, reason: String(decoding: printable, as: UTF8.self))
       } catch {
         shared.logger.warning("connection refused: \(error)", metadata: ["raft.peer": "\(peer)"])
         shared.verifier?.connectionRefused(by: peer, reason: "\(error)")

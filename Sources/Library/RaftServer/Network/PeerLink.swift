@@ -11,7 +11,7 @@
       case waiting
       case connecting
       case handshaking(any Channel)
-      case open(any Channel, isLegacy: Bool)
+      case open(any Channel)
       case closed
     }
 
@@ -30,9 +30,6 @@
     private var state: State = .waiting
     private var retry: Scheduled<Void>?
     private var delay: TimeAmount = PeerLink.firstDelay
-    /// Whether the next attempt uses version 1 of the handshake. It applies to one attempt only, since the peer may be upgraded at any
-    /// time.
-    private var isNextAttemptLegacy: Bool = false
     private var queuedByteCount: Int = 0
     /// The run of the peer that answered the latest handshake.
     private var peerRunID: UInt64?
@@ -41,7 +38,7 @@
 
     private var channel: (any Channel)? {
       switch state {
-      case .handshaking(let channel), .open(let channel, _): channel
+      case .handshaking(let channel), .open(let channel): channel
       case .waiting, .connecting, .closed: nil
       }
     }
@@ -76,7 +73,7 @@
 
     /// Replaces a connection to an earlier run of the peer, which a proxy may have kept open.
     func reconnect(unlessConnectedTo runID: UInt64?) {
-      guard case .open(let channel, isLegacy: false) = state, peerRunID != runID else { return }
+      guard case .open(let channel) = state, peerRunID != runID else { return }
       channel.close(promise: nil)
     }
 
@@ -89,14 +86,8 @@
 
     /// Sends messages, or drops them if there is no connection or its queue is full.
     func send(_ messages: [Message]) {
-      guard case .open(let channel, let isLegacy) = state, queuedByteCount < shared.options.waitingByteCountMax else {
+      guard case .open(let channel) = state, queuedByteCount < shared.options.waitingByteCountMax else {
         return drop(messages)
-      }
-      if isLegacy {
-        do { try shared.verifier?.check(nil, of: peer) } catch {
-          channel.close(promise: nil)
-          return drop(messages)
-        }
       }
       let encoded: [[UInt8]] = messages.map { $0.encoded() }
       if let longest: Int = encoded.map(\.count).max(), longest > shared.options.frameByteCountMax {
@@ -128,19 +119,17 @@
       guard let target = try? NetworkAddress(address) else { return }
       state = .connecting
       retry?.cancel()
-      let isLegacy: Bool = isNextAttemptLegacy || shared.verifier == nil
-      isNextAttemptLegacy = false
       let lookup: HostLookup = shared.lookUp(target, on: eventLoop)
       ClientBootstrap(group: eventLoop).resolver(lookup).connectTimeout(TimeAmount(shared.limits.connect))
         .channelOption(.tcpOption(.tcp_nodelay), value: 1)
         .channelOption(.tcpOption(SocketLimits.timeoutOption), value: SocketLimits.timeout(shared.limits.acknowledgement))
         .channelInitializer { [bound] channel in
-          channel.eventLoop.makeCompletedFuture { try bound.value.configure(channel, to: address, isLegacy: isLegacy) }
+          channel.eventLoop.makeCompletedFuture { try bound.value.configure(channel, to: address) }
         }
         .connect(host: target.host, port: target.port)
         .whenComplete { [bound] result in
           switch result {
-          case .success(let channel): bound.value.startHandshake(on: channel, to: address, isLegacy: isLegacy)
+          case .success(let channel): bound.value.startHandshake(on: channel, to: address)
           case .failure(let error): bound.value.connectionFailed(to: address, with: error, after: lookup)
           }
         }
@@ -169,19 +158,19 @@
       if isNew { shared.logger.warning("cannot reach node \(peer): at \(address), \(reason)") }
     }
 
-    private func configure(_ channel: any Channel, to address: String, isLegacy: Bool) throws {
+    private func configure(_ channel: any Channel, to address: String) throws {
       try shared.options.security?.protect(channel, isServer: false)
-      let onReply: (PeerDialer.Reply) -> Void = { [weak self] in self?.handle($0) }
+      let onReply: (Handshake) -> Void = { [weak self] in self?.confirm($0) }
       try channel.pipeline.syncOperations.addHandler(ByteToMessageHandler(FrameDecoder(byteCountMax: Handshake.byteCountMax)))
-      let dialer = PeerDialer(peer: peer, address: address, shared: shared, onReply: isLegacy ? nil : onReply)
+      let dialer = PeerDialer(peer: peer, address: address, shared: shared, onReply: shared.verifier == nil ? nil : onReply)
       try channel.pipeline.syncOperations.addHandler(dialer)
     }
 
-    private func startHandshake(on channel: any Channel, to address: String, isLegacy: Bool) {
+    private func startHandshake(on channel: any Channel, to address: String) {
       if case .closed = state { return channel.close(promise: nil) }
       state = .handshaking(channel)
-      shared.greet(peer, on: channel, isLegacy: isLegacy)
-      if isLegacy { open(channel, isLegacy: true) }
+      shared.greet(peer, on: channel)
+      if shared.verifier == nil { open(channel) }
       let start: NIODeadline = .now()
       let deadline: NIODeadline = start + TimeAmount(shared.limits.handshake)
       let timeout: Scheduled<Void> = eventLoop.scheduleTask(deadline: deadline) { [bound] in
@@ -201,34 +190,27 @@
     }
 
     private func noteUnfinishedHandshake(at address: String, isOverdue: Bool) {
-      guard case .handshaking = state, !isNextAttemptLegacy else { return }
+      guard case .handshaking = state else { return }
       let timeout: String = Self.explainTimeout("the handshake takes too long", limit: shared.limits.handshake)
       noteFailure(at: address, reason: isOverdue ? timeout : "the handshake fails")
     }
 
-    private func handle(_ reply: PeerDialer.Reply) {
+    private func confirm(_ reply: Handshake) {
       guard case .handshaking(let channel) = state else { return }
-      switch reply {
-      case .legacy: isNextAttemptLegacy = true
-      case .accepted(let handshake):
-        peerRunID = handshake.runID
-        channel.sendFrame([])
-        open(channel, isLegacy: false)
-      }
+      peerRunID = reply.runID
+      channel.sendFrame([])
+      open(channel)
     }
 
-    private func open(_ channel: any Channel, isLegacy: Bool) {
-      state = .open(channel, isLegacy: isLegacy)
+    private func open(_ channel: any Channel) {
+      state = .open(channel)
       failures = [:]
-      let address: String = addresses.current
-      shared.logger.info(
-        "connected", metadata: ["raft.peer": "\(peer)", "raft.address": "\(address)", "raft.protocol": isLegacy ? "1" : "2"])
+      shared.logger.info("connected", metadata: ["raft.peer": "\(peer)", "raft.address": "\(addresses.current)"])
     }
 
     private func reconnectLater() {
       if case .closed = state { return }
       state = .waiting
-      if isNextAttemptLegacy { return connect() }
       retry = eventLoop.scheduleTask(in: delay) { [bound] in bound.value.connect() }
       delay = min(delay + delay, Self.longestDelay)
     }

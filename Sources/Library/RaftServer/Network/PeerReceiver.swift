@@ -13,7 +13,7 @@
       case awaitingConfirmation(Handshake, credentials: String)
       /// The handshake is complete, and the peer has yet to answer this node's own call.
       case locating
-      case open(isLegacy: Bool)
+      case open
       case closed
     }
 
@@ -62,7 +62,7 @@
         case .locating:
           waitingByteCount += frame.readableBytes
           if frame.readableBytes > 0 && waitingByteCount <= Self.waitingByteCountMax { messages.append(try message(decoding: frame)) }
-        case .open(isLegacy: false) where frame.readableBytes == 0: break  // A keep-alive.
+        case .open where frame.readableBytes == 0: break  // A keep-alive.
         case .open: messages.append(try message(decoding: frame))
         case .closed: break
         }
@@ -70,9 +70,6 @@
     }
 
     func channelReadComplete(context: ChannelHandlerContext) {
-      if case .open(isLegacy: true) = state {
-        do { try shared.verifier?.check(nil, of: peer) } catch { close(context, because: error) }
-      }
       deliverMessages()
       context.fireChannelReadComplete()
     }
@@ -114,17 +111,17 @@
       }
       peer = handshake.from
       do { try shared.check(handshake, on: channel) } catch let rejection as PeerRejection where rejection.presentsCredentials {
-        channel.sendFrame(shared.handshake(to: peer, isLegacy: false).encoded)
+        channel.sendFrame(shared.handshake(to: peer).encoded)
         throw rejection
       }
       try admit(handshake)
       guard let credentials: String = handshake.credentials else { return open(handshake, acceptedAddress: nil) }
       state = .awaitingConfirmation(handshake, credentials: credentials)
-      shared.greet(peer, on: channel, isLegacy: false)
+      shared.greet(peer, on: channel)
     }
 
     private func open(_ handshake: Handshake, acceptedAddress: String?) {
-      state = .open(isLegacy: handshake.credentials == nil)
+      state = .open
       timeout?.cancel()
       shared.cluster.join(ClusterID(handshake.cluster))
       onOpen(handshake, acceptedAddress)

@@ -10,8 +10,7 @@
     /// Returns the credentials that this node sends to `peer`: at most 200 ASCII characters, without spaces.
     func credentials(for peer: NodeID) -> String
 
-    /// Checks a peer's credentials, and throws if the connection must be closed. If the peer runs an older release that sends no
-    /// credentials, pass nil and repeat the check before each batch of messages.
+    /// Checks a peer's credentials, and throws if the connection must be closed. Pass nil if the peer has sent none.
     func check(_ credentials: String?, of peer: NodeID) throws
 
     /// Records the credentials of `peer`, or throws if the connection must be closed.

@@ -17,8 +17,7 @@
       public var security: (any ConnectionSecurity)?
       /// The maximum number of incoming connections. Each peer needs one.
       public var connectionsMax: Int = 256
-      /// The maximum size of a frame. This also limits the size of a snapshot if the snapshot is not stored as a file, or if the recipient
-      /// runs an older release.
+      /// The maximum size of a frame. This also limits the size of a snapshot if the snapshot is not stored as a file.
       public var frameByteCountMax: Int = 1 << 30
       /// The maximum number of bytes queued for one peer. One batch may exceed it.
       public var waitingByteCountMax: Int = 64 << 20
@@ -217,7 +216,7 @@
       // Version 1 of the handshake has no reply, and would replace the peer's real connection.
       let hasVerifier: Bool? = try? await eventLoop.submit { self.shared.verifier != nil }.get()
       guard hasVerifier == true, let target = try? NetworkAddress(address) else { return nil }
-      let result: EventLoopFuture<ProbeResult?> = eventLoop.flatSubmit { [self] in
+      let result: EventLoopFuture<ProbeResult> = eventLoop.flatSubmit { [self] in
         ClientBootstrap(group: eventLoop).resolver(shared.lookUp(target, on: eventLoop)).connectTimeout(TimeAmount(shared.limits.connect))
           .connect(host: target.host, port: target.port)
           .flatMap { channel in AddressProbe.run(on: channel, for: node, at: address, shared: self.shared) }

@@ -17,7 +17,7 @@
       var peers: Set<NodeID> = []
       if elections.failureCount > 0 { peers.formUnion(state.members.voters + state.members.votersOutgoing) }
       if node.basicStatus.softState.role == .leader { peers.formUnion(state.members.learners) }
-      if let leader: NodeID = node.basicStatus.softState.leader, canSend(.ping(tick: now), to: leader) {
+      if let leader: NodeID = node.basicStatus.softState.leader, acceptedPeers.contains(leader) {
         peers.insert(leader)
         unansweredPingCount += 1
       }

@@ -1,8 +1,7 @@
 #if RealNodes
   import Raft
 
-  /// A notice from one server to another, for peers whose ``Credentials/level`` is high enough. It travels as a ``SnapshotSignal`` does, with
-  /// other tags.
+  /// A notice from one server to another. It travels as a ``SnapshotSignal`` does, with other tags.
   enum PeerSignal {
     /// The sender's run is no longer provisional. See ``ProvisionalRuns``.
     case runConfirmed(id: UInt64)
@@ -16,18 +15,6 @@
     case ping(tick: Int)
     /// Returns a ping's tick, with the duration of the sender's last sync.
     case pong(tick: Int, syncMilliseconds: Int)
-
-    /// The first level that has ``storeCommit(index:)`` and its answer.
-    static let commitLevel: UInt64 = 3
-
-    /// The first level that has this signal.
-    var level: UInt64 {
-      switch self {
-      case .runConfirmed, .removed: 2
-      case .storeCommit, .commitStored: Self.commitLevel
-      case .ping, .pong: 4
-      }
-    }
 
     init?(_ message: Message) {
       guard message.kind == .readIndexResponse else { return nil }
@@ -66,11 +53,8 @@
   }
 
   extension ReplicatedNode {
-    func canSend(_ signal: PeerSignal, to peer: NodeID) -> Bool { peerLevels[peer, default: 0] >= signal.level }
-
-    /// Sends a signal to those of `peers` that understand it.
     func signal(_ signal: PeerSignal, to peers: [NodeID]) {
-      transport.send(peers.filter { canSend(signal, to: $0) }.map { signal.message(from: config.raft.id, to: $0) })
+      transport.send(peers.filter { $0 != config.raft.id }.map { signal.message(from: config.raft.id, to: $0) })
     }
 
     /// Handles a ``PeerSignal``. Returns false for any other message.

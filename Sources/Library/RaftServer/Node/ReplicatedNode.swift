@@ -80,10 +80,8 @@
     var unsavedPeers: Set<NodeID> = []
     /// Messages wait while this is true, so that a restart never finds entries without ``StorageIdentity/joinIndex``.
     var isJoinIndexUnsaved: Bool = false
-    /// The server protocol version (``Credentials/level``) of each peer that has connected with version 2 of the handshake.
-    var peerLevels: [NodeID: UInt64] = [:]
-    /// The peers that have connected with version 1 of the handshake.
-    var legacyPeers: Set<NodeID> = []
+    /// The peers whose credentials this node has accepted since it started.
+    var acceptedPeers: Set<NodeID> = []
     var addressEvidence: [NodeID: AddressEvidence] = [:]
     var ownAddressTest: OwnAddressTest?
     /// The steps of the membership changes that callers are waiting for, oldest first.

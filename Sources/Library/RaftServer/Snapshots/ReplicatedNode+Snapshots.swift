@@ -31,7 +31,7 @@
 
     /// Announces that this node is taking a snapshot, so that the other members postpone theirs.
     func announceSnapshot() {
-      let peers: [NodeID] = state.members.all.filter { peerLevels[$0, default: 0] >= 1 }
+      let peers: [NodeID] = state.members.all.filter { $0 != config.raft.id }
       send(peers.map { SnapshotSignal.busy.message(from: config.raft.id, to: $0) })
     }
 
@@ -55,8 +55,7 @@
     private func save(_ draft: Snapshot, from source: ByteSource) async throws {
       if node.storage.snapshot().file != nil { try await splitLog(at: draft) }
       guard draft.index > node.storage.snapshot().index else { return }
-      // Peers on an older release cannot fetch snapshot files. While there are such peers, raise the size limit for inline snapshots.
-      let limit: Int = legacyPeers.isEmpty ? min(config.snapshotThresholdBytes / 16, SnapshotStore.inlineByteCountMax) : 64 << 20
+      let limit: Int = min(config.snapshotThresholdBytes / 16, SnapshotStore.inlineByteCountMax)
       var snapshot: Snapshot = draft
       snapshot.data = try await snapshotWorker.run { [snapshots] in try snapshots.save(source, at: draft.index, inlineByteCountMax: limit) }
       // Stop trying if a newer snapshot from the leader is installed in the meantime.

@@ -33,29 +33,8 @@
   /// Sending snapshots, on the leader.
   extension ReplicatedNode {
     func sendSnapshot(_ message: Message) {
-      let peer: NodeID = message.to
-      transfers.outgoing[peer] = nil
-      guard let snapshot: Snapshot = message.snapshot, snapshot.file != nil else { return transport.send([message]) }
-      if peerLevels[peer, default: 0] >= 1 {
-        transfers.outgoing[peer] = now
-        return transport.send([message])
-      }
-      // A peer on an older release cannot download snapshot files, so send it the whole state in the message.
-      startJob { [snapshots] server in
-        do {
-          let data: [UInt8] = try await server.transferWorker.run {
-            let reader: ByteReader = try snapshots.reader(of: snapshot)
-            return try reader.read(reader.remainingCount)
-          }
-          var whole: Message = message
-          whole.snapshot?.data = data
-          server.transport.send([whole])
-        } catch {
-          server.logger.warning("could not read the snapshot for node \(peer): \(error)")
-          server.verifySnapshot()
-          server.handle(.snapshotSent(peer, succeeded: false))
-        }
-      }
+      transfers.outgoing[message.to] = message.snapshot?.file == nil ? nil : now
+      transport.send([message])
     }
 
     /// Sends a chunk, even if the offer has timed out or this node no longer leads, so that a slow download can finish.
@@ -126,7 +105,7 @@
       logger.info("fetching a snapshot", metadata: ["raft.index": "\(file.index)", "raft.bytes": "\(file.byteCount)"])
       startJob { [number = transfers.downloadCount] server in
         var data: [UInt8]?
-        do { data = try await server.download(file, from: message.from, events) } catch {
+        do { data = try await server.download(file, events) } catch {
           server.logger.error("could not fetch a snapshot: \(error)")
         }
         guard let incoming: SnapshotTransfers.Incoming = server.transfers.incoming, incoming.number == number else { return }
@@ -142,13 +121,12 @@
 
     /// Downloads a snapshot file. Returns a reference to it, or its contents if the storage has no snapshot directory. Returns nil if the
     /// download was cancelled.
-    private func download(_ file: SnapshotFile, from peer: NodeID, _ events: AsyncStream<SnapshotDownload.Event>) async throws -> [UInt8]? {
+    private func download(_ file: SnapshotFile, _ events: AsyncStream<SnapshotDownload.Event>) async throws -> [UInt8]? {
       // The file is already here if the node restarted, or the term changed, before it could install an earlier download.
       if let directory: String = snapshots.directory, (try? await transferWorker.run { try file.verify(in: directory) }) != nil {
         return file.reference
       }
-      var download = SnapshotDownload(
-        byteCount: file.byteCount, retryTicks: config.raft.electionTicks, hasFixedChunks: peerLevels[peer, default: 0] < 2)
+      var download = SnapshotDownload(byteCount: file.byteCount, retryTicks: config.raft.electionTicks)
       let writer: SnapshotFileWriter? = try await transferWorker.run { [directory = snapshots.directory] in
         try directory.map { try SnapshotFileWriter(index: file.index, directory: $0) }
       }

@@ -23,7 +23,6 @@
 
     private let byteCount: Int
     private let retryTicks: Int
-    private let chunkByteCounts: ClosedRange<Int>
     private var pending: [Request] = []
     private var inbox: [Int: [UInt8]] = [:]
     private var takenCount: Int = 0
@@ -41,11 +40,9 @@
     /// - Parameters:
     ///   - byteCount: the size of the file.
     ///   - retryTicks: the shortest wait before a retry. The longest is 16 times that.
-    ///   - hasFixedChunks: whether the sender always sends chunks of the largest size, as peers below level 2 do.
-    init(byteCount: Int, retryTicks: Int, hasFixedChunks: Bool) {
+    init(byteCount: Int, retryTicks: Int) {
       (self.byteCount, self.retryTicks) = (byteCount, retryTicks)
-      chunkByteCounts = (hasFixedChunks ? SnapshotSignal.chunkByteCount : Self.chunkByteCountMin)...SnapshotSignal.chunkByteCount
-      timeoutTicks = hasFixedChunks ? 6 * retryTicks : retryTicks
+      timeoutTicks = retryTicks
       retryAt = timeoutTicks
     }
 
@@ -67,7 +64,7 @@
     }
 
     private mutating func receive(_ bytes: [UInt8], at offset: Int) {
-      let position: Int? = pending.firstIndex { $0.range.lowerBound == offset && $0.range.count <= bytes.count }
+      let position: Int? = pending.firstIndex { $0.range.lowerBound == offset && $0.range.count == bytes.count }
       let request: Request? = position.map { pending.remove(at: $0) }
       // The first answer to a repeated request says nothing about the link's speed, since it is unknown which transmission it answers.
       if request.map({ $0.firstNumber == $0.lastNumber }) ?? true {
@@ -77,7 +74,7 @@
       }
       (lastArrivalAt, retryCount, retryAt) = (now, 0, now + timeoutTicks)
       guard let request else { return }
-      inbox[offset] = bytes.count == request.range.count ? bytes : Array(bytes.prefix(request.range.count))
+      inbox[offset] = bytes
       for other in pending.indices where pending[other].lastNumber < request.firstNumber { pending[other].isDue = true }
     }
 
@@ -104,7 +101,7 @@
         (pending[position].isDue, pending[position].lastNumber) = (false, transmissionCount)
         ranges.append(pending[position].range)
       }
-      let size: Int = min(max(windowByteCount / 8, chunkByteCounts.lowerBound), chunkByteCounts.upperBound)
+      let size: Int = min(max(windowByteCount / 8, Self.chunkByteCountMin), SnapshotSignal.chunkByteCount)
       while requestedCount < min(byteCount, takenCount + Self.windowByteCountMax),
         pending.isEmpty || pending.reduce(size, { $0 + $1.range.count }) <= windowByteCount
       {

@@ -2,15 +2,13 @@
   import Raft
   import RaftStorage
 
-  /// A message that servers exchange to coordinate taking and transferring snapshots. Only peers whose ``Credentials/level`` is 1 or higher
-  /// understand it.
+  /// A message that servers exchange to coordinate taking and transferring snapshots.
   ///
   /// A signal is encoded in the `context` field of a `readIndexResponse` message, because every transport carries that field and it is
   /// otherwise unused. The receiving server intercepts the message instead of passing it to Raft.
   enum SnapshotSignal {
     /// The sender is taking a snapshot.
     case busy
-    /// Asks for a chunk. Peers below level 2 neither send nor read `count`, and always use ``chunkByteCount``.
     case fetch(SnapshotFile, offset: Int, count: Int)
     case chunk(SnapshotFile, offset: Int, bytes: [UInt8])
 
@@ -24,7 +22,7 @@
       case (1, _): self = .busy
       case (2, let file?) where offset < file.byteCount:
         let count = Int(clamping: message.commit)
-        self = .fetch(file, offset: offset, count: (1...Self.chunkByteCount).contains(count) ? count : Self.chunkByteCount)
+        self = .fetch(file, offset: offset, count: min(count, Self.chunkByteCount))
       case (3, let file?): self = .chunk(file, offset: offset, bytes: message.entries.first?.data ?? [])
       default: return nil
       }
