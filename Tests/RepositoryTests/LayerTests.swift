@@ -22,8 +22,7 @@ import Testing
     #expect(try SourceModule(layer: "Library", name: "RaftCoding").imports().map(\.name) == ["CChecksum", "Raft"])
   }
 
-  /// `RaftExploration` holds only a script that forwards from a path which a release documented.
   @Test func everyModuleIsInALayer() throws {
-    #expect(try SourceModule.folders(in: "Sources") == (SourceModule.layers + ["Course", "RaftExploration"]).sorted())
+    #expect(try SourceModule.folders(in: "Sources") == (SourceModule.layers + ["Course"]).sorted())
   }
 }

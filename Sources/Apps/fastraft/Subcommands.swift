@@ -28,24 +28,19 @@ struct Subcommands: ParsableCommand {
   /// The names of all subcommands, in the order of the help.
   static let names: [String] = all.compactMap { $0.configuration.commandName }
 
-  /// The earlier names of renamed subcommands.
-  private static let aliases: [String] = all.flatMap { $0.configuration.aliases }
-
-  static func isName(_ text: String) -> Bool { names.contains(text) || aliases.contains(text) }
-
   static func parse(arguments typed: [String]) throws -> any ParsableCommand {
     let arguments: [String] = try interpreting(typed)
-    if let first = arguments.first, isName(first) { return try parseAsRoot(arguments) }
+    if let first = arguments.first, names.contains(first) { return try parseAsRoot(arguments) }
     let command = try Fastraft.parseAsRoot(arguments)
-    guard let name = type(of: command).configuration.commandName, isName(name) else { return command }
+    guard let name = type(of: command).configuration.commandName, names.contains(name) else { return command }
     // Move the subcommand's name to the front, so that the subcommand also parses the options that were typed before its name.
-    guard let position = position(of: [name] + type(of: command).configuration.aliases, in: arguments) else { return command }
+    guard let position = position(of: name, in: arguments) else { return command }
     return try parseAsRoot([name] + arguments[..<position] + arguments[(position + 1)...])
   }
 
   /// The position of a subcommand's name, ignoring option values.
-  private static func position(of spellings: [String], in arguments: [String]) -> Int? {
-    arguments.indices.first { spellings.contains(arguments[$0]) && !isOptionValue(at: $0, in: arguments) }
+  private static func position(of name: String, in arguments: [String]) -> Int? {
+    arguments.indices.first { arguments[$0] == name && !isOptionValue(at: $0, in: arguments) }
   }
 
   private static func isOptionValue(at position: Int, in arguments: [String]) -> Bool {
@@ -70,7 +65,7 @@ struct Subcommands: ParsableCommand {
     guard let position: Int = arguments.indices.first(where: { !arguments[$0].hasPrefix("-") && !isOptionValue(at: $0, in: arguments) })
     else { return arguments }
     let word: String = arguments[position]
-    let subcommands: [String] = names + aliases + ["show", "help"]
+    let subcommands: [String] = names + ["show", "help"]
     if subcommands.contains(word) { return arguments }
     let scenarios = BuiltInScenario.all.map(\.name)
     let isPrinted: Bool = ["--plain", "--text", "--html", "--check"].contains(where: arguments.contains)

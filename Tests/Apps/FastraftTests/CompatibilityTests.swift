@@ -63,8 +63,8 @@ import Testing
     let pairs = Array(zip(try unpack("tokens", of: "f82a46a"), try unpack("sessions", of: "f82a46a")))
     for (token, session) in Sample.take(1, of: pairs) {
       #expect(try output(of: ["run", "--quiet", session]).contains(": holds;"))
-      let fromToken = try output(of: ["share", "--open", try String(contentsOfFile: token, encoding: .utf8)])
-      #expect(try fromToken == output(of: ["share", "--open", output(of: ["share", session])]), "\(token)")
+      let fromToken = try output(of: ["share", "--decode", try String(contentsOfFile: token, encoding: .utf8)])
+      #expect(try fromToken == output(of: ["share", "--decode", output(of: ["share", session])]), "\(token)")
     }
   }
 
@@ -135,7 +135,7 @@ import Testing
     let tokens = try JSONDecoder().decode(Expected.self, from: Data(contentsOf: files.file("expected.json"))).tokens
     #expect(tokens.count == count)
     for stored in Sample.take(5, of: tokens) {
-      let lines = try output(of: ["share", "--open", stored.token]).split(separator: "\n")
+      let lines = try output(of: ["share", "--decode", stored.token]).split(separator: "\n")
       #expect(lines.count { !$0.hasPrefix("given ") } == stored.commands.count + 2)
       try files.write(stored.scenario, to: "scenario")
       if stored.scenarioMayDiffer == true {

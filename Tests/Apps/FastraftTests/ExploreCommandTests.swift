@@ -69,7 +69,7 @@ struct ExploreCommandTests {
     #expect(replayed.errors == "" && replayed.status == 0)
     let bounded = try Fastraft.run(["explore", "--fine", "--steps", "2", "--markdown", "row"] + Self.small)
     #expect(bounded.status == 0 && bounded.output.contains(" | ≤ 2, single messages | "))
-    let from = try Fastraft.run(["explore", "--fine", "--from", "break-m16"])
+    let from = try Fastraft.run(["explore", "--fine", "--scenario", "break-m16"])
     #expect(from.errors.hasPrefix("fastraft: --fine: cannot be used with --scenario, which uses macro steps; usage: "))
     #expect(from.status == 64)
   }

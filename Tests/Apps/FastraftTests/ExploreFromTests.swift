@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@Suite("fastraft explore --from continues from the end of a scenario", .ownThread)
+@Suite("fastraft explore --scenario continues from the end of a scenario", .ownThread)
 struct ExploreFromTests {
   private static let twoFastCommits = """
     # All but S1 hold x at 2, and two of them at 3: both are committed fast.
@@ -35,7 +35,7 @@ struct ExploreFromTests {
     try files.write(Self.twoFastCommits + "compact 1\n", to: "start.fastraft")
     let start = files.file("start.fastraft").path
     let found = files.file("found.fastraft").path
-    let result = try Fastraft.run(["explore", "--from", start, "--output", found] + Self.bounds)
+    let result = try Fastraft.run(["explore", "--scenario", start, "--output", found] + Self.bounds)
     #expect(result.errors == "")
     #expect(result.status == 1)
     let head = "from the end of \(start), after 10 macro steps\nnodes 4, user indexes ≤ 3, log ≤ 4,"
@@ -56,11 +56,11 @@ struct ExploreFromTests {
     let files = try TemporaryFiles()
     try files.write("cluster nodes=2 fast\ncampaign 1\nsettle\npropose 2 x\nsettle\n", to: "start")
     let limits = ["--user-indexes", "2", "--terms", "1", "--quiet"]
-    let result = try Fastraft.run(["explore", "--from", files.file("start").path] + limits)
+    let result = try Fastraft.run(["explore", "--scenario", files.file("start").path] + limits)
     #expect(result.errors == "")
     #expect(result.output.hasSuffix("exhausted: no violation\n"), "\(result.output)")
     #expect(result.status == 0)
-    let broken = try Fastraft.run(["explore", "--from", "break-m16", "--compactions", "1", "--quiet"])
+    let broken = try Fastraft.run(["explore", "--scenario", "break-m16", "--compactions", "1", "--quiet"])
     #expect(broken.output.contains("\nVIOLATION after "), "\(broken.output) \(broken.errors)")
     #expect(broken.status == 1)
   }
@@ -85,7 +85,7 @@ struct ExploreFromTests {
   func refused(text: String, problem: String) throws {
     let files = try TemporaryFiles()
     try files.write(text, to: "start")
-    let result = try Fastraft.run(["explore", "--quiet", "--from", files.file("start").path])
+    let result = try Fastraft.run(["explore", "--quiet", "--scenario", files.file("start").path])
     #expect(result.output == "")
     #expect(result.errors.hasPrefix("fastraft: \(files.file("start").path):") && result.errors.contains(problem), "\(result.errors)")
     #expect(result.errors.split(separator: "\n").count == 1)
@@ -104,7 +104,7 @@ struct ExploreFromTests {
 
   @Test("A scenario that violates a property by itself is reported with its line")
   func brokenAlready() throws {
-    let result = try Fastraft.run(["explore", "--quiet", "--from", "break-m23"])
+    let result = try Fastraft.run(["explore", "--quiet", "--scenario", "break-m23"])
     #expect(result.errors == "")
     #expect(
       result.output.hasPrefix("VIOLATION by the scenario itself, before any search: break-m23:27: linearizable (R15, R16): S3 returns"),
@@ -121,11 +121,11 @@ struct ExploreFromTests {
     #expect(result.status == 64)
   }
 
-  @Test("--from conflicts with another node count and with searches that choose their own start")
+  @Test("--scenario conflicts with another node count and with searches that choose their own start")
   func arguments() throws {
-    let nodes = try Fastraft.run(["explore", "--from", "break-m16", "--nodes", "3"])
+    let nodes = try Fastraft.run(["explore", "--scenario", "break-m16", "--nodes", "3"])
     #expect(nodes.errors == "fastraft: --nodes 3: expected 4, as break-m16 has, or no --nodes with --scenario\n")
     #expect(nodes.status == 64)
-    #expect(try Fastraft.run(["explore", "--from", "break-m16", "--each-mutant"]).status == 64)
+    #expect(try Fastraft.run(["explore", "--scenario", "break-m16", "--each-mutant"]).status == 64)
   }
 }

@@ -13,7 +13,7 @@ import Testing
 
   @Test(
     "Every subcommand that plays it names the line",
-    arguments: ["run", "--plain", "why", "share", "export --format text", "onward --states 1", "explore --from"],
+    arguments: ["run", "--plain", "why", "share", "export --format text", "onward --states 1", "explore --scenario"],
     Sample.take(1, of: ["deliver 99", "expect leader 2"]))
   func reported(command: String, line: String) throws {
     let result = try run(command, failingAt: line)

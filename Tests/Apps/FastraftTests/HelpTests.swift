@@ -36,28 +36,6 @@ struct HelpTests {
     #expect(names.map(\.first) == ["lesson", "run", "verify", "serve", "config"] && names.last == ["config", "manual"])
   }
 
-  @Test(
-    "The earlier name of a subcommand or option means the same as the new one",
-    arguments: Sample.take(
-      1,
-      of: [
-        (["traces"], ["validate"], "validate: expected files"), (["help", "traces"], ["help", "validate"], "fastraft validate <file>"),
-        (["--classic", "Traces", "x"], ["validate", "--classic", "x"], "require --seeds"),
-        (["attach", "x", "--orders", "y"], ["attach", "x", "--faults", "y"], "expected --faults and --token-file together"),
-      ]))
-  func earlierNames(old: [String], new: [String], message: String) throws {
-    let (before, now) = (try Fastraft.run(old), try Fastraft.run(new))
-    #expect(before.status == now.status && before.output == now.output && before.errors == now.errors)
-    #expect((now.output + now.errors).contains(message), "\(now)")
-  }
-
-  @Test("A usage line has an option's current name", arguments: [("share", "--decode", "--open"), ("export", "--first-event", "--from")])
-  func usage(command: String, name: String, earlierName: String) throws {
-    let usage = try #require(Fastraft.run([command, "--help"]).output.firstMatch(of: /USAGE: .+/)).output
-    #expect(usage.contains(name))
-    #expect(!usage.contains(earlierName))
-  }
-
   @Test("Text says reconnect, and JSON keeps mend", arguments: ["reconnect", "mend"]) func reconnecting(verb: String) throws {
     let files = try TemporaryFiles()
     try files.write("cluster nodes=2 classic\ncut 1 2\n\(verb) 1 2\ncut 1>2\ncampaign 1\nsettle\n", to: "cut.fastraft")

@@ -43,7 +43,7 @@ struct KeyboardTests {
     try terminal.wait(for: "This command opens the same state")
     let line = try terminal.clipboard()
     #expect(line.hasPrefix("fastraft fastraft1."))
-    let opened = try Fastraft.run(["share", "--open", String(line.dropFirst("fastraft ".count))])
+    let opened = try Fastraft.run(["share", "--decode", String(line.dropFirst("fastraft ".count))])
     #expect(opened.status == 0 && opened.output.contains("campaign 1"), "\(opened)")
     try terminal.press("Q")
     #expect(try terminal.exitStatus() == 0)

@@ -83,8 +83,9 @@ import Testing
 
   @Test func aPastedTokenOpens() throws {
     let token = String(try run("share", "fast-commit").output.dropLast())
-    let clean = try run("share", "--open", token).output
-    #expect(try run("share", "--open", "fastraft \(token)").output == clean && run("share", "--open", "fastraft", token).output == clean)
+    let clean = try run("share", "--decode", token).output
+    #expect(
+      try run("share", "--decode", "fastraft \(token)").output == clean && run("share", "--decode", "fastraft", token).output == clean)
     #expect(try run("Look: `fastraft \(token)`.", "--plain").output == run(token, "--plain").output)
   }
 

@@ -12,7 +12,7 @@ import Testing
     #expect(made.status == 0)
     let token = made.output.trimmingCharacters(in: .whitespacesAndNewlines)
     #expect(token.hasPrefix("fastraft1.") && token.utf8.count <= 4096)
-    let opened = try fastraft("share", "--open", token)
+    let opened = try fastraft("share", "--decode", token)
     #expect(opened.status == 0)
     #expect(opened.output.hasPrefix("# Shared at event 40 of "))
     // Running the opened scenario in a third process gives the same digest.
@@ -27,7 +27,7 @@ import Testing
 
   @Test("An invalid token gets a one-line error and status 2") func invalidToken() throws {
     for text in ["hello", "fastraft1.AAAA"] {
-      let result = try fastraft("share", "--open", text)
+      let result = try fastraft("share", "--decode", text)
       #expect(result.status == 2)
       #expect(result.errors.hasPrefix("fastraft: ") && result.errors.split(separator: "\n").count == 1)
       #expect(result.errors.contains("expected"))
@@ -63,7 +63,8 @@ import Testing
 
   @Test("A lesson's page is exported as a picture, and a range of events as an animation") func pictures() throws {
     #expect(try fastraft("export", "the-fast-track", "--page", "3", "--format", "text").output.contains("3 of "))
-    let animation = try fastraft("export", "fast-commit", "--format", "svg", "--part", "cluster", "--from", "26", "--to", "28").output
+    let animation = try fastraft("export", "fast-commit", "--format", "svg", "--part", "cluster", "--first-event", "26", "--to", "28")
+      .output
     #expect(animation.contains("<animate ") && animation.contains("<title>") && animation.contains(": cluster</title>"))
   }
 
@@ -100,12 +101,13 @@ import Testing
     #expect(try fastraft("export", "fast-commit", "--format", "gif").status == 64)
     #expect(try fastraft("export", "fast-commit", "--format", "svg", "--at", "9999").status == 64)
     // A range of events, and a single pane.
-    let some = try fastraft("export", "fast-commit", "--format", "mermaid", "--from", "20", "--to", "22")
+    let some = try fastraft("export", "fast-commit", "--format", "mermaid", "--first-event", "20", "--to", "22")
     #expect(some.status == 0 && some.output.split(separator: "\n").count < 15)
-    let part = try fastraft("export", "fast-commit", "--format", "text", "--part", "messages", "--from", "20", "--to", "22")
+    let part = try fastraft("export", "fast-commit", "--format", "text", "--part", "messages", "--first-event", "20", "--to", "22")
     #expect(part.status == 0 && part.output.contains("append") && !part.output.contains("request vote"))
     for wrong in [
-      ["--format", "jsonl", "--part", "logs"], ["--format", "text", "--from", "3"], ["--format", "mermaid", "--from", "30", "--to", "20"],
+      ["--format", "jsonl", "--part", "logs"], ["--format", "text", "--first-event", "3"],
+      ["--format", "mermaid", "--first-event", "30", "--to", "20"],
       ["--format", "svg", "--part", "clock"],
     ] {
       let result = try Fastraft.run(["export", "fast-commit"] + wrong)

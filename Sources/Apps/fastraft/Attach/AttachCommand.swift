@@ -33,9 +33,6 @@ struct AttachCommand: ParsableCommand {
       valueName: "host:port"))
   var faults: [String] = []
 
-  /// The earlier name of `--faults`.
-  @Option(help: .hidden) var orders: [String] = []
-
   @Option(help: ArgumentHelp("The file that contains the secret token for fault commands.", valueName: "path"), completion: .file())
   var tokenFile: String?
 
@@ -45,11 +42,9 @@ struct AttachCommand: ParsableCommand {
 
   @OptionGroup var audience: PresentationOptions
 
-  private var faultAddresses: [String] { faults + orders }
-
   func validate() throws {
-    if faultAddresses.isEmpty != (tokenFile == nil) { throw ValidationError("attach: expected --faults and --token-file together") }
-    if plain && !faultAddresses.isEmpty { throw ValidationError("attach: --faults cannot be used with --plain") }
+    if faults.isEmpty != (tokenFile == nil) { throw ValidationError("attach: expected --faults and --token-file together") }
+    if plain && !faults.isEmpty { throw ValidationError("attach: --faults cannot be used with --plain") }
     if plain && audience.isGiven { throw ValidationError("attach: --present and --autoplay cannot be used with --plain") }
   }
 
@@ -57,7 +52,7 @@ struct AttachCommand: ParsableCommand {
     let feed = try LiveFeed(addresses: addresses, certificates: certificates.arguments)
     let setting = try ScreenSetting(look)
     if plain { return try PlainObserver(names: audience.naming.with(setting.configuration) ?? .etcd).watch(feed) }
-    let sender = try tokenFile.map { try FaultSender(addresses: faultAddresses, tokenFile: $0) }
+    let sender = try tokenFile.map { try FaultSender(addresses: faults, tokenFile: $0) }
     try feed.show(title: addresses.joined(separator: " "), setting, audience, faultSender: sender)
   }
 }

@@ -58,9 +58,8 @@ struct ServedCluster {
   ///
   /// - Throws: ``Failure`` if the token cannot be read.
   func faultSender() throws -> FaultSender? {
-    // A fastraft-node of an earlier release prints `--orders`.
     let lines: [Substring] = printed.split(separator: "\n")
-    let options = rest(of: lines, after: " --faults ") ?? rest(of: lines, after: " --orders ")
+    let options = rest(of: lines, after: " --faults ")
     guard let words = options?.split(separator: " ", maxSplits: 2), words.count == 3 else { return nil }
     return try FaultSender(addresses: [String(words[0])], tokenFile: String(words[2]))
   }

@@ -84,7 +84,7 @@ struct ExportCommand: ParsableCommand {
   var present: Bool = false
 
   @Option(
-    name: [.customLong("first-event"), .long],
+    name: .customLong("first-event"),
     help: ArgumentHelp(
       """
       The first event to include. Applies to asciicast and mermaid output, which otherwise covers the whole run, and to \

@@ -25,16 +25,16 @@ struct ShareCommand: ParsableCommand {
   var at: Int?
 
   @Option(
-    name: [.customLong("decode"), .long],
+    name: .customLong("decode"),
     help: ArgumentHelp("Decode a token that fastraft share printed, and print its run as a scenario.", valueName: "token"))
-  var open: String?
+  var encodedRun: String?
 
   func validate() throws {
-    if (file == nil) == (open == nil) { throw ValidationError("share: expected a scenario file, or --decode with a token") }
+    if (file == nil) == (encodedRun == nil) { throw ValidationError("share: expected a scenario file, or --decode with a token") }
   }
 
   func run() throws {
-    if let open { return try printRun(of: open) }
+    if let encodedRun { return try printRun(of: encodedRun) }
     let start = try Start(file: file, settings: ClusterSettings())
     if let problem = start.problem { throw Failure.failed(problem) }
     var run = start.run

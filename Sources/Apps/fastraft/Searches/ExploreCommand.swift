@@ -48,7 +48,7 @@ struct Explore: ParsableCommand {
   @OptionGroup(title: "Clocks") var clocks: ClockLimits
 
   @Option(
-    name: [.customLong("scenario"), .long],
+    name: .customLong("scenario"),
     help: ArgumentHelp("Start from the end of this scenario, given as a file or the name of a built-in scenario.", valueName: "scenario"))
   var from: String?
 

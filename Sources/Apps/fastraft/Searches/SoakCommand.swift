@@ -40,7 +40,7 @@ struct Soak: ParsableCommand {
   @Option(name: .long, help: ArgumentHelp("The number of random schedules to run, one per seed.", valueName: "count"))
   var seeds = 1000
 
-  @Option(name: [.customLong("first-seed"), .long], help: ArgumentHelp("The seed of the first random schedule.", valueName: "number"))
+  @Option(name: .customLong("first-seed"), help: ArgumentHelp("The seed of the first random schedule.", valueName: "number"))
   var from: UInt64 = 1
 
   @Option(

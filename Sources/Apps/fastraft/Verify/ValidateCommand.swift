@@ -16,8 +16,7 @@ struct ValidateCommand: ParsableCommand {
       the .build directory.
 
       Exit status: 0 all traces are accepted; 1 a trace is rejected; 2 a file is unusable, or TLC is missing; 64 a bad argument.
-      """,
-    aliases: ["traces"])
+      """)
 
   @Argument(
     help: ArgumentHelp("State traces, scenario files, or names of built-in scenarios.", valueName: "file"),
@@ -29,7 +28,7 @@ struct ValidateCommand: ParsableCommand {
     help: ArgumentHelp("Generate this many random schedules, as fastraft soak does, and validate them.", valueName: "count"))
   var seeds = 0
 
-  @Option(name: [.customLong("first-seed"), .long], help: ArgumentHelp("The seed of the first random schedule.", valueName: "number"))
+  @Option(name: .customLong("first-seed"), help: ArgumentHelp("The seed of the first random schedule.", valueName: "number"))
   var from: UInt32 = 1
 
   @Option(name: .long, help: ArgumentHelp("The number of events per schedule.", valueName: "count"))
