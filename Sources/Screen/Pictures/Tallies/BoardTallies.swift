@@ -153,11 +153,15 @@ struct BoardTallies {
         return TallyRow.Support(label: name(of: cell.value, at: index, values), role: role)
       }
       if supports.isEmpty { return nil }
-      return TallyRow(title: "index \(index)", supports: supports, sentences: outlook(ofUncountedIn: view), style: Style(.dim))
+      return TallyRow(
+        title: "index \(index)", supports: supports, sentences: outlook(ofUncountedAt: position, in: view), style: Style(.dim))
     }
   }
 
-  private static func outlook(ofUncountedIn view: ClusterView) -> [String] {
+  private static func outlook(ofUncountedAt position: Int, in view: ClusterView) -> [String] {
+    if view.nodes.contains(where: { !$0.isRunning && $0.cells[position].state == .committed }) {
+      return ["it is committed, but no running node knows that yet", "it is committed"]
+    }
     guard let leader = view.leader.map(view.name) else { return ["no leader is counting, so it waits for one", "no leader is counting"] }
     return ["\(leader) has nothing to count, so it cannot commit yet", "\(leader) has nothing to count"]
   }

@@ -41,9 +41,8 @@ struct LeaderNews {
   private var splitVotes: [NewsItem] {
     step.milestones { if case .voteSplit(let split) = $0 { split } else { nil } }.reversed().map { found in
       let split = found.value
-      let candidates = Subject(split.shares.map { $0.candidate })
       // More candidates can join the term after it is split, so the sentence names none.
-      var item = NewsItem(.splitVote, event: found.event, .election, "The vote in term \(split.term) is split.", about: candidates)
+      var item = NewsItem(.splitVote, event: found.event, .election, "The vote in term \(split.term) is split.")
       item.term = split.term
       return item
     }

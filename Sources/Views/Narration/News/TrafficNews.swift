@@ -245,7 +245,7 @@ struct TrafficNews {
     let isOne = group.values.count == 1
     // There is no count, because it would leave out heartbeats and the start of a long step.
     var messages = isOne ? noun : plural(noun)
-    if senders.isOne { messages = "\(senders.names)'s \(messages)" }
+    messages = senders.isOne ? "\(senders.names)'s \(messages)" : "some \(messages)"
     let sentence = "\(messages.asSentence) to \(receivers.names) \(isOne ? "is" : "are") dropped."
     return NewsItem(.lostMessages, event: group.lastEvent, .fault, sentence, about: receivers)
   }

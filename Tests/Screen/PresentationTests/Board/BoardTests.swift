@@ -100,7 +100,7 @@ import Testing
 
   @Test(arguments: [5, 9]) func everyCandidateHasATally(nodes: Int) {
     let picture = driver(after: "2345t", nodes: nodes).picture(80, 24)
-    let counts = picture.matches(of: /S(\d) (?:has 1 vote|cand\. 1\/5|candidate.*\n.* 1 vote, needs)/)
+    let counts = picture.matches(of: /S(\d) (?:has 1 vote|cannot win|cand\. 1\/5|candidate.*\n.* 1 vote, needs)/)
     #expect(Set(counts.map(\.1)) == ["2", "3", "4", "5"], "\(picture)")
   }
 
