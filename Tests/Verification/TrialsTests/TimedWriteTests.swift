@@ -61,6 +61,28 @@ import Trials
     #expect(worstWithout > 1)
   }
 
+  @Test(
+    "Nor does one among membership changes, transfers and crashes, unless the README excludes it",
+    arguments: DisturbedWrites.Action.allCases)
+  func disturbed(action: DisturbedWrites.Action) {
+    let addsMember = [.addVoter, .addLearner, .replaceFollower].contains(action)
+    var slowerCount = 0
+    // Seed 2 has a write that loses its index while a member is being added.
+    for seed in Seeds.chosen(usual: 40, sample: [1, 2]) {
+      let fast = DisturbedWrites(seed: seed, action: action, isFast: true)
+      let classic = DisturbedWrites(seed: seed, action: action, isFast: false)
+      #expect(fast.leader == classic.leader && classic.writes.count { $0.end != nil } > 20, "seed \(seed)")
+      for (own, other) in zip(fast.writes, classic.writes) {
+        // Classic Raft drops a write that finds no leader.
+        guard let deadline = other.end, own.end ?? .max > deadline else { continue }
+        let isExcluded = (addsMember || action == .transfer) && fast.period.overlaps(other.start...deadline)
+        #expect(isExcluded && own.end != nil, "seed \(seed), write at \(own.start)")
+        slowerCount += 1
+      }
+    }
+    #expect(!addsMember || slowerCount > 0)
+  }
+
   @Test("A lone write takes two of classic Raft's four delays while a fast quorum is up", arguments: [(0, 2), (1, 2), (2, 3)])
   func loneWrite(downCount: Int, delayCount: UInt64) {
     var writes = loneWrite()

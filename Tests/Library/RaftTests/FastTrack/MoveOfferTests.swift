@@ -33,10 +33,11 @@ import Testing
   }
 
   /// Restarts a node as release 0.8, which neither allows moves nor follows rule E10.1.
-  private func downgrade(_ id: NodeID, in cluster: inout TestCluster) throws {
+  private func downgrade(_ id: NodeID, in cluster: inout TestCluster, boundsProposals: Bool = true) throws {
     var config = cluster[id].replica.config
     config.rules.movesLosers = false
     config.rules.avoidsDelays = false
+    config.rules.boundsProposals = boundsProposals
     cluster[id] = try RawNode(underTest: config, storage: cluster[id].storage, mutants: [.movedEntryRecovered])
   }
 
@@ -84,10 +85,12 @@ import Testing
     #expect(try !proposesFast(cluster))
   }
 
-  @Test("The downgraded member cannot recover a moved entry that it has demoted") func demotedByOlderRelease() throws {
+  /// A member that has just been added may lack rule E5, so the leader cannot presume that it allows moves.
+  @Test("An older member that has demoted a moved entry commits it a second time, but only without rule E5", arguments: [true, false])
+  func demotedByOlderRelease(boundsProposals: Bool) throws {
     var cluster = try cluster { $0.sizePerMessageMax = 0 }
     try elect(1, in: &cluster, without: [5])
-    try downgrade(5, in: &cluster)
+    try downgrade(5, in: &cluster, boundsProposals: boundsProposals)
     // Nodes 2 and 3 hold the loser at index 4. Only nodes 1 and 5 get the winner and the moved entry.
     cluster.isLost = { $0.kind != .fastProposal || $0.to == 4 }
     try cluster[1].propose([1])
@@ -102,6 +105,6 @@ import Testing
     try cluster.settle()
     try #require(cluster[5].storage.slots.map(\.content.isMoved) == [true])
     try elect(5, in: &cluster, without: [1, 2])
-    #expect(cluster[5].replica.role == .leader && cluster.payloads(4) == [[2]])
+    #expect(cluster[5].replica.role == .leader && cluster.payloads(4) == (boundsProposals ? [[2]] : [[2], [2]]))
   }
 }
