@@ -9,6 +9,7 @@ export class Play {
     this.layout = "";
     this.send = send;
     element("begin").onclick = () => send("control", "begin");
+    element("rules").onclick = () => send("command", "rules");
     element("use-fast").onclick = () => send("control", "useFastTrack");
     element("use-classic").onclick = () => send("control", "useClassicTrack");
     element("view").onclick = () => this.choose(this.layout === "panes" ? "stage" : "panes");

@@ -12,7 +12,7 @@ import Trials
       2,
       of: [
         ("M11", "break-m11"), ("M19", "break-m19"), ("M22d-drop", "break-m22d-drop"), ("appendsOfOlderTermsTaken", "break-m25"),
-        ("fastFrontierFalls", "break-m4"), ("proposalsSentOnce", "contention"), ("M3b", nil), ("acknowledgementsCountAsVotes", nil),
+        ("fastFrontierFalls", "break-m17"), ("proposalsSentOnce", "contention"), ("M3b", nil), ("acknowledgementsCountAsVotes", nil),
         ("belowCompactedGranted", nil),
       ] as [(String, String?)]))
   func scenarios(name: String, scenario: String?) throws {

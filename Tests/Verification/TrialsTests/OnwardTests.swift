@@ -49,7 +49,7 @@ struct OnwardTests {
 
   @Test(
     "With the rule enabled, the same search is exhausted without a violation",
-    arguments: Sample.take(1, of: ["break-m2", "break-m9", "break-m12"]))
+    arguments: Sample.take(1, of: ["break-m8b", "break-m9", "break-m14"]))
   func findsNothingWithTheRule(name: String) throws {
     var search = OnwardSearch(from: try run(name, eventsBefore: 3, isBroken: false), bounds: bounds(steps: 3))
     while search.search(transitions: 1_000) {}

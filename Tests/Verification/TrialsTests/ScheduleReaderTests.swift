@@ -8,10 +8,11 @@ import Trials
 @Suite("Scenarios that break a rule, read as schedules")
 struct ScheduleReaderTests {
   private static let names = BuiltInScenario.all.filter { $0.group == .breakIt }.map(\.name)
-  /// The scenarios whose violation cannot be reproduced by a sequence of `MacroStep`s. Some depend on membership, reads, content IDs or
+  /// The scenarios whose violation cannot be reproduced by a sequence of `MacroStep`s. Some depend on membership, reads, content IDs, ties or
   /// settings. In the others, the simulation detects the violation earlier than the model checker would, because the simulation checks more
   /// properties and inspects every message.
   private static let beyond = [
+    "break-m2", "break-m4", "break-m6", "break-m12",
     "break-m3", "break-m10", "break-m15", "break-m18", "break-m19", "break-m20", "break-m21", "break-m22c", "break-m23", "break-m24",
     "break-m25", "break-m26", "break-m26-fast", "break-m26-two-lives",
     "break-fast-despite-inherited-conf-change", "break-former-slot-content-wins", "break-older-writes-count-by-index",

@@ -57,12 +57,12 @@ import Testing
         "This run has an injected bug: voters do not report their entries to the candidate. That breaks rule R9."
       ]),
     Case(
-      name: "break-m12", line: "recovers ‘2y’ at index 2",
+      name: "break-m12", line: "recovers ‘y’ at index 2",
       paragraph: [
         "a new leader keeps the old term on the entries that it recovers"
       ]),
     Case(
-      name: "break-m9", line: "commits ‘2y’ at index 2 on the fast track",
+      name: "break-m9", line: "commits ‘x’ at index 2 on the fast track",
       paragraph: ["injected bug: a newer proposal overwrites a self-approved entry. That breaks rule R2."]),
   ]
 

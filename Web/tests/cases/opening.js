@@ -29,6 +29,13 @@ export const cases = {
     }
   },
 
+  async "the first screen leads to the rules and their talks"(open) {
+    const tab = await open("", STAGE);
+    await tab.click("Break a rule, and watch it fail");
+    await tab.click("A fast commit needs three quarters of the votes" + "Fast Raft");
+    await tab.shows("With the rule off");
+  },
+
   async "the film plays without the module"(open) {
     const tab = await open("", { ...STAGE, isStill: false });
     const start = '<script id="worker" type="text/plain">';

@@ -29,7 +29,7 @@ struct CommentLine {
   /// Whether it is a command that has been commented out. `Heal`, `settle.` and `crash the leader` are also valid, but read as prose.
   var isCommand: Bool {
     guard let words = try? Token.words(of: text), let verb = words.first?.keyword, verb == words[0].text else { return false }
-    if verb == "show" { return words.count == 2 && Exhibit(rawValue: words[1].text) != nil }
+    if verb == "show" { return words.count == 2 && ScriptLines.showWords.contains(words[1].text) }
     let isProse = text.utf8.last == UInt8(ascii: ".") || words.contains { $0.keyword == "the" }
     return !isProse && Verbs.named(verb) != nil && (try? Command.parse(words)) != nil
   }

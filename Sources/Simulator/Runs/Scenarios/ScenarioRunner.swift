@@ -79,7 +79,7 @@ package struct ScenarioRunner: Sendable {
   /// Nil unless the scenario has passed.
   package var script: ScenarioScript? {
     guard case .passed? = outcome else { return nil }
-    var script = scenario.scriptLines.script(of: scenario.steps, eventCounts: eventCounts, file: file)
+    var script = scenario.scriptLines.script(of: scenario, eventCounts: eventCounts, file: file)
     script.bulkEvents = bulkEvents
     script.inputs = Array(run.branches[0].inputs)
     return script

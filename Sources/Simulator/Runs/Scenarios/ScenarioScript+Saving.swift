@@ -39,6 +39,7 @@ extension ScenarioScript.Cue {
     switch kind {
     case .caption(let caption), .observation(let caption): [""] + caption.lines
     case .show(let exhibit): ["show " + exhibit.rawValue]
+    case .ruleOn(let caption): [""] + caption.lines + ["show " + ScriptLines.ruleOnWord]
     }
   }
 }

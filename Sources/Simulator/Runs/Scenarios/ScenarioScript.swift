@@ -15,6 +15,8 @@ package struct ScenarioScript: Hashable, Sendable {
       /// A caption above an `expect` line, which describes the present state rather than the commands that follow.
       case observation(Caption)
       case show(Exhibit)
+      /// Where the repetition with the rule on stops, and its caption. It is no slide of this talk.
+      case ruleOn(Caption)
     }
 
     package let kind: Kind
@@ -24,6 +26,14 @@ package struct ScenarioScript: Hashable, Sendable {
     let step: Int
 
     package var isExhibit: Bool { if case .show = kind { true } else { false } }
+    package var isSlide: Bool { if case .ruleOn = kind { false } else { true } }
+  }
+
+  /// The two parts of a talk about a rule.
+  package enum RulePart: Hashable, Sendable {
+    /// The rule is off. The scenario repeats the same actions with the rule on.
+    case off(repetition: Scenario)
+    case on
   }
 
   struct Step: Hashable, Sendable {
@@ -43,9 +53,11 @@ package struct ScenarioScript: Hashable, Sendable {
   package var savedEvent: Int?
   /// The comments that a talk leaves out.
   package var warnings: [FileWarning] = []
+  /// Nil unless the talk is about a rule.
+  package var rulePart: RulePart?
 
   package var hasCaptions: Bool { cues.contains { !$0.isExhibit } }
 
   /// Whether the scenario was written as a talk, so that it opens in presenter mode.
-  package var hasExhibits: Bool { cues.contains { $0.isExhibit } }
+  package var isTalk: Bool { rulePart != nil || cues.contains { $0.isExhibit } }
 }

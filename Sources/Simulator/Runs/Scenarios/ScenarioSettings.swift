@@ -7,6 +7,15 @@ package enum ScenarioSettings {
   /// All settings, in the order in which they are written to the settings line. The parser, the writer and the manual all use this table.
   package static let all: [ClusterOption] = basics + OptionalSetting.allCases.map { ClusterOption.flag(for: $0) } + details
 
+  /// The settings that most users want, most useful first.
+  package static let common: [ClusterOption] = [
+    "nodes", "classic", "fast", "recommended", "prevote", "checkquorum", "slow-disks", "latency", "seed", "break",
+  ].compactMap { name in all.first { $0.name == name } }
+
+  /// The settings that a simulation can be given, with the common ones first.
+  package static let ofSimulations: [ClusterOption] =
+    common + all.filter { option in !(common.map { $0.name } + ["recorded", "ids"]).contains(option.name) }
+
   private static let basics: [ClusterOption] = [
     .number(
       "nodes", 1...ClusterSettings.nodeCountMax, { $0.nodeCount }, { $0.nodeCount = $1 }, isAlwaysWritten: true, "The number of voters."),
@@ -85,10 +94,12 @@ package enum ScenarioSettings {
 
   package static func parse(_ line: String) throws(CommandSyntaxError) -> ClusterSettings { try parse(try Token.words(of: line)) }
 
-  /// Applies the words of a `cluster` line to the settings of a simulation, and keeps those that they do not name.
+  /// Applies the words of a `cluster` line to the settings of a simulation, and keeps those that they do not name. The user has typed
+  /// the words, so a time needs a unit.
   package static func changing(_ former: ClusterSettings, by text: String) throws(CommandSyntaxError) -> ClusterSettings {
     let words = try Token.words(of: text)
-    let settings = try parse(words.first?.keyword == "cluster" ? words : [Token("cluster")] + words, changing: former)
+    let line = words.first?.keyword == "cluster" ? words : [Token("cluster")] + words
+    let settings = try parse(line, changing: former, requiresUnits: true)
     if settings.isRecorded { throw CommandSyntaxError("a simulation cannot be \"recorded\"", expected: "other settings") }
     do throws(GivenState.Flaw) { try settings.given.check(in: settings) } catch {
       throw CommandSyntaxError(error.problem, expected: error.expected)
@@ -104,10 +115,13 @@ package enum ScenarioSettings {
   }
 
   /// Parses cluster settings from the tokens of a whole line, including the leading `cluster`.
-  static func parse(_ words: [Token], changing former: ClusterSettings = ClusterSettings()) throws(CommandSyntaxError) -> ClusterSettings {
+  static func parse(
+    _ words: [Token], changing former: ClusterSettings = ClusterSettings(), requiresUnits: Bool = false
+  ) throws(CommandSyntaxError) -> ClusterSettings {
     // Quotes matter only around the names of sites.
     let hasSites = words.contains { $0.keyword?.contains(text: ClusterOption.sites.name) == true }
     var reader = TokenReader(words.dropFirst().map { hasSites ? $0 : Token($0.text) })
+    reader.requiresTimeUnits = requiresUnits
     // In a list, 600,900 is two numbers.
     let hasList = words.contains { word in ["round", "recorded", "sites"].contains { word.keyword?.contains(text: $0) == true } }
     if !hasList { reader.joinThousands() }
@@ -227,7 +241,7 @@ extension ClusterOption {
   ) -> ClusterOption {
     let usual: UInt64 = get(ClusterSettings())
     return ClusterOption(
-      name: name, usage: "\(name)=MICROSECONDS", help: "\(help) Default: \(usual).",
+      name: name, usage: "\(name)=TIME", help: "\(help) Default: \(usual / 1000)ms.",
       read: { reader, settings throws(CommandSyntaxError) in
         let expected: String = "\(range.lowerBound) to \(range.upperBound) microseconds, or a unit as in \(name)=80ms"
         set(&settings, try reader.duration(expected, unit: 1, in: range))
@@ -271,7 +285,7 @@ extension ClusterOption {
     text: { $0.siteNames.isEmpty ? nil : "sites=" + $0.siteNames.map(alwaysQuoted).joined(separator: ",") })
 
   fileprivate static let roundTrips = ClusterOption(
-    name: "round-trips", usage: "round-trips=MICROSECONDS,…",
+    name: "round-trips", usage: "round-trips=TIME,…",
     help: "The round trips between the voters, in the order 1-2, 1-3, 2-3, 1-4 and so on. They replace `latency`.",
     read: { reader, settings throws(CommandSyntaxError) in
       var matrix: [[UInt64]] = [[0]]
@@ -292,7 +306,7 @@ extension ClusterOption {
     })
 
   fileprivate static let mutants = ClusterOption(
-    name: "break", usage: "break=RULE,…", help: "Switches safety rules off, such as `M8`.",
+    name: "break", usage: "break=RULE,…", help: "Switches safety rules off, to see what goes wrong without them.",
     read: { reader, settings throws(CommandSyntaxError) in
       settings.mutants = []
       while let mutant: Mutant = reader.keyword.flatMap(Mutant.named) {

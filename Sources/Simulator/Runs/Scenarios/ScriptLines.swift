@@ -6,6 +6,7 @@ struct ScriptLines: Hashable, Sendable {
   private enum Content: Hashable, Sendable {
     case caption(ScenarioScript.Caption)
     case show(Exhibit)
+    case ruleOn(ScenarioScript.Caption)
     case savedPosition
     case autosavedCursor(Int)
   }
@@ -19,8 +20,13 @@ struct ScriptLines: Hashable, Sendable {
 
   /// Marks the cursor in a saved run. It is a comment, so that earlier releases can read the file.
   static let savedPositionComment: String = "The run was saved here."
+  static let ruleOnWord: String = "rule-on"
+  /// The words that can follow `show`.
+  static let showWords: [String] = Exhibit.allCases.map { $0.rawValue } + [ruleOnWord]
 
   private var lines: [Line] = []
+  /// Whether these are the lines of a repetition with the rule on.
+  private var hasRuleOn: Bool = false
   private var warnings: [FileWarning] = []
   /// The number of the last line of the last caption.
   private var captionEnd: Int?
@@ -75,12 +81,54 @@ struct ScriptLines: Hashable, Sendable {
   mutating func add(show line: String, number: Int, step: Int) throws(CommandSyntaxError) -> Bool {
     var reader = TokenReader(try Token.commandWords(of: line))
     guard reader.take("show") else { return false }
-    guard let exhibit = try Exhibit.read(from: &reader) else { throw reader.unexpected("results, race or forecast") }
+    if reader.take(Self.ruleOnWord) {
+      try reader.end()
+      try addRuleOn(line: number, step: step)
+      return true
+    }
+    guard let exhibit = try Exhibit.read(from: &reader) else { throw reader.unexpected("results, race, forecast or rule-on") }
     lines.append(Line(number: number, step: step, content: .show(exhibit)))
     return true
   }
 
+  /// Takes the caption above the line out of the talk, and keeps it for the repetition.
+  private mutating func addRuleOn(line number: Int, step: Int) throws(CommandSyntaxError) {
+    guard ruleOn == nil else { throw CommandSyntaxError("a second show rule-on", expected: "only one") }
+    guard captionEnd == number - 1, step > 0, case .caption(let caption)? = lines.last?.content else {
+      throw CommandSyntaxError("nothing to show with the rule on", expected: "commands, and then a caption just above this line")
+    }
+    lines[lines.count - 1] = Line(number: number, step: step, content: .ruleOn(caption))
+  }
+
+  private var ruleOn: (line: Line, caption: ScenarioScript.Caption)? {
+    for line in lines {
+      if case .ruleOn(let caption) = line.content { return (line, caption) }
+    }
+    return nil
+  }
+
+  /// The commands above `show rule-on`, in a cluster with every rule on. The expectations are left out, because they describe the loss.
+  private func repetition(of scenario: Scenario) -> Scenario? {
+    guard let ruleOn else { return nil }
+    func actions(before step: Int) -> [Scenario.Step] { scenario.steps.prefix(step).filter { $0.command.expectation == nil } }
+    var repetition = Scenario(title: scenario.title, settings: scenario.settings, steps: actions(before: ruleOn.line.step))
+    repetition.settings.mutants = []
+    let title = ScenarioScript.Caption(heading: scenario.title, paragraphs: ["The same actions again, now with the rule on."])
+    let hasTitle = lines.first?.step == 0
+    let openingStepCount = actions(before: lines.dropFirst(hasTitle ? 1 : 0).first?.step ?? 0).count
+    repetition.scriptLines.hasRuleOn = true
+    repetition.scriptLines.lines = [
+      Line(number: 0, step: 0, content: .caption(title)),
+      Line(number: ruleOn.line.number, step: openingStepCount, content: .caption(ruleOn.caption)),
+    ]
+    return repetition
+  }
+
   func check(in settings: ClusterSettings, file: String) throws(ScenarioError) {
+    if let ruleOn, settings.mutants.isEmpty {
+      let problem = CommandSyntaxError("no rule is switched off", expected: "break=RULE in the cluster line")
+      throw ScenarioError(file: file, line: ruleOn.line.number, problem: problem)
+    }
     for line in lines {
       guard case .show(let exhibit) = line.content else { continue }
       do throws(CommandSyntaxError) { try exhibit.check(in: settings) } catch {
@@ -90,9 +138,11 @@ struct ScriptLines: Hashable, Sendable {
   }
 
   /// - Parameter eventCounts: The number of events after each step.
-  func script(of steps: [Scenario.Step], eventCounts: [Int], file: String) -> ScenarioScript {
+  func script(of scenario: Scenario, eventCounts: [Int], file: String) -> ScenarioScript {
+    let steps = scenario.steps
     var script = ScenarioScript(title: ScenarioScript.Caption(heading: file), eventCount: eventCounts.last ?? 0)
     script.warnings = warnings
+    script.rulePart = hasRuleOn ? .on : repetition(of: scenario).map { .off(repetition: $0) }
     script.steps = zip(steps, eventCounts).map { ScenarioScript.Step(command: $0.command, lastEvent: $1) }
     for (position, line) in lines.enumerated() {
       let next = min(line.step, steps.count)
@@ -104,6 +154,7 @@ struct ScriptLines: Hashable, Sendable {
         script.cues.append(
           ScenarioScript.Cue(kind: precedesExpectation ? .observation(caption) : .caption(caption), event: event, step: next))
       case .show(let exhibit): script.cues.append(ScenarioScript.Cue(kind: .show(exhibit), event: event, step: next))
+      case .ruleOn(let caption): script.cues.append(ScenarioScript.Cue(kind: .ruleOn(caption), event: event, step: next))
       case .savedPosition: script.savedEvent = event
       case .autosavedCursor(let cursor): if next == steps.count { script.savedEvent = cursor }
       }

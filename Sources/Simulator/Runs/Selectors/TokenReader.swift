@@ -21,6 +21,8 @@ package struct TokenReader {
   package private(set) var warnings: [String] = []
   /// The total size of the keys and values read so far.
   private(set) var valueByteCount: Int = 0
+  /// Whether a time other than 0 is refused without a unit.
+  var requiresTimeUnits: Bool = false
 
   /// Creates a reader positioned at the first token.
   ///
@@ -215,8 +217,12 @@ extension TokenReader {
     let separateUnit: UInt64? = digits.count == word.count ? Self.microsecondsPerUnit[keyword(at: 1) ?? ""] : nil
     let scale: UInt64? = digits.count == word.count ? separateUnit ?? unit : Self.microsecondsPerUnit[String(word.dropFirst(digits.count))]
     let parts: [Substring] = digits.split(separator: ".", omittingEmptySubsequences: false)
+    let isBare: Bool = separateUnit == nil && digits.count == word.count
     // Accept a decimal point only if a unit is given, because a bare 1.000 could mean either one or one thousand.
-    let partCountMax: Int = separateUnit == nil && digits.count == word.count ? 1 : 2
+    let partCountMax: Int = isBare ? 1 : 2
+    if requiresTimeUnits && isBare && digits.contains(where: { $0.isNumber && $0 != "0" }) {
+      throw CommandSyntaxError("the time \(SourceText.excerpt(word)) has no unit", expected: "ms, us or s after each time, as in 80ms")
+    }
     guard let scale, parts.count <= partCountMax, digits.count <= 12 else { throw unexpected(expected) }
     let whole = UInt64.parse(grouped: String(parts[0])).map { "\($0)" } ?? String(parts[0])
     guard let mantissa = UInt64(whole + parts.dropFirst().joined()) else { throw unexpected(expected) }

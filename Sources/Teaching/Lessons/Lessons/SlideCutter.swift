@@ -3,7 +3,8 @@ import Narration
 import Runs
 import Simulation
 
-/// Cuts a scenario into the slides of a talk: one for each caption, each exhibit, and each wave or action that has news.
+/// Cuts a scenario into the slides of a talk: one for each caption, each exhibit, and each wave or action that has news. A talk about a
+/// rule has only the slides of its captions.
 package struct SlideCutter {
   /// A wave that has only news of these kinds is passed over.
   private static let routineKinds: Set<NewsItem.Kind> = [
@@ -17,9 +18,12 @@ package struct SlideCutter {
   private var isCaptionShown: Bool = false
   /// The events at which a slide may end, from the cursor on.
   private var cuts: ArraySlice<Int>
+  private let isAboutRule: Bool
 
   /// - Parameter run: A run whose first branch begins with the script's events.
   package static func slides(of script: ScenarioScript, in run: Run) -> [LessonStop] {
+    var script = script
+    script.cues.removeAll { !$0.isSlide }
     var cutter = SlideCutter(script, run)
     cutter.cut(script)
     for position in cutter.stops.indices {
@@ -42,6 +46,7 @@ package struct SlideCutter {
     self.run = run
     self.run.checkout(0, at: 0)
     caption = script.title
+    isAboutRule = script.rulePart != nil
     let records = script.eventCount > 0 ? self.run.records(1...script.eventCount) : []
     let ends = Waves.ends(in: records) + Self.endsAmongActions(in: records)
     let openingEnd = Self.openingEnd(of: script, in: self.run, ends: ends)
@@ -85,7 +90,8 @@ package struct SlideCutter {
   }
 
   private mutating func cut(_ script: ScenarioScript) {
-    run.seek(to: min(cuts.first ?? 0, script.cues.first?.event ?? .max))
+    let firstCue = script.cues.first?.event
+    run.seek(to: isAboutRule ? firstCue ?? 0 : min(cuts.first ?? 0, firstCue ?? .max))
     addSlide(news: run.news(since: 0))
     // Until the first caption, the title stays without its introduction.
     caption.paragraphs = []
@@ -100,6 +106,7 @@ package struct SlideCutter {
         play(to: cue.event)
         addStillSlide()
         stops[stops.count - 1].exhibit = exhibit
+      case .ruleOn: break
       }
     }
     finishCaption(at: script.eventCount)
@@ -115,23 +122,40 @@ package struct SlideCutter {
 
   private mutating func finishCaption(at event: Int) {
     let start = run.cursor
-    play(to: event)
+    if isAboutRule { playAsOneSlide(to: event) } else { play(to: event) }
     if isCaptionShown { return }
     if event > start { addSlide(news: run.news(since: start), movingFrom: start) } else { addStillSlide() }
   }
 
   private mutating func play(to end: Int) {
     while run.cursor < end {
-      var start = run.cursor
-      cuts = cuts.drop { [start] in $0 <= start }
-      run.seek(to: min(cuts.first ?? end, end))
-      // The headline is about the request, and its result will name the track.
-      if start + 1 < run.cursor, case .fastProposals? = run.input(of: start + 1) { start += 1 }
-      guard let news = run.news(since: start), news.items.contains(where: { !Self.routineKinds.contains($0.kind) }) else { continue }
+      guard let (start, news) = playToNextCut(before: end) else { continue }
       // Actions take no time, so there is nothing to animate.
       let isInstant = run.record(of: run.cursor)?.isUsersAction == true
       addSlide(news: news, movingFrom: isInstant ? nil : start)
     }
+  }
+
+  /// The slide's headline is its last violation, or else its last news.
+  private mutating func playAsOneSlide(to end: Int) {
+    let start = run.cursor
+    var all: [News] = []
+    while run.cursor < end {
+      if let step = playToNextCut(before: end) { all.append(step.news) }
+    }
+    guard let news = all.last(where: { $0.lead.kind == .violation }) ?? all.last else { return }
+    addSlide(news: news, movingFrom: start)
+  }
+
+  /// Returns nil if only routine things happen on the way.
+  private mutating func playToNextCut(before end: Int) -> (start: Int, news: News)? {
+    var start = run.cursor
+    cuts = cuts.drop { [start] in $0 <= start }
+    run.seek(to: min(cuts.first ?? end, end))
+    // The headline is about the request, and its result will name the track.
+    if start + 1 < run.cursor, case .fastProposals? = run.input(of: start + 1) { start += 1 }
+    guard let news = run.news(since: start), news.items.contains(where: { !Self.routineKinds.contains($0.kind) }) else { return nil }
+    return (start, news)
   }
 
   /// Nothing has happened since the last slide, so its headline still holds.

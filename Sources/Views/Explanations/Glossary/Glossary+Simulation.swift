@@ -53,8 +53,8 @@ extension Glossary {
       related: ["mutant"]),
     Entry(
       "mutant", aliases: ["broken rule"],
-      "The protocol with one rule switched off, to show what the rule is for. To use one, name it on a scenario's cluster line, "
-        + "for example: cluster … break=M8.",
+      "The protocol with one rule switched off, to show what the rule is for. The command :rules lists those that have a talk. "
+        + "To use any, name it when you start a cluster, as in :new break=M8.",
       related: ["invariant"]),
     Entry(
       "partition", aliases: ["cut"],

@@ -1,5 +1,6 @@
 import Raft
 import Runs
+import Simulation
 import TextFormats
 
 /// Short definitions of the terms that the program uses.
@@ -42,10 +43,17 @@ package struct Glossary: Hashable, Sendable {
     // The glossary uses etcd/raft's message names (MsgApp), but the user may type the Raft paper's (AppendEntries).
     let wanted = folded(asked)
     if let found = named(wanted) ?? MessageNames.kind(asked).flatMap({ named(folded("\($0)")) }) { return found }
+    if let mutant = Mutant.named(asked.replacing(text: "break=", with: "")) { return entry(for: mutant) }
     if wanted.hasSuffix("s"), let found = entry(for: String(wanted.dropLast())) { return found }
     guard let rule = Rule(name: wanted) else { return nil }
     if let sources = rule.sources { return Entry("rule: \(rule.name)", "\(rule.citation) Sources: \(sources).") }
     return Entry("rule \(rule.name)", rule.citation)
+  }
+
+  private static func entry(for mutant: Mutant) -> Entry {
+    var text = "With break=\(mutant.name), \(mutant.title). The risk is that \(mutant.consequence)."
+    if BuiltInScenario.named(mutant.scenarioName) != nil { text += " To watch that happen, type :open \(mutant.scenarioName)." }
+    return Entry(mutant.name, ([text] + mutant.switchedOff.prefix(1).map { $0.citation }).joined(separator: "\n\n"))
   }
 
   private static func named(_ wanted: String) -> Entry? {
@@ -60,7 +68,9 @@ package struct Glossary: Hashable, Sendable {
     let containing = entries.filter { !folded($0.word).hasPrefix(wanted) && folded($0.word).contains(text: wanted) }
     let rules = Rule.allCases.filter { $0.isOfRaft && folded($0.name).contains(text: wanted) }.map { $0.name }
     let words = (beginning + containing).map { $0.word }
-    return words + rules.filter { !words.contains($0) }
+    // Hardly anyone is looking for these before they have typed a digit.
+    let mutants = Mutant.all.compactMap { $0.number }.filter { wanted.count > 1 && folded($0).hasPrefix(wanted) }
+    return words + rules.filter { !words.contains($0) } + mutants
   }
 
   private static func folded(_ text: String) -> String {

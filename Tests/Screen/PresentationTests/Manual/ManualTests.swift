@@ -53,7 +53,7 @@ import UserFiles
 
   @Test("R shows the recovery that goes wrong in break-m8") func recovery() throws {
     let broken = try open("break-m8")
-    broken.type("R")
+    broken.type("GR")
     #expect(broken.shows("so losing it violates safety"))
   }
 }

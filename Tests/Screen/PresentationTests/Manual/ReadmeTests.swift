@@ -67,7 +67,7 @@ import UserFiles
       case .violation:
         let scenario = try #require(BuiltInScenario.named("break-m8"))
         try driver.application.load(scenario: scenario.text, from: scenario.name)
-        driver.type("Gv")
+        driver.type("Gvv")
       }
       return driver.application.picture(.svg, of: nil, size: Self.size, glyphs: .unicode, theme: theme)
     }

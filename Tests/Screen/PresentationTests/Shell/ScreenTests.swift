@@ -18,7 +18,7 @@ import UserFiles
     case nodeMenu, newCluster, forecast, staging, loading, load, sweep, watching, requests, life, actions
     case legend, gallery, leaving, noLeader, start, tally, read, classic, violated, themes, members, glossary, propose, search, share, rule,
       events, split, presenter, lesson, lessonPresented, stores, exercise,
-      comparison, explore, opening, pasted, clients
+      comparison, explore, opening, pasted, clients, rules, ruleOff, ruleOn
     // Sequence diagrams.
     case diagram, diagramInTime
     // Learners and joint configurations.
@@ -37,7 +37,7 @@ import UserFiles
       case .forecast, .staging, .loading, .load, .sweep, .watching, .requests, .life, .actions: [(80, 24)]
       case .votes, .tally, .events, .help, .links, .palette, .inspector, .branches, .why, .whyNot, .legend, .gallery, .leaving, .read,
         .split, .themes, .members, .glossary, .propose, .search, .share, .rule, .comparison, .explore, .opening,
-        .pasted, .clients, .newCluster:
+        .pasted, .clients, .newCluster, .rules, .ruleOff, .ruleOn:
         [(80, 24)]
       }
     }
@@ -54,9 +54,12 @@ import UserFiles
     let driver = try ScreenDriver()
     switch moment {
     case .first: break
+    case .rules: driver.command("rules")
+    case .ruleOff: driver.type(":open break-m2\nG")
+    case .ruleOn: driver.type(":open break-m2\nG\nG")
     case .clients:
       try driver.application.load(scenario: try #require(BuiltInScenario.named("break-reads-unconfirmed")).text, from: "stale read")
-      driver.type("GU")
+      driver.type("GvU")
     case .votes:
       driver.type("p")
       driver.press(.enter)
@@ -136,7 +139,7 @@ import UserFiles
       driver.type("4l")
     case .violated:
       try driver.application.load(scenario: try #require(BuiltInScenario.named("break-m4")).text, from: "break-m4")
-      driver.type("G")
+      driver.type("Gv")
     case .leaving: driver.type("Kq")
     case .opening:
       driver.type("KO")

@@ -10,6 +10,7 @@ enum WelcomePanel {
   private static let choices: [(key: Character, command: String, text: String)] = [
     ("r", "lesson raft-in-ten-minutes", "Learn Raft in ten minutes"),
     ("s", "open fast-raft-in-ten-minutes", "See what Fast Raft changes, in slides"),
+    ("d", "rules", "Break a rule, and watch it fail"),
     ("a", "tour", "Watch a 60-second tour"),
     ("b", "lesson why-consensus", "Start the lessons of the full course"),
   ]

@@ -34,8 +34,15 @@ package struct TalkHandout: Sendable {
 
   package var stops: [LessonStop] { reader.stops }
 
-  /// The captions, with what happens on each slide.
+  /// The captions, with what happens on each slide. A talk about a rule ends with its repetition.
   package var text: String {
+    guard case .off? = screen.session.script?.rulePart else { return slidesText }
+    var repetition = screen
+    repetition.repeatWithRuleOn()
+    return slidesText + (TalkHandout(repetition).map { "\n" + $0.slidesText } ?? "")
+  }
+
+  private var slidesText: String {
     var handout = self
     let pages = stops.indices.map { position in
       let slide = handout.slide(at: position)

@@ -11,11 +11,12 @@ struct ActionList {
   private static let essentials: [String] = [
     "propose", "next-wave", "forward", "play-pause", "#crash", "#restart", "kill-leader", "#contend", "partition", "fast-switch", "race",
     ":direct",
-    ":new", "undo", "why", ":slow", ":load",
+    ":new", "undo", "why", ":rules", ":slow", ":load",
   ]
   /// The keys of the help's first screen, most useful first. It shows as many as fit.
   private static let basics: [String] = [
-    "propose", "next-wave", "previous-wave", "play-pause", "#crash", "partition", "why", "undo", "command", "leave", "kill-leader",
+    "propose", "next-wave", "previous-wave", "play-pause", "#crash", "partition", "why", "undo", ":rules", "command", "leave",
+    "kill-leader",
     "#contend", "race", "forward", "back", "next-pane", "inspect", "legend",
   ]
   private static let groups: [KeyBinding.Group] = [.cluster, .network, .time, .view, .program]

@@ -1,4 +1,5 @@
 import Explanations
+import Lessons
 import Raft
 import Runs
 
@@ -54,8 +55,18 @@ struct HelpSearch {
     }
     let listedTerms = results.compactMap { $0.term }
     let unlisted = course.filter { row in !listedTerms.contains { $0 == row.term } }
-    results.insert(contentsOf: unlisted, at: best.count { $0.wordCount >= words.count })
+    let completeCount = best.count { $0.wordCount >= words.count }
+    let actionCount = results.prefix(completeCount).prefix { $0.part == .actions }.count
+    results.insert(contentsOf: unlisted.filter { !isNamed(lesson: $0) }, at: completeCount)
+    results.insert(contentsOf: unlisted.filter { isNamed(lesson: $0) }, at: part == .actions ? actionCount : completeCount)
     return results
+  }
+
+  /// Whether the search is several words with which a lesson's title begins, such as `figure 8`. Only an action comes before that lesson.
+  private func isNamed(lesson row: HelpRow) -> Bool {
+    guard case .lesson(let found) = row.kind, found.item?.kind == .lesson else { return false }
+    let typed = text.searchWords
+    return typed.count > 1 && row.text.searchWords.starts(with: typed)
   }
 
   private func fit(of row: HelpRow, at position: Int) -> Fit? {
@@ -142,6 +153,7 @@ extension HelpSearch {
     "why-not": "stuck waiting",
     "present": "demo audience projector talk",
     "gallery": "tutorial course learn example",
+    "rules": "what would go wrong without safety switch off disable mutant bug",
     "share": "link token",
     "theme": "colour color dark light",
     "leave": "exit",

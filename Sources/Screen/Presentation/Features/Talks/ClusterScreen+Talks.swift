@@ -33,9 +33,19 @@ extension ClusterScreen {
   package mutating func adopt(_ script: ScenarioScript?) {
     session.script = script
     closeLastingModes()
-    guard script?.hasExhibits == true, !session.presenter.isOn else { return restartTalk() }
+    // Other commands open such a run at its violation, which would give the talk away.
+    if case .off? = script?.rulePart, script?.savedEvent == nil { seek(to: 0) }
+    guard script?.isTalk == true, !session.presenter.isOn else { return restartTalk() }
     present(true)
     session.presenter.endsWithRun = true
+  }
+
+  mutating func repeatWithRuleOn() {
+    guard case .off(let repetition)? = session.script?.rulePart else { return }
+    var runner = ScenarioRunner(scenario: repetition, file: repetition.title)
+    runner.runToEnd()
+    show(runner)
+    if talk != nil { dispatch(.read(.nextPage)) }
   }
 
   mutating func leaveTalk() {
@@ -69,8 +79,8 @@ extension ClusterScreen {
   private var greeting: ScreenAction {
     let hasTalk = talk != nil
     if hasTalk, let warning = session.script?.warnings.first { return .problem("Line \(warning.line): \(warning.message).") }
-    // The web page has buttons for a talk, and its reader may have no keyboard.
-    if hasTalk && session.preferences.isHosted { return .clearNotice }
+    // The web page has buttons for a talk, and its reader may have no keyboard. A talk about a rule names its key on each slide.
+    if hasTalk && (session.preferences.isHosted || session.script?.rulePart != nil) { return .clearNotice }
     if session.isReadOnly { return .inform("Presenter mode.") }
     if lesson != nil { return .inform("Presenter mode. Page Down and Page Up turn the pages.") }
     if hasTalk { return .inform("Presenter mode. Page Down and Page Up turn the slides. \(session.keys.name(of: .leave)) quits.") }

@@ -11,7 +11,8 @@ struct SlideCard {
 
   var card: LessonCard {
     var card = LessonCard(
-      chapter: nil, lessonTitle: reader.title, title: reader.stop.title, pageNumber: reader.position + 1, pageCount: reader.stops.count)
+      chapter: RuleLine(talk)?.state, lessonTitle: reader.title, title: reader.stop.title, pageNumber: reader.position + 1,
+      pageCount: reader.stops.count)
     if talk.isOnDetour(at: context.source.bookmark) {
       card.title = "Off the script"
       card.blocks = news
@@ -40,6 +41,7 @@ struct SlideCard {
 
   /// The way on has no key, because a speaker's last slide stays up for the questions.
   private var ending: [Control] {
+    if let label = RuleLine(talk)?.sequel { return button(.replay, "Replay") + button(.nextPage, label) }
     let play = Control(label: "Try it yourself", key: .enter, isPrimary: true, stageActionName: PlayAction.leaveTalk.rawValue)
     return button(.gallery, "Lessons") + [play]
   }

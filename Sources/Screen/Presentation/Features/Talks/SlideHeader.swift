@@ -28,6 +28,8 @@ struct SlideHeader {
   /// The rows of the large heading and its margin.
   private let largeRowCount: Int
   private let textRowCount: Int
+  /// Nil unless the talk is about a rule.
+  private let ruleLine: RuleLine?
 
   /// - Parameter scrolls: False in an exported picture, which must have the whole caption.
   init(_ talk: TalkMode, _ measure: CaptionMeasure, size: Size, allowsLargeText: Bool, scrolls: Bool) {
@@ -43,9 +45,10 @@ struct SlideHeader {
     let isLarge = mayBeLarge && measure.hasLargeHeading
     largeHeading = isLarge ? measure.largeHeading(of: caption) : nil
     largeRowCount = isLarge ? LargeText.height + 1 : 0
+    ruleLine = RuleLine(talk)
   }
 
-  var height: Int { 1 + largeRowCount + textRowCount }
+  var height: Int { 1 + largeRowCount + textRowCount + (ruleLine == nil ? 0 : 1) }
   var screenHeightMin: Int { height + Self.rowsBelowMin }
 
   func fit(_ scroll: inout CardScroll) {
@@ -56,6 +59,7 @@ struct SlideHeader {
   func draw(in rect: Rect, scroll: CardScroll, on canvas: inout Canvas) {
     var room = rect.inset(columns: 1, rows: 0)
     let top = room.takeTop(1)
+    if let ruleLine { ruleLine.draw(in: room.takeBottom(1), on: &canvas) }
     canvas.write(lines.first ?? StyledText(), row: 0, in: top)
     canvas.buffer.write(StyledText(number, .dim), row: 0, aligned: .right, in: top)
     if let largeHeading {

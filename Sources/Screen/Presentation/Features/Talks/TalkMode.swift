@@ -95,7 +95,19 @@ struct TalkMode: Sendable {
     let turnsSlide = isClick || action == .choose || action == .playPause
     let scrolling: [ScreenAction] = turnsSlide ? [.showNewestIndexes] : []
     guard context.isOnSlide else { return scrolling + [.closeCover, .interrupt, .returnToScript] }
-    return reader.turnSlides(action, isMoving: session.playback.movement != nil).map { scrolling + [.interrupt] + $0 }
+    guard let turning = reader.turnSlides(action, isMoving: session.playback.movement != nil) else { return nil }
+    let isOver = reader.isLastPage && reader.phase(at: session.bookmark) == .resting
+    if isOver, case .read(.onward)? = turning.first, let sequel = sequel(in: session) { return [.interrupt, sequel] }
+    return scrolling + [.interrupt] + turning
+  }
+
+  /// What follows the last slide of a talk about a rule. Any other talk's last slide stays up for the questions.
+  private func sequel(in session: Session) -> ScreenAction? {
+    switch script.rulePart {
+    case .off?: session.confirmingLoss(.repeatWithRuleOn)
+    case .on?: .line("rules")
+    case nil: nil
+    }
   }
 
   /// Goes to the slide whose number was typed before a key. Returns nil if the key means something else.

@@ -97,6 +97,8 @@ indirect enum ScreenAction: Sendable {
   case adoptScript(ScenarioScript?)
   /// End a talk's detour.
   case returnToScript
+  /// Repeat the actions of a talk about a rule, now with the rule on.
+  case repeatWithRuleOn
   /// Go from a talk to free play.
   case leaveTalk
   /// Move forward or back in the lesson or the talk.

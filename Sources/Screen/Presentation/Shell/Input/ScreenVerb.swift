@@ -65,9 +65,6 @@ package struct ScreenVerb: Sendable {
     return positions[name == "q" ? "quit" : name].map { all[$0] }
   }
 
-  /// The settings of a cluster line, each up to its value.
-  static let clusterWords: [Completion] = ScenarioSettings.all.map { ($0.name + ($0.usage == $0.name ? " " : "="), $0.help) }
-
   private static let positions: [String: Int] = Dictionary(keepingFirst: all.indices.map { (all[$0].name, $0) })
 }
 

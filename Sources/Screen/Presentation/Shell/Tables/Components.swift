@@ -8,7 +8,8 @@ package enum Components {
     ConfirmationOverlay.kind,
     ForecastOverlay.kind, StagingOverlay.kind,
     RaceMode.kind,
-    RecoveryOverlay.kind, ShareOverlay.kind, TextOverlay.kind, ThemesOverlay.kind, TraceRunsOverlay.kind, WhyNotOverlay.kind,
+    RecoveryOverlay.kind, RulesOverlay.kind,
+    ShareOverlay.kind, TextOverlay.kind, ThemesOverlay.kind, TraceRunsOverlay.kind, WhyNotOverlay.kind,
     WhyOverlay.kind,
   ]
 

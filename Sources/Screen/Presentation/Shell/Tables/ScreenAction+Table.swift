@@ -82,6 +82,7 @@ extension ClusterScreen {
     case .read, .allowReadingTime, .saveProgress, .recallProgress: break
     case .handIn(let student): perform(session.progress.handIn(as: student))
     case .adoptScript(let script): adopt(script)
+    case .repeatWithRuleOn: repeatWithRuleOn()
     case .leaveTalk: leaveTalk()
     case .returnToScript: returnToScript()
     case .startRace: if let race = RaceMode(in: &session) { modes.open(race) }

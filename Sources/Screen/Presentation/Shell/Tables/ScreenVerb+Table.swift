@@ -33,7 +33,7 @@ extension ScreenVerb {
     ) {
       $0.perform(NewClusterCommand.switchDirectCommits($1, in: &$0.session))
     }.inSimulations.showingRun,
-    naming("explain WORD", help: "Explain a glossary term or a rule, such as joint configuration or R10.") {
+    naming("explain WORD", help: "Explain a glossary term or a rule, such as joint configuration, R10 or M2.") {
       $0.dispatch(ActionList($0).explanation(of: $1))
     }
     .completing { Glossary.suggestions(for: $0.words.joined(separator: " ")).map { ($0, Glossary.entry(for: $0)?.text ?? "") } },
@@ -78,7 +78,7 @@ extension ScreenVerb {
     ) {
       $0.dispatch(NewClusterCommand.action(for: $1, in: $0.session))
       return true
-    }.completing { $0.finished(by: clusterWords) },
+    }.completing { $0.ofSettings },
     naming("open FILE", help: "Open a scenario file, or a built-in scenario by name.") { $0.dispatch(.replaceRun(.scenario($1))) }
       .completing { $0.one(of: $0.course.items(.scenario).map { ($0.name, $0.summary) }) }.completingPath(),
     faultVerb("pause", help: "Pause a real node's process without losing its in-memory state."),
@@ -90,6 +90,10 @@ extension ScreenVerb {
       .repeatingActions,
     replay.repeatingActions,
     faultVerb("resume", help: "Resume a paused real node."),
+    performing("rules", help: HelpText("Break a rule, and watch it fail", "Each safety rule has a short talk that shows why it is needed."))
+    {
+      $0.open(RulesOverlay(after: $0.title))
+    },
     numbered("run NUMBER", help: "Go to another run in a trace's file.") { screen, number in
       guard let runs = screen.session.trace?.runs else { return }
       guard (1...runs.count).contains(number) else { return screen.dispatch(.problem("expected a run from 1 to \(runs.count)")) }

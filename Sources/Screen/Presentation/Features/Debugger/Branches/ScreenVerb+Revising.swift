@@ -25,7 +25,7 @@ extension ScreenVerb {
   ) { screen, words in
     screen.perform(screen.refusalOfReplay ?? screen.session.replaying(with: words))
     return true
-  }.completing { $0.finished(by: clusterWords) }
+  }.completing { $0.ofSettings }
 
   static let skip = numbered("skip EVENT", help: "Repeat the run without one action, and see what changes.") {
     $0.perform($0.session.skipping(event: $1))
