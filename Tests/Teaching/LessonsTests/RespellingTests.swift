@@ -44,8 +44,8 @@ private struct Respeller {
     var words = [cased(one(of: [verb] + Verbs.synonyms[verb, default: []]))]
     let tokens = try Token.words(of: line).dropFirst().map(\.text)
     for (position, word) in tokens.enumerated() {
-      let isValue =
-        ["propose", "put", "read"].contains(verb) && position > 0 || verb == "expect" && tokens[0] == "committed" && position == 2
+      let isRequested = verb == "propose" ? position == 1 : ["put", "read"].contains(verb) && position > 0
+      let isValue = isRequested || verb == "expect" && tokens[0] == "committed" && position == 2
       if isValue || word.isEmpty || word.contains(" ") || word.contains("[") {
         words.append(one(of: ["\"\(word)\"", "“\(word)”", "‘\(word)’"]))
       } else if let kind = MessageKind.networkKinds.first(where: { $0.description == word }) {

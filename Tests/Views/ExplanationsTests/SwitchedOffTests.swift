@@ -62,7 +62,7 @@ import Testing
         "a new leader keeps the old term on the entries that it recovers"
       ]),
     Case(
-      name: "break-m9", line: "commits ‘x’ at index 2 on the fast track",
+      name: "break-m9", line: "recovers ‘y’ at index 2",
       paragraph: ["injected bug: a newer proposal overwrites a self-approved entry. That breaks rule R2."]),
   ]
 

@@ -4,7 +4,8 @@ import Simulation
 package struct RuleTalk: Sendable {
   package enum Origin: String, Sendable {
     case fastRaft = "Fast Raft"
-    case addition = "Fast Raft, added here"
+    /// A rule of the fast track that its paper does not have.
+    case addition = "our addition"
     case raft = "Raft"
   }
 

@@ -140,7 +140,7 @@ import Testing
   @Test func aViolationIsMarkedInItsCell() throws {
     let driver = try ScreenDriver()
     driver.command("open break-m4")
-    driver.type("G")
+    driver.type("Gv")
     let logs = ScreenReader(driver.application.frame(size: Self.sizes[1], glyphs: .unicode)).logs
     #expect(logs.filter { $0.value.blocks.values.contains { $0.text.contains("!!") } }.map(\.key) == [1])
   }

@@ -158,7 +158,7 @@ import Testing
     #expect(Set(quorums).count == 35)
   }
 
-  @Test(arguments: [("show logs", "expected results, race or forecast"), ("show race", "a race needs the fast track")])
+  @Test(arguments: [("show logs", "expected results, race, forecast or rule-on"), ("show race", "a race needs the fast track")])
   func aWrongShowLineIsReported(line: String, problem: String) {
     let error = #expect(throws: ScenarioError.self) { try Scenario.parse("cluster nodes=3 classic\n\(line)", file: "t") }
     #expect(error?.line == 2)
