@@ -12,7 +12,7 @@ enum CommandGenerator {
     "step 3 at N",
     "play I", "settle", "settle", "fast off", "fast on", "snapshot N", "compact N", "compact N to I", "add N", "remove N", "learner N",
     "joint add N remove N", "joint add N remove N explicit", "leave", "expect leader N", "expect committed any V", "expect log N V",
-    "goto I", "branch V", "compare I I", "compare main", "explain quorum", "explain R10", "explain V", "explore steps=I states=50",
+    "goto I", "branch V", "compare I I", "compare main", "explain quorum", "explain R10", "explain V",
     "gallery", "new", "new nodes=N", "new classic V", "direct", "direct on",
     "help", "legend", "mouse", "present", "autoplay", "open first-steps", "open contention", "open /nowhere", "open break-m4",
     "save V", "save \"\"", "export svg V", "export text V", "export asciicast V", "export jsonl V", "export mermaid V", "export shiviz V",

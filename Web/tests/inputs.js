@@ -23,7 +23,7 @@ export const OVERSIZED_TRACES = withNumbers(TERMS_AND_INDEXES.slice(0, -1), [TRA
 
 export const LARGE_NUMBER_COMMANDS = withLargeNumbers([
   "goto NUM", "tick NUM", "step NUM", "play NUM", "deliver NUM", "drop NUM", "crash NUM", "propose NUM x", "compact 1 NUM", "compare 1 NUM",
-  "delay 1 2 NUM", "expect committed NUM x", "expect term 1 NUM", "explore states=NUM", "explore proposals=NUM", "repeat NUM tick",
+  "delay 1 2 NUM", "expect committed NUM x", "expect term 1 NUM", "repeat NUM tick",
   "add NUM", "explain RNUM", "given term 1 NUM", "given log 1 tNUM", "given vote 1 NUM",
 ]);
 

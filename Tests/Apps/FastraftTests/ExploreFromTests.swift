@@ -74,7 +74,10 @@ struct ExploreFromTests {
         ("cluster nodes=3 fast prevote\ncampaign 1\nsettle\n", ":1: the cluster uses pre-vote; expected one without it"),
         ("cluster nodes=3 fast\ncampaign 2\nsettle\n", ":2: S2 campaigns in term 1; expected S1"),
         ("cluster nodes=3 fast\ncampaign 1\nsettle\ntransfer 2\n", ":4: a search cannot model this command; expected proposals,"),
-        ("cluster nodes=3 fast\ncampaign 1\nsettle\ncrash 2\n", ":4: S2 is down at the end; expected every node to run"),
+        (
+          "cluster nodes=3 fast\ncampaign 1\nsettle\npropose 2 x\ndeliver all MsgFastProp\ndrop all MsgFastVote\n",
+          ":6: a vote or an acknowledgement is lost"
+        ),
         ("cluster nodes=3 fast\ncampaign 1\n", ":2: at the end S1 is a candidate in term 1,"),
         (
           "cluster nodes=3 fast\ncampaign 1\nsettle\ncampaign 2\nsettle\ncampaign 3\nsettle\ncampaign 1\n", "expected --terms of at least 4"
@@ -90,6 +93,20 @@ struct ExploreFromTests {
     #expect(result.errors.hasPrefix("fastraft: \(files.file("start").path):") && result.errors.contains(problem), "\(result.errors)")
     #expect(result.errors.split(separator: "\n").count == 1)
     #expect(result.status == 2)
+  }
+
+  @Test(
+    "A scenario may have the faults that the screen stages",
+    arguments: [
+      "block 1>2 MsgApp", "loss 1>2 50\nslow 3\nclock 2 200", "crash 1", "propose 2 x\ncut 2>1", "propose 2 x\nblock 2>1 MsgFastVote",
+    ])
+  func faults(lines: String) throws {
+    let files = try TemporaryFiles()
+    let cluster = "cluster nodes=3 fast share-commit avoid-membership-stalls keep-timer drop-when-down break=M2"
+    try files.write("\(cluster)\ncampaign 1\nsettle\n\(lines)\n", to: "start")
+    let result = try Fastraft.run(["explore", "--quiet", "--user-indexes", "3", "--compactions", "0", "--from", files.file("start").path])
+    #expect(result.errors == "")
+    #expect(result.output.contains("\nVIOLATION after "), "\(result.output)")
   }
 
   @Test("--states stops a search early, with the status for an incomplete search")

@@ -97,6 +97,61 @@ import Testing
     #expect(!verbs.contains(where: needless.contains), "\(verbs)")
   }
 
+  private func newCluster(_ words: String, then commands: String = "") throws -> Run {
+    var run = Start(newCluster: try Scenario.parse("cluster \(words)\n", file: "new").settings).run
+    for line in commands.split(separator: ";") { try run.perform(line: String(line)) }
+    return run
+  }
+
+  /// The saved branch must break the property by itself, and no longer once the rule is back.
+  private func checkViolation(in found: Run, dependsOn rule: String) throws {
+    let text = found.sessionText()
+    #expect(try Run.passing(text).cluster.violations.first?.event == found.cluster.violations.first?.event)
+    #expect(found.cluster.violations.last?.event == found.cursor)
+    var settings = found.settings
+    settings.mutants = []
+    var repaired = ActionRepeater(repeating: found, through: found.cursor, with: settings)
+    while repaired.advance() != nil {}
+    #expect(repaired.run.cluster.violations.isEmpty, "\(rule)")
+  }
+
+  @Test(arguments: ["M2", "M6", "M8", "M8b", "M9", "M12", "M14", "M15"]) func itFindsWhatABrokenRuleAllows(rule: String) throws {
+    for seed in Seeds.range(usual: 20, sample: 1) {
+      let found = try find("violation", from: try newCluster("nodes=5 seed=\(seed) break=\(rule)"))
+      let property = try #require(found.cluster.violations.first?.checker)
+      #expect(found.revision?.summary.hasPrefix("At event \(found.cursor), \(property) is violated.") == true)
+      try checkViolation(in: found, dependsOn: rule)
+    }
+  }
+
+  @Test(arguments: [
+    ("nodes=7 break=M2", "", "one-value"), ("recommended break=M8", "", "leader-completeness"),
+    ("slow-disks break=M2", "", "leader-completeness"), ("classic break=readsUnconfirmed", "", "linearizable"),
+    ("break=M8", "block 1>2 MsgApp;loss 3>4 50;slow 5", "leader-completeness"), ("break=M8", "load 5;crash 1", "leader-completeness"),
+  ])
+  func itFindsANamedViolationInAnyCluster(words: String, commands: String, property: String) throws {
+    let found = try find("violation \(property)", from: try newCluster(words, then: commands))
+    #expect(found.cluster.violations.contains { $0.checker == property && $0.event == found.cursor })
+    try checkViolation(in: found, dependsOn: words)
+  }
+
+  @Test(.fullRunOnly, arguments: ["nodes=5", "nodes=5 classic", "nodes=3 recommended", "nodes=3 slow-disks timed-leases"])
+  func itFindsNoViolationWithEveryRuleOn(words: String) throws {
+    let run = try newCluster(words)
+    let failure = #expect(throws: CommandFailure.self) { try find("violation", from: run) }
+    #expect(failure?.message.hasPrefix("Found no schedule in which a safety property is violated, within 3 proposals") == true)
+    #expect(failure?.message.contains("4000 in large steps") == true)
+  }
+
+  @Test func aViolationNeedsNoName() throws {
+    let broken = try Run.passing(
+      "cluster nodes=3 break=voteForgotten\ncampaign 1\nsettle\nexpect not violation\ncrash 2\nrestart 2\ncampaign 3\nsettle\nexpect violation\n"
+    )
+    let failure = #expect(throws: CommandFailure.self) { try ScheduleFinder(broken, words: "violation") }
+    #expect(failure?.message == "Nothing to find: a safety property is violated already.")
+    #expect(throws: ScenarioFailure.self) { try Run.passing("cluster nodes=3\ncampaign 1\nsettle\nexpect violation\n") }
+  }
+
   @Test func itSaysWhatItTook() throws {
     let committed = try find("committed any x", from: try Run.opened("propose 2 x"))
     #expect(committed.revision?.summary == "At event \(committed.cursor), “committed any x” holds. It took only time.")

@@ -32,6 +32,7 @@ struct ExploreStart {
       throw Failure.unusable("\(file):\(line): \(nodeCount) nodes; expected at most \(ExplorationBounds.nodeCountMax) for a search")
     }
     bounds.nodeCount = nodeCount
+    bounds.options = scenario.settings.options
     self.mutants = scenario.settings.mutants + mutants.filter { !scenario.settings.mutants.contains($0) }
     do {
       switch try ScheduleReader.schedule(of: scenario, mutants: self.mutants, bounds: bounds, file: file, settingsLine: line) {

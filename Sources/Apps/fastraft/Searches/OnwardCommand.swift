@@ -4,14 +4,14 @@ import Simulation
 import StateSearch
 import Trials
 
-/// `fastraft onward`: searches for a safety violation starting from an event of a scenario, as `:explore` does on the screen.
+/// `fastraft onward`: searches for a safety violation starting from an event of a scenario.
 struct OnwardCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "onward",
     abstract: "Starting from any event in a scenario, search for a schedule that violates a safety property.",
     discussion: """
-      This is the same search that the :explore command runs on the screen. Each message in flight may arrive at any time, in any order, \
-      or never. Nodes may start elections, propose, crash and restart, clients may read, members may join and leave, and pending writes \
+      Each message in flight may arrive at any time, in any order, or never. \
+      Nodes may start elections, propose, crash and restart, clients may read, members may join and leave, and pending writes \
       may complete. Acknowledgements and votes are delivered immediately. Clocks advance only with --heartbeats or --ticks. Cut links stay \
       cut and held messages stay held. Nodes that are already down stay down, unless --restarts is given. The search is breadth-first, so \
       it finds a shortest counterexample.

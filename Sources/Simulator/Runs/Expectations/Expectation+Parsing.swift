@@ -25,7 +25,7 @@ extension Expectation {
     ("delays [everywhere] COUNT", "the newest proposal committed after COUNT message delays, at the leader or at every running node"),
     ("messages COUNT [KIND] [from NODE] [to NODE]", "COUNT matching messages are in flight"),
     ("fast-track open|closed", "the leader's fast track is open, or is closed"),
-    ("violation NAME", "the safety property has been broken"),
+    ("violation [NAME]", "a safety property has been broken: any, or the one named"),
     ("members NODE NODE …", "the other nodes listed are the voters in the first node's configuration (its incoming half, if joint)"),
     ("commit NODE INDEX", "the node's classic commit index equals INDEX"),
     ("progress NODE INDEX", "the leader's match index for the node equals INDEX"),
@@ -60,7 +60,7 @@ extension Expectation {
     }
     if reader.take("messages") { return try messages(from: &reader) }
     if reader.take("fast-track") { return .fastTrack(isOpen: try isOpen(from: &reader)) }
-    if reader.take("violation") { return .violation(try violation(from: &reader)) }
+    if reader.take("violation") { return .violation(reader.isAtEnd ? nil : try violation(from: &reader)) }
     if let happening = try Happening.read(from: &reader) { return .happened(happening) }
     return try readAtNode(from: &reader)
   }

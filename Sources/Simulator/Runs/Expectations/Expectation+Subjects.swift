@@ -6,7 +6,7 @@ extension Expectation {
   package var clause: String {
     switch self {
     case .happened(let happening): happening.clause()
-    case .violation(let name): "\(name) is violated"
+    case .violation(let name): "\(name ?? "a safety property") is violated"
     default: "“\(self)” holds"
     }
   }

@@ -24,7 +24,7 @@ extension Expectation: CustomStringConvertible {
     case .messages(let count, let pattern):
       "messages \(count)" + (pattern.textAfterAll.isEmpty ? "" : " \(pattern.textAfterAll)")
     case .fastTrack(let isOpen): "fast-track \(isOpen ? "open" : "closed")"
-    case .violation(let name): "violation \(name)"
+    case .violation(let name): name.map { "violation \($0)" } ?? "violation"
     case .happened(let happening): happening.description
     }
   }

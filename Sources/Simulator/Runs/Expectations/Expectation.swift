@@ -23,7 +23,8 @@ package indirect enum Expectation: Hashable, Sendable {
   case delays(Int64, isEverywhere: Bool)
   case messages(Int64, MessagePattern)
   case fastTrack(isOpen: Bool)
-  case violation(String)
+  /// The named safety property has been broken or, if nil, any.
+  case violation(String?)
   case happened(Happening)
 }
 

@@ -24,6 +24,7 @@ package struct ConditionTracker: Sendable {
     case .happened(let happening): return record.developments.isEmpty ? nil : run().clause(about: happening, in: record)
     case .committed(let commit) where commit.node == nil:
       if record.developments.isEmpty && record.answeredRequests.isEmpty { return nil }
+    case .violation(nil): return record.violations.first.map { Expectation.violation($0.checker).clause }
     // What has happened stays so.
     case .not(.happened): return nil
     default: break

@@ -116,8 +116,8 @@ extension Run {
     return try compare(.fastTrack, with: isOpen ? "open" : "closed") { _ in settings.fastPath ? seen : "the fast track is off" }
   }
 
-  private func checkViolation(_ name: String) -> ExpectationOutcome {
-    let found = (cluster.violations + cluster.unpromised).filter { $0.checker == name }
+  private func checkViolation(_ name: String?) -> ExpectationOutcome {
+    let found = name == nil ? cluster.violations : (cluster.violations + cluster.unpromised).filter { $0.checker == name }
     let others = cluster.violations.map { $0.checker }.joined(separator: ", ")
     return .when(
       !found.isEmpty, found.first?.description ?? (others.isEmpty ? "no safety property is broken" : "the only violations are of \(others)")

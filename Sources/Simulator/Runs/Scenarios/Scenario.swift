@@ -111,6 +111,11 @@ extension Run {
 extension Sequence<Scenario.Step> {
   /// The safety properties that these steps expect to be broken.
   package var expectedViolations: Set<String> {
-    Set(compactMap { (step: Scenario.Step) -> String? in if case .violation(let name)? = step.command.expectation { name } else { nil } })
+    var names: Set<String> = []
+    for step in self {
+      guard case .violation(let name)? = step.command.expectation else { continue }
+      names.formUnion(name.map { [$0] } ?? Expectation.safetyPropertyNames)
+    }
+    return names
   }
 }

@@ -51,7 +51,8 @@ extension Exercise {
     case .not(.alive(.id(let node), let mustBeDown)): return obstacle(toRunning: !mustBeDown, at: node, in: run.cluster)
     case .term(.id(let node), let term): return obstacle(toTerm: term, at: node, in: run.cluster)
     case .not(.violation(let name)):
-      return run.cluster.violations.contains { $0.checker == name } ? "The safety property \(name) is already broken." : nil
+      let broken = run.cluster.violations.first { name == nil || $0.checker == name }
+      return broken.map { "The safety property \($0.checker) is already broken." }
     case .not(.happened(let happening)):
       // Another node may yet become the leader.
       let namesRole = happening.node != nil && goal.nodes.isEmpty

@@ -50,7 +50,8 @@ extension Expectation {
     case .messages(0, let pattern) where pattern == MessagePattern(): isNegated ? "a message is in flight" : "no message is in flight"
     case .messages(let count, _): "\(Self.messages(self, count: count, names: names)) \(be) \(count)"
     case .fastTrack(let isOpen): "the fast track \(be) \(isOpen ? "open" : "closed")"
-    case .violation(let name): "the safety property \(name) \(be) broken"
+    case .violation(nil): isNegated ? "no safety property is broken" : "a safety property is broken"
+    case .violation(let name?): "the safety property \(name) \(be) broken"
     }
   }
 

@@ -9,14 +9,19 @@ extension Run {
   @discardableResult
   mutating func deliverPendingResponses(nodeCount: Int) -> Bool {
     var isAny = false
-    while let next = cluster.network.messages.first(where: { isPendingResponse($0.message, nodeCount) }) {
+    while let next = cluster.network.messages.first(where: { isPendingResponse($0, nodeCount) }) {
       apply(.deliver(next.number))
       isAny = true
     }
     return isAny
   }
 
-  private func isPendingResponse(_ message: Message, _ nodeCount: Int) -> Bool {
+  private func isPendingResponse(_ item: InFlightMessage, _ nodeCount: Int) -> Bool {
+    cluster.network.linkStatus(of: item) == .inFlight && isImmediateResponse(item.message, nodeCount)
+  }
+
+  /// Whether a macro step would deliver the message as soon as it is sent.
+  func isImmediateResponse(_ message: Message, _ nodeCount: Int) -> Bool {
     guard message.from <= NodeID(nodeCount), message.to <= NodeID(nodeCount) else { return false }
     guard let leader = cluster.node(message.to)?.raft?.replica, leader.role == .leader else { return false }
     switch message.kind {

@@ -8,14 +8,18 @@ extension ScheduleReader {
     case .deliver(let number):
       if let item = before.network.message(number) { try readDelivery(item.message, before, after) }
     case .propose(let id, _), .put(let id, _, _): try readSlots(id, before, after)
-    case .restart(let id): if id <= NodeID(bounds.nodeCount) { try take(.restart(id)) }
-    case .crash(_, .now): break
+    // A node of the model restarts at once, and then gets no input while the simulated one is down.
+    case .crash(let id, .now): if id <= NodeID(bounds.nodeCount) { try take(.restart(id)) }
+    case .restart: break
     case .crash: throw failure("the search cannot model a crash during a write; expected a crash between two events")
     case .compact(let id, _): if id <= NodeID(bounds.nodeCount) { try take(.compact(id)) }
-    case .drop, .duplicate, .hold, .release, .reorder, .delay, .cut, .reconnect, .heal, .tick, .campaign, .read: break
+    case .drop, .duplicate, .hold, .release, .reorder, .delay, .tick, .setClock, .campaign, .read: break
+    // In a search any message may be late or lost, so a faulty link adds nothing.
+    case .cut, .reconnect, .block, .unblock, .loseMessages, .setLatency, .heal: break
     default:
       throw failure(
-        "a search cannot model this command; expected proposals, elections, deliveries, ticks, link faults, crashes and compactions")
+        "a search cannot model this command; expected proposals, elections, deliveries, ticks, link faults, crashes and compactions, "
+          + "or use fastraft onward")
     }
     try readElections(before, after)
     try readDecisions(before, after)

@@ -20,6 +20,8 @@ package struct ScheduleReader {
   /// Whether the last step violated a safety property.
   private var isBroken = false
   private var run: Run
+  /// The first line in which a vote or an acknowledgement was lost. The model has delivered it.
+  private var lineOfLostResponse: Int?
 
   /// Converts the scenario to macro steps. If the scenario causes a violation that macro steps cannot express, returns the line that causes
   /// the violation instead.
@@ -104,7 +106,17 @@ package struct ScheduleReader {
     guard let input = run.input(of: run.cursor + 1) else { return }
     let before = run.cluster
     run.stepForward()
+    if lineOfLostResponse == nil && hasLostResponse { lineOfLostResponse = line }
     try read(input, before: before, after: run.cluster)
+  }
+
+  private var hasLostResponse: Bool {
+    run.record(of: run.cursor)?.facts.contains { fact in
+      switch fact {
+      case .dropped(let item), .lost(let item, _): run.isImmediateResponse(item.message, bounds.nodeCount)
+      default: false
+      }
+    } == true
   }
 
   /// Executes a macro step and appends it to the schedule, unless it has no effect.
@@ -128,21 +140,25 @@ package struct ScheduleReader {
     }
   }
 
-  /// Delivers the outstanding votes and acknowledgements, then checks that every node matches its state in the model.
+  /// Ends the faults and delivers the outstanding votes and acknowledgements, then checks that every node matches its state in the model.
   private mutating func compare() throws(ScheduleReadingError) {
+    run.apply(.heal)
+    for node in run.cluster.nodes where !node.isAlive { run.apply(.restart(node.id)) }
     run.deliverPendingResponses(nodeCount: bounds.nodeCount)
     for column in 0..<bounds.nodeCount {
       let id = NodeID(column + 1)
       guard let replica = run.cluster.node(id)?.raft?.replica else {
-        throw failure(
-          "\(nodeName(id)) is down at the end; expected every node to run, since a crashed node restarts immediately in a search")
+        throw failure("\(nodeName(id)) cannot restart; expected every node to run at the end")
       }
       let counterpart = model.table.states[Int(state.nodes[column])].raft.replica
       let stands = text(of: replica) { entry in names.value(of: entry).map { "\(entry.index)\(MacroStep.name(ofValue: $0))" } ?? "another" }
       let expected = text(of: counterpart) { Content.name(ofCode: Content.code(of: $0, nodeCount: bounds.nodeCount)) }
-      if stands != expected {
+      if stands == expected { continue }
+      guard let lineOfLostResponse else {
         throw failure("at the end \(nodeName(id)) is \(stands); expected the state that the search's model reaches: \(expected)")
       }
+      line = lineOfLostResponse
+      throw failure("a vote or an acknowledgement is lost here, but this search delivers them at once; use fastraft onward")
     }
   }
 

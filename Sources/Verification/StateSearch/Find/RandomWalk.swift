@@ -13,32 +13,24 @@ struct RandomWalk {
   /// Delays, in ticks: past the present exchange, past a leader's decision, and past a proposer's retry.
   private static let delayTicks: [UInt64] = [1, 3, 6]
 
-  private(set) var inputs: [Input] = []
-  /// Whether the condition has come about in the last input.
-  private(set) var hasSucceeded: Bool = false
-
+  private(set) var walker: Walker
   /// How many disturbances there have been.
   private(set) var usedCount: Int = 0
 
   private let model: SimulationModel
-  private let number: Int
-  private var cluster: Cluster
-  private var tracker: ConditionTracker
   private var budgetUsed = OnwardBudgetUsed()
-  private var drawCount: UInt64 = 0
 
-  /// - Parameter number: Decides all random choices.
-  init(number: Int, from cluster: Cluster, model: SimulationModel, tracker: ConditionTracker) {
-    self.number = number
-    self.cluster = cluster
+  init(_ walker: Walker, model: SimulationModel) {
+    self.walker = walker
     self.model = model
-    self.tracker = tracker
   }
+
+  private var cluster: Cluster { walker.cluster }
 
   mutating func walk(disturbanceCount: Int, severity: Disturbance.Severity) {
     let disturbances = drawSubset(of: Disturbance.all(upTo: severity))
-    for _ in 0..<disturbanceCount where !hasSucceeded {
-      play(eventCountMax: draw(from: Self.gaps) ?? 0)
+    for _ in 0..<disturbanceCount where !walker.hasSucceeded {
+      play(eventCountMax: walker.draw(from: Self.gaps) ?? 0)
       disturb(byOneOf: disturbances)
       usedCount += 1
     }
@@ -47,33 +39,25 @@ struct RandomWalk {
 
   /// With a few kinds, a walk repeats one often enough for three campaigns at once (Groce and others, "Swarm Testing", 2012).
   private mutating func drawSubset(of all: [Disturbance]) -> [Disturbance] {
-    let count = draw(from: Self.subsetSizes) ?? all.count
-    return (0..<count).compactMap { _ in draw(from: all) }
+    let count = walker.draw(from: Self.subsetSizes) ?? all.count
+    return (0..<count).compactMap { _ in walker.draw(from: all) }
   }
 
   private mutating func play(eventCountMax: Int) {
-    for _ in 0..<eventCountMax where !hasSucceeded {
+    for _ in 0..<eventCountMax where !walker.hasSucceeded {
       let input = cluster.nextDueInput
       let isIdle = input == .tick(nil) && (cluster.hasFinishedWork || !cluster.isQuorumAlive)
       if isIdle { return }
-      apply(input)
+      walker.apply(input)
     }
-  }
-
-  private mutating func apply(_ input: Input) {
-    guard !hasSucceeded else { return }
-    let record = cluster.apply(input)
-    if case .impossible? = record.facts.first { return }
-    inputs.append(input)
-    hasSucceeded = tracker.news(of: record, in: Run(lookingAt: cluster)) != nil
   }
 
   private mutating func disturb(byOneOf disturbances: [Disturbance]) {
     let steps = model.choices(in: cluster, budgetUsed: budgetUsed)
     var remaining = disturbances
-    while let disturbance = draw(from: remaining) {
+    while let disturbance = walker.draw(from: remaining) {
       let inputs = inputs(for: disturbance, steps: steps)
-      for input in inputs { apply(input) }
+      for input in inputs { walker.apply(input) }
       if !inputs.isEmpty { return }
       remaining.removeAll { $0 == disturbance }
     }
@@ -83,25 +67,25 @@ struct RandomWalk {
   private mutating func inputs(for disturbance: Disturbance, steps: [OnwardChoice]) -> [Input] {
     switch disturbance {
     case .step(let kind):
-      guard let step = draw(from: steps.filter { $0.kind == kind }) else { return [] }
+      guard let step = walker.draw(from: steps.filter { $0.kind == kind }) else { return [] }
       budgetUsed.note(kind)
-      let staysDown = kind == .crash && draw(from: [true, true, false]) == true
+      let staysDown = kind == .crash && walker.draw(from: [true, true, false]) == true
       return staysDown ? [step.inputs[0]] : step.inputs
     case .crashSender:
-      guard let sender = draw(from: movingMessages)?.sender, steps.contains(where: { $0.kind == .crash && $0.node == sender }) else {
+      guard let sender = walker.draw(from: movingMessages)?.sender, steps.contains(where: { $0.kind == .crash && $0.node == sender }) else {
         return []
       }
       budgetUsed.note(.crash)
       return [.crash(sender, .now)] + movingMessages.filter { $0.sender == sender }.map { .drop($0.number) }
     case .delayMessages:
-      let microseconds = (draw(from: Self.delayTicks) ?? 1) * cluster.settings.tickMicroseconds
+      let microseconds = (walker.draw(from: Self.delayTicks) ?? 1) * cluster.settings.tickMicroseconds
       return drawMessages().map { .delay($0, microseconds: microseconds) }
     case .dropMessages: return drawMessages().map { .drop($0) }
     case .duplicateMessage: return drawMessages().prefix(1).map { .duplicate($0) }
     case .heal: return cluster.network.cutLinks.isEmpty && cluster.network.blocked.isEmpty ? [] : [.heal]
     case .isolateNode:
       let nodes = cluster.nodes.map { $0.id }
-      guard cluster.network.cutLinks.isEmpty, nodes.count > 1, let node = draw(from: nodes) else { return [] }
+      guard cluster.network.cutLinks.isEmpty, nodes.count > 1, let node = walker.draw(from: nodes) else { return [] }
       return [.cut(nodes.filter { $0 != node }.flatMap { Link.both(node, $0) })]
     }
   }
@@ -114,18 +98,12 @@ struct RandomWalk {
   /// One message in flight, all or all other messages of its sender, or those of its receiver or of its kind.
   private mutating func drawMessages() -> [MessageNumber] {
     let moving = movingMessages
-    guard let one = draw(from: moving) else { return [] }
+    guard let one = walker.draw(from: moving) else { return [] }
     let fromSender = moving.filter { $0.sender == one.sender }
     let groups = [
       [one], fromSender, fromSender.filter { $0.number != one.number }, moving.filter { $0.message.to == one.message.to },
       moving.filter { $0.message.kind == one.message.kind },
     ]
-    return draw(from: groups)?.map { $0.number } ?? []
-  }
-
-  private mutating func draw<Element>(from elements: [Element]) -> Element? {
-    guard !elements.isEmpty else { return nil }
-    drawCount += 1
-    return elements[Int(cluster.randomness.draw(.action, subject: UInt64(number), ordinal: drawCount, below: UInt64(elements.count)))]
+    return walker.draw(from: groups)?.map { $0.number } ?? []
   }
 }

@@ -5,7 +5,8 @@ import Simulation
 /// Searches onward from a run's cursor for a schedule in which a condition comes about.
 ///
 /// With five nodes, trying every schedule reaches only a few steps, and losing a value takes more. So random walks come first, the
-/// mildest of each round before the others. The exhaustive search comes last, and says how far its "no" is certain.
+/// mildest of each round before the others. The exhaustive search comes last, and says how far its "no" is certain. A violation needs
+/// more coincidences than those walks produce, so its search begins with walks in large steps.
 package struct ScheduleSearch: Sendable {
   /// How many walks of each severity a round has.
   private static let roundSizes: [Int] = [150, 450]
@@ -41,11 +42,15 @@ package struct ScheduleSearch: Sendable {
   /// The inputs that lead to the condition, once it has been found.
   package private(set) var schedule: [Input]?
   package private(set) var walkCount: Int = 0
+  package private(set) var largeStepWalkCount: Int = 0
   package private(set) var isFinished: Bool = false
 
   private let start: Cluster
   private let model: SimulationModel
   private let tracker: ConditionTracker
+  private let largeStepPlans: [LargeStepPlan]
+  /// Proposes plain values, which are easier to read than the writes that a read needs.
+  private let modelWithoutReads: SimulationModel
   /// The shortest walk that has succeeded, and the number of walks at which the search for a shorter one ends.
   private var best: (plan: Plan, inputs: [Input], lastWalk: Int)?
   private var exhaustive: Search<ConditionModel>
@@ -56,6 +61,10 @@ package struct ScheduleSearch: Sendable {
     model = SimulationModel(from: run, bounds: Self.bounds(for: condition), firstValue: isRequested ? nil : condition.value)
     tracker = ConditionTracker(condition, in: run)
     exhaustive = Search(ConditionModel(model, condition: condition), coverage: (), stepsMax: model.bounds.stepsMax)
+    largeStepPlans = if case .violation = condition { LargeStepPlan.all } else { [] }
+    var withoutReads = model.bounds
+    withoutReads.readsMax = 0
+    modelWithoutReads = SimulationModel(from: run, bounds: withoutReads)
   }
 
   private static func bounds(for condition: Expectation) -> OnwardBounds {
@@ -67,13 +76,18 @@ package struct ScheduleSearch: Sendable {
     switch condition {
     case .read, .value, .unanswered: bounds.readsMax = 1
     case .members: bounds.changesMax = 1
+    case .violation:
+      bounds.readsMax = 3
+      bounds.changesMax = 1
     default: break
     }
     return bounds
   }
 
   package var bounds: OnwardBounds { model.bounds }
-  package var percentDone: Int { min(walkCount, Self.plans.count) * 100 / (Self.plans.count + 1) }
+  package var percentDone: Int {
+    (largeStepWalkCount + min(walkCount, Self.plans.count)) * 100 / (largeStepPlans.count + Self.plans.count + 1)
+  }
 
   /// Every schedule of up to this many steps has been tried. The search is breadth-first, so only the deepest level is incomplete.
   package var completeStepCount: Int { exhaustive.progress.isExhausted ? bounds.stepsMax : max(exhaustive.progress.depth - 1, 0) }
@@ -82,25 +96,43 @@ package struct ScheduleSearch: Sendable {
   package mutating func advance(eventCount: Int) {
     var effort = 0
     while effort < eventCount && !isFinished {
-      effort += best != nil || walkCount < Self.plans.count ? walk() : expandState()
+      if largeStepWalkCount < largeStepPlans.count {
+        effort += walkInLargeSteps()
+      } else {
+        effort += best != nil || walkCount < Self.plans.count ? walk() : expandState()
+      }
     }
+  }
+
+  /// Returns the effort.
+  private mutating func walkInLargeSteps() -> Int {
+    let plan = largeStepPlans[largeStepWalkCount]
+    let walker = Walker(number: largeStepWalkCount, from: start, tracker: tracker)
+    var walk = LargeStepWalk(walker, model: plan.steps.contains(.read) ? model : modelWithoutReads, steps: plan.steps)
+    walk.walk(electionCount: plan.electionCount)
+    largeStepWalkCount += 1
+    if walk.walker.hasSucceeded {
+      schedule = walk.walker.inputs
+      isFinished = true
+    }
+    return walk.walker.inputs.count + 1
   }
 
   /// Returns the effort.
   private mutating func walk() -> Int {
     let plan = best?.plan.shortened(forWalk: walkCount) ?? Self.plans[walkCount]
-    var walk = RandomWalk(number: walkCount, from: start, model: model, tracker: tracker)
+    var walk = RandomWalk(Walker(number: walkCount, from: start, tracker: tracker), model: model)
     walk.walk(disturbanceCount: plan.disturbanceCount, severity: plan.severity)
     walkCount += 1
-    if walk.hasSucceeded {
+    if walk.walker.hasSucceeded {
       let used = Plan(severity: plan.severity, disturbanceCount: walk.usedCount)
-      best = (used, walk.inputs, best?.lastWalk ?? walkCount + Self.improvingWalkCount)
+      best = (used, walk.walker.inputs, best?.lastWalk ?? walkCount + Self.improvingWalkCount)
     }
     if let best, best.plan.disturbanceCount <= 1 || walkCount == best.lastWalk {
       schedule = best.inputs
       isFinished = true
     }
-    return walk.inputs.count + 1
+    return walk.walker.inputs.count + 1
   }
 
   /// Returns the effort.

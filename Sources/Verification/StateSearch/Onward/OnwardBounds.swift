@@ -55,21 +55,6 @@ extension OnwardBounds {
 
     /// The allowed values for this bound. A search with a value above this range would take too long to finish.
     package var range: ClosedRange<Int> { self == .steps ? 1...64 : 0...15 }
-
-    /// The help text for the setting.
-    package var help: String {
-      switch self {
-      case .steps: "maximum steps in a schedule"
-      case .terms: "maximum new terms"
-      case .proposals: "maximum proposals"
-      case .crashes: "maximum times a node crashes and restarts"
-      case .restarts: "maximum restarts of crashed nodes"
-      case .heartbeats: "maximum heartbeat rounds"
-      case .reads: "maximum linearizable reads"
-      case .changes: "maximum membership changes"
-      case .ticks: "maximum clock ticks, each at one node"
-      }
-    }
   }
 
   /// Accesses a bound by name.

@@ -36,11 +36,11 @@ package struct OnwardChoice: Hashable, Sendable {
 }
 
 extension OnwardChoice {
-  /// Returns all enabled steps, in an order that depends only on the state.
-  static func choices(in cluster: Cluster, budgetUsed: OnwardBudgetUsed, bounds: OnwardBounds, termMax: Term, values: [String])
+  /// Returns all enabled steps other than deliveries, in an order that depends only on the state.
+  static func actions(in cluster: Cluster, budgetUsed: OnwardBudgetUsed, bounds: OnwardBounds, termMax: Term, values: [String])
     -> [OnwardChoice]
   {
-    var choices = deliveries(in: cluster)
+    var choices: [OnwardChoice] = []
     if budgetUsed.changes < bounds.changesMax { choices += changes(in: cluster) }
     for node in cluster.nodes where !node.isAlive && budgetUsed.restarts < bounds.restartsMax {
       choices.append(OnwardChoice(kind: .restart, inputs: [.restart(node.id)], node: node.id))
@@ -74,7 +74,7 @@ extension OnwardChoice {
   }
 
   /// Returns a delivery for each deliverable message, skipping duplicates.
-  private static func deliveries(in cluster: Cluster) -> [OnwardChoice] {
+  static func deliveries(in cluster: Cluster) -> [OnwardChoice] {
     var seen: Set<Message> = []
     return cluster.network.messages.compactMap { item in
       guard cluster.network.status(of: item) == .inFlight, seen.insert(item.message).inserted else { return nil }

@@ -38,7 +38,11 @@ package struct SimulationModel: SearchModel {
   }
 
   func choices(in cluster: Cluster, budgetUsed: OnwardBudgetUsed) -> [OnwardChoice] {
-    OnwardChoice.choices(in: cluster, budgetUsed: budgetUsed, bounds: bounds, termMax: termMax, values: values)
+    OnwardChoice.deliveries(in: cluster) + actions(in: cluster, budgetUsed: budgetUsed)
+  }
+
+  func actions(in cluster: Cluster, budgetUsed: OnwardBudgetUsed) -> [OnwardChoice] {
+    OnwardChoice.actions(in: cluster, budgetUsed: budgetUsed, bounds: bounds, termMax: termMax, values: values)
   }
 
   package mutating func next(after choice: OnwardChoice, from state: SimulationState) -> SimulationState? {

@@ -81,7 +81,7 @@ extension Cluster {
   /// Returns the next in-flight message that was sent after message `number` and should be delivered immediately: an acknowledgement, a
   /// fast vote, or a read or pre-vote message. The search delivers these messages in the same step that sends them. It doesn't explore
   /// delaying them, because the receiver would get the same information anyway.
-  fileprivate func nextImmediateMessage(sentAfter number: MessageNumber) -> InFlightMessage? {
+  func nextImmediateMessage(sentAfter number: MessageNumber) -> InFlightMessage? {
     network.messages.first { item in
       guard item.number > number, network.status(of: item) == .inFlight else { return false }
       switch item.message.kind {

@@ -69,10 +69,14 @@ package struct ScheduleFinder: Reviser {
 
   private var absence: String {
     let bounds = search.bounds
-    let limits = "\(bounds.proposalsMax) proposals, \(bounds.crashesMax) crashes and \(bounds.termsMax) new terms"
+    let amounts = [
+      (bounds.proposalsMax, "proposal"), (bounds.readsMax, "read"), (bounds.changesMax, "membership change"), (bounds.termsMax, "new term"),
+    ]
+    let limits = amounts.filter { $0.0 > 0 }.map { counted($0.0, $0.1) } + [counted(bounds.crashesMax, "crash", "crashes")]
     let complete = "all of up to \(counted(search.completeStepCount, "step")) (with instant replies and no timeouts)"
-    let walks = "\(search.walkCount) random ones with up to \(ScheduleSearch.disturbanceCountMax) interventions"
-    return "Found no schedule in which \(condition.clause), within \(limits). The search tried \(complete), but only \(walks)."
+    var walks = "\(search.walkCount) random ones with up to \(ScheduleSearch.disturbanceCountMax) interventions"
+    if search.largeStepWalkCount > 0 { walks += " and \(search.largeStepWalkCount) in large steps" }
+    return "Found no schedule in which \(condition.clause), within \(list(limits)). The search tried \(complete), but only \(walks)."
   }
 
   /// Names the value and the node that the condition leaves open.
@@ -104,7 +108,8 @@ private enum ActionKind: String, CaseIterable {
   case loss = "lost message"
   case partition
   case heal = "network repair"
-  case crash, restart
+  case crash, restart, compaction
+  case tick = "clock tick"
   case other = "other action"
 
   init(_ input: Input) {
@@ -121,6 +126,8 @@ private enum ActionKind: String, CaseIterable {
       case .heal: .heal
       case .crash: .crash
       case .restart: .restart
+      case .compact: .compaction
+      case .tick(.some): .tick
       default: .other
       }
   }

@@ -18,7 +18,7 @@ import UserFiles
     case nodeMenu, newCluster, forecast, staging, loading, load, sweep, watching, requests, life, actions
     case legend, gallery, leaving, noLeader, start, tally, read, classic, violated, themes, members, glossary, propose, search, share, rule,
       events, split, presenter, lesson, lessonPresented, stores, exercise,
-      comparison, explore, opening, pasted, clients, rules, ruleOff, ruleOn
+      comparison, opening, pasted, clients, rules, ruleOff, ruleOn
     // Sequence diagrams.
     case diagram, diagramInTime
     // Learners and joint configurations.
@@ -36,7 +36,7 @@ import UserFiles
       case .nodeMenu: [(120, 36)]
       case .forecast, .staging, .loading, .load, .sweep, .watching, .requests, .life, .actions: [(80, 24)]
       case .votes, .tally, .events, .help, .links, .palette, .inspector, .branches, .why, .whyNot, .legend, .gallery, .leaving, .read,
-        .split, .themes, .members, .glossary, .propose, .search, .share, .rule, .comparison, .explore, .opening,
+        .split, .themes, .members, .glossary, .propose, .search, .share, .rule, .comparison, .opening,
         .pasted, .clients, .newCluster, .rules, .ruleOff, .ruleOn:
         [(80, 24)]
       }
@@ -144,11 +144,6 @@ import UserFiles
     case .opening:
       driver.type("KO")
       driver.press(.enter)
-    case .explore:
-      try driver.application.load(scenario: try #require(BuiltInScenario.named("break-m2")).text, from: "break-m2")
-      driver.type("G4h")
-      driver.command("explore steps=4 crashes=0")
-      while driver.application.wakeAfterMilliseconds == 1 { _ = driver.application.elapse(milliseconds: 1) }
     case .noLeader:
       driver.type("K")
       driver.command("drop all")

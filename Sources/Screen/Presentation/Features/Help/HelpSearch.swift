@@ -145,7 +145,7 @@ extension HelpSearch {
     "reapply": "rebase rest",
     "replay": "what if with without other settings prevote pre vote compare",
     "watch": "breakpoint stop when condition",
-    "find": "schedule overwrite lose split vote",
+    "find": "schedule overwrite lose split vote explore invariant",
     "save": "edit",
     "why": "reason",
     "inspect": "watch until field variable commit index disk memory",

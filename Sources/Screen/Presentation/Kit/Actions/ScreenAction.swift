@@ -4,7 +4,6 @@ import Raft
 import RaftRecording
 import Runs
 import Simulation
-import StateSearch
 import TerminalUI
 
 /// An action that a component asks the screen to perform.
@@ -56,8 +55,6 @@ indirect enum ScreenAction: Sendable {
   case followAdvice(WhyNot.Advice)
   /// Run several commands as one action, and show the verdict if they win an election.
   case performStaged([String])
-  /// Replay the counterexample that a search found.
-  case follow(OnwardReport.Counterexample)
   case select(NodeID, isChosen: Bool = true)
   /// Offer the actions of the selected node, if the source has any.
   case openNodeMenu

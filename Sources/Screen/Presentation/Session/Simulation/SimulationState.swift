@@ -2,7 +2,6 @@ import Explanations
 import Raft
 import Runs
 import Simulation
-import StateSearch
 import TextFormats
 
 /// A run that the user can act on. Like a component, it changes only itself, and returns what the screen should do in response.
@@ -74,15 +73,6 @@ struct SimulationState: Sendable {
   }
 
   func watchStop(after event: Int) -> [ScreenAction] { ScreenAction.stopping(atWatchIn: run, after: event) }
-
-  /// Replays a counterexample up to the violation.
-  mutating func follow(_ found: OnwardReport.Counterexample) -> [ScreenAction] {
-    let note = branchingNote
-    for input in found.inputs { run.apply(input) }
-    autosave.noteChange(at: run.bookmark)
-    undone = []
-    return [.showNewest, .problem("Violated: \(found.violation.checker): \(found.violation.explanation)" + note)]
-  }
 
   /// Runs the commands that the "why not" dialog advised. On a live cluster, they start a simulated branch.
   mutating func follow(_ advice: WhyNot.Advice) -> [ScreenAction] {

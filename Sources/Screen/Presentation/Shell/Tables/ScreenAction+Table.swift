@@ -29,7 +29,6 @@ extension ClusterScreen {
     case .performStaged(let commands):
       inSimulation { $0.performStaged(commands) }
       if traits.hasPlayButtons, let run = session.run { session.playback.playSequel(in: run) }
-    case .follow(let found): inSimulation { $0.follow(found) }
     case .forgetUndone: session.content.simulation?.undone = []
     case .forgetEvents:
       clearCaches()

@@ -6,7 +6,6 @@ import Narration
 import Raft
 import Runs
 import Simulation
-import StateSearch
 import Traces
 
 extension ScreenVerb {
@@ -37,7 +36,7 @@ extension ScreenVerb {
       $0.dispatch(ActionList($0).explanation(of: $1))
     }
     .completing { Glossary.suggestions(for: $0.words.joined(separator: " ")).map { ($0, Glossary.entry(for: $0)?.text ?? "") } },
-    explore.inSimulations.showingRun, export,
+    export,
     faultVerb("fail", help: "Make a real node's next disk write fail, which stops the node."),
     find.repeatingActions,
     ScreenVerb(usage: "follow [VALUE]", help: "Follow a value, a read or a membership change through the run.") {

@@ -20,6 +20,14 @@ import Testing
     #expect(run.bookmark == place)
   }
 
+  @Test func aBrokenRuleIsShownToFail() {
+    driver.command("new break=M2")
+    driver.command("find violation")
+    driver.wait(1000)
+    #expect(driver.words().contains("leader-completeness is violated"))
+    #expect(run.cluster.violations.first?.event == run.cursor)
+  }
+
   @Test func escCancelsTheSearch() {
     let position = run.position
     driver.command("find violation one-leader")

@@ -13,7 +13,7 @@ extension ScreenVerb {
 
   static let find = ScreenVerb(
     usage: ScheduleFinder.usage,
-    help: HelpText("Search onward for a short schedule in which a condition comes about", "Try overwritten, lost x or split-vote.")
+    help: HelpText("Search onward for a short schedule in which a condition comes about", "Try violation, overwritten or lost x.")
   ) { screen, words in
     screen.perform(screen.rules.isInExercise ? [StagingOverlay.refusalInExercise] : screen.session.finding(words))
     return true

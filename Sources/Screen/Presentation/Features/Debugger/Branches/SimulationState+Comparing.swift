@@ -2,7 +2,6 @@ import Explanations
 import Narration
 import Runs
 import Simulation
-import StateSearch
 import TextFormats
 
 extension SimulationState {
