@@ -105,9 +105,10 @@ private struct ElectionWitness {
     #expect(lines.drop { $0 != "If S1 restarts:" }.contains { $0.hasPrefix("  S1, S4 and S5 elect S1, S4 or S5, which keeps ‘y’") })
   }
 
-  @Test func namesRestartsThatAreEnough() throws {
+  @Test func namesOnlyTheRestartsThatAreNeeded() throws {
     let lines = ElectionForecast(completing: try Story("nodes=5 classic", "campaign 1\nsettle\ncrash 2\ncrash 3").run.cluster).lines
-    #expect(lines.contains("If S1, S2 and S3 restart:"), "\(lines)")
+    #expect(lines[1] == "S1, S4 and S5 can win if S1 restarts, S2 too if S2 restarts, and S3 too if S3 restarts.")
+    #expect(lines.drop { $0 != "If S2 restarts:" }.dropFirst().first?.hasPrefix("  S2, S4 and S5 elect") == true, "\(lines)")
   }
 
   @Test func answersFigure7() throws {

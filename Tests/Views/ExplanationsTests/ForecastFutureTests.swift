@@ -183,7 +183,9 @@ import Testing
           func differs(_ other: ElectionForecast.Row) -> Bool {
             compared.contains { row.outcome.choices[$0].kept != other.outcome.choices[$0].kept }
           }
-          let isNewWinner = position == nil && !rivalRows.contains { $0.ballot.candidate == row.ballot.candidate }
+          // To win without a repair is new too.
+          let asEasy = rivalRows.filter { row.needsRepair || !$0.needsRepair }
+          let isNewWinner = position == nil && !asEasy.contains { $0.ballot.candidate == row.ballot.candidate }
           let alike = rivalRows.filter { $0.outcome.voters == row.outcome.voters }
           let counterparts = alike.isEmpty ? rivalRows : alike
           guard isNewWinner || counterparts.allSatisfy(differs), let result = try play(row, in: one) else { continue }

@@ -60,7 +60,7 @@ import Testing
 }
 
 @Suite("Losses in a forecast") struct ForecastLossTests {
-  @Test(arguments: [("slow 4", "if S1 restarts"), ("isolate 4", "if S1 restarts, and the network heals")])
+  @Test(arguments: [("slow 4", "if S1 restarts"), ("isolate 1", "if S1 restarts and the network heals")])
   func onlyALinkThatStopsVotesMustHeal(fault: String, condition: String) throws {
     #expect(ElectionForecast(completing: try Run("nodes=5", fault + "; crash 1").cluster).repairCondition == condition)
   }

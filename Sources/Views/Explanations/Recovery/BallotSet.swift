@@ -14,7 +14,9 @@ struct BallotSet: Sendable {
   var state: Cluster { earlierRounds.state }
 
   /// The ballots of all nodes as they are, followed by a set for each node that can learn of another configuration.
-  static func all(in cluster: Cluster) -> [BallotSet] {
+  ///
+  /// - Parameter faulty: The same cluster before its faults were removed.
+  static func all(in cluster: Cluster, repairing faulty: Cluster) -> [BallotSet] {
     var ballotSets = [BallotSet(earlierRounds: Script(cluster), ballots: Ballot.all(in: cluster))]
     var known = cluster.nodes.map { [$0.confState] }
     var next = 0
@@ -22,7 +24,8 @@ struct BallotSet: Sendable {
       let start = ballotSets[next].earlierRounds
       next += 1
       for (position, node) in start.state.nodes.enumerated() {
-        guard let rounds = informing(node, after: start), let membership = rounds.state.node(node.id)?.confState else { continue }
+        guard let rounds = informing(node, after: start, repairing: faulty) else { continue }
+        guard let membership = rounds.state.node(node.id)?.confState else { continue }
         if known[position].contains(membership) { continue }
         known[position].append(membership)
         ballotSets.append(BallotSet(earlierRounds: rounds, ballots: Ballot.all(in: rounds.state).filter { $0.candidate == node.id }))
@@ -44,9 +47,11 @@ struct BallotSet: Sendable {
   }
 
   /// Finds a round between the node and one other that elects nobody, and after which the node has another configuration.
-  private static func informing(_ node: SimulatedNode, after start: Script) -> Script? {
+  private static func informing(_ node: SimulatedNode, after start: Script, repairing faulty: Cluster) -> Script? {
     guard let change = node.uncommittedChange else { return nil }
-    for other in start.state.nodes where other.id != node.id && other.knownCommit >= change {
+    func faultCount(_ other: SimulatedNode) -> Int { faulty.faults(hindering: [Ballot(candidate: node.id, supporters: [other.id])]).count }
+    let informants = start.state.nodes.filter { $0.id != node.id && $0.knownCommit >= change }
+    for other in informants.sorted(by: { faultCount($0) < faultCount($1) }) {
       let asking = Script.Step.election(Ballot(candidate: node.id, supporters: [other.id]))
       let asked = Script.Step.election(Ballot(candidate: other.id, supporters: [node.id]))
       let reply = [Link(from: node.id, to: other.id)]

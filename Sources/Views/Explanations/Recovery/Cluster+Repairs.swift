@@ -6,21 +6,34 @@ extension Cluster {
   /// The inputs that restart every node and remove every fault.
   var allRepairs: [Input] { nodes.flatMap { repairs(of: $0.id) } + (hasLinkFaults ? [.heal] : []) }
 
-  /// The repairs without which these elections cannot be held.
-  func repairs(for ballots: [Ballot]) -> [Input] {
-    var inputs: [Input] = []
-    for voter in Set(ballots.flatMap { $0.voters }).sorted() {
-      // Only a candidate has to apply its entries.
-      let isCandidate = ballots.contains { $0.candidate == voter }
-      inputs += repairs(of: voter).filter { isCandidate || $0 != .holdApplication(voter, false) }
-    }
-    let links = ballots.flatMap { ballot in ballot.supporters.flatMap { Link.both(ballot.candidate, $0) } }
-    return inputs + (stopsVotes(on: links) ? [.heal] : [])
+  /// The faults that stop these elections, or may. A slow link only delays one.
+  ///
+  /// - Parameter later: The state in which the candidates begin to campaign, if messages arrive before that.
+  func faults(hindering ballots: [Ballot], in later: Cluster? = nil) -> [Fault] {
+    let voters = Set(ballots.flatMap { $0.voters }).sorted()
+    // A paused application matters only to a candidate, which has to apply its membership changes first.
+    let waiting = ballots.map { $0.candidate }.filter { (later ?? self).node($0)?.hasUnappliedChange == true }
+    let own = voters.flatMap { voter in faults(of: voter).filter { $0 != .pausedApplication(voter) || waiting.contains(voter) } }
+    return own + (hasLinkFaults ? ballots.flatMap(linkFaults) : [])
   }
 
-  /// A slow link only delays an election.
-  func stopsVotes(on links: [Link]) -> Bool {
-    hasLinkFaults && links.contains { !faults(on: $0, [.preVote, .preVoteResponse, .vote, .voteResponse]).isEmpty }
+  private func linkFaults(hindering ballot: Ballot) -> [Fault] {
+    let usesPreVote = running(ballot.candidate)?.replica.config.preVote ?? settings.preVote
+    return ballot.supporters.flatMap { supporter in
+      let link = Link(from: ballot.candidate, to: supporter)
+      let requests = faults(on: link, usesPreVote ? [.preVote, .vote] : [.vote])
+      return requests + faults(on: link.reversed, usesPreVote ? [.preVoteResponse, .voteResponse] : [.voteResponse])
+    }
+  }
+
+  /// The inputs after which these elections are sure to be held.
+  func repairs(for ballots: [Ballot]) -> [Input] {
+    let hindrances = faults(hindering: ballots)
+    let voters = Set(ballots.flatMap { $0.voters }).sorted()
+    let inputs = voters.flatMap { voter in
+      repairs(of: voter).filter { $0 != .holdApplication(voter, false) || hindrances.contains(.pausedApplication(voter)) }
+    }
+    return inputs + (ballots.flatMap(linkFaults).isEmpty ? [] : [.heal])
   }
 
   /// The inputs that remove a node's faults. A node that is going to crash first writes as much as it still can.

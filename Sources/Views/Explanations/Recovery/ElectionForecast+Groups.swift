@@ -16,18 +16,22 @@ extension ElectionForecast {
     let reason: ElectionOutcome.Reason
     let isForced: Bool
     let isUndecided: Bool
+    /// The table states it for a majority, so it must hold for the whole group.
+    let reportCount: Int?
 
     init(_ choice: ElectionOutcome.Choice) {
       kept = choice.kept
       reason = choice.reason
       isForced = choice.isForced
       isUndecided = choice.isUndecided
+      reportCount = choice.reason == .majority ? choice.reportCount(of: choice.kept) : nil
     }
   }
 
   private struct GroupKey: Hashable {
     var needsRepair: Bool
     var voters: [NodeID]?
+    var repairs: Repairs?
     var winner: NodeID?
     var result: Result?
     var resultBeside: Result?
@@ -51,7 +55,10 @@ extension ElectionForecast {
     var places: [GroupKey: Int] = [:]
     for (number, row) in rows.enumerated() {
       var key = GroupKey(needsRepair: row.needsRepair)
-      if isListed[row.needsRepair ? 1 : 0] { key.voters = row.outcome.voters }
+      if isListed[row.needsRepair ? 1 : 0] {
+        key.voters = row.outcome.voters
+        key.repairs = row.repairs
+      }
       if let position {
         key.result = Result(row.outcome.choices[position])
         key.resultBeside = beside.flatMap { tables[$0].row(like: row.outcome) }.map { Result($0.outcome.choices[position]) }
@@ -67,8 +74,13 @@ extension ElectionForecast {
       groups[place].rows.append(number)
     }
     if position != nil { return groups }
-    return [false, true].flatMap { needsRepair in
-      winners.flatMap { winner in groups.filter { $0.needsRepair == needsRepair && rows[$0.rows[0]].ballot.candidate == winner } }
+    // Listed quorums stay under their repairs.
+    func rank(_ group: Group) -> (Int, NodeID, Int) {
+      let row = rows[group.rows[0]]
+      let isUnderRepairs = isListed[row.needsRepair ? 1 : 0]
+      let section = rows.firstIndex { isUnderRepairs ? $0.repairs == row.repairs : $0.needsRepair == row.needsRepair }
+      return (section ?? 0, row.ballot.candidate, group.rows[0])
     }
+    return groups.map { (group: $0, rank: rank($0)) }.sorted { $0.rank < $1.rank }.map { $0.group }
   }
 }

@@ -4,6 +4,9 @@ import Simulation
 import TextFormats
 
 extension ElectionForecast {
+  /// The sentence about the winners has at most this many groups of them.
+  private static let conditionCountMax: Int = 3
+
   /// An answer in two parts, of which the first is the conclusion.
   package struct Answer: Sendable {
     package let lead: String
@@ -62,14 +65,25 @@ extension ElectionForecast {
     return "the winner keeps " + (first.outcome.choices[position].kept.map { table.indexes[position].values[$0].phrase } ?? "nothing")
   }
 
-  private func whoCanWin(in table: ElectionTable) -> String {
-    let winners = table.winners
-    let ready = winners.filter { winner in table.rows.contains { $0.ballot.candidate == winner && !$0.needsRepair } }
-    let later = winners.filter { !ready.contains($0) }
-    if winners.isEmpty { return "nobody wins" }
-    if later.isEmpty { return "\(nodeNames(ready)) can win" }
-    if ready.isEmpty { return "\(nodeNames(later)) can win \(repairCondition)" }
-    return "\(nodeNames(ready)) can win, and \(nodeNames(later)) too \(repairCondition)"
+  /// Gives each winner the fewest repairs with which it can win.
+  func whoCanWin(in table: ElectionTable) -> String {
+    var named = table.winnersUnderWay
+    var groups: [(condition: String?, nodes: [NodeID])] = named.isEmpty ? [] : [(nil, named)]
+    for row in table.rows where !named.contains(row.ballot.candidate) {
+      named.append(row.ballot.candidate)
+      let condition = row.repairs.condition
+      if groups.isEmpty || groups[groups.count - 1].condition != condition { groups.append((condition, [])) }
+      groups[groups.count - 1].nodes.append(row.ballot.candidate)
+    }
+    if groups.count > Self.conditionCountMax {
+      let rest = groups.dropFirst(Self.conditionCountMax - 1).flatMap { $0.nodes }
+      groups = Array(groups.prefix(Self.conditionCountMax - 1)) + [("after other repairs", rest)]
+    }
+    let clauses = groups.enumerated().map { position, group in
+      Self.joined(nodeNames(group.nodes.sorted()), position == 0 ? "can win" : "too", group.condition ?? "")
+    }
+    guard let last = clauses.last else { return "nobody wins" }
+    return clauses.count == 1 ? last : clauses.dropLast().joined(separator: ", ") + ", and " + last
   }
 
   private var refusal: String { losers.isEmpty ? "" : "\(nodeNames(losers)) cannot: every quorum has a voter with a more up-to-date log." }
@@ -114,16 +128,10 @@ extension ElectionForecast {
     return Self.joined(crowd, "\(counted(untried.count, "election")) could not be tried (\(first.reason)).")
   }
 
-  /// A condition that is enough for all the rows that need a repair, such as `if S1 restarts`.
+  /// What the rows that need a repair need, such as `if S1 restarts`.
   package var repairCondition: String {
-    let down = start.nodes.filter { !$0.isAlive }.map { $0.id }
-    var conditions = down.isEmpty ? [] : ["\(nodeNames(down)) \(down.count == 1 ? "restarts" : "restart")"]
-    let links = nodeIDs.flatMap { from in nodeIDs.map { Link(from: from, to: $0) } }
-    if start.stopsVotes(on: links) { conditions.append("the network heals") }
-    if nodeIDs.contains(where: { id in start.faults(of: id).contains { $0 != .down(id) } }) {
-      conditions.append("the nodes' faults are removed")
-    }
-    return "if " + conditions.joined(separator: ", and ")
+    let conditions = Set(rows.compactMap { $0.repairs.condition })
+    return conditions.count > 1 ? "after repairs that depend on the voters" : conditions.first ?? ""
   }
 
   static func alternatives(_ nodes: [NodeID]) -> String {
@@ -172,12 +180,12 @@ extension ElectionForecast {
 
   private func rowLines(at position: Int?, under condition: String?) -> [String] {
     var lines: [String] = []
-    var needsRepair: Bool?
+    var repairs: Repairs?
     for group in groups(at: position, listingUpTo: .max) {
-      let conditions = [condition, group.needsRepair ? repairCondition : nil].compactMap { $0 }
-      if needsRepair != group.needsRepair && !conditions.isEmpty { lines.append(conditions.joined(separator: ", and ").asSentence + ":") }
-      needsRepair = group.needsRepair
       let row = rows[group.rows[0]]
+      let conditions = [condition, row.repairs.condition].compactMap { $0 }
+      if repairs != row.repairs && !conditions.isEmpty { lines.append(conditions.joined(separator: ", and ").asSentence + ":") }
+      repairs = row.repairs
       let verb = row.outcome.voters.count == 1 ? "elects" : "elect"
       let election = "\(nodeNames(row.outcome.voters)) \(verb) \(Self.alternatives(group.rows.map { rows[$0].ballot.candidate }))"
       let isLater = group.rows.allSatisfy { !rows[$0].earlierRounds.isEmpty }

@@ -130,14 +130,14 @@ extension ElectionForecast {
   ///
   /// The tables that put a value at risk come first. Then come those that need no resend, and among them those that change the answer.
   package func otherTables(at position: Int?) -> [Int] {
-    let winners = tables[0].winners
     let differing =
       position.map { differingTables[$0] }
-      ?? tables.indices.filter { number in tables[number].winners != winners || differingTables.contains { $0.contains(number) } }
+      ?? tables.indices.filter { number in !tables[number].hasSameWinners(as: tables[0]) || differingTables.contains { $0.contains(number) }
+      }
     let results = position.map { tables[0].keptValues(at: $0) }
     func rank(_ number: Int) -> Int {
       let table = tables[number]
-      let changesAnswer = position.map { table.keptValues(at: $0) != results } ?? (table.winners != winners)
+      let changesAnswer = position.map { table.keptValues(at: $0) != results } ?? !table.hasSameWinners(as: tables[0])
       let atRisk = valuesAtRisk(inTable: number, at: position)
       let needsResend = !table.contingency.resends.isEmpty
       if atRisk.contains(where: { $0.isCommitted }) { return 0 }
@@ -192,6 +192,11 @@ extension ElectionForecast {
 extension ElectionTable {
   /// What some winner keeps at an open index.
   func keptValues(at position: Int) -> Set<Int?> { Set(rows.map { $0.outcome.choices[position].kept }) }
+
+  /// It also matters whether a node can win without a repair.
+  fileprivate func hasSameWinners(as other: ElectionTable) -> Bool { winners == other.winners && readyWinners == other.readyWinners }
+
+  private var readyWinners: Set<NodeID> { Set(winnersUnderWay + rows.filter { !$0.needsRepair }.map { $0.ballot.candidate }) }
 
   fileprivate func differs(from other: ElectionTable, at position: Int) -> Bool {
     if keptValues(at: position) != other.keptValues(at: position) { return true }

@@ -11,7 +11,9 @@ extension ElectionOutcome {
     var kept: [String] = []
     var left: [String] = []
     var undecided: [LogIndex] = []
-    for (open, choice) in zip(indexes, choices) {
+    for position in indexes.positionsWithValuesFirst {
+      let open = indexes[position]
+      let choice = choices[position]
       let place = " at index \(open.index)"
       if let value = choice.kept { kept.append(open.values[value].phrase + place) }
       let others = open.values(leftBy: choice)
@@ -23,7 +25,7 @@ extension ElectionOutcome {
       left += others.map { open.values[$0].phrase + (isPlaceClear ? "" : place) }
     }
     var leavings = left.isEmpty ? [] : ["\(Self.shortList(left)) behind"]
-    if let first = undecided.first, let last = undecided.last { leavings.append("\(indexRange(first, last)) undecided") }
+    if let first = undecided.min(), let last = undecided.max() { leavings.append("\(indexRange(first, last)) undecided") }
     var deeds = kept.isEmpty ? [] : ["\(isPast ? "kept" : "keep") \(Self.shortList(kept))"]
     if !leavings.isEmpty { deeds.append("\(isPast ? "left" : "leave") \(leavings.joined(separator: " and "))") }
     if deeds.isEmpty { deeds = ["\(isPast ? "had" : "have") nothing to recover"] }

@@ -7,21 +7,25 @@ package struct ElectionTable: Sendable {
   package struct Row: Sendable {
     package let ballot: Ballot
     package internal(set) var outcome: ElectionOutcome
-    /// Whether a node must restart, or a fault be removed, before these nodes can vote.
-    package let needsRepair: Bool
+    let repairs: Repairs
     /// The failed rounds from which the candidate learns its configuration.
     let earlierRounds: [Script.Step]
+
+    /// Whether a node must restart, or a fault be removed, before these nodes can vote.
+    package var needsRepair: Bool { repairs.count > 0 }
   }
 
   package let contingency: Contingency
   package let indexes: [OpenIndex]
-  /// Sorted by voters and candidate once the table is complete. The rows that need no repair come first.
+  /// Sorted by repairs, voters and candidate once the table is complete. The rows that need the fewest repairs come first.
   package internal(set) var rows: [Row] = []
   /// The elections that failed for another reason than the candidate's log. They are no evidence either way.
   package private(set) var untried: [(ballot: Ballot, reason: String)] = []
   /// The positions in ``rows`` for each set of voters, once the table is complete.
   private(set) var rowsByVoters: [[NodeID]: [Int]] = [:]
   private(set) var doneCount: Int = 0
+  /// The candidates that can win the campaign that they have begun, even if some of their voters can no longer vote.
+  let winnersUnderWay: [NodeID]
 
   /// The cluster before the contingency.
   private let start: Cluster
@@ -37,7 +41,8 @@ package struct ElectionTable: Sendable {
     self.contingency = contingency
     self.start = start
     self.indexes = indexes
-    let all = BallotSet.all(in: ready)
+    winnersUnderWay = start.nodes.map { $0.id }.filter { start.canFinishCampaign(of: $0) && contingency.state.canFinishCampaign(of: $0) }
+    let all = BallotSet.all(in: ready, repairing: start)
     ballotSets = all.map { ($0, cache.likeness(in: $0.state)) }
     agenda = all.indices.flatMap { number in all[number].ballots.map { (number, $0) } }
     for ballot in BallotSet.unstagedRefusals(among: all) {
@@ -106,9 +111,9 @@ package struct ElectionTable: Sendable {
     let alike = rowsByVoters[outcome.voters] ?? []
     if alike.contains(where: { rows[$0].ballot.candidate == ballot.candidate }) { return }
     let rounds = ballotSet.earlierRounds.steps
-    let needsRepair = !start.repairs(for: Self.ballots(in: rounds) + [ballot]).isEmpty
+    let repairs = Repairs(of: start.faults(hindering: Self.ballots(in: rounds) + [ballot], in: contingency.state))
     rowsByVoters[outcome.voters] = alike + [rows.count]
-    rows.append(Row(ballot: ballot, outcome: outcome, needsRepair: needsRepair, earlierRounds: rounds))
+    rows.append(Row(ballot: ballot, outcome: outcome, repairs: repairs, earlierRounds: rounds))
     unrefused.insert(ballot.candidate)
   }
 
@@ -119,7 +124,8 @@ package struct ElectionTable: Sendable {
   }
 
   private static func precedes(_ one: Row, _ other: Row) -> Bool {
-    if one.needsRepair != other.needsRepair { return other.needsRepair }
+    if one.repairs.count != other.repairs.count { return one.repairs.count < other.repairs.count }
+    if one.repairs != other.repairs { return one.repairs.condition ?? "" < other.repairs.condition ?? "" }
     if one.outcome.voters != other.outcome.voters { return one.outcome.voters.lexicographicallyPrecedes(other.outcome.voters) }
     return one.ballot.candidate < other.ballot.candidate
   }

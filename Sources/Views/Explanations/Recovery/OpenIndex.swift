@@ -92,6 +92,9 @@ package struct OpenIndex: Sendable {
     return distinct
   }
 
+  /// Whether any of the values is more than a no-op.
+  package var hasValue: Bool { values.contains { !$0.entry.data.isEmpty } }
+
   func position(of content: ContentID) -> Int? { content.isNone ? nil : values.firstIndex { $0.entry.content == content } }
 
   func position(of entry: Entry, in cluster: Cluster) -> Int? { values.firstIndex { cluster.isSameEntry($0.entry, entry) } }
@@ -122,6 +125,11 @@ package struct OpenIndex: Sendable {
     values[position].label = label
     values[position].phrase = phrase
   }
+}
+
+extension Array where Element == OpenIndex {
+  /// A value matters more to the reader than the no-op before it.
+  var positionsWithValuesFirst: [Int] { indices.filter { self[$0].hasValue } + indices.filter { !self[$0].hasValue } }
 }
 
 extension Cluster {

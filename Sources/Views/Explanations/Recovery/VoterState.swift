@@ -22,12 +22,16 @@ struct VoterState: Hashable, Sendable {
     lastContent = node.logEntry(at: node.lastLogIndex)?.content
     slots = node.slotEntries.map { Slot(index: $0.index, content: $0.content) }
     membership = node.confState
-    let unapplied = stride(from: node.application.appliedIndex + 1, through: node.currentHardState.commit, by: 1)
-    hasUnappliedChange = unapplied.contains { node.logEntry(at: $0)?.kind.isConfChange == true }
+    hasUnappliedChange = node.hasUnappliedChange
   }
 }
 
 extension SimulatedNode {
+  var hasUnappliedChange: Bool {
+    let unapplied = stride(from: application.appliedIndex + 1, through: currentHardState.commit, by: 1)
+    return unapplied.contains { logEntry(at: $0)?.kind.isConfChange == true }
+  }
+
   var lastLogPosition: EntryPosition {
     raft?.replica.log.lastPosition ?? EntryPosition(term: (try? disk.term(at: disk.lastIndex())) ?? 0, index: disk.lastIndex())
   }

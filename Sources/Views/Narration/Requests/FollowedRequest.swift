@@ -47,6 +47,9 @@ package struct FollowedRequest: Sendable {
     return true
   }
 
+  /// Nil before the request has been made.
+  package func value(in run: Run) -> EntryValue? { row(in: run).map { run.cluster.requestHistory.records[$0].value } }
+
   private func row(in run: Run) -> Int? { run.cursor >= life.id ? life.row : nil }
 
   /// The event of the first step after the cursor. It may lie beyond the end of the run, where single steps lead to it.

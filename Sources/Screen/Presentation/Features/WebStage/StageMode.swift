@@ -42,7 +42,8 @@ struct StageMode: ScreenMode {
   static func finish(_ button: PlayAction, in session: Session, hasDialog: Bool) -> [ScreenAction] {
     guard let run = session.run else { return [] }
     return switch button {
-    case .stageRecovery, .forecast: [.pause, .open(ForecastOverlay(of: run.cluster, candidate: session.selection.node))]
+    case .stageRecovery, .forecast:
+      [.pause, .open(ForecastOverlay(of: run.cluster, candidate: session.selection.node, followed: nil))]
     // The dialog's default puts the leader into a minority.
     case .partition where hasDialog: [.key(.enter)]
     // A race that has no result to show yet begins at once.

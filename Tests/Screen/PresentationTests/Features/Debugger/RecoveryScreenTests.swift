@@ -91,6 +91,49 @@ import Testing
     #expect(small(driver).contains("more quorums end alike at index "), "\(small(driver))")
   }
 
+  private func forecast(nodes: Int, isFast: Bool = true, _ lines: [String]) throws -> ScreenDriver {
+    let driver = try ScreenDriver(nodes: nodes, isFast: isFast)
+    for line in lines { driver.command(line) }
+    driver.type("R")
+    while driver.application.wakeAfterMilliseconds == 1 { _ = driver.application.elapse(milliseconds: 1) }
+    return driver
+  }
+
+  @Test(arguments: [(5, "2 of 3"), (7, "3 of 4"), (9, "3 of 5")]) func itOpensOnTheClosestQuorum(nodes: Int, share: String) throws {
+    let fastQuorum = (3 * nodes + 3) / 4
+    let receivers = ([1] + (3...fastQuorum)).map(String.init).joined(separator: " ")
+    let driver = try forecast(nodes: nodes, ["propose 2 x to \(receivers)", "deliver all MsgFastVote", "drop all", "crash 1"])
+    let selected = driver.picture(79, 22).split(separator: "\n").filter { $0.hasPrefix("│ ▸") }
+    #expect(selected.count == 1 && selected[0].contains(share), "\(driver.picture(79, 22))")
+    // The election that Enter holds is such a quorum too.
+    let holders = Set((1...fastQuorum).map { NodeID($0) })
+    driver.type("\n")
+    let voters = try #require(driver.application.run.cluster.elections.elections.last?.grants)
+    #expect("\(voters.count(where: holders.contains)) of \(voters.count)" == share)
+  }
+
+  @Test(arguments: [false, true]) func itOpensOnAnElectionThatLosesTheValue(isFast: Bool) throws {
+    let driver = try forecast(nodes: 5, isFast: isFast, ["propose 1 x to 2", "crash 1"])
+    driver.type("\n")
+    #expect(driver.application.run.cluster.elections.elections.last?.grants.sorted() == [3, 4, 5])
+  }
+
+  @Test func itOpensOnAValueAndNotOnANoOp() throws {
+    let lines = ["crash 1", "campaign 2", "deliver all MsgVote", "deliver all MsgVoteResp", "propose 2 x", "drop all", "crash 2"]
+    let driver = try forecast(nodes: 5, lines)
+    #expect(small(driver).contains("keep at index 3? (2 of 2)"), "\(small(driver))")
+  }
+
+  @Test func itOpensOnTheFollowedValue() throws {
+    let driver = try forecast(nodes: 5, ["propose 2 x to 3", "propose 2 y to 3", "crash 1", "follow y"])
+    #expect(small(driver).contains("keep at index 3?"), "\(small(driver))")
+  }
+
+  @Test(arguments: [("x", "y"), ("y", "x")]) func ofTwoRivalsTheFollowedOneCounts(followed: String, rival: String) throws {
+    let driver = try forecast(nodes: 5, ["propose 2 x to 3", "propose 4 y to 5", "crash 1", "follow " + followed])
+    #expect(driver.words().contains("would keep ‘\(rival)’ at index 2"), "\(small(driver))")
+  }
+
   @Test func otherVotersAreTriedOnANewBranch() throws {
     let driver = try contest()
     driver.type("R415\n\n")
@@ -116,7 +159,7 @@ import Testing
     driver.press(.tab)
     #expect(small(driver).contains("If S1 crashed now"))
     #expect(driver.application.run.cluster.leader == 1)
-    driver.type("\n")
+    driver.type("234\n")
     #expect(driver.application.run.cluster.node(1)?.isAlive == false)
   }
 

@@ -1,4 +1,5 @@
 import Explanations
+import Narration
 import Raft
 import Runs
 import Simulation
@@ -44,12 +45,16 @@ struct ForecastOverlay: ListDialog {
   /// The nodes that the user has named: the candidate, and then voters.
   private var typed: [NodeID] = []
   private var preferredCandidate: NodeID?
+  private let followed: EntryValue?
   private var listsEveryQuorum: Bool = false
   private var groups: [ElectionForecast.Group] = []
   var cursor = ListCursor()
 
-  /// - Parameter candidate: The node to offer as the winner, where there is a choice.
-  init(of cluster: Cluster, candidate: NodeID? = nil) {
+  /// - Parameters:
+  ///   - candidate: The node to offer as the winner, where there is a choice.
+  ///   - followed: The value of the request that the user follows.
+  init(of cluster: Cluster, candidate: NodeID?, followed: EntryValue?) {
+    self.followed = followed
     forecast = ElectionForecast(of: cluster)
     event = cluster.eventCount
     hasHistory = !cluster.elections.elections.isEmpty
@@ -60,7 +65,7 @@ struct ForecastOverlay: ListDialog {
 
   mutating func follow(_ context: RenderContext) {
     guard context.cursor != event, let run = context.source.run, !run.isLive else { return }
-    self = ForecastOverlay(of: run.cluster, candidate: preferredCandidate)
+    self = ForecastOverlay(of: run.cluster, candidate: preferredCandidate, followed: context.followed?.value(in: run))
   }
 
   /// Does one frame's share of the work on a forecast.
@@ -90,13 +95,15 @@ struct ForecastOverlay: ListDialog {
     return true
   }
 
-  /// Opens on the first index at which the voters, a message or a write make a difference.
+  /// Opens on the user's value, and on the election in which it comes closest to being lost.
   private mutating func start() {
-    if forecast.isFastPath && !forecast.indexes.isEmpty {
-      position = forecast.indexes.indices.first(where: forecast.isInDoubt) ?? 0
-    }
+    let subject = forecast.subject(followed: followed)
+    if forecast.isFastPath && !forecast.indexes.isEmpty { position = subject?.position ?? 0 }
     regroup()
-    select(group: 0)
+    guard let subject else { return select(group: 0) }
+    let closest = forecast.closestRows(toLosing: subject)
+    let cheapest = closest.filter { forecast.rows[$0].needsRepair == forecast.rows[closest[0]].needsRepair }
+    select(row: cheapest.first { forecast.rows[$0].ballot.candidate == preferredCandidate } ?? cheapest.first)
   }
 
   /// Shows another table, and keeps the selected voters if they elect somebody there.

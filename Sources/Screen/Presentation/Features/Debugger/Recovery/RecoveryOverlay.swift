@@ -1,4 +1,5 @@
 import Explanations
+import Narration
 import Raft
 import Runs
 import Simulation
@@ -33,7 +34,7 @@ struct RecoveryOverlay: TextDialog {
     guard !context.ui.isInExercise else {
       return [.problem("No election yet. Press \(context.keys.name(of: .campaign)) to start one at the selected node.")]
     }
-    return [.open(ForecastOverlay(of: run.cluster, candidate: context.ui.selectedNode))]
+    return [.open(ForecastOverlay(of: run.cluster, candidate: context.ui.selectedNode, followed: context.followed?.value(in: run)))]
   }
 
   private var reports: [RecoveryReport]
@@ -101,10 +102,14 @@ struct RecoveryOverlay: TextDialog {
       return [.inform("There is no later election. Press \(context.keys.name(of: .nextWave)) to step forward.")]
     case .columnLeft: show(election - 1, in: run)
     case .columnRight: show(election + 1, in: run)
-    case .nextPane: return [.close, .open(ForecastOverlay(of: run.cluster, candidate: context.ui.selectedNode))]
+    case .nextPane:
+      return [
+        .close, .open(ForecastOverlay(of: run.cluster, candidate: context.ui.selectedNode, followed: context.followed?.value(in: run))),
+      ]
     case .choose:
       run.seek(to: report.event - 1)
-      return [.close, .pause, .seek(run.cursor), .clearNotice, .open(ForecastOverlay(of: run.cluster, candidate: report.candidate))]
+      let forecast = ForecastOverlay(of: run.cluster, candidate: report.candidate, followed: context.followed?.value(in: run))
+      return [.close, .pause, .seek(run.cursor), .clearNotice, .open(forecast)]
     default: return nil
     }
     return []

@@ -19,12 +19,7 @@ struct RecoveryText {
     guard let verdict else { return paragraph(StyledText(report.headline, .title, .bold)) + preview + [DialogLine.blank] + votes }
     var lines = paragraph(StyledText(verdict.headline, .title, .bold))
     if let safety = verdict.safety, !safety.isSafe { lines += paragraph(StyledText(safety.text, .error, .bold)) }
-    // An index at which something was left behind is what the reader is looking for.
-    let contested = verdict.indexes.indices.filter { !verdict.valuesLeft(at: $0).isEmpty }
-    let recovered = verdict.indexes.indices.filter { !contested.contains($0) && verdict.outcome.choices[$0].usesReports }
-    let withValues = verdict.indexes.indices.filter { verdict.indexes[$0].values.contains { !$0.entry.data.isEmpty } }
-    // If nothing was contested or recovered, the winner had every value in its own log.
-    let shown = contested.isEmpty && recovered.isEmpty ? withValues : contested + recovered
+    let shown = Self.shownPositions(of: verdict)
     for position in shown {
       lines += [DialogLine.blank] + table(at: position, of: verdict) + reasons(at: position, of: verdict)
     }
@@ -33,6 +28,18 @@ struct RecoveryText {
     }
     if !context.ui.isInExercise && shown.isEmpty { lines += [.blank, stagingAdvice] }
     return lines + [DialogLine.blank] + votes
+  }
+
+  /// The reader is looking for a value, and above all for one that was left behind.
+  private static func shownPositions(of verdict: RecoveryVerdict) -> [Int] {
+    let indexes = verdict.indexes
+    let contested = indexes.indices.filter { !verdict.valuesLeft(at: $0).isEmpty }
+    let recovered = indexes.indices.filter { !contested.contains($0) && verdict.outcome.choices[$0].usesReports }
+    let eventful = contested + recovered
+    let values = eventful.filter { indexes[$0].hasValue }
+    // If no value was contested or recovered, the winner had them all in its own log.
+    let first = values.isEmpty ? indexes.indices.filter { indexes[$0].hasValue } : values
+    return first + eventful.filter { !indexes[$0].hasValue }
   }
 
   private var stagingAdvice: DialogLine {
