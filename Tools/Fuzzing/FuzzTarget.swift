@@ -73,7 +73,10 @@ enum FuzzTarget: String, CaseIterable {
     _ = (TraceReport(runs).lines, TraceReport(runs).json(problems: reader.problems))
     for run in runs {
       _ = (run.clientHistory, run.timeline(at: 0, resolution: 80), (0..<run.stepCount).map { run.searchableTexts(at: $0 + 1) })
-      for step in 0...run.stepCount { _ = run.inspector(at: step, node: 1, message: run.currentMessage(at: step)) }
+      for step in 0...run.stepCount {
+        _ = run.nodeTable(after: step)
+        _ = run.inspectorSections(at: step, message: run.currentMessage(at: step))
+      }
       for format in ExportFormat.allCases { _ = format.export(run, title: "input", to: run.stepCount) }
     }
   }

@@ -4,31 +4,31 @@ import Runs
 import Simulation
 import TextFormats
 
-/// A part of a node's state that the inspector shows and can watch. The raw value is its name.
+/// A part of a node's state that the inspector shows and can watch. The raw value is its name, and the most useful ones come first.
 package enum NodeField: String, CaseIterable, Sendable {
-  case role, leader
+  case role, term
   case commitIndex = "commit index"
   case fastCommit = "fast commit"
-  case applied, voters, timer
+  // What the leader knows about the node.
   case nextIndex = "next index"
   case matchIndex = "match index"
-  case progress
-  case fastTrack = "fast track"
-  case proposing, unwritten, stopped, store
-
-  case term
   case vote = "voted for"
-  case log = "last entry"
+  case lastIndex = "last index"
+  case lastTerm = "last term"
   case selfApproved = "self-approved"
+  case unwritten, disk, stopped, applied, leader, timer, progress
+  case fastTrack = "fast track"
+  case proposing
   case savedCommit = "saved commit"
-  case snapshot
+  case snapshot, voters, store
 
-  static let onDisk: [NodeField] = [.term, .vote, .log, .selfApproved, .savedCommit, .snapshot]
+  static let onDisk: [NodeField] = [.term, .vote, .lastIndex, .lastTerm, .selfApproved, .savedCommit, .snapshot]
 
   /// Empty if the node has no such field now.
   package func text(at id: NodeID, in cluster: Cluster) -> String {
     guard let node = cluster.node(id) else { return "" }
-    if node.isUnknown { return self == .role ? "unknown" : "" }
+    let isLeadersRecord = self == .nextIndex || self == .matchIndex || self == .progress
+    if node.isUnknown && !isLeadersRecord { return self == .role ? "unknown" : "" }
     let isFast = cluster.settings.fastPath
     let hasApplication = node.isAlive || cluster.settings.isApplicationDurable
     switch self {
@@ -39,9 +39,10 @@ package enum NodeField: String, CaseIterable, Sendable {
     case .applied: return hasApplication ? "\(node.application.appliedIndex)" : ""
     case .voters: return node.isAlive ? Self.voters(in: node.confState) : ""
     case .timer: return node.raft.map { Self.timer(of: $0.replica) } ?? ""
-    case .nextIndex: return Self.peers(of: node) { "\($0.next)" }
-    case .matchIndex: return Self.peers(of: node) { "\($0.match)" }
-    case .progress: return Self.peers(of: node, Self.obstacle)
+    // These two keep their rows during an election.
+    case .nextIndex: return Self.progress(of: id, in: cluster).map { "\($0.next)" } ?? "-"
+    case .matchIndex: return Self.progress(of: id, in: cluster).map { "\($0.match)" } ?? "-"
+    case .progress: return Self.progress(of: id, in: cluster).flatMap(Self.obstacle) ?? ""
     case .fastTrack:
       guard isFast, node.raft?.role == .leader else { return "" }
       return node.raft?.fastStatus.closedReason.map { "closed: \($0.words)" } ?? ""
@@ -52,7 +53,9 @@ package enum NodeField: String, CaseIterable, Sendable {
     case .store: return hasApplication ? node.application.pairs.map { "\($0.key)=\($0.value)" }.joined(separator: ", ") : ""
     case .term: return "\(node.disk.hardState.term)"
     case .vote: return node.disk.hardState.vote.map(nodeName) ?? "nobody"
-    case .log: return Self.logEnd(on: node.disk)
+    case .lastIndex: return "\(node.disk.lastIndex())"
+    case .lastTerm: return "\((try? node.disk.term(at: node.disk.lastIndex())) ?? 0)"
+    case .disk: return node.isDiskLying ? "lies: a crash undoes writes" : ""
     case .selfApproved: return isFast ? Self.slots(on: node.disk) : ""
     case .savedCommit: return "\(node.disk.hardState.commit)"
     case .snapshot: return node.disk.snapshot().index > 0 ? "to index \(node.disk.snapshot().index)" : ""
@@ -96,14 +99,13 @@ package enum NodeField: String, CaseIterable, Sendable {
   }
 
   private static func timer(of replica: Replica) -> String {
-    replica.role == .leader ? "" : counted(max(Int(replica.randomizedElectionTimeout) - Int(replica.electionElapsed), 0), "tick") + " left"
+    replica.role == .leader ? "" : counted(max(Int(replica.randomizedElectionTimeout) - Int(replica.electionElapsed), 0), "tick")
   }
 
-  private static func peers(of node: SimulatedNode, _ text: (PeerProgress) -> String?) -> String {
-    guard let raft = node.raft, raft.role == .leader else { return "" }
-    let tracker = raft.replica.tracker
-    let peers = (tracker.voterNodes + tracker.learnerNodes).sorted().filter { $0 != node.id }
-    return peers.compactMap { peer in tracker.progress[peer].flatMap(text).map { "\(nodeName(peer)) \($0)" } }.joined(separator: ", ")
+  /// The record that the leader of the highest term keeps about another node.
+  private static func progress(of id: NodeID, in cluster: Cluster) -> PeerProgress? {
+    guard let leader = cluster.leader, leader != id else { return nil }
+    return cluster.running(leader)?.replica.tracker.progress[id]
   }
 
   /// Nil while entries flow freely.
@@ -113,12 +115,6 @@ package enum NodeField: String, CaseIterable, Sendable {
     case .snapshot: "snapshot at \(progress.pendingSnapshot)"
     case .replicate: progress.isPaused ? "paused with \(progress.inflights.count) in flight" : nil
     }
-  }
-
-  private static func logEnd(on disk: MemoryStorage) -> String {
-    let last = disk.lastIndex()
-    guard last >= disk.firstIndex(), let entry = disk.entry(at: last) else { return last == 0 ? "nothing" : "snapshot at \(last)" }
-    return "\(EntryValue(entry).displayText) t\(entry.term) at \(last)"
   }
 
   private static func slots(on disk: MemoryStorage) -> String {

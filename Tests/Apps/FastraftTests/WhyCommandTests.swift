@@ -85,6 +85,26 @@ import Testing
     #expect(result.errors.isEmpty)
   }
 
+  @Test func plainModeInspectsNodesAndMessages() throws {
+    let input = "propose 1 x\ninspect messages\nstep 6\ninspect\ninspect message 1\ninspect message 999\ninspect 3\n"
+    let result = try Fastraft.run(["--plain", "--nodes", "3", "--classic"], input: input)
+    #expect(result.output.contains("  prevLogTerm: 1\n  entries[0]: ‘x’, index 2, term 1\n"))
+    #expect(result.output.contains("\ncommit index: S1 2 (was 1); S2 2 (was 1); S3 "))
+    #expect(result.output.contains("\nterm (on disk): S1 1; S2 1; S3 1\n"))
+    #expect(result.output.contains("  candidateId: S1\n"))
+    #expect(result.errors.hasPrefix("fastraft: standard input:6: there is no message 999\nfastraft: standard input:7: expected inspect"))
+  }
+
+  @Test func plainModeListsOneNodesEvents() throws {
+    let result = try Fastraft.run(["--plain"], input: "events S3\npropose 2 x\nsettle\nevents\ncrash 4\nevents 6\n")
+    let lines = result.output.split(separator: "\n").drop { $0 != "The events of S3:" }
+    let listed = lines.prefix { $0 != "Listing the events of all nodes." }.filter { $0.first?.isNumber == true }
+    #expect(listed.allSatisfy { $0.split(separator: " ")[1] == "S3" })
+    #expect(listed.contains { $0.contains("term 1") } && listed.contains { $0.contains("‘x’") })
+    #expect(lines.contains { $0.contains("  S4 crashes") })
+    #expect(result.errors.hasPrefix("fastraft: standard input:6: expected events NODE"))
+  }
+
   @Test func plainModeFollowsAValue() throws {
     let result = try Fastraft.run(["--plain"], input: "propose 2 x to 3\nfollow x\ncrash 1\nwhy not\nstep 200\nfollow y\n")
     let life = result.output.split(separator: "\n").filter { $0.hasPrefix("life  ") }

@@ -110,10 +110,16 @@ import Testing
 
   @Test("The inspector shows only the persisted state of a node that is down") func inspector() throws {
     let run = try Self.run("nodes=3 fast", "crash 1; campaign 2; settle")
-    let sections = run.fields(of: 1, after: run.cursor)
-    for case .field(let name, let value) in sections[1].rows { #expect(value == (name == "role" ? "crashed" : "")) }
-    for (name, value) in ["voted for": "S1", "saved commit": "1", "applied": "1", "last entry": "no-op t1 at 1"] {
-      #expect(sections[0].rows.contains(.field(name, value)))
+    let rows = run.nodeTable(after: run.cursor).rows(since: NodeTable())
+    func values(onDisk: Bool) -> [String: String] {
+      let shown = rows.filter { $0.isOnDisk == onDisk && !$0.cells[0].isEmpty }
+      return Dictionary(uniqueKeysWithValues: shown.map { ($0.name, $0.cells[0].new) })
+    }
+    // The rest is what the leader knows about it.
+    #expect(Set(values(onDisk: false).keys) == ["role", "next index", "match index", "progress"])
+    #expect(values(onDisk: false)["role"] == "crashed")
+    for (name, value) in ["voted for": "S1", "saved commit": "1", "applied": "1", "last index": "1", "last term": "1"] {
+      #expect(values(onDisk: true)[name] == value)
     }
   }
 

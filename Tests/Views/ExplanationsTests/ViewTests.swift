@@ -27,8 +27,8 @@ extension VoteTally.Option {
     return run
   }
 
-  private func fields(_ run: Run, _ node: NodeID) -> [InspectorView.Row] {
-    run.fields(of: node, after: run.cursor).flatMap(\.rows)
+  private func fields(_ run: Run, _ node: NodeID) -> [InspectorSection.Row] {
+    run.nodeTable(after: run.cursor).rows(since: NodeTable()).map { .field($0.name, $0.cells[Int(node) - 1].new) }
   }
 
   @Test("An empty run has an empty view") func start() {

@@ -5,6 +5,7 @@ import Explanations
 import Lessons
 import Narration
 import Presentation
+import Raft
 import Runs
 import Simulation
 import TextFormats
@@ -14,6 +15,10 @@ struct PlainLoop {
   private var run: Run
   private let start: Start
   private var followed: LifeReader?
+  /// The only node whose events are printed, if the user has chosen one.
+  private var listedNode: NodeID?
+  /// The events of the last step, whose changes `inspect` marks.
+  private var lastStep: (start: Int, end: Bookmark)?
 
   init(start: Start, names: MessageNames) {
     self.start = start
@@ -58,6 +63,8 @@ struct PlainLoop {
     let words = bare.split(whereSeparator: \.isWhitespace).map(String.init)
     if words.first?.lowercased() == "why" { return try explain(Array(words.dropFirst()), number: number) }
     if words.first?.lowercased() == "follow" { return try follow(words.dropFirst().joined(separator: " "), number: number) }
+    if words.first?.lowercased() == "inspect" { return try inspect(Array(words.dropFirst()), number: number) }
+    if words.first?.lowercased() == "events" { return try listEvents(Array(words.dropFirst()), number: number) }
     if let name = words.first, let verb = PlainRevisionVerb(rawValue: name.lowercased()) {
       return try perform(verb, SourceText.trimmed(String(bare.dropFirst(name.count))), number: number)
     }
@@ -72,6 +79,7 @@ struct PlainLoop {
       }
     }
     guard run.cursor > before else { return holds }
+    lastStep = (before, run.bookmark)
     try printLines(of: (before + 1)...run.cursor)
     try printNews(since: before)
     for result in run.results(answeredAfter: before) { try Output.line("result  " + result.text) }
@@ -90,6 +98,35 @@ struct PlainLoop {
     }
     let hasLeftFollowedRequest = run.branch != branch && followed != nil
     return hasLeftFollowedRequest ? try follow("", number: number) : true
+  }
+
+  private func inspect(_ words: [String], number: Int) throws -> Bool {
+    let stepStart = lastStep.flatMap { $0.end == run.bookmark ? $0.start : nil } ?? max(run.cursor - 1, 0)
+    let lines: [String]
+    do throws(CommandFailure) { lines = try PlainInspector(run: run, stepStart: stepStart).lines(for: words) } catch {
+      Output.error("fastraft: standard input:\(number): \(error)")
+      return false
+    }
+    for line in lines { try Output.line(line) }
+    return true
+  }
+
+  /// Prints a node's events so far, and from now on no others. Without a node, returns to all events.
+  private mutating func listEvents(_ words: [String], number: Int) throws -> Bool {
+    if words.isEmpty {
+      listedNode = nil
+      try Output.line("Listing the events of all nodes.")
+      return true
+    }
+    let named = run.nodeIDs.first { node in ["\(node)", "s\(node)"].contains(words[0].lowercased()) }
+    guard let named, words.count == 1 else {
+      Output.error("fastraft: standard input:\(number): expected events NODE; the cluster has \(nodeNames(run.nodeIDs))")
+      return false
+    }
+    listedNode = named
+    try Output.line("The events of \(nodeName(named)):")
+    if run.cursor > 0 { try printLines(of: 1...run.cursor) }
+    return true
   }
 
   /// Prints a request's life, and from now on what is added to it. Without a name, stops doing so.
@@ -140,7 +177,7 @@ struct PlainLoop {
   }
 
   private func printLines(of events: ClosedRange<Int>) throws {
-    for line in run.lines(of: events) {
+    for line in run.lines(of: events) where listedNode == nil || line.node == listedNode || line.kind == .violation {
       let node = line.node.map { nodeName($0) + " " } ?? ""
       try Output.line("\(line.label)  \(node)\(line.text)")
     }

@@ -2,53 +2,51 @@ import ClusterView
 import Raft
 
 extension TraceRun {
-  /// Returns the inspector pane's contents: every field in the trace for the current event, the selected node and the selected message.
-  package func inspector(at step: Int, node: NodeID?, message: Int?) -> InspectorView {
-    var sections: [InspectorView.Section] = []
+  /// Every field that the trace has for the current event and the selected message.
+  package func inspectorSections(at step: Int, message: Int?) -> [InspectorSection] {
+    var sections: [InspectorSection] = []
     if step > 0 { sections.append(section("Event \(step)", step: step)) }
-    if let node { sections += fields(of: node, after: step) }
     if let message, self.step(ofMessage: message) != step {
       sections.append(section("Message \(message)", step: self.step(ofMessage: message)))
     }
-    return InspectorView(sections: sections)
+    return sections
   }
 
-  private func section(_ title: String, step: Int) -> InspectorView.Section {
-    var rows: [InspectorView.Row] = findings.filter { $0.step == step }.map {
+  private func section(_ title: String, step: Int) -> InspectorSection {
+    var rows: [InspectorSection.Row] = findings.filter { $0.step == step }.map {
       .remark(TraceReport.oneLine($0.text), $0.certainty == .violation ? .violation : .neutral)
     }
     let text: ArraySlice<UInt8> = replay.events.source.text(of: replay.events[step - 1].line)
-    let fields: [InspectorView.Row] = text.withUnsafeBytes { (bytes: UnsafeRawBufferPointer) -> [InspectorView.Row] in
+    let fields: [InspectorSection.Row] = text.withUnsafeBytes { (bytes: UnsafeRawBufferPointer) -> [InspectorSection.Row] in
       let scanner = JSONScanner(bytes: bytes)
       let start: Int = TraceReader.eventStart(in: scanner, from: 0) ?? scanner.skippingSpace(0)
       guard scanner[start] == UInt8(ascii: "{"), Fields(scanner, at: start).error == nil else { return [] }
       let record: JSONSpan =
         Fields(scanner, at: start)[.event].flatMap { $0.kind == .object ? $0 : nil } ?? JSONSpan(kind: .object, start: start, end: start)
-      return scanner.children(of: record).prefix(100).map { (key: JSONSpan?, value: JSONSpan) -> InspectorView.Row in
+      return scanner.children(of: record).prefix(100).map { (key: JSONSpan?, value: JSONSpan) -> InspectorSection.Row in
         .field(Self.brief(key.map(scanner.string) ?? ""), Self.brief(scanner.string(value)))
       }
     }
     rows += fields.isEmpty ? [.remark(TraceReport.oneLine(sourceText(of: step)), .neutral)] : fields
     let (file, line): (String, Int) = location(of: step)
-    return InspectorView.Section(title, subtitle: "\(file):\(line)", rows: rows)
+    return InspectorSection(title, subtitle: "\(file):\(line)", rows: rows)
   }
 
   private static func brief(_ text: String) -> String { TraceReport.oneLine(Replay.shortened(text, to: 2000)) }
 
-  /// A node's state, divided as in the Raft paper. What the trace has not reported has an empty value.
-  package func fields(of node: NodeID, after step: Int) -> [InspectorView.Section] {
-    guard let history = history(of: node) else { return [] }
-    let line = history.line(at: step - 1)
-    func rows(_ fields: [TracedField]) -> [InspectorView.Row] {
-      fields.map { .field($0.rawValue, Self.brief(text(of: $0, in: history, at: line) ?? "")) }
+  /// The nodes' states. What the trace has not reported has an empty value.
+  package func nodeTable(after step: Int) -> NodeTable {
+    let nodes = replay.nodes.indices.map { NodeID($0 + 1) }
+    let fields = TracedField.allCases.map { field in
+      NodeTable.Field(field.rawValue, isOnDisk: field.isPersistent, nodes: nodes) { node in
+        let value = history(of: node).flatMap { text(of: field, in: $0, at: $0.line(at: step - 1)) }
+        return Self.brief(value ?? "")
+      }
     }
-    return [
-      InspectorView.Section("persistent state", rows: rows([.term, .vote, .log, .selfApproved, .snapshot])),
-      InspectorView.Section("volatile state", rows: rows([.role, .commitIndex, .applied, .voters])),
-    ]
+    return NodeTable(nodes: nodes, fields: fields)
   }
 
-  /// The nearest step after or before `step` that changes one of ``fields(of:after:)``.
+  /// The nearest step after or before `step` that changes a field of ``nodeTable(after:)``.
   package func change(of name: String, at node: NodeID, from step: Int, isForward: Bool) -> Int? {
     guard let history = history(of: node), let field = TracedField(rawValue: name) else { return nil }
     func isChange(_ line: Int) -> Bool { text(of: field, in: history, at: line) != text(of: field, in: history, at: line - 1) }
@@ -72,10 +70,10 @@ extension TraceRun {
     case .voters: return state.membership.map { replay.memberships[Int($0)].voters.map { replay[$0].name }.joined(separator: " ") }
     case .term: return state.term.map { "\($0)" }
     case .vote: return state.vote.map { if case .node(let other) = $0 { replay.name(other) } else { "nobody" } }
-    case .log:
+    case .lastIndex: return replay.logs.lastIndex(of: state.log).map { "\($0)" }
+    case .lastTerm:
       guard let last = replay.logs.lastIndex(of: state.log) else { return nil }
-      guard last > 0 else { return "nothing" }
-      return replay.logs.term(at: last, in: state.log).map { "t\($0) at \(last)" } ?? "index \(last)"
+      return last == 0 ? "0" : replay.logs.term(at: last, in: state.log).map { "\($0)" }
     case .selfApproved:
       guard history.reported.contains(.slot) else { return nil }
       let last = replay.logs.lastIndex(of: state.log) ?? 0
@@ -87,10 +85,20 @@ extension TraceRun {
 }
 
 /// The raw value is the name in the inspector.
-private enum TracedField: String {
-  case role, applied, voters, term, snapshot
+private enum TracedField: String, CaseIterable {
+  case role, term
   case commitIndex = "commit index"
   case vote = "voted for"
-  case log = "last entry"
+  case lastIndex = "last index"
+  case lastTerm = "last term"
   case selfApproved = "self-approved"
+  case applied, snapshot, voters
+
+  /// As in the Raft paper.
+  var isPersistent: Bool {
+    switch self {
+    case .term, .vote, .lastIndex, .lastTerm, .selfApproved, .snapshot: true
+    case .role, .commitIndex, .applied, .voters: false
+    }
+  }
 }

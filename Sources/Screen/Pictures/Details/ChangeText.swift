@@ -4,13 +4,12 @@ import TextFormats
 /// Writes a field's change as `old → new`, without repeating the parts that have stayed.
 enum ChangeText {
   static let newStyle = Style(.match, .bold)
-  private static let absent: String = "-"
+  static let absent: String = "-"
   private static let separator: String = ", "
 
   static func text(from old: String, to new: String) -> StyledText {
     if old == new { return StyledText(new.isEmpty ? absent : new) }
-    // A field that has only now begun to apply has no old value.
-    if old.isEmpty { return StyledText(new, newStyle) }
+    if old.isEmpty { return whole(from: absent, to: new) }
     let oldItems = old.split(atText: separator).map { String($0) }
     let newItems = new.split(atText: separator).map { String($0) }
     if oldItems.count == newItems.count { return joined(zip(oldItems, newItems).map { item(from: $0, to: $1) }, by: separator) }

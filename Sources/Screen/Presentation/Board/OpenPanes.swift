@@ -101,6 +101,13 @@ struct OpenPanes: Sendable {
     focus.pane = .results
   }
 
+  mutating func listEvents(of node: NodeID, in session: inout Session) {
+    session.selection = Selection(node: node, isChosen: true)
+    contents.events.list(only: node)
+    if focus.pane != .events { focus.toggleEvents() }
+    focus.isOnViews = false
+  }
+
   mutating func select(message number: MessageNumber) {
     contents.messages.select(number)
     focus.pane = .messages

@@ -64,18 +64,13 @@ extension ScreenLayout {
   private static let spareViewRows: Int = 4
   private static let uprightSizeMin = Size(width: 44, height: 24)
   private static let singlePaneSizeForBars = Size(width: 31, height: 9)
-  private static let widthForInspector: Int = 200
-  private static let inspectorWidth: Int = 44
   /// The painter puts the cluster, the logs and the tally side by side from this width on.
   private static let widthForSharedScenes: Int = 80
   static let heightForTallBanner: Int = 30
   static let tallBannerRows: Int = 3
 
   /// More than the logs get beside the board's messages.
-  static func logsWidthMax(in size: Size) -> Int {
-    let hasInspector = size.width >= widthForInspector && Kind(size, prefersLargePictures: false) == .wide
-    return (size.width - (hasInspector ? inspectorWidth : 0)) * 3 / 5
-  }
+  static func logsWidthMax(in size: Size) -> Int { size.width * 3 / 5 }
 
   init(panes needs: Requirements) {
     self.init()
@@ -205,9 +200,6 @@ extension ScreenLayout {
     self[.messages] = halves[0]
     self[.votes] = halves[1].takeTop(bottom.height * 2 / 5)
     self[.events] = halves[1]
-    guard free.width >= Self.widthForInspector else { return }
-    inspector = free.columns(free.width - Self.inspectorWidth)
-    free.width -= inspector.width
   }
 
   /// The web page paints the board's parts as scenes of their own.

@@ -1,12 +1,12 @@
 import Raft
 import Simulation
 
-/// An argument or a result of an RPC, under its name in the Raft paper.
-package struct PaperField: Hashable, Sendable {
+/// An argument or a result of an RPC.
+package struct MessageField: Hashable, Sendable {
   package let name: String
   package let value: String
 
-  fileprivate init(_ name: String, _ value: String) {
+  init(_ name: String, _ value: String) {
     self.name = name
     self.value = value
   }
@@ -14,30 +14,32 @@ package struct PaperField: Hashable, Sendable {
 
 extension Message {
   /// The fields that Figures 2 and 13 of the Raft paper give this kind of message. Empty if the paper has no such message.
-  package var paperFields: [PaperField] {
+  package var paperFields: [MessageField] {
     let own = kindsOwnFields
-    return own.isEmpty ? [] : [PaperField("term", "\(term)")] + own
+    return own.isEmpty ? [] : [MessageField("term", "\(term)")] + own
   }
 
-  private var kindsOwnFields: [PaperField] {
-    let leader = PaperField("leaderId", nodeName(from))
-    let leaderCommit = PaperField("leaderCommit", "\(commit)")
+  private var kindsOwnFields: [MessageField] {
+    let leader = MessageField("leaderId", nodeName(from))
+    let leaderCommit = MessageField("leaderCommit", "\(commit)")
     let isAccepted = reject ? "false" : "true"
     switch kind {
     case .append:
       let values = entries.map { EntryValue($0).tag }.joined(separator: ", ")
       return [
-        leader, PaperField("prevLogIndex", "\(index)"), PaperField("prevLogTerm", "\(logTerm)"), PaperField("entries", "[\(values)]"),
+        leader, MessageField("prevLogIndex", "\(index)"), MessageField("prevLogTerm", "\(logTerm)"), MessageField("entries", "[\(values)]"),
         leaderCommit,
       ]
     case .heartbeat: return [leader, leaderCommit]
-    case .appendResponse: return [PaperField("success", isAccepted)]
+    case .appendResponse: return [MessageField("success", isAccepted)]
     case .vote, .preVote:
-      return [PaperField("candidateId", nodeName(from)), PaperField("lastLogIndex", "\(index)"), PaperField("lastLogTerm", "\(logTerm)")]
-    case .voteResponse, .preVoteResponse: return [PaperField("voteGranted", isAccepted)]
+      return [
+        MessageField("candidateId", nodeName(from)), MessageField("lastLogIndex", "\(index)"), MessageField("lastLogTerm", "\(logTerm)"),
+      ]
+    case .voteResponse, .preVoteResponse: return [MessageField("voteGranted", isAccepted)]
     case .snapshot:
       guard let snapshot else { return [leader] }
-      return [leader, PaperField("lastIncludedIndex", "\(snapshot.index)"), PaperField("lastIncludedTerm", "\(snapshot.term)")]
+      return [leader, MessageField("lastIncludedIndex", "\(snapshot.index)"), MessageField("lastIncludedTerm", "\(snapshot.term)")]
     default: return []
     }
   }

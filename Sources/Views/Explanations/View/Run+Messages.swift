@@ -17,6 +17,18 @@ extension Run {
     return nil
   }
 
+  /// The event up to the cursor in which a message was delivered or lost.
+  package func event(ending number: MessageNumber) -> Int? {
+    records(ofEventsAfter: 0).prefix(cursor).first { record in
+      record.facts.contains { fact in
+        switch fact {
+        case .delivered(let item), .dropped(let item), .lost(let item, _): item.number == number
+        default: false
+        }
+      }
+    }?.number
+  }
+
   /// A summary of a message's contents, without its type, sender or receiver.
   package func text(of item: InFlightMessage) -> String { Explainer(cluster).text(of: item.message) }
 }

@@ -70,7 +70,7 @@ import Testing
     #expect(try landmarks(of: LogsReader(driver.application.frame(size: size, glyphs: .unicode))) == before)
     #expect(driver.picture(80, 24).contains(/S\d → S1  vote/))
     driver.type("i")
-    #expect(driver.shows("Inspector: S1"))
+    #expect(driver.words(120, 60).contains("on disk ▸S1"))
     driver.press(.escape)
     driver.type("ddd")
     #expect(!driver.application.run.messagesInFlight.contains { $0.message.kind == .fastVote })

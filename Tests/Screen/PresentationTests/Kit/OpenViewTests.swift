@@ -62,44 +62,44 @@ import Testing
 
   @Test func theInspectorMarksWhatAnElectionChanges() {
     driver.type("K3i3t")
-    for change in ["role follower → candidate", "term 1 → 2", "voted for S1 → S3"] { #expect(words.contains(change)) }
+    for change in ["S3's role: follower → candidate", "term* 1 1 1 → 2 1 1", "voted for* S1 S1 S1 → S3"] { #expect(words.contains(change)) }
     driver.type("}}")
-    #expect(words.contains("role candidate → leader"))
-    #expect(words.contains("term 2 ▸"))
+    #expect(words.contains("S3's role: candidate → leader"))
+    #expect(words.contains("term* 1 2 2 2 2"))
   }
 
   @Test func aSlowDiskLagsBehindMemory() {
     driver.command("new nodes=3 slow-disks")
     driver.type("3i3t")
-    #expect(words.contains("unwritten term 2"))
-    #expect(words.contains("term 1 ▸"))
+    #expect(driver.words(120, 60).contains("unwritten S3: - → term 2"))
+    #expect(words.contains("term* 1 1 1"))
   }
 
   @Test func anEntryBeyondAGapIsListed() {
     driver.command("propose 2 x to 4")
     driver.command("propose 2 y to 3")
-    driver.type("3i")
+    driver.type("3i9j")
     #expect(driver.shows("y at 3 (beyond a gap)"))
   }
 
   @Test func theRunPlaysUnderTheInspector() {
     driver.type("px\ni")
-    #expect(words.contains("Inspector: S2"))
+    #expect(words.contains("S1 ▸S2 S3"))
     driver.type(" ")
     driver.wait(8000)
     #expect(driver.application.run.cluster.commits.lastIndex == 2)
-    #expect(words.contains("Inspector: S2"))
+    #expect(words.contains("S1 ▸S2 S3"))
   }
 
   @Test func oneKeyRunsUntilAFieldChanges() {
     driver.type("px\nijj")
     driver.press(.tab)
     driver.type("n")
-    #expect(words.contains("Inspector: S3"))
-    #expect(words.contains("commit index 1 → 2"))
+    #expect(words.contains("S2 ▸S3 S4"))
+    #expect(words.contains(/commit index \d \d 1 → 2/))
     #expect(driver.application.run.isAtHead)
     driver.type("N")
-    #expect(words.contains("commit index 0 → 1"))
+    #expect(words.contains(/commit index \d \d 0 → 1/))
   }
 
   @Test(arguments: [true, false]) func aFruitlessSearchLeavesTheRunAlone(isCancelled: Bool) {

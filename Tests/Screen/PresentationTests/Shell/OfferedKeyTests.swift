@@ -21,7 +21,7 @@ import Testing
     driver.type("p\n")
     driver.press(.tab)
     driver.type("i")
-    #expect(driver.shows("Inspector: S1"))
+    #expect(driver.words(120, 60).contains("on disk ▸S1"))
     driver.press(.escape)
     driver.type("p")
     #expect(driver.shows("propose at S2"))

@@ -18,7 +18,7 @@ struct Panes: Hashable, Sendable {
     switch pane {
     case .logs, .lesson: (Panes(logs: logs), [.node, .step])
     case .messages: (Panes(messages: messages), .all)
-    case .events: (Panes(events: events), [])
+    case .events: (Panes(events: events), events.listsOneNode ? .node : [])
     case .results: (Panes(results: results), [])
     case .transcript: (Panes(transcript: transcript), [])
     case .cluster: (Panes(), .all)
@@ -33,7 +33,7 @@ struct Panes: Hashable, Sendable {
     case .logs: LogsPane.focusedKeyHints
     case .messages: messages.keyHints
     case .votes: VotesPane.keyHints
-    case .events: EventsPane.keyHints
+    case .events: events.keyHints
     case .results: results.keyHints
     case .transcript: TranscriptPane.keyHints
     case .stores: []

@@ -43,7 +43,6 @@ struct ScreenLayout: Hashable, Sendable {
   var tabs: Rect = .empty
   var status: Rect = .empty
   var banner: Rect = .empty
-  var inspector: Rect = .empty
   /// The place that the open views share.
   var views: Rect = .empty
   var headline: Rect = .empty

@@ -43,12 +43,13 @@ protocol EventSource: AnyObject, Sendable {
   /// - Parameter offersForecast: False in an exercise, which the forecast would solve.
   func nextMove(at node: NodeID, in view: ClusterView, after news: News?, offersForecast: Bool) -> NextMove?
   func timeline(resolution: Int, hidesFuture: Bool) -> TimelineView
-  /// A node's state, for the inspector.
-  func fields(of node: NodeID, after event: Int) -> [InspectorView.Section]
+  /// The nodes' states, for the inspector.
+  func nodeTable(after event: Int) -> NodeTable
   /// What else the inspector shows.
-  func details(message: Int?, in view: ClusterView) -> [InspectorView.Section]
+  func details(message: Int?, in view: ClusterView) -> [InspectorSection]
   /// Up to `count` lines of the event list, ending with those of `event`.
   func rows(endingAt event: Int, count: Int) -> [EventRow]
+  func rows(of events: ClosedRange<Int>) -> [EventRow]
   /// What the current event is about, if the selection should follow it.
   var subject: EventSubject? { get }
   /// The names of the milestones at the current event.
@@ -110,6 +111,8 @@ struct SourceTraits: Sendable {
 /// One line of the event list.
 struct EventRow: Sendable {
   var event: Int
+  /// Nil if the line is about the whole cluster.
+  var node: NodeID?
   var text: StyledText
 }
 

@@ -32,7 +32,9 @@ extension Action {
   }
 
   /// Whether a number before the key names nodes, as in `4x`, instead of being a count.
-  var takesNodes: Bool { [.propose, .contend, .read, .campaign, .campaignWith, .crash, .restart, .members, .inspect].contains(self) }
+  var takesNodes: Bool {
+    [.propose, .contend, .read, .campaign, .campaignWith, .crash, .restart, .members, .inspect, .events].contains(self)
+  }
 
   /// Whether a number before the key says how far to move through the run, as in `7l` and `40g`.
   var takesCount: Bool {

@@ -67,13 +67,14 @@ final class SimulationSource: EventSource {
     simulation.timeline(resolution: resolution, hidesFuture: hidesFuture)
   }
 
-  func fields(of node: NodeID, after event: Int) -> [InspectorView.Section] { simulation.fields(of: node, after: event) }
+  func nodeTable(after event: Int) -> NodeTable { simulation.nodeTable(after: event) }
 
-  func details(message: Int?, in view: ClusterView) -> [InspectorView.Section] {
+  func details(message: Int?, in view: ClusterView) -> [InspectorSection] {
     simulation.inspectorDetails(message: message, in: view)
   }
 
   func rows(endingAt event: Int, count: Int) -> [EventRow] { simulation.lines(endingAt: event, countMax: count).map(EventRow.init) }
+  func rows(of events: ClosedRange<Int>) -> [EventRow] { simulation.lines(of: events).map(EventRow.init) }
 
   var subject: EventSubject? { nil }
   var milestoneNames: [String] { simulation.record(of: simulation.cursor)?.milestones.map { $0.name } ?? [] }
@@ -101,6 +102,7 @@ extension EventRow {
   /// Formats a line of a simulation's event log, prefixed with its event number and node.
   init(_ line: EventLine) {
     event = line.event
+    node = line.node
     text = StyledText((line.label + " ").padded(toColumns: max(7, line.label.count + 1)), .dim)
     text.append((line.node.map(nodeName) ?? "").padded(toColumns: 4), .text, line.part == 0 ? .bold : [])
     text.append(line.text, line.kind.role, line.kind.isCommit ? .bold : [])

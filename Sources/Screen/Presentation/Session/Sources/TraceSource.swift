@@ -18,7 +18,7 @@ final class TraceSource: EventSource {
     .end: "Go to the end of the run, and follow new events as they arrive.", .playPause: "Play or pause.",
     .branches: "List the runs in the file.", .deliver: "Go to the event that sent the selected message.",
     .cause: "Go to the event that sent the selected message.", .search: "Search the events and their source lines in the trace file.",
-    .inspect: "Inspect the event, the selected node and the selected message, with all their fields.",
+    .inspect: "Inspect the nodes, the event and the selected message, with all their fields.",
     .why: "Show the report of rule violations and of checks that could not run.", .whyNot: "Show the report.",
     .leave: "Close the current view, or quit.", .quit: "Quit.",
   ]
@@ -79,21 +79,25 @@ final class TraceSource: EventSource {
   var headline: Headline? { trace.headline(at: step) }
   func timeline(resolution: Int, hidesFuture: Bool) -> TimelineView { trace.timeline(at: step, resolution: resolution) }
 
-  func fields(of node: NodeID, after event: Int) -> [InspectorView.Section] { trace.fields(of: node, after: event) }
+  func nodeTable(after event: Int) -> NodeTable { trace.nodeTable(after: event) }
 
-  func details(message: Int?, in view: ClusterView) -> [InspectorView.Section] {
-    trace.inspector(at: step, node: nil, message: message).sections
+  func details(message: Int?, in view: ClusterView) -> [InspectorSection] {
+    trace.inspectorSections(at: step, message: message)
   }
 
   func rows(endingAt event: Int, count: Int) -> [EventRow] {
+    event > 0 && count > 0 ? rows(of: max(event - count + 1, 1)...event) : []
+  }
+
+  func rows(of events: ClosedRange<Int>) -> [EventRow] {
     let names = trace.nodeNames
     let nameWidth = max((names.map { $0.columns }.max() ?? 0) + 1, 4)
-    return stride(from: max(event - count + 1, 1), through: event, by: 1).map { step in
+    return events.map { step in
       let line = trace.line(of: step)
-      var text = StyledText("\(step) ".padded(toColumns: max(7, "\(event) ".count)), .dim)
+      var text = StyledText("\(step) ".padded(toColumns: max(7, "\(events.upperBound) ".count)), .dim)
       text.append((line.node.map { names[Int($0) - 1] } ?? "").padded(toColumns: nameWidth), .text, .bold)
       text.append(line.text, line.tone.role)
-      return EventRow(event: step, text: text)
+      return EventRow(event: step, node: line.node, text: text)
     }
   }
 

@@ -74,6 +74,7 @@ final class TranscriptSource: EventSource {
   var lastIndex: LogIndex { 0 }
   func clusterView(indexes: ClosedRange<LogIndex>, messagesFrom first: Int?) -> ClusterView { ClusterView() }
   func rows(endingAt event: Int, count: Int) -> [EventRow] { [] }
+  func rows(of events: ClosedRange<Int>) -> [EventRow] { [] }
 
   var headline: Headline? {
     step.map { Headline($0.passed ? .neutral : .violation, $0.directive.text, $0.passed ? "is as expected." : "differs.") }
@@ -84,10 +85,10 @@ final class TranscriptSource: EventSource {
     return TimelineView(eventCount: eventCount, cursor: bookmark.event, milestones: marks, resolution: resolution) { _ in "differs" }
   }
 
-  func fields(of node: NodeID, after event: Int) -> [InspectorView.Section] { [] }
+  func nodeTable(after event: Int) -> NodeTable { NodeTable() }
 
-  func details(message: Int?, in view: ClusterView) -> [InspectorView.Section] {
-    nodes.map { InspectorView.Section("Node \($0.id)", rows: [.remark("\($0.raft.status)", .neutral)]) }
+  func details(message: Int?, in view: ClusterView) -> [InspectorSection] {
+    nodes.map { InspectorSection("Node \($0.id)", rows: [.remark("\($0.raft.status)", .neutral)]) }
   }
 
   var subject: EventSubject? { nil }

@@ -48,7 +48,6 @@ struct FrameCache: Sendable {
   private var summaryKey: SummaryKey?
   private var history = RecentHistory()
   private var pictures: [Pane: PanePicture] = [:]
-  private var inspector: (pane: InspectorPane, glyphs: GlyphSet, cells: CellBuffer)?
   /// A long run has tens of thousands of milestones, too many to go through in every frame of an animation.
   private var timeline: (position: CachedViewModel.Position, width: Int, view: TimelineView)?
 
@@ -128,16 +127,6 @@ struct FrameCache: Sendable {
     pictures[pane] = PanePicture(
       key: key, cells: canvas.buffer.part(rect), hits: Array(canvas.hits[hitCount...]),
       scenes: Array(canvas.hosted.pictures[sceneCount...]), tokens: tokens)
-  }
-
-  mutating func drawInspector(in rect: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    guard !rect.isEmpty else { return }
-    let pane = InspectorPane(context)
-    if let inspector, inspector.pane == pane, inspector.glyphs == canvas.glyphs, inspector.cells.size == rect.size {
-      return canvas.buffer.put(inspector.cells, at: rect.origin)
-    }
-    pane.draw(in: rect, on: &canvas)
-    inspector = (pane, canvas.glyphs, canvas.buffer.part(rect))
   }
 
   mutating func drawTimeline(of source: any EventSource, hidesFuture: Bool, in rect: Rect, on canvas: inout Canvas) {

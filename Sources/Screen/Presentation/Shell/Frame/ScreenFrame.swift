@@ -39,7 +39,6 @@ struct ScreenFrame {
     var context = context
     if !plan.allowsKeyHints { context.ui.showsKeyHints = false }
     for pane in plan.shownPanes { cache.draw(pane, of: panes, isFocused: pane == focusedPane, plan.layout, on: &canvas, context) }
-    cache.drawInspector(in: plan.layout.inspector, on: &canvas, context)
     mode.draw(on: &canvas, context)
     cache.drawTimeline(of: context.source, hidesFuture: hidesFuture, in: plan.layout.timeline, on: &canvas)
   }

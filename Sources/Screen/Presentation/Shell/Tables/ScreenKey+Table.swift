@@ -137,9 +137,12 @@ extension ScreenKey {
       .once { $0.panes.focus.toggleEnlargedMessages() },
     KeyBinding(
       [.character("Y")], .events, .view, "events",
-      HelpText("Toggle the event list in the lower pane", "Large terminals always show the list.")
+      HelpText("Toggle the event list in the lower pane", "Type a node's number first to list only its events.")
     )
-    .once { $0.panes.focus.toggleEvents() },
+    .performing { screen, press in
+      guard let node = press.nodes.first else { return screen.panes.focus.toggleEvents() }
+      screen.panes.listEvents(of: node, in: &screen.session)
+    },
     KeyBinding(
       [.character("a")], .changeLook, .view, "unfold", "Switch the message view: grouped, individual or in delivery order.",
       panes: [.messages]

@@ -92,16 +92,12 @@ import Testing
     #expect(try page(10, of: "figure-2").contains("S2's memory: commitIndex 2, lastApplied 2"))
   }
 
-  @Test func aMessagesFieldsAreNamedLikeItsKind() throws {
+  @Test func aMessagesFieldsHaveThePapersNames() throws {
     let driver = try ScreenDriver(isFast: false)
     driver.command("propose 1 x")
     let number = try #require(driver.application.run.messagesInFlight.first).number
     driver.application.perform([.open(InspectorOverlay(message: number))])
-    #expect(driver.shows("entry indexes  2"))
-    driver.press(.escape)
-    driver.command("names paper")
-    driver.application.perform([.open(InspectorOverlay(message: number))])
-    for field in ["leaderId S1", "prevLogIndex 1", "prevLogTerm 1", "entries [x]", "leaderCommit 1"] {
+    for field in ["leaderId S1", "prevLogIndex 1", "prevLogTerm 1", "entries[0] ‘x’, index 2, term 1", "leaderCommit 1"] {
       #expect(driver.words().contains(field))
     }
   }

@@ -65,11 +65,11 @@ struct TraceScreenTests {
   }
 
   @Test("The inspector shows unknown fields") func inspector() throws {
-    #expect(try picture(screen(Self.twoLeaders, keys: "2gi"), 80, 40).contains("mood           cheerful"))
+    #expect(try picture(screen(Self.twoLeaders, keys: "2gi"), 80, 40).contains("mood              cheerful"))
   }
 
   @Test("The inspector stays with its node, and finds a field's changes") func watching() throws {
-    #expect(try picture(screen(Self.twoLeaders, keys: "ihhh")).contains("Inspector: bob"))
+    #expect(try picture(screen(Self.twoLeaders, keys: "ihhh")).contains("▸bob"))
     #expect(try screen(Self.twoLeaders, keys: "ihhhn").cursor == 4)
     #expect(try screen(Self.twoLeaders, keys: "2giN").cursor == 1)
     #expect(try picture(screen(Self.twoLeaders, keys: "in")).contains("bob's ‘role’ has no later change"))
