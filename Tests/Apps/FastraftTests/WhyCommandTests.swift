@@ -89,8 +89,8 @@ import Testing
     let input = "propose 1 x\ninspect messages\nstep 6\ninspect\ninspect message 1\ninspect message 999\ninspect 3\n"
     let result = try Fastraft.run(["--plain", "--nodes", "3", "--classic"], input: input)
     #expect(result.output.contains("  prevLogTerm: 1\n  entries[0]: ‘x’, index 2, term 1\n"))
-    #expect(result.output.contains("\ncommit index: S1 2 (was 1); S2 2 (was 1); S3 "))
-    #expect(result.output.contains("\nterm (on disk): S1 1; S2 1; S3 1\n"))
+    #expect(result.output.contains("\ncommit index  S1: 2 (was 1); S2: 2 (was 1); S3: "))
+    #expect(result.output.contains("\nterm (on disk)  S1: 1; S2: 1; S3: 1\n"))
     #expect(result.output.contains("  candidateId: S1\n"))
     #expect(result.errors.hasPrefix("fastraft: standard input:6: there is no message 999\nfastraft: standard input:7: expected inspect"))
   }

@@ -134,7 +134,7 @@ private struct Clause {
   /// A node learns its configuration from a running node or from a message in flight, has to apply a change that has only just arrived,
   /// or loses its disk's stall in a crash.
   @Test func inRareStates() {
-    for seed: UInt64 in [2, 188, 390] { #expect(problems(in: UnsettledRun(seed: seed).run.cluster) == [], "seed \(seed)") }
+    for seed: UInt64 in [2, 188, 390, 832] { #expect(problems(in: UnsettledRun(seed: seed).run.cluster) == [], "seed \(seed)") }
     for (kind, seed) in [(RandomRun.Kind.limits, UInt64(270)), (.slowDisks, 94)] {
       #expect(problems(in: Self.state(kind, seed: seed)) == [], "seed \(seed)")
     }

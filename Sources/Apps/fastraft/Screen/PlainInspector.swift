@@ -33,8 +33,8 @@ struct PlainInspector {
     let table = run.nodeTable(after: run.cursor)
     let rows = table.rows(since: run.nodeTable(after: stepStart)).filter { !$0.isEmpty }
     return rows.map { row in
-      let values = zip(table.nodes, row.cells).filter { !$1.isEmpty }.map { "\(nodeName($0)) \(Self.text(of: $1))" }
-      return "\(row.name)\(row.isOnDisk ? " (on disk)" : ""): \(values.joined(separator: "; "))"
+      let values = zip(table.nodes, row.cells).filter { !$1.isEmpty }.map { "\(nodeName($0)): \(Self.text(of: $1))" }
+      return "\(row.name)\(row.isOnDisk ? " (on disk)" : "")  \(values.joined(separator: "; "))"
     }
   }
 

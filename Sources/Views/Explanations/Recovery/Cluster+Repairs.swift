@@ -12,7 +12,11 @@ extension Cluster {
   func faults(hindering ballots: [Ballot], in later: Cluster? = nil) -> [Fault] {
     let voters = Set(ballots.flatMap { $0.voters }).sorted()
     // A paused application matters only to a candidate, which has to apply its membership changes first.
-    let waiting = ballots.map { $0.candidate }.filter { (later ?? self).node($0)?.hasUnappliedChange == true }
+    let hasEarlierRounds = ballots.count > 1
+    let waiting = ballots.map { $0.candidate }.filter { candidate in
+      guard let node = (later ?? self).node(candidate) else { return false }
+      return node.hasUnappliedChange || (hasEarlierRounds && node.uncommittedChange != nil)
+    }
     let own = voters.flatMap { voter in faults(of: voter).filter { $0 != .pausedApplication(voter) || waiting.contains(voter) } }
     return own + (hasLinkFaults ? ballots.flatMap(linkFaults) : [])
   }
@@ -28,10 +32,11 @@ extension Cluster {
 
   /// The inputs after which these elections are sure to be held.
   func repairs(for ballots: [Ballot]) -> [Input] {
-    let hindrances = faults(hindering: ballots)
-    let voters = Set(ballots.flatMap { $0.voters }).sorted()
-    let inputs = voters.flatMap { voter in
-      repairs(of: voter).filter { $0 != .holdApplication(voter, false) || hindrances.contains(.pausedApplication(voter)) }
+    var inputs: [Input] = []
+    for voter in Set(ballots.flatMap { $0.voters }).sorted() {
+      // Only a candidate may have to apply its entries.
+      let isCandidate = ballots.contains { $0.candidate == voter }
+      inputs += repairs(of: voter).filter { isCandidate || $0 != .holdApplication(voter, false) }
     }
     return inputs + (ballots.flatMap(linkFaults).isEmpty ? [] : [.heal])
   }
