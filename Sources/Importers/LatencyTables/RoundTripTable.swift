@@ -33,8 +33,9 @@ package struct RoundTripTable: Sendable {
   package init(bytes: [UInt8], sites: [String]? = nil) throws(Problem) {
     if let form = ForeignForm.name(ofBytes: bytes) { throw Self.problem(unreadForm: form) }
     if bytes.count > InputLimits.fileBytes { throw Problem("is larger than \(InputLimits.fileBytes >> 20) MiB; \(Self.expectedForm)") }
-    guard let decoded = TableText(bytes) else { throw Problem("not a text file; \(Self.expectedForm)") }
-    try self.init(decoded.text, sites: sites)
+    let text: String
+    do throws(SourceText.DecodingError) { text = try SourceText.decode(bytes) } catch { throw Problem(error.problem, line: error.line) }
+    try self.init(SourceText.withoutColours(text), sites: sites)
   }
 
   package init(_ text: String, sites chosen: [String]? = nil) throws(Problem) {

@@ -1,7 +1,8 @@
 /// A child process. Both programs, their tests and the benchmarks use this type to start other programs.
 ///
 /// It replaces Foundation's `Process`, which is not in FoundationEssentials. `Process` also waits until every descendant has closed the
-/// inherited file descriptors, which a tmux server never does.
+/// inherited file descriptors, which a tmux server never does. swift-subprocess is asynchronous, and needs a thread of the cooperative pool
+/// to finish, so synchronous callers on that pool would deadlock.
 public final class Subprogram {
   public struct StartError: Error, CustomStringConvertible {
     public let description: String

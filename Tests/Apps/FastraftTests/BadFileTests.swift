@@ -31,12 +31,12 @@ struct BadFileTests {
   @Test("a binary file as a scenario")
   func binary() throws {
     try files.write([0x7F, 0x45, 0x4C, 0x46, 2, 1, 1, 0, 0, 0xFF, 0xFE], to: "program")
-    try check("program", "program: not a text file; \(expected)")
-    if Sample.isFull { try check(Fastraft.path, "\(Fastraft.path): not a text file; \(expected)") }
+    try check("program", "program: not a text file (if it is one, save it as UTF-8); \(expected)")
+    if Sample.isFull { try check(Fastraft.path, "\(Fastraft.path): not a text file (if it is one, save it as UTF-8); \(expected)") }
   }
 
   @Test("An endless file as a scenario")
-  func endless() throws { try check("/dev/zero", "/dev/zero: not a text file; \(expected)") }
+  func endless() throws { try check("/dev/zero", "/dev/zero: not a text file (if it is one, save it as UTF-8); \(expected)") }
 
   @Test("An unknown command on line 7")
   func command() throws {
@@ -83,7 +83,7 @@ struct BadFileTests {
         "[colors]\n\nself = 7\n",
         ":3: colors.self is an integer; expected \"#RRGGBB\", \"default\" or a table with true, indexed and ansi"
       ),
-      ("name = \"x\u{0}\"", ": not a text file; expected a theme in TOML"),
+      ("name = \"x\u{0}\"", ": not a text file (if it is one, save it as UTF-8); expected a theme in TOML"),
     ])
   func malformedTheme(text: String, problem: String) throws {
     try files.write(text, to: "mine.toml")

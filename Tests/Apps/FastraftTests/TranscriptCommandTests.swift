@@ -38,7 +38,7 @@ import Testing
         fastraft: none.txt: no such file; expected a data-driven transcript
         fastraft: early.txt:1: campaign: expected add-nodes before it
         fastraft: endless.txt:1: expected ---- after the directive vote
-        fastraft: binary.txt: not a text file; expected a data-driven transcript
+        fastraft: binary.txt: not a text file (if it is one, save it as UTF-8); expected a data-driven transcript
         fastraft: .: is a directory; expected a data-driven transcript
 
         """)

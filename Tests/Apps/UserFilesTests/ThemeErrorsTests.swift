@@ -75,7 +75,7 @@ struct ThemeErrorsTests {
     #expect(problem(directory.path) == "\(directory.path): is a directory; expected a theme in TOML")
     let binary = directory.appendingPathComponent("binary.toml")
     try Data([0x6E, 0, 0xFF]).write(to: binary)
-    #expect(problem(binary.path) == "\(binary.path): not a text file; expected a theme in TOML")
+    #expect(problem(binary.path) == "\(binary.path): not a text file (if it is one, save it as UTF-8); expected a theme in TOML")
     #expect(problem("/dev/zero") == "/dev/zero: is larger than 1 MiB; expected a theme in TOML")
     #expect(problem("solarized") == "unknown theme \"solarized\"; expected one of colorblind, dark, high-contrast, light, mono")
   }

@@ -191,9 +191,11 @@ import Testing
     #expect(try reading(Self.matrix()).summary == "Read the table at line 1, as round trips in milliseconds (it names no unit).")
   }
 
-  @Test("Windows-1252 is read, and sites are found without their accents") func legacyEncoding() throws {
-    let bytes = ",Åster,Birch,Cédar\nÅster,0,40,120\nBirch,40,0,90".unicodeScalars.map { UInt8($0.value) }
-    let found = try RoundTripTable(bytes: bytes).network(of: ["aster", "birch", "cedar"])
+  @Test("Windows-1252 is refused, and sites are found without their accents") func accents() throws {
+    let text = ",Åster,Birch,Cédar\nÅster,0,40,120\nBirch,40,0,90"
+    let problem = #expect(throws: RoundTripTable.Problem.self) { try RoundTripTable(bytes: text.unicodeScalars.map { UInt8($0.value) }) }
+    #expect(problem?.text(in: "f") == "f:1: not valid UTF-8; save the file as UTF-8")
+    let found = try RoundTripTable(bytes: Array(text.utf8)).network(of: ["aster", "birch", "cedar"])
     #expect(found.network.names == ["Åster", "Birch", "Cédar"])
     #expect(roundTrips(found) == [40, 120, 90])
   }

@@ -63,14 +63,22 @@ struct LabCaseTests {
   @Test("A file that changes its encoding is refused", arguments: ["", " "]) func encodings(padding: String) throws {
     let line = padding + expand("0 state term:1") + "\n"
     let encodings = [Array(line.utf8), line.utf8.flatMap { [$0, 0] }, line.utf8.flatMap { [0, $0] }]
-    for first in encodings {
+    let marks: [[UInt8]] = [[], [0xFF, 0xFE], [0xFE, 0xFF]]
+    for (mark, first) in zip(marks, encodings) {
       for second in encodings where second != first {
         var reader = TraceReader(files: ["f"])
-        try reader.read(first + second)
+        try reader.read(mark + first + second)
         let error = try #require(throws: TraceError.self) { try reader.checked(isComplete: true) }
         #expect("\(error)".hasPrefix("f:2: the encoding changes"))
       }
     }
+  }
+
+  @Test("UTF-16 without a byte order mark is refused") func unmarked() throws {
+    var reader = TraceReader(files: ["f"])
+    try reader.read((expand("0 state term:1") + "\n").utf8.flatMap { [$0, 0] })
+    let error = try #require(throws: TraceError.self) { try reader.checked(isComplete: true) }
+    #expect("\(error)".hasPrefix("f:1: ") && "\(error)".hasSuffix("save the whole file as UTF-8"))
   }
 
   @Test("A stale read that is not ok gets a warning, unless it names an error") func doubtfulRead() throws {

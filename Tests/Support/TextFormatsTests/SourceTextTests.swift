@@ -8,12 +8,17 @@ import TextFormats
     text.utf16.flatMap { isBigEndian ? [UInt8($0 >> 8), UInt8($0 & 0xFF)] : [UInt8($0 & 0xFF), UInt8($0 >> 8)] }
   }
 
-  @Test("UTF-8 and UTF-16 decode to the same text, with or without a byte order mark", arguments: ["", "\u{FEFF}"])
-  func encodings(mark: String) throws {
-    let text = mark + Self.sample
-    for bytes in [Array(text.utf8), Self.utf16(text, isBigEndian: false), Self.utf16(text, isBigEndian: true)] {
-      #expect(try SourceText.decode(bytes) == Self.sample)
-    }
+  @Test("UTF-8, and UTF-16 with a byte order mark, decode to the same text") func encodings() throws {
+    let marked = "\u{FEFF}" + Self.sample
+    let files = [
+      Array(Self.sample.utf8), Array(marked.utf8), Self.utf16(marked, isBigEndian: false), Self.utf16(marked, isBigEndian: true),
+    ]
+    for bytes in files { #expect(try SourceText.decode(bytes) == Self.sample) }
+  }
+
+  @Test("UTF-16 without a byte order mark is refused", arguments: [false, true]) func unmarked(isBigEndian: Bool) {
+    let error = #expect(throws: SourceText.DecodingError.self) { try SourceText.decode(Self.utf16(Self.sample, isBigEndian: isBigEndian)) }
+    #expect(error?.problem.contains("save it as UTF-8") == true)
   }
 
   @Test("A legacy encoding is refused at its line, and binary data is refused") func undecodable() {
@@ -21,7 +26,7 @@ import TextFormats
     #expect(legacy?.line == 3 && legacy?.problem == "not valid UTF-8; save the file as UTF-8")
     for bytes in [[0x7F, 0x45, 0, 0, 1], [0xFF, 0xFE, 0x41], [0xFF, 0xFE, 0, 0, 0x41, 0, 0, 0], [0xFF, 0xFE, 0, 0xD8]] as [[UInt8]] {
       let error = #expect(throws: SourceText.DecodingError.self) { try SourceText.decode(bytes) }
-      #expect(error?.problem == "not a text file")
+      #expect(error?.problem == "not a text file (if it is one, save it as UTF-8)")
     }
   }
 

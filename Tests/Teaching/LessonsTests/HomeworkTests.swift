@@ -80,7 +80,7 @@ import TextFormats
 
   @Test(arguments: [
     "Ada L,$1\nBen K,$2", "$1\tAda L\r$2\tBen K", "Surname,First name,Response 1\nL,Ada,$1\nK,Ben,$2",
-    "```csv\nname,token\nAda L\0,$1\nBen K,$2\n```",
+    "```csv\nname,token\nAda L,$1\nBen K,$2\n```",
     "name  token\nAda L $1\nBen K $2", "Name: Ada L\n$1\n\nName: Ben K\n$2",
     "Name: Ada L\n$1\n\nName - Ben K\n$2", "name=Ada L\n$1\nName : Ben K\n$2", "Name – Ada L\n$1\nName：Ben K\n$2",
     "Name;Vorname;Antwort\nL;Ada;$1\nK;Ben;$2", "Course name,Student ID,StudentName,Answer\nCS,1,Ada L,$1\nCS,2,Ben K,$2",

@@ -21,10 +21,11 @@ private struct Respeller {
   /// Reformats the text at random, encodes it in one of the supported file encodings, and returns the decoded result.
   mutating func saved(_ text: String) throws -> String {
     let lines = try SourceText.lines(of: text).map { try line($0) + one(of: ["", " ", "\t"]) }
-    let file = one(of: ["", "\u{FEFF}"]) + lines.joined(separator: one(of: ["\n", "\r\n", "\r"]))
+    let plain = lines.joined(separator: one(of: ["\n", "\r\n", "\r"]))
+    let file = "\u{FEFF}" + plain
     let littleEndian: [UInt8] = file.utf16.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] }
     let bigEndian: [UInt8] = file.utf16.flatMap { [UInt8($0 >> 8), UInt8($0 & 0xFF)] }
-    return try SourceText.decode(one(of: [Array(file.utf8), littleEndian, bigEndian]))
+    return try SourceText.decode(one(of: [Array(plain.utf8), Array(file.utf8), littleEndian, bigEndian]))
   }
 
   private mutating func line(_ line: String) throws -> String {

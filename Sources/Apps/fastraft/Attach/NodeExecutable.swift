@@ -32,9 +32,8 @@ enum NodeExecutable {
   private static var candidates: [String] {
     var directories: [String] = []
     // If `argv[0]` has no slash, this executable was found through PATH, which is searched below anyway.
-    if CommandLine.arguments[0].contains("/"), let path: UnsafeMutablePointer<CChar> = realpath(CommandLine.arguments[0], nil) {
-      defer { free(path) }
-      let own: URL = URL(filePath: String(cString: path)).deletingLastPathComponent()
+    if CommandLine.arguments[0].contains("/") {
+      let own: URL = URL(filePath: CommandLine.arguments[0]).resolvingSymlinksInPath().deletingLastPathComponent()
       directories = [own.path] + nodeBuilds(inPackageAbove: own)
     }
     directories += (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":").map(String.init)

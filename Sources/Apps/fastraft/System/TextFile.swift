@@ -109,11 +109,11 @@ enum TextFile {
 enum TemporaryDirectory {
   /// Creates a private directory, and removes it when `body` returns.
   static func with<Result>(_ body: (String) throws -> Result) throws -> Result {
-    let parent = ProcessInfo.processInfo.environment["TMPDIR"] ?? "/tmp"
-    var pattern = Array("\(parent)/fastraft-XXXXXX".utf8CString)
-    guard let path = pattern.withUnsafeMutableBufferPointer({ mkdtemp($0.baseAddress!).map { String(cString: $0) } }) else {
-      throw Failure.unusable("\(parent): \(String(cString: strerror(errno))); expected a directory for temporary files")
-    }
+    let parent: String = FileManager.default.temporaryDirectory.path
+    let path: String = "\(parent)/fastraft-\(UUID().uuidString)"
+    do {
+      try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
+    } catch { throw Failure.unusable("\(parent): cannot be written; expected a directory for temporary files") }
     defer { try? FileManager.default.removeItem(atPath: path) }
     return try body(path)
   }

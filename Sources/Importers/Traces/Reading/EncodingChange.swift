@@ -1,6 +1,6 @@
 /// Recognizes an event that was decoded wrongly because its file changes encoding, as when PowerShell's `>>` appends UTF-16 to UTF-8.
 enum EncodingChange {
-  static let problem: String = "the encoding changes within the file, as from UTF-8 to UTF-16; write the whole file in one encoding"
+  static let problem: String = "the encoding changes here, or is UTF-16 without a byte order mark; save the whole file as UTF-8"
 
   private static let garbledTexts: [[UInt8]] = ["\"event\"", "@raft {"].flatMap(garbled)
 

@@ -1,9 +1,7 @@
+import TextFormats
+
 /// Splits the bytes of one file into numbered lines. The bytes may arrive in chunks of any size.
 struct LineSplitter: Sendable {
-  private enum Encoding {
-    case utf8, utf16LittleEndian, utf16BigEndian
-  }
-
   private static let archives: [(magic: [UInt8], name: String)] = [
     ([0x1F, 0x8B], "is gzipped; unpack it with gunzip"), ([0x28, 0xB5, 0x2F], "is compressed with zstd; unpack it with unzstd"),
     ([0xFD, 0x37, 0x7A], "is compressed with xz; unpack it with unxz"), ([0x50, 0x4B, 0x03], "is a zip archive; unpack it with unzip"),
@@ -16,7 +14,7 @@ struct LineSplitter: Sendable {
   private(set) var number: Int = 1
   /// If the file is compressed, the end of a sentence that says so.
   private(set) var archive: String?
-  private var encoding: Encoding?
+  private var encoding: TextEncoding?
   private var undecoded: [UInt8] = []
   private var hasLineFeeds: Bool = false
   /// The number of carriage returns since the last other byte that have been counted as line breaks.
@@ -55,29 +53,22 @@ struct LineSplitter: Sendable {
 
   private var room: Int { TraceLimits.lineBytes + 1 - pending.count }
 
-  /// Converts a chunk to UTF-8 and drops any byte order mark. UTF-16 is supported because PowerShell's `>` redirection writes it.
+  /// Converts a chunk to UTF-8 and drops any byte order mark.
   private mutating func decoded(_ chunk: [UInt8]) -> [UInt8] {
     if encoding == .utf8 { return chunk }
     undecoded += chunk
     if encoding == nil {
       guard undecoded.count >= 4 else { return [] }
       archive = Self.archives.first { undecoded.starts(with: $0.magic) }?.name
-      let isZero: [Bool] = undecoded.prefix(4).map { $0 == 0 }
-      let marks: [[UInt8]] = [[0xFF, 0xFE], [0xFE, 0xFF], [0xEF, 0xBB, 0xBF]]
-      let mark: Int? = marks.firstIndex { undecoded.starts(with: $0) }
-      encoding = .utf8
-      if mark == 0 || isZero == [false, true, false, true] { encoding = .utf16LittleEndian }
-      if mark == 1 || isZero == [true, false, true, false] { encoding = .utf16BigEndian }
-      undecoded.removeFirst(mark.map { marks[$0].count } ?? 0)
+      let found = TextEncoding(ofFileStartingWith: undecoded)
+      if undecoded.starts(with: found.byteOrderMark) { undecoded.removeFirst(found.byteOrderMark.count) }
+      encoding = found
     }
-    if encoding == .utf8 {
+    guard let encoding, encoding != .utf8 else {
       defer { undecoded = [] }
       return undecoded
     }
-    var units: [UInt16] = (0..<undecoded.count / 2).map { (position: Int) -> UInt16 in
-      let unit: UInt16 = UInt16(undecoded[2 * position]) | UInt16(undecoded[2 * position + 1]) << 8
-      return encoding == .utf16BigEndian ? unit.byteSwapped : unit
-    }
+    var units: [UInt16] = encoding.codeUnits(of: undecoded)
     if let last = units.last, UTF16.isLeadSurrogate(last) { units.removeLast() }
     undecoded.removeFirst(2 * units.count)
     return Array(String(decoding: units, as: UTF16.self).utf8)

@@ -4,38 +4,26 @@
 package enum SourceText {
   /// Why bytes could not be decoded.
   package struct DecodingError: Error, Hashable, Sendable {
+    package static let notText = DecodingError(line: nil, problem: "not a text file (if it is one, save it as UTF-8)")
+
     /// The line number of the first invalid byte, or nil for a binary file.
     package let line: Int?
     package let problem: String
   }
 
-  /// Decodes UTF-8 or UTF-16, with or without a byte order mark.
+  /// Decodes UTF-8, or UTF-16 with a byte order mark. Any other encoding is refused, because a guess would misread some alphabets.
   package static func decode(_ bytes: [UInt8]) throws(DecodingError) -> String {
-    let binary = DecodingError(line: nil, problem: "not a text file")
-    if let isBigEndian: Bool = utf16ByteOrder(of: bytes) {
-      let units: [UInt16] = stride(from: 0, to: bytes.count - 1, by: 2).map { (offset: Int) -> UInt16 in
-        let unit: UInt16 = UInt16(bytes[offset]) | UInt16(bytes[offset + 1]) << 8
-        return isBigEndian ? unit.byteSwapped : unit
-      }
-      guard bytes.count % 2 == 0, !units.contains(0), let text = String(validating: units, as: UTF16.self) else { throw binary }
+    let encoding = TextEncoding(ofFileStartingWith: bytes)
+    if encoding != .utf8 {
+      let units: [UInt16] = encoding.codeUnits(of: bytes)
+      guard bytes.count % 2 == 0, !units.contains(0), let text = String(validating: units, as: UTF16.self) else { throw .notText }
       return withoutByteOrderMark(text)
     }
-    if bytes.contains(0) { throw binary }
+    if bytes.contains(0) { throw .notText }
     if let text = String(validating: bytes, as: UTF8.self) { return withoutByteOrderMark(text) }
-    // A legacy encoding cannot be identified reliably, so report the line instead of guessing.
     let validCount: Int = zip(bytes, String(decoding: bytes, as: UTF8.self).utf8).prefix { $0 == $1 }.count
     let line: Int = lines(of: String(decoding: bytes[..<validCount], as: UTF8.self)).count
     throw DecodingError(line: line, problem: "not valid UTF-8; save the file as UTF-8")
-  }
-
-  /// Returns true for big-endian UTF-16, false for little-endian UTF-16, and nil for anything else. Without a byte order mark, UTF-16 is
-  /// recognized only if the text starts with two ASCII characters.
-  private static func utf16ByteOrder(of bytes: [UInt8]) -> Bool? {
-    if bytes.starts(with: [0xFF, 0xFE]) { return false }
-    if bytes.starts(with: [0xFE, 0xFF]) { return true }
-    let isZero: [Bool] = bytes.prefix(4).map { $0 == 0 }
-    if isZero == [false, true, false, true] { return false }
-    return isZero == [true, false, true, false] ? true : nil
   }
 
   private static func withoutByteOrderMark(_ text: String) -> String {
@@ -111,6 +99,16 @@ package enum SourceText {
       if scalar.isASCII { bytes.append(UInt8(scalar.value)) } else { bytes += scalar.utf8 }
     }
     return String(decoding: bytes, as: UTF8.self)
+  }
+
+  /// Removes the escape sequences with which a command-line tool colours its output.
+  package static func withoutColours(_ text: String) -> String {
+    guard text.utf8.contains(0x1B) else { return text }
+    return ScalarScanner.replacing(in: text) { scanner in
+      guard scanner.take("\u{1B}[") else { return nil }
+      _ = scanner.take { ScalarScanner.isDigit($0) || $0 == ";" }
+      return scanner.take("m") ? "" : nil
+    }
   }
 
   /// Quotes text for an error message, putting it on one line and truncating it to 60 scalars.

@@ -17,7 +17,7 @@ package struct HandInFile {
   /// Whether the name or the contents show that the file is meant for grading.
   package var isRecognizable: Bool {
     if bytes.count > InputLimits.fileBytes { return false }
-    let text = TableText(bytes)?.text ?? String(decoding: bytes, as: UTF8.self)
+    let text = (try? SourceText.decode(bytes)) ?? String(decoding: bytes, as: UTF8.self)
     if isNamedAsTable || TokenSearch.hasToken(text) || text.contains(text: HandIn.signature) { return true }
     return Mailbox.base64Header(in: SourceText.lines(of: text)) != nil
   }
@@ -32,19 +32,8 @@ package struct HandInFile {
     if bytes.count > InputLimits.fileBytes {
       return unreadable("is larger than \(InputLimits.fileBytes >> 20) MiB; expected \(Self.expected)")
     }
-    guard let decoded = TableText(bytes) else { return unreadable("not a text file; expected \(Self.expected)") }
-    return decoded.isLegacy ? legacyHandIns(in: decoded.text) : handIns(in: decoded.text)
-  }
-
-  /// Tokens are ASCII, so a wrong guess at the encoding can only misspell a name.
-  private func legacyHandIns(in text: String) -> [HandIn] {
-    handIns(in: text).map { original in
-      if case .scenario? = original.attempts.first { return unreadable("not valid UTF-8; save the file as UTF-8")[0] }
-      var handIn = original
-      if handIn.student?.unicodeScalars.allSatisfy({ $0.isASCII }) == false {
-        handIn.warnings.append("the name was read as Windows-1252; if it looks wrong, save the file as UTF-8")
-      }
-      return handIn
+    do throws(SourceText.DecodingError) { return handIns(in: SourceText.withoutColours(try SourceText.decode(bytes))) } catch {
+      return unreadable(error.line.map { "line \($0): \(error.problem)" } ?? "\(error.problem); expected \(Self.expected)")
     }
   }
 

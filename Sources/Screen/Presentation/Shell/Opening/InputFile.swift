@@ -11,7 +11,7 @@ package enum InputFile {
     if bytes.count > InputLimits.fileBytes {
       // Three consecutive zero bytes mean a binary file. Even UTF-16 text never has them.
       let isBinary: Bool = (0..<1022).contains { bytes[$0...].starts(with: [0, 0, 0]) }
-      let problem: String = isBinary ? "not a text file" : "is larger than \(InputLimits.fileBytes >> 20) MiB"
+      let problem: String = isBinary ? SourceText.DecodingError.notText.problem : "is larger than \(InputLimits.fileBytes >> 20) MiB"
       throw Problem(description: "\(name): \(problem); expected \(expected)")
     }
     do throws(SourceText.DecodingError) { return try SourceText.decode(bytes) } catch {
