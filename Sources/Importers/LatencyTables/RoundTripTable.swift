@@ -53,8 +53,8 @@ package struct RoundTripTable: Sendable {
 
   /// Reads the text with each syntax, and keeps the reading that looks most like a network.
   private static func measurements(in lines: [String], wanted: Set<String>) throws(Problem) -> [RoundTrip] {
-    do throws(JSONParser.Problem) {
-      if let document = try JSONParser.document(in: lines) { return JSONReader(document).measurements(wanted: wanted) }
+    do throws(JSONDocument.Problem) {
+      if let document = try JSONDocument.root(in: lines) { return JSONReader(document).measurements(wanted: wanted) }
     } catch { throw Problem(error.cause, line: error.line) }
     func read(_ lines: [String], as syntax: TableSyntax) -> [RoundTrip] {
       TableBlock.blocks(of: syntax.rows(of: lines)).flatMap { $0.measurements(wanted: wanted) }
@@ -124,7 +124,7 @@ extension RoundTripTable {
       return trip.problem("expected milliseconds, such as 12.5")
     }
     if let problem = problem(withFormOf: lines) { return problem }
-    if let document = try? JSONParser.document(in: lines) {
+    if let document = try? JSONDocument.root(in: lines) {
       let example = #"{"Paris": {"Tokyo": 218}}"#
       return Problem("this JSON has no numeric round trips between named sites; expected a form such as \(example)", line: document.line)
     }
@@ -148,7 +148,7 @@ extension RoundTripTable {
   private static func problem(withFormOf lines: [String]) -> Problem? {
     if lines.contains(where: { $0.contains(text: "\"resultType\"") }) { return problem(unreadForm: "a Prometheus result") }
     // Indented JSON would pass for each of the forms below.
-    if (try? JSONParser.document(in: lines)) != nil { return nil }
+    if (try? JSONDocument.root(in: lines)) != nil { return nil }
     if isYAML(lines) { return problem(unreadForm: "YAML") }
     for syntax in [TableSyntax.routes, .separated(.bars), .separated(.tabs), .separated(.semicolons), .separated(.commas)] {
       let odd: [(line: Int, text: String)] = syntax.rows(of: lines).filter { $0.numberColumns.isEmpty }.compactMap { row in

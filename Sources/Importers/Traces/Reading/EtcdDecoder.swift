@@ -1,3 +1,5 @@
+import TextFormats
+
 /// Decodes etcd/raft's state traces. Each line holds a node's whole state, so events are emitted only for the fields that changed.
 struct EtcdDecoder: Sendable {
   private struct Known: Sendable {

@@ -1,3 +1,5 @@
+import TextFormats
+
 /// The JSON keys that the trace reader recognizes.
 enum Field: Int, CaseIterable {
   case node, event, time, incarnation, role, term, vote, commit, from, entries, index, value, id, to, type
@@ -75,12 +77,12 @@ struct Fields {
   init(_ scanner: JSONScanner, at start: Int) {
     self.scanner = scanner
     self.start = start
-    do throws(LineError) {
+    do throws(JSONScanner.Problem) {
       end = try scanner.scan(at: start) { key, value in
         guard let key, let (field, isSynonym) = Field.table[key, in: scanner] else { return }
         if !isSynonym || spans[field.rawValue] == 0 { spans[field.rawValue] = value.packed }
       }
-    } catch { self.error = error }
+    } catch { self.error = LineError(error, in: scanner) }
   }
 
   /// Returns the field's value, even if it is JSON `null`, or nil if the field is missing.
@@ -120,6 +122,16 @@ struct Fields {
     guard let span = self[field] else { return [] }
     guard span.kind == .array else { throw LineError("\"\(field.key)\" must be a list") }
     return scanner.children(of: span).map { $0.value }
+  }
+}
+
+extension JSONSpan {
+  /// The span in one word that is never 0. An offset fits into 24 bits, because a line has at most 1 MiB.
+  fileprivate var packed: UInt64 { UInt64(kind.rawValue) | (hasEscapes ? 0x100 : 0) | UInt64(start) << 16 | UInt64(end) << 40 }
+
+  fileprivate init?(packed: UInt64) {
+    guard let kind = Kind(rawValue: UInt8(packed & 0xFF)) else { return nil }
+    self.init(kind: kind, start: Int(packed >> 16 & 0xFF_FFFF), end: Int(packed >> 40), hasEscapes: packed & 0x100 != 0)
   }
 }
 

@@ -1,3 +1,5 @@
+import TextFormats
+
 /// Recovers a program's output from the JSON records of `go test -json` and of Docker's log files. Both split a long line into several
 /// records.
 struct OutputRecords: Sendable {

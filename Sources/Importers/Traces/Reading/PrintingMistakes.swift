@@ -1,3 +1,5 @@
+import TextFormats
+
 /// Watches for mistakes in the way a program prints its events. They would make a verdict worthless.
 struct PrintingMistakes: Sendable {
   private struct Count: Sendable {

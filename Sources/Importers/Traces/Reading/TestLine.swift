@@ -1,3 +1,5 @@
+import TextFormats
+
 /// A line that a test framework printed. Any prefix from CI or a container is allowed.
 struct TestLine: Sendable {
   enum Kind: Sendable {

@@ -1,3 +1,5 @@
+import TextFormats
+
 /// Limits on the size of a trace. A test checks that they match the table in Documentation/Guides/Traces.md.
 package enum TraceLimits {
   /// The maximum combined size of all files.
@@ -7,7 +9,7 @@ package enum TraceLimits {
   package static let lineBytes: Int = 1 << 20
   package static let nodes: Int = 64
   /// The maximum nesting depth of JSON arrays and objects.
-  package static let nesting: Int = 64
+  package static let nesting: Int = InputLimits.nesting
   /// The largest term or log index. It is far enough below `Int.max` that sums cannot overflow.
   static let number: Int = 1 << (Int.bitWidth - 3)
 }

@@ -1,5 +1,6 @@
 import ClusterView
 import Raft
+import TextFormats
 
 extension TraceRun {
   /// Every field that the trace has for the current event and the selected message.

@@ -1,6 +1,7 @@
 import Raft
 import RaftRecording
 import Simulation
+import TextFormats
 
 /// Parses one step from a real node's recording, encoded in base64url.
 package struct RecordedStepParameter: InputParameter {

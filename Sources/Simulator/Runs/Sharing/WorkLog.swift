@@ -1,5 +1,6 @@
 import Raft
 import Simulation
+import TextFormats
 
 /// Writes all branches of a run as text that only ever grows, so that keeping it up to date costs one short line for each event.
 ///

@@ -59,8 +59,8 @@ package struct HandInFile {
     } catch {
       if !isRecognizable && ShareToken.find(in: text) == nil { return unreadable("line \(error.line): \(error.problem)") }
     }
-    do throws(JSONParser.Problem) {
-      if let document = try JSONParser.document(in: lines) { return handIns(in: document) }
+    do throws(JSONDocument.Problem) {
+      if let document = try JSONDocument.root(in: lines) { return handIns(in: document) }
     } catch { return unreadable("line \(error.line): \(error.cause)") }
     if let table = ClassTable(lines: lines, isExpected: isNamedAsTable) { return table.handIns(file: name) }
     var handIns = joinedHandIns(in: lines)

@@ -1,6 +1,6 @@
 /// Unpadded base64url (RFC 4648, section 5), which needs no escaping in chat messages, URLs or shell commands.
-enum Base64URL {
-  static let letters = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
+package enum Base64URL {
+  package static let letters: [UInt8] = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
 
   package static func text(of bytes: [UInt8]) -> String {
     var text: [UInt8] = []
