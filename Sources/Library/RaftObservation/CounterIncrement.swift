@@ -1,6 +1,6 @@
 import Raft
 
-/// The metrics counter that a `Decision` or a `DirectStep` increments, and the amount to add.
+/// The metrics counter that a `Decision` increments, and the amount to add.
 struct CounterIncrement {
   /// Identifies a counter by its name and an optional dimension.
   struct Metric: Hashable {
@@ -56,13 +56,6 @@ struct CounterIncrement {
     case .transferRefused: self.init("refusals", "kind", "transfer")
     case .snapshotWithheld: self.init("refusals", "kind", "snapshot")
     case .messageIgnored: self.init("refusals", "kind", "message")
-    default: return nil
-    }
-  }
-
-  /// Returns nil if the step is not counted.
-  init?(_ step: DirectStep) {
-    switch step {
     case .committedByAcknowledgements(let from, let to, _): self.init(Self.directCommits, "evidence", "acknowledgements", amount: to - from)
     case .committedByVotes: self.init(Self.directCommits, "evidence", "votes")
     case .readHeld: self.init("held_reads")

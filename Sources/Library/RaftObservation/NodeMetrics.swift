@@ -58,23 +58,20 @@ public struct NodeMetrics: Sendable {
     for metric in CounterIncrement.allMetrics { _ = counter(for: metric) }
   }
 
-  /// Takes a node's recorded decisions, counts them along with its direct commits and held reads, and returns them.
+  /// Takes a node's recorded decisions, counts them, and returns them.
   @discardableResult
   public mutating func takeDecisions(from node: inout RawNode<some Storage>) -> [Decision] {
-    for recorded in node.replica.directSteps {
-      guard let increment = CounterIncrement(recorded.step) else { continue }
-      counter(for: increment.metric).increment(by: increment.amount)
-      if increment.metric.name == CounterIncrement.directCommits { directCommitCount += increment.amount }
-    }
     let decisions: [Decision] = node.takeDecisions()
     count(decisions)
     return decisions
   }
 
-  /// Updates the counters from recorded decisions. These do not include direct commits; see ``takeDecisions(from:)``.
+  /// Updates the counters from recorded decisions.
   public mutating func count(_ decisions: [Decision]) {
     for decision in decisions {
-      if let count = CounterIncrement(decision) { counter(for: count.metric).increment(by: count.amount) }
+      guard let increment = CounterIncrement(decision) else { continue }
+      counter(for: increment.metric).increment(by: increment.amount)
+      if increment.metric.name == CounterIncrement.directCommits { directCommitCount += increment.amount }
     }
   }
 

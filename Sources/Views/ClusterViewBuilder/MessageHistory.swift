@@ -163,8 +163,7 @@ package struct MessageHistory: Hashable, Sendable {
       Note(kind: .other, node: node, text: "\(nodeName(node)) drops \(record.facts.requestName(at: node))")
     case .diskFailed(let fault):
       Note(kind: .other, node: fault.node, text: "\(nodeName(fault.node))'s disk \(fault.kind == .wiped ? "is wiped" : "loses writes")")
-    case .direct(let node, let step): note(for: step, at: node, in: run.cluster)
-    case .decision(let node, let decision): note(for: decision, at: node)
+    case .decision(let node, let decision): note(for: decision, at: node) ?? directCommitNote(for: decision, at: node, in: run.cluster)
     default: nil
     }
   }
@@ -184,6 +183,8 @@ package struct MessageHistory: Hashable, Sendable {
     case .campaignStarted(let term, let isPreVote, _):
       Note(kind: .timeout, node: node, text: isPreVote ? "\(name) starts a pre-vote" : "\(name) campaigns in term \(term)")
     case .roleChanged(.leader, let term, _): Note(kind: .elected, node: node, text: "\(name) is elected in term \(term)")
+    case .readHeld: Note(kind: .other, node: node, text: "\(name) holds the read")
+    case .handoverHeld: Note(kind: .other, node: node, text: "\(name) holds the handover")
     case .recovered(let index, _, _, _, _): Note(kind: .decision, node: node, text: "\(name) recovers index \(index)")
     case .quorumLost: Note(kind: .other, node: node, text: "\(name) steps down")
     case .snapshotRestored(_, rebased: true): Note(kind: .other, node: node, text: "\(name) installs a snapshot")
@@ -191,11 +192,9 @@ package struct MessageHistory: Hashable, Sendable {
     }
   }
 
-  private static func note(for step: DirectStep, at node: NodeID, in cluster: Cluster) -> Note? {
+  private static func directCommitNote(for decision: Decision, at node: NodeID, in cluster: Cluster) -> Note? {
     let name = nodeName(node)
-    if case .readHeld = step { return Note(kind: .other, node: node, text: "\(name) holds the read") }
-    if case .handoverHeld = step { return Note(kind: .other, node: node, text: "\(name) holds the handover") }
-    guard let index = step.commit?.indexes.upperBound, let commit = cluster.commits[index] else { return nil }
+    guard let index = decision.directCommit?.indexes.upperBound, let commit = cluster.commits[index] else { return nil }
     let own = cluster.request(of: commit).flatMap { $0.node == node && $0.directTrack != nil ? $0.answer : nil }
     let delays = (own?.path.count).map { ", " + counted($0, "delay") } ?? ""
     return Note(kind: .commit, node: node, text: "\(name) commits ", value: commit.value.displayText, suffix: " directly" + delays)

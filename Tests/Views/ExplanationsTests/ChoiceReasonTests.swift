@@ -21,6 +21,10 @@ import Testing
     ),
     ("nodes=5 tuned", staleAtS3 + "propose 3 y", "because it has a stale self-approved entry at index 2"),
     ("nodes=5 tuned", staleAtS3 + "propose 4 y; deliver 4>3 MsgFastProp", "S3 casts no vote at index 2"),
+    (
+      "nodes=5 recommended", "crash 4; crash 5; transfer 2; settle; propose 3 x",
+      "S3 avoids the fast track because the leader has not offered to move the losers"
+    ),
     ("nodes=3 fast", "propose 1 x", "A leader does not use the fast track"),
     (
       "nodes=3 fast yields", "propose 2 lost; drop all; propose 2 w; settle; propose 2 x",
@@ -58,6 +62,7 @@ import Testing
       2,
       of: [
         "fast", "fast yields", "fast avoid-stalls votes-by-id", "tuned", "fast yields avoid-stalls window=3", "fast direct", "tuned direct",
+        "recommended",
       ]))
   func random(settings: String) throws {
     var surpriseCount = 0

@@ -100,7 +100,7 @@ import Testing
       run: run, record: try #require(run.record(of: run.cursor)), before: run.at(run.cursor - 1).cluster, after: run.cluster)
     let quorums: [[NodeID]] = [[1, 2, 3], [1, 3, 4], [1, 3]]
     let counts = quorums.map { QuorumCount(incoming: QuorumCount.Half(voters: [1, 2, 3, 4, 5], agreeing: $0, needed: 3)) }
-    let results = counts.map { event.holds(DirectStep.committedByAcknowledgements(from: 1, to: 2, count: $0), of: 3) }
+    let results = counts.map { event.holds(Decision.committedByAcknowledgements(from: 1, to: 2, count: $0), of: 3) }
     #expect(results == [true, false, false])
   }
 }

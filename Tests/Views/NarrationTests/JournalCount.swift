@@ -41,7 +41,7 @@ struct JournalCount {
       let node = fates[position].request.node
       guard let index = fates[position].index, let log = cluster.running(node)?.replica.log, log.knownCommit >= index else { continue }
       fates[position].answer = Moment(event: record.number, node: node)
-      for case .direct(node, let step) in record.facts where step.commit?.indexes.contains(index) == true {
+      for case .decision(node, let decision) in record.facts where decision.directCommit?.indexes.contains(index) == true {
         fates[position].isDirect = true
       }
     }

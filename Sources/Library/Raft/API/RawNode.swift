@@ -434,7 +434,6 @@ extension RawNode {
   /// Returns and clears the decisions recorded since the last call. Requires ``Config/recordsDecisions``.
   public mutating func takeDecisions() -> [Decision] {
     defer { replica.decisions = [] }
-    replica.directSteps = []
     return replica.decisions
   }
 }

@@ -16,7 +16,7 @@ extension Replica {
     guard copy.index > log.knownCommit else { return }
     direct.evidence.acknowledge(copy.index, by: copy.from)
     if config.recordsDecisions {
-      record(direct: .acknowledgementCounted(index: copy.index, voter: copy.from, count: directAcknowledgements(of: copy.index)))
+      record(.directAcknowledgementCounted(index: copy.index, voter: copy.from, count: directAcknowledgements(of: copy.index)))
     }
     commitDirectly()
   }
@@ -31,7 +31,7 @@ extension Replica {
         voter: copy.from, entry: vote, digest: digest, countsRepeats: false)
       if broken.contains(.votesCountAsAcknowledgements) { direct.evidence.acknowledge(vote.index, by: copy.from) }
       guard config.recordsDecisions, case .counted = result else { continue }
-      record(direct: .voteCounted(index: vote.index, voter: copy.from, count: directVotes(for: vote.content, at: vote.index)))
+      record(.directVoteCounted(index: vote.index, voter: copy.from, count: directVotes(for: vote.content, at: vote.index)))
     }
     commitDirectly()
   }
@@ -63,7 +63,7 @@ extension Replica {
     commitDirectly(through: index)
     directCommit.acknowledged = index
     if config.recordsDecisions {
-      record(direct: .committedByAcknowledgements(from: from, to: index, count: directAcknowledgements(of: index)))
+      record(.committedByAcknowledgements(from: from, to: index, count: directAcknowledgements(of: index)))
     }
   }
 
@@ -77,7 +77,7 @@ extension Replica {
       guard knowsVoters(through: index) else { return }
       commitDirectly(through: index)
       guard config.recordsDecisions, let content: ContentID = reader.label(at: index, in: &log)?.content else { continue }
-      record(direct: .committedByVotes(index: index, count: directVotes(for: content, at: index)))
+      record(.committedByVotes(index: index, count: directVotes(for: content, at: index)))
     }
   }
 

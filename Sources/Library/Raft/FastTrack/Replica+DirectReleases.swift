@@ -25,7 +25,7 @@ extension Replica {
     guard proposer != id, tracker.progress.position(of: proposer) != nil else { return }
     guard closedReason(&leadership) == nil || broken.contains(.releasesWhileClosed) else { return }
     leadership.direct.release(log.lastIndex, to: proposer)
-    record(direct: .released(index: log.lastIndex, proposer: proposer))
+    record(.indexReleased(index: log.lastIndex, proposer: proposer))
     copyAcknowledgement(of: log.lastIndex, to: proposer)
   }
 
@@ -38,7 +38,7 @@ extension Replica {
   mutating func respondOnceCommitted(to request: Message, index: LogIndex, _ leadership: inout Leadership) {
     if index <= log.knownCommit { return respond(to: request, index: index) }
     leadership.direct.heldReads.append(DirectLeadership.HeldRead(request: request, index: index))
-    record(direct: .readHeld(index: index, from: request.from.ifAny ?? id))
+    record(.readHeld(index: index, from: request.from.ifAny ?? id))
   }
 
   /// Answers the held reads whose indexes have committed. Call this whenever one of the leader's commit indexes advances.

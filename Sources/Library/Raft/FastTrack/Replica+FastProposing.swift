@@ -10,7 +10,7 @@ extension Replica {
     let onlyLeaderProposes: Bool = config.disableProposalForwarding && config.rules.disablesFastProposals
     if fastPath && role != .leader && !onlyLeaderProposes {
       let reason: ClassicReason? = reasonForClassic(count: entries.count)
-      if reason == nil && !isFasterThroughLeader() { return .fast(proposeFast(entries)) }
+      if reason == nil && reasonToPreferLeader() == nil { return .fast(proposeFast(entries)) }
       if let reason { record(.classicProposed(leader: leader.ifAny, reason: reason)) }
       if config.rules.yieldsUnderContention && leader != noNode { proposer.contention.noteForwarded(entries.count) }
     }
@@ -45,17 +45,15 @@ extension Replica {
     return nil
   }
 
-  /// Whether a proposal that may use the fast track should not. ``ClassicReason`` is public, so it cannot gain these cases.
-  private mutating func isFasterThroughLeader() -> Bool {
-    // A fast proposal would target an index above the stale entries, and the leader would have to fill the gap with no-ops (rule E5).
-    if hasStaleSlots { return true }
-    return awaitsMoveOffer || config.rules.avoidsStalls && mayBeLagging()
-  }
-
-  /// Whether this node's log is probably behind the leader's. This is assumed if the node was removed from the cluster, has missed two
-  /// heartbeats, or has learned from a rejection that indexes beyond the end of its log are occupied.
-  private mutating func mayBeLagging() -> Bool {
-    tracker.progress.position(of: id) == nil || proposer.taken > log.lastIndex || electionElapsed > 2 * config.heartbeatTicks
+  /// Returns why a proposal that may use the fast track would be slower there, or nil if it would not.
+  package mutating func reasonToPreferLeader() -> LeaderPreference? {
+    if hasStaleSlots { return .staleEntries }
+    if config.rules.avoidsStalls {
+      if tracker.progress.position(of: id) == nil { return .removed }
+      if proposer.taken > log.lastIndex { return .behind }
+      if electionElapsed > 2 * config.heartbeatTicks { return .missedHeartbeats }
+    }
+    return awaitsMoveOffer ? .noMoveOffer : nil
   }
 
   /// Returns the index for the next proposal (rule L6). The result is above every index at which this node holds an entry, has a proposal,

@@ -34,7 +34,7 @@ extension Replica {
     let presumed: [NodeID] = others.filter { leadership.moves.presumedSupporters.contains($0) }
     let coversEveryMember: Bool = !others.isEmpty && supporters.count + presumed.count == others.count
     let isOffered: Bool = coversEveryMember && presumed.count <= presumedSupporterCountMax
-    if isOffered != leadership.moves.isOffered { record(direct: .movesOffered(isOffered)) }
+    if isOffered != leadership.moves.isOffered { record(.movesOffered(isOffered)) }
     leadership.moves.supporters = NodeIDSet(supporters)
     leadership.moves.presumedSupporters = NodeIDSet(presumed)
     leadership.moves.isOffered = isOffered

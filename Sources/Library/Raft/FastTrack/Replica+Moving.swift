@@ -58,7 +58,7 @@ extension Replica {
     guard leadership.transferee == noNode, increaseUncommittedSize(by: proposal.payloadSizeInBytes, &leadership) else { return false }
     let entry: Entry = stamped(Entry(content: proposal.content.moved, data: proposal.data), index: log.lastIndex + 1)
     leadership.moves.remember(entry.content)
-    record(direct: .moved(proposal.content, from: proposal.index, to: entry.index))
+    record(.moved(content: proposal.content, from: proposal.index, to: entry.index))
     record(.appended(index: entry.index, term: term, content: entry.content, cause: .proposal))
     appendStamped(CollectionOfOne(entry))
     if leadership.direct.askers.contains(entry.content.node) { releaseLastEntry(to: entry.content.node, &leadership) }
@@ -69,7 +69,7 @@ extension Replica {
 /// Rule E10.6: a refusal frees a proposer that would otherwise wait for a moved entry in vain.
 extension Replica {
   mutating func refuseMove(of proposal: Entry, in moveTerm: Term) {
-    record(direct: .moveRefused(proposal.content, index: proposal.index))
+    record(.moveRefused(content: proposal.content, index: proposal.index))
     let name = Entry(index: proposal.index, content: proposal.content)
     var refusal = Message(
       kind: .fastVote, to: proposal.content.node, index: proposal.index, entries: [name], reject: true, rejectHint: log.lastIndex + 1)

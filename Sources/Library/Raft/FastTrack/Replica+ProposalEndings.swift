@@ -12,7 +12,7 @@ extension Replica {
   mutating func ageVotes(_ leadership: inout Leadership) {
     if broken.contains(.votesNeverExpire) { return }
     for index in leadership.fast.possibleEntries.age(above: log.lastIndex, ticksMax: config.electionTicks) {
-      record(direct: .votesExpired(index: index))
+      record(.votesExpired(index: index))
     }
   }
 }
@@ -28,7 +28,7 @@ extension Replica {
 
   mutating func submitOrHold(_ handover: Message) {
     guard let reason: ProposalRefusal = submit(handover: handover) else { return }
-    record(direct: .handoverHeld(proposer: handover.from, reason: reason))
+    record(.handoverHeld(proposer: handover.from, reason: reason))
     // Each entry waits by itself, because a busy leader may never have room for all of them at once.
     for (position, entry) in handover.entries.enumerated() {
       var part: Message = handover
@@ -42,13 +42,13 @@ extension Replica {
   mutating func submitHeldHandovers() {
     while let first: Message = direct.heldHandovers.first, haltReason == nil, submit(handover: first) == nil {
       direct.heldHandovers.removeFirst()
-      record(direct: .handoverResumed(proposer: first.from))
+      record(.handoverResumed(proposer: first.from))
     }
   }
 
   mutating func ageHeldHandovers() {
     if direct.heldHandovers.isEmpty { return }
-    for handover in direct.heldHandovers where handover.handoverTicks <= 1 { record(direct: .handoverExpired(proposer: handover.from)) }
+    for handover in direct.heldHandovers where handover.handoverTicks <= 1 { record(.handoverExpired(proposer: handover.from)) }
     direct.heldHandovers.removeAll { $0.handoverTicks <= 1 }
     for position in direct.heldHandovers.indices { direct.heldHandovers[position].handoverTicks -= 1 }
     submitHeldHandovers()

@@ -67,6 +67,32 @@ public enum Decision: Hashable, Sendable {
   case fastTrackClosed(reason: FastTrackClosedReason)
   /// A fast proposal was resolved or moved to a new index (rule L1).
   case proposalSettled(FastOutcome)
+  /// The leader allowed `proposer` to commit this index directly (rule E6.1).
+  case indexReleased(index: LogIndex, proposer: NodeID)
+  /// The proposer received a copy of an acknowledgement (rule E6.2).
+  case directAcknowledgementCounted(index: LogIndex, voter: NodeID, count: QuorumCount)
+  /// The proposer received a copy of a vote (rule E6.2).
+  case directVoteCounted(index: LogIndex, voter: NodeID, count: QuorumCount)
+  /// The proposer committed the entries above `from`, up to `to`, on a classic quorum of acknowledgements (rule E6.3).
+  case committedByAcknowledgements(from: LogIndex, to: LogIndex, count: QuorumCount)
+  /// The proposer committed an entry on a fast quorum of votes (rule E6.3).
+  case committedByVotes(index: LogIndex, count: QuorumCount)
+  /// The leader holds a read until it knows that the released index is committed (rule E6.4).
+  case readHeld(index: LogIndex, from: NodeID)
+  /// The leader dropped the votes for an index that it could not decide for an election timeout (rule E7.1).
+  case votesExpired(index: LogIndex)
+  /// The node keeps a handover that it can neither append nor forward yet (rule E7.2).
+  case handoverHeld(proposer: NodeID, reason: ProposalRefusal)
+  /// The node appended or forwarded a handover that it had held.
+  case handoverResumed(proposer: NodeID)
+  /// The node dropped a held handover, because its proposal expired.
+  case handoverExpired(proposer: NodeID)
+  /// The leader began or ceased to offer moves (rule E10.2).
+  case movesOffered(Bool)
+  /// The leader appended a proposal at `to`, because it has another value at the proposal's index (rule E10.4).
+  case moved(content: ContentID, from: LogIndex, to: LogIndex)
+  /// The node told the proposer that no moved entry will ever commit for this proposal (rule E10.6).
+  case moveRefused(content: ContentID, index: LogIndex)
   /// The node received a snapshot. `rebased` is true if the snapshot replaced the log. If it is false, the node kept its log, although the
   /// commit index may have advanced.
   case snapshotRestored(position: EntryPosition, rebased: Bool)

@@ -78,8 +78,6 @@ package struct Replica: Sendable {
   /// The reason the node halted, or nil if it is running.
   package internal(set) var haltReason: String?
   package internal(set) var decisions: [Decision] = []
-  /// The steps recorded beside ``decisions``, and cleared with them.
-  package internal(set) var directSteps: [RecordedDirectStep] = []
   package internal(set) var directCommit = DirectCommitMark()
   var logger: (any RaftLogger)?
   var traceLogger: (any TraceLogger)?

@@ -67,12 +67,8 @@ extension Cluster {
     case .voteSplit(let split): return .voteSplit(split)
     case .handedOver(let node, let handover):
       return .retried(by: node, EntryValue(Entry(data: handover.payload)), from: handover.lostIndex, to: nil)
-    case .direct(let node, let step):
-      if case .moved(_, let from, let to) = step {
-        return self.node(node)?.logEntry(at: to).map { .moved(by: node, EntryValue($0), from: from, to: to) }
-      }
-      guard let commit = step.commit, commits[commit.indexes.lowerBound]?.event != record.number else { return nil }
-      return .countedDirectly(by: node, commit.indexes, commit.track, commit.count)
+    case .decision(let node, .moved(_, let from, let to)):
+      return self.node(node)?.logEntry(at: to).map { .moved(by: node, EntryValue($0), from: from, to: to) }
     case .decision(let node, .roleChanged(let role, let term, let leader)):
       if role == .leader { return .elected(node, term) }
       // The fact before a change of role has the node's former state.
@@ -81,7 +77,10 @@ extension Cluster {
       guard former.role == .leader else { return nil }
       if term > former.term { return .steppedDown(node, former.term, .higherTerm(term, leader: leader)) }
       return .steppedDown(node, former.term, former.isVoter && record.hasLostQuorum(at: node) ? .noQuorum : .removed)
-    case .decision(let node, let decision): return development(of: decision, at: node)
+    case .decision(let node, let decision):
+      guard let commit = decision.directCommit else { return development(of: decision, at: node) }
+      if commits[commit.indexes.lowerBound]?.event == record.number { return nil }
+      return .countedDirectly(by: node, commit.indexes, commit.track, commit.count)
     default: return nil
     }
   }

@@ -74,7 +74,7 @@ extension Cluster {
       switch fact {
       case .decision(node, .pollCounted(_, _, _, let count)), .decision(node, .committedClassic(_, _, let count)):
         concerned += count.agreeing
-      case .direct(node, let step): concerned += step.commit?.count.agreeing ?? []
+      case .decision(node, let decision): concerned += decision.directCommit?.count.agreeing ?? []
       default: break
       }
     }

@@ -195,14 +195,10 @@ extension Cluster {
   /// Moves the node's recorded decisions into the current event.
   mutating func collectDecisions(at position: Int) {
     guard settings.recordsDecisions else { return }
-    let hasAny = inspect(position) { !$0.replica.decisions.isEmpty || !$0.replica.directSteps.isEmpty }
-    guard hasAny == true, var steps = inspect(position, { $0.replica.directSteps[...] }),
-      let decisions = inspect(position, { $0.takeDecisions() })
-    else { return }
+    let hasAny = inspect(position) { !$0.replica.decisions.isEmpty }
+    guard hasAny == true, let decisions = inspect(position, { $0.takeDecisions() }) else { return }
     let id = nodes[position].id
-    for count in decisions.indices {
-      let decision = decisions[count]
-      while steps.first?.decisionCount == count { draft.add(.direct(id, steps.removeFirst().step)) }
+    for decision in decisions {
       if let summary = nodes[position].observed.summary, summary.explains(decision, isBroken: !settings.mutants.isEmpty) {
         draft.add(.was(id, summary))
       }
@@ -215,6 +211,5 @@ extension Cluster {
       draft.add(.decision(id, decision))
       if let kind = decision.milestone { draft.mark(kind) }
     }
-    for recorded in steps { draft.add(.direct(id, recorded.step)) }
   }
 }

@@ -55,7 +55,7 @@ extension RequestHistory {
     if let doomed { return mishap(doomed.isLostAtRestart ? .receiverDown : .messageLost, at: doomed.message.to) }
     for fact in record.facts {
       switch fact {
-      case .direct(let node, .handoverExpired(proposer: write.client)): return mishap(.heldTooLong, at: node)
+      case .decision(let node, .handoverExpired(proposer: write.client)): return mishap(.heldTooLong, at: node)
       case .crashed(let node, _): return mishap(.crash, at: node)
       case .dropped(let item), .lost(let item, _): if isCarrier(item) { return mishap(.messageLost, at: item.message.to) }
       default: break

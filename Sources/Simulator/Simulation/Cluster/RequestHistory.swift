@@ -86,8 +86,8 @@ extension RequestHistory {
       records[position].isFastProposal = false
       setIndex(handover.lostIndex, at: position, record)
       add(.lostIndex(handover.lostIndex, winner: cluster.commits[handover.lostIndex]?.value), to: position, record)
-    case .direct(let node, let step):
-      guard case .moved(let content, let from, _) = step, let position = position(of: content) else { return }
+    case .decision(let node, .moved(let content, let from, _)):
+      guard let position = position(of: content) else { return }
       records[position].isFastProposal = false
       add(.moved(from: from, winner: cluster.node(node)?.logEntry(at: from).map { EntryValue($0) }), to: position, record)
     case .decision(let node, let decision): note(decision, at: node, record, in: cluster)
@@ -253,8 +253,8 @@ extension RequestHistory {
         place += 1
         continue
       }
-      for case .direct(open[place].node, let step) in record.facts {
-        guard let commit = step.commit, commit.indexes.contains(index) else { continue }
+      for case .decision(open[place].node, let decision) in record.facts {
+        guard let commit = decision.directCommit, commit.indexes.contains(index) else { continue }
         records[open[place].position].directTrack = commit.track
       }
       let position = open[place].position

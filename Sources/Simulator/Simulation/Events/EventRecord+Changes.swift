@@ -10,7 +10,7 @@ extension Fact {
     switch self {
     case .decision(_, let decision): decision.changesState
     case .progressed(_, _, let from, let to): from.match != to.match
-    case .direct, .handedOver, .applied, .readAnswered, .writeWaits, .confirming, .transferGivenUp: true
+    case .handedOver, .applied, .readAnswered, .writeWaits, .confirming, .transferGivenUp: true
     default: false
     }
   }
@@ -21,6 +21,9 @@ extension Decision {
     switch self {
     case .roleChanged, .campaignStarted, .voteGranted, .pollCounted, .appendRejected, .appended, .fastProposed, .fastVoteCounted,
       .committedClassic, .frontiersLearned, .proposalSettled, .readIndexed, .quorumLost:
+      true
+    case .indexReleased, .directAcknowledgementCounted, .directVoteCounted, .committedByAcknowledgements, .committedByVotes, .readHeld,
+      .votesExpired, .handoverHeld, .handoverResumed, .handoverExpired, .movesOffered, .moved, .moveRefused:
       true
     default: false
     }

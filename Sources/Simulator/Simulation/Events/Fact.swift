@@ -97,8 +97,6 @@ package indirect enum Fact: Hashable, Sendable {
   case leaderLastIndex(NodeID, LogIndex)
   /// A node's Raft core reported a protocol step that it took, such as granting a vote or committing an entry.
   case decision(NodeID, Decision)
-  /// A node's Raft core reported a step of rule E6 or E7.
-  case direct(NodeID, DirectStep)
   /// A node's fast proposal lost its index, so the node submitted the value on the classic track (rule E4).
   case handedOver(NodeID, FastHandover)
   /// A node committed a different value at an index that was already committed, which is a safety violation.

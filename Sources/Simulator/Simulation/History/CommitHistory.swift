@@ -39,7 +39,7 @@ package struct CommitHistory: Sendable {
 
   /// Records the votes or acknowledgements behind each first commit and each direct commit in the event.
   mutating func noteCounts(of event: EventRecord, voters: (NodeID) -> [NodeID]) {
-    for case .direct(let node, let step) in event.facts { note(step, at: node, event) }
+    for case .decision(let node, let decision) in event.facts { noteDirectCommit(decision, at: node, event) }
     guard !records.isEmpty, records[records.count - 1].event == event.number else { return }
     for fact in event.facts {
       switch fact {
@@ -51,8 +51,8 @@ package struct CommitHistory: Sendable {
     }
   }
 
-  private mutating func note(_ step: DirectStep, at node: NodeID, _ event: EventRecord) {
-    guard let commit = step.commit else { return }
+  private mutating func noteDirectCommit(_ decision: Decision, at node: NodeID, _ event: EventRecord) {
+    guard let commit = decision.directCommit else { return }
     note(commit.count, commit.indexes, commit.track, event)
     let direct = CommitRecord.DirectCommit(node: node, track: commit.track, count: commit.count, event: event.number)
     for position in commit.indexes.compactMap({ position(of: $0) }) { records[position].directCommits.append(direct) }

@@ -100,7 +100,6 @@ extension Fact {
     case .voteSplit: Statement("voteSplit")
     case .leaderLastIndex(let node, let index): Statement("leaderLastIndex", ["node": .node(node), "index": .number(index)])
     case .decision(let node, let decision): decision.statement.adding("node", .node(node))
-    case .direct(let node, let step): step.statement.adding("node", .node(node))
     case .committedConflictingValue(let node, let index, let value):
       Statement("committedConflictingValue", ["node": .node(node), "index": .number(index), "value": .value(value)])
     case .applied(let node, let index, _): Statement("applied", ["node": .node(node), "index": .number(index)])
@@ -198,17 +197,10 @@ extension Decision {
     case .readPostponed(let noop, let commit): Statement("readPostponed", ["noop": .number(noop), "commit": .number(commit)])
     case .messageIgnored(_, let from, _): Statement("messageIgnored", ["from": .node(from)])
     case .halted: Statement("halted")
-    }
-  }
-}
-
-extension DirectStep {
-  var statement: Statement {
-    switch self {
-    case .released(let index, let proposer): Statement("indexReleased", ["index": .number(index), "proposer": .node(proposer)])
-    case .acknowledgementCounted(let index, let voter, let count):
+    case .indexReleased(let index, let proposer): Statement("indexReleased", ["index": .number(index), "proposer": .node(proposer)])
+    case .directAcknowledgementCounted(let index, let voter, let count):
       Statement("directAcknowledgementCounted", ["index": .number(index), "voter": .node(voter)]).adding(count)
-    case .voteCounted(let index, let voter, let count):
+    case .directVoteCounted(let index, let voter, let count):
       Statement("directVoteCounted", ["index": .number(index), "voter": .node(voter)]).adding(count)
     case .committedByAcknowledgements(let from, let to, let count):
       Statement("committedByAcknowledgements", ["from": .number(from), "to": .number(to)]).adding(count)

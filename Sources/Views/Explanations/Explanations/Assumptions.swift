@@ -28,7 +28,6 @@ struct Assumptions: Hashable, Sendable {
     switch fact {
     case .decision(let node, let decision): of(decision, at: node, term: term)
     case .crashed(let node, _), .writesLost(let node, _), .writeWaits(let node, _, _): Self(.r11, disks: .of(node))
-    case .direct(_, let step): Self(.e6, disks: step.commit == nil ? .none : .all)
     case .persisted: Self(.r11)
     case .restarted(let node, _): Self(.oneVote, disks: .of(node))
     case .progressed(_, let follower, _, _), .unneeded(_, .refusal(_, let follower, _)): Self(.r7, .r11, .terms, disks: .of(follower))
@@ -53,6 +52,8 @@ struct Assumptions: Hashable, Sendable {
     case .confChangeApplied: Self(.r1, .jointQuorums)
     case .transferStarted: Self(.leadershipTransfer)
     case .readIndexed: Self(.r16, disks: .all)
+    case .committedByAcknowledgements, .committedByVotes: Self(.e6, disks: .all)
+    case .indexReleased, .directAcknowledgementCounted, .directVoteCounted, .readHeld: Self(.e6)
     case .entriesCut, .committedClassic, .committedFast, .recovered, .recoveryEnded, .proposalSettled: Self(disks: .all)
     default: Self()
     }

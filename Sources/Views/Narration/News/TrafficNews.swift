@@ -280,11 +280,7 @@ extension Fact {
     case .duplicated, .held, .released, .reordered, .delayed, .crashArmed, .diskCopySaved, .latencySet, .configured, .compacted,
       .snapshotTaken, .snapshotWaits, .diskReplaced:
       true
-    case .direct(_, let step):
-      switch step {
-      case .readHeld, .handoverHeld, .handoverResumed, .handoverExpired: true
-      default: false
-      }
+    case .decision(_, .readHeld), .decision(_, .handoverHeld), .decision(_, .handoverResumed), .decision(_, .handoverExpired): true
     case .recorded(_, .arrived): false
     case .recorded(_, let recorded): !recorded.isRoutine
     default: false

@@ -58,12 +58,11 @@ extension LifeSteps {
 
   private mutating func describeValue(_ fact: Fact, _ event: LifeEvent) {
     switch fact {
+    case .decision(let node, .moved(let moved, _, let index)) where moved == content:
+      add(.progress, "the leader \(nodeName(node)) moves it to index \(index)")
     case .decision(let node, let decision):
       describeVoting(decision, at: node, event)
       describeLog(decision, at: node, event)
-    case .direct(let node, let step):
-      guard case .moved(let moved, _, let index) = step, moved == content else { return }
-      add(.progress, "the leader \(nodeName(node)) moves it to index \(index)")
     case .handedOver(let node, let handover) where handover.content == content:
       let winner = rival(event.cluster.commits[handover.lostIndex]?.value)
       add(.rival, "index \(handover.lostIndex) went to \(winner), so \(nodeName(node)) hands it to the leader")

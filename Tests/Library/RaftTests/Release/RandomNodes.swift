@@ -58,7 +58,7 @@ struct RandomNodes {
     for _ in 0..<eventCount {
       let position = try act()
       if !chance(4) { try work(position) }
-      for decision in members[position].node.takeDecisions() {
+      for decision in members[position].node.takeDecisions() where decision.isInRelease {
         if case .committedFast = decision { fastCommitCount += 1 }
         encoder.encode(describe(decision))
       }
@@ -191,4 +191,16 @@ struct RandomNodes {
 
   /// Returns true once in `odds` calls.
   private mutating func chance(_ odds: Int) -> Bool { draw(odds) == 0 }
+}
+
+extension Decision {
+  /// Whether release 0.5 returned this kind of decision.
+  fileprivate var isInRelease: Bool {
+    switch self {
+    case .indexReleased, .directAcknowledgementCounted, .directVoteCounted, .committedByAcknowledgements, .committedByVotes, .readHeld,
+      .votesExpired, .handoverHeld, .handoverResumed, .handoverExpired:
+      false
+    default: true
+    }
+  }
 }

@@ -9,7 +9,7 @@ enum NotEncoded {
     "Replica.config": setting, "Replica.broken": setting,
     "Replica.logger": listener, "Replica.traceLogger": listener, "Replica.recorder": listener,
     "Replica.isRecorded": listener,
-    "Replica.decisions": record, "Replica.directSteps": record, "Replica.directCommit": record,
+    "Replica.decisions": record, "Replica.directCommit": record,
     "Replica.stateBeforeStep": "follows from the state; only the checks after the next step read it",
     "Replica.messageCountLast": room, "Replica.messageAfterAppendCountLast": room,
     "Replica.readStates": taken, "Replica.fastOutcomes": taken, "Replica.fastHandovers": taken,

@@ -15,7 +15,7 @@ enum NotInNodeFingerprint {
     "raft.replica.promiseTicks": "the search does not support timed leases",
     "raft.replica.stateBeforeStep": "follows from the state; only the checks after the next step read it",
     "raft.replica.decisions": "history; no node reads it",
-    "raft.replica.directSteps": "history; no node reads it", "raft.replica.directCommit": "history; no node reads it",
+    "raft.replica.directCommit": "history; no node reads it",
     "raft.replica.logger": listener, "raft.replica.traceLogger": listener, "raft.replica.recorder": listener,
     "raft.replica.isRecorded": listener,
     // The log and the self-approved entries.

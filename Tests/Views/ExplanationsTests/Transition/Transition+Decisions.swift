@@ -157,6 +157,32 @@ extension Transition {
         && now(id) { $0.log.lastIndex >= before.node(id)?.lastLogIndex ?? 0 }
     case .readFailed(_, _, let ticks):
       return ticks > 0 && now(id) { $0.log.readPause.ticksLeft == ticks && $0.log.readPause != before.replica(of: id)?.log.readPause }
+    case .indexReleased(let index, let proposer):
+      return proposer != id && was(id) { $0.log.lastIndex < index } && now(id) { $0.leadership?.direct.released ?? 0 >= index }
+    case .directAcknowledgementCounted(let index, let voter, let count):
+      return arrives(.appendResponse, from: voter, at: id) && isCount(count, on: .classic, of: index, at: id)
+    case .directVoteCounted(let index, let voter, let count):
+      return arrives(.fastVote, from: voter, at: id) && isCount(count, on: .fast, of: index, at: id)
+    case .committedByAcknowledgements(_, let index, let count):
+      return count.isReached && learnsCommit(of: index, id) && isCount(count, on: .classic, of: index, at: id)
+    case .committedByVotes(let index, let count):
+      return count.isReached && learnsCommit(of: index, id) && isCount(count, on: .fast, of: index, at: id)
+    case .readHeld(let index, _):
+      return now(id) { $0.log.knownCommit < index && $0.leadership?.direct.heldReads.contains { $0.index == index } == true }
+    case .votesExpired(let index):
+      return record.facts.hasTick && before.tally(at: index, of: id) != nil && was(id) { $0.log.lastIndex < index }
+    case .handoverHeld(let proposer, let reason):
+      return message?.from == proposer && now(id) { handovers($0, proposer) > 0 && refuses($0, reason) }
+    case .handoverResumed(let proposer):
+      let isAppended = now(id) { $0.role == .leader && $0.log.lastIndex > before.node(id)?.lastLogIndex ?? 0 }
+      return was(id) { handovers($0, proposer) > 0 } && (isAppended || sends(id) { $0.kind == .propose && $0.from == proposer })
+    case .movesOffered(let isOffered):
+      return was(id) { $0.leadership?.moves.isOffered != isOffered } && now(id) { $0.leadership?.moves.isOffered != !isOffered }
+    case .moved(let content, let from, let to):
+      return from < to && now(id) { $0.log.entry(at: from)?.content != content && $0.log.entry(at: to)?.content == content.moved }
+    case .moveRefused(let content, _): return !after.commits.records.contains { $0.entry.content == content.moved }
+    case .handoverExpired(let proposer):
+      return record.facts.hasTick && was(id) { old in now(id) { handovers($0, proposer) < handovers(old, proposer) } }
     case .halted: return now(id) { $0.haltReason != nil }
     }
   }

@@ -12,7 +12,6 @@ extension Transition {
     }
     switch fact {
     case .decision(let node, let decision): return holds(decision, of: node)
-    case .direct(let node, let step): return holds(step, of: node)
     case .requested(let request, let value):
       return after.requests.last.map { $0.id == request && $0.value == value && $0.event == record.number } == true
     case .readAsked(let read): return input == .read(node: read.node, key: read.key) && read.number == after.readCount

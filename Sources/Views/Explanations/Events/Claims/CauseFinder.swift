@@ -15,7 +15,6 @@ struct CauseFinder {
   func causes(of subject: EventClaim) -> [EventClaim] {
     var found: [(record: EventRecord, fact: Fact)] = []
     if case .fact(.decision(let node, let decision)) = subject { found = evidence(for: decision, at: node) }
-    if case .fact(.direct(let node, let step)) = subject { found = evidence(for: step, at: node) }
     var causes: [(event: Int, fact: Fact, message: MessageNumber?)] = found.reversed().filter { $0.record.number < record.number }.map {
       ($0.record.number, $0.fact, Self.voter(in: $0.fact) == $0.record.delivered?.sender ? $0.record.delivered?.number : nil)
     }
@@ -37,7 +36,8 @@ struct CauseFinder {
     case .decision(_, .fastVoteCounted(_, let voter, _, _, _, _)), .decision(_, .pollCounted(let voter, _, _, _)),
       .progressed(_, let voter, _, _):
       voter
-    default: fact.directStep?.copy?.voter
+    case .decision(_, let decision): decision.directCopy?.voter
+    default: nil
     }
   }
 
@@ -62,23 +62,19 @@ struct CauseFinder {
     case .pollCounted(_, _, preVote: false, _), .roleChanged(.leader, _, _), .recoveryEnded:
       search(node) { if case .decision(node, .pollCounted(_, _, false, _)) = $0 { true } else { false } }
     case .recovered: search(node) { if case .decision(node, .pollCounted(_, true, false, _)) = $0 { true } else { false } }
-    default: []
+    case .readHeld(let index, _):
+      search(node, countMax: 1) { if case .decision(node, .indexReleased(index, _)) = $0 { true } else { false } }
+    default: countedCopies(for: decision, at: node)
     }
   }
 
-  private func evidence(for step: DirectStep, at node: NodeID) -> [(record: EventRecord, fact: Fact)] {
-    if case .readHeld(let index, _) = step {
-      return search(node, countMax: 1) { fact in
-        guard case .direct(node, let earlier) = fact, case .released(index, _) = earlier else { return false }
-        return true
-      }
-    }
-    guard let commit = step.commit else { return [] }
+  private func countedCopies(for decision: Decision, at node: NodeID) -> [(record: EventRecord, fact: Fact)] {
+    guard let commit = decision.directCommit else { return [] }
     let index = commit.indexes.upperBound
     let leader = record.context.summary(of: node)?.leader
     var missing = Set(commit.count.agreeing)
     return search(node, countMax: missing.count) { fact in
-      guard case .direct(node, let earlier) = fact, let copy = earlier.copy else { return false }
+      guard case .decision(node, let earlier) = fact, let copy = earlier.directCopy else { return false }
       let track = copy.voter == leader ? CommitTrack.classic : commit.track
       let coversIndex = track == .fast ? copy.index == index : copy.index >= index
       return copy.track == track && coversIndex && missing.remove(copy.voter) != nil

@@ -11,6 +11,7 @@ enum ChoiceReason: Hashable, Sendable {
   /// A rejection has reported that the indexes up to `taken` are in use, while the node's log ends at `last`.
   case behind(taken: LogIndex, last: LogIndex)
   case missedHeartbeats(ticks: Int)
+  case noMoveOffer
 
   // MARK: Skipping indexes
 
@@ -53,6 +54,7 @@ enum ChoiceReason: Hashable, Sendable {
     case .removed: Statement("forwardsAsNonMember", ["node": node])
     case .behind(let taken, let last): Statement("forwardsWhileBehind", ["node": node, "taken": .number(taken), "last": .number(last)])
     case .missedHeartbeats(let ticks): Statement("missedHeartbeats", ["node": node, "ticks": .count(ticks)])
+    case .noMoveOffer: Statement("forwardsWithoutMoveOffer", ["node": node])
     case .ownProposal(let index): Statement("skipsOwnProposal", ["node": node, "index": .number(index)])
     case .selfApproved(let index, _): Statement("skipsSelfApproved", ["node": node, "index": .number(index)])
     case .reportedTaken(let index): Statement("skipsReportedIndex", ["node": node, "index": .number(index)])

@@ -12,8 +12,8 @@ extension EventAnalysis {
   }
 
   /// Says what else a proposer needs, besides more copies like the one that it has just counted.
-  func obstacle(after step: DirectStep, at node: NodeID) -> [EventClaim] {
-    guard let index = step.copy?.index, let obstacle = DirectWait(of: node, for: index, in: run.at(record.number).cluster)?.obstacle
+  func obstacle(afterCounting index: LogIndex, at node: NodeID) -> [EventClaim] {
+    guard let obstacle = DirectWait(of: node, for: index, in: run.at(record.number).cluster)?.obstacle
     else { return [] }
     return [.afterwards(.direct(node: node, index: index, claim: .blocked(obstacle)))]
   }

@@ -155,7 +155,8 @@ struct EventAnalysis {
   private func remarks(on fact: Fact) -> [EventClaim] {
     switch fact {
     case .ticked: return sent
-    case .direct(let node, let step): return obstacle(after: step, at: node)
+    case .decision(let node, .directAcknowledgementCounted(let index, _, _)), .decision(let node, .directVoteCounted(let index, _, _)):
+      return obstacle(afterCounting: index, at: node)
     case .decision(_, .committedFast(let index, _, _, _, _, _)), .decision(_, .committedClassic(_, let index, _)):
       return earlierDirectCommit(of: index)
     case .decision(let node, .fastProposed(let index, let content, _)) where !run.settings.isRecorded:

@@ -21,7 +21,6 @@ struct ReasonFinder {
     case .forwarded(let node, _, .proposal) where isRequest: return claims(node, reasonsToForward(at: node))
     case .delivered(let item) where item.message.kind == .fastVote && item.message.reject:
       return claims(item.message.to, postponedProposals(of: item.message.to) + compactedIndex(in: item.message))
-    case .direct(let node, let step) where step.commit != nil: return claims(node, postponedProposals(of: node))
     case .crashed(let node, .now):
       let contents = before.replica(of: node)?.proposer.pending.map { $0.entry.content } ?? []
       return contents.isEmpty ? [] : claims(node, [.forgetsProposals(contents: contents)])
@@ -34,7 +33,8 @@ struct ReasonFinder {
     case .appended(_, _, _, .proposal): return isRequest && after.fastProposalsOn ? [.leaderProposes] : []
     case .fastProposed(let index, _, let attempt): return reasonsToSkip(to: index, attempt: attempt, at: id)
     case .fastVoteCounted(let index, _, let content, _, _, _): return missingPayload(of: content, at: index, leader: id)
-    case .frontiersLearned, .committedFast, .committedClassic: return postponedProposals(of: id)
+    case .frontiersLearned, .committedFast, .committedClassic, .committedByAcknowledgements, .committedByVotes:
+      return postponedProposals(of: id)
     case .slotFilled where record.context.summary(of: id)?.role == .leader: return after.replica(of: id).map(transfer) ?? []
     case .slotTaken(let index, _, _):
       guard let node = after.replica(of: id), Self.isStale(index, at: node) else { return [] }
@@ -55,14 +55,17 @@ struct ReasonFinder {
     return isWaiting ? [.transferring(to: leader.transferee)] : []
   }
 
-  /// The cases in which `Replica.propose` avoids the fast track without recording a `ClassicReason`.
+  /// Forwarding changes nothing that the node's choice depends on, so the node still gives the same reason.
   private func reasonsToForward(at id: NodeID) -> [ChoiceReason] {
-    guard let node = after.replica(of: id) else { return [] }
-    if let stale = node.slots.entries.first(where: { !node.isFresh(at: $0.index) }) { return [.staleEntry(index: stale.index)] }
-    guard node.config.rules.avoidsStalls else { return [] }
-    if node.tracker.progress.position(of: id) == nil { return [.removed] }
-    if node.proposer.taken > node.log.lastIndex { return [.behind(taken: node.proposer.taken, last: node.log.lastIndex)] }
-    return [.missedHeartbeats(ticks: node.electionElapsed)]
+    guard var node = after.replica(of: id) else { return [] }
+    switch node.reasonToPreferLeader() {
+    case .staleEntries: return node.slots.entries.filter { !node.isFresh(at: $0.index) }.prefix(1).map { .staleEntry(index: $0.index) }
+    case .removed: return [.removed]
+    case .behind: return [.behind(taken: node.proposer.taken, last: node.log.lastIndex)]
+    case .missedHeartbeats: return [.missedHeartbeats(ticks: node.electionElapsed)]
+    case .noMoveOffer: return [.noMoveOffer]
+    case nil: return []
+    }
   }
 
   /// Why a proposal does not target the index that follows the node's log (rule L6).

@@ -60,6 +60,25 @@ extension EventWording {
     case .fastTrackOpened(let commit, let barrier): return fastTrackOpened(node, commit, barrier)
     case .fastTrackClosed(let reason): return fastTrackClosed(node, reason)
 
+    // MARK: Direct commits, handovers and moves
+
+    case .indexReleased(let index, let proposer): return indexReleased(node, index, proposer)
+    case .directAcknowledgementCounted(let index, let voter, let count):
+      return copyCounted(node, voter, "acknowledgement of index \(index)", count, .leaderApproved)
+    case .directVoteCounted(let index, let voter, let count):
+      return copyCounted(node, voter, "vote for its proposal at index \(index)", count, .selfApproved)
+    case .committedByAcknowledgements(let from, let to, let count): return committedByAcknowledgements(node, from, to, count)
+    case .committedByVotes(let index, let count): return committedByVotes(node, index, count)
+    case .readHeld(let index, let from): return readHeld(node, index, from)
+    case .votesExpired(let index): return votesExpired(node, index)
+    case .handoverHeld(let proposer, let reason): return handoverHeld(node, proposer, reason)
+    case .handoverResumed(let proposer): return handoverResumed(node, proposer)
+    case .handoverExpired(let proposer): return handoverExpired(node, proposer)
+    case .movesOffered(true): return movesOffered(node)
+    case .movesOffered(false): return movesWithdrawn(node)
+    case .moved(let content, let from, let to): return moved(node, content, from, to)
+    case .moveRefused(let content, let index): return moveRefused(node, content, index)
+
     // MARK: Membership, reads and errors
 
     case .confChangeApplied(let state): return configured(node, state)

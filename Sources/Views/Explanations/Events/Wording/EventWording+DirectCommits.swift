@@ -3,66 +3,84 @@ import Simulation
 
 /// The event-log lines for rules E6, E7 and E10.
 extension EventWording {
-  func line(for step: DirectStep, of node: NodeID) -> Line {
-    let name = nodeName(node)
-    switch step {
-    case .released(let index, let proposer):
-      return line(node, "allows \(nodeName(proposer)) to commit index \(index) directly", .neutral, .e6)
-        .because("\(nodeName(proposer)) asked to count for itself. It needs a majority of acknowledgements or a fast quorum of votes.")
-        .inGeneral("A leader allows direct commits only while the fast track is open, so that no membership change is under way.")
-    case .acknowledgementCounted(let index, let voter, let count):
-      return copyCounted(node, voter, "acknowledgement of index \(index)", count, .leaderApproved)
-    case .voteCounted(let index, let voter, let count):
-      return copyCounted(node, voter, "vote for its proposal at index \(index)", count, .selfApproved)
-    case .committedByAcknowledgements(let from, let to, let count):
-      let text = "commits \(committedValues(node, from + 1, to)) directly: \(Self.acknowledgers(count, areSeveral: from + 1 < to))"
-      return line(node, text, .classicCommit, .e6)
-        .because("The leader allows a direct commit of index \(to), and \(name) has acks from \(nodeNames(count.agreeing)).")
-        .inGeneral("An entry of the leader's term is committed once a majority has it on disk, whichever node finds that out.")
-        .comparing(count.comparisons)
-    case .committedByVotes(let index, let count):
-      let votes = "\(count.agreeing.count) of \(count.incoming.voters.count) votes (\(count.incoming.needed) needed)"
-      return line(node, "commits \(committedValues(node, index, index)) directly, on the fast track: it has \(votes)", .fastCommit, .e6)
-        .because("\(name) has counted votes from \(nodeNames(count.agreeing)). A leader's acknowledgement counts as its vote.")
-        .inGeneral(
-          "The leader has appended this value for a direct commit, and all earlier indexes are committed, so every later leader keeps it."
-        )
-        .comparing(count.comparisons)
-    case .readHeld(let index, let from):
-      return line(node, "holds \(whose(from, at: node)) read until it knows that index \(index) is committed", .read, .e6)
-        .because(
-          "\(name) has allowed a direct commit of index \(index), so a client may have its answer, and the read must include that write. "
-            + "But as far as \(name) knows, the entry can still be lost.")
-    case .votesExpired(let index):
-      return line(node, "discards the votes for index \(index), which it could not decide for an election timeout", .refused, .e7)
-        .because("Old votes could commit a write long after its proposer gave up. A proposal that is still open gets new votes.")
-    case .handoverHeld(let proposer, let reason):
-      return line(node, "holds \(whose(proposer, at: node)) handover", .refused, .e7).ending(with: reason.phrase)
-        .because(
-          "The value lost its index on the fast track, and is not sent again. \(name) keeps it in memory until it can append or "
-            + "forward it, or the proposal expires.")
-    case .handoverResumed(let proposer):
-      return line(node, "stops holding \(whose(proposer, at: node)) handover, which continues on the classic track", .neutral, .e7)
-        .because("A node appends or forwards a held handover as soon as it can.")
-    case .handoverExpired(let proposer):
-      return line(node, "drops \(whose(proposer, at: node)) handover, because the proposal has expired", .refused, .e7)
-        .because("A proposal lasts two election timeouts, so that a write is not applied long after its client gave up.")
-    case .movesOffered(true):
-      return line(node, "offers to move the losers of collisions", .neutral, .e10)
-        .because("Every member has said that it allows moves, to this leader or to an earlier one.")
-    case .movesOffered(false):
-      return line(node, "stops offering to move the losers of collisions", .neutral, .e10)
-        .because("A leader offers moves only while it has other members, and all of them say that they allow moves.")
-    case .moved(let content, let from, let to):
-      return line(node, "moves \(explainer.quoted(content)) to index \(to), because another value won index \(from)", .decision, .e10)
-        .because("The proposer need not send it again. The moved entry gets no votes, and needs a majority of acknowledgements.")
-    case .moveRefused(let content, let index):
-      return line(node, "tells \(nodeName(content.node)) that its proposal for index \(index) will not commit by a move", .refused, .e10)
-        .because("A proposer may hand a losing value to the leader only once no moved entry for it can commit.")
-    }
+  func indexReleased(_ node: NodeID, _ index: LogIndex, _ proposer: NodeID) -> Line {
+    line(node, "allows \(nodeName(proposer)) to commit index \(index) directly", .neutral, .e6)
+      .because("\(nodeName(proposer)) asked to count for itself. It needs a majority of acknowledgements or a fast quorum of votes.")
+      .inGeneral("A leader allows direct commits only while the fast track is open, so that no membership change is under way.")
   }
 
-  private func copyCounted(_ node: NodeID, _ voter: NodeID, _ reply: String, _ count: QuorumCount, _ kind: LineKind) -> Line {
+  func committedByAcknowledgements(_ node: NodeID, _ from: LogIndex, _ to: LogIndex, _ count: QuorumCount) -> Line {
+    let name = nodeName(node)
+    let text = "commits \(committedValues(node, from + 1, to)) directly: \(Self.acknowledgers(count, areSeveral: from + 1 < to))"
+    return line(node, text, .classicCommit, .e6)
+      .because("The leader allows a direct commit of index \(to), and \(name) has acks from \(nodeNames(count.agreeing)).")
+      .inGeneral("An entry of the leader's term is committed once a majority has it on disk, whichever node finds that out.")
+      .comparing(count.comparisons)
+  }
+
+  func committedByVotes(_ node: NodeID, _ index: LogIndex, _ count: QuorumCount) -> Line {
+    let name = nodeName(node)
+    let votes = "\(count.agreeing.count) of \(count.incoming.voters.count) votes (\(count.incoming.needed) needed)"
+    return line(node, "commits \(committedValues(node, index, index)) directly, on the fast track: it has \(votes)", .fastCommit, .e6)
+      .because("\(name) has counted votes from \(nodeNames(count.agreeing)). A leader's acknowledgement counts as its vote.")
+      .inGeneral(
+        "The leader has appended this value for a direct commit, and all earlier indexes are committed, so every later leader keeps it."
+      )
+      .comparing(count.comparisons)
+  }
+
+  func readHeld(_ node: NodeID, _ index: LogIndex, _ from: NodeID) -> Line {
+    let name = nodeName(node)
+    return line(node, "holds \(whose(from, at: node)) read until it knows that index \(index) is committed", .read, .e6)
+      .because(
+        "\(name) has allowed a direct commit of index \(index), so a client may have its answer, and the read must include that write. "
+          + "But as far as \(name) knows, the entry can still be lost.")
+  }
+
+  func votesExpired(_ node: NodeID, _ index: LogIndex) -> Line {
+    line(node, "discards the votes for index \(index), which it could not decide for an election timeout", .refused, .e7)
+      .because("Old votes could commit a write long after its proposer gave up. A proposal that is still open gets new votes.")
+  }
+
+  func handoverHeld(_ node: NodeID, _ proposer: NodeID, _ reason: ProposalRefusal) -> Line {
+    let name = nodeName(node)
+    return line(node, "holds \(whose(proposer, at: node)) handover", .refused, .e7).ending(with: reason.phrase)
+      .because(
+        "The value lost its index on the fast track, and is not sent again. \(name) keeps it in memory until it can append or "
+          + "forward it, or the proposal expires.")
+  }
+
+  func handoverResumed(_ node: NodeID, _ proposer: NodeID) -> Line {
+    line(node, "stops holding \(whose(proposer, at: node)) handover, which continues on the classic track", .neutral, .e7)
+      .because("A node appends or forwards a held handover as soon as it can.")
+  }
+
+  func handoverExpired(_ node: NodeID, _ proposer: NodeID) -> Line {
+    line(node, "drops \(whose(proposer, at: node)) handover, because the proposal has expired", .refused, .e7)
+      .because("A proposal lasts two election timeouts, so that a write is not applied long after its client gave up.")
+  }
+
+  func movesOffered(_ node: NodeID) -> Line {
+    line(node, "offers to move the losers of collisions", .neutral, .e10)
+      .because("Every member has said that it allows moves, to this leader or to an earlier one.")
+  }
+
+  func movesWithdrawn(_ node: NodeID) -> Line {
+    line(node, "stops offering to move the losers of collisions", .neutral, .e10)
+      .because("A leader offers moves only while it has other members, and all of them say that they allow moves.")
+  }
+
+  func moved(_ node: NodeID, _ content: ContentID, _ from: LogIndex, _ to: LogIndex) -> Line {
+    line(node, "moves \(explainer.quoted(content)) to index \(to), because another value won index \(from)", .decision, .e10)
+      .because("The proposer need not send it again. The moved entry gets no votes, and needs a majority of acknowledgements.")
+  }
+
+  func moveRefused(_ node: NodeID, _ content: ContentID, _ index: LogIndex) -> Line {
+    line(node, "tells \(nodeName(content.node)) that its proposal for index \(index) will not commit by a move", .refused, .e10)
+      .because("A proposer may hand a losing value to the leader only once no moved entry for it can commit.")
+  }
+
+  func copyCounted(_ node: NodeID, _ voter: NodeID, _ reply: String, _ count: QuorumCount, _ kind: LineKind) -> Line {
     let verb = count.agreeing.contains(voter) ? "counts" : "notes"
     let reason =
       voter == node
@@ -87,6 +105,6 @@ extension EventWording {
 
   /// Whether the leader releases the index in this event.
   func releases(_ index: LogIndex) -> Bool {
-    facts.contains { if case .released(index, _)? = $0.directStep { true } else { false } }
+    facts.contains { if case .decision(_, .indexReleased(index, _)) = $0 { true } else { false } }
   }
 }

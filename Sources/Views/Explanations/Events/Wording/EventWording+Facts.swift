@@ -7,7 +7,6 @@ extension EventWording {
   func line(for fact: Fact) -> Line {
     switch fact {
     case .decision(let node, let decision): return line(for: decision, of: node)
-    case .direct(let node, let step): return line(for: step, of: node)
     case .recorded(let node, let fact): return line(for: fact, of: node)
 
     // MARK: Requests

@@ -17,6 +17,7 @@ extension EventWording {
     case .missedHeartbeats(let ticks):
       "\(avoids) it has missed heartbeats: it has had none for \(counted(ticks, "tick")). If its log is behind, it would pick an index "
         + "that is already taken"
+    case .noMoveOffer: "\(avoids) the leader has not offered to move the losers of collisions"
     case .ownProposal(let index): "\(name) skips index \(index), because another of its proposals is waiting there"
     case .selfApproved(let index, let content):
       "\(name) skips index \(index), because it holds \(explainer.quoted(content)) there as a self-approved entry"

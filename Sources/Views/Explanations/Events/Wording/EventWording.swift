@@ -176,14 +176,15 @@ struct EventWording {
   private func receipt(of number: MessageNumber, _ fact: Fact) -> String? {
     for case .delivered(let item) in facts where item.number == number { return nil }
     switch fact {
-    case .decision(let node, .fastVoteCounted), .decision(let node, .pollCounted), .progressed(let node, _, _, _), .direct(let node, _):
+    case .decision(let node, .fastVoteCounted), .decision(let node, .pollCounted), .progressed(let node, _, _, _),
+      .decision(let node, .directAcknowledgementCounted), .decision(let node, .directVoteCounted):
       return "\(nodeName(node)) learned that \(cause(fact))"
     default: return nil
     }
   }
 
   private func cause(_ fact: Fact) -> String {
-    if let copy = fact.directStep?.copy {
+    if case .decision(_, let decision) = fact, let copy = decision.directCopy {
       return "\(nodeName(copy.voter)) \(copy.track == .fast ? "voted at" : "acknowledged") index \(copy.index)"
     }
     switch fact {
