@@ -104,7 +104,9 @@ struct ExploreFromTests {
     let files = try TemporaryFiles()
     let cluster = "cluster nodes=3 fast share-commit avoid-membership-stalls keep-timer drop-when-down break=M2"
     try files.write("\(cluster)\ncampaign 1\nsettle\n\(lines)\n", to: "start")
-    let result = try Fastraft.run(["explore", "--quiet", "--user-indexes", "3", "--compactions", "0", "--from", files.file("start").path])
+    let result = try Fastraft.run([
+      "explore", "--quiet", "--user-indexes", "3", "--compactions", "0", "--scenario", files.file("start").path,
+    ])
     #expect(result.errors == "")
     #expect(result.output.contains("\nVIOLATION after "), "\(result.output)")
   }

@@ -21,6 +21,9 @@ extension Replica {
     return broken.contains(.learnersCommitFast) ? voters.union(tracker.config.learners) : voters
   }
 
+  @inline(__always)
+  private var countsRepeats: Bool { broken.contains(.repeatedVoteCounts) }
+
   /// Counts the votes in a message, then decides and commits as many indexes as possible.
   private mutating func countVotes(in message: Message, _ leadership: inout Leadership) {
     guard fastVoters.contains(message.from) || tracker.config.voters.outgoing.voters.contains(message.from) else {
@@ -34,7 +37,6 @@ extension Replica {
     for position in message.entries.indices where !message.entries[position].content.isMoved {
       let index = message.entries[position].index
       let lacksPayload: Bool = message.entries[position].lacksPayload
-      let countsRepeats = broken.contains(.repeatedVoteCounts)
       // A late vote is common, because the last voters are not needed for a fast quorum.
       if index <= log.knownCommit {
         record(.fastVoteIgnored(voter: message.from, index: index, reason: .outOfRange))
@@ -61,7 +63,6 @@ extension Replica {
       record(.fastVoteIgnored(voter: voter, index: entry.index, reason: .outOfRange))
       return
     }
-    let countsRepeats: Bool = broken.contains(.repeatedVoteCounts)
     switch leadership.fast.possibleEntries.count(voter: voter, entry: entry, digest: digest, countsRepeats: countsRepeats) {
     case .counted(let isNewValue):
       // On the first vote for a value, check the vote's payload against the leader's own entry. Later votes skip this check, because the

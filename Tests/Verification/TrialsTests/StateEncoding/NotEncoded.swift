@@ -26,6 +26,7 @@ enum NotEncoded {
     "FastLeadership.wasOpen": record,
     "FastProposer.node": "the node's own name",
     "FastProposer.firstIndex": "follows from what is in flight", "FastProposer.lastIndex": "follows from what is in flight",
+    "FastProposer.isInOrder": "follows from what is in flight", "FastProposer.resolvedCount": "follows from what is in flight",
     "FastProposer.Pending.isResolved": "resolved proposals are taken out within the same step",
     // Fields of the simulation.
     "Application.pairs": "follows from the history", "Application.sessions": "follows from the history",

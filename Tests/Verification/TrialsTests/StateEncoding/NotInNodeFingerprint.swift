@@ -32,6 +32,7 @@ enum NotInNodeFingerprint {
     "raft.replica.proposer.node": "the node's own name, which its settings have too",
 
     "raft.replica.proposer.inFlight": clients, "raft.replica.proposer.firstIndex": clients, "raft.replica.proposer.lastIndex": clients,
+    "raft.replica.proposer.isInOrder": clients, "raft.replica.proposer.resolvedCount": clients,
     "raft.replica.proposer.taken": clients, "raft.replica.proposer.contention": clients, "raft.replica.proposer.lost": clients,
     "raft.replica.direct": clients, "raft.replica.proposer.isMoveOffered": clients,
     "raft.replica.proposer.wasMoveOffered": "in a search, every leader offers moves",
