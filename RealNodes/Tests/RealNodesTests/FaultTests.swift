@@ -54,13 +54,13 @@ import Testing
       let first = try await leader()
       let (one, other) = (first % 3 + 1, (first + 1) % 3 + 1)
       try await screen.see(#"(?s)( t\d+ +✓.*){3}"#)
-      // A node sends its first proposal through the leader. It tries the fast track only after it has seen that there is no contention.
+      // A node proposes through the leader until it has heard the offer of moves.
       try await screen.type(":propose \(one) w\r")
       try await screen.see(#"(?s)(w( t\d)? ?✓.*){3}"#)
       // With appends blocked, only the fast track can commit, and only the leader learns of the commit.
       try await screen.type(":block \(first)>\(one) \(first)>\(other) MsgApp\r:propose \(one) x\r")
       // The resent appends soon push the commit out of the Messages pane, but the logs keep it.
-      try await screen.see(#"(?s)LEADER [^\n]* x( t\d)? ?✓.* FAST\s"#)
+      try await screen.see(#"(?s)LEADER [^\n]* x( t\d)? ?✓.*index \d+ +x [^\n]*\n[^\n]*committed it fast"#)
       try await screen.type("K")
       let second = try await leader(besides: first)
       try await screen.type("R")
