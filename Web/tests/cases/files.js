@@ -28,11 +28,12 @@ export const cases = {
     const tab = await open();
     await tab.press("K");
     const position = await tab.position();
+    const notText = /^photo\.png: not a text file \(if it is one, save it as UTF-8\); expected a scenario, a lesson, a theme or a trace$/;
     const files = [
       ["typo.fastraft", "cluster nodes=3\ncampain 1\n", /^typo\.fastraft:2: .*campaign/],
       ["large.fastraft", "cluster nodes=3\ntick 4294967297\n", /^large\.fastraft:2: .*100000/],
       ["false.lesson", lesson("False").replace("three|", "four|"), /^false\.lesson:5: /],
-      ["photo.png", await tab.screenshot(), /^photo\.png: not a text file \(if it is one, save it as UTF-8\); expected a scenario, a lesson, a theme or a trace$/],
+      ["photo.png", await tab.screenshot(), notText],
       ["node.frlog", "", /needs the terminal program: fastraft open node\.frlog$/],
       ["quiet.log", "ok\n", /^quiet\.log: .*no trace events/],
     ];
