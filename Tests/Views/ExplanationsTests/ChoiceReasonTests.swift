@@ -78,7 +78,7 @@ import Testing
         let record = try #require(run.record(of: run.cursor))
         let transition = Transition(run: run, record: record, before: before, after: run.cluster)
         for fact in record.facts {
-          let claims = ReasonFinder(run: run, record: record).claims(about: fact)
+          let claims = record.reasons(for: fact) + EventAnalysis(run: run, record: record).proposalRemarks(on: fact)
           for claim in claims where !transition.holds(claim) { Issue.record("seed \(seed), event \(run.cursor): \(claim)") }
           guard Self.isSurprising(fact, in: transition) else { continue }
           surpriseCount += 1

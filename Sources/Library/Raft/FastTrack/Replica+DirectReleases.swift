@@ -46,7 +46,10 @@ extension Replica {
     let commit: LogIndex = log.knownCommit
     leadership.direct.forgetWaiters(through: commit)
     if leadership.direct.heldReads.isEmpty { return }
-    for read in leadership.direct.heldReads where read.index <= commit { respond(to: read.request, index: read.index) }
+    for read in leadership.direct.heldReads where read.index <= commit {
+      record(.reasoned(.heldRead(index: read.index)))
+      respond(to: read.request, index: read.index)
+    }
     leadership.direct.heldReads.removeAll { $0.index <= commit }
   }
 }

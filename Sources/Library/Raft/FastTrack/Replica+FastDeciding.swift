@@ -161,6 +161,7 @@ extension Replica {
   /// proposal. Replacing that entry would be unsafe, because an earlier leader may have counted it toward a fast quorum (rule R2).
   mutating func decide(overStaleSlot proposal: Entry, _ leadership: inout Leadership) {
     let last: LogIndex = log.lastIndex
+    record(.reasoned(.decidesOverStaleEntry(index: proposal.index)))
     while log.lastIndex < proposal.index {
       let index: LogIndex = log.lastIndex + 1
       guard decide(at: index, cause: .eager, proposal: index == proposal.index ? proposal : nil, &leadership) else { break }

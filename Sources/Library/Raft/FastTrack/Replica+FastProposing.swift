@@ -9,9 +9,13 @@ extension Replica {
     if let haltReason { throw .halted(haltReason) }
     let onlyLeaderProposes: Bool = config.disableProposalForwarding && config.rules.disablesFastProposals
     if fastPath && role != .leader && !onlyLeaderProposes {
-      let reason: ClassicReason? = reasonForClassic(count: entries.count)
-      if reason == nil && reasonToPreferLeader() == nil { return .fast(proposeFast(entries)) }
-      if let reason { record(.classicProposed(leader: leader.ifAny, reason: reason)) }
+      if let reason = reasonForClassic(count: entries.count) {
+        record(.classicProposed(leader: leader.ifAny, reason: reason))
+      } else if let reason = reasonToPreferLeader() {
+        record(.reasoned(reason))
+      } else {
+        return .fast(proposeFast(entries))
+      }
       if config.rules.yieldsUnderContention && leader != noNode { proposer.contention.noteForwarded(entries.count) }
     }
     let count = entries.count
@@ -46,12 +50,12 @@ extension Replica {
   }
 
   /// Returns why a proposal that may use the fast track would be slower there, or nil if it would not.
-  package mutating func reasonToPreferLeader() -> LeaderPreference? {
-    if hasStaleSlots { return .staleEntries }
+  private mutating func reasonToPreferLeader() -> ChoiceReason? {
+    if hasStaleSlots, let stale = slots.entries.first(where: { !isFresh(at: $0.index) }) { return .staleEntry(index: stale.index) }
     if config.rules.avoidsStalls {
       if tracker.progress.position(of: id) == nil { return .removed }
-      if proposer.taken > log.lastIndex { return .behind }
-      if electionElapsed > 2 * config.heartbeatTicks { return .missedHeartbeats }
+      if proposer.taken > log.lastIndex { return .behind(taken: proposer.taken, last: log.lastIndex) }
+      if electionElapsed > 2 * config.heartbeatTicks { return .missedHeartbeats(ticks: electionElapsed) }
     }
     return awaitsMoveOffer ? .noMoveOffer : nil
   }
@@ -64,6 +68,18 @@ extension Replica {
   private mutating func nextTargetIndex(after base: LogIndex) -> LogIndex {
     let last = max(base, proposer.reserved, log.lastIndex + LogIndex(proposer.contention.unplacedCount))
     return max(last, slots.lastIndex, proposer.lastIndex, min(proposer.taken, base + config.fastWindow)) + 1
+  }
+
+  /// Returns what keeps a proposal from the index before its target, if that is beyond the log.
+  private mutating func reasonToSkip(to target: LogIndex) -> ChoiceReason? {
+    let last: LogIndex = log.lastIndex
+    let skipped: LogIndex = target - 1
+    if skipped <= last { return nil }
+    if proposer.lastIndex == skipped { return .ownProposal(index: skipped) }
+    if let slot = slots.entry(at: skipped) { return .selfApproved(index: skipped, content: slot.content) }
+    if proposer.taken >= skipped { return .reportedTaken(index: skipped) }
+    if proposer.reserved == skipped { return .roomForMoved(index: skipped) }
+    return last + LogIndex(proposer.contention.unplacedCount) == skipped ? .roomForForwarded(first: last + 1, last: skipped) : nil
   }
 
   /// Chooses a new index inside the fast window for a proposal that lost its previous index to another value.
@@ -92,6 +108,7 @@ extension Replica {
   /// Broadcasts the entries on the fast track and returns the content ID of the first.
   private mutating func proposeFast(_ entries: consuming [Entry]) -> ContentID {
     let first = nextTargetIndex(after: log.lastIndex)
+    if config.recordsDecisions, let reason = reasonToSkip(to: first) { record(.reasoned(reason)) }
     let moveTerm: Term = proposer.isMoveOffered ? term : 0
     for position in entries.indices {
       entries[position].index = first + LogIndex(position)
@@ -152,6 +169,8 @@ extension Replica {
     // another value.
     let spare: LogIndex = retriesWithLeaderOnly ? (1 << LogIndex(min(proposer.inFlight[position].attempt - 1, 8))) - 1 : 0
     let index = min(aim + spare, max(aim, base + config.fastWindow))
+    let reason: ChoiceReason? = index > aim ? .aimsAhead(losses: proposer.inFlight[position].attempt) : reasonToSkip(to: index)
+    if let reason { record(.reasoned(reason)) }
     proposer.aim(position, at: index)
     let pending = proposer.inFlight[position]
     let outcome = FastOutcome.reproposed(content: pending.entry.content, from: lostAt, to: index)
@@ -218,7 +237,11 @@ extension Replica {
     }
     guard committed > 0, message.entries.allSatisfy({ $0.index == message.index }) else { return }
     let winner: ContentID? = message.entries.first?.content
-    if winner == nil && message.index <= committed && !isLastResort(message) { return }
+    if winner == nil && message.index <= committed && !isLastResort(message) {
+      let isOpen: Bool = proposer.inFlight.contains { $0.entry.index == message.index }
+      if isOpen { record(.reasoned(.outlastsCompaction(index: message.index))) }
+      return
+    }
     for position in proposer.inFlight.indices where proposer.inFlight[position].lostAt == nil {
       guard proposer.inFlight[position].entry.index == message.index, !proposer[moveAt: position].hasLostIndex else { continue }
       if message.index <= committed {

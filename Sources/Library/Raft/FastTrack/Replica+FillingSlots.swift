@@ -110,6 +110,7 @@ extension Replica {
     if held.content == entry.content { refreshSlot(at: entry.index) }
     if role == .leader && !isFresh(at: entry.index) { return filling.overStaleSlots.append(entry) }
     record(.slotTaken(index: entry.index, held: held.content, proposed: entry.content))
+    if !isFresh(at: entry.index) { record(.reasoned(.withholdsStaleVote(index: entry.index))) }
     filling.hold(entry.index...entry.index)
   }
 

@@ -93,6 +93,8 @@ public enum Decision: Hashable, Sendable {
   case moved(content: ContentID, from: LogIndex, to: LogIndex)
   /// The node told the proposer that no moved entry will ever commit for this proposal (rule E10.6).
   case moveRefused(content: ContentID, index: LogIndex)
+  /// The reason for another choice that the node made in the same step.
+  case reasoned(ChoiceReason)
   /// The node received a snapshot. `rebased` is true if the snapshot replaced the log. If it is false, the node kept its log, although the
   /// commit index may have advanced.
   case snapshotRestored(position: EntryPosition, rebased: Bool)

@@ -199,6 +199,10 @@ extension Cluster {
     guard hasAny == true, let decisions = inspect(position, { $0.takeDecisions() }) else { return }
     let id = nodes[position].id
     for decision in decisions {
+      if case .reasoned(let reason) = decision {
+        draft.context.reasons.append(EventContext.Reason(node: id, reason: reason))
+        continue
+      }
       if let summary = nodes[position].observed.summary, summary.explains(decision, isBroken: !settings.mutants.isEmpty) {
         draft.add(.was(id, summary))
       }

@@ -16,6 +16,12 @@ package struct EventContext: Hashable, Sendable {
     package var term: Term
   }
 
+  /// Why a node made one of its choices in the event.
+  package struct Reason: Hashable, Sendable {
+    package var node: NodeID
+    package var reason: ChoiceReason
+  }
+
   struct NodeState: Hashable, Sendable {
     var node: NodeID
     var summary: NodeStateSummary?
@@ -36,6 +42,8 @@ package struct EventContext: Hashable, Sendable {
   package internal(set) var released: [Sending] = []
   /// The log indexes at which a leader counted fast votes during the event, each with its state at the end of the event.
   package internal(set) var counted: [CountedIndex] = []
+  /// They are no facts, because they explain a line of the event log and have none of their own.
+  package internal(set) var reasons: [Reason] = []
   /// The nodes that have committed but unapplied entries at the end of the event.
   package internal(set) var backlogs: [NodeID: Backlog] = [:]
   /// Whether the receiver of the delivered message is in the sender's configuration, or nil if the sender is down.

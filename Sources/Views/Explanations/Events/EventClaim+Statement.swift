@@ -35,6 +35,7 @@ extension EventClaim {
     case .placed(let leader, _, _): Statement("placed", ["leader": .node(leader)])
     case .blocked(let leader, let index, _): Statement("blocked", ["leader": .node(leader), "index": .number(index)])
     case .reason(let node, let reason): reason.statement(about: node)
+    case .proposal(let node, let remark): remark.statement(about: node)
     case .cause(let event, _, let message): Statement("cause", ["event": .count(event), "message": message.map(Statement.Value.count)])
     case .guaranteed: Statement("guaranteed")
     case .diskFault: Statement("diskFault")
@@ -99,7 +100,7 @@ extension Fact {
     case .was(let node, _): Statement("was", ["node": .node(node)])
     case .voteSplit: Statement("voteSplit")
     case .leaderLastIndex(let node, let index): Statement("leaderLastIndex", ["node": .node(node), "index": .number(index)])
-    case .decision(let node, let decision): decision.statement.adding("node", .node(node))
+    case .decision(let node, let decision): decision.statement(about: node).adding("node", .node(node))
     case .committedConflictingValue(let node, let index, let value):
       Statement("committedConflictingValue", ["node": .node(node), "index": .number(index), "value": .value(value)])
     case .applied(let node, let index, _): Statement("applied", ["node": .node(node), "index": .number(index)])
@@ -127,7 +128,7 @@ extension Fact {
 }
 
 extension Decision {
-  var statement: Statement {
+  fileprivate func statement(about node: NodeID) -> Statement {
     switch self {
     case .roleChanged(_, let term, let leader): Statement("roleChanged", ["term": .term(term), "leader": leader.map(Statement.Value.node)])
     case .campaignStarted(let term, let preVote, _): Statement("campaignStarted", ["term": .term(term), "preVote": .flag(preVote)])
@@ -212,6 +213,7 @@ extension Decision {
     case .movesOffered(let isOffered): Statement(isOffered ? "movesOffered" : "movesWithdrawn")
     case .moved(_, let from, let to): Statement("moved", ["from": .number(from), "to": .number(to)])
     case .moveRefused(let content, let index): Statement("moveRefused", ["proposer": .node(content.node), "index": .number(index)])
+    case .reasoned(let reason): reason.statement(about: node)
     case .handoverExpired(let proposer): Statement("handoverExpired", ["proposer": .node(proposer)])
     }
   }

@@ -198,7 +198,7 @@ extension Decision {
   fileprivate var isInRelease: Bool {
     switch self {
     case .indexReleased, .directAcknowledgementCounted, .directVoteCounted, .committedByAcknowledgements, .committedByVotes, .readHeld,
-      .votesExpired, .handoverHeld, .handoverResumed, .handoverExpired:
+      .votesExpired, .handoverHeld, .handoverResumed, .handoverExpired, .reasoned:
       false
     default: true
     }

@@ -183,6 +183,7 @@ extension Transition {
     case .moveRefused(let content, _): return !after.commits.records.contains { $0.entry.content == content.moved }
     case .handoverExpired(let proposer):
       return record.facts.hasTick && was(id) { old in now(id) { handovers($0, proposer) < handovers(old, proposer) } }
+    case .reasoned(let reason): return holds(reason, at: id)
     case .halted: return now(id) { $0.haltReason != nil }
     }
   }

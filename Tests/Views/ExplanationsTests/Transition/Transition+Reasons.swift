@@ -6,7 +6,6 @@ import Simulation
 extension Transition {
   func holds(_ reason: ChoiceReason, at id: NodeID) -> Bool {
     switch reason {
-    case .leaderProposes: was(id) { $0.role == .leader } && !sent.contains { $0.message.kind == .fastProposal }
     case .staleEntry(let index), .decidesOverStaleEntry(let index):
       was(id) { $0.slots.isFilled(at: index) && !$0.slots.fresh.contains(index) }
     case .removed: was(id) { !$0.tracker.progress.ids.contains(id) }
@@ -21,6 +20,20 @@ extension Transition {
     case .roomForMoved(let index):
       after.commits.records.contains { $0.entry.content.isMoved && $0.entry.content.node == id && $0.index <= index }
     case .aimsAhead(let losses): losses > 1 && was(id) { $0.proposer.pending.contains { $0.attempt == losses } }
+    case .heldRead(let index):
+      was(id) { $0.log.knownCommit < index && $0.leadership?.direct.released ?? 0 >= index } && now(id) { $0.log.knownCommit >= index }
+    case .outlastsCompaction(let index):
+      message.flatMap { after.node($0.from) }?.firstLogIndex ?? 0 > index
+        && after.node(id)?.proposedEntries.contains { $0.index == index } == true
+    case .withholdsStaleVote(let index):
+      was(id) { !$0.isFresh(at: index) }
+        && !sent.contains { $0.message.kind == .fastVote && $0.message.entries.contains { $0.index == index } }
+    }
+  }
+
+  func holds(_ remark: ProposalRemark, at id: NodeID) -> Bool {
+    switch remark {
+    case .leaderProposes: was(id) { $0.role == .leader } && !sent.contains { $0.message.kind == .fastProposal }
     case .lacksPayload(let index, let content):
       after.node(id)?.entry(at: index)?.content != content
         && message?.entries.contains { $0.content == content && $0.lacksPayload } == true
@@ -38,15 +51,7 @@ extension Transition {
     case .lostIndex(let index, let content):
       after.commits[index].map { $0.entry.content != content } == true
         && now(id) { $0.proposer.pending.contains { $0.entry.content == content && $0.lostAt == index } }
-    case .heldRead(let index):
-      was(id) { $0.log.knownCommit < index && $0.leadership?.direct.released ?? 0 >= index } && now(id) { $0.log.knownCommit >= index }
-    case .outlastsCompaction(let index):
-      message.flatMap { after.node($0.from) }?.firstLogIndex ?? 0 > index
-        && after.node(id)?.proposedEntries.contains { $0.index == index } == true
     case .backsOff: now(id) { $0.proposer.pending.contains { $0.lostAt != nil && $0.ticks > 0 } }
-    case .withholdsStaleVote(let index):
-      was(id) { !$0.isFresh(at: index) }
-        && !sent.contains { $0.message.kind == .fastVote && $0.message.entries.contains { $0.index == index } }
     case .forgetsProposals(let contents):
       before.running(id)?.fastStatus.pending.map(\.content) == contents && after.replica(of: id)?.proposer.pendingCount ?? 0 == 0
     }

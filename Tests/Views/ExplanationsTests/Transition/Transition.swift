@@ -83,6 +83,7 @@ struct Transition {
     case .placed(let leader, let position, let content): return was(leader) { $0.log.entry(at: position.index)?.content == content }
     case .blocked(let leader, let index, let blocker): return now(leader) { $0.log.knownCommit < index && isBlocked($0, index, blocker) }
     case .reason(let node, let reason): return holds(reason, at: node)
+    case .proposal(let node, let remark): return holds(remark, at: node)
     case .cause(let event, let fact, let number):
       guard event < record.number, let earlier = run.record(of: event) else { return false }
       guard let item = number.flatMap(before.network.message) else { return earlier.facts.contains(fact) }

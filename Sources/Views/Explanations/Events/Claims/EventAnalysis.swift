@@ -70,7 +70,7 @@ struct EventAnalysis {
     line.premise = mutants.first ?? fault.map { .diskFault(fault: $0) }
     if line.premise == nil && relevant.isEmpty { line.premise = .guaranteed(assumptions: assumptions) }
     line.omitsPrinciple = line.premise == nil
-    line.remarks = ReasonFinder(run: run, record: record).claims(about: fact) + remarks(on: fact) + mutants.dropFirst()
+    line.remarks = record.reasons(for: fact) + proposalRemarks(on: fact) + remarks(on: fact) + mutants.dropFirst()
     line.remarks += removedCandidate(behind: fact)
     return line
   }
@@ -102,7 +102,6 @@ struct EventAnalysis {
     case .decision(let node, .slotFilled), .decision(let node, .slotTaken): return nonVoter(node)
     case .delivered(let item) where item.message.kind == .append: return formerLeader(item.message.from, orReplaced: true)
     case .lost(let item, .cutOff): return [.afterwards(.fault(fault: fault(stopping: item)))]
-    case .decision(let node, .readIndexed(let index, _)): return heldRead(for: index, at: node)
     case .denied(let node, .leads): return replaced(node)
     case .persisted(let node, _, _) where context.lyingDisks.contains(node): return [.lyingDisk(node: node)]
     case .decision(_, .frontiersLearned) where deliversSharedCommit: return []

@@ -50,6 +50,7 @@ indirect enum EventClaim: Hashable, Sendable {
   /// The leader has enough fast votes at the index, but `blocker` keeps it from deciding or committing that index.
   case blocked(leader: NodeID, index: LogIndex, blocker: CountedIndex.Blocker)
   case reason(node: NodeID, reason: ChoiceReason)
+  case proposal(node: NodeID, remark: ProposalRemark)
   /// An earlier event that helped cause the current event. `fact` normally describes what happened in the earlier event. If the current
   /// event delivers a message that the earlier event sent, `fact` instead describes that delivery or its effect.
   case cause(event: Int, fact: Fact, message: MessageNumber?)

@@ -78,6 +78,7 @@ extension EventWording {
     case .movesOffered(false): return movesWithdrawn(node)
     case .moved(let content, let from, let to): return moved(node, content, from, to)
     case .moveRefused(let content, let index): return moveRefused(node, content, index)
+    case .reasoned(let reason): return line(node, "explains a choice", .decision).because(sentence(reason, at: node) + ".")
 
     // MARK: Membership, reads and errors
 

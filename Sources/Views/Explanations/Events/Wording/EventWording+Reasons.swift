@@ -7,7 +7,6 @@ extension EventWording {
     let name = nodeName(node)
     let avoids = "\(name) avoids the fast track because"
     return switch reason {
-    case .leaderProposes: "A leader does not use the fast track for its own proposals, because its appends already go to every node"
     case .staleEntry(let index):
       "\(avoids) it has a stale self-approved entry at index \(index). A fast proposal would have to skip that index, and the leader "
         + "might have to fill the gap with no-ops"
@@ -28,6 +27,21 @@ extension EventWording {
     case .roomForMoved(let index): "\(name) skips index \(index), because the leader may move one of its earlier proposals there"
     case .aimsAhead(let losses):
       "The proposal has lost \(losses) indexes, so \(name) aims further ahead: the leader's log may grow while the retry is in flight"
+    case .decidesOverStaleEntry(let index):
+      "\(name) cannot store the proposal and wait, because it has a stale self-approved entry at index \(index) that it must not overwrite"
+    case .heldRead(let index): "\(name) had been holding the read, and now knows that index \(index) is committed"
+    case .outlastsCompaction(let index):
+      "The sender has compacted index \(index), and cannot say which value won it. \(name) keeps its proposal open, because another "
+        + "node may still know"
+    case .withholdsStaleVote(let index):
+      "\(name) casts no vote at index \(index), because its entry is stale: it has not received that proposal recently and in this term"
+    }
+  }
+
+  func sentence(_ remark: ProposalRemark, at node: NodeID) -> String {
+    let name = nodeName(node)
+    return switch remark {
+    case .leaderProposes: "A leader does not use the fast track for its own proposals, because its appends already go to every node"
     case .lacksPayload(_, let content):
       "\(name) cannot choose \(explainer.quoted(content)) yet: the votes carry only its ID, and \(name) lacks the payload"
     case .payloadRequested(let voter, let message, let status): "Its request to \(nodeName(voter)), #\(message), \(Self.state(status))"
@@ -36,17 +50,9 @@ extension EventWording {
     case .payloadNotInFlight:
       "Neither the payload nor a request for it is in flight. A leader asks only once, when its own vote would complete a majority"
     case .transferring(let successor): "\(name) appends no proposals while it is transferring leadership to \(nodeName(successor))"
-    case .decidesOverStaleEntry(let index):
-      "\(name) cannot store the proposal and wait, because it has a stale self-approved entry at index \(index) that it must not overwrite"
     case .lostIndex(let index, let content):
       "\(name)'s proposal \(explainer.quoted(content)) has lost index \(index) to another value, and waits for a retry"
-    case .heldRead(let index): "\(name) had been holding the read, and now knows that index \(index) is committed"
-    case .outlastsCompaction(let index):
-      "The sender has compacted index \(index), and cannot say which value won it. \(name) keeps its proposal open, because another "
-        + "node may still know"
     case .backsOff: "The wait is a random number of ticks, so that competing proposers are unlikely to collide again"
-    case .withholdsStaleVote(let index):
-      "\(name) casts no vote at index \(index), because its entry is stale: it has not received that proposal recently and in this term"
     case .forgetsProposals(let contents):
       "\(name) will not retry \(contents.count == 1 ? explainer.quoted(contents[0]) : "its \(contents.count) open proposals"), "
         + "because a proposer tracks its proposals only in memory"

@@ -152,6 +152,7 @@ struct EventWording {
     case .blocked(_, _, .tailFull): "it cannot decide now, because its uncommitted entries have reached their limit"
     case .blocked(_, _, .closed(let closure)): "the fast track is closed (\(closure.phrase))"
     case .reason(let node, let reason): sentence(reason, at: node)
+    case .proposal(let node, let remark): sentence(remark, at: node)
     case .cause(_, let fact, let number): number.flatMap { receipt(of: $0, fact) } ?? cause(fact)
     case .guaranteed: main.principle
     case .diskFault(let fault): fault.summaryText(in: event)
