@@ -14,7 +14,7 @@ extension StatusFinder {
     if case .lost? = status { return "\(name) is lost" }
     let proposer = cluster.proposer(awaiting: entry)
     let limit = proposer == nil ? cluster.settings.heartbeatTicks : nil
-    let end = firstTick(after: [], atMost: limit) { $0.commitIndex(of: entry) != nil }
+    let end = experiment.firstTick(after: [], atMost: limit) { $0.commitIndex(of: entry) != nil }
     if let index = end?.state.commitIndex(of: entry) {
       // The leader may have moved it there already.
       let isInPlace = cluster.nodes.contains { $0.logEntry(at: index)?.data == entry.data }

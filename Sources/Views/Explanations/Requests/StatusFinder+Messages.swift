@@ -15,7 +15,7 @@ extension StatusFinder {
     let isVoteInFlight = moving.contains { $0.message.kind == .vote || $0.message.kind == .voteResponse }
     guard canRehearse, isVoteInFlight || cluster.nodes.contains(where: { $0.isWriting }) else { return false }
     let leaderTerm = cluster.leaderTermLast
-    return firstTick(after: []) { $0.leaderTermLast > leaderTerm } != nil
+    return experiment.firstTick(after: []) { $0.leaderTermLast > leaderTerm } != nil
   }
 
   private mutating func travelOrLack(of request: TrackedRequest) -> WaitCause {
@@ -23,7 +23,9 @@ extension StatusFinder {
     if cluster.awaitsTick { return lack }
     // A recording cannot be rehearsed, and never rests.
     if cluster.settings.isRecorded && !moving.contains(where: { request.owns($0, in: cluster) }) { return lack }
-    guard canRehearse, let later = firstTick(after: [], atMost: 0, where: { _ in true })?.state else { return ownTravel(of: request) }
+    guard canRehearse, let later = experiment.firstTick(after: [], atMost: 0, where: { _ in true })?.state else {
+      return ownTravel(of: request)
+    }
     let position = request.position(in: later)
     let record = position.map { later.requestHistory.records[$0] }
     let hasEnded = request.hasSucceeded(in: later) || record?.loss != nil
@@ -42,7 +44,8 @@ extension StatusFinder {
       if travel == .otherTraffic, case .obstructed = lack, case .obstructed? = laterLack { return lack }
       return travel
     }
-    guard case .deliver(let number) = deliveries[step.event - cluster.eventCount - 1], let item = cluster.network.message(number) else {
+    let input = experiment.deliveries[step.event - cluster.eventCount - 1]
+    guard case .deliver(let number) = input, let item = cluster.network.message(number) else {
       return ownTravel(of: request)
     }
     let isOwn = request.owns(item, in: cluster)

@@ -2,18 +2,19 @@ import Raft
 import Runs
 import Simulation
 
-/// Finds the status of requests. It tries what ``WaitFinder`` reads from the present in rehearsals, which all requests share.
+/// Finds the status of requests. ``WaitFinder`` suggests a cause from the present state, and a ``FaultExperiment`` tries it.
 package struct StatusFinder {
   /// With more messages and writes waiting, a rehearsal would hold up the screen.
   private static let waitingCountMax: Int = 500
 
   let cluster: Cluster
-  /// For some inputs, the state at the end of each tick after them, as far as it has been asked for.
-  private var futures: [[Input]: [Cluster]] = [:]
-  /// The inputs that deliver all that is under way, and so lead to the first of the futures without inputs.
-  private(set) var deliveries: [Input] = []
+  /// All requests share its futures.
+  var experiment: FaultExperiment
 
-  package init(_ cluster: Cluster) { self.cluster = cluster }
+  package init(_ cluster: Cluster) {
+    self.cluster = cluster
+    experiment = FaultExperiment(cluster)
+  }
 
   var canRehearse: Bool { !cluster.settings.isRecorded && cluster.waitingCount <= Self.waitingCountMax }
 
@@ -45,7 +46,9 @@ package struct StatusFinder {
     let cause = presentCause(of: request)
     guard canRehearse else { return cause }
     if case .obstructed(var obstruction) = cause {
-      if firstTick(after: [], where: request.hasSucceeded) != nil { return succeedsWithoutElection(request) ? .timer : .election }
+      if experiment.firstTick(after: [], where: request.hasSucceeded) != nil {
+        return succeedsWithoutElection(request) ? .timer : .election
+      }
       let awaitsOnlyAnswer = obstruction.need == .answer && (request.isCommitted || request.pendingRead(in: cluster) != nil)
       if awaitsOnlyAnswer || isWorthRepairing(obstruction, for: request) { return cause }
       // The proposer cannot hear who won its index, but hearing it would not be enough.
@@ -65,7 +68,7 @@ package struct StatusFinder {
   mutating func commitsElsewhere(_ request: TrackedRequest, despite cause: WaitCause) -> Bool {
     guard case .obstructed(let obstruction) = cause, obstruction.need == .majority(leader: request.node) else { return false }
     guard canRehearse, cluster.leader == nil, !request.isCommitted else { return false }
-    return firstTick(after: [], where: request.hasSucceeded) != nil
+    return experiment.firstTick(after: [], where: request.hasSucceeded) != nil
   }
 
   private mutating func succeedsWithoutElection(_ request: TrackedRequest) -> Bool {
@@ -73,19 +76,19 @@ package struct StatusFinder {
     let links = ids.flatMap { from in ids.filter { $0 != from }.map { Link(from: from, to: $0) } }
     let leaderTerm = cluster.leaderTermLast
     // A sole voter is elected without any message.
-    let end = firstTick(after: [.block(links, .vote)]) { request.hasSucceeded(in: $0) || $0.leaderTermLast > leaderTerm }
+    let end = experiment.firstTick(after: [.block(links, .vote)]) { request.hasSucceeded(in: $0) || $0.leaderTermLast > leaderTerm }
     return end?.state.leaderTermLast == leaderTerm
   }
 
   /// A proposer that hears nothing may hand its value to the leader. Nil if it hears of the index first.
   private mutating func ticks(toSucceed request: TrackedRequest, unawareOf index: LogIndex) -> Int? {
     func isAware(_ state: Cluster) -> Bool { state.running(request.node)?.knownCommit ?? 0 >= index }
-    let end = firstTick(after: []) { isAware($0) || request.hasSucceeded(in: $0) }
+    let end = experiment.firstTick(after: []) { isAware($0) || request.hasSucceeded(in: $0) }
     return end.flatMap { isAware($0.state) ? nil : $0.number }
   }
 
   private mutating func getsSuccessor(of former: NodeID, at node: NodeID) -> Bool {
-    let end = firstTick(after: []) { state in
+    let end = experiment.firstTick(after: []) { state in
       guard let leader = state.running(node)?.leader else { return false }
       return leader != noNode && leader != former
     }
@@ -101,14 +104,14 @@ package struct StatusFinder {
     let isLookedAfter = copies.proposal != nil || !copies.handovers.isEmpty || isForwarded
     let mayGiveUp = copies.proposal != nil && canProposersGiveUp
     if isLookedAfter && !mayGiveUp && !hasMembershipChange { return nil }
-    let repairs = Self.repairs(of: cluster.faults)
+    let repairs = cluster.faults.withoutArmedCrashes.repairs
     var campaigns = copies.holders.map { repairs + [.campaign($0)] }
     // A repair may bring back a rival. A holder that has missed a term needs a second campaign.
     if cluster.actingLeader == nil { campaigns += copies.holders.map { [.campaign($0), .campaign($0)] } }
     for inputs in [repairs, []] + campaigns where mayCommit(requestAt: position, after: inputs) { return nil }
     if isLookedAfter {
       let carriers = copies.proposal == nil ? copies.handovers + copies.messages.map { $0.message.to } : [request.node]
-      guard let end = lastState(after: repairs), let reference = end.referenceNode else { return nil }
+      guard let end = experiment.lastState(after: repairs), let reference = end.referenceNode else { return nil }
       if mayGiveUp && Whereabouts(of: request, in: end).proposal == nil { return .givingUp(proposer: request.node) }
       guard let removed = carriers.first(where: { end.progress(of: $0, at: reference) == nil }) else { return nil }
       return removed == request.node && cluster.isRemoved(removed) ? .notMember(removed) : .removedCarrier(removed)
@@ -136,11 +139,11 @@ package struct StatusFinder {
   }
 
   private mutating func mayCommit(requestAt position: Int, after inputs: [Input]) -> Bool {
-    let end = firstTick(after: inputs) { state in
+    let end = experiment.firstTick(after: inputs) { state in
       let record = state.requestHistory.records[position]
       return record.commit != nil || record.loss != nil
     }
-    guard let end else { return isCutShort(inputs) }
+    guard let end else { return experiment.isCutShort(inputs) }
     return end.state.requestHistory.records[position].commit != nil
   }
 
@@ -149,15 +152,13 @@ package struct StatusFinder {
   /// Whether the wait ends sooner without the named faults, with the others either all in place or all repaired.
   private mutating func isWorthRepairing(_ obstruction: Obstruction, for request: TrackedRequest) -> Bool {
     guard let position = request.position(in: cluster) else { return true }
-    let faults = cluster.faults
-    let named = Self.repairs(of: faults.filter(obstruction.names))
-    let others = Self.repairs(of: faults.filter { !obstruction.names($0) })
+    let faults = cluster.faults.withoutArmedCrashes
+    let named = faults.filter(obstruction.names)
+    let others = faults.filter { !obstruction.names($0) }
     let isOver = endOfWait(for: obstruction.need, ofRequestAt: position)
-    for context in [[], others] {
-      let end = firstTick(after: named + context) { isOver($0) && !Self.lingers(requestAt: position, in: $0) }
-      if let end, firstTick(after: context, atMost: end.number, where: isOver) == nil { return true }
-    }
-    return isCutShort(named)
+    func isClean(_ state: Cluster) -> Bool { !Self.lingers(requestAt: position, in: state) }
+    let helps = [[], others].contains { experiment.helpsToRemove(named, besides: $0, margin: 1, until: isOver, leaving: isClean) }
+    return helps || experiment.isCutShort(named.repairs)
   }
 
   private func endOfWait(for need: Obstruction.Need, ofRequestAt position: Int) -> (Cluster) -> Bool {
@@ -175,53 +176,6 @@ package struct StatusFinder {
   private static func lingers(requestAt position: Int, in state: Cluster) -> Bool {
     let record = state.requestHistory.records[position]
     return record.loss != nil && !Whereabouts(of: TrackedRequest(record), in: state).holders.isEmpty
-  }
-
-  /// Disarming a crash would take a crash.
-  private static func repairs(of faults: [Fault]) -> [Input] {
-    faults.flatMap { fault -> [Input] in
-      if case .armedCrash = fault { [] } else { fault.fix }
-    }
-  }
-
-  // MARK: Rehearsals
-
-  /// The first tick at whose end a condition holds, if only time passes after some inputs. Nil if it does not hold soon.
-  mutating func firstTick(after inputs: [Input], atMost limit: Int? = nil, where holds: (Cluster) -> Bool) -> (number: Int, state: Cluster)?
-  {
-    for number in 0...(limit ?? Rehearsal(cluster).tickCountMax) {
-      if number == futures[inputs, default: []].count {
-        if isCutShort(inputs) { return nil }
-        rehearseTick(after: inputs)
-      }
-      if let state = futures[inputs]?[number], holds(state) { return (number, state) }
-    }
-    return nil
-  }
-
-  /// It runs to the end, so that one request's status does not depend on how far others have looked.
-  private mutating func lastState(after inputs: [Input]) -> Cluster? {
-    _ = firstTick(after: inputs) { _ in false }
-    return futures[inputs]?.last
-  }
-
-  private func isCutShort(_ inputs: [Input]) -> Bool {
-    futures[inputs]?.last?.eventCount ?? 0 >= cluster.eventCount + Rehearsal.eventCountMax
-  }
-
-  private mutating func rehearseTick(after inputs: [Input]) {
-    let previous = futures[inputs]?.last
-    var rehearsal = Rehearsal(previous ?? cluster.applying(inputs))
-    let armed = rehearsal.state.nodes.filter { $0.isAlive && $0.crashPoint != nil }.map { $0.id }
-    func next(in state: Cluster) -> Input? {
-      // An armed crash must not turn into a new fault.
-      if let crashed = armed.first(where: { state.running($0) == nil }) { return .restart(crashed) }
-      return state.awaitsTick ? nil : state.nextStepInput
-    }
-    if previous != nil { rehearsal.apply(.tick(nil)) }
-    rehearsal.run(until: { _ in false }, next: next)
-    if previous == nil && inputs.isEmpty { deliveries = rehearsal.inputs }
-    futures[inputs, default: []].append(rehearsal.state)
   }
 }
 

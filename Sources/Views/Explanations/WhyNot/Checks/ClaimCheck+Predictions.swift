@@ -26,7 +26,8 @@ extension ClaimCheck {
   }
 
   func cause(_ goal: Goal, _ faults: [Fault], _ isOnlyDelayed: Bool, _ proposer: NodeID?) -> Bool {
-    let search = CauseSearch(goal, in: cluster)
-    return search.helpsToRemove(faults) && isOnlyDelayed == (search.usualTicks != nil) && proposer == cluster.latestProposingFollower
+    var experiment = FaultExperiment(cluster, toward: goal)
+    return experiment.isStalled(goal, by: faults) && isOnlyDelayed == experiment.reaches(goal)
+      && proposer == cluster.latestProposingFollower
   }
 }

@@ -8,14 +8,14 @@ extension Question {
     let named = findings.stateClaims.compactMap { $0.namedFault }
     let suspects = cluster.faults + cluster.unusualTimings
     guard suspects.contains(where: { !named.contains($0) }) else { return }
-    let search = CauseSearch(findings.goal, in: cluster)
+    var experiment = FaultExperiment(cluster, toward: findings.goal)
     var causes: [Claim] = []
-    for faults in search.causes(among: suspects, besides: named) {
+    for faults in experiment.causes(stalling: findings.goal, among: suspects, besides: named) {
       causes += claims(faults)
       if case .slow(let link, _, _)? = faults.last { causes += facts(.slowRoundTrip(link: link)) }
       causes.append(
         .cause(
-          goal: findings.goal, faults: faults, isOnlyDelayed: search.usualTicks != nil, proposer: cluster.latestProposingFollower,
+          goal: findings.goal, faults: faults, isOnlyDelayed: experiment.reaches(findings.goal), proposer: cluster.latestProposingFollower,
           mustCatchUp: findings.goal.needsCatchingUp(in: cluster)))
     }
     if causes.isEmpty { return }

@@ -22,9 +22,7 @@ struct Remedy: Hashable, Sendable {
   ///   - action: Returns the next command to run when the cluster has settled without reaching the goal.
   static func find(in cluster: Cluster, goal: Goal, suspects: [Fault], isStrict: Bool, action: (Cluster) -> Input?) -> Remedy? {
     let all: [Fault] = cluster.faults
-    // First look for a remedy that leaves scheduled crashes in place. Cancelling a scheduled crash requires restarting the node, which then
-    // loses its pending reads and its leadership.
-    let harmless: [Fault] = all.filter { if case .armedCrash = $0 { false } else { true } }
+    let harmless: [Fault] = all.withoutArmedCrashes
     var tried: [[Fault]] = []
     var cost: Int = 0
     func attempt(_ faults: [Fault]) -> Remedy? {
@@ -72,7 +70,7 @@ struct Remedy: Hashable, Sendable {
   }
 
   func perform(on target: inout Rehearsal, goal: Goal) {
-    for input in Self.fixes(of: faults) { target.take(input) }
+    for input in faults.repairs { target.take(input) }
     for (pause, action) in zip(pauses, actions) {
       if pause > 0 { target.wait(ticks: pause) }
       target.take(action)
@@ -80,22 +78,9 @@ struct Remedy: Hashable, Sendable {
     target.wait(idleTicksMax: target.state.settings.heartbeatTicks + 1, until: goal.isDecided)
   }
 
-  /// The inputs that undo the faults. One command reconnects any number of links.
-  private static func fixes(of faults: [Fault]) -> [Input] {
-    var inputs: [Input] = []
-    for input in faults.flatMap({ $0.fix }) {
-      if case .reconnect(let links) = input, case .reconnect(let earlier)? = inputs.last {
-        inputs[inputs.count - 1] = .reconnect(earlier + links)
-      } else {
-        inputs.append(input)
-      }
-    }
-    return inputs
-  }
-
   private static func run(_ faults: [Fault], on start: Cluster, goal: Goal, cost: inout Int, next: (Cluster, [Input]) -> Input?) -> Remedy?
   {
-    var future = Rehearsal(start.applying(fixes(of: faults)))
+    var future = Rehearsal(start.applying(faults.repairs))
     var actions: [Input] = []
     var pauses: [Int] = []
     defer { cost += future.state.eventCount - start.eventCount }

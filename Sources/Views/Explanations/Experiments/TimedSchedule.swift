@@ -3,19 +3,6 @@ import Runs
 import Simulation
 
 extension Goal {
-  /// The number of ticks until the goal happens without some faults, or nil if it does not happen soon. For the fast track, the goal is a
-  /// fast commit.
-  func ticks(in cluster: Cluster, without faults: [Fault]) -> Int? {
-    func hasHappened(in state: Cluster) -> Bool {
-      guard subject == .fastTrack else { return isDecided(in: state) }
-      return state.commits.records.last.map { $0.event > cluster.eventCount && $0.track == .fast } ?? false
-    }
-    var future = Rehearsal(cluster.applying(faults.flatMap { $0.fix }))
-    var schedule = TimedSchedule(for: self, in: cluster, repaired: future.state)
-    let answer = future.run(until: hasHappened, next: { schedule.nextInput(in: $0) })
-    return answer == .reached ? future.tickCount : nil
-  }
-
   func needsCatchingUp(in cluster: Cluster) -> Bool {
     if case .elect(let node) = subject { cluster.isLogOutdated(at: node) } else { false }
   }
@@ -23,7 +10,7 @@ extension Goal {
 
 /// Makes a message wait for as many ticks as its link takes, so that slow links matter. The network's own order would let the old backlog
 /// delay a link that is no longer slow.
-private struct TimedSchedule {
+struct TimedSchedule {
   private let goal: Goal
   private let proposer: NodeID?
   private let tickMicroseconds: UInt64
@@ -42,14 +29,15 @@ private struct TimedSchedule {
 
   private func ticks(in microseconds: UInt64) -> Int { Int(clamping: microseconds / tickMicroseconds) }
 
-  mutating func nextInput(in state: Cluster) -> Input {
+  /// Nil ends the current tick.
+  mutating func nextInput(in state: Cluster) -> Input? {
     if let input = nextDueInput(in: state) { return input }
     if lastPromptTick != tick, let input = prompt(in: state) {
       lastPromptTick = tick
       return input
     }
     tick += 1
-    return .tick(nil)
+    return nil
   }
 
   /// The next write or delivery of the current tick.
