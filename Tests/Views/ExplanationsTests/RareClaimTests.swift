@@ -74,7 +74,7 @@ import Testing
     let (first, second) = ("campaign 1; campaign 3; deliver 1>2; deliver 2>1; crash 2", "restart 2; deliver 3>2; deliver 2>3")
     let (event, right) = try contrast("nodes=3 classic break=voteForgotten", "\(first); \(second)")
     guard case .withAllRules(let isComplete, let divergence?) = right else { throw Story.Missing(log: "\(right)") }
-    let wrong: [Contrast.Divergence?] = [
+    let wrong: [RunDifference.Divergence?] = [
       nil, .init(event: 1, here: divergence.here, there: divergence.there), .init(event: divergence.event, here: "S2 crashes", there: nil),
       .init(event: divergence.event, here: nil, there: divergence.here),
     ]

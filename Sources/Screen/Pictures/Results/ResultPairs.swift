@@ -18,8 +18,6 @@ package struct ResultPairs {
   }
 
   package var count: Int { pairs.count }
-  /// Whether even a single pair's notes do not fit.
-  package var cutsNotes: Bool { room.height < linesPerPair }
   package var legend: [StyledText] { drawing.legend }
 
   /// Puts a pair above the others, and returns whether it fits. The first always does.

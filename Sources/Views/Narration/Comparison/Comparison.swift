@@ -5,19 +5,11 @@ import TextFormats
 
 /// Two states of a run, side by side in words.
 package struct Comparison: Sendable {
-  package struct Topic: Hashable, Sendable {
-    package let heading: String
-    /// One for each state.
-    package let texts: [String]
-
-    package var differs: Bool { !texts[0].utf8.elementsEqual(texts[1].utf8) }
-  }
-
   package let title: String
   /// The names of the two states.
   package let names: [String]
   package let conclusion: String
-  package let topics: [Topic]
+  package let topics: [RunDifference.Topic]
   /// The first of two events, or the last event that two branches share.
   package let event: Int
 }
@@ -25,7 +17,7 @@ package struct Comparison: Sendable {
 extension Run {
   /// Compares the states after two events of the current branch, field by field.
   package func compare(_ event: Int, _ other: Int) -> Comparison {
-    let topics = differences(between: event, and: other).map { Comparison.Topic(heading: $0.subject, texts: [$0.one, $0.other]) }
+    let topics = RunDifference(from: moved(to: event), to: moved(to: other)).fields
     let conclusion = topics.isEmpty ? "The two states are identical." : "They differ in \(counted(topics.count, "field"))."
     return Comparison(
       title: "Events \(event) and \(other) of \(branches[branch].name)", names: ["event \(event)", "event \(other)"],
@@ -38,6 +30,12 @@ extension Run {
   package func compare(branch chosen: Branch.ID) -> Comparison? {
     let other = chosen == branch ? branches[branch].parent ?? revision?.source ?? branches.count - 1 : chosen
     guard other != branch, branches.indices.contains(other) else { return nil }
-    return BranchComparer(self, branches: [branch, other].sorted()).comparison
+    return RunDifference(from: end(of: min(branch, other)), to: end(of: max(branch, other))).comparison
+  }
+
+  private func end(of branch: Branch.ID) -> Run {
+    var end = self
+    end.checkout(branch)
+    return end
   }
 }

@@ -20,7 +20,7 @@ package struct WhatIf: Reviser {
   private let unchanged: ActionRepeater
   /// The one that is under way: first the new branch, and then trials with other message delays.
   private var repeater: ActionRepeater
-  private var branch: (repeater: ActionRepeater, changes: OutcomeChanges)?
+  private var branch: (repeater: ActionRepeater, changes: RunDifference)?
 
   /// An outcome that is a toss-up both ways survives so many more draws once in 256 times.
   private static let drawCount: Int = 4
@@ -104,21 +104,22 @@ package struct WhatIf: Reviser {
 
   /// Notes how the repetition has ended, and starts the next one if a difference is still in doubt.
   private mutating func finishRepetition() -> Run? {
-    func event(for old: Int) -> Int? { old <= lastSharedEvent ? old : repeater.newEvents[old] }
-    let end = repeater.run.cluster
-    var changes = branch?.changes ?? OutcomeChanges(from: original.cluster, to: end, comparesTerms: changesSettings, newEvent: event)
-    if branch != nil { changes.add(RunEnding(end, original: original.cluster, event: event)) }
+    let shared = lastSharedEvent
+    let newEvents = repeater.newEvents
+    func event(for old: Int) -> Int? { old <= shared ? old : newEvents[old] }
+    var changes = branch?.changes ?? RunDifference(from: original, to: repeater.run, newEvent: event)
+    if branch != nil { changes.addEnding(repeater.run.cluster, event: event) }
     let shown = branch?.repeater ?? repeater
     branch = (shown, changes)
     let draw = changes.newEndings.count
-    guard changes.hasDifference && draw <= Self.drawCount else { return result(of: shown, changes) }
+    guard changes.hasDifference(comparesTerms: changesSettings) && draw <= Self.drawCount else { return result(of: shown, changes) }
     repeater = (changes.awaitsOldEnding ? unchanged : changed).redrawn(draw)
     return nil
   }
 
-  private func result(of repeater: ActionRepeater, _ changes: OutcomeChanges) -> Run {
+  private func result(of repeater: ActionRepeater, _ changes: RunDifference) -> Run {
     var run = repeater.run
-    let clauses = changes.clauses + omissions(of: repeater)
+    let clauses = changes.clauses(comparesTerms: changesSettings) + omissions(of: repeater)
     let sentences = ["\(premise), \(clauses[0])."] + clauses.dropFirst().map { $0.asSentence + "." }
     let summary = sentences.joined(separator: " ")
     run.revision = Revision(command: command, origin: origin, source: original.branch, lastEvent: run.cursor, summary: summary)

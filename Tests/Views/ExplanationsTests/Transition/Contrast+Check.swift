@@ -17,11 +17,11 @@ extension Contrast {
       func records(_ event: Int) -> (EventRecord?, EventRecord?) {
         (broken.record(of: event), event == safe.impossible ? nil : safe.run.record(of: event))
       }
-      let first: Int? = (1...event).first { Set(Self.texts(records($0).0, broken)) != Set(Self.texts(records($0).1, broken)) }
+      let first: Int? = (1...event).first { Set(broken.texts(of: records($0).0)) != Set(broken.texts(of: records($0).1)) }
       guard let divergence, divergence.event == first else { return divergence == nil && first == nil }
       let (own, other): (EventRecord?, EventRecord?) = records(divergence.event)
-      return divergence.here.map { Self.texts(own, broken).contains($0) && !Self.texts(other, broken).contains($0) } != false
-        && divergence.there.map { Self.texts(other, safe.run).contains($0) && !Self.texts(own, safe.run).contains($0) } != false
+      return divergence.here.map { broken.texts(of: own).contains($0) && !broken.texts(of: other).contains($0) } != false
+        && divergence.there.map { safe.run.texts(of: other).contains($0) && !safe.run.texts(of: own).contains($0) } != false
     }
   }
 }

@@ -2,10 +2,27 @@ import Raft
 import Runs
 import Simulation
 
-/// Lists the differences between two cluster states. The nodes come first, then the network. The simulated time comes last, because it
-/// almost always differs.
-struct StateComparer {
-  private(set) var differences: [StateDifference] = []
+extension RunDifference {
+  /// Something about the two runs, in words.
+  package struct Topic: Hashable, Sendable {
+    package let heading: String
+    /// One for each run.
+    package let texts: [String]
+
+    package init(heading: String, texts: [String]) {
+      self.heading = heading
+      self.texts = texts
+    }
+
+    package var differs: Bool { !texts[0].utf8.elementsEqual(texts[1].utf8) }
+  }
+
+  /// The fields of state that differ. The nodes come first, then the network. The time comes last, because it almost always differs.
+  package var fields: [Topic] { FieldList(old.cluster, new.cluster, names: old.messageNames).differences }
+}
+
+private struct FieldList {
+  private(set) var differences: [RunDifference.Topic] = []
 
   init(_ one: Cluster, _ other: Cluster, names: MessageNames) {
     for id in Set((one.nodes + other.nodes).map { $0.id }).sorted() {
@@ -31,7 +48,8 @@ struct StateComparer {
   /// Records a field if its text differs between two states.
   private mutating func note<State>(_ node: NodeID?, _ field: String, _ one: State, _ other: State, _ text: (State) -> String) {
     let texts: [String] = [one, other].map(text).map { $0.isEmpty ? "none" : $0 }
-    if texts[0] != texts[1] { differences.append(StateDifference(node: node, field: field, one: texts[0], other: texts[1])) }
+    let heading: String = node.map { "\(nodeName($0)) \(field)" } ?? field
+    if texts[0] != texts[1] { differences.append(RunDifference.Topic(heading: heading, texts: texts)) }
   }
 
   private mutating func compare(_ one: SimulatedNode, _ other: SimulatedNode) {

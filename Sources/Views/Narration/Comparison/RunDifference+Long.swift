@@ -6,15 +6,8 @@ import Runs
 import Simulation
 import TextFormats
 
-/// Says where two branches part, who leads at their ends, and what became of each request.
-struct BranchComparer {
-  /// Pairs the requests of two branches: the second proposal of a value in one with its second proposal in the other.
-  private struct RequestKey: Hashable {
-    let value: EntryValue
-    let isRead: Bool
-    var number: Int = 0
-  }
-
+// The difference at full length: where two branches part, who leads at their ends, and what became of each request.
+extension RunDifference {
   private struct Fate: Equatable {
     let hasSucceeded: Bool
     let isLost: Bool
@@ -34,42 +27,30 @@ struct BranchComparer {
 
   private static let actionCountMax: Int = 4
 
-  /// Each branch at its last event.
-  private let ends: [Run]
-  private let lastSharedEvent: Int
-
-  init(_ run: Run, branches: [Branch.ID]) {
-    let ends = branches.map { branch in
-      var end = run
-      end.checkout(branch)
-      return end
-    }
-    self.ends = ends
-    let sameInputCount = (0..<ends[0].cursor).first { ends[0].input(of: $0 + 1) != ends[1].input(of: $0 + 1) } ?? ends[0].cursor
-    lastSharedEvent = ends[0].settings == ends[1].settings ? sameInputCount : 0
-  }
+  private var ends: [Run] { [old, new] }
 
   var comparison: Comparison {
     let names = ends.map { $0.branches[$0.branch].name }
+    let shared = lastSharedEvent
     let requests = requestTopics
     let all = requests.differing + requests.alike
-    var topics: [Comparison.Topic] = []
+    var topics: [Topic] = []
     if ends.contains(where: { !$0.cluster.violations.isEmpty }) { topics.append(topic("Safety", Self.safety)) }
     let settings = topic("Settings") { $0.settings.line }
-    topics.append(settings.differs ? settings : topic("They part after event \(lastSharedEvent)", parting))
+    topics.append(settings.differs ? settings : topic("They part after event \(shared)") { Self.parting(of: $0, after: shared) })
     topics.append(topic("Who leads", Self.leadership))
     return Comparison(
       title: "The ends of \(list(names))", names: names, conclusion: conclusion(differing: requests.differing.count, of: all.count),
-      topics: topics + all, event: lastSharedEvent)
+      topics: topics + all, event: shared)
   }
 
-  private func topic(_ heading: String, _ text: (Run) -> String) -> Comparison.Topic {
-    Comparison.Topic(heading: heading, texts: ends.map(text))
+  private func topic(_ heading: String, _ text: (Run) -> String) -> Topic {
+    Topic(heading: heading, texts: ends.map(text))
   }
 
   private func conclusion(differing count: Int, of total: Int) -> String {
     let leadership =
-      switch (ends[0].cluster.leader, ends[1].cluster.leader) {
+      switch (old.cluster.leader, new.cluster.leader) {
       case (nil, nil): "Neither has a leader"
       case (let one?, let other?): one == other ? "\(nodeName(one)) leads in both" : "The leaders differ"
       default: "Only one has a leader"
@@ -85,8 +66,8 @@ struct BranchComparer {
   }
 
   /// The first event that is the branch's own, and the actions after it.
-  private func parting(of end: Run) -> String {
-    let first = lastSharedEvent + 1
+  private static func parting(of end: Run, after shared: Int) -> String {
+    let first = shared + 1
     guard first <= end.cursor else { return "It ends there." }
     var steps = [first...first]
     for event in (first...end.cursor).dropFirst() {
@@ -125,39 +106,20 @@ struct BranchComparer {
   }
 
   /// A request ends alike if it has the same fate, on whichever track.
-  private var requestTopics: (differing: [Comparison.Topic], alike: [Comparison.Topic]) {
-    let keys = ends.map(Self.requestKeys)
-    let positions = keys.map { own in Dictionary(keepingFirst: own.indices.map { (own[$0], $0) }) }
-    var differing: [Comparison.Topic] = []
-    var alike: [Comparison.Topic] = []
-    for key in keys[0] + keys[1].filter({ positions[0][$0] == nil }) {
-      var texts: [String] = []
-      var fates: [Fate] = []
-      for (end, own) in zip(ends, positions) {
-        guard let position = own[key] else {
-          texts.append(key.isRead ? "Never asked." : "Never proposed.")
-          continue
-        }
-        texts.append(Self.fate(ofRequestAt: position, at: end))
-        fates.append(Fate(end.cluster.requestHistory.records[position]))
+  private var requestTopics: (differing: [Topic], alike: [Topic]) {
+    var differing: [Topic] = []
+    var alike: [Topic] = []
+    for key in keys {
+      let absence = key.isRead ? "Never asked." : "Never proposed."
+      let texts = zip(ends, oldEndings + newEndings).map { end, ending in
+        ending.positions[key].map { Self.fate(ofRequestAt: $0, at: end) } ?? absence
       }
       let name = (key.isRead ? "The read of " : "") + key.value.newsName
-      let topic = Comparison.Topic(heading: name + (key.number > 1 ? ", request \(key.number)" : ""), texts: texts)
-      let isAlike = fates.count == 2 && fates[0] == fates[1]
-      if isAlike { alike.append(topic) } else { differing.append(topic) }
+      let topic = Topic(heading: name + (key.number > 1 ? ", request \(key.number)" : ""), texts: texts)
+      let endsDifferently = differs { $0.request(key).map(Fate.init) }
+      if endsDifferently { differing.append(topic) } else { alike.append(topic) }
     }
     return (differing, alike.filter { $0.differs } + alike.filter { !$0.differs })
-  }
-
-  private static func requestKeys(at end: Run) -> [RequestKey] {
-    var counts: [RequestKey: Int] = [:]
-    return end.cluster.requestHistory.records.map { request in
-      var key = RequestKey(value: request.value, isRead: request.isRead)
-      let number = counts[key, default: 0] + 1
-      counts[key] = number
-      key.number = number
-      return key
-    }
   }
 
   private static func fate(ofRequestAt position: Int, at end: Run) -> String {
