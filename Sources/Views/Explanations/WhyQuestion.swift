@@ -8,7 +8,7 @@ package enum WhyQuestion: Hashable, Sendable {
   /// Asks why an event happened. `part` selects one of the event's lines, and nil selects all of them.
   case event(Int, part: Int?)
   /// Asks why something has not happened yet.
-  case notYet(WhyNot.Subject)
+  case notYet(GoalSubject)
 
   package static let usage =
     "why [EVENT[.PART]] | why not commit [INDEX] | why not elect [NODE] | why not read [NUMBER] | why not lag [NODE] | why not fast"
@@ -38,7 +38,7 @@ package enum WhyQuestion: Hashable, Sendable {
   }
 
   /// Parses the subject of `why not`: `commit 3`, `elect`, `lag S2`.
-  package static func subject(_ words: [String], in run: Run) throws(CommandFailure) -> WhyNot.Subject {
+  package static func subject(_ words: [String], in run: Run) throws(CommandFailure) -> GoalSubject {
     guard let subject = words.first, words.count <= 2 else { throw mistake(["not"] + words) }
     let number = words.count == 2 ? Int(words[1].drop { $0 == "S" || $0 == "s" }) : nil
     if words.count == 2 && (number ?? 0) < 1 { throw mistake(["not"] + words) }

@@ -70,7 +70,7 @@ struct AnswerWitness {
   }
 
   /// Checks the claim that a node cannot be elected, by trying a leadership transfer and several campaigns.
-  private static func election(of subject: WhyNot.Subject, _ run: Run) -> String? {
+  private static func election(of subject: GoalSubject, _ run: Run) -> String? {
     guard case .elect(let node) = subject else { return nil }
     // Over a link that loses some messages, an attempt can succeed by luck.
     if run.cluster.faults.contains(where: { if case .lossy(_, 1..<100) = $0 { true } else { false } }) { return nil }
@@ -89,7 +89,7 @@ struct AnswerWitness {
 
   /// Describes a value that the new leader replaced, and that was uncommitted in some node's log before the election. Returns nil if there
   /// is no such value.
-  private static func loss(by subject: WhyNot.Subject, _ before: Cluster, _ after: Cluster) -> String? {
+  private static func loss(by subject: GoalSubject, _ before: Cluster, _ after: Cluster) -> String? {
     guard case .elect(let id) = subject, let log = after.node(id)?.raft?.replica.log else { return nil }
     let leading = leader(of: before)?.raft?.replica.log
     for own in before.nodes.compactMap({ $0.raft?.replica.log }) where own.lastIndex > own.committed {
@@ -122,7 +122,7 @@ struct AnswerWitness {
 
   /// Returns the entry that a "why is this index not committed" question refers to. This is the leader's entry at that index. If there is
   /// no leader, it is the entry that the nodes store at that index, provided that they all store the same value.
-  private static func meant(by subject: WhyNot.Subject, in cluster: Cluster) -> Entry? {
+  private static func meant(by subject: GoalSubject, in cluster: Cluster) -> Entry? {
     guard case .commit(let index, nil) = subject else { return nil }
     if let leader = cluster.leader.flatMap(cluster.node) { return leader.raft?.replica.log.entry(at: index) }
     let held = cluster.nodes.flatMap(entries).filter { $0.index == index && !$0.data.isEmpty }
@@ -136,7 +136,7 @@ struct AnswerWitness {
   }
 
   /// The value that was committed instead of the expected one, if any.
-  private static func replacement(of meant: Entry?, _ subject: WhyNot.Subject, in cluster: Cluster) -> String? {
+  private static func replacement(of meant: Entry?, _ subject: GoalSubject, in cluster: Cluster) -> String? {
     guard case .commit(let index, _) = subject, let meant, let record = cluster.commits[index] else { return nil }
     return record.entry.data == meant.data ? nil : record.tag
   }
@@ -164,7 +164,7 @@ struct AnswerWitness {
     return isFollowed ? leader : nil
   }
 
-  static func hasHappened(_ subject: WhyNot.Subject, in cluster: Cluster) -> Bool {
+  static func hasHappened(_ subject: GoalSubject, in cluster: Cluster) -> Bool {
     let leader = leader(of: cluster)
     switch subject {
     case .commit(let index, let content): return cluster.commits[index].map { content == nil || $0.entry.content == content } ?? false

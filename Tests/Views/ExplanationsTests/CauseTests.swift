@@ -7,7 +7,7 @@ import Testing
 @testable import Explanations
 
 @Suite("A why-not answer leads with the cause") struct CauseTests {
-  private static let examples: [(cluster: String, lines: String, subject: WhyNot.Subject, phrases: [String])] = [
+  private static let examples: [(cluster: String, lines: String, subject: GoalSubject, phrases: [String])] = [
     ("classic prevote", "crash 1; latency 2-3 1200; play 300", .elect(2), ["takes 1200 ms", "a round trip outlasts the election timeout"]),
     (
       "classic prevote", "latency 1-2 9000; latency 2-3 9000; propose 1 x; play 30", .elect(2), ["could catch up, and then win an election"]
@@ -42,7 +42,7 @@ import Testing
   private struct Planting {
     let cluster: String
     let request: String
-    let subject: WhyNot.Subject
+    let subject: GoalSubject
     let fault: String
     let fixes: [String]
 
@@ -54,7 +54,7 @@ import Testing
       }
       let track = pick(["classic", "fast", "tuned"])
       cluster = "nodes=\(pick([2, 3, 3, 4, 5])) seed=\(seed) \(track) slow-disks " + pick(["", "prevote"])
-      var requests: [(String, WhyNot.Subject)] = [
+      var requests: [(String, GoalSubject)] = [
         ("propose \(pick([1, 2])) x", .commit(index: 2, content: nil)), ("campaign 2", .elect(2)), ("read \(pick([1, 2])) k", .read(1)),
         ("propose 1 x", .lag(2)),
       ]

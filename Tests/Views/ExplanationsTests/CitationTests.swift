@@ -33,11 +33,11 @@ import Testing
   @Test(
     "A why-not answer cites the rule that stands in the way",
     arguments: [
-      ("nodes=3 classic checkquorum", "tick", WhyNot.Subject.elect(2), Rule.leaderLease),
+      ("nodes=3 classic checkquorum", "tick", GoalSubject.elect(2), Rule.leaderLease),
       ("nodes=3 classic", "isolate 2; propose 1 x; settle; tick; heal", .elect(2), .electionRestriction),
       ("nodes=3 fast", "remove 3", .commit(index: 2, content: nil), .r6),
     ])
-  func question(cluster: String, lines: String, subject: WhyNot.Subject, rule: Rule) throws {
+  func question(cluster: String, lines: String, subject: GoalSubject, rule: Rule) throws {
     #expect(try Self.run(cluster, lines).whyNot(subject).rule == rule)
   }
 

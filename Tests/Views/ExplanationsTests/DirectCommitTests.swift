@@ -41,9 +41,9 @@ import Testing
     #expect(problems == [])
   }
 
-  private static let second: WhyNot.Subject = .commit(index: 2, content: nil)
-  private static let third: WhyNot.Subject = .commit(index: 3, content: nil)
-  private static let questions: [(cluster: String, lines: String, subject: WhyNot.Subject, text: String)] = [
+  private static let second: GoalSubject = .commit(index: 2, content: nil)
+  private static let third: GoalSubject = .commit(index: 3, content: nil)
+  private static let questions: [(cluster: String, lines: String, subject: GoalSubject, text: String)] = [
     ("nodes=5 direct", appended, second, "Acknowledgements at S3, for a direct commit: 2 of the 3 needed (S1 and S3)"),
     ("nodes=5 direct", appended + "; crash 1", second, "Or run `deliver "),
     ("nodes=5 direct", appended + "; drop all to 3; deliver all to 1", second, "copies are not resent"),
@@ -59,7 +59,7 @@ import Testing
     ("nodes=3 tuned prevote", "isolate 2; propose 2 x; play 300", second, "a proposal expires after two election timeouts"),
   ]
 
-  @Test(arguments: questions) func answersNameTheCause(cluster: String, lines: String, subject: WhyNot.Subject, text: String) throws {
+  @Test(arguments: questions) func answersNameTheCause(cluster: String, lines: String, subject: GoalSubject, text: String) throws {
     let run = try story(cluster, lines).run
     let answer = run.whyNot(subject)
     let printed = answer.lines.joined(separator: " ")

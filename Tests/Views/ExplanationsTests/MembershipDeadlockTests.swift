@@ -16,7 +16,7 @@ import Testing
 
   @Test("Every answer names the node that does not know of the commit") func survivor() throws {
     let run = try story("nodes=2 tuned direct prevote checkquorum drop-when-down", Self.removedLeader).run
-    for subject in [WhyNot.Subject.elect(1), .elect(2), .commit(index: 3, content: nil)] {
+    for subject in [GoalSubject.elect(1), .elect(2), .commit(index: 3, content: nil)] {
       let headline = run.whyNot(subject).headline
       #expect(headline.contains("does not know that index 2, the membership change ‘remove S1’, is committed"))
       #expect(headline.contains("`share-commit`"))

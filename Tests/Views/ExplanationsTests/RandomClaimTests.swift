@@ -129,9 +129,9 @@ struct RandomRun {
   }
 
   /// One "why not" question of each kind that applies to the cluster.
-  var questions: [WhyNot.Subject] {
+  var questions: [GoalSubject] {
     let node = run.cluster.nodes[Int(run.settings.seed / 3) % run.cluster.nodes.count].id
-    let read = run.cluster.nodes.flatMap(\.reads).first.map { WhyNot.Subject.read($0.number) }
+    let read = run.cluster.nodes.flatMap(\.reads).first.map { GoalSubject.read($0.number) }
     return [.commit(index: run.cluster.commits.lastIndex + 1, content: nil), .elect(node), .lag(node)]
       + [read, run.settings.fastPath ? .fastTrack : nil].compactMap { $0 }
   }

@@ -6,7 +6,7 @@ import Testing
 @testable import Explanations
 
 @Suite("What waiting achieves") struct WaitingTests {
-  private func answer(_ cluster: String, _ lines: String, _ subject: WhyNot.Subject) throws -> WhyNot {
+  private func answer(_ cluster: String, _ lines: String, _ subject: GoalSubject) throws -> WhyNot {
     try Story(cluster, lines.replacing("; ", with: "\n")).run.whyNot(subject)
   }
 
@@ -30,7 +30,7 @@ import Testing
       campaign 1; settle; snapshot 1; compact 1; apply 1 off; add 2; propose 1 x; persist 1; persist 1; apply 1 on
       crash 1; restart 1; play 300
       """
-    for subject in [WhyNot.Subject.commit(index: 4, content: nil), .lag(2), .fastTrack] {
+    for subject in [GoalSubject.commit(index: 4, content: nil), .lag(2), .fastTrack] {
       let headline = try answer("nodes=1 tuned slow-disks", lines, subject).headline
       #expect(headline.contains("A snapshot and a commit wait for each other: S2 needs S1's snapshot at index 3"), "\(headline)")
     }

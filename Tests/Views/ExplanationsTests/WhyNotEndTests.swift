@@ -11,7 +11,7 @@ import Testing
   struct Case: Sendable, CustomTestStringConvertible {
     var cluster = "nodes=3 classic"
     let lines: String
-    let subject: WhyNot.Subject
+    let subject: GoalSubject
     /// Whether some set of deliveries and writes reaches the goal.
     var isPossible = true
     /// Phrases that must appear in the answer. The phrases in `absent` must not appear.
@@ -137,7 +137,7 @@ import Testing
     #expect(witness.counts["sets", default: 0] > 5 && witness.counts["none", default: 0] > 0, "\(witness.counts)")
   }
 
-  private static func subject(_ turn: Int, in cluster: Cluster) -> WhyNot.Subject {
+  private static func subject(_ turn: Int, in cluster: Cluster) -> GoalSubject {
     let node = NodeID(1 + turn % cluster.nodes.count)
     switch turn % 5 {
     case 0: return .commit(index: cluster.commits.lastIndex + 1, content: nil)

@@ -8,7 +8,7 @@ import Testing
 
 /// Commits, elections, reads and lagging nodes that are blocked by a disk, a link, an application or a deposed leader.
 @Suite("Obstacles of every kind") struct WhyNotKindTests {
-  private func answer(_ setup: String, _ lines: String, _ subject: WhyNot.Subject) throws -> WhyNot {
+  private func answer(_ setup: String, _ lines: String, _ subject: GoalSubject) throws -> WhyNot {
     let story = try Story(setup, lines.replacingOccurrences(of: "; ", with: "\n"))
     return story.run.whyNot(subject)
   }
@@ -16,7 +16,7 @@ import Testing
   private func text(_ answer: WhyNot) -> String { answer.lines.joined(separator: "\n") }
 
   /// Follows the first suggested solution, and returns whether it reaches the goal.
-  private func works(_ setup: String, _ lines: String, _ subject: WhyNot.Subject) throws -> Bool {
+  private func works(_ setup: String, _ lines: String, _ subject: GoalSubject) throws -> Bool {
     var run = try Story(setup, lines.replacingOccurrences(of: "; ", with: "\n")).run
     let answer = run.whyNot(subject)
     for input in answer.opening { run.apply(input) }

@@ -153,12 +153,12 @@ import Testing
     #expect(kinds.count == 3, "\(kinds)")
   }
 
-  private func subjects(_ run: Run) -> [WhyNot.Subject] {
+  private func subjects(_ run: Run) -> [GoalSubject] {
     let next = run.cluster.commits.lastIndex + 1
     return [.commit(index: next, content: nil), .elect(run.cluster.nodes[run.cursor % run.cluster.nodes.count].id), .fastTrack]
   }
 
-  private func hasHappened(_ subject: WhyNot.Subject, in run: Run) -> Bool { AnswerWitness.hasHappened(subject, in: run.cluster) }
+  private func hasHappened(_ subject: GoalSubject, in run: Run) -> Bool { AnswerWitness.hasHappened(subject, in: run.cluster) }
 
   private func check(_ way: WhyNot.Solution, of answer: WhyNot, in start: Run) -> String? {
     var run = start

@@ -4,18 +4,6 @@ import Simulation
 
 /// Why something has not happened yet, and what would make it happen. All of its text is rendered from ``Claim`` values.
 package struct WhyNot: Hashable, Sendable {
-  package enum Subject: Hashable, Sendable {
-    /// The index commits with the given content ID, or with any value if `content` is nil.
-    case commit(index: LogIndex, content: ContentID?)
-    case elect(NodeID)
-    /// The fast track opens.
-    case fastTrack
-    /// The read with this number is answered.
-    case read(Int)
-    /// A node catches up with the leader.
-    case lag(NodeID)
-  }
-
   /// The delivery of a message, or the completion of writes on a slow disk.
   package struct Step: Hashable, Sendable {
     /// The message to deliver. Nil if the step completes disk writes instead.
@@ -86,7 +74,7 @@ package struct WhyNot: Hashable, Sendable {
     package var sentence: String { "\(nodeName(node))\(startsWithVerb ? "" : ":") \(text)" }
   }
 
-  package var subject: Subject
+  package var subject: GoalSubject
   /// For a question about a commit, the entry that is expected to commit. Nil if any value will do.
   package var expected: Entry?
   package var hasHappened: Bool

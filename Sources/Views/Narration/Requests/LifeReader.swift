@@ -122,7 +122,7 @@ extension LifeReader {
   package func isCopy(_ entry: Entry) -> Bool { request.isCopy(entry) }
 
   /// The "why not" question that is about this request.
-  package func question(in run: Run) -> WhyNot.Subject? {
+  package func question(in run: Run) -> GoalSubject? {
     guard let request = request(in: run) else { return nil }
     if case .read(let number) = request.subject { return .read(number) }
     let isUntold = request.isCommitted && run.cluster.running(request.node)?.knownCommit ?? 0 < request.index

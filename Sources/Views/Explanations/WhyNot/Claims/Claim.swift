@@ -8,7 +8,7 @@ import Simulation
 indirect enum Claim: Hashable, Sendable {
   // MARK: Nodes, links and messages
 
-  case notYet(subject: WhyNot.Subject)
+  case notYet(subject: GoalSubject)
   case noSuchNode(node: NodeID)
   case unrecorded(node: NodeID)
   case fault(fault: Fault)

@@ -3,7 +3,7 @@ import Simulation
 
 // The results of experiments on copies of the cluster.
 extension Wording {
-  static func hope(for subject: WhyNot.Subject, at proposer: NodeID?, mustCatchUp: Bool) -> String {
+  static func hope(for subject: GoalSubject, at proposer: NodeID?, mustCatchUp: Bool) -> String {
     switch subject {
     case .commit(let index, _): "index \(index) would commit"
     case .elect(let node): "\(nodeName(node)) could \(mustCatchUp ? "catch up, and then " : "")win an election"

@@ -231,7 +231,7 @@ struct Wording {
     }
   }
 
-  private func notYet(_ subject: WhyNot.Subject) -> Phrase {
+  private func notYet(_ subject: GoalSubject) -> Phrase {
     switch subject {
     case .commit(let index, let content):
       (nil, content.map { "\(explainer.quoted($0)) is not committed at index \(index)" } ?? "index \(index) is not committed")

@@ -189,7 +189,7 @@ extension Run {
   /// Explains why `subject` has not happened as of the cursor or, if it has, when it happened.
   ///
   /// - Complexity: runs the core on copies of the cluster, for a bounded number of events.
-  package func whyNot(_ subject: WhyNot.Subject) -> WhyNot {
+  package func whyNot(_ subject: GoalSubject) -> WhyNot {
     switch subject {
     case .commit(let index, let content): CommitQuestion(cluster: cluster, index: index, content: content).answer(in: self)
     case .elect(let node): ElectQuestion(cluster: cluster, id: node).answer(in: self)
@@ -201,7 +201,7 @@ extension Run {
 
   /// Returns the "why not" questions that apply at the cursor, most relevant first. Questions about elections, lag and reads are asked
   /// about `node` where possible.
-  package func openQuestions(about node: NodeID) -> [WhyNot.Subject] {
+  package func openQuestions(about node: NodeID) -> [GoalSubject] {
     let next: LogIndex = (cluster.leader.flatMap(cluster.node)?.knownCommit ?? cluster.commits.lastIndex) + 1
     let isProposed: Bool =
       cluster.nodes.contains { $0.lastLogIndex >= next || $0.slotEntries.contains { $0.index >= next } }

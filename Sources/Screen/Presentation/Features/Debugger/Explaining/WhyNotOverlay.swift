@@ -26,7 +26,7 @@ struct WhyNotOverlay: ListDialog {
 
   private static let waitingCountMax: Int = 100
 
-  private var subjects: [WhyNot.Subject]
+  private var subjects: [GoalSubject]
   /// The answer about the selected subject. Each takes a search, so the others wait until they are selected.
   private var subject: WhyNot
   private var waiting: (texts: [String], omittedCount: Int)
@@ -38,7 +38,7 @@ struct WhyNotOverlay: ListDialog {
   var cursor = ListCursor()
 
   /// - Parameter kept: A subject to stay with, so that the user sees it happen.
-  private init(_ run: Run, keeping kept: WhyNot.Subject? = nil, _ context: RenderContext) {
+  private init(_ run: Run, keeping kept: GoalSubject? = nil, _ context: RenderContext) {
     let open = Self.questions(in: run, context)
     let selected = kept ?? open[0]
     subjects = open.contains(selected) ? open : [selected] + open
@@ -49,7 +49,7 @@ struct WhyNotOverlay: ListDialog {
   }
 
   /// The followed request's question comes first, in place of any other by the same name.
-  private static func questions(in run: Run, _ context: RenderContext) -> [WhyNot.Subject] {
+  private static func questions(in run: Run, _ context: RenderContext) -> [GoalSubject] {
     let open = run.openQuestions(about: context.ui.selectedNode)
     guard let own = context.followed?.reader.question(in: run) else { return open }
     return [own] + open.filter { name(of: $0) != name(of: own) }
@@ -144,7 +144,7 @@ struct WhyNotOverlay: ListDialog {
     return lines.map { DialogLine.item($0) } + [.reason(StyledText("Then \(advice.outcome)."))]
   }
 
-  private static func name(of subject: WhyNot.Subject) -> String {
+  private static func name(of subject: GoalSubject) -> String {
     switch subject {
     case .commit(let index, _): "commit \(index)"
     case .elect(let node): "elect \(nodeName(node))"
