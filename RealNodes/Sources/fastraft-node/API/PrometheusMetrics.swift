@@ -46,7 +46,8 @@ final class PrometheusMetrics: MetricsFactory {
     "raft_classic_proposals_total": "Proposals that could not use the fast track, by reason.",
     "raft_commit_index": "The index of the last entry that is known to be committed.",
     "raft_commits_total": "Entries committed as leader, by track. An entry may count on both.",
-    "raft_direct_commits_total": "Entries that this node committed directly as a follower, by evidence.",
+    "raft_direct_commits_total":
+      "Entries that this node committed directly as a follower, by whether it counted votes or acknowledgements.",
     "raft_eager_appends_total": "Indexes that the leader decided at once. They can still commit on the fast track.",
     "raft_elections_total": "Elections started by this node.",
     "raft_fall_backs_total": "Indexes decided without a quorum of votes, other than eager appends, by cause.",
@@ -66,7 +67,7 @@ final class PrometheusMetrics: MetricsFactory {
     "raft_sync_duration_seconds": "The time to write to the log and sync it.",
     "raft_term": "The current term.",
     "raft_unapplied_entries": "Entries that are committed but not yet applied.",
-    "raft_unstored_addresses": "Members that last called this node from another address than the one in the log, or a moved sole voter.",
+    "raft_unstored_addresses": "Members that seem to have moved, and whose new address the cluster has not stored.",
   ]
 
   private let families: Mutex<[String: Family]> = Mutex([:])

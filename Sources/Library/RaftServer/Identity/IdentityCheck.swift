@@ -1,7 +1,7 @@
 #if RealNodes
   import Raft
 
-  /// Judges a peer's credentials by what this node knows. The rules are under "Who may stop whom" in
+  /// Judges a peer's credentials by what this node knows. The rules are under "Lost state" in
   /// Documentation/Internals/NodeIdentity.md.
   ///
   /// A *witness* is a peer that remembers another data directory for this node's ID. Either this node has lost its directory, or the

@@ -26,7 +26,7 @@ extension Expectation {
     ("messages COUNT [KIND] [from NODE] [to NODE]", "COUNT matching messages are in flight"),
     ("fast-track open|closed", "the leader's fast track is open, or is closed"),
     ("violation [NAME]", "a safety property has been broken: any, or the one named"),
-    ("members NODE NODE …", "the other nodes listed are the voters in the first node's configuration (its incoming half, if joint)"),
+    ("members NODE NODE …", "the first node's configuration has the remaining nodes as its voters (in its incoming half, if joint)"),
     ("commit NODE INDEX", "the node's classic commit index equals INDEX"),
     ("progress NODE INDEX", "the leader's match index for the node equals INDEX"),
     ("unanswered NODE KEY", "a read of the key is pending at the node"),

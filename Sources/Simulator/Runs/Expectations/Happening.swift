@@ -95,7 +95,7 @@ extension Happening.Kind {
     case .overwritten: "a node has given up a value in its log or a slot, because the leader's log differs"
     case .truncated: "a follower has dropped leader-approved entries from the end of its log"
     case .retried: "a proposer has sent a value again, because another value took its index"
-    case .moved: "a leader has appended a value at a later index, because another value took its own"
+    case .moved: "a leader has appended a value at a later index, because another value took its original index"
     case .lost: "a request can no longer succeed. The node is the one that got the request"
     case .duplicated: "a request has been committed at a second index. The node is the one that got the request"
     case .splitVote: "no candidate could win a term with the voters in its reach. The node is one of the candidates"

@@ -2,9 +2,7 @@ import Simulation
 
 /// Parses a `SETTING=VALUE` override for one node, such as `prevote=on` or `inflight=2`.
 package struct SettingParameter: InputParameter {
-  package var usage: String {
-    "prevote=on|off checkquorum=on|off direct=on|off inflight=MESSAGES inflight-bytes=BYTES uncommitted=BYTES, one of them"
-  }
+  package var usage: String { "SETTING=VALUE" }
   package var words: [WordKind] {
     let switches = NodeSetting.Name.allCases.filter { NodeSetting($0, 0).isSwitch }
     return [.examples(switches.flatMap { Self.examples(of: $0) })]

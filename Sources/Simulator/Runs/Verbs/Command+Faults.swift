@@ -61,9 +61,9 @@ extension Command {
   ) { if case .setClock(let node, let percent) = $0 { (node, percent) } else { nil } }
 
   package static let configure = TypedVerb(
-    "configure", Pair(.node(.known), .setting), help: "changes one setting of the node. The change takes effect at its next restart",
-    codes: 56,
-    input: Input.configure,
+    "configure", Pair(.node(.known), .setting),
+    help: "changes one setting of the node, such as prevote=on, eager=off or inflight=2. The change takes effect at its next restart",
+    codes: 56, input: Input.configure,
     condition: { run, arguments throws(CommandFailure) in
       if let validationError = run.cluster.validationError(to: arguments.1) { throw CommandFailure(.impossible, validationError) }
       return true

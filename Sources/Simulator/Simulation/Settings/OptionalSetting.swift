@@ -100,7 +100,7 @@ package enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
     case .avoidDelays:
       Declaration(
         name: "avoid-delays", label: "avoiding delays",
-        help: "Moves survive a failover, large values are sent at once, and a slow disk does not multiply appends.",
+        help: "A new leader moves losers too, large values are sent at once, and a slow disk does not multiply appends.",
         isOn: { $0.rules.avoidsDelays }, set: { $0.rules.avoidsDelays = $1 },
         guards: [.movesOfferedWithoutQuorum, .silenceAllowsMoves, .wholeWindowResent],
         guardsNeed: OptionalSettings(OptionalSettings.tuned.enabled + [.direct, .moveLosers]), needsFastTrack: false)

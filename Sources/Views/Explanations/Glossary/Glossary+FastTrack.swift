@@ -49,7 +49,7 @@ extension Glossary {
     Entry(
       "decide", aliases: ["decision", "decided"],
       "The leader chooses the value for an index once a classic quorum has voted. It appends the value with the most votes to "
-        + "its log. That alone does not commit the value.",
+        + "its log. That alone does not commit the value. With the recommended settings, it appends the first proposal that arrives.",
       related: ["tally", "fast commit"], rules: [.r4]),
     Entry(
       "fast commit",
@@ -92,7 +92,8 @@ extension Glossary {
     Entry(
       "recovery",
       "A new leader's first task. The voters report their entries, and the leader keeps every value that may have been "
-        + "committed, up to the first index with no reports. The recovery view shows this.", related: ["hint", "re-stamp"],
+        + "committed, up to the first index with no reports. With the recommended settings, it stops at the first index where no value "
+        + "is reported by more than half of the voters. The recovery view shows this.", related: ["hint", "re-stamp"],
       rules: [.r10]),
     Entry(
       "hint", aliases: ["report"],
@@ -110,8 +111,8 @@ extension Glossary {
       related: ["hint"], rules: [.r7]),
     Entry(
       "direct commit", aliases: ["direct commits"],
-      "With the setting `direct`, voters copy their acknowledgements and votes to the proposer. If the leader's append allows it, "
-        + "the proposer counts those copies and commits without waiting for the leader's commit index.",
+      "With the setting `direct`, voters copy their acknowledgements and votes to the proposer. "
+        + "The proposer counts those copies and commits without waiting for the leader's commit index.",
       related: ["fast commit index"], rules: [.e6]),
     Entry(
       "up to date",

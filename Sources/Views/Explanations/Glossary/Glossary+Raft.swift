@@ -148,7 +148,6 @@ extension Glossary {
     Entry(
       "message delay", aliases: ["delay"],
       "The time that one message takes from node to node. Delays are counted along the chain of messages that led to an event. "
-        + "After a wait for a timer, the count goes on from the longest chain before it. "
         + "The leader commits a follower's proposal after two delays on the fast track, or three on the classic track.",
       related: ["fast track", "classic track"]),
   ]
