@@ -42,6 +42,9 @@ import Testing
       let first = draws.next(below: model.count + 1)
       let last = first + draws.next(below: model.count - first + 1)
       #expect(paged.elements(in: first..<last) == Array(model[first..<last]))
+      if let old = kept.last {
+        #expect(paged.commonPrefixCount(with: old.paged) == zip(model, old.model).prefix { $0 == $1 }.count)
+      }
       if step % 50 == 0 { kept.append((model, paged)) }
     }
     for copy in kept {

@@ -5,6 +5,10 @@ import Simulation
 import Testing
 
 /// A checker that cannot fail proves nothing, so each is tested with one history that violates its property and one that does not.
+extension PagedArray: ExpressibleByArrayLiteral {
+  @usableFromInline package init(arrayLiteral elements: Element...) { self.init(elements) }
+}
+
 @Suite("Safety checkers") struct CheckerTests {
   private func content(_ sequence: UInt64) -> ContentID { ContentID(node: 2, incarnation: 1, sequence: sequence) }
 
@@ -57,6 +61,21 @@ import Testing
     #expect(broken(by: [committed, .elected(2, term: 2, firstIndex: 3, log: [])]) == [])
     #expect(broken(by: [committed, .elected(2, term: 2, firstIndex: 2, log: [])]) == ["leader-completeness"])
     #expect(broken(by: [committed, .elected(2, term: 2, firstIndex: 2, log: [entry(2, 2, "b", 2)])]) == ["leader-completeness"])
+  }
+
+  @Test("A node that is elected again is checked wherever its log has changed, or more has committed") func secondElection() {
+    let log = (1...200).map { entry(LogIndex($0), 1, "v\($0)", UInt64($0)) }
+    let commits = log.map { Observation.committed(1, $0, term: 1) }
+    func elected(_ term: Term, _ log: [Entry]) -> Observation { .elected(2, term: term, firstIndex: 1, log: PagedArray(log)) }
+    #expect(broken(by: commits + [elected(2, log), elected(3, log)]) == [])
+    for position in [0, 63, 64, 199] {
+      var changed = log
+      changed[position] = entry(LogIndex(position + 1), 2, "other", 999)
+      #expect(broken(by: commits + [elected(2, log), elected(3, changed)]) == ["leader-completeness"])
+      #expect(broken(by: commits + [elected(2, log), elected(3, Array(log[..<position]))]) == ["leader-completeness"])
+      let later = Observation.committed(3, log[position], term: 3)
+      #expect(broken(by: commits[..<position] + [elected(2, changed), later, elected(4, changed)]) == ["leader-completeness"])
+    }
   }
 
   @Test("A deposed leader commits an entry that its successor lacks") func lateCommit() {

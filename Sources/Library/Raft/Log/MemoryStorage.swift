@@ -14,6 +14,13 @@ public struct MemoryStorage: Storage, Hashable {
   /// `log[0]` is a dummy entry for the last compacted index. The log is paged so that copies share their common prefix.
   private var log = PagedArray([Entry()])
 
+  /// The entries from ``firstIndex()`` on, in pages that they share with this storage.
+  package var sharedEntries: PagedArray<Entry> {
+    var entries = log
+    entries.removeFirst(1)
+    return entries
+  }
+
   /// Creates empty storage for a new node. It has no members until a snapshot or configuration change adds them.
   public init() {}
 

@@ -104,6 +104,18 @@ extension PagedArray: Sendable where Element: Sendable {}
 extension PagedArray: Equatable where Element: Equatable {
   @usableFromInline
   package static func == (left: Self, right: Self) -> Bool { left.count == right.count && left.elementsEqual(right) }
+
+  /// The number of equal elements at the start of both arrays. A page that they share takes constant time.
+  package func commonPrefixCount(with other: Self) -> Int {
+    let limit = Swift.min(count, other.count)
+    var sameCount = 0
+    if skipped == other.skipped {
+      let samePageCount = zip(pages, other.pages).prefix { $0 == $1 }.count
+      sameCount = Swift.min(Swift.max((samePageCount << Self.pageShift) - skipped, 0), limit)
+    }
+    while sameCount < limit && self[sameCount] == other[sameCount] { sameCount += 1 }
+    return sameCount
+  }
 }
 
 extension PagedArray: Hashable where Element: Hashable {

@@ -11,7 +11,7 @@
 package struct RaftLog: Sendable {
   /// The stable part of the log, which the application writes.
   package internal(set) var storage: AnyStorage
-  var unstable: Unstable
+  package var unstable: Unstable
   /// A cache of the end of `storage`, which is dropped once its entries are applied or replaced.
   private var lastWritten = WrittenBatch()
   private(set) var confChanges: ConfChangeIndexes

@@ -19,6 +19,8 @@ package struct Branch: Hashable, Sendable {
   package internal(set) var ownMilestones: [Milestone] = []
   /// The marks of those milestones. The timeline reads tens of thousands of them for each frame, so they lie close together.
   var ownMarks: [MilestoneMark] = []
+  /// The milestones that are faults or repairs. Each request's result asks about them, and must not read the others.
+  var ownFaultsAndRepairs: [Milestone] = []
 
   /// The events after the fork whose input was impossible, in order.
   var rejectedEvents: [Int] = []

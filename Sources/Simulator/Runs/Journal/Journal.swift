@@ -36,12 +36,12 @@ struct Journal: Hashable, Sendable {
   }
 
   /// Returns the milestones of a range of events, in time proportional to their number.
-  func milestones(of branch: Branch.ID, in events: ClosedRange<Int>) -> [Milestone] {
+  func milestones(of branch: Branch.ID, in events: ClosedRange<Int>, among list: (Branch) -> [Milestone]) -> [Milestone] {
     let line = branches[branch]
-    let own = line.ownMilestones
+    let own = list(line)
     let found = Array(own[own.position(ofFirstAfter: events.lowerBound - 1)..<own.position(ofFirstAfter: events.upperBound)])
     guard let parent = line.parent, events.lowerBound <= line.forkEvent else { return found }
-    return milestones(of: parent, in: events.lowerBound...min(events.upperBound, line.forkEvent)) + found
+    return milestones(of: parent, in: events.lowerBound...min(events.upperBound, line.forkEvent), among: list) + found
   }
 
   /// Returns the last of the most important milestones in each range of events. The ranges must be in order, without gaps.
@@ -110,7 +110,9 @@ struct Journal: Hashable, Sendable {
     if record.developments.isEmpty { return record }
     branches[branch].ownOccurrences += Occurrence.all(in: record, leadingTo: state)
     for development in record.developments {
-      branches[branch].ownMilestones.append(Milestone(event: event, development))
+      let milestone = Milestone(event: event, development)
+      branches[branch].ownMilestones.append(milestone)
+      if milestone.kind == .fault || milestone.kind == .heal { branches[branch].ownFaultsAndRepairs.append(milestone) }
       branches[branch].ownMarks.append(MilestoneMark(event: event, rawKind: development.kind.rawValue))
     }
     return record

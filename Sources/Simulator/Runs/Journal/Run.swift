@@ -77,7 +77,11 @@ package struct Run: Sendable {
   /// The events of the current branch that are marked on the timeline, in order.
   package var milestones: [Milestone] { journal.milestones(of: branch) }
 
-  package func milestones(in events: ClosedRange<Int>) -> [Milestone] { journal.milestones(of: branch, in: events) }
+  package func milestones(in events: ClosedRange<Int>) -> [Milestone] { journal.milestones(of: branch, in: events) { $0.ownMilestones } }
+
+  package func faultsAndRepairs(in events: ClosedRange<Int>) -> [Milestone] {
+    journal.milestones(of: branch, in: events) { $0.ownFaultsAndRepairs }
+  }
 
   /// The last of the most important milestones in each range of events that has any.
   package func topMilestones(in ranges: [ClosedRange<Int>], importance: (ChangeKind) -> Int) -> [MilestoneMark] {

@@ -1,4 +1,5 @@
 import Raft
+import TextFormats
 
 /// A pending linearizable read. It first obtains a read index from the leader, then waits for the application to reach that index.
 package struct ReadRequest: Hashable, Sendable {
@@ -22,6 +23,16 @@ package struct ReadRequest: Hashable, Sendable {
     var writer = ByteWriter()
     writer.write(number: UInt64(number))
     return writer.bytes
+  }
+}
+
+extension [ReadRequest] {
+  /// Finds the read that has a context, among reads in the order of their numbers.
+  func position(ofContext context: [UInt8]?) -> Int? {
+    var reader = ByteReader(context ?? [])
+    guard let number = reader.readNumber() else { return nil }
+    let position = partitionPoint { UInt64($0.number) >= number }
+    return position < count && self[position].context == context ? position : nil
   }
 }
 

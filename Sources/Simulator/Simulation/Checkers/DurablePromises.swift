@@ -37,14 +37,12 @@ struct DurablePromises: Checker {
   }
 
   private var leaderLogs = PagedDictionary<Term, LeaderLog>()
-  private var lastElectedLog = PagedArray<Entry>()
   private var campaigns: [NodeID: Campaign] = [:]
 
   mutating func check(_ observation: Observation) -> String? {
     switch observation {
     case .elected(let node, let term, let firstIndex, let log):
-      lastElectedLog = lastElectedLog.replaced(by: log)
-      leaderLogs[term] = LeaderLog(leader: node, firstIndex: firstIndex, entries: lastElectedLog)
+      leaderLogs[term] = LeaderLog(leader: node, firstIndex: firstIndex, entries: log)
       return nil
     case .appended(let node, _, let entries):
       note(entries, of: node)

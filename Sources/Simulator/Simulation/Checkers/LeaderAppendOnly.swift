@@ -14,8 +14,6 @@ struct LeaderAppendOnly: Checker {
   }
 
   private var leaderLogs: [NodeID: LeaderLog] = [:]
-  /// Later logs share its storage.
-  private var longestLog = PagedArray<Entry>()
 
   mutating func check(_ observation: Observation) -> String? {
     switch observation {
@@ -24,29 +22,33 @@ struct LeaderAppendOnly: Checker {
       return nil
     case .led(let node, let term, let entries):
       guard let first = entries.first else { return nil }
-      return note(node, term, firstIndex: first.index, entries)
-    case .elected(let node, let term, let firstIndex, let log): return note(node, term, firstIndex: firstIndex, log)
+      if isFollowed(node, in: term, from: first.index) { return note(entries, of: node, in: term) }
+      return replaceLog(of: node, with: LeaderLog(term: term, firstIndex: first.index, log: PagedArray(entries)))
+    case .elected(let node, let term, let firstIndex, let log):
+      if isFollowed(node, in: term, from: firstIndex) { return note(Array(log), of: node, in: term) }
+      return replaceLog(of: node, with: LeaderLog(term: term, firstIndex: firstIndex, log: log))
     default: return nil
     }
   }
 
-  private mutating func note(_ node: NodeID, _ term: Term, firstIndex: LogIndex, _ entries: [Entry]) -> String? {
-    guard let seen = leaderLogs[node], seen.term == term, seen.firstIndex <= firstIndex else {
-      // Replace the checker's copy of the leader's log with these entries. If the old copy is from the same term, check that the two agree
-      // wherever they overlap.
-      let before = leaderLogs[node]
-      let log = longestLog.replaced(by: entries)
-      if log.count >= longestLog.count { longestLog = log }
-      leaderLogs[node] = LeaderLog(term: term, firstIndex: firstIndex, log: log)
-      guard let before, before.term == term else { return nil }
-      return note(node, term, firstIndex: before.firstIndex, Array(before.log))
-    }
+  private func isFollowed(_ node: NodeID, in term: Term, from index: LogIndex) -> Bool {
+    leaderLogs[node].map { $0.term == term && $0.firstIndex <= index } ?? false
+  }
+
+  /// If the old copy is from the same term, checks that the two agree wherever they overlap.
+  private mutating func replaceLog(of node: NodeID, with new: LeaderLog) -> String? {
+    guard let old = leaderLogs.updateValue(new, forKey: node), old.term == new.term else { return nil }
+    return note(Array(old.log), of: node, in: new.term)
+  }
+
+  private mutating func note(_ entries: [Entry], of node: NodeID, in term: Term) -> String? {
+    guard let firstIndex = leaderLogs[node]?.firstIndex else { return nil }
     for entry in entries {
-      let position = Int(entry.index - seen.firstIndex)
+      let position = Int(entry.index - firstIndex)
       let count = leaderLogs[node]?.log.count ?? 0
       if position > count {
         return "\(nodeName(node)), the leader of term \(term), leaves a gap in its log: it appends index \(entry.index), "
-          + "but the next index is \(seen.firstIndex + LogIndex(count))"
+          + "but the next index is \(firstIndex + LogIndex(count))"
       }
       if position == count {
         leaderLogs[node]?.log.append(entry)

@@ -25,12 +25,14 @@ struct LeaderCompleteness: Checker {
   private var committed = PagedDictionary<LogIndex, Committed>()
   private var indexLast: LogIndex = 0
   private var latest: Election?
+  /// For each node, the start of an earlier log in which every entry has the committed value. A later log need not be checked that far.
+  private var verified: [NodeID: PagedArray<Entry>] = [:]
 
   mutating func check(_ observation: Observation) -> String? {
     switch observation {
     case .committed(_, let entry, let term): return note(entry, term)
     case .elected(let node, let term, let firstIndex, let log):
-      let election = Election(leader: node, term: term, firstIndex: firstIndex, log: (latest?.log ?? PagedArray()).replaced(by: log))
+      let election = Election(leader: node, term: term, firstIndex: firstIndex, log: log)
       if latest.map({ $0.term < term }) ?? true { latest = election }
       return missing(in: election)
     default: return nil
@@ -50,12 +52,17 @@ struct LeaderCompleteness: Checker {
     return difference(at: entry.index, in: latest)
   }
 
-  private func missing(in election: Election) -> String? {
-    var index = election.firstIndex
-    while index <= indexLast {
-      if let record = committed[index], record.term < election.term, let wrong = difference(at: index, in: election) { return wrong }
-      index += 1
+  private mutating func missing(in election: Election) -> String? {
+    var verifiedCount = verified[election.leader].map(election.log.commonPrefixCount) ?? 0
+    let start = election.firstIndex + LogIndex(verifiedCount)
+    for index in stride(from: start, through: indexLast, by: 1) {
+      guard let record = committed[index], record.term < election.term else { continue }
+      if let wrong = difference(at: index, in: election) { return wrong }
+      if index == election.firstIndex + LogIndex(verifiedCount) { verifiedCount += 1 }
     }
+    var prefix = election.log
+    prefix.truncate(to: verifiedCount)
+    verified[election.leader] = prefix
     return nil
   }
 

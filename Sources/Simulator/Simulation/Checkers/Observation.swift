@@ -35,7 +35,7 @@ package enum Observation: Sendable {
   /// A node submitted the payload of its fast proposal as a classic proposal (rule E4).
   case handedOver(NodeID, ContentID)
   /// A node became leader with this log, which starts at `firstIndex`.
-  case elected(NodeID, term: Term, firstIndex: LogIndex, log: [Entry])
+  case elected(NodeID, term: Term, firstIndex: LogIndex, log: PagedArray<Entry>)
 }
 
 extension Observation {

@@ -59,7 +59,7 @@ extension Cluster {
   /// Assigns the read indexes from a Ready to the pending reads.
   mutating func assignReadIndexes(_ states: [ReadState], at position: Int) {
     for state in states {
-      guard let which = nodes[position].reads.firstIndex(where: { $0.context == state.requestContext }) else { continue }
+      guard let which = nodes[position].reads.position(ofContext: state.requestContext) else { continue }
       if nodes[position].reads[which].index == nil {
         nodes[position].reads[which].index = state.index
         if isBeyondLease(at: position) { nodes[position].reads[which].isBeyondLease = true }
@@ -70,29 +70,21 @@ extension Cluster {
   /// If a read index response comes from a leader that has been superseded, sets `isBeyondLease` on the pending read that it answers.
   mutating func noteLease(_ answer: Message, at position: Int) {
     guard isBeyondLease(at: position), let reader = self.position(of: answer.to) else { return }
-    for which in nodes[reader].reads.indices where nodes[reader].reads[which].context == answer.entries.first?.data {
-      nodes[reader].reads[which].isBeyondLease = true
-    }
+    guard let which = nodes[reader].reads.position(ofContext: answer.entries.first?.data) else { return }
+    nodes[reader].reads[which].isBeyondLease = true
   }
 
   /// Answers the reads whose read index has been applied.
   mutating func answerReads(at position: Int) {
     let applied = nodes[position].application.appliedIndex
-    guard nodes[position].reads.contains(where: { $0.index ?? .max <= applied }) else { return }
-    let node = nodes[position]
-    var waiting: [ReadRequest] = []
-    for request in node.reads {
-      guard let index = request.index, index <= node.application.appliedIndex else {
-        waiting.append(request)
-        continue
-      }
-      let answer = ReadAnswer(
-        request: request, value: node.application.value(of: request.key), applied: node.application.appliedIndex, event: eventCount)
+    while let which = nodes[position].reads.firstIndex(where: { $0.index ?? .max <= applied }) {
+      let request = nodes[position].reads.remove(at: which)
+      let value = nodes[position].application.value(of: request.key)
+      let answer = ReadAnswer(request: request, value: value, applied: applied, event: eventCount)
       readAnswers.append(answer)
       draft.add(.readAnswered(answer))
       if request.isBeyondLease { noteLeaseOverrun(answer) } else { checkReadResult(answer) }
     }
-    nodes[position].reads = waiting
   }
 }
 

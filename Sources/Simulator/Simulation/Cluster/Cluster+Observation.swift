@@ -142,7 +142,19 @@ extension Cluster {
     noteLeader(nodes[position].id, of: status.hardState.term)
     draft.mark(.election)
     let log = raft.replica.log
-    check(.elected(nodes[position].id, term: status.hardState.term, firstIndex: log.firstIndex, log: log.allEntries))
+    check(.elected(nodes[position].id, term: status.hardState.term, firstIndex: log.firstIndex, log: entries(of: log, at: position)))
+  }
+
+  /// A node's whole log. It shares the stable part with the disk, because a copy would make each election slower than the one before.
+  private func entries(of log: RaftLog, at position: Int) -> PagedArray<Entry> {
+    let disk = disk(at: position)
+    guard disk.firstIndex() == log.firstIndex else { return PagedArray(log.allEntries) }
+    var entries = disk.sharedEntries
+    entries.truncate(to: Int(log.unstable.offset - log.firstIndex))
+    for index in log.firstIndex + LogIndex(entries.count)..<log.lastIndex + 1 {
+      if let entry = log.entry(at: index) { entries.append(entry) }
+    }
+    return entries
   }
 
   /// Records the node as the newest leader if its term is the highest so far.

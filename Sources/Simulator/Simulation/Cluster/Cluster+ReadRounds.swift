@@ -14,7 +14,7 @@ extension Cluster {
     guard readCount > 0, case .delivered(let item)? = record.facts.first, item.message.kind == .heartbeatResponse else { return }
     for case .decision(let leader, .readIndexed(_, let asker)) in record.facts.reversed() {
       guard let replica = running(leader)?.replica, let leadership = replica.leadership,
-        let request = confirmedRead(of: asker, by: leader)
+        let request = confirmedRead(of: asker, by: leader, in: record)
       else { continue }
       let rounds = leadership.readOnly
       let confirmed = replica.tracker.config.voters.committedIndex { $0 == leader ? .max : rounds.acknowledged(by: $0) }
@@ -24,10 +24,11 @@ extension Cluster {
     }
   }
 
-  private func confirmedRead(of asker: NodeID, by leader: NodeID) -> ReadRequest? {
+  private func confirmedRead(of asker: NodeID, by leader: NodeID, in record: EventRecord) -> ReadRequest? {
     let waiting = node(asker)?.reads ?? []
     if asker == leader { return waiting.last { $0.index != nil } ?? readAnswers.last.flatMap { $0.event == eventCount ? $0.request : nil } }
-    let answer = network.messages.last { $0.sentByEvent == eventCount && $0.message.kind == .readIndexResponse && $0.message.to == asker }
-    return waiting.first { $0.context == answer?.message.entries.first?.data }
+    let sending = record.context.sent.last { $0.kind == .readIndexResponse && $0.link.to == asker }
+    let answer = sending.flatMap { network.position(ofNew: $0.number, on: $0.link) }.map { network.messages[$0] }
+    return waiting.position(ofContext: answer?.message.entries.first?.data).map { waiting[$0] }
   }
 }

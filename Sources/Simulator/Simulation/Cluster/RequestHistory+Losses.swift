@@ -6,10 +6,16 @@ extension RequestHistory {
     guard hasOpenWrite, open.contains(where: { !$0.isCommitted && !$0.isLost }) else { return }
     let proposers = cluster.nodes.indices.compactMap(cluster.proposerProgress)
     let changes = CopyChanges(record.input, record.facts, horizon: horizon, proposers: proposers)
-    for place in open.indices where !open[place].isCommitted && !open[place].isLost {
-      guard case .write(let write) = open[place].subject, open[place].copy.map(changes.mayHaveEnded) ?? true else { continue }
-      open[place].copy = cluster.survivingCopy(of: write, near: open[place].index, content: open[place].content, within: horizon)
-      if open[place].copy == nil { noteLoss(of: write, at: place, in: &record, cluster) }
+    if copyDependencies.map(changes.affects) ?? true {
+      var dependencies = CopyDependencies(horizon: horizon, proposers: proposers)
+      for place in open.indices where !open[place].isCommitted && !open[place].isLost {
+        guard case .write(let write) = open[place].subject else { continue }
+        if open[place].copy.map(changes.mayHaveEnded) ?? true {
+          open[place].copy = cluster.survivingCopy(of: write, near: open[place].index, content: open[place].content, within: horizon)
+        }
+        if let copy = open[place].copy { dependencies.add(copy) } else { noteLoss(of: write, at: place, in: &record, cluster) }
+      }
+      copyDependencies = dependencies
     }
     if !record.touched.isEmpty { noteSuperseded(in: &record, cluster) }
   }

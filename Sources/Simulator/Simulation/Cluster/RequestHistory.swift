@@ -8,6 +8,8 @@ package struct RequestHistory: Sendable {
   private var openReadCount: Int = 0
   /// The last event in which a request was made, committed, answered or lost.
   package internal(set) var lastChange: Int = 0
+  /// Nil while a new request has no remembered copy.
+  var copyDependencies: CopyDependencies?
   var chains = CausalChains()
   private var votes = CountedVotes()
 
@@ -197,6 +199,7 @@ extension RequestHistory {
   private mutating func begin(
     _ subject: RequestRecord.Subject, _ value: EntryValue, at node: NodeID, _ record: EventRecord, _ cluster: Cluster
   ) {
+    copyDependencies = nil
     let delays = CountedDelays(start: record.number)
     let lacksQuorum = cluster.lacksQuorum(at: node)
     open.append(OpenRequest(position: records.count, subject: subject, node: node, delays: delays, lacksQuorum: lacksQuorum))
@@ -324,13 +327,8 @@ extension Cluster {
   }
 
   private mutating func numberMessages(sentIn record: EventRecord, _ history: RequestHistory) {
-    // New messages are due last, or nearly so.
-    var remaining = record.sent.count
-    var position = network.messages.count
-    while remaining > 0 && position > 0 {
-      position -= 1
-      guard network.messages[position].sentByEvent == record.number else { continue }
-      remaining -= 1
+    for sending in record.context.sent {
+      guard let position = network.position(ofNew: sending.number, on: sending.link) else { continue }
       if let delay = history.delay(of: network.messages[position], in: self) { network.setCount(.sinceRequest(delay), at: position) }
     }
   }

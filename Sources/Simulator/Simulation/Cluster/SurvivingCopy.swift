@@ -25,6 +25,27 @@ struct ProposerProgress: Hashable, Sendable {
   let endedCount: UInt64
 }
 
+/// What the remembered copies of all open writes depend on. Most events change none of it, and then no write has to be looked at.
+struct CopyDependencies: Sendable {
+  let horizon: CommitHorizon
+  let proposers: [ProposerProgress]
+  fileprivate var messages: Set<MessageNumber> = []
+  fileprivate var includesEverything: Bool = false
+
+  init(horizon: CommitHorizon, proposers: [ProposerProgress]) {
+    self.horizon = horizon
+    self.proposers = proposers
+  }
+
+  mutating func add(_ copy: SurvivingCopy) {
+    switch copy {
+    case .log, .proposal: break
+    case .message(let number, _): messages.insert(number)
+    case .node, .selfApproved, .movable: includesEverything = true
+    }
+  }
+}
+
 /// What an event may have done to the copies of writes.
 struct CopyChanges {
   private var removedMessages: [MessageNumber] = []
@@ -57,6 +78,12 @@ struct CopyChanges {
     }
   }
 
+  func affects(_ dependencies: CopyDependencies) -> Bool {
+    if dependencies.includesEverything || !shortenedLogs.isEmpty { return true }
+    if dependencies.horizon != horizon || dependencies.proposers != proposers { return true }
+    return removedMessages.contains(where: dependencies.messages.contains)
+  }
+
   func mayHaveEnded(_ copy: SurvivingCopy) -> Bool {
     switch copy {
     case .log(let node, let position): shortenedLogs.contains(node) || !horizon.admits(position)
@@ -69,7 +96,7 @@ struct CopyChanges {
 }
 
 /// The positions at which an entry can still be committed.
-struct CommitHorizon {
+struct CommitHorizon: Equatable, Sendable {
   let lastCommitted: LogIndex
   /// In classic Raft, every later leader's log has the last committed entry, and terms never decrease along a log.
   let termMin: Term

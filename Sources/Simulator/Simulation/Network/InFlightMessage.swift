@@ -15,35 +15,83 @@ package struct InFlightMessage: Hashable, Sendable {
     case unnumbered
   }
 
-  package var number: MessageNumber
-  /// Boxed, because the network and the records of events copy it many times.
-  var box: Boxed<Message>
+  /// Boxed, because the network shifts its messages at every delivery, and checkpoints and the records of events copy them.
+  struct Fields: Hashable, Sendable {
+    var number: MessageNumber
+    var message: Message
+    let sentAt: UInt64
+    var dueAt: UInt64
+    let sentByEvent: Int
+    let cause: Cause
+    let forwardedBy: NodeID?
+    var count: Count
+    var isHeld: Bool = false
+    var isDroppedByLink: Bool
+    let isLostAtRestart: Bool
+    var copyOf: MessageNumber?
+  }
+
+  @Boxed private var fields: Fields
+
+  init(
+    _ message: Message, number: MessageNumber, from sender: NodeID, sentAt: UInt64, dueAt: UInt64, event: Int, cause: Cause,
+    isDroppedByLink: Bool, isLostAtRestart: Bool
+  ) {
+    let fields = Fields(
+      number: number, message: message, sentAt: sentAt, dueAt: dueAt, sentByEvent: event, cause: cause,
+      forwardedBy: sender == message.from ? nil : sender, count: cause.count, isDroppedByLink: isDroppedByLink,
+      isLostAtRestart: isLostAtRestart)
+    _fields = Boxed(wrappedValue: fields)
+  }
+
+  package var number: MessageNumber { fields.number }
   /// The send time, in microseconds.
-  package var sentAt: UInt64
-  /// The simulated time at which the message is scheduled to arrive, in microseconds.
-  package var dueAt: UInt64
-  package var sentByEvent: Int
+  package var sentAt: UInt64 { fields.sentAt }
+  package var sentByEvent: Int { fields.sentByEvent }
   /// The length of the message chain from the original input to this message. It is 1 if the input caused this message directly. Otherwise
   /// it is one more than the `delay` of the message that triggered this one.
-  package var delay: Int
+  package var delay: Int { fields.cause.delay + 1 }
   /// The client request that led to this message, if any.
-  package var request: RequestID?
-  package internal(set) var count: Count = .unnumbered
-  /// Whether the message is held back until released.
-  package var isHeld = false
+  package var request: RequestID? { fields.cause.request }
   /// Whether a lossy link dropped the message, so that it will never arrive.
-  package var isDroppedByLink = false
+  package var isDroppedByLink: Bool { fields.isDroppedByLink }
   /// Whether the receiver's restart will discard the message; see ``ClusterSettings/dropsWhenDown``.
-  var isLostAtRestart: Bool = false
+  var isLostAtRestart: Bool { fields.isLostAtRestart }
   /// The number of the original message, if this message is a duplicate.
-  package var copyOf: MessageNumber?
+  package var copyOf: MessageNumber? { fields.copyOf }
   /// The actual sender, if that is not `message.from`. The two can differ because `message.from` is the original requester in a forwarded
   /// request, and the transferee in a leadership transfer request.
-  package var forwardedBy: NodeID?
+  package var forwardedBy: NodeID? { fields.forwardedBy }
 
   package var message: Message {
-    _read { yield box.wrappedValue }
-    _modify { yield &box.wrappedValue }
+    _read { yield fields.message }
+    _modify { yield &fields.message }
+  }
+
+  /// The simulated time at which the message is scheduled to arrive, in microseconds.
+  package internal(set) var dueAt: UInt64 {
+    get { fields.dueAt }
+    set { fields.dueAt = newValue }
+  }
+
+  package internal(set) var count: Count {
+    get { fields.count }
+    set { fields.count = newValue }
+  }
+
+  /// Whether the message is held back until released.
+  package internal(set) var isHeld: Bool {
+    get { fields.isHeld }
+    set { fields.isHeld = newValue }
+  }
+
+  func duplicate(number: MessageNumber) -> InFlightMessage {
+    var copy = self
+    copy.fields.copyOf = copyOf ?? self.number
+    copy.fields.number = number
+    copy.fields.isHeld = false
+    copy.fields.isDroppedByLink = false
+    return copy
   }
 
   /// The node that actually sent the message.
@@ -70,7 +118,11 @@ package struct InFlightMessage: Hashable, Sendable {
 }
 
 extension InFlightMessage: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
+  package func encode(into encoder: inout StateEncoder) { fields.encode(into: &encoder) }
+}
+
+extension InFlightMessage.Fields: StateEncodable {
+  func encode(into encoder: inout StateEncoder) {
     encoder.encode(message)
     encoder.encode(isHeld)
     encoder.encode(isDroppedByLink)

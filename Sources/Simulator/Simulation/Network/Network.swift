@@ -1,4 +1,5 @@
 import Raft
+import TextFormats
 
 /// The in-flight messages and the state of every link.
 ///
@@ -81,16 +82,13 @@ extension Network {
     sentCount += 1
     let link = Link(from: sender, to: message.to)
     let due = max(time + latency.microseconds(on: link, ordinal: carried[link]), lastDue[link])
-    var item = InFlightMessage(
-      number: sentCount, box: Boxed(wrappedValue: message), sentAt: time, dueAt: due, sentByEvent: event, delay: cause.delay + 1,
-      request: cause.request)
-    item.count = cause.count
-    if sender != message.from { item.forwardedBy = sender }
-    item.isLostAtRestart = dropsWhenDown && isDown(message.to)
-    item.isDroppedByLink =
+    let isDropped =
       !isReal
       && latency.randomness.happens(
         .linkLoss, subject: link.from.value << 8 | link.to.value, ordinal: carried[link], permille: UInt64(losses[link]) * 10)
+    let item = InFlightMessage(
+      message, number: sentCount, from: sender, sentAt: time, dueAt: due, event: event, cause: cause, isDroppedByLink: isDropped,
+      isLostAtRestart: dropsWhenDown && isDown(message.to))
     carried[link] += 1
     lastDue[link] = due
     insert(item)
@@ -114,11 +112,7 @@ extension Network {
   mutating func duplicate(_ number: MessageNumber) -> InFlightMessage? {
     guard let position = position(of: number) else { return nil }
     sentCount += 1
-    var copy = messages[position]
-    copy.copyOf = copy.copyOf ?? copy.number
-    copy.number = sentCount
-    copy.isHeld = false
-    copy.isDroppedByLink = false
+    let copy = messages[position].duplicate(number: sentCount)
     messages.insert(copy, at: position + 1)
     return copy
   }
@@ -240,9 +234,16 @@ extension Network {
 
   /// Inserts a message in due-time order, after any others that are due at the same time.
   private mutating func insert(_ message: consuming InFlightMessage) {
-    var position = messages.count
-    while position > 0 && messages[position - 1].dueAt > message.dueAt { position -= 1 }
-    if position == messages.count { messages.append(message) } else { messages.insert(message, at: position) }
+    let position = endOfMessages(dueBy: message.dueAt)
+    messages.insert(message, at: position)
+  }
+
+  private func endOfMessages(dueBy time: UInt64) -> Int { messages.partitionPoint { $0.dueAt > time } }
+
+  /// The position of a message that was sent in the current event. Unlike a search by number alone, this does not read the whole queue.
+  func position(ofNew number: MessageNumber, on link: Link) -> Int? {
+    let end = endOfMessages(dueBy: lastDue[link])
+    return (0..<end).last { messages[$0].number == number }
   }
 }
 

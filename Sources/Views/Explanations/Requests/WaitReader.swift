@@ -238,11 +238,11 @@ extension Run {
     // The messages of an election count toward the wait for it.
     let hasElection = stage.path.steps.contains { $0.message == .vote || $0.message == .voteResponse }
     // A rival's messages count toward a wait behind a fault.
-    let hasRepair = milestones(in: record.event...stage.event).contains { $0.kind == .heal }
+    let hasRepair = faultsAndRepairs(in: record.event...stage.event).contains { $0.kind == .heal }
     let mayHavePause = !isMostlyTravel || stage.path.hasTimer || hasElection || hasRepair
     guard mayHavePause else { return nil }
     // Without a fault or an election, only a collision can hold it up. Its record says that, and a load has too many to replay.
-    let isDisturbed = record.hasMetElection || milestones(in: 1...stage.event).contains { $0.kind == .fault }
+    let isDisturbed = record.hasMetElection || faultsAndRepairs(in: 1...stage.event).contains { $0.kind == .fault }
     guard isDisturbed else { return nil }
     let reader = WaitReader(TrackedRequest(record), events: record.event...stage.event, startTime: record.time, in: self, last: cluster)
     guard var longest = reader.waits.max(by: { $0.microseconds < $1.microseconds }), !longest.cause.isTravel else { return nil }

@@ -24,6 +24,7 @@ struct LogNews {
       guard case .truncated(let node, let from, let values, let leader, let isSameValues) = development else { return nil }
       return Truncation(node: node, from: from, values: values, leader: leader, isSameValues: isSameValues)
     }
+    let committed = found.isEmpty ? [:] : lastIndexesOfCommittedValues
     return Group.groups(of: found) { $0.values == $1.values && $0.leader == $1.leader && $0.isSameValues == $1.isSameValues }.map { group in
       let subject = Subject(group.values.map { $0.node })
       let cut = group.first
@@ -33,7 +34,7 @@ struct LogNews {
       if cut.isSameValues { sentence = "\(subject.says("rewrite")) \(cut.values.newsNames) with the term in \(leader)'s log." }
       var item = NewsItem(.truncation, event: group.lastEvent, cut.isSameValues ? .replication : .fault, sentence, about: subject)
       item.indexes = group.values.map { $0.from }
-      if !cut.isSameValues && areCommitted(cut.values, after: cut.from) { item.standing = .outdated }
+      if !cut.isSameValues && areCommitted(cut.values, after: cut.from, among: committed) { item.standing = .outdated }
       return item
     }
   }
@@ -43,6 +44,7 @@ struct LogNews {
       guard case .replaced(let node, let index, let old, let new) = development else { return nil }
       return (node, index, old, new)
     }
+    let committed = found.isEmpty ? [:] : lastIndexesOfCommittedValues
     return Group.groups(of: found) { $0.index == $1.index && $0.new == $1.new }.map { group in
       let subject = Subject(group.values.map { $0.node })
       let byNode = group.values.sorted { $0.node < $1.node }
@@ -50,15 +52,23 @@ struct LogNews {
       let sentence = "\(subject.says("replace")) \(old.newsNames) with \(group.first.new?.newsName ?? "the leader's entry")."
       var item = NewsItem(.replacement, event: group.lastEvent, .replication, sentence, about: subject)
       item.indexes = [group.first.index]
-      if areCommitted(old, after: group.first.index) { item.standing = .outdated }
+      if areCommitted(old, after: group.first.index, among: committed) { item.standing = .outdated }
       return item
     }
   }
 
   /// Beside the commit of a value, its earlier removal would read as the loss of a committed entry.
-  private func areCommitted(_ values: [EntryValue], after index: LogIndex) -> Bool {
-    let later = stride(from: index + 1, through: step.cluster.commits.lastIndex, by: 1).lazy.compactMap { step.cluster.commits[$0] }
-    return values.allSatisfy { value in value != .noop && later.contains { $0.value == value && $0.event > step.start } }
+  private func areCommitted(_ values: [EntryValue], after index: LogIndex, among committed: [EntryValue: LogIndex]) -> Bool {
+    values.allSatisfy { $0 != .noop && committed[$0, default: 0] > index }
+  }
+
+  /// The values that have committed in the step, each with the highest index at which it did.
+  private var lastIndexesOfCommittedValues: [EntryValue: LogIndex] {
+    var indexes: [EntryValue: LogIndex] = [:]
+    for commit in step.cluster.commits.records.reversed().prefix(while: { $0.event > step.start }) {
+      indexes[commit.value] = max(commit.index, indexes[commit.value] ?? 0)
+    }
+    return indexes
   }
 
   private var snapshots: [NewsItem] {

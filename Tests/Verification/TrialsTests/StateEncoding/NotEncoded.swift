@@ -34,8 +34,8 @@ enum NotEncoded {
     "SimulatedNode.recorded": "only clusters that come from recordings have it", "SimulatedNode.firstLieEvent": record,
     "SimulatedNode.keptDiskEvent": record, "UnpublishedSnapshot.cause": record,
     "ReadRequest.node": "the node where the request waits", "ReadRequest.event": record,
-    "InFlightMessage.sentAt": record, "InFlightMessage.sentByEvent": record, "InFlightMessage.delay": record,
-    "InFlightMessage.request": record, "InFlightMessage.copyOf": record, "InFlightMessage.count": record,
+    "InFlightMessage.Fields.sentAt": record, "InFlightMessage.Fields.sentByEvent": record, "InFlightMessage.Fields.cause": record,
+    "InFlightMessage.Fields.copyOf": record, "InFlightMessage.Fields.count": record,
     "Network.latency.randomness": setting, "Network.latency.baseMicroseconds": setting, "Network.latency.jitterMicroseconds": setting,
     "Network.latency.matrix": setting, "Network.dropsWhenDown": setting,
     "Cluster.settings": setting, "Cluster.randomness": setting, "Cluster.traceLogger": listener, "Cluster.recorder": listener,
@@ -51,7 +51,7 @@ enum NotEncoded {
 
   /// The fields that `OnwardSearch` omits from the state encoding, in addition to those in `always`.
   static let onward = [
-    "InFlightMessage.number": anyOrder, "InFlightMessage.dueAt": anyOrder,
+    "InFlightMessage.Fields.number": anyOrder, "InFlightMessage.Fields.dueAt": anyOrder,
     "Network.sentCount": anyOrder, "Network.carried": anyOrder, "Network.lastDue": anyOrder, "Network.latency.own": anyOrder,
     "Cluster.time": still, "Cluster.nextTickAt": still, "ReadRequest.ticksWaited": still, "FastProposer.Pending.ticks": still,
     "FastProposer.Pending.age": still, "PossibleEntries.Tally.age": still, "MoveLeadership.Waiting.ticksLeft": still,
