@@ -35,10 +35,10 @@ package struct RandomInputs {
     case 70..<85 where live.count > 2: return .crash(any(live), any(CrashPoint.allCases))
     case 85..<120 where !down.isEmpty: return .restart(any(down))
     case 120..<145 where !live.isEmpty: return .campaign(any(live))
-    case 145..<185 where !cluster.network.messages.isEmpty: return .drop(any(cluster.network.messages).number)
+    case 145..<185 where !cluster.network.messages.isEmpty: return .drop(any(cluster.network.messages.elements).number)
     case 185..<195: return .cut(Link.both(any(cluster.nodes.map(\.id)), any(cluster.nodes.map(\.id))).filter { $0.from != $0.to })
     case 195..<210: return .heal
-    case 210..<225 where !cluster.network.messages.isEmpty: return .duplicate(any(cluster.network.messages).number)
+    case 210..<225 where !cluster.network.messages.isEmpty: return .duplicate(any(cluster.network.messages.elements).number)
     case 225..<250: return .tick(nil)
     default:
       let deliverable = cluster.network.messages.filter { cluster.network.status(of: $0) == .inFlight }

@@ -92,7 +92,7 @@ extension RandomSchedule {
   }
 
   private func anyMessage() -> InFlightMessage? {
-    cluster.network.messages.isEmpty ? nil : any(cluster.network.messages, .message)
+    cluster.network.messages.isEmpty ? nil : any(cluster.network.messages.elements, .message)
   }
 
   func key() -> String { any(["k", "l", "m"], .key) }

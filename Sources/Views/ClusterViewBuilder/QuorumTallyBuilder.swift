@@ -20,7 +20,7 @@ struct QuorumTallyBuilder {
     self.cluster = cluster
     self.values = values
     self.history = history
-    let messages: [InFlightMessage] = cluster.network.messages
+    let messages = cluster.network.messages
     for position in messages.indices where messages[position].message.kind.isResponse && !messages[position].isHeartbeat {
       positions[Link(from: messages[position].message.from, to: messages[position].message.to), default: []].append(position)
     }

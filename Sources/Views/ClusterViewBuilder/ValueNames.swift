@@ -32,7 +32,7 @@ package struct ValueNames {
     }
     let ended = history.messages
     for position in ended.indices where !ended[position].item.message.entries.isEmpty { add(ended[position].item) }
-    let inFlight: [InFlightMessage] = cluster.network.messages
+    let inFlight = cluster.network.messages
     for position in inFlight.indices where !inFlight[position].message.entries.isEmpty { add(inFlight[position]) }
     values += window.texts + history.board.logs.removedValues
     colours = ValueColours(cluster, selfApproved: window.selfApproved.map { $0.content })

@@ -1,14 +1,15 @@
 /// An array optimized for appending at the back and removing from the front.
 ///
 /// Removed elements stay in memory until they outnumber the remaining ones, and are then dropped together.
-struct FrontTrimmedArray<Element> {
-  private var storage: [Element] = []
-  private var start = 0
+@usableFromInline
+package struct FrontTrimmedArray<Element> {
+  @usableFromInline var storage: [Element]
+  @usableFromInline var start: Int = 0
 
-  init(_ elements: [Element] = []) { storage = elements }
+  @inlinable package init(_ elements: [Element] = []) { storage = elements }
 
   /// The elements as an array. Complexity: constant if no removed elements are still buffered, otherwise linear.
-  var elements: [Element] { start == 0 ? storage : Array(storage[start...]) }
+  @inlinable package var elements: [Element] { start == 0 ? storage : Array(storage[start...]) }
 
   /// The elements at `positions`. If that is all of the buffer, the result shares it.
   @inline(__always)
@@ -16,7 +17,7 @@ struct FrontTrimmedArray<Element> {
     positions.count == storage.count ? storage : Array(storage[start + positions.lowerBound..<start + positions.upperBound])
   }
 
-  mutating func append(_ element: consuming Element) { storage.append(element) }
+  @inlinable package mutating func append(_ element: consuming Element) { storage.append(element) }
 
   /// Appends elements. An empty array shares their storage instead of copying them.
   mutating func append(contentsOf elements: [Element]) {
@@ -30,17 +31,19 @@ struct FrontTrimmedArray<Element> {
   }
 
   /// Inserts an element. Complexity: linear in the number of elements after `position`.
-  @inline(__always)
-  mutating func insert(_ element: consuming Element, at position: Int) {
+  @inlinable @inline(__always)
+  package mutating func insert(_ element: consuming Element, at position: Int) {
     if position == count { storage.append(element) } else { storage.insert(element, at: start + position) }
   }
 
   /// Removes an element. Complexity: amortized constant for the first element, otherwise linear in the number of elements after `position`.
-  mutating func remove(at position: Int) {
+  @inlinable
+  package mutating func remove(at position: Int) {
     if position == 0 { removeFirst(1) } else { storage.remove(at: start + position) }
   }
 
   /// Removes the first `count` elements. Complexity: amortized linear in `count`.
+  @inlinable
   mutating func removeFirst(_ count: Int) {
     start += count
     if start == storage.count {
@@ -63,7 +66,8 @@ struct FrontTrimmedArray<Element> {
     return low
   }
 
-  mutating func removeAll(where isGone: (Element) -> Bool) {
+  @inlinable
+  package mutating func removeAll(where isGone: (Element) -> Bool) {
     storage.removeFirst(start)
     start = 0
     storage.removeAll(where: isGone)
@@ -71,11 +75,12 @@ struct FrontTrimmedArray<Element> {
 }
 
 extension FrontTrimmedArray: RandomAccessCollection {
-  @inline(__always) var startIndex: Int { 0 }
-  @inline(__always) var endIndex: Int { storage.count - start }
-  @inline(__always) var count: Int { storage.count - start }
+  @inlinable @inline(__always) package var startIndex: Int { 0 }
+  @inlinable @inline(__always) package var endIndex: Int { storage.count - start }
+  @inlinable @inline(__always) package var count: Int { storage.count - start }
 
-  subscript(position: Int) -> Element {
+  @inlinable
+  package subscript(position: Int) -> Element {
     @inline(__always) get { storage[start + position] }
     @inline(__always) _modify { yield &storage[start + position] }
   }
@@ -83,11 +88,13 @@ extension FrontTrimmedArray: RandomAccessCollection {
 
 extension FrontTrimmedArray: Equatable where Element: Equatable {
   /// Compares the remaining elements, ignoring removed ones that are still buffered.
-  static func == (left: FrontTrimmedArray, right: FrontTrimmedArray) -> Bool { left.elementsEqual(right) }
+  @usableFromInline
+  package static func == (left: FrontTrimmedArray, right: FrontTrimmedArray) -> Bool { left.elementsEqual(right) }
 }
 
 extension FrontTrimmedArray: Hashable where Element: Hashable {
-  func hash(into hasher: inout Hasher) {
+  @usableFromInline
+  package func hash(into hasher: inout Hasher) {
     hasher.combine(count)
     for element in self { hasher.combine(element) }
   }

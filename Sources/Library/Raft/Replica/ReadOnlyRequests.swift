@@ -17,7 +17,7 @@ package struct ReadOnlyRequests: Hashable, Sendable {
   }
 
   /// The pending reads, oldest first.
-  package private(set) var pending: [Pending] = []
+  package private(set) var pending = FrontTrimmedArray<Pending>()
   private var number: UInt64 = 0
   private var acknowledgements: [Acknowledgement] = []
 
@@ -55,7 +55,7 @@ package struct ReadOnlyRequests: Hashable, Sendable {
   mutating func release(through number: UInt64) -> [Pending] {
     let count = pending.firstIndex { $0.number > number } ?? pending.count
     let released = Array(pending[..<count])
-    pending.removeSubrange(..<count)
+    pending.removeFirst(count)
     return released
   }
 }

@@ -15,7 +15,7 @@ package struct InFlightMessage: Hashable, Sendable {
     case unnumbered
   }
 
-  /// Boxed, because the network shifts its messages at every delivery, and checkpoints and the records of events copy them.
+  /// Boxed, because the network shifts its messages to keep them in order, and checkpoints and the records of events copy them.
   struct Fields: Hashable, Sendable {
     var number: MessageNumber
     var message: Message

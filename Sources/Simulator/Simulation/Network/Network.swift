@@ -7,7 +7,7 @@ import TextFormats
 /// then by send order.
 package struct Network: Hashable, Sendable {
   /// The messages in flight, in their scheduled delivery order.
-  package private(set) var messages: [InFlightMessage] = []
+  package private(set) var messages = FrontTrimmedArray<InFlightMessage>()
   /// The number of messages sent in the run, including lost messages and duplicates.
   package private(set) var sentCount = 0
 
@@ -101,7 +101,7 @@ extension Network {
 
   /// Removes and returns a message so that it can be delivered or dropped.
   package mutating func take(_ number: MessageNumber) -> InFlightMessage? {
-    position(of: number).map { messages.remove(at: $0) }
+    position(of: number).map { take(at: $0) }
   }
 
   mutating func remove(_ number: MessageNumber) {
@@ -128,7 +128,7 @@ extension Network {
   /// Moves a message to the front or back of the delivery order.
   mutating func reorder(_ number: MessageNumber, to place: ReorderPlace) -> InFlightMessage? {
     guard let position = position(of: number) else { return nil }
-    var message = messages.remove(at: position)
+    var message = take(at: position)
     switch place {
     case .first:
       message.dueAt = messages.first?.dueAt ?? message.dueAt
@@ -143,7 +143,7 @@ extension Network {
   /// Postpones a message and moves it to its new position in the delivery order.
   mutating func delay(_ number: MessageNumber, by microseconds: UInt64) -> InFlightMessage? {
     guard let position = position(of: number) else { return nil }
-    var message = messages.remove(at: position)
+    var message = take(at: position)
     message.dueAt += microseconds
     insert(message)
     return message
@@ -218,10 +218,9 @@ extension Network {
   mutating func removeBlocked(dueBy time: UInt64) -> [InFlightMessage] {
     let positions = positionsOfBlocked(dueBy: time)
     let lost = positions.map { messages[$0] }
-    if let first = positions.first {
-      let removed: Set<Int> = Set(positions)
-      messages.replaceSubrange(first..., with: messages.indices[first...].filter { !removed.contains($0) }.map { messages[$0] })
-    }
+    if lost.isEmpty { return [] }
+    let numbers: Set<MessageNumber> = Set(lost.map { $0.number })
+    messages.removeAll { numbers.contains($0.number) }
     return lost
   }
 
@@ -238,7 +237,13 @@ extension Network {
     messages.insert(message, at: position)
   }
 
-  private func endOfMessages(dueBy time: UInt64) -> Int { messages.partitionPoint { $0.dueAt > time } }
+  private func endOfMessages(dueBy time: UInt64) -> Int { messages.partitionPoint(where: { $0.dueAt > time }) }
+
+  private mutating func take(at position: Int) -> InFlightMessage {
+    let message = messages[position]
+    messages.remove(at: position)
+    return message
+  }
 
   /// The position of a message that was sent in the current event. Unlike a search by number alone, this does not read the whole queue.
   func position(ofNew number: MessageNumber, on link: Link) -> Int? {

@@ -29,7 +29,7 @@ private struct FieldList {
       note(id, "process", one, other) { $0.node(id) == nil ? "not started" : "started" }
       if let left = one.node(id), let right = other.node(id) { compare(left, right) }
     }
-    for number in Set((one.network.messages + other.network.messages).map { $0.number }).sorted() {
+    for number in Set((one.network.messages.elements + other.network.messages.elements).map { $0.number }).sorted() {
       let count: Int = differences.count
       note(nil, "message \(number)", one, other) { Self.text(ofMessage: number, in: $0, names: names) }
       guard differences.count == count else { continue }

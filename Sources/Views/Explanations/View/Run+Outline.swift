@@ -34,7 +34,7 @@ extension Run {
   package var membership: MembershipView { MembershipView(cluster) }
 
   /// The messages in flight, in the order of delivery.
-  package var messagesInFlight: [InFlightMessage] { cluster.network.messages }
+  package var messagesInFlight: [InFlightMessage] { cluster.network.messages.elements }
 
   /// The next message to be delivered, ignoring heartbeats.
   package var firstArriving: MessageNumber? {

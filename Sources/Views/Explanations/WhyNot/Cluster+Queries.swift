@@ -15,7 +15,7 @@ extension Cluster {
 
   /// Reads only the kind of the other messages, because copying thousands of them is slow.
   package func messagesInFlight(_ kind: MessageKind) -> [Message] {
-    let items: [InFlightMessage] = network.messages
+    let items = network.messages
     return items.indices.filter { items[$0].message.kind == kind }.map { items[$0].message }
   }
 

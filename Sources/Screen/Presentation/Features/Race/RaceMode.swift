@@ -195,7 +195,7 @@ struct RaceMode: Sendable {
 
   private func stretch(from time: UInt64) -> Pace.Stretch {
     Pace.Stretch(
-      from: time, to: script.nextDue, messages: race.fast.cluster.network.messages + race.classic.cluster.network.messages,
+      from: time, to: script.nextDue, messages: race.fast.messagesInFlight + race.classic.messagesInFlight,
       tickMicroseconds: race.fast.settings.tickMicroseconds)
   }
 

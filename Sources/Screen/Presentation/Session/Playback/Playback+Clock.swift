@@ -119,7 +119,7 @@ extension Playback {
       default: nil
       }
     return Pace.Stretch(
-      from: time, to: due ?? time, messages: run.cluster.network.messages, tickMicroseconds: run.settings.tickMicroseconds)
+      from: time, to: due ?? time, messages: run.messagesInFlight, tickMicroseconds: run.settings.tickMicroseconds)
   }
 
   /// Advances simulated time, and plays the events that fall due.
