@@ -49,7 +49,19 @@ struct ContingencyList {
       if hasArrivals { addResend(from: proposer, after: alone.delivering(messages).repairing(for: proposer)) }
       let hasLostIndex = cluster.node(proposer)?.proposedEntries.contains { cluster.commits[$0.index] != nil } == true
       if hasLostIndex { addIfResent(repaired.retrying(from: proposer)) }
+      // Recovery stops at the first index without a value, so a resend may matter only beside those for the indexes before it.
+      let predecessors = Self.proposers(atIndexesBefore: proposer, in: cluster)
+      if predecessors.isEmpty { continue }
+      let resenders = [proposer] + predecessors
+      let ready = nothing.losingWrites(at: writers.filter { !resenders.contains($0) }).repairing(for: proposer)
+      addIfResent(resenders.reduce(ready) { $0.resending(from: $1) })
     }
+  }
+
+  /// The other nodes that have an open proposal below the last one of `proposer`.
+  private static func proposers(atIndexesBefore proposer: NodeID, in cluster: Cluster) -> [NodeID] {
+    let lastIndex: LogIndex = cluster.node(proposer)?.proposedEntries.map { $0.index }.max() ?? 0
+    return cluster.nodes.filter { $0.id != proposer && $0.proposedEntries.contains { $0.index < lastIndex } }.map { $0.id }
   }
 
   private mutating func addResend(from proposer: NodeID, after start: Contingency) {
