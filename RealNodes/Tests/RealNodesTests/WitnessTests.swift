@@ -98,14 +98,15 @@ import Testing
     _ = try await runCluster(savingAs: .restored)
   }
 
-  /// Runs nodes 1 and 2 until each has judged the other, or one has stopped.
-  private func meet() async throws -> Outcome {
+  /// Runs nodes 1 and 2 until each has judged the other, or one has stopped. A node that has to stop may first refuse the other's call,
+  /// because it believes only the answer to a call of its own.
+  private func meet(awaitingStop: Bool) async throws -> Outcome {
     let first = try await servers.start(1, mayCampaign: false)
     let second = try await servers.start(2, mayCampaign: false)
     try await eventually("a verdict") {
       let failures = await [first.failure, second.failure]
       let verdicts = await [first.hasJudged(2), second.hasJudged(1)]
-      return failures.contains { $0 != nil } || verdicts == [true, true]
+      return failures.contains { $0 != nil } || !awaitingStop && verdicts == [true, true]
     }
     let isConnected = await first.acceptedPeers.contains(2)
     var stopped: [NodeID] = []
@@ -121,7 +122,7 @@ import Testing
     for (first, second, expected) in pairings {
       try load(1, from: first)
       try load(2, from: second)
-      let outcome = try await meet()
+      let outcome = try await meet(awaitingStop: ![.connected, .refused].contains(expected))
       #expect(outcome == expected, "node 1 is \(first), and node 2 is \(second)")
     }
     try await servers.end()
