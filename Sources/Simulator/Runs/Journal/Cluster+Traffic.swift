@@ -1,3 +1,4 @@
+import Raft
 import Simulation
 
 extension Cluster {

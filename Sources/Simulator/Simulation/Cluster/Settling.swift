@@ -1,3 +1,5 @@
+import Raft
+
 /// Drives a cluster until it is quiescent, delivering messages while any are deliverable and ticking the clocks otherwise.
 package struct Settling: Sendable {
   package enum End: Hashable, Sendable {
