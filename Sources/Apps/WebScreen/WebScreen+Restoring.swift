@@ -41,9 +41,10 @@ extension WebScreen {
       let run: Run = try run(of: text, at: place, lesson: nil)
       show(.run(Start(run: run, title: place.title.isEmpty ? nil : place.title), origin: place.kind == .run ? nil : .scenario(place.name)))
       screen.resume(run, lessonStop: 0, unsavedCount: place.unsavedCount)
-      guard place.kind == .scenario else { return }
+      let talk: ScenarioScript? = place.kind == .run ? repetition(titled: place.title, of: run) : script(named: place.name, of: run)
+      if place.kind == .run && talk == nil { return }
       let restored: (branch: Int, event: Int) = screen.position
-      screen.adopt(script(named: place.name, of: run))
+      screen.adopt(talk)
       if place.lessonStop > 0 { show(slide: place.lessonStop) }
       // A talk begins on a slide, but the speaker may have been on a detour.
       if screen.position != restored { screen.position = restored }
@@ -52,11 +53,24 @@ extension WebScreen {
 
   /// Nil if the scenario has changed since the run was stored.
   private func script(named name: String, of run: Run) -> ScenarioScript? {
+    guard let start = start(ofScenario: name) else { return nil }
+    return run.branches[0].inputs.starts(with: start.run.branches[0].inputs) ? start.script : nil
+  }
+
+  /// The second part of a rule's talk, if the run is one. That part has the talk's title, but no name of its own.
+  private func repetition(titled title: String, of run: Run) -> ScenarioScript? {
+    guard let talk = RuleTalk.all.first(where: { $0.scenario.title == title }) else { return nil }
+    guard case .off(let scenario)? = start(ofScenario: talk.scenario.name)?.script?.rulePart else { return nil }
+    let start = Start(scenario: scenario, file: title)
+    guard run.mainSettings == start.run.mainSettings else { return nil }
+    return run.branches[0].inputs.starts(with: start.run.branches[0].inputs) ? start.script : nil
+  }
+
+  private func start(ofScenario name: String) -> Start? {
     guard let item = screen.course.item(.scenario, named: name), let scenario = try? Scenario.parse(item.text, file: item.file) else {
       return nil
     }
-    let start = Start(scenario: scenario, file: item.file)
-    return run.branches[0].inputs.starts(with: start.run.branches[0].inputs) ? start.script : nil
+    return Start(scenario: scenario, file: item.file)
   }
 
   /// If the lesson may have been cut into other pages since the place was stored, the page is found by its event.

@@ -9,6 +9,19 @@ import Testing
     #expect(try page.reloaded().place == page.place)
   }
 
+  @Test func aTalkWithItsRuleOnSurvivesAReload() throws {
+    let page = try PageDriver()
+    try page.send("link", "break-m4")
+    for _ in 0..<40 where page.place[0] == "scenario" {
+      try page.press("Enter")
+      try page.waitForRest()
+    }
+    try #require(page.place[0] == "run" && page.place[5] != "0", "\(page.place)")
+    let other = try page.reloaded()
+    #expect(other.place == page.place)
+    #expect(try other.link() == page.link())
+  }
+
   @Test func aWatchStopsPlaying() throws {
     let page = try PageDriver()
     try page.send("command", "watch elected")
