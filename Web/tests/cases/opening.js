@@ -32,7 +32,7 @@ export const cases = {
   async "the first screen leads to the rules and their talks"(open) {
     const tab = await open("", STAGE);
     await tab.click("Break a rule, and watch it fail");
-    await tab.click("A fast commit needs three quarters of the votes" + "Fast Raft");
+    await tab.touch(await tab.locate("A fast commit needs three quarters of the votes"));
     await tab.shows("With the rule off");
   },
 
