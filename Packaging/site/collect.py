@@ -42,9 +42,9 @@ def site_link(source, folder):
 
 
 def docc_anchor(article, anchor):
-    """DocC keeps a heading's capitals in its anchor, and GitHub does not."""
+    """DocC keeps a heading's capitals in its anchor, and GitHub does not. Both drop its punctuation."""
     for heading in re.findall(r"^#+ (.+)$", article.read_text(), re.MULTILINE):
-        spelling = heading.replace(" ", "-")
+        spelling = re.sub(r"[^\w -]", "", heading).replace(" ", "-")
         if spelling.lower() == anchor:
             return spelling
     return None
