@@ -53,7 +53,12 @@ struct AutosaveTests {
     // This is what bash sends for `kill %1`.
     for signal in [SIGTERM, SIGCONT] { kill(try terminal.processIdentifier(), signal) }
     try terminal.wait(for: "your session is saved")
-    try terminal.type("")
+    // The shell reports the job's end before a prompt. That report must not fall into the output of the next command.
+    for _ in 0..<100 {
+      try terminal.type("")
+      Thread.sleep(forTimeInterval: 0.1)
+      if try terminal.screen().contains(/Done\(143\)|Exit 143/) { break }
+    }
     #expect(try terminal.unrestoredState() == [])
   }
 }
