@@ -20,6 +20,7 @@ extension ClusterSettings {
   package var lineOfNewCluster: String {
     var settings: ClusterSettings = self
     settings.dropsWhenDown = false
+    if rules == .current { settings.rules = .ofUnmarkedFiles }
     for repair in OptionalSettings.repairs.enabled { settings.options[repair] = false }
     return settings.line
   }

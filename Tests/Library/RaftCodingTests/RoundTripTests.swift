@@ -77,7 +77,6 @@ import Testing
     for id in NodeID(1)...3 {
       var config = Config.published(id: id)
       config.enableFastPath = fast
-      config.rules.yieldsUnderContention = false
       config.seed = id.value
       let snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3]), index: 1, term: 1)
       nodes.append(try RawNode(config: config, storage: MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 1))))

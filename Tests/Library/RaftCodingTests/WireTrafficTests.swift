@@ -11,7 +11,6 @@ import Testing
   private func byteCount(window: Int, slowLink: NodeID? = nil, configure: (inout Config) -> Void) throws -> Int {
     var nodes = try (NodeID(1)...5).map { id in
       var config = Config.published(id: id)
-      config.rules.yieldsUnderContention = false
       configure(&config)
       let snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3, 4, 5]), index: 1, term: 1)
       return try RawNode(config: config, storage: MemoryStorage(snapshot: snapshot, hardState: HardState(term: 1, commit: 1)))

@@ -12,8 +12,10 @@ import Testing
   ]
 
   /// Records the run with the default number of inputs between summaries, and returns the voter's recording.
-  private func record(payloads: RecorderOptions.Payloads = .kept) throws -> [UInt8] {
-    var run = Run(settings: ClusterSettings(nodeCount: 1))
+  private func record(payloads: RecorderOptions.Payloads = .kept, rules: Release = .current) throws -> [UInt8] {
+    var settings = ClusterSettings(nodeCount: 1)
+    settings.rules = rules
+    var run = Run(settings: settings)
     for command in Self.commands { _ = try run.perform(line: command) }
     let recorded = try RecordedRun(settings: run.settings, inputs: Array(run.branches[0].inputs)) { $0.payloads = payloads }
     return try FileBytes.read(recorded.files[0])
@@ -27,9 +29,9 @@ import Testing
   }
 
   @Test("A read that the replay leaves unanswered is reported") func unanswered() throws {
-    let bytes = try record()
+    let bytes = try record(rules: .release10)
     var header = try Recording(bytes, name: "voter").header
-    header.config.rules.confirmsReadsAlone = false
+    header.config.rules.legacy.release = .release5
     var writer = RecordWriter(hashesPayloads: false)
     RecordingHeader.write(header, to: &writer)
     var altered = StreamRecords(bytes)

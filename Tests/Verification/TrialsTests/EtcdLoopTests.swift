@@ -16,16 +16,16 @@ import Trials
 
   /// Each search starts at a seed that is known to fail, to save time.
   @Test(
-    "Without a fix, the trial finds its fault",
+    "With the rules of 0.10, the trial finds each of their faults",
     arguments: [
-      (ProtocolRules.Revision.original, false, 1, "state.commit"), (.restartsFromPartialWrites, false, 511, "the log is older"),
-      (.deliversAfterWrite, true, 128, "has the members"), (.awaitsConfChanges, false, 1, "cannot write"),
-      (.placesForwardedProposals, true, 762, "appl"),
-    ] as [(ProtocolRules.Revision, Bool, UInt64, String)])
-  func findsFault(lastFix: ProtocolRules.Revision, fastPath: Bool, firstSeed: UInt64, problem: String) throws {
+      (false, 1, "state.commit"), (false, 1, "the log is older"), (true, 1, "has the members"), (false, 1, "cannot write"),
+      (true, 1, "appl"),
+    ] as [(Bool, UInt64, String)])
+  func findsFault(fastPath: Bool, firstSeed: UInt64, problem: String) throws {
     let found = (firstSeed...5000).first { seed in
-      EtcdLoopTrial.problem(seed: seed, fastPath: fastPath, eventCount: 1000, revision: lastFix)?.contains(problem) == true
+      EtcdLoopTrial.problem(seed: seed, fastPath: fastPath, eventCount: 1000, release: .release10)?.contains(problem) == true
     }
+    print("FOUND", problem, found as Any)
     #expect(EtcdLoopTrial.problem(seed: try #require(found), fastPath: fastPath, eventCount: 1000) == nil)
   }
 }

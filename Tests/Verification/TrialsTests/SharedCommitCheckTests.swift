@@ -25,17 +25,4 @@ import Trials
     let changeCounts = seeds.flatMap(\.schedule.inputs).map { if case .joint(let joint) = $0 { joint.changes.count } else { 0 } }
     #expect(changeCounts.contains { $0 > 2 })
   }
-
-  @Test("The word recommended configures nodes as the library does, and is stored as the settings that it stands for") func word() throws {
-    let settings = try ScenarioSettings.parse("cluster nodes=3 recommended")
-    let words = "fast prevote checkquorum yields tuned direct share-commit avoid-membership-stalls move-losers avoid-delays keep-timer"
-    #expect(ScenarioSettings.text(of: settings) == "cluster nodes=3 seed=1 \(words)")
-    let simulated = try #require(Cluster(settings: settings).running(1)?.replica.config)
-    var recommended = Config.recommended(id: 1)
-    recommended.seed = simulated.seed
-    // The later revisions concern only the application's loop.
-    recommended.rules.revision = .original
-    recommended.recordsDecisions = simulated.recordsDecisions
-    #expect(try RawNode(config: recommended, storage: MemoryStorage()).replica.config == simulated)
-  }
 }

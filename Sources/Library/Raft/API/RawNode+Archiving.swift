@@ -33,6 +33,6 @@ extension RawNode: StateArchivable where Store == MemoryStorage {
     var steps = stepsOnAdvance.allMessages(to: replica.id, fastPath: replica.fastPath)
     archive.serialize(&steps)
     if archive.isReading { stepsOnAdvance = StepsOnAdvance(archived: steps) }
-    if replica.config.rules.revision >= .awaitsConfChanges { archive.serialize(&awaitedChanges) }
+    if !replica.config.rules.legacy.appliesChangesOnAdvance { archive.serialize(&awaitedChanges) }
   }
 }

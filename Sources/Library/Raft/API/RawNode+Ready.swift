@@ -62,7 +62,7 @@ extension RawNode {
   /// whose leader may lack the applied entry.
   @inline(__always)
   var awaitsDurableTerm: Bool {
-    guard replica.config.rules.appliesAfterTermIsDurable, replica.durableTerm < replica.term, !isFounding else { return false }
+    guard replica.config.appliesAfterTermIsDurable, replica.durableTerm < replica.term, !isFounding else { return false }
     return !replica.broken.contains(.appliedBeforeTermDurable)
   }
 
@@ -133,7 +133,7 @@ extension RawNode {
     }
     if ready.committedEntries.isEmpty { return }
     stepsOnAdvance.applied = ready.committedEntries
-    if replica.config.rules.revision >= .awaitsConfChanges { awaitedChanges.noteDelivered(ready.committedEntries) }
+    if !replica.config.rules.legacy.appliesChangesOnAdvance { awaitedChanges.noteDelivered(ready.committedEntries) }
   }
 
   /// Routes the messages that must wait for the storage write. Messages for peers go into `ready`, and messages that the node sends to
@@ -146,7 +146,7 @@ extension RawNode {
     var ownCount = 0
     for position in 0..<count where replica.messagesAfterAppend[position].to == id { ownCount += 1 }
     // Rule D5: a leader may send the messages of a `Ready` while it writes.
-    let holdsAll: Bool = replica.role == .leader && replica.config.rules.revision >= .holdsLeaderPromises
+    let holdsAll: Bool = replica.role == .leader && !replica.config.rules.legacy.sendsPromisesWhileWriting
     if ownCount == count || holdsAll {
       swap(&stepsOnAdvance.messages, &replica.messagesAfterAppend)
     } else if ownCount == 0 && ready.messages.isEmpty {

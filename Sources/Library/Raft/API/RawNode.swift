@@ -214,7 +214,7 @@ extension RawNode {
     let encoded = change.encoded()
     if replica.fastPath { replica.record(.classicProposed(leader: replica.leader.ifAny, reason: .confChange)) }
     let entries: [Entry] = [Entry(kind: encoded.kind, data: encoded.data)]
-    let isNumbered: Bool = replica.role != .leader && replica.config.rules.revision >= .placesForwardedProposals
+    let isNumbered: Bool = replica.role != .leader && !replica.config.rules.legacy.forwardsWithoutNumbers
     let proposal: Message = isNumbered ? replica.forwardedProposal(of: entries) : Message(kind: .propose, entries: entries)
     try replica.step(proposal)
     guard let leadership = replica.leadership else { return .forwarded(leader: replica.leader, number: proposal.proposalNumber) }
@@ -256,7 +256,7 @@ extension RawNode {
     if message.kind.isResponse && !isFromThread && replica.tracker.progress.position(of: message.from) == nil {
       if !replica.broken.contains(.strangersHeard) { throw .stepPeerNotFound }
     }
-    if message.kind == .snapshot && replica.config.rules.revision >= .awaitsConfChanges && isApplyingConfChange {
+    if message.kind == .snapshot && !replica.config.rules.legacy.appliesChangesOnAdvance && isApplyingConfChange {
       // Rule D3: the older change would be applied on top of the snapshot's membership. The leader sends the snapshot again.
       return replica.note(.info, "\(replica.name) dropped a snapshot while a configuration change is being applied")
     }

@@ -5,44 +5,48 @@ extension Config: StateArchivable {
     archive.serialize(&heartbeatTicks)
     archive.serialize(&applied)
     archive.serialize(&asyncStorageWrites)
-    archive.serialize(&rules.sendsVoteRequestsBeforeDurable)
+    archive.serialize(&rules.legacy.etcd.sendsVoteRequestsBeforeDurable)
     archive.serialize(&checkQuorum)
     archive.serialize(&preVote)
     archive.serialize(&readOnlyOption)
     archive.serialize(&disableProposalForwarding)
     archive.serialize(&disableConfChangeValidation)
     archive.serialize(&stepDownOnRemoval)
-    archive.serialize(&rules.takesTermlessMessages)
-    serializeFlags(through: &archive)
+    archive.serialize(&rules.legacy.etcd.takesTermlessMessages)
+    var fixes = RecordedFixes(of: rules.legacy, writesAsynchronously: asyncStorageWrites, forbidsFastProposals: forbidsFastProposals)
+    serializeFlags(&fixes, through: &archive)
+    fixes.serializeNumber(through: &archive)
     archive.serialize(&seed)
     archive.serialize(&recordsDecisions)
     serializeLimits(through: &archive)
     serializeFastTrack(through: &archive)
+    guard archive.isReading else { return }
+    fixes.restore(&rules.legacy, writesAsynchronously: asyncStorageWrites, forbidsFastProposals: forbidsFastProposals)
   }
 
+  private var forbidsFastProposals: Bool { enableFastPath && disableProposalForwarding }
+
   /// Archives the Boolean settings as one bit mask, so that a setting added after an archive was written reads as false.
-  private mutating func serializeFlags(through archive: inout some StateArchive) {
-    var hasRevision: Bool = rules.revision > .original
+  private mutating func serializeFlags(_ fixes: inout RecordedFixes, through archive: inout some StateArchive) {
     var bits: UInt64 = 0
     var count: UInt64 = 0
-    forEachFlag(hasRevision: &hasRevision) { flag in
+    forEachFlag(&fixes) { flag in
       if flag { bits |= 1 << count }
       count += 1
     }
     archive.serialize(&bits)
-    forEachFlag(hasRevision: &hasRevision) { flag in
+    forEachFlag(&fixes) { flag in
       flag = bits & 1 == 1
       bits >>= 1
     }
     // Reject unknown settings, because a replay without them would differ from the real run.
     if bits != 0 { archive.refuse("it uses a setting that this version does not know") }
-    if hasRevision { archive.serialize(&rules.revision) } else { rules.revision = .original }
   }
 
   /// Visits the Boolean settings in the order of their bits. A new one goes last.
-  private mutating func forEachFlag(hasRevision: inout Bool, _ visit: (inout Bool) -> Void) {
-    visit(&rules.sendsOutgrownSnapshots)
-    visit(&rules.answersReadsOfLoneVoterAtOnce)
+  private mutating func forEachFlag(_ fixes: inout RecordedFixes, _ visit: (inout Bool) -> Void) {
+    visit(&rules.legacy.etcd.sendsOutgrownSnapshots)
+    visit(&rules.legacy.etcd.answersReadsOfLoneVoterAtOnce)
     visit(&rules.appendsEagerly)
     visit(&rules.avoidsStalls)
     visit(&rules.votesByContentID)
@@ -52,15 +56,15 @@ extension Config: StateArchivable {
     visit(&rules.usesTimedLeases)
     visit(&rules.commitsDirectly)
     visit(&rules.sharesCommitInElections)
-    visit(&rules.confirmsReadsAlone)
+    visit(&fixes.confirmsReadsAlone)
     visit(&rules.avoidsMembershipStalls)
-    visit(&rules.guardsGrantedCommit)
-    visit(&rules.appliesAfterTermIsDurable)
+    visit(&fixes.hidesGrantedCommit)
+    visit(&fixes.appliesAfterTermIsDurable)
     visit(&rules.movesLosers)
-    visit(&rules.disablesFastProposals)
+    visit(&fixes.disablesFastProposals)
     visit(&rules.avoidsDelays)
     visit(&rules.keepsElectionTimer)
-    visit(&hasRevision)
+    visit(&fixes.hasNumber)
   }
 
   private mutating func serializeLimits(through archive: inout some StateArchive) {

@@ -26,14 +26,16 @@ extension Config {
     if !enableFastPath { effective.commitsDirectly = false }
     let canMove: Bool = effective.commitsDirectly && rules.appendsEagerly && rules.avoidsStalls && rules.boundsProposals
     if !canMove { effective.movesLosers = false }
-    if deliversUnwrittenEntries { effective.appliesAfterTermIsDurable = false }
-    if !(enableFastPath && disableProposalForwarding) { effective.disablesFastProposals = false }
     return effective
   }
 
   /// Whether a `Ready` may deliver entries that it also writes. The application must then finish the write before it applies them.
   @inline(__always)
-  var deliversUnwrittenEntries: Bool { !asyncStorageWrites && rules.revision < .deliversAfterWrite }
+  var deliversUnwrittenEntries: Bool { !asyncStorageWrites && rules.legacy.deliversWhileWriting }
+
+  /// Whether the node applies nothing until its term is durable (rule R19).
+  @inline(__always)
+  var appliesAfterTermIsDurable: Bool { !rules.legacy.appliesBeforeTermIsDurable && !deliversUnwrittenEntries }
 
   private func validateSettings() throws(ConfigError) {
     try require(id != noNode, "id", "must not be 0")
@@ -53,9 +55,10 @@ extension Config {
   /// Users cannot set these, but a damaged recording can.
   private func validateRules() throws(ConfigError) {
     try require(!rules.usesTimedLeases || checkQuorum, "usesTimedLeases", "requires checkQuorum")
+    let etcd: EtcdFaults = rules.legacy.etcd
     try require(
-      !(enableFastPath && rules.sendsVoteRequestsBeforeDurable), "sendsVoteRequestsBeforeDurable", "must be off with enableFastPath (R18)")
-    try require(!(enableFastPath && rules.takesTermlessMessages), "takesTermlessMessages", "must be off with enableFastPath")
+      !(enableFastPath && etcd.sendsVoteRequestsBeforeDurable), "sendsVoteRequestsBeforeDurable", "must be off with enableFastPath (R18)")
+    try require(!(enableFastPath && etcd.takesTermlessMessages), "takesTermlessMessages", "must be off with enableFastPath")
     try require(rules.fastVoteRepeatsMax > 0, "fastVoteRepeatsMax", "must be greater than 0")
     try require(rules.fastDecisionTicks > 0, "fastDecisionTicks", "must be greater than 0")
     try require(rules.fastRetransmitTicks > 0, "fastRetransmitTicks", "must be greater than 0")

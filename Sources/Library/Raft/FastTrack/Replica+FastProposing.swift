@@ -7,7 +7,7 @@ extension Replica {
   ///   content IDs that follow it, in order.
   mutating func propose(_ entries: consuming [Entry]) throws(RaftError) -> ProposalReceipt {
     if let haltReason { throw .halted(haltReason) }
-    let onlyLeaderProposes: Bool = config.disableProposalForwarding && config.rules.disablesFastProposals
+    let onlyLeaderProposes: Bool = config.disableProposalForwarding && !config.rules.legacy.proposesFastWithoutForwarding
     if fastPath && role != .leader && !onlyLeaderProposes {
       if let reason = reasonForClassic(count: entries.count) {
         record(.classicProposed(leader: leader.ifAny, reason: reason))

@@ -25,14 +25,7 @@ extension Message {
   /// Whether this tells a proposer that no moved entry will ever commit for its proposal (rule E10.6).
   package var isMoveRefusal: Bool { kind == .fastVote && reject && moveTerm > 0 }
 
-  /// The message as a node of an earlier release receives and records it, without the fields of rules E6, E8 and E10.
-  package var withoutNewerFields: Message {
-    var plain: Message = withoutDirectCommits
-    if commitPosition != nil { plain.commitPosition = nil }
-    return plain
-  }
-
-  private var withoutDirectCommits: Message {
+  var withoutDirectCommits: Message {
     var plain: Message = self
     plain.wantsDirectCommit = false
     plain.isCopy = false

@@ -168,7 +168,6 @@ extension Message {
 
 extension Message: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
-    // Share tokens of release 0.7 hold digests of the messages in flight.
     if let revealed: Message = revealingCommitPosition { return revealed.encode(into: &encoder) }
     encoder.encode(kind)
     encoder.encode(reject)

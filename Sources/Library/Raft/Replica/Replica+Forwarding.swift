@@ -6,7 +6,7 @@ extension Replica {
   /// Whether a restart could still make the node reuse the numbers of this run.
   @inline(__always)
   var mayRepeatProposalNumbers: Bool {
-    guard config.rules.revision >= .placesForwardedProposals else { return false }
+    if config.rules.legacy.forwardsWithoutNumbers { return false }
     return fastPath ? !proposer.isIncarnationStable : durableTerm == 0
   }
 
@@ -14,7 +14,7 @@ extension Replica {
   mutating func forwardedProposal(of entries: consuming [Entry]) -> Message {
     let count: Int = entries.count
     var message = Message(kind: .propose, from: id, entries: entries)
-    guard config.rules.revision >= .placesForwardedProposals else { return message }
+    if config.rules.legacy.forwardsWithoutNumbers { return message }
     message.proposalNumber = nextProposalNumber
     nextProposalNumber &+= UInt64(count)
     return message
@@ -22,7 +22,7 @@ extension Replica {
 
   /// Remembers where the leader has just appended the entries of a forwarded proposal.
   mutating func notePlacement(ofLast count: Int, numberedFrom number: UInt64, by proposer: NodeID, _ leadership: inout Leadership) {
-    guard config.rules.revision >= .placesForwardedProposals, let position: Int = tracker.progress.position(of: proposer) else { return }
+    guard !config.rules.legacy.forwardsWithoutNumbers, let position: Int = tracker.progress.position(of: proposer) else { return }
     let batch = ForwardedBatch(firstNumber: number, firstIndex: log.lastIndex + 1 - LogIndex(count), count: UInt64(count))
     // The node may have been elected while its proposal was on its way.
     if proposer == id { return place(batch, among: log.unstable.entries) }
@@ -47,7 +47,7 @@ extension Replica {
 
   /// Takes the places of this node's proposals from an append that it has accepted.
   mutating func takePlacements(from append: Message) {
-    guard config.rules.revision >= .placesForwardedProposals else { return }
+    if config.rules.legacy.forwardsWithoutNumbers { return }
     let context: [UInt8] = append.context
     var position: Int = 0
     while let batch = ForwardedBatch(readingFrom: context, at: &position) { place(batch, among: append.entries) }

@@ -30,5 +30,5 @@ extension Replica {
 
   /// The fast track needs atomic writes anyway, and a message to the append thread is one write.
   @inline(__always)
-  var writesSnapshotAlone: Bool { config.rules.revision >= .restartsFromPartialWrites && !fastPath && !config.asyncStorageWrites }
+  var writesSnapshotAlone: Bool { !config.rules.legacy.needsAtomicWrites && !fastPath && !config.asyncStorageWrites }
 }

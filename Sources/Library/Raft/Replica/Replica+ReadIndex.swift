@@ -24,7 +24,7 @@ extension Replica {
   /// a removed leader may still act as leader while the remaining voter elects itself.
   private var isOnlyVoter: Bool { tracker.isSingleton && (tracker.config.voters.contains(id) || trustsLoneVoter) }
 
-  private var trustsLoneVoter: Bool { (config.rules.answersReadsOfLoneVoterAtOnce && !fastPath) || broken.contains(.loneVoterReadsAtOnce) }
+  private var trustsLoneVoter: Bool { (config.rules.legacy.etcd.answersReadsOfLoneVoterAtOnce && !fastPath) || broken.contains(.loneVoterReadsAtOnce) }
 
   private mutating func serve(_ message: Message, _ leadership: inout Leadership) {
     let commit: LogIndex = broken.contains(.readsAtClassicCommit) ? log.committed : log.knownCommit

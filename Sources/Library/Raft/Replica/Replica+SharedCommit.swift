@@ -19,10 +19,10 @@ extension Replica {
     }
   }
 
-  /// Rule E9.3: release 0.6 takes the index from a granted pre-vote, but stays in its term. That is safe only if holding the entry proves
-  /// that it has reached this node's term. The term of its request proves nothing, because a crash can roll that back.
+  /// Rule E9.3: a receiver that stays in its term may see the position only if holding the entry proves that it has reached this node's
+  /// term. The term of its request proves nothing, because a crash can roll that back.
   private func mustHide(_ position: EntryPosition) -> Bool {
-    config.rules.guardsGrantedCommit && position.term < term && !broken.contains(.grantedCommitNotHidden)
+    !config.rules.legacy.overlooksHiddenCommit && position.term < term && !broken.contains(.grantedCommitNotHidden)
   }
 
   private func sharesCommit(withGrantTo candidate: NodeID) -> Bool {
@@ -31,7 +31,7 @@ extension Replica {
 
   /// Raises the commit index to the sender's, if this log has that very entry. By log matching, it then has all earlier ones too.
   mutating func learnCommitPosition(from message: Message) {
-    let shared: EntryPosition? = config.rules.guardsGrantedCommit ? message.sharedCommit : message.commitPosition
+    let shared: EntryPosition? = config.rules.legacy.overlooksHiddenCommit ? message.commitPosition : message.sharedCommit
     guard let position: EntryPosition = shared else { return }
     guard role != .leader || broken.contains(.leaderTakesSharedCommit) else { return }
     guard position.index > log.committed, position.index <= log.lastIndex, position.term > 0 else { return }
@@ -50,7 +50,7 @@ extension Replica {
   /// Returns the sender's current term for the two kinds of message that do not bring their receiver into it, and nil for any other.
   private func unadoptedTerm(ofSenderOf message: Message) -> Term? {
     if message.kind == .preVote && message.term > 0 && !broken.contains(.sharedCommitKeepsTerm) { return Term(message.term.value - 1) }
-    let entersTermOfGrant: Bool = config.rules.avoidsMembershipStalls || config.rules.guardsGrantedCommit
+    let entersTermOfGrant: Bool = config.rules.avoidsMembershipStalls || !config.rules.legacy.overlooksHiddenCommit
     if message.isGrantedPreVote && entersTermOfGrant && !broken.contains(.grantedCommitKeepsTerm) { return message.logTerm }
     return nil
   }

@@ -18,7 +18,7 @@ extension Replica {
       haltWithoutSnapshot(for: position)
       return false
     }
-    if !config.rules.sendsOutgrownSnapshots && !snapshot.confState.names(to) {
+    if !config.rules.legacy.etcd.sendsOutgrownSnapshots && !snapshot.confState.names(to) {
       guard config.rules.avoidsMembershipStalls && !broken.contains(.outgrownSnapshotWithheld) else {
         withhold(snapshot, from: position, &leadership)
         return false

@@ -168,7 +168,7 @@ extension Replica {
       leadership.heartbeatElapsed = 0
       broadcastHeartbeat(leadership)
     }
-    if config.rules.confirmsReadsAlone && !leadership.readOnly.pending.isEmpty { confirmReadsAlone(&leadership) }
+    if !leadership.readOnly.pending.isEmpty && !config.rules.legacy.waitsForLearnerToConfirmReads { confirmReadsAlone(&leadership) }
     if guardsProposalEndings { ageVotes(&leadership) }
     if config.rules.movesLosers { leadership.moves.ageWaiting() }
     if fastPath { tickUndecided(&leadership) }

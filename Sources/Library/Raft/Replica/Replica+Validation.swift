@@ -37,7 +37,7 @@ extension Replica {
   @inline(__always)
   mutating func validate(_ message: Message) throws(RaftError) {
     if broken.contains(.messagesNotValidated) { return }
-    let takesTermless = config.rules.takesTermlessMessages
+    let takesTermless = config.rules.legacy.etcd.takesTermlessMessages
     try Self.validateNumbers(message, mayLackTerm: !fastPath && (takesTermless || term == 0))
     switch message.kind {
     case .append: try Self.validateAppend(message, fastPath: demandsFastPathOfPeers, anyTerms: takesTermless)

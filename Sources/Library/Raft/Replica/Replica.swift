@@ -101,7 +101,7 @@ package struct Replica: Sendable {
     tracker = ProgressTracker(inflightMessagesMax: config.inflightMessagesMax, inflightBytesMax: config.inflightBytesMax)
     let incarnation = broken.contains(.incarnationForgotten) ? 1 : initial.hardState.incarnation + 1
     proposer = FastProposer(node: config.id, incarnation: config.enableFastPath ? incarnation : 0)
-    if config.rules.revision >= .placesForwardedProposals {
+    if !config.rules.legacy.forwardsWithoutNumbers {
       nextProposalNumber = Self.firstProposalNumber(incarnation: proposer.incarnation)
     }
     if !broken.contains(.otherFastPathAccepted) { try requireSameFastPath(as: initial) }
@@ -117,7 +117,7 @@ package struct Replica: Sendable {
     trace(.initState)
     try restoreMembership(initial.confState)
     try load(initial.hardState)
-    if config.rules.revision >= .restartsFromPartialWrites { try catchUpWithLog() }
+    if !config.rules.legacy.needsAtomicWrites { try catchUpWithLog() }
     try loadApplied()
     slots.removeCovered(through: log.lastIndex)
     // An older release may have demoted a moved entry (rule E10.1).
@@ -167,7 +167,7 @@ package struct Replica: Sendable {
   private mutating func load(_ state: HardState) throws(RaftError) {
     if state.isEmpty { return }
     // Rule D1: a snapshot may have been stored without the commit index that covers it.
-    let isBehindSnapshot: Bool = state.commit < log.committed && config.rules.revision < .restartsFromPartialWrites
+    let isBehindSnapshot: Bool = state.commit < log.committed && config.rules.legacy.needsAtomicWrites
     if isBehindSnapshot || state.commit > log.lastIndex {
       throw .halted("\(name) state.commit \(state.commit) is out of range [\(log.committed), \(log.lastIndex)]")
     }
@@ -295,9 +295,8 @@ extension Replica {
     }
   }
 
-  /// Runs of earlier releases have digests of the queued messages, so their rules merge only when the `Ready` is taken.
   @inline(__always)
-  private var mergesAcknowledgementsEarly: Bool { config.rules.mergesMessages && config.rules.revision > .original }
+  private var mergesAcknowledgementsEarly: Bool { config.rules.mergesMessages && !config.rules.legacy.mergesOnlyInReady }
 
   /// A node on the fast track votes to two nodes, and acknowledges to two.
   private var messageAfterAppendCapacity: Int { max(messageAfterAppendCountLast, fastPath ? 4 : 1) }
@@ -322,7 +321,7 @@ extension Replica {
   /// `Ready` is persisted before its messages are sent.
   @inline(__always)
   private var holdsVoteRequests: Bool {
-    config.asyncStorageWrites && !config.rules.sendsVoteRequestsBeforeDurable
+    config.asyncStorageWrites && !config.rules.legacy.etcd.sendsVoteRequestsBeforeDurable
   }
 }
 
@@ -410,10 +409,10 @@ extension Replica: StateArchivable {
     if config.rules.boundsProposals { serializeLifetimes(through: &archive) }
     if config.rules.usesTimedLeases { serializeLease(through: &archive) }
     if config.rules.commitsDirectly { serializeDirectCommits(through: &archive) }
-    if config.rules.appliesAfterTermIsDurable { archive.serialize(&durableTerm) }
+    if config.appliesAfterTermIsDurable { archive.serialize(&durableTerm) }
     if config.rules.movesLosers { serializeMoves(through: &archive) }
     if config.rules.avoidsDelays { serializeResends(through: &archive) }
-    if config.rules.revision >= .placesForwardedProposals { serializeForwarding(through: &archive) }
+    if !config.rules.legacy.forwardsWithoutNumbers { serializeForwarding(through: &archive) }
   }
 
   /// Archives the queues that the next `Ready` drains.

@@ -1,3 +1,4 @@
+import Raft
 import Simulation
 import TextFormats
 
@@ -19,7 +20,7 @@ package struct CommandReader {
     let sizeBefore: Size
   }
 
-  package private(set) var settings = ClusterSettings()
+  package private(set) var settings = ClusterSettings.unnamed()
   package private(set) var settingsLine: Int?
   /// The tokens of the `cluster` line, followed by those of any settings written on separate lines.
   private var settingWords: [Token] = [Token("cluster")]
@@ -97,6 +98,12 @@ package struct CommandReader {
   /// Checks for misspelled values in an expectation that is not part of a command, such as one in a lesson's text. Any problem is reported
   /// in ``warnings``.
   package mutating func checkValues(of expectation: Expectation, line: Int) { values.add(expectation, line: line) }
+
+  /// Call this at the end of a file that the program has written. If it names no rules, it is from an earlier release.
+  mutating func treatAsStoredRun() {
+    guard let stored = try? ScenarioSettings.parse(settingWords, changing: .unnamed(rules: .ofUnmarkedRuns)) else { return }
+    settings.rules = stored.rules
+  }
 
   private mutating func addSettings(_ words: ArraySlice<Token>, line: Int) throws(CommandSyntaxError) {
     if size.commands > 0 { throw CommandSyntaxError("the cluster line comes too late", expected: "it before the first command") }

@@ -80,12 +80,17 @@ extension GivenState.Log {
 
 extension ClusterSettings {
   /// The `cluster` line followed by any `given` lines: everything that determines the state before the first event.
-  package var header: String { ([line] + given.lines).joined(separator: "\n") }
+  /// It always names the rules, which tells a stored run from that of an earlier release.
+  package var header: String {
+    let wholeLine: String = rules == .ofUnmarkedFiles ? "\(line) rules=\(rules.name)" : line
+    return ([wholeLine] + given.lines).joined(separator: "\n")
+  }
 
   /// Parses a ``header``. Returns nil if it is malformed, or if its state cannot occur.
   init?(header: String) {
     let lines: [String] = header.unicodeScalars.split(separator: "\n").map { String($0) }
-    guard let first: String = lines.first, var settings: ClusterSettings = try? ScenarioSettings.parse(first) else { return nil }
+    guard let first: String = lines.first, let words: [Token] = try? Token.words(of: first) else { return nil }
+    guard var settings: ClusterSettings = try? ScenarioSettings.parse(words, changing: .unnamed(rules: .ofUnmarkedRuns)) else { return nil }
     for line in lines.dropFirst() {
       var scanner = ScalarScanner(line)
       guard scanner.take("given "), (try? settings.given.edit(scanner.rest)) != nil else { return nil }

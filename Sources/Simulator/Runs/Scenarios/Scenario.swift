@@ -41,6 +41,7 @@ extension Scenario {
         throw ScenarioError(file: file, line: number, problem: error)
       }
     }
+    if scriptLines.hasSavedPosition || title(of: lines) == AutosaveFormat.title { reader.treatAsStoredRun() }
     try scriptLines.check(in: reader.settings, file: file)
     if let line: Int = reader.openBlockLine { throw ScenarioError(file: file, line: line, problem: CommandReader.unclosedBlock) }
     if let flaw = reader.givenFlaw { throw ScenarioError(file: file, line: flaw.line, problem: flaw.problem) }

@@ -87,6 +87,7 @@ package enum ScenarioSettings {
     .mutants,
     .sites,
     .roundTrips,
+    .rules,
   ]
 
   private static let ticks: [String] = ["ticks"]
@@ -116,7 +117,7 @@ package enum ScenarioSettings {
 
   /// Parses cluster settings from the tokens of a whole line, including the leading `cluster`.
   static func parse(
-    _ words: [Token], changing former: ClusterSettings = ClusterSettings(), requiresUnits: Bool = false
+    _ words: [Token], changing former: ClusterSettings = .unnamed(), requiresUnits: Bool = false
   ) throws(CommandSyntaxError) -> ClusterSettings {
     // Quotes matter only around the names of sites.
     let hasSites = words.contains { $0.keyword?.contains(text: ClusterOption.sites.name) == true }
@@ -253,9 +254,23 @@ extension ClusterOption {
   fileprivate static let recommended = ClusterOption(
     name: "recommended", usage: "recommended",
     help: "The settings of real nodes: `prevote`, `checkquorum`, `yields`, `tuned`, `direct`, `share-commit`, "
-      + "`avoid-membership-stalls`, `move-losers`, `avoid-delays` and `keep-timer`. Later words override it.",
+      + "`avoid-membership-stalls`, `move-losers`, `avoid-delays`, `keep-timer` and `rules=\(Release.current.name)`. "
+      + "Later words override it.",
     read: { _, settings throws(CommandSyntaxError) in settings.adoptRecommended() },
     text: { _ in nil })
+
+  fileprivate static let rules = ClusterOption(
+    name: "rules", usage: "rules=VERSION",
+    help: "The release whose fixes the nodes have. A new cluster has `rules=\(Release.current.name)`. "
+      + "Default: \(Release.ofUnmarkedFiles.name).",
+    read: { reader, settings throws(CommandSyntaxError) in
+      guard let release = Release.ofClusterLines.first(where: { $0.name == reader.keyword }) else {
+        throw reader.unexpected("rules=" + Release.ofClusterLines.map { $0.name }.joined(separator: " or rules="))
+      }
+      _ = reader.next()
+      settings.rules = release
+    },
+    text: { $0.rules == .ofUnmarkedFiles ? nil : "rules=\($0.rules.name)" })
 
   fileprivate static let seed = ClusterOption(
     name: "seed", usage: "seed=NUMBER", help: "The seed for all random choices. Default: \(ClusterSettings().seed).",

@@ -33,6 +33,8 @@ struct ScriptLines: Hashable, Sendable {
   /// Whether an empty line or an underline has ended the caption's last paragraph.
   private var isParagraphOver: Bool = false
 
+  var hasSavedPosition: Bool { lines.contains { $0.content == .savedPosition } }
+
   /// - Parameter step: The number of commands before the line.
   mutating func add(_ comment: CommentLine, line number: Int, step: Int) {
     if let cursor = AutosaveFormat.cursor(in: comment.text) {

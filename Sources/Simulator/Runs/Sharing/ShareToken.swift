@@ -11,7 +11,7 @@ package struct ShareToken: Hashable, Sendable {
   package static let characterCountMax = 4096
   static let formatVersion: UInt64 = 1
   /// The version of the state digest. Increment it whenever the same state would get a different digest. A token with another version can
-  /// still be opened, but its digest is not checked. To change protocol behavior, add a revision of the rules instead.
+  /// still be opened, but its digest is not checked. The settings name the protocol's rules.
   package static let behaviourVersion: UInt64 = 3
   private static let prefix = "fastraft1."
   private static let autocorrectedHyphens: [Unicode.Scalar: String] = ["–": "--", "—": "--", "‐": "-", "‑": "-"]

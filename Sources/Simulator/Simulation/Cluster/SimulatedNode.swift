@@ -149,8 +149,7 @@ extension SimulatedNode {
     var config = Config.published(
       id: id, electionTicks: settings.electionTicks, heartbeatTicks: settings.heartbeatTicks,
       sizePerMessageMax: settings.messageBytesMax, inflightMessagesMax: limits.inflightMessagesMax)
-    // Stored runs name no revision. The later ones concern only applications that drive a node differently from the simulator.
-    config.rules.revision = .original
+    config.rules.legacy = Legacy(release: settings.rules)
     config.preVote = settings.preVote
     config.checkQuorum = settings.checkQuorum
     config.stepDownOnRemoval = !settings.leadsWhenRemoved

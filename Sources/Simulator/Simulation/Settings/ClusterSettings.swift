@@ -12,6 +12,8 @@ package struct ClusterSettings: Hashable, Sendable {
   package var seed: UInt64
   /// Whether the fast track is enabled. This applies to every node for the lifetime of the cluster (rule R17).
   package var fastPath: Bool
+  /// The release whose rules the nodes run. Only a stored run has an earlier one.
+  package var rules: Release = .current
   /// Whether nodes hold a pre-vote before starting an election.
   package var preVote = false
   /// Whether a leader steps down when it has not heard from a quorum.
@@ -56,8 +58,7 @@ package struct ClusterSettings: Hashable, Sendable {
   /// Whether a removed or demoted leader keeps leading until it transfers leadership or is shut down. Such a leader does not count itself
   /// toward a quorum. This is etcd/raft's behavior without `StepDownOnRemoval`. By default the leader steps down.
   package var leadsWhenRemoved = false
-  /// Whether nodes fall back to the classic track when proposals collide (`ProtocolRules.yieldsUnderContention`). The library enables this by
-  /// default, but the simulation does not, so that every proposal demonstrates the fast track.
+  /// Whether nodes fall back to the classic track when proposals collide (`ProtocolRules.yieldsUnderContention`).
   package var yieldsUnderContention = false
   /// Whether a node's first proposal takes the fast track even with `yieldsUnderContention`, as if the node had already made an uncontended
   /// proposal. The side-by-side comparison of classic Raft and Fast Raft sets this to avoid making warm-up proposals. Scenario files do not
@@ -90,6 +91,7 @@ package struct ClusterSettings: Hashable, Sendable {
   /// Returns these settings with the words that every new cluster has, and that an old file may lack.
   package func forNewCluster() -> ClusterSettings {
     var settings: ClusterSettings = self
+    settings.rules = .current
     settings.dropsWhenDown = true
     settings.options.formUnion(.repairs)
     return settings
@@ -98,6 +100,7 @@ package struct ClusterSettings: Hashable, Sendable {
   /// Adopts the settings of `Config.recommended(id:)`, but leaves the choice of track as it is.
   package mutating func adoptRecommended() {
     let config = Config.recommended(id: 1)
+    rules = config.rules.legacy.release
     options.formUnion(.recommended)
     preVote = config.preVote
     checkQuorum = config.checkQuorum

@@ -79,7 +79,7 @@ extension NodeSetting {
     default: name.optionalSetting?.declaration.set(&config, value == 1)
     }
     // Without rule E9, the node stands for release 0.6, which the others must be safe beside.
-    if name == .avoidMembershipStalls { config.rules.guardsGrantedCommit = value == 1 }
+    if name == .avoidMembershipStalls { config.rules.legacy.imitatesPreVotesOfRelease6 = value == 0 }
   }
 }
 

@@ -17,42 +17,35 @@ package struct Exercise: Hashable, Sendable {
   private(set) var settings: ClusterSettings
   /// The lesson's events before the task.
   private var opening: [Input]
-  /// The same under the settings that `recommended` stood for in earlier releases, newest first.
-  private var formerOpenings: [FormerOpening] = []
-
-  private struct FormerOpening: Hashable, Sendable {
-    let settings: ClusterSettings
-    let inputs: [Input]
-  }
+  /// The commands that make those events.
+  private let commands: [Command]
 
   /// Creates an exercise that starts at the run's cursor, to which `commands` have led.
   init(_ task: LessonTask, after run: Run, commands: [Command]) {
     self.task = task
+    self.commands = commands
     settings = run.settings
-    opening = (0..<run.cursor).compactMap { run.input(of: $0 + 1) }
-    guard settings.options.isRecommended else { return }
-    var formerSettings = settings
-    for setting in [OptionalSetting.keepTimer, .avoidDelays, .moveLosers] {
-      formerSettings.options[setting] = false
-      var former = Run(settings: formerSettings)
-      for command in commands { _ = try? former.perform(command) }
-      let inputs = (0..<former.cursor).compactMap { former.input(of: $0 + 1) }
-      formerOpenings.append(FormerOpening(settings: formerSettings, inputs: inputs))
-    }
+    opening = Self.inputs(of: run)
   }
 
-  /// The exercise as the release that made a hand-in posed it. The word `recommended` gained rule E9 in 0.7, E10 in 0.9,
-  /// `avoid-delays` in 0.10 and `keep-timer` in 0.11.
+  private static func inputs(of run: Run) -> [Input] { (0..<run.cursor).compactMap { run.input(of: $0 + 1) } }
+
+  /// The exercise as the release that made a hand-in posed it.
   func asPosed(for attempt: Run) -> Exercise {
-    let options = attempt.settings.options
-    let isOfSameRelease: (FormerOpening) -> Bool = { opening in
-      [OptionalSetting.avoidDelays, .moveLosers].allSatisfy { opening.settings.options[$0] == options[$0] }
-    }
-    guard !options[.keepTimer], let earlier = formerOpenings.first(where: isOfSameRelease) else { return self }
-    var former = self
-    former.opening = earlier.inputs
-    former.settings = earlier.settings
-    if !options[.moveLosers] { former.settings.options[.avoidMembershipStalls] = options[.avoidMembershipStalls] }
+    let formerSettings: ClusterSettings = settings(inReleaseOf: attempt.settings)
+    if formerSettings == settings { return self }
+    var former = Run(settings: formerSettings)
+    for command in commands { _ = try? former.perform(command) }
+    return Exercise(task, after: former, commands: commands)
+  }
+
+  private func settings(inReleaseOf attempt: ClusterSettings) -> ClusterSettings {
+    var former: ClusterSettings = settings
+    former.rules = attempt.rules
+    guard settings.options.isRecommended else { return former }
+    // The settings that the word `recommended` gained in 0.11, 0.10, 0.9 and 0.7.
+    let gained: [OptionalSetting] = [.keepTimer, .avoidDelays, .moveLosers, .avoidMembershipStalls]
+    for setting in gained.prefix(while: { !attempt.options[$0] }) { former.options[setting] = false }
     return former
   }
 

@@ -46,7 +46,6 @@ extension SystemState {
     let options: OptionalSettings = model.bounds.options.including(model.broken).filter { !$0.needsTimeouts }
     var nodes = ids.map { id in
       var config = Config.published(id: id, electionTicks: 1_000_000)
-      config.rules.revision = .original
       config.enableFastPath = !model.bounds.isClassic
       options.apply(to: &config)
       config.asyncStorageWrites = model.bounds.hasSlowDisks || model.bounds.hasSlowApplication

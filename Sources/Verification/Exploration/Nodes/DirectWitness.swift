@@ -51,7 +51,6 @@ struct DirectWitness: Hashable, Sendable {
 
   private func proposer(_ id: NodeID, _ members: ConfState, _ table: NodeTable) -> RawNode<MemoryStorage> {
     var config = Config.published(id: id)
-    config.rules.revision = .original
     config.enableFastPath = true
     config.rules.commitsDirectly = true
     let start: EntryPosition = table.log(log).previous

@@ -6,12 +6,9 @@ extension Config {
   func transcribed(fast: Bool) -> Config {
     var config: Config = self
     config.enableFastPath = fast
-    config.rules = fast ? .published : .etcd
-    config.rules.revision = .original
-    // Rule R19 adds a response to some writes, and a transcript prints every response.
-    config.rules.appliesAfterTermIsDurable = false
-    // Never fall back to the classic track under contention, so that transcripts exercise the fast track from the first proposal.
-    config.rules.yieldsUnderContention = false
+    config.rules = .published
+    config.rules.legacy = .ofTranscripts
+    if !fast { config.rules.legacy.etcd = .all }
     config.rules.fastDecisionTicks = rules.fastDecisionTicks
     config.rules.fastRetransmitTicks = rules.fastRetransmitTicks
     return config

@@ -21,10 +21,10 @@ package struct EtcdLoopTrial {
 
   /// Returns what went wrong, or nil.
   ///
-  /// - Parameter revision: An earlier one leaves fixes out, to show that the trial needs them.
-  package static func problem(seed: UInt64, fastPath: Bool, eventCount: Int, revision: ProtocolRules.Revision = .latest) -> String? {
+  /// - Parameter release: An earlier one leaves fixes out, to show that the trial needs them.
+  package static func problem(seed: UInt64, fastPath: Bool, eventCount: Int, release: Release = .current) -> String? {
     do {
-      var trial = try EtcdLoopTrial(seed: seed, fastPath: fastPath, revision: revision)
+      var trial = try EtcdLoopTrial(seed: seed, fastPath: fastPath, release: release)
       try trial.runFaults(eventCount: eventCount)
       try trial.requireRecovery()
       return nil
@@ -33,12 +33,12 @@ package struct EtcdLoopTrial {
     }
   }
 
-  private init(seed: UInt64, fastPath: Bool, revision: ProtocolRules.Revision) throws {
+  private init(seed: UInt64, fastPath: Bool, release: Release) throws {
     dice = LoopDice(seed: seed)
     habits = LoopHabits(drawnWith: &dice, fastPath: fastPath)
     hasNarrowTransport = dice.happens(percent: 15)
     let startsUpgraded: Bool = dice.happens(percent: 85)
-    config.rules.revision = revision
+    config.rules.legacy.release = release
     config.enableFastPath = fastPath
     config.seed = seed
     config.electionTicks = 5
@@ -74,7 +74,8 @@ package struct EtcdLoopTrial {
 
   private func formerConfig(of id: NodeID) -> Config {
     var former = Config.published(id: id, electionTicks: config.electionTicks, sizePerMessageMax: config.sizePerMessageMax)
-    former.rules.revision = .original
+    former.rules.legacy.release = .release10
+    former.rules.yieldsUnderContention = true
     former.enableFastPath = config.enableFastPath
     former.seed = config.seed
     return former

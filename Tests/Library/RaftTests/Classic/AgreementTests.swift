@@ -96,7 +96,7 @@ import Testing
 
   @Test("A snapshot without a term is rejected unless takesTermlessMessages is set", arguments: [false, true])
   func termless(takes: Bool) throws {
-    var cluster = try Classic.unled(3) { $0.rules.takesTermlessMessages = takes }
+    var cluster = try Classic.unled(3) { $0.rules.legacy.etcd.takesTermlessMessages = takes }
     try cluster[2].campaign()
     try cluster.drain()
     var message = Message(kind: .snapshot, to: 2, from: 1)

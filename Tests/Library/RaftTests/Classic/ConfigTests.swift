@@ -28,11 +28,11 @@ import Testing
     Wrong(field: "fastProposalsMax") { $0.fastProposalsMax = 0 },
     Wrong(field: "sendsVoteRequestsBeforeDurable") {
       $0.enableFastPath = true
-      $0.rules.sendsVoteRequestsBeforeDurable = true
+      $0.rules.legacy.etcd.sendsVoteRequestsBeforeDurable = true
     },
     Wrong(field: "takesTermlessMessages") {
       $0.enableFastPath = true
-      $0.rules.takesTermlessMessages = true
+      $0.rules.legacy.etcd.takesTermlessMessages = true
     },
     Wrong(field: "disableConfChangeValidation") {
       $0.enableFastPath = true

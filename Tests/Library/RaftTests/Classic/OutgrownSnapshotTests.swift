@@ -5,7 +5,7 @@ import Testing
 @Suite("A snapshot that predates a member") struct OutgrownSnapshotTests {
   /// A three-node cluster whose leader, node 1, compacts its log and then proposes adding node 4.
   private func joined(asEtcd: Bool = false) throws -> TestCluster {
-    var cluster = try Classic.led(3) { $0.rules.sendsOutgrownSnapshots = asEtcd }
+    var cluster = try Classic.led(3) { $0.rules.legacy.etcd.sendsOutgrownSnapshots = asEtcd }
     for number in UInt8(1)...4 { try cluster[1].propose([number]) }
     try cluster.settle()
     try cluster[1].storage.createSnapshot(at: 6, confState: cluster[1].replica.tracker.confState, data: [])

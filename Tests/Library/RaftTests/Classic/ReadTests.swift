@@ -13,7 +13,7 @@ import Testing
 
   @Test("A removed leader confirms a read with the remaining voter, unless answersReadsOfLoneVoterAtOnce is set", arguments: [false, true])
   func removed(asEtcd: Bool) throws {
-    var cluster = try Classic.led(2) { $0.rules.answersReadsOfLoneVoterAtOnce = asEtcd }
+    var cluster = try Classic.led(2) { $0.rules.legacy.etcd.answersReadsOfLoneVoterAtOnce = asEtcd }
     try cluster[1].proposeConfChange(.v1(ConfChange(kind: .removeNode, node: 1)))
     try cluster.settle()
     cluster[1].readIndex(context: [7])

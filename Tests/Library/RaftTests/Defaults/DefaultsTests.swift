@@ -42,7 +42,7 @@ import Testing
   func leases(fault: Case, start: StartingPoint) throws { try expect(fault.run, rightFrom: start.leased, wrongFrom: start.leased.former) }
 
   @Test("A leader may send while it writes") func earlySend() throws {
-    let former = StartingPoint.fast.with("") { $0.rules.revision = .placesForwardedProposals }
+    let former = StartingPoint.fast.with("") { $0.rules.legacy.release = .release10 }
     try expect(leaderSendsEarly, rightFrom: .fast, wrongFrom: former)
   }
 

@@ -29,7 +29,8 @@ struct StartingPoint: Sendable, CustomTestStringConvertible {
       published.enableFastPath = config.enableFastPath
       published.readOnlyOption = config.readOnlyOption
       published.checkQuorum = config.readOnlyOption == .leaseBased
-      published.rules.revision = .original
+      published.rules.legacy.release = .release10
+      published.rules.yieldsUnderContention = true
       config = published
     }
   }

@@ -55,7 +55,7 @@ import Testing
   @Test("A recording of release 0.9 keeps its fast proposals") func recordedForwarding() throws {
     var cluster = try elected(.recommended) { config in
       config.disableProposalForwarding = true
-      config.rules.disablesFastProposals = false
+      config.rules.legacy.release = .release9
     }
     try cluster[2].propose([1])
     try cluster.settle()

@@ -17,7 +17,7 @@ import Testing
     try storage.append([Entry(term: 2, index: 2, content: ContentID(node: 2, incarnation: 1, sequence: 1), data: [7])])
     storage.setHardState(HardState(term: term, commit: commit, incarnation: 1))
     var config = config(1, avoidsStalls: avoidsStalls)
-    config.rules.guardsGrantedCommit = !isOldRelease
+    config.rules.legacy.imitatesPreVotesOfRelease6 = isOldRelease
     return try RawNode(underTest: config, storage: storage)
   }
 

@@ -16,7 +16,6 @@ struct SlowDisk {
   init(_ id: NodeID, of count: Int, storage: MemoryStorage? = nil) throws {
     config = Config.published(id: id)
     config.enableFastPath = true
-    config.rules.yieldsUnderContention = false
     config.asyncStorageWrites = true
     config.recordsDecisions = true
     let state = ConfState(voters: (1...NodeID(count)).map { $0 })

@@ -19,7 +19,6 @@ import Testing
     for id in NodeID(1)...3 {
       var config = Config.published(id: id)
       config.enableFastPath = true
-      config.rules.yieldsUnderContention = false
       try cluster.add(config, storage: MemoryStorage())
       try cluster[id].bootstrap(peers: [Peer(id: 1), Peer(id: 2), Peer(id: 3)])
     }

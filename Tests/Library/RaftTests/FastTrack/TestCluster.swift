@@ -34,7 +34,6 @@ struct TestCluster {
     for id in voters + others {
       var config = Config.published(id: id)
       config.enableFastPath = fast
-      config.rules.yieldsUnderContention = false
       config.recordsDecisions = true
       config.seed = id.value
       configure(&config)

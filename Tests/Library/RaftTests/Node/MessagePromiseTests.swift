@@ -7,7 +7,7 @@ import Testing
     var config = Config.published(id: 1)
     config.enableFastPath = fast
     config.asyncStorageWrites = asynchronous
-    config.rules.sendsVoteRequestsBeforeDurable = early
+    config.rules.legacy.etcd.sendsVoteRequestsBeforeDurable = early
     let snapshot = Snapshot(confState: ConfState(voters: [1, 2, 3]), index: 0, term: 0)
     return try RawNode(config: config, storage: MemoryStorage(snapshot: snapshot, hardState: HardState()))
   }

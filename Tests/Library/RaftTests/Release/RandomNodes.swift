@@ -36,8 +36,7 @@ struct RandomNodes {
       id: 1, electionTicks: 10, heartbeatTicks: 1, sizePerMessageMax: chance(4) ? 40 : 1 << 20, inflightMessagesMax: 64)
     config.enableFastPath = !chance(4)
     config.asyncStorageWrites = chance(2)
-    config.rules.revision = .original
-    config.rules.appliesAfterTermIsDurable = false
+    config.rules.legacy.release = .release8
     config.preVote = chance(2)
     config.rules.yieldsUnderContention = chance(2)
     config.recordsDecisions = !chance(4)

@@ -1,4 +1,7 @@
 /// Rule E9.3: a granted pre-vote can carry its commit position in fields that release 0.6 does not read.
+///
+/// That release takes the index from a granted pre-vote, but stays in its term, which is unsafe if the entry is from an earlier term than
+/// the sender's.
 extension Message {
   var isGrantedPreVote: Bool { kind == .preVoteResponse && !reject }
 
@@ -15,7 +18,7 @@ extension Message {
     rejectHint = position.term.value
   }
 
-  /// The message as release 0.7 sent it, or nil if it hides nothing.
+  /// The message as release 0.7 sent it, or nil if it hides nothing. Share tokens have digests of that form.
   var revealingCommitPosition: Message? {
     guard let position: EntryPosition = hiddenCommitPosition else { return nil }
     var message: Message = self

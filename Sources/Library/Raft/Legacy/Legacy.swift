@@ -1,0 +1,66 @@
+/// What a node does differently so that stored data and etcd/raft's transcripts replay. It is empty in a new node.
+///
+/// The rest of the core asks only the properties below. Each names a former behaviour, so each is false in a new node.
+package struct Legacy: Hashable, Sendable {
+  /// The release whose rules the node runs.
+  package var release: Release = .current
+  package var etcd = EtcdFaults()
+  /// Whether a simulated node treats granted pre-votes as release 0.6 did, to show that its peers are safe beside such a node.
+  package var imitatesPreVotesOfRelease6: Bool = false
+
+  package init(release: Release = .current) { self.release = release }
+
+  /// The rules of our transcripts. Later ones add responses to some writes, and a transcript prints every response.
+  package static let ofTranscripts = Legacy(release: .release8)
+}
+
+/// Up to release 0.5.
+extension Legacy {
+  /// A leader that is the only voter waits for a learner's response before it answers a read.
+  var waitsForLearnerToConfirmReads: Bool { release <= .release5 }
+}
+
+/// Up to release 0.7.
+extension Legacy {
+  /// A granted pre-vote never hides its commit position, and a hidden one goes unread (rule E9.3).
+  var overlooksHiddenCommit: Bool { release <= .release7 || imitatesPreVotesOfRelease6 }
+}
+
+/// Up to release 0.8.
+extension Legacy {
+  /// An entry is applied although the node's term is not durable yet (rule R19).
+  var appliesBeforeTermIsDurable: Bool { release <= .release8 }
+}
+
+/// Up to release 0.9.
+extension Legacy {
+  /// `Config.disableProposalForwarding` does not stop fast proposals.
+  var proposesFastWithoutForwarding: Bool { release <= .release9 }
+}
+
+/// Up to release 0.10.
+extension Legacy {
+  /// A node cannot restart after a write whose parts were stored one by one (rule D1).
+  @inline(__always)
+  var needsAtomicWrites: Bool { release <= .release10 }
+
+  /// With synchronous writes, a `Ready` may deliver entries that it also writes (rule D2).
+  @inline(__always)
+  var deliversWhileWriting: Bool { release <= .release10 }
+
+  /// A membership change counts as applied at `advance()`, even if the node has not been given it (rule D3).
+  @inline(__always)
+  var appliesChangesOnAdvance: Bool { release <= .release10 }
+
+  /// A forwarded proposal has no number, and the leader does not say where it has appended one (rule D4).
+  @inline(__always)
+  var forwardsWithoutNumbers: Bool { release <= .release10 }
+
+  /// A leader's messages that promise a write are in the same `Ready` as that write (rule D5).
+  @inline(__always)
+  var sendsPromisesWhileWriting: Bool { release <= .release10 }
+
+  /// Acknowledgements are merged only when the `Ready` is taken. Stored runs have digests of the messages that are queued until then.
+  @inline(__always)
+  var mergesOnlyInReady: Bool { release <= .release10 }
+}
