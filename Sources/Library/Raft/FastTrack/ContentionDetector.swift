@@ -13,7 +13,7 @@
 /// doesn't affect safety: a wrong guess only costs latency.
 package struct ContentionDetector: Hashable, Sendable {
   /// A proposal that was forwarded to the leader.
-  fileprivate struct Forwarded: Hashable, Sendable {
+  struct Forwarded: Hashable, Sendable {
     /// The value of `foreignEntryCount` (the number of appended entries that came from other nodes) when the proposal was made.
     var foreignEntryCountBefore: UInt64
     /// The proposal's log index, or 0 until it is appended.
@@ -23,14 +23,14 @@ package struct ContentionDetector: Hashable, Sendable {
   private static let cautionMax = 64
 
   /// The number of consecutive *quiet* proposals: those that committed with no other node's entry appended in the meantime.
-  package private(set) var quiet = 0
+  package internal(set) var quiet = 0
   /// The number of consecutive uncontended proposals required before the node uses the fast track.
-  package private(set) var caution = 1
+  package internal(set) var caution = 1
   /// The number of entries from other nodes that have been appended.
-  private(set) var foreignEntryCount: UInt64 = 0
-  private var forwarded = FrontTrimmedArray<Forwarded>()
+  var foreignEntryCount: UInt64 = 0
+  var forwarded = FrontTrimmedArray<Forwarded>()
   /// The number of forwarded proposals that have been appended.
-  private var placedCount = 0
+  var placedCount = 0
 
   package init() {}
 
@@ -100,37 +100,5 @@ package struct ContentionDetector: Hashable, Sendable {
 
   private mutating func updateQuietCount(since foreignEntryCountBefore: UInt64) {
     quiet = foreignEntryCount == foreignEntryCountBefore ? min(quiet + 1, Self.cautionMax) : 0
-  }
-}
-
-extension ContentionDetector: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(quiet)
-    encoder.encode(caution)
-    encoder.encode(foreignEntryCount)
-    encoder.encode(placedCount)
-    encoder.encode(forwarded.count)
-    for position in forwarded.indices {
-      encoder.encode(forwarded[position].foreignEntryCountBefore)
-      encoder.encode(forwarded[position].index)
-    }
-  }
-}
-
-extension ContentionDetector: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(natural: &quiet)
-    archive.serialize(natural: &caution)
-    archive.serialize(counter: &foreignEntryCount)
-    archive.serialize(&forwarded, blank: Forwarded(foreignEntryCountBefore: 0))
-    archive.serialize(natural: &placedCount)
-    if placedCount > forwarded.count { archive.refuse("\(placedCount) of \(forwarded.count) forwarded proposals are appended") }
-  }
-}
-
-extension ContentionDetector.Forwarded: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(counter: &foreignEntryCountBefore)
-    archive.serialize(counter: &index)
   }
 }

@@ -10,7 +10,7 @@ package struct DirectEvidence: Hashable, Sendable {
   /// The votes for this node's own proposals.
   package internal(set) var votes = PossibleEntries()
   /// Each node's highest acknowledgement, sorted by node.
-  private var acknowledgements: [Acknowledgement] = []
+  var acknowledgements: [Acknowledgement] = []
 
   package init() {}
 
@@ -31,31 +31,5 @@ package struct DirectEvidence: Hashable, Sendable {
     if released <= index { released = 0 }
     votes.forget(through: index)
     if acknowledgements.contains(where: { $0.index <= index }) { acknowledgements.removeAll { $0.index <= index } }
-  }
-}
-
-extension DirectEvidence: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(released)
-    encoder.encode(votes)
-    encoder.encode(byName: encoder.known(acknowledgements) { $0.node })
-  }
-}
-
-extension DirectEvidence.Acknowledgement: StateEncodable {
-  func encode(into encoder: inout StateEncoder) {
-    encoder.encode(node)
-    encoder.encode(index)
-  }
-}
-
-extension DirectEvidence: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(counter: &released)
-    archive.serialize(&votes)
-    archive.serialize(&acknowledgements, blank: Acknowledgement(node: noNode, index: 0)) {
-      $0.serialize(&$1.node)
-      $0.serialize(counter: &$1.index)
-    }
   }
 }

@@ -17,7 +17,7 @@ package struct DirectLeadership: Hashable, Sendable {
   /// The followers whose latest fast proposal asked for a direct commit.
   package internal(set) var askers = NodeIDSet()
   package internal(set) var heldReads: [HeldRead] = []
-  private var waiters = FrontTrimmedArray<Waiter>()
+  var waiters = FrontTrimmedArray<Waiter>()
 
   mutating func release(_ index: LogIndex, to node: NodeID) {
     released = index
@@ -38,47 +38,5 @@ package struct DirectLeadership: Hashable, Sendable {
   /// Forgets who waits for committed entries. They learn of the commit from the leader.
   mutating func forgetWaiters(through index: LogIndex) {
     if !waiters.isEmpty { waiters.removeFirst(waiters.position(of: index + 1)) }
-  }
-}
-
-extension DirectLeadership: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(released)
-    encoder.encode(byName: encoder.known(askers.ids) { $0 })
-    encoder.encode(heldReads)
-    encoder.encode(encoder.known(waiters.elements) { $0.node })
-  }
-}
-
-extension DirectLeadership.Waiter: StateEncodable {
-  func encode(into encoder: inout StateEncoder) {
-    encoder.encode(index)
-    encoder.encode(node)
-  }
-}
-
-extension DirectLeadership.HeldRead: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(request)
-    encoder.encode(index)
-  }
-}
-
-extension DirectLeadership: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(counter: &released)
-    archive.serialize(&askers)
-    archive.serialize(&heldReads, blank: HeldRead(request: Message(kind: .readIndex), index: 0)) {
-      $0.serialize(&$1.request)
-      $0.serialize(counter: &$1.index)
-    }
-    archive.serialize(&waiters, blank: Waiter(index: 0, node: noNode))
-  }
-}
-
-extension DirectLeadership.Waiter: StateArchivable {
-  mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(counter: &index)
-    archive.serialize(&node)
   }
 }

@@ -17,7 +17,7 @@ package struct FastProposer: Hashable, Sendable {
     var foreignEntryCountBefore: UInt64 = 0
     package internal(set) var move = PendingMove()
     /// Whether the outcome is known and the proposal is awaiting removal.
-    fileprivate var isResolved = false
+    var isResolved = false
 
     init(entry: Entry) {
       self.entry = entry
@@ -29,25 +29,25 @@ package struct FastProposer: Hashable, Sendable {
 
   let node: NodeID
   /// The number of times the node has been started from this storage, or 0 if the fast track is off.
-  package private(set) var incarnation: UInt64
+  package internal(set) var incarnation: UInt64
   /// Whether the current value of `incarnation` has been persisted.
   var isIncarnationStable = false
   /// Whether the application has forced new proposals onto the classic track.
   var isSuspended = false
   /// The proposals in flight, oldest first.
-  private(set) var inFlight = FrontTrimmedArray<Pending>()
+  var inFlight = FrontTrimmedArray<Pending>()
   /// Whether every proposal in flight still targets its first index, and those indexes ascend. That spares most scans of `inFlight`.
   private(set) var isInOrder: Bool = true
   /// How many proposals in flight are marked as resolved.
-  private var resolvedCount: Int = 0
+  var resolvedCount: Int = 0
   /// The proposals that lost their indexes and have yet to be submitted as classic proposals (rule E4).
-  private(set) var lost: [Pending] = []
+  var lost: [Pending] = []
   package var pending: [Pending] { lost.isEmpty ? inFlight.elements : lost + inFlight.elements }
   package var pendingCount: Int { lost.count + inFlight.count }
   /// The lowest index targeted by a proposal, or `LogIndex.max` if there is none.
-  private(set) var firstIndex: LogIndex = .max
+  var firstIndex: LogIndex = .max
   /// The highest index targeted by a proposal, or 0 if there is none.
-  private(set) var lastIndex: LogIndex = 0
+  var lastIndex: LogIndex = 0
   /// The highest index that other nodes have reported as occupied when rejecting this node's proposals in this term (rule L5).
   package var taken: LogIndex = 0
   /// Whether the leader of this term offers to move losing proposals (rule E10.2).
@@ -165,7 +165,7 @@ extension FastProposer {
     checkOrder()
   }
 
-  private mutating func checkOrder() {
+  mutating func checkOrder() {
     isInOrder = inFlight.indices.allSatisfy { position in
       let hasFirstTarget: Bool = inFlight[position].attempt == 1 && inFlight[position].lostAt == nil
       return hasFirstTarget && (position == 0 || inFlight[position - 1].entry.index < inFlight[position].entry.index)
@@ -212,13 +212,6 @@ extension FastProposer {
     if !expired.isEmpty { removeResolved() }
     return expired
   }
-
-  /// Archives what ``serialize(with:)`` leaves out, because recordings without `ProtocolRules.boundsProposals` don't have it.
-  mutating func serializeLifetimes(through archive: inout some StateArchive) {
-    archive.serialize(&lost, blank: Pending(entry: Entry()))
-    for position in lost.indices { archive.serialize(natural: &lost[position].age) }
-    for position in inFlight.indices { archive.serialize(natural: &inFlight[position].age) }
-  }
 }
 
 /// Moves (rule E10).
@@ -232,73 +225,5 @@ extension FastProposer {
   package func position(of content: ContentID) -> Int? {
     let position: Int = inFlight.partitionPoint { $0.entry.content < content }
     return position < inFlight.count && inFlight[position].entry.content == content ? position : nil
-  }
-
-  mutating func serializeMoves(through archive: inout some StateArchive) {
-    archive.serialize(&isMoveOffered)
-    archive.serialize(counter: &reserved)
-    archive.serialize(counter: &searched)
-    for position in inFlight.indices { archive.serialize(&inFlight[position].move) }
-    for position in lost.indices { archive.serialize(&lost[position].move) }
-  }
-}
-
-extension FastProposer: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(incarnation: incarnation)
-    encoder.encode(isIncarnationStable)
-    encoder.encode(isSuspended)
-    encoder.encode(inFlight)
-    encoder.encode(taken)
-    encoder.encode(sequence)
-    // Encode the contention detector only if it has changed from its initial state, which happens only with `ProtocolRules.yieldsUnderContention`.
-    if contention != ContentionDetector() { encoder.encode(contention) }
-    if !lost.isEmpty { encoder.encode(lost) }
-    if isMoveOffered { encoder.encode("moves") }
-    if wasMoveOffered { encoder.encode("earlier moves") }
-    if reserved > 0 || searched > 0 {
-      encoder.encode(reserved)
-      encoder.encode(searched)
-    }
-  }
-}
-
-extension FastProposer.Pending: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(entry)
-    encoder.encode(attempt)
-    encoder.encode(lostAt)
-    if !encoder.omits(.clocks) { encoder.encode(ticks) }
-    if foreignEntryCountBefore > 0 { encoder.encode(foreignEntryCountBefore) }
-    // The age is negated so that it cannot be mistaken for the optional count before it.
-    if age > 0 && !encoder.omits(.clocks) { encoder.encode(-age) }
-    if move != PendingMove() { encoder.encode(move) }
-  }
-}
-
-extension FastProposer: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(counter: &incarnation)
-    archive.serialize(&isIncarnationStable)
-    archive.serialize(&isSuspended)
-    archive.serialize(&inFlight, blank: Pending(entry: Entry()))
-    archive.serialize(&firstIndex)
-    archive.serialize(counter: &lastIndex)
-    archive.serialize(counter: &taken)
-    archive.serialize(&contention)
-    archive.serialize(counter: &sequence)
-    resolvedCount = inFlight.count { $0.isResolved }
-    checkOrder()
-  }
-}
-
-extension FastProposer.Pending: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(&entry)
-    archive.serialize(natural: &attempt)
-    archive.serialize(natural: &ticks)
-    archive.serialize(&lostAt, blank: 0) { $0.serialize(&$1) }
-    archive.serialize(counter: &foreignEntryCountBefore)
-    archive.serialize(&isResolved)
   }
 }

@@ -2,8 +2,8 @@
 package struct MoveLeadership: Hashable, Sendable {
   /// A proposal that a transfer or a full log keeps the leader from appending.
   package struct Waiting: Hashable, Sendable {
-    package fileprivate(set) var entry: Entry
-    fileprivate var ticksLeft: Int
+    package internal(set) var entry: Entry
+    var ticksLeft: Int
   }
 
   /// The other members whose latest response said that they have the setting.
@@ -12,7 +12,7 @@ package struct MoveLeadership: Hashable, Sendable {
   package internal(set) var presumedSupporters = NodeIDSet()
   package internal(set) var isOffered: Bool = false
   package internal(set) var waiting: [Waiting] = []
-  private var memories: [MoveMemory] = []
+  var memories: [MoveMemory] = []
 
   func verdict(on content: ContentID) -> MoveMemory.Verdict {
     memories.first { $0.proposer == content.node }?.verdict(on: content) ?? .open
@@ -38,34 +38,5 @@ package struct MoveLeadership: Hashable, Sendable {
   mutating func ageWaiting() {
     for position in waiting.indices { waiting[position].ticksLeft -= 1 }
     waiting.removeAll { $0.ticksLeft <= 0 }
-  }
-}
-
-extension MoveLeadership: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(byName: encoder.known(supporters.ids) { $0 })
-    encoder.encode(isOffered)
-    encoder.encode(waiting)
-    encoder.encode(unordered: memories.flatMap { $0.contents.elements })
-    if !presumedSupporters.isEmpty { encoder.encode(byName: encoder.known(presumedSupporters.ids) { $0 }) }
-  }
-}
-
-extension MoveLeadership.Waiting: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(entry)
-    if !encoder.omits(.clocks) { encoder.encode(ticksLeft) }
-  }
-}
-
-extension MoveLeadership: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(&supporters)
-    archive.serialize(&isOffered)
-    archive.serialize(&waiting, blank: Waiting(entry: Entry(), ticksLeft: 0)) {
-      $0.serialize(&$1.entry)
-      $0.serialize(natural: &$1.ticksLeft)
-    }
-    archive.serialize(&memories, blank: MoveMemory(proposer: noNode))
   }
 }

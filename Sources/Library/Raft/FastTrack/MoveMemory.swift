@@ -9,9 +9,9 @@ struct MoveMemory: Hashable, Sendable {
   /// Four times the proposals that a node has in flight by default.
   static let countMax: Int = 1024
 
-  private(set) var proposer: NodeID
+  var proposer: NodeID
   /// The IDs in the order of their proposals. Those that were moved have the mark.
-  private(set) var contents = FrontTrimmedArray<ContentID>()
+  var contents = FrontTrimmedArray<ContentID>()
 
   init(proposer: NodeID) { self.proposer = proposer }
 
@@ -24,12 +24,5 @@ struct MoveMemory: Hashable, Sendable {
   mutating func insert(_ content: ContentID) {
     contents.insert(content, at: contents.partitionPoint { $0.original < content.original })
     if contents.count > Self.countMax { contents.removeFirst(1) }
-  }
-}
-
-extension MoveMemory: StateArchivable {
-  mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(&proposer)
-    archive.serialize(&contents, blank: ContentID.none)
   }
 }

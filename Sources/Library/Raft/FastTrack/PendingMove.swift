@@ -7,19 +7,3 @@ package struct PendingMove: Hashable, Sendable {
   /// Whether a snapshot covers entries that the proposer never saw, and that may include the moved one.
   var mayBeInSnapshot: Bool = false
 }
-
-extension PendingMove: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(term)
-    encoder.encode(hasLostIndex)
-    encoder.encode(mayBeInSnapshot)
-  }
-}
-
-extension PendingMove: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(&term)
-    archive.serialize(&hasLostIndex)
-    archive.serialize(&mayBeInSnapshot)
-  }
-}

@@ -2,13 +2,13 @@
 package struct PossibleEntries: Hashable, Sendable {
   /// The votes at one index.
   package struct Tally: Hashable, Sendable, AtIndex {
-    package fileprivate(set) var index: LogIndex
+    package internal(set) var index: LogIndex
     /// The votes in arrival order. Only a voter's first vote counts.
-    package fileprivate(set) var votes = VoteList()
+    package internal(set) var votes = VoteList()
     /// One entry for each value that received a vote. The entry has no payload if none of those votes carried one (rule E2).
-    package fileprivate(set) var values = ValueList()
+    package internal(set) var values = ValueList()
     /// The ticks for which the index has been undecided. They are counted only for rule E7.1.
-    fileprivate var age: Int = 0
+    var age: Int = 0
 
     init(index: LogIndex) { self.index = index }
 
@@ -50,7 +50,7 @@ package struct PossibleEntries: Hashable, Sendable {
     case conflicting(Entry)
   }
 
-  private(set) var counted = FrontTrimmedArray<Tally>()
+  var counted = FrontTrimmedArray<Tally>()
 
   /// The tallies in index order. Indexes with no votes are omitted.
   package var tallies: [Tally] { counted.elements }
@@ -122,60 +122,9 @@ package struct PossibleEntries: Hashable, Sendable {
     return expired
   }
 
-  mutating func serializeAges(through archive: inout some StateArchive) {
-    for position in counted.indices { archive.serialize(natural: &counted[position].age) }
-  }
-
   /// Discards the tallies up to `index`, which are no longer needed to decide or commit.
   mutating func forget(through index: LogIndex) {
     guard !counted.isEmpty, counted[0].index <= index else { return }
     counted.removeFirst(counted.position(of: index + 1))
-  }
-}
-
-extension PossibleEntries: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(counted)
-  }
-}
-
-extension PossibleEntries.Tally: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(index)
-    encoder.encode(unordered: encoder.known(Array(votes)) { $0.voter })
-    encoder.encode(unordered: values)
-    if age > 0 && !encoder.omits(.clocks) { encoder.encode(age) }
-  }
-}
-
-extension PossibleEntries.Vote: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(voter)
-    encoder.encode(content)
-  }
-}
-
-extension PossibleEntries: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(&counted, blank: Tally(index: 0))
-  }
-}
-
-extension PossibleEntries.Tally: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(counter: &index)
-    var archivedVotes = Array(votes)
-    var archivedValues = Array(values)
-    archive.serialize(&archivedVotes, blank: PossibleEntries.Vote(voter: noNode, content: .none))
-    archive.serialize(&archivedValues)
-    votes = VoteList(archivedVotes)
-    values = ValueList(archivedValues)
-  }
-}
-
-extension PossibleEntries.Vote: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(&voter)
-    archive.serialize(&content)
   }
 }

@@ -94,11 +94,4 @@ extension Replica {
     recordVote(run)
     sendVotes(votes)
   }
-
-  /// Archives the state that exists only with `ProtocolRules.boundsProposals`.
-  mutating func serializeLifetimes(through archive: inout some StateArchive) {
-    archive.serialize(&slots.fresh)
-    proposer.serializeLifetimes(through: &archive)
-    archive.serialize(&fastHandovers, blank: .blank)
-  }
 }

@@ -73,13 +73,4 @@ extension Replica {
   /// Rule E10.3: without an offer, the node proposes through the leader, because a collision would take longer than classic Raft.
   @inline(__always)
   package var awaitsMoveOffer: Bool { config.rules.avoidsDelays && config.rules.movesLosers && !proposer.isMoveOffered }
-
-  /// Archives the state that exists only with `ProtocolRules.movesLosers`.
-  mutating func serializeMoves(through archive: inout some StateArchive) {
-    proposer.serializeMoves(through: &archive)
-    withLeadership { archive.serialize(&$1.moves) }
-    guard config.rules.avoidsDelays else { return }
-    archive.serialize(&proposer.wasMoveOffered)
-    withLeadership { archive.serialize(&$1.moves.presumedSupporters) }
-  }
 }

@@ -14,13 +14,13 @@ package struct UndecidedClock: Hashable, Sendable {
   /// A range of undecided indexes that have waited equally long. It starts right after the previous range.
   package struct Step: Hashable, Sendable {
     /// The last index in the range.
-    package fileprivate(set) var through: LogIndex
+    package internal(set) var through: LogIndex
     /// The number of ticks for which the indexes in this range have been waiting for a decision.
-    package fileprivate(set) var ticks: Int
+    package internal(set) var ticks: Int
   }
 
   /// The index ranges in ascending order, which is also oldest first.
-  package private(set) var steps: [Step] = []
+  package internal(set) var steps: [Step] = []
 
   init() {}
 
@@ -44,30 +44,4 @@ package struct UndecidedClock: Hashable, Sendable {
 
   /// Returns the number of ticks that `index` has waited.
   func ticks(at index: LogIndex) -> Int { steps.first { $0.through >= index }?.ticks ?? 0 }
-}
-
-extension UndecidedClock: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(steps)
-  }
-}
-
-extension UndecidedClock.Step: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(through)
-    encoder.encode(ticks)
-  }
-}
-
-extension UndecidedClock: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(&steps, blank: Step(through: 0, ticks: 0))
-  }
-}
-
-extension UndecidedClock.Step: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(counter: &through)
-    archive.serialize(natural: &ticks)
-  }
 }

@@ -3,13 +3,13 @@
 package struct Candidacy: Hashable, Sendable {
   /// The entries that one voter reported with its vote (its recovery hints). They may arrive in several messages.
   package struct Report: Hashable, Sendable {
-    package fileprivate(set) var voter: NodeID
+    package internal(set) var voter: NodeID
     /// The number of messages that the report is split into.
-    fileprivate(set) var partCount: UInt32
+    var partCount: UInt32
     /// The part numbers received so far.
     var parts: [UInt32] = []
     /// The entries received so far, in index order.
-    package fileprivate(set) var entries: [Entry] = []
+    package internal(set) var entries: [Entry] = []
 
     /// Whether all parts have arrived.
     var isComplete: Bool { parts.count == Int(max(partCount, 1)) }
@@ -20,7 +20,7 @@ package struct Candidacy: Hashable, Sendable {
 
   package var votes = CampaignVotes()
   /// The reports, in the order of arrival.
-  package private(set) var reports: [Report] = []
+  package internal(set) var reports: [Report] = []
 
   init() {}
 
@@ -54,37 +54,4 @@ package struct Candidacy: Hashable, Sendable {
   }
 
   package func report(of voter: NodeID) -> Report? { reports.first { $0.voter == voter } }
-}
-
-extension Candidacy: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(votes)
-    // Recovery doesn't depend on the order in which reports arrived (rule R10).
-    encoder.encode(encoder.known(reports) { $0.voter }.sorted { $0.voter < $1.voter })
-  }
-}
-
-extension Candidacy.Report: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(voter)
-    encoder.encode(Int(partCount))
-    encoder.encode(parts.sorted().map(UInt64.init))
-    encoder.encode(entries)
-  }
-}
-
-extension Candidacy: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(&votes)
-    archive.serialize(&reports, blank: Report(voter: noNode, partCount: 0))
-  }
-}
-
-extension Candidacy.Report: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(&voter)
-    archive.serialize(&partCount)
-    archive.serialize(&parts, blank: 0) { $0.serialize(&$1) }
-    archive.serialize(&entries)
-  }
 }

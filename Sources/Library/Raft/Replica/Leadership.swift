@@ -5,7 +5,7 @@ package struct Leadership: Hashable, Sendable {
   /// An upper bound on the index of any unapplied configuration change in the log.
   package var pendingConfIndex: LogIndex
   /// The total payload size of the uncommitted entries.
-  package private(set) var uncommittedSize: UInt64 = 0
+  package internal(set) var uncommittedSize: UInt64 = 0
   /// Ticks since the last heartbeat.
   var heartbeatElapsed = 0
   /// Reads waiting for a quorum to confirm the leadership.
@@ -33,31 +33,4 @@ package struct Leadership: Hashable, Sendable {
 
   /// Subtracts applied payload bytes, saturating at 0 because entries from earlier leaders were never counted.
   mutating func reduceUncommittedSize(by size: UInt64) { uncommittedSize -= min(uncommittedSize, size) }
-}
-
-extension Leadership: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(transferee)
-    encoder.encode(pendingConfIndex)
-    encoder.encode(uncommittedSize)
-    encoder.encode(heartbeatElapsed)
-    encoder.encode(readOnly)
-    encoder.encode(fast)
-    if lease != TimedLease() { encoder.encode(lease) }
-    if direct != DirectLeadership() { encoder.encode(direct) }
-    if snapshotOutgrown > 0 { encoder.encode(snapshotOutgrown) }
-    if moves != MoveLeadership() { encoder.encode(moves) }
-    if !forwarded.isEmpty { encoder.encode(forwarded) }
-  }
-}
-
-extension Leadership: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(&transferee)
-    archive.serialize(counter: &pendingConfIndex)
-    archive.serialize(counter: &uncommittedSize)
-    archive.serialize(natural: &heartbeatElapsed)
-    archive.serialize(&readOnly)
-    archive.serialize(&fast)
-  }
 }

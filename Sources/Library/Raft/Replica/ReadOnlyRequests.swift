@@ -11,15 +11,15 @@ package struct ReadOnlyRequests: Hashable, Sendable {
     package var index: LogIndex
   }
 
-  private struct Acknowledgement: Hashable, Sendable {
+  struct Acknowledgement: Hashable, Sendable {
     var node: NodeID
     var number: UInt64
   }
 
   /// The pending reads, oldest first.
-  package private(set) var pending = FrontTrimmedArray<Pending>()
-  private var number: UInt64 = 0
-  private var acknowledgements: [Acknowledgement] = []
+  package internal(set) var pending = FrontTrimmedArray<Pending>()
+  var number: UInt64 = 0
+  var acknowledgements: [Acknowledgement] = []
 
   /// Adds a read request with the given read index.
   mutating func add(_ request: Message, index: LogIndex) {
@@ -57,44 +57,5 @@ package struct ReadOnlyRequests: Hashable, Sendable {
     let released = Array(pending[..<count])
     pending.removeFirst(count)
     return released
-  }
-}
-
-extension ReadOnlyRequests: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(pending)
-    encoder.encode(number)
-    encoder.encode(acknowledgements.count)
-    for acknowledgement in acknowledgements.sorted(by: { $0.node < $1.node }) {
-      encoder.encode(acknowledgement.node)
-      encoder.encode(acknowledgement.number)
-    }
-  }
-}
-
-extension ReadOnlyRequests.Pending: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(number)
-    encoder.encode(request)
-    encoder.encode(index)
-  }
-}
-
-extension ReadOnlyRequests: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(&pending, blank: Pending(number: 0, request: Message(kind: .readIndex), index: 0))
-    archive.serialize(counter: &number)
-    archive.serialize(&acknowledgements, blank: Acknowledgement(node: noNode, number: 0)) {
-      $0.serialize(&$1.node)
-      $0.serialize(&$1.number)
-    }
-  }
-}
-
-extension ReadOnlyRequests.Pending: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(counter: &number)
-    archive.serialize(&request)
-    archive.serialize(counter: &index)
   }
 }

@@ -63,11 +63,4 @@ extension Replica {
       offset += 1
     }
   }
-
-  mutating func serializeForwarding(through archive: inout some StateArchive) {
-    archive.serialize(&nextProposalNumber)
-    archive.serialize(&placements, blank: .blank)
-    withLeadership { archive.serialize(&$1.forwarded) }
-    for position in fastHandovers.indices { fastHandovers[position].serializeProposalNumber(through: &archive) }
-  }
 }

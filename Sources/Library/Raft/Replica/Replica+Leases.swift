@@ -50,9 +50,4 @@ extension Replica {
     if promiseTicks > 0 { promiseTicks -= 1 }
     withLeadership { $1.lease.now += 1 }
   }
-
-  mutating func serializeLease(through archive: inout some StateArchive) {
-    archive.serialize(natural: &promiseTicks)
-    withLeadership { archive.serialize(&$1.lease) }
-  }
 }

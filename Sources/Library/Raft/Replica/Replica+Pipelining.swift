@@ -26,9 +26,4 @@ extension Replica {
     guard config.rules.avoidsDelays else { return }
     tracker.progress[at: position].resendThrough = max(tracker.progress[at: position].resendThrough, sent)
   }
-
-  /// Archives the replication state that exists only with `ProtocolRules.avoidsDelays`.
-  mutating func serializeResends(through archive: inout some StateArchive) {
-    for position in tracker.progress.indices { archive.serialize(counter: &tracker.progress[at: position].resendThrough) }
-  }
 }

@@ -65,7 +65,7 @@ package struct Replica: Sendable {
   package var randomizedElectionTimeout = 0
   /// The ticks left of the node's promise to elect no other leader (rule T1). Unlike `electionElapsed`, it survives a change of term.
   package internal(set) var promiseTicks: Int = 0
-  private var draws: UInt64 = 0
+  var draws: UInt64 = 0
 
   /// Safety rules that are deliberately disabled. Empty in a correct node.
   package var broken: BrokenRules = []
@@ -344,84 +344,5 @@ extension MessageKind {
       .forgetLeader, .fastVote:
       true
     }
-  }
-}
-
-extension Replica: StateEncodable {
-  package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(term)
-    for node in [vote, leader] { encoder.encode(node) }
-    encoder.encode(state)
-    encoder.encode(log)
-    encoder.encode(slots)
-    encoder.encode(tracker.config)
-    // Only a leader's progress map matters, because a node resets the map when it becomes leader.
-    if role == .leader { encoder.encode(tracker.progress) }
-    encoder.encode(proposer)
-    encoder.encode(isLearner)
-    if leaderAcceptsVotesByID { encoder.encode("votes by ID") }
-    if direct != DirectState() { encoder.encode(direct) }
-    if nextProposalNumber > 0 { encoder.encode(nextProposalNumber) }
-    // A `lastVoteTarget` from an earlier term is equivalent to nil, since it can never match again.
-    encoder.encode(lastVoteTarget?.term == term ? lastVoteTarget : nil)
-    encoder.encode(messages)
-    encoder.encode(messagesAfterAppend)
-    encoder.encode(postponedReads)
-    encoder.encode(haltReason != nil)
-    encodeClocks(into: &encoder)
-  }
-
-  private func encodeClocks(into encoder: inout StateEncoder) {
-    // `electionElapsed` can matter even when timers are omitted. With CheckQuorum it determines the leader's lease, which affects
-    // elections. With `avoidsStalls` it determines which track a new proposal takes.
-    if !encoder.omits(.clocks) || config.checkQuorum || config.rules.avoidsStalls || role == .leader { encoder.encode(electionElapsed) }
-    if promiseTicks > 0 { encoder.encode(promiseTicks) }
-    if !encoder.omits(.clocks) {
-      encoder.encode(randomizedElectionTimeout)
-      encoder.encode(draws)
-    }
-  }
-}
-
-extension Replica: StateArchivable {
-  /// Archives everything except the configuration and diagnostic state. Storage is archived separately.
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(&term)
-    archive.serialize(&vote)
-    archive.serialize(&leader)
-    archive.serialize(&state)
-    archive.serialize(&log)
-    archive.serialize(&slots)
-    archive.serialize(&tracker)
-    archive.serialize(&proposer)
-    archive.serialize(&isLearner)
-    archive.serialize(&lastVoteTarget, blank: LastVoteTarget(term: 0, leader: noNode)) { $0.serialize(&$1) }
-    serializeQueues(through: &archive)
-    // `snapshotOutgrown` is leader state, but the recording format stores it at this position for every role.
-    var outgrown = snapshotOutgrown
-    archive.serialize(counter: &outgrown)
-    withLeadership { $1.snapshotOutgrown = outgrown }
-    archive.serialize(natural: &electionElapsed)
-    archive.serialize(natural: &randomizedElectionTimeout)
-    archive.serialize(counter: &draws)
-    archive.serialize(&haltReason, blank: "") { $0.serialize(&$1) }
-    if config.rules.votesByContentID { archive.serialize(&leaderAcceptsVotesByID) }
-    if config.rules.boundsProposals { serializeLifetimes(through: &archive) }
-    if config.rules.usesTimedLeases { serializeLease(through: &archive) }
-    if config.rules.commitsDirectly { serializeDirectCommits(through: &archive) }
-    if config.appliesAfterTermIsDurable { archive.serialize(&durableTerm) }
-    if config.rules.movesLosers { serializeMoves(through: &archive) }
-    if config.rules.avoidsDelays { serializeResends(through: &archive) }
-    if !config.rules.legacy.forwardsWithoutNumbers { serializeForwarding(through: &archive) }
-  }
-
-  /// Archives the queues that the next `Ready` drains.
-  private mutating func serializeQueues(through archive: inout some StateArchive) {
-    archive.serialize(&messages)
-    archive.serialize(&messagesAfterAppend)
-    archive.serialize(&postponedReads)
-    archive.serialize(&readStates, blank: ReadState(index: 0, requestContext: []))
-    archive.serialize(&fastOutcomes, blank: .unknown(content: .none, index: 0))
-    archive.serialize(&snapshotRequest, blank: SnapshotRequest(node: noNode, newerThan: 0)) { $0.serialize(&$1) }
   }
 }

@@ -13,10 +13,3 @@ public struct SnapshotRequest: Hashable, Sendable {
     self.newerThan = newerThan
   }
 }
-
-extension SnapshotRequest: StateArchivable {
-  package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(&node)
-    archive.serialize(&newerThan)
-  }
-}
