@@ -6,9 +6,22 @@ extension Message {
     return false
   }
 
-  /// Whether this is the leader's request to repeat a vote with its payloads (rule E2). The request is encoded as a `fastVote` rejection
-  /// with no `rejectHint`, whereas the rejection of a proposal always suggests a free index.
-  package var isPayloadRequest: Bool { kind == .fastVote && reject && rejectHint == 0 }
+  /// In the rejection of a fast proposal, the first index at which the sender has no entry (rule L5).
+  package var freeIndex: LogIndex {
+    get { rejectHint }
+    set { rejectHint = newValue }
+  }
+
+  /// Whether this is the leader's request to repeat a vote with its payloads (rule E2). It looks like a rejection without a free index.
+  package var isPayloadRequest: Bool { kind == .fastVote && reject && freeIndex == 0 }
+
+  private static let leaderOnlyContext: [UInt8] = Array("Alone".utf8)
+
+  /// Whether this fast proposal was sent to no other node than the leader, so that no votes will follow.
+  var isForLeaderOnly: Bool {
+    get { hasAttachments && context == Self.leaderOnlyContext }
+    set { context = newValue ? Self.leaderOnlyContext : [] }
+  }
 
   /// In a classic proposal, for how many more ticks a node may hold it (rule E7.2). It is 0 unless the proposal is a handover.
   package var handoverTicks: UInt64 {

@@ -24,12 +24,6 @@ package struct Candidacy: Hashable, Sendable {
 
   init() {}
 
-  /// Starts a campaign. Votes and reports from the previous campaign are discarded, unless `broken` disables that rule.
-  init(after older: RoleState, broken: BrokenRules) {
-    if broken.contains(.olderGrantsKept), let kept = older.votes { votes = kept }
-    if broken.contains(.olderReportsKept), case .candidate(let candidacy) = older { reports = candidacy.reports }
-  }
-
   /// Adds the entries in one vote response to the sender's report.
   ///
   /// - Returns: Whether all parts have arrived, so that the vote can be counted.

@@ -2,8 +2,8 @@ extension Replica {
   /// Whether the node may campaign: it must be a voter and have no pending snapshot.
   var isPromotable: Bool {
     guard let position = tracker.progress.position(of: id) else { return false }
-    let isVoter = !tracker.progress[at: position].isLearner || broken.contains(.learnerCampaigns)
-    return isVoter && (!log.hasNextOrInProgressSnapshot || broken.contains(.campaignBeforeSnapshotInstalled))
+    let standing = MemberStanding(isVoter: !tracker.progress[at: position].isLearner, awaitsSnapshot: log.hasNextOrInProgressSnapshot)
+    return broken.mutated(standing).mayCampaign
   }
 
   /// Starts a campaign if the node is eligible.
@@ -16,19 +16,25 @@ extension Replica {
       note(.warning, "\(name) is unpromotable and can not campaign")
       return
     }
-    // Rule R14.5: a node must not campaign while it has a committed but unapplied configuration change.
-    if hasUnappliedConfChanges(through: log.knownCommit) && !broken.contains(.campaignWithUnappliedConfChange) {
+    if mustApplyChangeBeforeCampaign {
       note(.warning, "\(name) cannot campaign at term \(term) since there are still pending configuration changes to apply")
       return
     }
-    // Rule T1: a candidate votes for itself, which would break its promise.
-    if promiseTicks > 0 && kind != .transfer && !broken.contains(.campaignDespitePromise) {
+    if kind != .transfer && hasPromisedNotToCampaign {
       note(.warning, "\(name) cannot campaign at term \(term) since a lease may not have expired (remaining ticks: \(promiseTicks))")
       return
     }
     note(.info, "\(name) is starting a new election at term \(term)")
     campaign(kind)
   }
+
+  /// Rule R14.5: a node that has not applied a committed membership change would ask the wrong voters.
+  private var mustApplyChangeBeforeCampaign: Bool {
+    hasUnappliedConfChanges(through: log.knownCommit) && !broken.contains(.campaignWithUnappliedConfChange)
+  }
+
+  /// Rule T1: a candidate votes for itself, which would break its promise.
+  private var hasPromisedNotToCampaign: Bool { promiseTicks > 0 && !broken.contains(.campaignDespitePromise) }
 
   /// Whether there is a configuration change after the applied index, up to `index`. After a restart with the fast track enabled, `applied`
   /// may exceed the highest index known to be committed. In that case, there are no entries to check.
@@ -117,9 +123,7 @@ extension Replica {
       return
     }
     let hints: [Entry]
-    let candidateLastIndex = broken.isSound ? message.index : message.index - message.overclaim
-    let isRepeated = vote == message.from && broken.contains(.repeatedGrantWithoutHints)
-    do { hints = fastPath && !isRepeated ? try self.hints(above: candidateLastIndex) : [] } catch {
+    do { hints = fastPath ? try self.hints(above: mutated(lastIndexOfCandidate: message)) : [] } catch {
       // A node that cannot report its entries must not vote (rule R9). The candidate will ask again in its next campaign.
       return handleReadFailure("the entries that a vote must report", error)
     }
@@ -132,16 +136,14 @@ extension Replica {
   }
 
   private func voteRefusal(_ message: Message, candidateLast: EntryPosition, ownLast: EntryPosition) -> VoteRefusal? {
-    let isFuturePreVote = message.kind == .preVote && message.term > term
-    let canVote = vote == message.from || (vote == noNode && leader == noNode) || isFuturePreVote || broken.contains(.severalVotesInTerm)
-    if !canVote { return vote == noNode ? .leaderKnown(leader) : .votedFor(vote) }
-    if !candidateLast.isUpToDate(with: ownLast) && !broken.contains(.logsNotCompared) { return .logNotUpToDate }
-    // As a safety net for rule R12, reject a candidate whose log ends before this node's compaction point. The candidate lacks the
-    // compacted entries, and this node can no longer report them in its vote response.
-    if fastPath && candidateLast.index + 1 < log.firstIndex && !broken.contains(.belowCompactedGranted) {
-      return .belowCompacted(log.firstIndex - 1)
-    }
-    return nil
+    let isFuturePreVote: Bool = message.kind == .preVote && message.term > term
+    let request = VoteRequest(
+      isVoteFree: vote == message.from || (vote == noNode && leader == noNode) || isFuturePreVote,
+      isLogUpToDate: candidateLast.isUpToDate(with: ownLast), lacksCompactedEntries: fastPath && candidateLast.index + 1 < log.firstIndex)
+    let facts: VoteRequest = broken.mutated(request)
+    if !facts.isVoteFree { return vote == noNode ? .leaderKnown(leader) : .votedFor(vote) }
+    if !facts.isLogUpToDate { return .logNotUpToDate }
+    return facts.lacksCompactedEntries ? .belowCompacted(log.firstIndex - 1) : nil
   }
 
   /// Rule R8: logs are compared by their last leader-approved entry, ignoring self-approved entries.
@@ -184,7 +186,7 @@ extension Replica {
   ///
   /// - Returns: The votes received so far, or nil if this response cannot be counted yet.
   private mutating func votes(with message: Message) -> CampaignVotes? {
-    let isGranted = !message.reject || broken.contains(.refusalCountsAsGrant)
+    let isGranted: Bool = broken.mutated(isGranted: !message.reject)
     switch state {
     case .preCandidate(var votes):
       votes.record(message.from, granted: isGranted)
@@ -195,7 +197,8 @@ extension Replica {
       state = .follower
       defer { state = .candidate(candidacy) }
       // Rule R9: a granted vote counts only once all the entries reported with it have arrived. Rejections report no entries.
-      if fastPath && !message.reject && !candidacy.add(message) && !broken.contains(.grantCountsInParts) { return nil }
+      let awaitsParts: Bool = fastPath && !message.reject && !candidacy.add(message)
+      if awaitsParts && !broken.contains(.grantCountsInParts) { return nil }
       candidacy.votes.record(message.from, granted: isGranted)
       return candidacy.votes
     case .follower, .leader, .leading: return nil
@@ -210,10 +213,7 @@ extension Replica {
       note(.info, "\(name) received \(message.kind) from \(voter) at term \(term)")
     }
     var tally = tracker.tally(votes)
-    // The tracker always uses the correct quorum size. A mutant may use a smaller one, so recount the votes with this node's quorum size.
-    if !broken.isSound && count(votes.vote(of:)).isReached { tally.result = .won }
-    if broken.contains(.electionByUnion) { tally.result = MajorityConfig(tracker.config.voters.voters).voteResult(of: votes.vote(of:)) }
-    if broken.contains(.electionByIncomingHalf) { tally.result = tracker.config.voters.incoming.voteResult(of: votes.vote(of:)) }
+    tally.result = mutated(tally.result, of: votes)
     if config.recordsDecisions {
       record(
         .pollCounted(
@@ -221,6 +221,24 @@ extension Replica {
     }
     return tally
   }
+}
+
+/// What decides whether a member may campaign.
+struct MemberStanding {
+  var isVoter: Bool
+  var awaitsSnapshot: Bool
+
+  var mayCampaign: Bool { isVoter && !awaitsSnapshot }
+}
+
+/// What decides whether a node grants its vote.
+struct VoteRequest {
+  /// Whether the node has voted for no other candidate in the term, and knows no leader of it.
+  var isVoteFree: Bool
+  /// Whether the candidate's log is at least as up to date as the node's.
+  var isLogUpToDate: Bool
+  /// Whether the candidate's log ends before the node's compacted entries do. The node could not report those (rule R12).
+  var lacksCompactedEntries: Bool
 }
 
 extension MessageKind {

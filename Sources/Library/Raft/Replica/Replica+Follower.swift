@@ -1,3 +1,9 @@
+/// A node's two commit indexes (rule R15).
+struct CommitIndexes {
+  var classic: LogIndex
+  var fast: LogIndex
+}
+
 extension Replica {
   /// Handles a current-term message as a follower.
   mutating func stepFollower(_ message: Message) throws(RaftError) {
@@ -89,13 +95,6 @@ extension Replica {
     if config.rules.commitsDirectly { commitDirectly() }
   }
 
-  /// Clamps the leader's fast commit index to `lastMatching`, the last index at which the follower's log is known to match the leader's
-  /// (rule R15). The leader applies this limit when sending, and the follower applies it again when receiving.
-  @inline(__always)
-  func clamp(fast: LogIndex, commit: LogIndex, lastMatching: LogIndex) -> LogIndex {
-    broken.contains(.fastFrontierUnclamped) ? max(fast, commit) : min(fast, lastMatching)
-  }
-
   /// Advances the fast commit index. A fast commit does not advance the classic commit index (rule R15).
   @inline(__always)
   mutating func raiseFastCommitIndex(to index: LogIndex) {
@@ -107,12 +106,10 @@ extension Replica {
   mutating func learnCommitIndexes(_ message: Message, lastMatching: LogIndex) {
     let committedBefore = log.committed
     let knownBefore = log.knownCommit
-    if broken.contains(.fastFrontierFalls) { log.fast = min(log.fast, message.fastCommit) }
-    log.commit(to: min(message.commit, broken.contains(.commitClampedByOwnLog) ? log.lastIndex : lastMatching))
-    if fastPath {
-      let limit = broken.contains(.fastFrontierClampedByOwnLog) ? log.lastIndex : lastMatching
-      raiseFastCommitIndex(to: clamp(fast: message.fastCommit, commit: message.commit, lastMatching: limit))
-    }
+    let clamped = CommitIndexes(classic: min(message.commit, lastMatching), fast: min(message.fastCommit, lastMatching))
+    let learned: CommitIndexes = mutated(learned: clamped, from: message)
+    log.commit(to: learned.classic)
+    if fastPath { raiseFastCommitIndex(to: learned.fast) }
     // Stop here if nothing new was committed. The fast commit index may have increased, but that commits nothing new unless it exceeds the
     // classic commit index.
     guard log.committed != committedBefore || log.knownCommit != knownBefore else { return }
@@ -126,15 +123,13 @@ extension Replica {
     noteVoteFormat(ofLeader: message)
     noteMoveOffer(in: message)
     if awaitsSnapshotWrite { return }
-    // Use the classic commit index, because the term of a fast-committed entry can still change (rule R15).
-    let known = broken.contains(.appendShortcutReadsFast) ? log.knownCommit : log.committed
-    if message.index < known {
+    if message.index < settledIndex {
       // The append starts below the commit index, so just tell the leader how far this log is committed.
-      send(Message(kind: .appendResponse, to: message.from, index: known))
+      send(Message(kind: .appendResponse, to: message.from, index: settledIndex))
       return
     }
     let previous = EntryPosition(term: message.logTerm, index: message.index)
-    guard try matches(previous) || (broken.contains(.previousEntryUnchecked) && previous.index <= log.lastIndex) else {
+    guard try continuesLog(after: previous) else {
       rejectAppend(message, previous: previous)
       return
     }
@@ -145,12 +140,27 @@ extension Replica {
     if message.hasAttachments { takePlacements(from: message) }
     record(.appendAccepted(leader: message.from, previous: previous, last: lastNew, entries: message.entries.count))
     learnCommitIndexes(message, lastMatching: lastNew)
-    send(
-      Message(
-        kind: .appendResponse, to: message.from, index: broken.contains(.acknowledgesBeyondMatch) ? log.lastIndex : lastNew))
+    acknowledge(through: lastNew, to: message.from)
     voteForHeldSlots()
     if let release { take(release, lastNew: lastNew, isNew: isNew) }
     if config.rules.commitsDirectly { commitDirectly() }
+  }
+
+  /// The index up to which the log can never change. That is the classic commit index, because the term of a fast-committed entry can
+  /// still change (rule R15).
+  @inline(__always)
+  private var settledIndex: LogIndex { broken.contains(.appendShortcutReadsFast) ? log.knownCommit : log.committed }
+
+  /// Raft's consistency check: whether the log has the entry that precedes those of an append.
+  @inline(__always)
+  private mutating func continuesLog(after previous: EntryPosition) throws(RaftError) -> Bool {
+    try matches(previous) || (broken.contains(.previousEntryUnchecked) && previous.index <= log.lastIndex)
+  }
+
+  /// Acknowledges only the entries that are known to match the leader's.
+  @inline(__always)
+  private mutating func acknowledge(through lastMatching: LogIndex, to leader: NodeID) {
+    send(Message(kind: .appendResponse, to: leader, index: broken.contains(.acknowledgesBeyondMatch) ? log.lastIndex : lastMatching))
   }
 
   /// Whether the log contains an entry with this index and term.
@@ -204,27 +214,7 @@ extension Replica {
     recordReplacedSlots(through: lastNew, by: leader)
     slots.removeCovered(through: lastNew)
     // Rule R7: keep the truncated entries as self-approved entries. Also keep the existing self-approved entries after the conflict.
-    if !broken.contains(.cutEntriesDropped) { demote(cut) }
-    if broken.contains(.slotsAboveConflictDropped) && isConflict { slots.removeAll() }
-  }
-
-  /// Records a `Decision` that lists the entries discarded by a log truncation. An entry is not listed if it is kept as a self-approved
-  /// entry, or if the leader replaces it with the same value in a newer term.
-  private mutating func recordTruncation(from first: LogIndex, by leader: NodeID, keeping kept: [Entry], taking new: [Entry]) {
-    guard let entries = try? log.entries(from: max(first, log.firstIndex), sizeInBytesMax: .max) else { return }
-    let lost = entries.filter { entry in
-      let isRestamped = !entry.content.isNone && new.contains { $0.index == entry.index && $0.content == entry.content }
-      return !isRestamped && !kept.contains { $0.index == entry.index }
-    }
-    if !lost.isEmpty { record(.entriesCut(leader: leader, positions: lost.map { $0.position }, contents: lost.map { $0.content })) }
-  }
-
-  /// Records the self-approved entries that were replaced by a different value from the leader.
-  mutating func recordReplacedSlots(through last: LogIndex, by leader: NodeID) {
-    guard config.recordsDecisions else { return }
-    for held in slots.entries where held.index <= last && log.entry(at: held.index)?.content != held.content {
-      record(.slotReplaced(index: held.index, content: held.content, leader: leader))
-    }
+    demote(mutated(truncated: cut, isConflict: isConflict))
   }
 
   private mutating func logTruncation(before index: LogIndex) {

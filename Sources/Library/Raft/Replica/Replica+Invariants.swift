@@ -57,6 +57,17 @@ extension Replica {
 
 /// Invariant checks that run at the moment of a fast commit or a recovery, because the resulting state would not reveal a violation.
 extension Replica {
+  /// Halts a node that checks itself, and returns false, if the commit would break rule R5.
+  @inline(__always)
+  mutating func passesSelfCheck(_ commit: FastCommit, _ leadership: inout Leadership) -> Bool {
+    guard checksItself, let entry: Entry = log.entry(at: commit.index) else { return true }
+    do throws(BrokenInvariant) { try checkFastCommit(of: entry, leadership.fast.possibleEntries) } catch {
+      haltOnViolation(error)
+      return false
+    }
+    return true
+  }
+
   /// Checks rule R5: a fast commit is for the next index, its entry is from the leader's term, and a fast quorum of distinct voters holds
   /// it.
   package func checkFastCommit(of entry: Entry, _ possibleEntries: PossibleEntries) throws(BrokenInvariant) {

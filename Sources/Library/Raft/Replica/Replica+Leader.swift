@@ -47,9 +47,7 @@ extension Replica {
     let count: Int = entries.count
     let isAdmitted: Bool
     do throws(RaftError) {
-      if fastPath && !broken.contains(.classicPassesHeld) && !decideAllHeld(cause: .classicFollows, &leadership) {
-        throw .proposalDropped(.uncommittedTailFull(sizeInBytesMax: config.uncommittedEntriesSizeMax))
-      }
+      if fastPath { try decideBeforeClassicEntry(&leadership) }
       isAdmitted = try admitAndAppend(entries, &leadership)
     } catch {
       // The proposal failed, but any fast-track entries that were decided above remain in the log. Replicate them now instead of waiting
@@ -62,6 +60,13 @@ extension Replica {
       if config.rules.commitsDirectly && source.wantsDirectCommit { releaseLastEntry(to: source.node, &leadership) }
     }
     broadcastAppend(&leadership)
+  }
+
+  /// Rule L3: the fast proposals that the leader knows of keep their indexes, so a classic entry goes after them.
+  @inline(__always)
+  private mutating func decideBeforeClassicEntry(_ leadership: inout Leadership) throws(RaftError) {
+    if broken.contains(.classicPassesHeld) || decideAllHeld(cause: .classicFollows, &leadership) { return }
+    throw .proposalDropped(.uncommittedTailFull(sizeInBytesMax: config.uncommittedEntriesSizeMax))
   }
 
   /// Returns false if it has replaced a configuration change with an empty entry.
@@ -95,18 +100,18 @@ extension Replica {
     return true
   }
 
+  /// Returns why the leader must not append a membership change now, or nil if it may.
   func problem(to change: AnyConfChange, _ leadership: Leadership) -> ConfChangeRefusal? {
     let wantsToLeaveJoint = change.asV2.changes.isEmpty
     let isJoint = tracker.config.voters.isJoint
-    if leadership.pendingConfIndex > log.applied && !broken.contains(.confChangeDespitePending) {
-      return .changePending(index: leadership.pendingConfIndex, applied: log.applied)
-    }
+    let readiness: ChangeReadiness = broken.mutated(
+      ChangeReadiness(
+        hasUnappliedChange: leadership.pendingConfIndex > log.applied,
+        awaitsNoop: fastPath && !leadership.fast.isNoopCommitted(log.committed)))
+    if readiness.hasUnappliedChange { return .changePending(index: leadership.pendingConfIndex, applied: log.applied) }
     if isJoint && !wantsToLeaveJoint { return .jointConfiguration }
     if !isJoint && wantsToLeaveJoint { return .notJoint }
-    if fastPath && !leadership.fast.isNoopCommitted(log.committed) && !broken.contains(.confChangeBeforeNoop) {
-      return .noopUncommitted(index: leadership.fast.noop)
-    }
-    return nil
+    return readiness.awaitsNoop ? .noopUncommitted(index: leadership.fast.noop) : nil
   }
 
   /// Appends entries in the leader's term, unless they would exceed the uncommitted size limit.
@@ -175,4 +180,11 @@ extension Replica {
     leadership.increaseUncommittedSize(by: size)
     return true
   }
+}
+
+/// What a leader waits for before it appends a membership change (rule R14.1).
+struct ChangeReadiness {
+  var hasUnappliedChange: Bool
+  /// Whether the fast track is on, and the leader's no-op has yet to commit.
+  var awaitsNoop: Bool
 }

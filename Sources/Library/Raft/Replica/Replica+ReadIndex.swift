@@ -1,3 +1,11 @@
+/// What a leader knows when a read arrives.
+struct ReadBasis {
+  /// The highest index that is committed on either track.
+  var commit: LogIndex
+  /// Whether no other node can have been elected, because the leader is the only voter or has a lease.
+  var isCertainToLead: Bool
+}
+
 extension Replica {
   /// Handles a read index request from the local application or a follower.
   mutating func handleReadRequest(_ message: Message, _ leadership: inout Leadership) {
@@ -13,8 +21,11 @@ extension Replica {
   /// Whether reads may be served, which requires a committed entry from the leader's term. On the fast track, that entry must be the
   /// leader's no-op, because entries recovered from earlier terms are also stamped with the leader's term (rule R16).
   private mutating func isReadable(_ fast: FastLeadership) -> Bool {
-    if broken.contains(.readsBeforeFirstCommit) { return true }
-    if fastPath && !broken.contains(.readsBeforeNoop) { return fast.isNoopCommitted(log.committed) }
+    if let falsified: Bool = mutantIsReadable { return falsified }
+    return fastPath ? fast.isNoopCommitted(log.committed) : hasCommittedInTerm
+  }
+
+  var hasCommittedInTerm: Bool {
     // Even the leader of a single-voter cluster must first commit an entry in its term. After a crash, its commit index may be lower than
     // an index at which it has already served a read.
     return (tracker.isSingleton && trustsLoneVoter) || log.termOrZero(at: log.committed) == term
@@ -24,14 +35,17 @@ extension Replica {
   /// a removed leader may still act as leader while the remaining voter elects itself.
   private var isOnlyVoter: Bool { tracker.isSingleton && (tracker.config.voters.contains(id) || trustsLoneVoter) }
 
-  private var trustsLoneVoter: Bool { (config.rules.legacy.etcd.answersReadsOfLoneVoterAtOnce && !fastPath) || broken.contains(.loneVoterReadsAtOnce) }
+  private var trustsLoneVoter: Bool {
+    (config.rules.legacy.etcd.answersReadsOfLoneVoterAtOnce && !fastPath) || broken.contains(.loneVoterReadsAtOnce)
+  }
 
+  /// Fixes a read's index. Unless the leader is certain that it still leads, it asks a quorum before it answers.
   private mutating func serve(_ message: Message, _ leadership: inout Leadership) {
-    let commit: LogIndex = broken.contains(.readsAtClassicCommit) ? log.committed : log.knownCommit
-    let index: LogIndex = readIndex(atLeast: commit, &leadership)
-    trace(.read, in: .full, .index(index))
     let hasLease: Bool = config.rules.usesTimedLeases ? holdsLease(leadership.lease) : config.readOnlyOption == .leaseBased
-    if isOnlyVoter || hasLease || broken.contains(.readsUnconfirmed) {
+    let basis: ReadBasis = mutated(ReadBasis(commit: log.knownCommit, isCertainToLead: isOnlyVoter || hasLease))
+    let index: LogIndex = readIndex(atLeast: basis.commit, &leadership)
+    trace(.read, in: .full, .index(index))
+    if basis.isCertainToLead {
       respondOnceCommitted(to: message, index: index, &leadership)
       return
     }
@@ -51,9 +65,8 @@ extension Replica {
   /// Counts a heartbeat response toward the pending reads, and answers those that a quorum has confirmed.
   mutating func confirmReads(_ message: Message, _ leadership: inout Leadership) {
     guard config.readOnlyOption == .safe || config.rules.usesTimedLeases else { return }
-    guard var number = ReadOnlyRequests.number(in: message.context) else { return }
-    if broken.contains(.olderRoundsConfirmReads) { number = leadership.readOnly.pending.last?.number ?? number }
-    leadership.readOnly.acknowledge(message.from, number: number)
+    guard let number = ReadOnlyRequests.number(in: message.context) else { return }
+    leadership.readOnly.acknowledge(message.from, number: broken.mutated(readRound: number, among: leadership.readOnly))
     let readOnly = leadership.readOnly
     if readOnly.pending.isEmpty { return }
     // Find the highest sequence number acknowledged by a quorum. The leader counts as having acknowledged every sequence number.

@@ -79,17 +79,15 @@ extension Replica {
   private mutating func sendHeartbeat(_ position: Int, context: [UInt8], tick: UInt64, offersMoves: Bool) {
     // Clamp the classic and fast commit indexes to the match index, because the follower may not have the entries after it (rule R15).
     let match = tracker.progress[at: position].match
-    let commit = broken.contains(.heartbeatCommitUnclamped) ? log.committed : min(match, log.committed)
-    let fast =
-      broken.contains(.heartbeatFastUnclamped) ? log.knownCommit : clamp(fast: log.fast, commit: log.committed, lastMatching: match)
-    var message = Message(kind: .heartbeat, to: tracker.progress.ids[position], commit: commit, fastCommit: fast)
+    let sent: CommitIndexes = mutated(sent: CommitIndexes(classic: min(log.committed, match), fast: min(log.fast, match)))
+    var message = Message(kind: .heartbeat, to: tracker.progress.ids[position], commit: sent.classic, fastCommit: sent.fast)
     if !context.isEmpty { message.context = context }
     message.allowsMoves = offersMoves
     // Rule T3: only a follower that has stored this term and an entry keeps its promise after a restart.
     if config.rules.usesTimedLeases && match > 0 { message.index = tick }
     send(message)
-    tracker.progress[at: position].sentCommit(commit)
-    tracker.progress[at: position].sentFast(fast)
+    tracker.progress[at: position].sentCommit(sent.classic)
+    tracker.progress[at: position].sentFast(sent.fast)
   }
 
   /// Handles an append response from a follower or from the leader itself.
@@ -174,13 +172,10 @@ extension Replica {
   mutating func maybeCommit(_ leadership: inout Leadership) -> Bool {
     defer { trace(.commit, in: .etcd) }
     let from = log.committed
-    // Return early in the common case, where an acknowledgement doesn't advance the commit index.
-    guard tracker.mayCommit(beyond: from) || !broken.isEmpty else { return false }
-    let index = broken.isSound ? tracker.committedIndex : brokenCommittedIndex()
-    guard index > from, index <= log.lastIndex else { return false }
-    guard (try? log.matches(EntryPosition(term: term, index: index))) == true || broken.contains(.olderTermsCommittedByCount) else {
-      return false
-    }
+    // Usually an acknowledgement doesn't advance the commit index, which is quick to see.
+    let evidence: ClassicCommit? = tracker.mayCommit(beyond: from) ? classicCommit(at: tracker.committedIndex) : nil
+    guard let commit: ClassicCommit = mutated(evidence), commit.isOfThisTerm else { return false }
+    let index: LogIndex = commit.index
     log.commit(to: index)
     trace(.commit, in: .full)
     if config.recordsDecisions {
@@ -190,6 +185,13 @@ extension Replica {
     if config.rules.commitsDirectly { finishReleasedEntries(&leadership) }
     noteFastTrackState(&leadership)
     return true
+  }
+
+  /// The evidence for an index that a quorum has acknowledged, or nil if that commits nothing new.
+  @inline(__always)
+  mutating func classicCommit(at index: LogIndex) -> ClassicCommit? {
+    guard index > log.committed, index <= log.lastIndex else { return nil }
+    return ClassicCommit(index: index, isOfThisTerm: (try? log.matches(EntryPosition(term: term, index: index))) == true)
   }
 
   mutating func handleHeartbeatResponse(_ message: Message, _ position: Int, _ leadership: inout Leadership) {
@@ -212,6 +214,12 @@ extension Replica {
       .debug,
       "\(name) failed to send message to \(message.from.hexadecimalName) because it is unreachable [\(tracker.progress[at: position])]")
   }
+}
+
+/// Rule R6: an index that a quorum has acknowledged commits if its entry is from the leader's term.
+struct ClassicCommit {
+  var index: LogIndex
+  var isOfThisTerm: Bool
 }
 
 /// The contents of one append message, cached for reuse across followers.

@@ -36,7 +36,7 @@ extension Replica {
   /// Becomes a candidate in the next term.
   mutating func becomeCandidate() {
     precondition(role != .leader, "a leader does not campaign")
-    reset(term: term + 1, state: .candidate(Candidacy(after: state, broken: broken)))
+    reset(term: term + 1, state: .candidate(broken.mutated(Candidacy(), after: state)))
     vote = id
     // A node with a promise gets here only in a transfer, for which the leader has given up its lease (rule T4).
     promiseTicks = 0

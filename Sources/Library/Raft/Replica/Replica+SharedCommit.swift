@@ -1,3 +1,12 @@
+/// What decides whether a node takes the commit index from a message of an election.
+struct SharedCommit {
+  var isLeader: Bool
+  /// Whether this node's entry at that index has the same term as the sender's.
+  var hasSameEntry: Bool
+
+  var isTaken: Bool { hasSameEntry && !isLeader }
+}
+
 /// Rules E8 and E9.1: elections spread the commit index, so that a node can learn without a leader that a membership change is committed.
 extension Replica {
   /// Adds the classic commit index to a message of an election. The fast commit index would be unsafe, because the term of a
@@ -33,25 +42,30 @@ extension Replica {
   mutating func learnCommitPosition(from message: Message) {
     let shared: EntryPosition? = config.rules.legacy.overlooksHiddenCommit ? message.commitPosition : message.sharedCommit
     guard let position: EntryPosition = shared else { return }
-    guard role != .leader || broken.contains(.leaderTakesSharedCommit) else { return }
     guard position.index > log.committed, position.index <= log.lastIndex, position.term > 0 else { return }
-    guard log.termOrZero(at: position.index) == position.term || broken.contains(.sharedCommitUnmatched) else { return }
+    let commit = SharedCommit(isLeader: role == .leader, hasSameEntry: log.termOrZero(at: position.index) == position.term)
+    guard broken.mutated(commit).isTaken else { return }
     // A follower acknowledges its committed entries unchecked, so it must stop following the leaders that may lack them.
-    if let senderTerm: Term = unadoptedTerm(ofSenderOf: message), senderTerm > term { becomeFollower(term: senderTerm, leader: noNode) }
+    let senderTerm: Term? = broken.mutated(senderTerm: unadoptedTerm(ofSenderOf: message), of: message)
+    if let senderTerm, senderTerm > term { becomeFollower(term: senderTerm, leader: noNode) }
     log.commit(to: position.index)
     trace(.learn, in: .full, .index(position.index))
     record(.frontiersLearned(leader: message.from, commit: log.committed, fast: log.fast))
-    // Rule R14.5.
-    let mustStopCampaign: Bool = role != .follower && hasUnappliedConfChanges(through: log.committed)
-    if mustStopCampaign && !broken.contains(.sharedCommitKeepsCampaign) { becomeFollower(term: term, leader: noNode) }
+    stopCampaignAtUnappliedChange()
     resolveProposals()
+  }
+
+  /// Rule R14.5: a candidate that has yet to apply a committed membership change is asking the wrong voters.
+  private mutating func stopCampaignAtUnappliedChange() {
+    let mustStop: Bool = role != .follower && hasUnappliedConfChanges(through: log.committed)
+    if mustStop && !broken.contains(.sharedCommitKeepsCampaign) { becomeFollower(term: term, leader: noNode) }
   }
 
   /// Returns the sender's current term for the two kinds of message that do not bring their receiver into it, and nil for any other.
   private func unadoptedTerm(ofSenderOf message: Message) -> Term? {
-    if message.kind == .preVote && message.term > 0 && !broken.contains(.sharedCommitKeepsTerm) { return Term(message.term.value - 1) }
+    if message.kind == .preVote && message.term > 0 { return Term(message.term.value - 1) }
     let entersTermOfGrant: Bool = config.rules.avoidsMembershipStalls || !config.rules.legacy.overlooksHiddenCommit
-    if message.isGrantedPreVote && entersTermOfGrant && !broken.contains(.grantedCommitKeepsTerm) { return message.logTerm }
+    if message.isGrantedPreVote && entersTermOfGrant { return message.logTerm }
     return nil
   }
 
@@ -70,7 +84,7 @@ extension Replica {
 
   /// Rejects new entries that put a membership change at an applied index, where the next restart would take it for committed. Only a
   /// deposed leader sends one, to a node that has crashed between applying an entry and storing the term in which it was committed. Rule
-  /// R19 prevents that, but the storage may come from a release without it.
+  /// R19 prevents that, but the storage may come from a node without it.
   func requireNoConfChangeAtAppliedIndex(_ entries: [Entry]) throws(RaftError) {
     if broken.contains(.changeAtAppliedIndexTaken) { return }
     guard let change: Entry = entries.first(where: { $0.kind.isConfChange }), change.index <= log.applied else { return }

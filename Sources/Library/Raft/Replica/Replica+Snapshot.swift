@@ -1,3 +1,13 @@
+/// What decides whether a follower considers the leader's snapshot at all.
+struct SnapshotOffer {
+  /// Whether the follower has already committed that far.
+  var isObsolete: Bool
+  /// Whether the follower is among the snapshot's members.
+  var namesReceiver: Bool
+  /// Rule E9.2: the node then ends up where replaying the log would have put it, and is no member until it applies the change that adds it.
+  var takesAnyMembership: Bool
+}
+
 extension Replica {
   /// Sends a snapshot to a follower that needs compacted entries.
   ///
@@ -19,7 +29,7 @@ extension Replica {
       return false
     }
     if !config.rules.legacy.etcd.sendsOutgrownSnapshots && !snapshot.confState.names(to) {
-      guard config.rules.avoidsMembershipStalls && !broken.contains(.outgrownSnapshotWithheld) else {
+      guard sendsSnapshotsToNewcomers else {
         withhold(snapshot, from: position, &leadership)
         return false
       }
@@ -29,6 +39,9 @@ extension Replica {
     startSending(snapshot, to: position)
     return true
   }
+
+  /// Whether a member gets the latest snapshot even if it joined after that was taken (rule E9.2).
+  private var sendsSnapshotsToNewcomers: Bool { config.rules.avoidsMembershipStalls && !broken.contains(.outgrownSnapshotWithheld) }
 
   /// Keep this out of line: as part of its caller, it crashes the optimizer of Swift 6.3 when compiling for WebAssembly.
   @inline(never)
@@ -137,11 +150,12 @@ extension Replica {
   ///
   /// - Returns: Whether the snapshot was restored.
   private mutating func restore(_ snapshot: Snapshot) throws(RaftError) -> Bool {
-    // A snapshot is obsolete only if it is at or below the classic commit index. The applied index must not be used here (rule R15).
-    if snapshot.index <= commitIndexForSnapshots && !broken.contains(.olderSnapshotRestored) { return false }
-    // Rule E9.2: the node ends up where replaying the log would have put it, and is no member until it applies the change that adds it.
-    let takesAnyMembership: Bool = config.rules.avoidsMembershipStalls && !broken.contains(.outgrownSnapshotRejected)
-    guard snapshot.confState.names(id) || takesAnyMembership || broken.contains(.snapshotOfStrangersRestored) else {
+    let offer: SnapshotOffer = broken.mutated(
+      SnapshotOffer(
+        isObsolete: snapshot.index <= commitIndexForSnapshots, namesReceiver: snapshot.confState.names(id),
+        takesAnyMembership: config.rules.avoidsMembershipStalls))
+    if offer.isObsolete { return false }
+    guard offer.namesReceiver || offer.takesAnyMembership else {
       note(
         .warning,
         "\(name) attempted to restore snapshot but it is not in the ConfState \(snapshot.confState.protobufText); should never happen")
@@ -166,8 +180,7 @@ extension Replica {
     let cut = try entriesToDemote(above: snapshot.index)
     log.restore(snapshot)
     slots.removeCovered(through: snapshot.index)
-    if broken.contains(.snapshotWipesSlots) { slots.removeAll() }
-    if !broken.contains(.rebasingDropsEntries) { demote(cut) }
+    demote(mutated(aboveSnapshot: cut))
     // Rebuild the configuration from scratch, discarding the old one.
     tracker = emptyTracker
     switchTo(restored)
@@ -181,7 +194,7 @@ extension Replica {
     return true
   }
 
-  /// The index at or below which a snapshot is obsolete.
+  /// The index at or below which a snapshot is obsolete. The applied index will not do, because it may be only fast-committed (rule R15).
   private var commitIndexForSnapshots: LogIndex {
     broken.contains(.snapshotShortcutReadsApplied) ? min(log.applied, log.lastIndex) : log.committed
   }

@@ -28,7 +28,7 @@ extension Replica {
       if promiseTicks > 0 && refusesDuringLease(message) { return }
       handleVoteRequest(message)
     case .fastProposal: handleFastProposal(message)
-    case .fastVote: handleFastVote(message)
+    case .fastVote: handleFastResponse(message)
     case .propose where mayHold(message): submitOrHold(message)
     default: try stepByRole(message)
     }
@@ -169,7 +169,7 @@ extension Replica {
       broadcastHeartbeat(leadership)
     }
     if !leadership.readOnly.pending.isEmpty && !config.rules.legacy.waitsForLearnerToConfirmReads { confirmReadsAlone(&leadership) }
-    if guardsProposalEndings { ageVotes(&leadership) }
+    if policies.guardsProposalEndings { ageVotes(&leadership) }
     if config.rules.movesLosers { leadership.moves.ageWaiting() }
     if fastPath { tickUndecided(&leadership) }
   }

@@ -12,11 +12,15 @@
 /// Many read-only methods are declared `mutating` because they run for every message, and the compiler would otherwise copy the whole state
 /// for each call.
 ///
-/// Each concern has its own file: election, replication, following, snapshots, reads, transfer and membership, and for the fast track,
-/// proposing, voting, deciding and recovery.
+/// Each concern has its own file: election, replication, following, snapshots, reads, transfer and membership. The folder `FastTrack` adds
+/// proposing, voting, deciding, committing and recovery.
+///
+/// Three kinds of line change nothing in a node that ships. `record`, `trace` and `observe` tell observers what has happened. `broken`
+/// switches a rule off, to show what it is for: `broken.mutated(x)` returns `x` unless a mutant falsifies it. `legacy` is for stored data.
 @usableFromInline
 package struct Replica: Sendable {
   package let config: Config
+  let policies: Policies
   package var id: NodeID { config.id }
   package internal(set) var term: Term = 0
   /// The highest term whose write has been acknowledged (rule R19).
@@ -93,19 +97,20 @@ package struct Replica: Sendable {
     broken: BrokenRules = []
   ) throws(RaftError) {
     self.config = config
+    policies = Policies(of: config)
     self.logger = logger
     self.broken = broken
     self.traceLogger = traceLogger
     do { log = try RaftLog(storage: storage, applyingSizeMax: config.committedSizePerReadyMax) } catch { throw .storage(error) }
     slots = SelfApprovedSlots(stored: initial.slots)
     tracker = ProgressTracker(inflightMessagesMax: config.inflightMessagesMax, inflightBytesMax: config.inflightBytesMax)
-    let incarnation = broken.contains(.incarnationForgotten) ? 1 : initial.hardState.incarnation + 1
-    proposer = FastProposer(node: config.id, incarnation: config.enableFastPath ? incarnation : 0)
+    let incarnation: UInt64 = config.enableFastPath ? broken.mutated(incarnation: initial.hardState.incarnation + 1) : 0
+    proposer = FastProposer(node: config.id, incarnation: incarnation)
     if !config.rules.legacy.forwardsWithoutNumbers {
       nextProposalNumber = Self.firstProposalNumber(incarnation: proposer.incarnation)
     }
-    if !broken.contains(.otherFastPathAccepted) { try requireSameFastPath(as: initial) }
-    slots.keepsFormer = broken.contains(.formerSlotContentWins)
+    try requireSameFastPath(as: initial)
+    slots.keepsFormer = broken.restoresFormerSlots
     try tracing(as: .start) { replica throws(RaftError) in
       try replica.start(from: initial)
       return .index(replica.log.applied)
@@ -120,7 +125,7 @@ package struct Replica: Sendable {
     if !config.rules.legacy.needsAtomicWrites { try catchUpWithLog() }
     try loadApplied()
     slots.removeCovered(through: log.lastIndex)
-    // An older release may have demoted a moved entry (rule E10.1).
+    // A slot must not hold a moved entry (rule E10.1), but the storage may come from a node that did not know that.
     for entry in slots.entries where entry.content.isMoved && !entry.isAllowedInSlot(broken) { slots.remove(at: entry.index) }
     becomeFollower(term: term, leader: noNode)
     assumePromiseAfterRestart()
@@ -140,6 +145,7 @@ package struct Replica: Sendable {
   /// Rule R17: `Config.enableFastPath` must not change once the storage holds anything from a leader. Until then, a node that was
   /// started with the wrong setting can be corrected.
   private func requireSameFastPath(as initial: InitialState) throws(RaftError) {
+    if broken.contains(.otherFastPathAccepted) { return }
     let newest = try newestPlainEntry()
     let wasFast = initial.hardState.incarnation > 0 || !initial.slots.isEmpty || newest?.content.isNone == false
     if config.enableFastPath {
@@ -285,7 +291,7 @@ extension Replica {
     if config.rules.sharesCommitInElections && message.kind.belongsToElection { addCommitPosition(to: &message) }
     trace(sending: message)
     if waitsForWrites(message.kind) && !(broken.sendsBeforeDurable(message.kind) && message.to != id) {
-      let mayMerge: Bool = message.kind == .appendResponse && mergesAcknowledgementsEarly
+      let mayMerge: Bool = message.kind == .appendResponse && policies.mergesAcknowledgementsEarly
       if mayMerge && MessageMerger.absorb(acknowledgement: message, into: &messagesAfterAppend) { return }
       if messagesAfterAppend.capacity == 0 { messagesAfterAppend.reserveCapacity(messageAfterAppendCapacity) }
       messagesAfterAppend.append(message)
@@ -294,9 +300,6 @@ extension Replica {
       messages.append(message)
     }
   }
-
-  @inline(__always)
-  private var mergesAcknowledgementsEarly: Bool { config.rules.mergesMessages && !config.rules.legacy.mergesOnlyInReady }
 
   /// A node on the fast track votes to two nodes, and acknowledges to two.
   private var messageAfterAppendCapacity: Int { max(messageAfterAppendCountLast, fastPath ? 4 : 1) }
@@ -313,15 +316,8 @@ extension Replica {
     switch kind.promise.order {
     case .atOnce: kind == .propose && mayRepeatProposalNumbers
     case .afterIncarnation: !proposer.isIncarnationStable
-    case .afterWrites: kind != .vote || holdsVoteRequests
+    case .afterWrites: kind != .vote || policies.holdsVoteRequests
     }
-  }
-
-  /// Whether vote requests are held until pending writes are durable (rule R18). Only asynchronous writes need this, because otherwise a
-  /// `Ready` is persisted before its messages are sent.
-  @inline(__always)
-  private var holdsVoteRequests: Bool {
-    config.asyncStorageWrites && !config.rules.legacy.etcd.sendsVoteRequestsBeforeDurable
   }
 }
 

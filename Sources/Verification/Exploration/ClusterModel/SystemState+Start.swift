@@ -2,6 +2,16 @@ import Raft
 import Simulation
 
 extension ExplorationBounds {
+  /// The configuration of a node in the search. It has no timeouts, because the search itself starts the campaigns.
+  package func config(of id: NodeID, broken: BrokenRules) -> Config {
+    var config = Config.published(id: id, electionTicks: 1_000_000)
+    if options.isRecommended { config.rules.yieldsUnderContention = ProtocolRules.standard.yieldsUnderContention }
+    config.enableFastPath = !isClassic
+    options.including(broken).filter { !$0.needsTimeouts }.apply(to: &config)
+    config.asyncStorageWrites = hasSlowDisks || hasSlowApplication
+    return config
+  }
+
   /// The initial membership. A leader releases entries only to members, so the clients are learners when direct commits are checked.
   func members(withClients: Bool) -> ConfState {
     let ids: [NodeID] = (1...nodeCount).map(NodeID.init)
@@ -43,12 +53,8 @@ extension SystemState {
   init<Steps>(startingWith model: inout ClusterModel<Steps>, slowDisks: UInt8 = 0, slowApplication: Int? = nil) {
     let ids = (1...model.bounds.nodeCount).map(NodeID.init)
     let members: ConfState = model.bounds.members(withClients: model.checksDirectCommits)
-    let options: OptionalSettings = model.bounds.options.including(model.broken).filter { !$0.needsTimeouts }
     var nodes = ids.map { id in
-      var config = Config.published(id: id, electionTicks: 1_000_000)
-      config.enableFastPath = !model.bounds.isClassic
-      options.apply(to: &config)
-      config.asyncStorageWrites = model.bounds.hasSlowDisks || model.bounds.hasSlowApplication
+      var config: Config = model.bounds.config(of: id, broken: model.broken)
       // Send one entry per message, so that a follower can receive any prefix of the log.
       if model.table.granularity == .singleMessages { config.sizePerMessageMax = 0 }
       config.seed = id.value

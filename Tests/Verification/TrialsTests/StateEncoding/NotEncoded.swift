@@ -6,7 +6,7 @@ enum NotEncoded {
   /// The fields omitted from every encoding.
   static let always = [
     // Fields of the Raft core.
-    "Replica.config": setting, "Replica.broken": setting,
+    "Replica.config": setting, "Replica.policies": setting, "Replica.broken": setting,
     "Replica.logger": listener, "Replica.traceLogger": listener, "Replica.recorder": listener,
     "Replica.isRecorded": listener,
     "Replica.decisions": record, "Replica.directCommit": record,

@@ -1,8 +1,8 @@
 /// A mutant: a check in the core that can be deliberately disabled to see what breaks. Each case is named for the resulting faulty
 /// behavior.
 ///
-/// The mutant catalog describes the consequences of each mutant. Each one is implemented as a single conditional at the point where its
-/// rule is enforced.
+/// The mutant catalog describes the consequences of each mutant. Each one is a single conditional. If a function has several, they are in
+/// one function of the folder `Replica/Mutants`, which falsifies the evidence that the rule is asked about.
 package enum BrokenRule: String, CaseIterable, Hashable, Sendable {
   /// Breaks R1: ⌈n/2⌉ counts as a classic quorum.
   case halfIsClassicQuorum

@@ -5,6 +5,9 @@ extension BrokenRules {
   @inline(__always)
   package var overwritesSlots: Bool { contains(.slotOverwritten) }
 
+  /// Whether a demoted entry gives way to the self-approved entry that its index had before.
+  var restoresFormerSlots: Bool { contains(.formerSlotContentWins) }
+
   /// Whether messages of this kind from an earlier term are processed.
   package func acceptsOlderTerm(of kind: MessageKind) -> Bool {
     switch kind {

@@ -22,12 +22,60 @@ extension Replica {
     return false
   }
 
+  @inline(__always)
+  mutating func mutated(_ commit: FastCommit?, _ leadership: inout Leadership) -> FastCommit? {
+    broken.isSound ? commit : falsifiedFastCommit(&leadership)
+  }
+
+  /// Gathers the evidence again, because a mutant may commit with fewer votes than a correct leader looks at.
+  private mutating func falsifiedFastCommit(_ leadership: inout Leadership) -> FastCommit? {
+    let votes: PossibleEntries = leadership.fast.possibleEntries
+    let skippedTo: LogIndex? = broken.contains(.fastCommitOutOfOrder) ? indexCommittedOutOfOrder(votes) : nil
+    var reader = LogReader()
+    guard var commit: FastCommit = fastCommit(at: skippedTo ?? log.knownCommit + 1, &reader, &leadership) else { return nil }
+    if broken.contains(.fastCommitOfOlderTerm) { commit.isOfThisTerm = true }
+    commit.holders += falseHolderCount(of: commit, votes)
+    if broken.contains(.acknowledgementsCountAsVotes) {
+      commit.holders = fastVoters.count {
+        votes.vote(of: $0, at: commit.index) == commit.content || tracker.progress.hasMatched(commit.index, $0)
+      }
+    }
+    return commit
+  }
+
+  private func falseHolderCount(of commit: FastCommit, _ votes: PossibleEntries) -> Int {
+    var count: Int = 0
+    if broken.contains(.eagerLeaderCountsAnyVote) && config.rules.appendsEagerly {
+      count +=
+        votes.voteCount(at: commit.index, among: fastVoters) - votes.voteCount(at: commit.index, for: commit.content, among: fastVoters)
+    }
+    guard fastVoters.contains(id) else { return count }
+    let isDurable: Bool = tracker.progress.hasMatched(commit.index, id)
+    let countsEarly: Bool = !isDurable && broken.contains(.leaderVotesBeforeDurable)
+    if votes.vote(of: id, at: commit.index) != commit.content { return count + (countsEarly ? 1 : 0) }
+    return count + (broken.contains(.leaderCountedTwice) && (isDurable || countsEarly) ? 1 : 0)
+  }
+
   /// The `fastCommitOutOfOrder` mutant: returns the highest decided index with a fast quorum, ignoring lower indexes.
-  func indexCommittedOutOfOrder(_ possibleEntries: PossibleEntries) -> LogIndex? {
+  private func indexCommittedOutOfOrder(_ possibleEntries: PossibleEntries) -> LogIndex? {
     let quorum = fastCommitQuorum(voters: tracker.config.voters.incoming.voters.count)
     return possibleEntries.tallies.last { tally in
       guard tally.index > log.knownCommit, let entry = log.entry(at: tally.index), entry.term == term else { return false }
       return holders(of: entry.content, at: tally.index, possibleEntries).count >= quorum
     }?.index
+  }
+}
+
+extension BrokenRules {
+  @inline(__always)
+  func mutated(_ gate: FastTrackGate) -> FastTrackGate {
+    if isSound { return gate }
+    var gate: FastTrackGate = gate
+    if contains(.leaderGateAlwaysOpen) { gate.isNoopCommitted = true }
+    if contains(.fastDespiteConfChange) { gate.hasUnappliedChange = false }
+    if contains(.fastDespiteInheritedConfChange) && gate.lastChange < gate.noop { gate.hasUnappliedChange = false }
+    if contains(.fastWhileJoint) { gate.isJoint = false }
+    if contains(.barrierUnheeded) { gate.barrier = 0 }
+    return gate
   }
 }

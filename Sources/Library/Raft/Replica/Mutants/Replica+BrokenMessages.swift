@@ -6,6 +6,15 @@ extension Replica {
     log.unstable.stable(to: EntryPosition(term: term, index: index))
   }
 
+  /// Lets a mutant remove the self-approved entry that is in the way of `entry`, and returns whether it did.
+  @inline(__always)
+  mutating func mutantMakesRoom(for entry: Entry, after last: EntryPosition) -> Bool {
+    if broken.isSound { return false }
+    if broken.overwritesSlots && entry.index <= windowEnd(behind: last.index) { slots.makeRoom(for: entry) }
+    if broken.contains(.staleSlotOverwritten) && !isFresh(at: entry.index) { slots.makeRoom(for: entry) }
+    return !slots.isFilled(at: entry.index)
+  }
+
   /// The `votesForWhatIsProposed` mutant: votes for the proposed entries regardless of which self-approved entries the node holds.
   mutating func voteForProposed(_ entries: [Entry]) {
     guard leader != noNode, let last = entries.last else { return }

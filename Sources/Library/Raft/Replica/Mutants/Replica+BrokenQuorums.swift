@@ -7,8 +7,16 @@ extension Replica {
     return matches.isEmpty ? .max : matches[decisionQuorum(voters: matches.count) - 1]
   }
 
+  @inline(__always)
+  mutating func mutated(_ commit: ClassicCommit?) -> ClassicCommit? {
+    if broken.isSound { return commit }
+    var commit: ClassicCommit? = classicCommit(at: brokenCommittedIndex())
+    if broken.contains(.olderTermsCommittedByCount) { commit?.isOfThisTerm = true }
+    return commit
+  }
+
   /// The commit index as computed by the enabled mutants.
-  mutating func brokenCommittedIndex() -> LogIndex {
+  private mutating func brokenCommittedIndex() -> LogIndex {
     let voters = tracker.config.voters
     let progress = tracker.progress
     if broken.contains(.commitByUnion) { return MajorityConfig(voters.voters).committedIndex { progress[$0]?.match } }
@@ -20,11 +28,15 @@ extension Replica {
     return min(indexMatched(in: voters.incoming), indexMatched(in: voters.outgoing))
   }
 
-  /// The `acknowledgementsCountAsVotes` mutant: counts the voters that either voted for the value or acknowledged an append up to `index`.
-  func holdersOrAcknowledgers(
-    of content: ContentID, at index: LogIndex, among voters: NodeIDSet, _ possibleEntries: PossibleEntries
-  ) -> Int {
-    let tally = possibleEntries.tally(at: index)
-    return voters.count { tally?.vote(of: $0) == content || tracker.progress.hasMatched(index, $0) }
+  /// Returns the result of an election as the mutants count it.
+  @inline(__always)
+  func mutated(_ result: VoteResult, of votes: CampaignVotes) -> VoteResult { broken.isSound ? result : falsified(result, of: votes) }
+
+  private func falsified(_ result: VoteResult, of votes: CampaignVotes) -> VoteResult {
+    let voters: JointConfig = tracker.config.voters
+    if broken.contains(.electionByIncomingHalf) { return voters.incoming.voteResult(of: votes.vote(of:)) }
+    if broken.contains(.electionByUnion) { return MajorityConfig(voters.voters).voteResult(of: votes.vote(of:)) }
+    // The tracker always uses the correct quorum size, and this count uses the node's.
+    return count(votes.vote(of:)).isReached ? .won : result
   }
 }

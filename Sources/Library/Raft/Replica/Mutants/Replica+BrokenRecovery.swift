@@ -1,7 +1,9 @@
 /// Mutants that violate the recovery rules (R9, R10).
 extension Replica {
-  /// Returns the entries to report to a candidate. The `hintsCutAtCommit` and `hintsCutAtGap` mutants leave some of them out.
-  func brokenHints(_ held: [Entry], above index: LogIndex) -> [Entry] {
+  /// Returns the entries to report to a candidate, without those that a mutant leaves out.
+  func mutated(hints held: [Entry], above index: LogIndex) -> [Entry] {
+    if broken.contains(.nothingReported) { return [] }
+    let held: [Entry] = broken.contains(.staleEntriesUnreported) ? slots.entries.filter { $0.index > index } : held
     if broken.contains(.hintsCutAtCommit) { return held.filter { $0.index > log.knownCommit } }
     if broken.contains(.hintsCutAtGap) {
       var next = index + 1
@@ -13,22 +15,48 @@ extension Replica {
     return held
   }
 
-  /// Returns the value to recover, letting a mutant override the correct choice.
-  func brokenChoice(
-    own: Entry?, entries: [Entry], grants: Int, choice: (entry: Entry, supporters: Int)?
-  ) -> (entry: Entry, supporters: Int)? {
-    if broken.contains(.ownSlotWins), let own { return (own, 1) }
-    guard let choice else { return nil }
-    let hasMajority = choice.supporters >= QuorumSize.reports(grants: grants)
-    if broken.contains(.recoveryStopsWithoutMajority) && !hasMajority { return nil }
-    if broken.contains(.recoveryFillsWithoutMajority) && !hasMajority { return (Entry(), 0) }
-    if broken.contains(.recoveryByMajorityOfAllVoters) {
-      if choice.supporters >= QuorumSize.classic(voters: tracker.voterNodes.count) { return choice }
-      let best = entries.reduce(entries[0]) { best, entry in
-        (entry.content < best.content) != broken.highestWins(at: best.index) ? entry : best
-      }
-      return (best, entries.count { $0.content == best.content })
+  func mutated(_ choice: RecoveryChoice?, at index: LogIndex, among entries: [Entry], grants: Int) -> RecoveryChoice? {
+    if broken.isSound { return choice }
+    var falsified: RecoveryChoice? = otherValue(than: choice, among: entries)
+    if broken.contains(.ownSlotWins), let own: Entry = slots.entry(at: index) {
+      falsified = RecoveryChoice(entry: own, supporters: 1, grants: grants, keepsMinority: !config.rules.boundsProposals)
     }
+    if broken.contains(.minorityRecovered) { falsified?.keepsMinority = true }
+    return falsified
+  }
+
+  private func otherValue(than choice: RecoveryChoice?, among entries: [Entry]) -> RecoveryChoice? {
+    guard var choice else { return nil }
+    if broken.contains(.recoveryStopsWithoutMajority) && !choice.hasMajority { return nil }
+    if broken.contains(.recoveryFillsWithoutMajority) && !choice.hasMajority {
+      choice.entry = Entry()
+      choice.supporters = 0
+      return choice
+    }
+    let isMajorityOfAll: Bool = choice.supporters >= QuorumSize.classic(voters: tracker.voterNodes.count)
+    guard broken.contains(.recoveryByMajorityOfAllVoters), !isMajorityOfAll else { return choice }
+    let lowest: Entry = entries.reduce(entries[0]) { best, entry in
+      (entry.content < best.content) != broken.highestWins(at: best.index) ? entry : best
+    }
+    choice.entry = lowest
+    choice.supporters = entries.count { $0.content == lowest.content }
     return choice
+  }
+
+  /// Lets a mutant append a recovered entry with its old term or a new content ID, and returns whether it did.
+  mutating func mutantAppends(recovered entry: Entry, _ leadership: inout Leadership) -> Bool {
+    if broken.isSound { return false }
+    var entry: Entry = entry
+    if broken.contains(.recoveredKeepOldTerm) && entry.term > 0 {
+      entry.insertedBy = .leader
+      appendStamped([entry], tracedAs: .recover)
+      return true
+    }
+    // The empty entry of the `recoveryFillsWithoutMajority` mutant has no ID yet.
+    let needsName: Bool = entry.content.isNone || broken.contains(.recoveredRenamed)
+    guard needsName, !entry.kind.isConfChange else { return false }
+    entry.content = proposer.nextContent()
+    appendUnlimited(entry, cause: nil, &leadership)
+    return true
   }
 }

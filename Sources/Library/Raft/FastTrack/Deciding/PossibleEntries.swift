@@ -7,7 +7,7 @@ package struct PossibleEntries: Hashable, Sendable {
     package internal(set) var votes = VoteList()
     /// One entry for each value that received a vote. The entry has no payload if none of those votes carried one (rule E2).
     package internal(set) var values = ValueList()
-    /// The ticks for which the index has been undecided. They are counted only for rule E7.1.
+    /// The ticks for which the index has been undecided. They are counted only if votes expire (rule E7.1).
     var age: Int = 0
 
     init(index: LogIndex) { self.index = index }

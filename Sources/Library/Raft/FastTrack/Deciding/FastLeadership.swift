@@ -15,7 +15,7 @@ package struct FastLeadership: Hashable, Sendable {
   package var undecided = UndecidedClock()
   /// Whether the fast track was open at the last check, used to detect transitions.
   var wasOpen = false
-  /// For each proposer, the highest content ID that this leader has decided. It is kept only for rule E7.3, sorted by proposer.
+  /// For each proposer, the highest content ID that this leader has decided. It tells who won a compacted index (rule E7.3).
   var newestDecided: [ContentID] = []
 
   init(noop: LogIndex) { self.noop = noop }

@@ -22,8 +22,8 @@ extension Replica {
     proposer.removeResolved()
   }
 
-  mutating func handleMoveRefusal(_ refusal: Message) {
-    guard let content: ContentID = refusal.entries.first?.content, let position: Int = proposer.position(of: content) else { return }
+  mutating func handleMoveRefusal(of content: ContentID?) {
+    guard let content, let position: Int = proposer.position(of: content) else { return }
     stopAwaitingMove(position)
     proposer.removeResolved()
   }
@@ -53,7 +53,7 @@ extension Replica {
     proposer.removeResolved()
   }
 
-  /// Leaves the proposal to rule E4.
+  /// Gives up on a moved entry. The proposal is handed over once it is known to have lost its index (rule E4).
   private mutating func stopAwaitingMove(_ position: Int) {
     proposer[moveAt: position].term = 0
     if proposer[moveAt: position].hasLostIndex { proposer.markLost(position) }

@@ -21,17 +21,17 @@ extension Replica {
     commitDirectly()
   }
 
-  mutating func countVotes(inCopy copy: Message) {
-    guard tracker.progress.position(of: copy.from) != nil else { return }
+  /// Counts a voter's copies of its votes for this node's proposals.
+  mutating func countCopiedVotes(_ votes: [Entry], of voter: NodeID) {
+    guard tracker.progress.position(of: voter) != nil else { return }
     let commit: LogIndex = log.knownCommit
     let end: LogIndex = windowEnd(behind: log.lastIndex)
-    for vote in copy.entries where vote.content.node == id {
+    for vote in votes where vote.content.node == id {
       guard vote.index > commit, vote.index <= end else { continue }
-      let result: PossibleEntries.VoteCount = direct.evidence.votes.count(
-        voter: copy.from, entry: vote, digest: digest, countsRepeats: false)
-      if broken.contains(.votesCountAsAcknowledgements) { direct.evidence.acknowledge(vote.index, by: copy.from) }
+      let result: PossibleEntries.VoteCount = direct.evidence.votes.count(voter: voter, entry: vote, digest: digest, countsRepeats: false)
+      if broken.contains(.votesCountAsAcknowledgements) { direct.evidence.acknowledge(vote.index, by: voter) }
       guard config.recordsDecisions, case .counted = result else { continue }
-      record(.directVoteCounted(index: vote.index, voter: copy.from, count: directVotes(for: vote.content, at: vote.index)))
+      record(.directVoteCounted(index: vote.index, voter: voter, count: directVotes(for: vote.content, at: vote.index)))
     }
     commitDirectly()
   }

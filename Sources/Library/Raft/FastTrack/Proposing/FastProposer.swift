@@ -24,9 +24,6 @@ package struct FastProposer: Hashable, Sendable {
     }
   }
 
-  /// The message context that marks a proposal sent only to the leader.
-  static let leaderOnlyContext = Array("Alone".utf8)
-
   let node: NodeID
   /// The number of times the node has been started from this storage, or 0 if the fast track is off.
   package internal(set) var incarnation: UInt64
@@ -173,12 +170,13 @@ extension FastProposer {
   }
 }
 
-/// Handover and expiry (rule E4).
+/// A proposal that has lost its index is handed over to the leader, and one that is too old expires (rule E4).
 extension FastProposer {
   /// Queues a proposal for the classic track, after it has lost `proposal.entry.index` to another value.
   mutating func addLost(_ proposal: Pending) {
     var proposal: Pending = proposal
-    (proposal.lostAt, proposal.ticks) = (proposal.entry.index, 0)
+    proposal.lostAt = proposal.entry.index
+    proposal.ticks = 0
     proposal.entry.index = 0
     lost.append(proposal)
   }
@@ -200,7 +198,10 @@ extension FastProposer {
 
   /// Ages every proposal by one tick, and removes and returns those that are `ticksMax` ticks old.
   mutating func age(ticksMax: Int) -> [Pending] {
-    for position in lost.indices { (lost[position].age, lost[position].ticks) = (lost[position].age + 1, 0) }
+    for position in lost.indices {
+      lost[position].age += 1
+      lost[position].ticks = 0
+    }
     var expired: [Pending] = lost.filter { $0.age >= ticksMax }
     lost.removeAll { $0.age >= ticksMax }
     for position in inFlight.indices {
@@ -214,7 +215,7 @@ extension FastProposer {
   }
 }
 
-/// Moves (rule E10).
+/// The leader may move a proposal that has lost its index to a later one (rule E10).
 extension FastProposer {
   subscript(moveAt position: Int) -> PendingMove {
     get { inFlight[position].move }

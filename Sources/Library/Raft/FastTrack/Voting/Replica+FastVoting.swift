@@ -1,3 +1,6 @@
+/// Every node stores a fast proposal in the empty slot at its index, and *votes*: it tells the leader what that slot holds (rule R2).
+///
+/// A proposal never replaces what is in a slot, so the vote may be for an earlier proposal. It leaves once the slot is durable (rule R11).
 extension Replica {
   /// Whether this node may cast fast votes (rule R2). Its last leader-approved entry must be from the current term, which proves that its
   /// log is a prefix of the leader's.
@@ -11,27 +14,30 @@ extension Replica {
   @inline(__always)
   func windowEnd(behind last: LogIndex) -> LogIndex { broken.contains(.windowUnbounded) ? .max : last + config.fastWindow }
 
-  /// Handles a fast proposal by storing its entries as self-approved, where the node has none yet, and then voting (rules R2, L4, L5).
-  mutating func handleFastProposal(_ message: Message) {
+  /// Stores the entries of a fast proposal where the node has none yet, and votes at their indexes.
+  mutating func handleFastProposal(_ proposal: Message) {
     guard fastPath else { return }
-    let filling = fillSlots(with: message)
+    let filling: SlotFilling = fillSlots(with: proposal)
     if haltReason != nil { return }
-    if let held = filling.held {
+    if let held: ClosedRange<LogIndex> = filling.held {
       if broken.contains(.votesForWhatIsProposed) {
-        voteForProposed(message.entries)
+        voteForProposed(proposal.entries)
       } else {
-        voteForSlots(from: held.lowerBound, through: held.upperBound, prepared: filling.awaited)
+        voteForSlots(from: held.lowerBound, through: held.upperBound, prepared: filling.copiedVotes)
       }
     }
-    if !filling.awaited.isEmpty { copyVotes(filling.awaited, to: message.from) }
-    withLeadership { replica, leadership in
-      if replica.config.rules.commitsDirectly { replica.noteAsker(of: message, &leadership) }
-      if let wantedThrough = filling.wantedThrough { leadership.fast.wantedThrough = wantedThrough }
-      for proposal in filling.overStaleSlots { replica.decide(overStaleSlot: proposal, &leadership) }
-      if message.context == FastProposer.leaderOnlyContext { replica.decideLeaderOnlyProposal(&leadership) }
-      replica.advanceFastTrack(&leadership)
-      if replica.config.rules.movesLosers { replica.moveLosers(in: message, &leadership) }
-    }
+    if !filling.copiedVotes.isEmpty { copyVotes(filling.copiedVotes, to: proposal.from) }
+    withLeadership { $0.lead(proposal, after: filling, &$1) }
+  }
+
+  /// Does what only the leader does with a fast proposal: it decides the indexes that need not wait for votes, and moves the losers.
+  private mutating func lead(_ proposal: Message, after filling: SlotFilling, _ leadership: inout Leadership) {
+    if config.rules.commitsDirectly { noteAsker(of: proposal, &leadership) }
+    if let wantedThrough: LogIndex = filling.wantedThrough { leadership.fast.wantedThrough = wantedThrough }
+    for entry in filling.overStaleSlots { decide(overStaleSlot: entry, &leadership) }
+    if proposal.isForLeaderOnly { decideLeaderOnlyProposal(&leadership) }
+    advanceFastTrack(&leadership)
+    if config.rules.movesLosers { moveLosers(in: proposal, &leadership) }
   }
 
   /// Sends the leader votes for the self-approved entries from `first` through `last`. The message also repeats the votes for the lowest
@@ -53,21 +59,17 @@ extension Replica {
     if hasStaleSlots {
       return voteForFreshSlots(from: first, through: last, repeatCount: repeatCount, omitsPayloads: votesByID)
     }
-    let new = slots.positions(from: first, through: last)
-    let repeated = 0..<min(new.lowerBound, repeatCount)
+    let new: Range<Int> = slots.positions(from: first, through: last)
+    let repeated: Range<Int> = 0..<min(new.lowerBound, repeatCount)
     if repeated.upperBound == new.lowerBound {
-      recordVote(0..<new.upperBound)
+      observeVotes(for: 0..<new.upperBound)
     } else {
-      recordVote(new)
-      recordVote(repeated)
+      observeVotes(for: new)
+      observeVotes(for: repeated)
     }
-    if votesByID && repeated.isEmpty && prepared.count == new.count { return sendVotes(prepared) }
+    let arePrepared: Bool = votesByID && repeated.isEmpty && prepared.count == new.count
+    if arePrepared { return sendVotes(prepared) }
     sendVotes(votesByID ? slots.digestEntries(at: repeated, new, digest) : slots.entries(at: repeated, new))
-  }
-
-  mutating func recordVote(_ positions: Range<Int>) {
-    guard let last = positions.last else { return }
-    record(.fastVoteSent(leader: leader, term: term, first: slots.index(at: positions.lowerBound), last: slots.index(at: last)))
   }
 
   /// Sends votes for entries that this node holds, split across messages to respect the size limit.

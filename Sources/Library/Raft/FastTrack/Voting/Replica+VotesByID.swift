@@ -5,8 +5,8 @@ extension Replica {
   @inline(__always)
   var digest: PayloadDigest { config.hasRedactedPayloads ? .redacted : .computed }
 
-  /// Whether this node's votes omit payloads. A follower omits them only if the leader has announced support for such votes, because a
-  /// leader running an older release would mistake a missing payload for an empty one.
+  /// Whether this node's votes omit payloads. A follower omits them only if the leader has announced support for such votes, because any
+  /// other leader would mistake a missing payload for an empty one.
   @inline(__always)
   var votesByID: Bool { leader == id ? config.rules.votesByContentID : leaderAcceptsVotesByID }
 
@@ -35,11 +35,11 @@ extension Replica {
 
   /// Repeats the requested votes with their payloads. These are ordinary votes, so the node sends them only if its last leader-approved
   /// entry is from the current term (rule R2).
-  mutating func handlePayloadRequest(_ message: Message) {
-    guard role == .follower, message.from == leader, isGateOpen, let last: LogIndex = message.entries.last?.index else { return }
-    if tracksFreshness { return voteForFreshSlots(from: message.index, through: last, repeatCount: 0, omitsPayloads: false) }
-    let positions: Range<Int> = slots.positions(from: message.index, through: last)
-    recordVote(positions)
+  mutating func repeatVotesInFull(from first: LogIndex, through last: LogIndex?, askedBy sender: NodeID) {
+    guard role == .follower, sender == leader, isGateOpen, let last else { return }
+    if tracksFreshness { return voteForFreshSlots(from: first, through: last, repeatCount: 0, omitsPayloads: false) }
+    let positions: Range<Int> = slots.positions(from: first, through: last)
+    observeVotes(for: positions)
     sendVotes(slots.entries(at: positions, 0..<0))
   }
 

@@ -71,8 +71,8 @@ extension Replica {
   mutating func refuseMove(of proposal: Entry, in moveTerm: Term) {
     record(.moveRefused(content: proposal.content, index: proposal.index))
     let name = Entry(index: proposal.index, content: proposal.content)
-    var refusal = Message(
-      kind: .fastVote, to: proposal.content.node, index: proposal.index, entries: [name], reject: true, rejectHint: log.lastIndex + 1)
+    var refusal = Message(kind: .fastVote, to: proposal.content.node, index: proposal.index, entries: [name], reject: true)
+    refusal.freeIndex = log.lastIndex + 1
     refusal.moveTerm = moveTerm
     send(refusal)
   }

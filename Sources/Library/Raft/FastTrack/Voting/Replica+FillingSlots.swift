@@ -3,7 +3,7 @@ struct SlotFilling {
   /// The lowest and the highest index at which the node can vote, for this proposal or for an earlier one.
   var held: ClosedRange<LogIndex>?
   /// The votes for the newly filled indexes, without payloads, if the proposer wants copies of them (rule E6).
-  var awaited: [Entry] = []
+  var copiedVotes: [Entry] = []
   /// The end of the fast window, if an entry was beyond it (rule L5).
   var wantedThrough: LogIndex?
   /// The entries that the leader could not store, because it has a stale self-approved entry with another value there (rule E5).
@@ -25,14 +25,15 @@ private enum SlotObstacle {
 }
 
 extension Replica {
-  /// Stores the entries of a fast proposal as self-approved entries, where the node has none yet and the rules allow it.
+  /// Stores the entries of a fast proposal as self-approved entries, where the node has none yet and the rules allow it. Consecutive entries
+  /// that meet no obstacle are stored together.
   mutating func fillSlots(with message: Message) -> SlotFilling {
     var filling = SlotFilling()
     let last = log.lastPosition
     var start = 0
     while start < message.entries.count && haltReason == nil {
       if let obstacle = obstacle(at: message.entries[start].index, after: last) {
-        if obstacle == .filled && makesRoom(for: message.entries[start], after: last) { continue }
+        if obstacle == .filled && mutantMakesRoom(for: message.entries[start], after: last) { continue }
         meet(obstacle, with: message.entries[start], in: message, &filling)
         start += 1
         continue
@@ -56,15 +57,6 @@ extension Replica {
     return index > windowEnd(behind: last.index) ? .beyondWindow : nil
   }
 
-  /// Lets a mutant remove the self-approved entry that is in the way of `entry`, and returns whether it did.
-  @inline(__always)
-  private mutating func makesRoom(for entry: Entry, after last: EntryPosition) -> Bool {
-    if broken.isSound { return false }
-    if broken.overwritesSlots && entry.index <= windowEnd(behind: last.index) { slots.makeRoom(for: entry) }
-    if broken.contains(.staleSlotOverwritten) && !isFresh(at: entry.index) { slots.makeRoom(for: entry) }
-    return !slots.isFilled(at: entry.index)
-  }
-
   /// Stores the entries at `positions` of a fast proposal, none of which meets an obstacle.
   private mutating func store(_ positions: Range<Int>, of message: Message, lastLeaderTerm: Term, _ filling: inout SlotFilling) {
     var own = message.entries.part(positions)
@@ -73,12 +65,12 @@ extension Replica {
       own[position].insertedBy = .self
     }
     slots.insert(own)
-    let isAwaited = config.rules.commitsDirectly && message.wantsDirectCommit
-    if isAwaited { filling.awaited.reserveCapacity(message.entries.count) }
+    let wantsCopies = config.rules.commitsDirectly && message.wantsDirectCommit
+    if wantsCopies { filling.copiedVotes.reserveCapacity(message.entries.count) }
     for position in own.indices {
       let index = own[position].index
       refreshSlot(at: index)
-      if isAwaited { filling.awaited.append(digest.omittingPayload(of: own[position])) }
+      if wantsCopies { filling.copiedVotes.append(digest.omittingPayload(of: own[position])) }
       guard config.recordsDecisions else { continue }
       record(.slotFilled(index: index, content: own[position].content, proposer: message.from, lastLeaderTerm: lastLeaderTerm, term: term))
     }
@@ -124,11 +116,12 @@ extension Replica {
     var existing: [Entry] = log.entry(at: entry.index).map { [omitsPayload ? digest.omittingPayload(of: $0) : $0] } ?? []
     // An entry with no content ID stands for "another value" (rule E7.3).
     if existing.isEmpty && knowsCompactedLoss(of: entry) { existing = [Entry(index: entry.index)] }
-    let free = max(log.lastIndex, slots.lastIndex) + 1
-    var rejection: Message = Message(kind: .fastVote, to: proposer, index: entry.index, entries: existing, reject: true, rejectHint: free)
+    var rejection = Message(kind: .fastVote, to: proposer, index: entry.index, entries: existing, reject: true)
+    rejection.freeIndex = max(log.lastIndex, slots.lastIndex) + 1
     // Rule E3: if a rejection reports the index as committed but carries no entry, the proposer assumes that the entry was compacted. So
     // don't report a commit if the entry is missing only because the storage read failed.
-    if config.rules.avoidsStalls && (!existing.isEmpty || entry.index < log.firstIndex) {
+    let knowsOccupant: Bool = !existing.isEmpty || entry.index < log.firstIndex
+    if config.rules.avoidsStalls && knowsOccupant {
       rejection.fastCommit = broken.contains(.rejectionOverstatesCommit) ? log.lastIndex : min(log.knownCommit, log.lastIndex)
     }
     send(rejection)

@@ -72,5 +72,5 @@ extension Replica {
 
   /// Rule E10.3: without an offer, the node proposes through the leader, because a collision would take longer than classic Raft.
   @inline(__always)
-  package var awaitsMoveOffer: Bool { config.rules.avoidsDelays && config.rules.movesLosers && !proposer.isMoveOffered }
+  package var awaitsMoveOffer: Bool { policies.needsMoveOffer && !proposer.isMoveOffered }
 }

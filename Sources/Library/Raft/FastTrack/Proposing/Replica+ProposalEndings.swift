@@ -1,8 +1,6 @@
 /// Rule E7: a bounded proposal neither outlives its expiry in the leader's tally, nor ends early because of a transfer or a compaction.
 extension Replica {
-  /// Stored runs with bounded proposals, but without direct commits, lack the rule.
-  @inline(__always)
-  package var guardsProposalEndings: Bool { config.rules.commitsDirectly && config.rules.boundsProposals }
+  package var guardsProposalEndings: Bool { policies.guardsProposalEndings }
 
   /// The ticks after which a proposal expires (rule E4).
   var proposalLifetime: Int { 2 * config.electionTicks }
@@ -20,6 +18,7 @@ extension Replica {
 /// Rule E7.2. A handover reaches the leader a round trip later than a classic proposal would have, and may then meet a transfer or a full
 /// log. Holding it is as safe as a delay in the network.
 extension Replica {
+  /// Whether a classic proposal is a handover that this node can keep until it is able to append or forward it.
   func mayHold(_ proposal: Message) -> Bool {
     guard guardsProposalEndings, proposal.handoverTicks > 0, !broken.contains(.handoversNotHeld) else { return false }
     let mayPassOn: Bool = role == .leader || !config.disableProposalForwarding
@@ -72,13 +71,11 @@ extension Replica {
 
 /// Rule E7.3. One compacted log does not make an outcome unknown, because another log or the leader's memory may still hold it.
 extension Replica {
-  var looksBeyondCompaction: Bool {
-    guardsProposalEndings && config.rules.avoidsStalls && !broken.contains(.compactionEndsProposal)
-  }
+  var looksBeyondCompaction: Bool { policies.looksBeyondCompaction && !broken.contains(.compactionEndsProposal) }
 
   /// Whether a rejection from a compacted log leaves the proposer with nowhere else to look.
-  func isLastResort(_ rejection: Message) -> Bool {
-    !looksBeyondCompaction || (rejection.from == leader && rejection.index < log.firstIndex)
+  func isLastResort(_ rejection: FastRejection) -> Bool {
+    !looksBeyondCompaction || (rejection.sender == leader && rejection.index < log.firstIndex)
   }
 
   /// Whether this node leads, has compacted the proposal's index, and can still tell that another value won it.

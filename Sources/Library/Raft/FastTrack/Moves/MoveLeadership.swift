@@ -34,7 +34,7 @@ package struct MoveLeadership: Hashable, Sendable {
     }
   }
 
-  /// Drops the proposals that are no longer retransmitted, as rule E5 does for slots.
+  /// Drops the proposals that are no longer retransmitted, just as a slot goes stale (rule E5).
   mutating func ageWaiting() {
     for position in waiting.indices { waiting[position].ticksLeft -= 1 }
     waiting.removeAll { $0.ticksLeft <= 0 }

@@ -1,0 +1,156 @@
+/// The leader *decides* an index by appending one of the values that were proposed for it, with its own term (rule R4).
+///
+/// It does so once for each index, in order. Safety does not depend on its choice, so it may also decide without waiting for votes. The
+/// entry is then replicated as in Raft, and commits on whichever track finishes first.
+extension Replica {
+  /// Decides and commits as far as the votes allow, and tells the followers.
+  mutating func advanceFastTrack(_ leadership: inout Leadership) {
+    guard fastPath, haltReason == nil else { return }
+    let lastBefore: LogIndex = log.lastIndex
+    let fastBefore: LogIndex = log.fast
+    noteFastTrackState(&leadership)
+    if closedReason(&leadership) == nil {
+      decideWhileOpen(&leadership)
+      commitFast(&leadership)
+    } else {
+      decideWhileClosed(&leadership)
+    }
+    if !leadership.moves.waiting.isEmpty { moveWaitingLosers(&leadership) }
+    leadership.fast.possibleEntries.forget(through: log.knownCommit)
+    if log.fast != fastBefore {
+      resolveProposals()
+      releasePostponedReads(&leadership)
+      if config.rules.commitsDirectly { finishReleasedEntries(&leadership) }
+    }
+    if log.lastIndex != lastBefore || log.fast != fastBefore { broadcastAppend(&leadership) }
+  }
+
+  @inline(__always)
+  private mutating func decideWhileOpen(_ leadership: inout Leadership) {
+    while decideByQuorum(&leadership) || decideEagerly(&leadership) {}
+    if broken.contains(.decisionReplaced) { while replaceDecided(&leadership) {} }
+  }
+
+  /// Votes commit nothing while the fast track is closed, so there is no point in waiting for them (rule R14.2).
+  private mutating func decideWhileClosed(_ leadership: inout Leadership) {
+    if !broken.contains(.heldUndecidedWhileClosed) { _ = decideAllHeld(cause: .fastTrackClosed, &leadership) }
+  }
+
+  /// Decides the next index if a classic quorum has voted there, and returns whether it did.
+  mutating func decideByQuorum(_ leadership: inout Leadership) -> Bool {
+    let index: LogIndex = log.lastIndex + 1
+    let voters: NodeIDSet = tracker.config.voters.incoming.voters
+    let quorum: Int = decisionQuorum(voters: voters.count)
+    guard leadership.fast.possibleEntries.voteCount(at: index, among: voters) >= quorum else { return false }
+    return decide(at: index, cause: .quorum(quorum), needsValue: true, &leadership)
+  }
+
+  /// Decides the next index without waiting for votes, if the settings allow that, and returns whether it did. There are two cases:
+  ///
+  /// - The leader holds a proposal for the next index (rule E1).
+  /// - The leader holds proposals only for later indexes. Messages normally arrive in order, so any proposal for the next index was
+  ///   probably lost (rule E3).
+  private mutating func decideEagerly(_ leadership: inout Leadership) -> Bool {
+    guard let firstHeld: LogIndex = tracksFreshness ? slots.fresh.firstIndex : slots.firstIndex else { return false }
+    let index: LogIndex = log.lastIndex + 1
+    if firstHeld == index {
+      guard config.rules.appendsEagerly || isAwaitedDirectly(at: index, &leadership) else { return false }
+    } else {
+      guard config.rules.avoidsStalls else { return false }
+    }
+    return decide(at: index, cause: .eager, &leadership)
+  }
+
+  /// Rule L3: decides every index up to the highest one that has a self-approved entry or a vote, without waiting for a quorum.
+  ///
+  /// - Returns: False if a leadership transfer or the uncommitted size limit prevented a decision.
+  mutating func decideAllHeld(cause: DecisionCause, _ leadership: inout Leadership) -> Bool {
+    let last = heldIndexMax(&leadership)
+    while log.lastIndex < last {
+      if !decide(at: log.lastIndex + 1, cause: cause, &leadership) { return false }
+    }
+    return true
+  }
+
+  /// Handles a proposal that was sent only to the leader. No votes will arrive for such a proposal, so the leader immediately decides its
+  /// index and all earlier indexes.
+  mutating func decideLeaderOnlyProposal(_ leadership: inout Leadership) {
+    let last = log.lastIndex
+    _ = decideAllHeld(cause: .askedAlone, &leadership)
+    if log.lastIndex != last { broadcastAppend(&leadership) }
+  }
+
+  /// Rule E5: decides a proposal's index, and all earlier ones, when a stale self-approved entry keeps the leader from storing the
+  /// proposal. Replacing that entry would be unsafe, because an earlier leader may have counted it toward a fast quorum (rule R2).
+  mutating func decide(overStaleSlot proposal: Entry, _ leadership: inout Leadership) {
+    let last: LogIndex = log.lastIndex
+    record(.reasoned(.decidesOverStaleEntry(index: proposal.index)))
+    while log.lastIndex < proposal.index {
+      let index: LogIndex = log.lastIndex + 1
+      guard decide(at: index, cause: .eager, proposal: index == proposal.index ? proposal : nil, &leadership) else { break }
+    }
+    if log.lastIndex != last { broadcastAppend(&leadership) }
+  }
+
+  /// The highest index for which the leader holds a self-approved entry or a vote, or 0. Stale entries don't count (rule E5): deciding
+  /// their indexes would only append a no-op for each.
+  mutating func heldIndexMax(_ leadership: inout Leadership) -> LogIndex {
+    max(tracksFreshness ? slots.fresh.lastIndex : slots.lastIndex, leadership.fast.possibleEntries.lastIndex)
+  }
+
+  /// Appends the value with the most votes at the next index, or an empty entry if there is none.
+  ///
+  /// - Parameters:
+  ///   - needsValue: Whether to leave the index undecided instead of appending an empty entry.
+  ///   - proposal: A proposal that counts in place of the leader's self-approved entry.
+  /// - Returns: False if a leadership transfer or the uncommitted size limit prevents the append.
+  mutating func decide(
+    at index: LogIndex, cause: DecisionCause, needsValue: Bool = false, proposal: Entry? = nil, _ leadership: inout Leadership
+  ) -> Bool {
+    guard leadership.transferee == noNode || broken.contains(.decidesDuringTransfer) else { return false }
+    var choice: LeaderChoice = choose(at: index, proposal: proposal, &leadership)
+    if haltReason != nil { return false }
+    if needsValue && !choice.hasValue { return false }
+    guard increaseUncommittedSize(by: choice.entry.payloadSizeInBytes, &leadership) else { return false }
+    let content: ContentID = choice.entry.content.isNone ? proposer.nextContent() : choice.entry.content
+    observe(choice, at: index, as: content, cause: cause, &leadership)
+    choice.entry.content = content
+    appendStamped(CollectionOfOne(stamped(choice.entry, index: index)), tracedAs: .decide)
+    if policies.guardsProposalEndings { leadership.fast.noteDecided(content) }
+    if leadership.direct.askers.contains(content.node) { releaseLastEntry(to: content.node, &leadership) }
+    return true
+  }
+
+  /// Picks the value with the most votes, among those whose payloads the leader has (rule E2). A tie goes to the lowest content ID.
+  ///
+  /// The leader's self-approved entry counts as a vote if it is fresh (rule E5), even before that vote has arrived.
+  private mutating func choose(at index: LogIndex, proposal: Entry?, _ leadership: inout Leadership) -> LeaderChoice {
+    var values: ValueList = leadership.fast.possibleEntries.values(at: index)
+    if values.lacksPayloads { values = withPayloads(values, slot: proposal ?? slots.entry(at: index)) }
+    let mayVote: Bool = proposal != nil || isFresh(at: index)
+    let addsOwnVote: Bool = mayVote && leadership.fast.possibleEntries.vote(of: id, at: index) == nil
+    var ownVote: ContentID?
+    if addsOwnVote, let slot: Entry = proposal ?? slots.entry(at: index) {
+      ownVote = slot.content
+      if values.position(of: slot.content) == nil { values.append(slot) }
+    }
+    let voters: NodeIDSet = tracker.config.voters.voters
+    let best = Plurality(count: values.count, at: index, tieBreaks: broken) { position in
+      values.read(at: position) { $0.content }
+    } supporters: { content in
+      leadership.fast.possibleEntries.voteCount(at: index, for: content, among: voters) + (ownVote == content ? 1 : 0)
+    }
+    guard let best else { return LeaderChoice() }
+    let entry: Entry = values.read(at: best.position) { Entry(content: $0.content, data: $0.data) }
+    return LeaderChoice(hasValue: true, entry: entry, ownSlot: ownVote ?? .none)
+  }
+}
+
+/// What the leader chooses for an index.
+struct LeaderChoice {
+  /// False if the leader has the payload of no value at the index. The entry is then empty.
+  var hasValue: Bool = false
+  var entry = Entry()
+  /// The leader's self-approved entry, if it counted as a vote.
+  var ownSlot: ContentID = .none
+}

@@ -1,0 +1,59 @@
+/// Rule E4: a fast proposal targets only one index, and only for a limited time.
+extension Replica {
+  /// Rule E4: submits the proposals that lost their indexes as classic proposals, if the node knows a leader. Their content IDs can never
+  /// commit, so this commits nothing twice.
+  mutating func handOverLostProposals() {
+    while leader != noNode && haltReason == nil, let first: FastProposer.Pending = proposer.lost.first, first.ticks == 0 {
+      let entries: [Entry] = proposer.lost.map { Entry(data: $0.entry.data) }.prefix(sizeInBytesMax: config.sizePerMessageMax)
+      guard let receipt: ProposalReceipt = submitClassic(entries) else { return proposer.postponeHandover() }
+      for (position, lost) in proposer.removeLost(entries.count).enumerated() {
+        fastHandovers.append(
+          FastHandover(
+            content: lost.entry.content, lostIndex: lost.lostAt ?? 0, payload: lost.entry.data, receipt: receipt.advanced(by: position),
+            term: term))
+      }
+    }
+  }
+
+  /// Appends the entries or forwards them to the leader. Returns nil if this node is the leader and cannot accept proposals right now.
+  private mutating func submitClassic(_ entries: [Entry]) -> ProposalReceipt? {
+    guard var leadership: Boxed<Leadership> = takeLeadership() else {
+      var message: Message = forwardedProposal(of: entries)
+      message.to = leader
+      message.wantsDirectCommit = asksForDirectCommits
+      if policies.guardsProposalEndings {
+        let age: Int = proposer.lost.prefix(entries.count).reduce(0) { max($0, $1.age) }
+        message.handoverTicks = UInt64(max(proposalLifetime - age, 0))
+      }
+      send(message)
+      if config.rules.yieldsUnderContention { proposer.contention.noteForwarded(entries.count) }
+      return .forwarded(leader: leader, number: message.proposalNumber)
+    }
+    defer { restoreLeadership(leadership) }
+    do throws(RaftError) { try handleProposal(entries, &leadership.wrappedValue) } catch { return nil }
+    return receiptForAppended(entries.count)
+  }
+
+  /// Ages the node's slots and proposals by one tick. A proposal that is still open after two election timeouts expires (rule E4).
+  mutating func tickLifetimes() {
+    slots.fresh.tick()
+    ageHeldHandovers()
+    guard proposer.pendingCount > 0 else { return }
+    let ageMax: Int = broken.contains(.proposalsNeverExpire) ? .max : proposalLifetime
+    for proposal in proposer.age(ticksMax: ageMax) { expire(proposal) }
+    handOverLostProposals()
+  }
+
+  /// Reports a proposal's outcome as unknown. It may still commit, so it must not be handed over.
+  private mutating func expire(_ proposal: FastProposer.Pending) {
+    if broken.contains(.expiredProposalHandedOver) && proposal.lostAt == nil {
+      return proposer.addLost(FastProposer.Pending(entry: proposal.entry))
+    }
+    let index: LogIndex = proposal.lostAt ?? proposal.entry.index
+    // A vote for the node's own copy could still revive the proposal.
+    if slots.entry(at: index)?.content == proposal.entry.content { slots.fresh.remove(index) }
+    let outcome: FastOutcome = .unknown(content: proposal.entry.content, index: index)
+    fastOutcomes.append(outcome)
+    record(.proposalSettled(outcome))
+  }
+}

@@ -1,0 +1,104 @@
+/// A follower proposes on the fast track by choosing an index, and sending the entry to every node.
+extension Replica {
+  /// Proposes entries on the fast track if possible, and otherwise through the leader.
+  ///
+  /// The leader doesn't use the fast track for its own proposals, because its append messages already broadcast those entries.
+  ///
+  /// - Returns: The receipt of the first entry. If the receipt has an index or a content ID, the remaining entries have the indexes or
+  ///   content IDs that follow it, in order.
+  mutating func propose(_ entries: consuming [Entry]) throws(RaftError) -> ProposalReceipt {
+    if let haltReason { throw .halted(haltReason) }
+    if policies.proposesFast && role != .leader {
+      if let reason = reasonForClassic(count: entries.count) {
+        record(.classicProposed(leader: leader.ifAny, reason: reason))
+      } else if let reason = reasonToPreferLeader() {
+        record(.reasoned(reason))
+      } else {
+        return .fast(proposeFast(entries))
+      }
+      if config.rules.yieldsUnderContention && leader != noNode { proposer.contention.noteForwarded(entries.count) }
+    }
+    let count = entries.count
+    guard var leadership = takeLeadership() else {
+      var message: Message = forwardedProposal(of: entries)
+      message.wantsDirectCommit = asksForDirectCommits
+      try step(message)
+      return .forwarded(leader: leader, number: message.proposalNumber)
+    }
+    defer { restoreLeadership(leadership) }
+    try handleProposal(entries, &leadership.wrappedValue)
+    return receiptForAppended(count)
+  }
+
+  /// Returns a receipt for the first entry in the batch of `count` entries that the leader just appended.
+  func receiptForAppended(_ count: Int) -> ProposalReceipt {
+    let first = log.lastIndex + 1 - LogIndex(count)
+    return .appended(index: first, term: term, content: log.entry(at: first)?.content ?? .none)
+  }
+
+  /// Returns why a proposal must use the classic track, or nil if it can use the fast track.
+  private mutating func reasonForClassic(count: Int) -> ClassicReason? {
+    if proposer.isSuspended { return .off }
+    if leader == noNode { return .noLeader }
+    if log.lastPosition.term != term { return .gateClosed }
+    if config.rules.yieldsUnderContention && !proposer.contention.isQuiet {
+      return .contention(quiet: proposer.contention.quiet, caution: proposer.contention.caution)
+    }
+    if proposer.inFlight.count + count > config.fastProposalsMax { return .proposalsFull(countMax: config.fastProposalsMax) }
+    let lastTarget: LogIndex = nextTargetIndex(after: log.lastIndex) + LogIndex(count) - 1
+    return lastTarget > log.lastIndex + config.fastWindow ? .windowFull : nil
+  }
+
+  /// Returns why a proposal that may use the fast track would be slower there, or nil if it would not.
+  private mutating func reasonToPreferLeader() -> ChoiceReason? {
+    if hasStaleSlots, let stale = slots.entries.first(where: { !isFresh(at: $0.index) }) { return .staleEntry(index: stale.index) }
+    if config.rules.avoidsStalls {
+      if tracker.progress.position(of: id) == nil { return .removed }
+      if proposer.taken > log.lastIndex { return .behind(taken: proposer.taken, last: log.lastIndex) }
+      let hasMissedTwoHeartbeats: Bool = electionElapsed > 2 * config.heartbeatTicks
+      if hasMissedTwoHeartbeats { return .missedHeartbeats(ticks: electionElapsed) }
+    }
+    return awaitsMoveOffer ? .noMoveOffer : nil
+  }
+
+  /// Returns the index for the next proposal (rule L6). The result is above every index at which this node holds an entry, has a proposal,
+  /// or knows of another entry. It also leaves room for the forwarded proposals that the leader has yet to append, one index for each.
+  ///
+  /// - Parameter base: The index after which the fast window starts. This is the end of the log, unless a later index is known to be
+  ///   committed.
+  mutating func nextTargetIndex(after base: LogIndex) -> LogIndex {
+    let lastHeld: LogIndex = max(base, slots.lastIndex, proposer.lastIndex)
+    let lastExpected: LogIndex = max(proposer.reserved, log.lastIndex + LogIndex(proposer.contention.unplacedCount))
+    let lastReported: LogIndex = min(proposer.taken, base + config.fastWindow)
+    return max(lastHeld, lastExpected, lastReported) + 1
+  }
+
+  /// Broadcasts the entries on the fast track and returns the content ID of the first.
+  private mutating func proposeFast(_ entries: consuming [Entry]) -> ContentID {
+    let first = nextTargetIndex(after: log.lastIndex)
+    if config.recordsDecisions, let reason = reasonToSkip(to: first) { record(.reasoned(reason)) }
+    let moveTerm: Term = proposer.isMoveOffered ? term : 0
+    for position in entries.indices {
+      entries[position].index = first + LogIndex(position)
+      entries[position].content = proposer.nextContent()
+      proposer.add(entries[position], moveTerm: moveTerm)
+      record(.fastProposed(index: entries[position].index, content: entries[position].content, attempt: 1))
+    }
+    let content = entries[0].content
+    broadcastProposal(entries, moveTerm: moveTerm)
+    return content
+  }
+
+  /// Sends consecutive entries to every node, including this one.
+  mutating func broadcastProposal(_ entries: [Entry], moveTerm: Term = 0) {
+    var message = Message(kind: .fastProposal, from: id, index: entries[0].index, entries: entries)
+    message.wantsDirectCommit = asksForDirectCommits
+    message.moveTerm = moveTerm
+    for node in tracker.progress.ids where node != id {
+      var copy = message
+      copy.to = node
+      send(copy)
+    }
+    handleFastProposal(message)
+  }
+}

@@ -1,0 +1,43 @@
+/// Rule E5: a self-approved entry is *fresh* for one election timeout after its proposal last arrived. A stale one gets no vote, so that a
+/// write cannot commit long after its client has given up. It is still kept and reported.
+extension Replica {
+  /// Whether self-approved entries go stale.
+  @inline(__always)
+  var tracksFreshness: Bool { config.rules.boundsProposals && !broken.contains(.staleSlotsCountAsFresh) }
+
+  /// Whether the node may vote for its self-approved entry at `index` or, as the leader, choose it.
+  @inline(__always)
+  package func isFresh(at index: LogIndex) -> Bool { !tracksFreshness || slots.fresh.contains(index) }
+
+  /// The self-approved entries that the node may vote for or, as the leader, has yet to decide.
+  package var freshSlotEntries: [Entry] { slots.entries.filter { isFresh(at: $0.index) } }
+
+  /// Whether the node holds a self-approved entry that is no longer fresh.
+  @inline(__always)
+  package var hasStaleSlots: Bool { tracksFreshness && slots.fresh.count < slots.count }
+
+  /// Records that the node has just received the proposal that it holds at `index`.
+  @inline(__always)
+  mutating func refreshSlot(at index: LogIndex) {
+    if tracksFreshness { slots.fresh.refresh(index, ticks: config.electionTicks) }
+  }
+
+  /// Votes for the fresh self-approved entries in `first...last`, and repeats the votes for the lowest `repeatCount` fresh entries below
+  /// that range (rules E5, L4).
+  mutating func voteForFreshSlots(from first: LogIndex, through last: LogIndex, repeatCount: Int, omitsPayloads: Bool) {
+    var votes: [Entry] = []
+    var run: Range<Int> = 0..<0
+    for index in slots.fresh.indexes(from: first, through: last, lowerCount: repeatCount) {
+      guard let entry: Entry = slots.entry(at: index) else { continue }
+      votes.append(omitsPayloads ? digest.omittingPayload(of: entry) : entry)
+      let position: Range<Int> = slots.positions(from: index, through: index)
+      if position.lowerBound != run.upperBound {
+        observeVotes(for: run)
+        run = position
+      }
+      run = run.lowerBound..<position.upperBound
+    }
+    observeVotes(for: run)
+    sendVotes(votes)
+  }
+}

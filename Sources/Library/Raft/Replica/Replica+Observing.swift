@@ -1,0 +1,101 @@
+/// Tells observers about the decisions that take more than a line to describe. Nothing here changes what the node does.
+extension Replica {
+  @inline(__always)
+  mutating func observeCount(of vote: Entry, by voter: NodeID, _ leadership: inout Leadership) {
+    guard config.recordsDecisions, let tally = leadership.fast.possibleEntries.tally(at: vote.index) else { return }
+    record(
+      .fastVoteCounted(
+        index: vote.index, voter: voter, content: vote.content, votesForContent: tally.votes.count { $0.content == vote.content },
+        votes: tally.votes.count, voters: tracker.voterNodes.count))
+  }
+
+  @inline(__always)
+  mutating func observe(
+    _ choice: LeaderChoice, at index: LogIndex, as content: ContentID, cause: DecisionCause, _ leadership: inout Leadership
+  ) {
+    guard config.recordsDecisions else { return }
+    let votes: PossibleEntries = leadership.fast.possibleEntries
+    let voters: NodeIDSet = choice.hasValue ? tracker.config.voters.voters : []
+    record(
+      .decided(
+        index: index, content: content, votesForContent: votes.voteCount(at: index, for: choice.entry.content, among: voters),
+        votes: votes.voteCount(at: index, among: voters), ownSlot: choice.ownSlot, voters: tracker.voterNodes.count, cause: cause))
+  }
+
+  @inline(__always)
+  mutating func observe(_ commit: FastCommit, _ leadership: inout Leadership) {
+    trace(.fastCommit, in: .full, .index(leadership.fast.barrier))
+    if config.recordsDecisions { record(commit, leadership.fast.possibleEntries) }
+  }
+
+  private mutating func record(_ commit: FastCommit, _ votes: PossibleEntries) {
+    let holders: [NodeID] = holders(of: commit.content, at: commit.index, votes)
+    let voteCount: Int = holders.count { votes.vote(of: $0, at: commit.index) == commit.content }
+    record(
+      .committedFast(
+        index: commit.index, content: commit.content, holders: holders, votesForContent: voteCount, quorum: commit.quorum,
+        voters: fastVoters.count))
+  }
+
+  /// Returns the voters known to hold `content` at a decided index: those that voted for it, plus the leader once its own entry is durable.
+  func holders(of content: ContentID, at index: LogIndex, _ possibleEntries: PossibleEntries) -> [NodeID] {
+    let tally = possibleEntries.tally(at: index)
+    let own = tracker.progress.hasMatched(index, id) ? id : noNode
+    return tracker.config.voters.incoming.voters.ids.filter { tally?.vote(of: $0) == content || $0 == own }
+  }
+
+  /// - Parameter positions: The slots that the node votes for.
+  mutating func observeVotes(for positions: Range<Int>) {
+    guard let last = positions.last else { return }
+    record(.fastVoteSent(leader: leader, term: term, first: slots.index(at: positions.lowerBound), last: slots.index(at: last)))
+  }
+
+  /// - Parameter reports: What each of the nodes in `grants` has reported for the index.
+  mutating func observe(_ choice: RecoveryChoice, at index: LogIndex, reports: [Entry?], grants: [NodeID]) {
+    let hints: [HintReport] = zip(grants, reports).map { voter, entry in
+      HintReport(voter: voter, content: entry?.content ?? .none, term: entry?.term ?? 0, insertedBy: entry?.insertedBy ?? .unknown)
+    }
+    record(.recovered(index: index, content: choice.entry.content, reports: hints, grants: grants, byMajority: choice.hasMajority))
+  }
+
+  /// Returns the recovery decisions that a candidate would make if it won with the responses received so far, without changing any state.
+  /// Empty unless the node is a candidate.
+  package func recoveryPreview() -> [Decision] {
+    guard case .candidate(let candidacy) = state else { return [] }
+    var copy = self
+    copy.decisions = []
+    _ = copy.recoveredEntries(from: candidacy)
+    return copy.decisions
+  }
+
+  /// Returns what keeps a proposal from the index before its target, if that is beyond the log.
+  mutating func reasonToSkip(to target: LogIndex) -> ChoiceReason? {
+    let last: LogIndex = log.lastIndex
+    let skipped: LogIndex = target - 1
+    if skipped <= last { return nil }
+    if proposer.lastIndex == skipped { return .ownProposal(index: skipped) }
+    if let slot = slots.entry(at: skipped) { return .selfApproved(index: skipped, content: slot.content) }
+    if proposer.taken >= skipped { return .reportedTaken(index: skipped) }
+    if proposer.reserved == skipped { return .roomForMoved(index: skipped) }
+    return last + LogIndex(proposer.contention.unplacedCount) == skipped ? .roomForForwarded(first: last + 1, last: skipped) : nil
+  }
+
+  /// Records a `Decision` that lists the entries discarded by a log truncation. An entry is not listed if it is kept as a self-approved
+  /// entry, or if the leader replaces it with the same value in a newer term.
+  mutating func recordTruncation(from first: LogIndex, by leader: NodeID, keeping kept: [Entry], taking new: [Entry]) {
+    guard let entries = try? log.entries(from: max(first, log.firstIndex), sizeInBytesMax: .max) else { return }
+    let lost = entries.filter { entry in
+      let isRestamped = !entry.content.isNone && new.contains { $0.index == entry.index && $0.content == entry.content }
+      return !isRestamped && !kept.contains { $0.index == entry.index }
+    }
+    if !lost.isEmpty { record(.entriesCut(leader: leader, positions: lost.map { $0.position }, contents: lost.map { $0.content })) }
+  }
+
+  /// Records the self-approved entries that were replaced by a different value from the leader.
+  mutating func recordReplacedSlots(through last: LogIndex, by leader: NodeID) {
+    guard config.recordsDecisions else { return }
+    for held in slots.entries where held.index <= last && log.entry(at: held.index)?.content != held.content {
+      record(.slotReplaced(index: held.index, content: held.content, leader: leader))
+    }
+  }
+}
