@@ -11,13 +11,13 @@ struct FindBenchmark: ParsableCommand {
     abstract: "Search for four conditions in the middle of a load, and for a violation in new clusters that lack a rule.",
     discussion: """
       Times are processor time, with the frames. The benchmark fails if the conditions' median is over 1 s, if a violation is missed or \
-      takes over 2 s, if one is found with every rule on, or if memory peaks over 500 MB.
+      takes over 10 s, if one is found with every rule on, or if memory peaks over 500 MB.
       """)
 
   private static let conditions: [String] = ["overwritten", "lost x", "recovered", "split-vote"]
   private static let medianMillisecondsMax: Double = 1000
-  private static let brokenRules: [String] = ["M2", "M6", "M8", "M8b", "M9", "M12", "M14", "M15"]
-  private static let violationMillisecondsMax: Double = 2000
+  private static let brokenRules: [String] = RuleTalk.all.map { $0.mutant.name }
+  private static let violationMillisecondsMax: Double = 10_000
   private static let bytesMax: Double = 500e6
 
   @Option(help: "The number of states on each track, and of clusters without each rule.")

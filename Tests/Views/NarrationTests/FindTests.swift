@@ -115,13 +115,33 @@ import Testing
     #expect(repaired.run.cluster.violations.isEmpty, "\(rule)")
   }
 
-  @Test(arguments: ["M2", "M6", "M8", "M8b", "M9", "M12", "M14", "M15"]) func itFindsWhatABrokenRuleAllows(rule: String) throws {
+  @Test(arguments: RuleTalk.all.map(\.mutant.name) + ["M14", "M15"]) func itFindsWhatABrokenRuleAllows(rule: String) throws {
     for seed in Seeds.range(usual: 20, sample: 1) {
       let found = try find("violation", from: try newCluster("nodes=5 seed=\(seed) break=\(rule)"))
       let property = try #require(found.cluster.violations.first?.checker)
       #expect(found.revision?.summary.hasPrefix("At event \(found.cursor), \(property) is violated.") == true)
       try checkViolation(in: found, dependsOn: rule)
     }
+  }
+
+  @Test(arguments: RuleTalk.all.map(\.scenario.name)) func itFindsTheLossInTheClusterOfEachTalk(talk: String) throws {
+    let settings = try #require(BuiltInScenario.named(talk)).scenario().settings
+    let found = try find("violation", from: Start(newCluster: settings).run)
+    #expect(found.settings.messageBytesMax == settings.messageBytesMax)
+    try checkViolation(in: found, dependsOn: talk)
+  }
+
+  @Test func itSaysWhenItHasChangedASetting() throws {
+    let found = try find("violation", from: try newCluster("nodes=3 break=M4"))
+    #expect(found.settings.messageBytesMax == 0 && found.revision?.summary.contains("(message=0)") == true)
+  }
+
+  @Test func aBusyClusterGetsFewerWalks() throws {
+    var run = try Run.opened("")
+    for number in 1...100 { try run.perform(line: "propose \(2 + number % 4) v\(number)") }
+    let failure = #expect(throws: CommandFailure.self) { try find("violation", from: run) }
+    let walkCount = try #require(failure?.message.firstMatch(of: /tried only ([\d,]+) random/)?.1)
+    #expect(try #require(Int(walkCount.filter(\.isNumber))) < 1000)
   }
 
   @Test(arguments: [
@@ -139,8 +159,7 @@ import Testing
   func itFindsNoViolationWithEveryRuleOn(words: String) throws {
     let run = try newCluster(words)
     let failure = #expect(throws: CommandFailure.self) { try find("violation", from: run) }
-    #expect(failure?.message.hasPrefix("Found no schedule in which a safety property is violated, within 3 proposals") == true)
-    #expect(failure?.message.contains("4000 in large steps") == true)
+    #expect(failure?.message.hasPrefix("Found no schedule in which a safety property is violated. That proves nothing") == true)
   }
 
   @Test func aViolationNeedsNoName() throws {
@@ -161,8 +180,8 @@ import Testing
   @Test func itSaysHowFarItLookedInVain() throws {
     let run = try Run.passing("cluster nodes=1\ncampaign 1\nsettle\n")
     let failure = #expect(throws: CommandFailure.self) { try find("split-vote", from: run) }
-    #expect(failure?.message.hasPrefix("Found no schedule in which a vote is split, within 3 proposals") == true)
-    #expect(failure?.message.contains("all of up to 8 steps") == true)
+    #expect(failure?.message.hasPrefix("Found no schedule in which a vote is split. That proves nothing") == true)
+    #expect(failure?.message.contains("1800 random schedules") == true)
   }
 
   @Test(arguments: [("overwriten", "did you mean"), ("elected 9", "there is no S9"), ("leader 1", "already"), ("", "incomplete")])

@@ -11,12 +11,13 @@ struct LargeStepWalk {
   private static let proposalCounts: [Int] = [0, 1, 2, 2, 2, 2, 3]
   /// The most steps between a term's proposals and the next election.
   private static let stepsPerTermMax: Int = 5
-  /// The numbers of appends that a follower gets in one step. The largest is enough to catch up.
-  private static let appendCounts: [Int] = [1, 2, 12, 12]
+  /// The numbers of appends that a follower gets in one step.
+  private static let appendCounts: [Int] = [1, 2, catchUpAppendCount, catchUpAppendCount]
+  static let catchUpAppendCount: Int = 12
 
-  private(set) var walker: Walker
+  var walker: Walker
   private let model: SimulationModel
-  private let steps: [LargeStep]
+  let steps: [LargeStep]
   private var budgetUsed = OnwardBudgetUsed()
   /// A former leader that hears nothing of its successor.
   private var outsider: NodeID?
@@ -41,10 +42,13 @@ struct LargeStepWalk {
     passTerm()
     // Some properties fail only once the last leader commits.
     guard let leader = walker.cluster.leader else { return }
-    for follower in peers(of: leader) + peers(of: leader) {
-      replicate(from: leader, to: follower, appendCountMax: Self.appendCounts.max() ?? 0)
-    }
+    replicateToAll(from: leader)
     if let outsider { read(at: outsider) }
+  }
+
+  /// The second round spreads the commit index.
+  mutating func replicateToAll(from leader: NodeID) {
+    for follower in peers(of: leader) + peers(of: leader) { replicate(from: leader, to: follower, appendCountMax: Self.catchUpAppendCount) }
   }
 
   private mutating func passTerm() {
@@ -61,7 +65,7 @@ struct LargeStepWalk {
     if walker.draw(from: [true, true, false]) == true { take(.replicate) }
   }
 
-  private mutating func take(_ step: LargeStep) {
+  mutating func take(_ step: LargeStep) {
     switch step {
     case .action(let kind):
       if let action = drawAction(kind) { perform(action) }
@@ -77,15 +81,17 @@ struct LargeStepWalk {
     case .compact:
       for node in walker.drawSome(of: runningNodes) { applyWithReplies(.compact(node, nil)) }
     case .heal: applyWithReplies(.heal)
+    case .proposeNarrowly: proposeNarrowly()
+    case .replicateNarrowly: replicateNarrowly()
     }
   }
 
-  private mutating func drawAction(_ kind: OnwardChoice.Kind, at node: NodeID? = nil) -> OnwardChoice? {
+  mutating func drawAction(_ kind: OnwardChoice.Kind, at node: NodeID? = nil) -> OnwardChoice? {
     let actions = model.actions(in: walker.cluster, budgetUsed: budgetUsed)
     return walker.draw(from: actions.filter { $0.kind == kind && (node == nil || $0.node == node) })
   }
 
-  private mutating func perform(_ action: OnwardChoice) {
+  mutating func perform(_ action: OnwardChoice) {
     budgetUsed.note(action.kind)
     for input in action.inputs { applyWithReplies(input) }
   }
@@ -97,9 +103,9 @@ struct LargeStepWalk {
 
   private var runningNodes: [NodeID] { walker.cluster.nodes.filter { $0.isAlive }.map { $0.id } }
 
-  private func peers(of node: NodeID) -> [NodeID] { runningNodes.filter { $0 != node && $0 != outsider } }
+  func peers(of node: NodeID) -> [NodeID] { runningNodes.filter { $0 != node && $0 != outsider } }
 
-  private func deliverable(where isWanted: (InFlightMessage) -> Bool) -> [InFlightMessage] {
+  func deliverable(where isWanted: (InFlightMessage) -> Bool) -> [InFlightMessage] {
     let network = walker.cluster.network
     return network.messages.filter { isWanted($0) && network.status(of: $0) == .inFlight }
   }
@@ -109,7 +115,7 @@ struct LargeStepWalk {
   }
 
   /// Also completes the writes of slow disks.
-  private mutating func applyWithReplies(_ input: Input) {
+  mutating func applyWithReplies(_ input: Input) {
     let sentBefore = walker.cluster.network.sentCount
     walker.apply(input)
     while !walker.hasSucceeded {
@@ -145,7 +151,7 @@ extension LargeStepWalk {
     for _ in 0..<rules.fastDecisionTicks { applyWithReplies(.tick(leader)) }
   }
 
-  private mutating func replicate(from leader: NodeID, to follower: NodeID, appendCountMax: Int) {
+  mutating func replicate(from leader: NodeID, to follower: NodeID, appendCountMax: Int) {
     let kinds: [MessageKind] = [.append, .snapshot]
     for _ in 0..<appendCountMax where !walker.hasSucceeded {
       let isStalled = deliverable(kinds, from: leader, to: follower).isEmpty && isBehind(follower, leader)
@@ -172,7 +178,10 @@ extension LargeStepWalk {
   /// A node campaigns, and asks the others in random order until it has won or lost.
   private mutating func elect() {
     guard let candidate = drawAction(.campaign)?.node else { return }
-    let voters = walker.shuffled(peers(of: candidate))
+    elect(candidate, asking: walker.shuffled(peers(of: candidate)))
+  }
+
+  mutating func elect(_ candidate: NodeID, asking voters: [NodeID]) {
     if walker.cluster.settings.checkQuorum { for voter in voters { outwaitLeader(at: voter) } }
     campaign(candidate)
     for voter in voters where walker.cluster.running(candidate)?.role == .candidate {
