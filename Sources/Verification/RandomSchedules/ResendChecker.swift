@@ -7,6 +7,9 @@ struct ResendChecker: Sendable {
   /// What a leader has sent to one follower in its term, and what that follower has acknowledged.
   private struct Flow: Sendable {
     var sent: Set<LogIndex> = []
+    /// Those that were sent without waiting for a response. A leader that looks for the end of a follower's log sends one probe at a time,
+    /// so sending those entries again, once, multiplies nothing.
+    var pipelined: Set<LogIndex> = []
     var acknowledged: LogIndex = 0
   }
 
@@ -23,7 +26,7 @@ struct ResendChecker: Sendable {
 
   /// - Parameter delivered: The message that the last event delivered, if any.
   mutating func observe(delivered: Message?, in cluster: Cluster) -> ScheduleFailure? {
-    let repeated: [Link] = noteAppends(in: cluster.network)
+    let repeated: [Link] = noteAppends(in: cluster)
     guard let response: Message = delivered, response.kind == .appendResponse, !response.isCopy else { return nil }
     let link = Link(from: response.to, to: response.from)
     let newCount: Int = noteAcknowledgement(response, on: link)
@@ -33,16 +36,20 @@ struct ResendChecker: Sendable {
     return .multiplied(leader: link.from, follower: link.to, count: repeatCount, event: cluster.eventCount)
   }
 
-  /// Returns the link of each new append whose first entry has been sent there before.
-  private mutating func noteAppends(in network: Network) -> [Link] {
+  /// Returns the link of each new append whose first entry has been pipelined there before.
+  private mutating func noteAppends(in cluster: Cluster) -> [Link] {
+    let network: Network = cluster.network
     guard network.sentCount > lastSeen else { return [] }
     defer { lastSeen = network.sentCount }
     var repeated: [Link] = []
     for item in network.messages where item.number > lastSeen && item.message.kind == .append {
       guard let first: LogIndex = item.message.entries.first?.index else { continue }
       let key = Key(link: item.link, term: item.message.term)
-      if flows[key]?.sent.contains(first) == true { repeated.append(item.link) }
-      flows[key, default: Flow()].sent.formUnion(item.message.entries.map { $0.index })
+      if flows[key]?.pipelined.contains(first) == true { repeated.append(item.link) }
+      let indexes: [LogIndex] = item.message.entries.map { $0.index }
+      flows[key, default: Flow()].sent.formUnion(indexes)
+      let isProbe: Bool = cluster.running(item.link.from)?.replica.tracker.progress[item.link.to]?.state == .probe
+      if !isProbe { flows[key]?.pipelined.formUnion(indexes) }
     }
     return repeated
   }

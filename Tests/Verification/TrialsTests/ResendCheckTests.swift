@@ -11,4 +11,10 @@ import Trials
     let caught = try #require(seeds.first { if case .multiplied = $0.failure { true } else { false } })
     #expect(SoakSeed(seed: caught.seed, eventCount: 300, isRecommended: true).failure == nil)
   }
+
+  @Test("Probes that go back one entry at a time are no resends") func probes() {
+    var schedule = RandomSchedule(seed: 1_210_897, nodeCount: 4, isRecommended: true, allowsLastingFaults: true)
+    schedule.run(eventCount: 1000)
+    #expect(schedule.failure == nil && schedule.inputs.count > 838)
+  }
 }
