@@ -33,6 +33,9 @@ import Testing
     return result.output
   }
 
+  /// A token keeps the rules of its release, whereas a scenario runs every later rule that leaves its events as they are.
+  private func withoutRules(_ scenario: String) -> String { scenario.replacing(#/ rules=0\.1[01]/#, with: "") }
+
   @Test(arguments: Sample.last(1, of: releases)) func scenarios(release: String) throws {
     let paths = try unpack("scenarios", of: release)
     #expect(try output(of: ["run", "--quiet"] + paths).ranges(of: ": holds;").count == paths.count)
@@ -64,7 +67,7 @@ import Testing
     for (token, session) in Sample.take(1, of: pairs) {
       #expect(try output(of: ["run", "--quiet", session]).contains(": holds;"))
       let fromToken = try output(of: ["share", "--decode", try String(contentsOfFile: token, encoding: .utf8)])
-      #expect(try fromToken == output(of: ["share", "--decode", output(of: ["share", session])]), "\(token)")
+      #expect(try withoutRules(fromToken) == withoutRules(output(of: ["share", "--decode", output(of: ["share", session])])), "\(token)")
     }
   }
 
@@ -87,6 +90,8 @@ import Testing
         ("38823c13", "data", "fastraft-data", 1987, [1728, 1249, 1234, 642, 131, 119], [58, 38, 39, 20, 4, 4]),
         ("0d19ddc9", "data", "pair-data", 230, [473, 339, 136], [17, 11, 4]),
         ("0d19ddc9", "data", "fastraft-data", 1777, [1153, 1389, 1269, 619, 105, 115], [39, 44, 39, 19, 3, 4]),
+        ("c9aaa4f1", "data", "pair-data", 227, [470, 328, 140], [17, 11, 4]),
+        ("c9aaa4f1", "data", "fastraft-data", 1930, [1496, 1377, 1215, 634, 116, 116], [51, 43, 37, 19, 3, 4]),
       ]))
   func recordings(release: String, archive: String, folder: String, arrivedCount: Int, inputCounts: [Int], comparedCounts: [Int]) throws {
     _ = try unpack(folder, of: release, archive: archive)
@@ -110,15 +115,15 @@ import Testing
     #expect(indexesByInput == [407: [16], 436: [16]])
   }
 
-  /// Opening a token checks its digest. Its scenario must also still produce the same run, and so the same token, unless the scenario says
-  /// `recommended`, which may gain settings.
+  /// Opening a token checks its digest. Its scenario must also still produce the same events, unless it says `recommended`, which may gain
+  /// settings.
   @Test(
     "Tokens with optional settings replay unchanged",
     arguments: Sample.last(
       1,
       of: [
         ("cd5349e2", 5), ("0fb69db9", 8), ("a8df16e9", 13), ("a613b046", 21), ("849b64a3", 23), ("58aa11c8", 23), ("38823c13", 23),
-        ("0d19ddc9", 23),
+        ("0d19ddc9", 23), ("c9aaa4f1", 23),
       ]))
   func tokensWithSettings(release: String, count: Int) throws {
     struct Expected: Decodable {
@@ -141,7 +146,8 @@ import Testing
       if stored.scenarioMayDiffer == true {
         #expect(try output(of: ["run", "--quiet", files.file("scenario").path]).contains(": holds;"))
       } else {
-        #expect(try output(of: ["share", files.file("scenario").path]) == stored.token + "\n")
+        let again = try output(of: ["share", "--decode", output(of: ["share", files.file("scenario").path])])
+        #expect(withoutRules(again) == withoutRules(lines.joined(separator: "\n") + "\n"))
       }
     }
   }
@@ -157,6 +163,7 @@ import Testing
         ("58aa11c8", "homework.lesson"), ("58aa11c8", "commit-a-value"), ("58aa11c8", "recommended.lesson"),
         ("38823c13", "homework.lesson"), ("38823c13", "commit-a-value"), ("38823c13", "recommended.lesson"),
         ("0d19ddc9", "homework.lesson"), ("0d19ddc9", "commit-a-value"), ("0d19ddc9", "recommended.lesson"),
+        ("c9aaa4f1", "homework.lesson"), ("c9aaa4f1", "commit-a-value"), ("c9aaa4f1", "recommended.lesson"),
       ]))
   func handIn(release: String, lesson: String) throws {
     try unpackLooseFiles(of: release)
@@ -166,7 +173,7 @@ import Testing
 
   @Test(
     "A released progress file gives the same hand-in",
-    arguments: Sample.last(1, of: ["a8df16e9", "a613b046", "849b64a3", "58aa11c8", "38823c13", "0d19ddc9"]))
+    arguments: Sample.last(1, of: ["a8df16e9", "a613b046", "849b64a3", "58aa11c8", "38823c13", "0d19ddc9", "c9aaa4f1"]))
   func progress(release: String) throws {
     try unpackLooseFiles(of: release)
     let solved = SolvedTasks(storedText: try String(contentsOf: files.file("progress"), encoding: .utf8))
@@ -179,7 +186,7 @@ import Testing
       1,
       of: [
         ("cd5349e2", 569), ("0fb69db9", 578), ("a8df16e9", 576), ("a613b046", 572), ("849b64a3", 577), ("58aa11c8", 577), ("38823c13", 570),
-        ("0d19ddc9", 578),
+        ("0d19ddc9", 578), ("c9aaa4f1", 573),
       ]))
   func trace(release: String, eventCount: Int) throws {
     try unpackLooseFiles(of: release)

@@ -135,6 +135,10 @@ export const cases = {
     await resumeStagedWork(open, releasedStorage("0d19ddc9"));
   },
 
+  async "the storage of release 0.11 still opens"(open) {
+    await resumeStagedWork(open, releasedStorage("c9aaa4f1"));
+  },
+
   async "links open lessons and scenarios, and the address follows the screen"(open) {
     const tab = await open("#lesson/what-is-a-log");
     assert.equal(await pageNumber(tab), 1);
