@@ -33,7 +33,7 @@ extension RawNode where Store == MemoryStorage {
   /// any part of the leader's log at any time.
   package mutating func eraseFlowControl() {
     // A node that may not cast fast votes (rule R2) sends nothing to its leader, so the leader's identity is irrelevant.
-    if !replica.isGateOpen { (replica.leader, replica.leaderAcceptsVotesByID) = (noNode, false) }
+    if !replica.mayCastFastVotes { (replica.leader, replica.leaderAcceptsVotesByID) = (noNode, false) }
     replica.withLeadership { $1.snapshotOutgrown = 0 }
     for position in replica.tracker.progress.indices {
       let progress = replica.tracker.progress[at: position]

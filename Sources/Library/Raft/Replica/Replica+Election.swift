@@ -68,7 +68,7 @@ extension Replica {
       request = .vote
       campaignTerm = term
     }
-    let last = comparedPosition
+    let last = lastLeaderApproved
     record(.campaignStarted(term: campaignTerm, preVote: kind == .preElection, last: last))
     for voter in tracker.voterNodes {
       if voter == id {
@@ -93,7 +93,7 @@ extension Replica {
     let timeout: Int = randomizedElectionTimeout
     becomeFollower(term: request.term, leader: noNode)
     let candidateLast = EntryPosition(term: request.logTerm, index: request.index)
-    guard voteRefusal(request, candidateLast: candidateLast, ownLast: comparedPosition) != nil else { return }
+    guard voteRefusal(request, candidateLast: candidateLast, ownLast: lastLeaderApproved) != nil else { return }
     electionElapsed = elapsed
     randomizedElectionTimeout = timeout
   }
@@ -101,7 +101,7 @@ extension Replica {
   /// Responds to a vote or pre-vote request.
   mutating func handleVoteRequest(_ message: Message) {
     let candidateLast = EntryPosition(term: message.logTerm, index: message.index)
-    let ownLast = comparedPosition
+    let ownLast = lastLeaderApproved
     let isPreVote = message.kind == .preVote
     if let refusal = voteRefusal(message, candidateLast: candidateLast, ownLast: ownLast) {
       logVote("rejected", message, ownLast: ownLast, preposition: "from")
@@ -123,7 +123,7 @@ extension Replica {
       return
     }
     let hints: [Entry]
-    do { hints = fastPath ? try self.hints(above: mutated(lastIndexOfCandidate: message)) : [] } catch {
+    do { hints = fastPath ? try self.hints(above: mutated(candidateLast.index, in: message)) : [] } catch {
       // A node that cannot report its entries must not vote (rule R9). The candidate will ask again in its next campaign.
       return handleReadFailure("the entries that a vote must report", error)
     }
@@ -135,6 +135,7 @@ extension Replica {
         candidate: message.from, term: message.term, preVote: false, candidateLast: candidateLast, ownLast: ownLast, hints: hints.count))
   }
 
+  /// Returns why the node refuses a vote or pre-vote, or nil if it grants it.
   private func voteRefusal(_ message: Message, candidateLast: EntryPosition, ownLast: EntryPosition) -> VoteRefusal? {
     let isFuturePreVote: Bool = message.kind == .preVote && message.term > term
     let request = VoteRequest(
@@ -147,7 +148,7 @@ extension Replica {
   }
 
   /// Rule R8: logs are compared by their last leader-approved entry, ignoring self-approved entries.
-  private var comparedPosition: EntryPosition {
+  private var lastLeaderApproved: EntryPosition {
     guard broken.contains(.slotsCountAsLog), let slot = slots.entries.last else { return log.lastPosition }
     return EntryPosition(term: max(slot.term, log.lastPosition.term), index: max(slot.index, log.lastIndex))
   }
@@ -205,6 +206,7 @@ extension Replica {
     }
   }
 
+  /// Counts the votes so far, after the response `message` has been added to them.
   private mutating func poll(_ message: Message, _ votes: CampaignVotes) -> (granted: Int, rejected: Int, result: VoteResult) {
     let voter = message.from.hexadecimalName
     if message.reject {

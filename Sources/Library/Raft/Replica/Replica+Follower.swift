@@ -54,6 +54,7 @@ extension Replica {
     send(message)
   }
 
+  /// Sends a request on to the leader. Without a leader, it logs `consequence` and drops the request.
   private mutating func forward(_ message: Message, or consequence: String) {
     if leader == noNode {
       note(.info, "\(name) no leader at term \(term); \(consequence)")
@@ -89,7 +90,7 @@ extension Replica {
     learnCommitIndexes(message, lastMatching: log.lastIndex)
     var response = Message(kind: .heartbeatResponse, to: message.from)
     if !message.context.isEmpty { response.context = message.context }
-    response.index = makePromise(for: message)
+    response.leaderTick = makePromise(for: message)
     send(response)
     voteForHeldSlots()
     if config.rules.commitsDirectly { commitDirectly() }
@@ -142,7 +143,7 @@ extension Replica {
     learnCommitIndexes(message, lastMatching: lastNew)
     acknowledge(through: lastNew, to: message.from)
     voteForHeldSlots()
-    if let release { take(release, lastNew: lastNew, isNew: isNew) }
+    if let release { handleRelease(release, lastNew: lastNew, isNew: isNew) }
     if config.rules.commitsDirectly { commitDirectly() }
   }
 

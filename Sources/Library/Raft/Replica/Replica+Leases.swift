@@ -17,20 +17,20 @@ extension Replica {
     return !lease.isRevoked && tracker.config.voters.voteResult { $0 == own || lease.isPromised(by: $0) } == .won
   }
 
-  /// Rule T1: makes the promise that a heartbeat asks for.
+  /// Rule T1: if a heartbeat asks for it, promises to help elect no other leader for an election timeout.
   ///
   /// - Returns: The leader's tick until which it may rely on the promise, or 0 if none was made.
   mutating func makePromise(for heartbeat: Message) -> UInt64 {
-    guard config.rules.usesTimedLeases, heartbeat.index > 0 else { return 0 }
+    guard config.rules.usesTimedLeases, heartbeat.leaderTick > 0 else { return 0 }
     promiseTicks = config.electionTicks
-    return heartbeat.index + UInt64(config.leaseTicks)
+    return heartbeat.leaderTick + UInt64(config.leaseTicks)
   }
 
   /// Rule T2: a promise counts from when its heartbeat was sent, however late the response arrives.
   mutating func countPromise(in response: Message, _ leadership: inout Leadership) {
-    guard config.rules.usesTimedLeases, response.index > 0 else { return }
+    guard config.rules.usesTimedLeases, response.leaderTick > 0 else { return }
     let latestEnd: UInt64 = leadership.lease.now + UInt64(config.leaseTicks)
-    let end: UInt64 = broken.contains(.leaseStartsAtResponse) ? latestEnd : min(response.index, latestEnd)
+    let end: UInt64 = broken.contains(.leaseStartsAtResponse) ? latestEnd : min(response.leaderTick, latestEnd)
     leadership.lease.addPromise(by: response.from, until: end)
   }
 
@@ -49,5 +49,13 @@ extension Replica {
     guard config.rules.usesTimedLeases else { return }
     if promiseTicks > 0 { promiseTicks -= 1 }
     withLeadership { $1.lease.now += 1 }
+  }
+}
+
+extension Message {
+  /// A time on the leader's clock, or 0 without a lease: when a heartbeat was sent or, in its response, when the promise ends.
+  var leaderTick: UInt64 {
+    get { index }
+    set { index = newValue }
   }
 }

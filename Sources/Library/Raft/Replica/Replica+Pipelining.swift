@@ -13,6 +13,7 @@ extension Replica {
     }
   }
 
+  /// Whether the leader is resending entries to a follower, and already has as many appends in flight as it allows itself.
   @inline(__always)
   private mutating func awaitsAcknowledgement(_ position: Int, resendWindow: Int) -> Bool {
     guard tracker.progress.isResending(at: position), !broken.contains(.wholeWindowResent) else { return false }

@@ -76,6 +76,7 @@ extension Replica {
     }
   }
 
+  /// - Parameter tick: The leader's clock, from which a lease is counted.
   private mutating func sendHeartbeat(_ position: Int, context: [UInt8], tick: UInt64, offersMoves: Bool) {
     // Clamp the classic and fast commit indexes to the match index, because the follower may not have the entries after it (rule R15).
     let match = tracker.progress[at: position].match
@@ -84,7 +85,7 @@ extension Replica {
     if !context.isEmpty { message.context = context }
     message.allowsMoves = offersMoves
     // Rule T3: only a follower that has stored this term and an entry keeps its promise after a restart.
-    if config.rules.usesTimedLeases && match > 0 { message.index = tick }
+    if config.rules.usesTimedLeases && match > 0 { message.leaderTick = tick }
     send(message)
     tracker.progress[at: position].sentCommit(sent.classic)
     tracker.progress[at: position].sentFast(sent.fast)
@@ -127,11 +128,13 @@ extension Replica {
   @inline(__always)
   private var defersCommitIndex: Bool { config.rules.mergesMessages && log.committed <= log.fast }
 
+  /// Whether an empty append would tell a follower of a commit that it has not been sent.
   private mutating func canBumpCommitIndexes(_ position: Int) -> Bool {
     (!defersCommitIndex && tracker.progress[at: position].canBumpCommit(log.committed))
       || (fastPath && tracker.progress[at: position].canBumpFast(log.fast))
   }
 
+  /// Moves a follower that has acknowledged new entries to the state `replicate`, or frees its acknowledged appends there.
   private mutating func resumeReplication(_ message: Message, _ position: Int) {
     switch tracker.progress[at: position].state {
     case .probe: tracker.progress[at: position].becomeReplicate()

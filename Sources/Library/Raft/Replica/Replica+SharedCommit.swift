@@ -34,6 +34,7 @@ extension Replica {
     !config.rules.legacy.overlooksHiddenCommit && position.term < term && !broken.contains(.grantedCommitNotHidden)
   }
 
+  /// Whether a granted vote or pre-vote carries the commit index (rule E9.1).
   private func sharesCommit(withGrantTo candidate: NodeID) -> Bool {
     config.rules.avoidsMembershipStalls && candidate != id && !broken.contains(.grantsOmitCommit)
   }

@@ -36,6 +36,7 @@ extension Replica {
     if message.kind != .propose { submitHandovers() }
   }
 
+  /// Passes proposals that have lost their indexes on to the leader: this node's own, and those that it holds for others.
   @inline(__always)
   mutating func submitHandovers() {
     if !proposer.lost.isEmpty { handOverLostProposals() }
@@ -73,6 +74,7 @@ extension Replica {
     return true
   }
 
+  /// Enters the term of a message, unless that is only the term that a pre-vote asks about.
   private mutating func adoptHigherTerm(of message: Message) {
     switch message.kind {
     case .preVote where !broken.contains(.preVoteRaisesTerm): return

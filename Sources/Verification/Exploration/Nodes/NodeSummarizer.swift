@@ -56,7 +56,7 @@ struct NodeSummarizer {
     let replica = replica
     let disk = node.raft.storage.hardState
     return NodeSummary(
-      log: log, durableLog: durableLog, term: Int(replica.term.value), role: replica.role, isGateOpen: replica.isGateOpen,
+      log: log, durableLog: durableLog, term: Int(replica.term.value), role: replica.role, isGateOpen: replica.mayCastFastVotes,
       isHalted: replica.haltReason != nil, isDiskSlow: node.isDiskSlow, isWriting: !node.waitingWrites.isEmpty,
       isApplying: !node.waitingApplies.isEmpty, hasOwnVote: replica.campaignVote(of: replica.id) == true,
       hasDurableVote: disk.vote != nil, vote: replica.vote, firstIndex: Int(replica.log.firstIndex),

@@ -1,7 +1,7 @@
 /// Tracks how long each undecided index has waited for a decision (rule L3). An index starts waiting when the leader first holds a
 /// self-approved entry or a vote at that index or a higher one.
 ///
-/// The leader retains self-approved entries and votes until its log covers them, so the highest waiting index never decreases. It is
+/// An index keeps waiting until it is decided, even if its votes expire, so the highest waiting index never decreases. It is
 /// therefore enough to record one range of indexes (a `Step`) for each tick at which the highest waiting index increased. All indexes in a
 /// range have waited equally long.
 ///

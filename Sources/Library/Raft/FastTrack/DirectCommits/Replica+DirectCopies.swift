@@ -7,10 +7,13 @@ extension Replica {
   @inline(__always)
   var asksForDirectCommits: Bool { config.rules.commitsDirectly && !direct.isSuspended && role != .leader }
 
-  /// Handles the release in an append that this node has accepted, and whose commit index it has taken.
+  /// Acts on the release in an accepted append. The node acknowledges the entries to the proposers that wait for them, and if it is one of
+  /// those, it notes how far it may commit by itself.
   ///
-  /// - Parameter isNew: Whether the append added entries to the log.
-  mutating func take(_ release: DirectRelease, lastNew: LogIndex, isNew: Bool) {
+  /// - Parameters:
+  ///   - lastNew: The index of the append's last entry.
+  ///   - isNew: Whether the append added entries to the log.
+  mutating func handleRelease(_ release: DirectRelease, lastNew: LogIndex, isNew: Bool) {
     if isNew {
       for node in release.waiting where node != leader { copyAcknowledgement(of: lastNew, to: node) }
     }
@@ -19,6 +22,7 @@ extension Replica {
     if broken.contains(.leaderAppendAcknowledges) { direct.evidence.acknowledge(lastNew, by: leader) }
   }
 
+  /// Acknowledges `index` to a waiting proposer, unless that needs to hear only from the leader and itself.
   mutating func copyAcknowledgement(of index: LogIndex, to proposer: NodeID) {
     let isNeeded: Bool = id == leader || id == proposer || !formsQuorumWithLeader(proposer)
     if isNeeded { sendCopy(Message(kind: .appendResponse, to: proposer, index: index)) }

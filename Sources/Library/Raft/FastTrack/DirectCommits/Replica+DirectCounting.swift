@@ -55,6 +55,7 @@ extension Replica {
     return broken.contains(.countsWithLaggingConfiguration) || !hasUnappliedConfChanges(through: index)
   }
 
+  /// Commits the highest released entry of this term that a classic quorum has acknowledged, as the leader would (rule R6).
   private mutating func commitByAcknowledgements() {
     let evidence: DirectEvidence = direct.evidence
     let index: LogIndex = min(tracker.config.voters.committedIndex { evidence.acknowledged(by: $0) }, evidence.released)

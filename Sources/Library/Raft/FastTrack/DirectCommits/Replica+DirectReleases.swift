@@ -9,7 +9,7 @@ extension Replica {
     }
   }
 
-  /// Makes a leader treat these nodes as having asked, so that a search need not tell apart which of them have.
+  /// For model checking only: the leader treats these nodes as having asked, which merges the states that differ in who has.
   package mutating func assumeAskers(_ nodes: NodeIDSet) { withLeadership { $1.direct.askers = nodes } }
 
   /// Whether the proposer of the leader's self-approved entry at `index` counts for itself. It needs the leader's entry to do so, which

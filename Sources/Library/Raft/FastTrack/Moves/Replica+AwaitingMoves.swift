@@ -1,6 +1,7 @@
 /// Rule E10.5: a proposal that the leader may have moved succeeds when its moved entry commits. It is handed over only once that can no
 /// longer happen.
 extension Replica {
+  /// Keeps a proposal open although it has lost its index, because its moved entry may still commit.
   mutating func awaitMove(_ position: Int) {
     proposer[moveAt: position].hasLostIndex = true
     // The leader may never have received it.
@@ -28,6 +29,7 @@ extension Replica {
     proposer.removeResolved()
   }
 
+  /// Skips the part of the log that is compacted. The proposals whose moved entries could be there can then only expire.
   private mutating func skipCompactedEntries() {
     let compacted: LogIndex = log.firstIndex - 1
     guard proposer.searched < compacted else { return }
@@ -37,6 +39,7 @@ extension Replica {
     proposer.searched = compacted
   }
 
+  /// Searches the newly committed entries for this node's moved ones, and reports their proposals as committed.
   private mutating func findMovedEntries(through known: LogIndex) {
     var reader = LogReader()
     while proposer.searched < known, let content: ContentID = reader.label(at: proposer.searched + 1, in: &log)?.content {

@@ -18,14 +18,16 @@ extension Replica {
     if hasChanged || isPresumed { changeMoveSupport(to: message, &leadership) }
   }
 
+  /// Notes whether a member allows moves, and tells the followers if that begins or ends the offer.
   private mutating func changeMoveSupport(to response: Message, _ leadership: inout Leadership) {
     let wasOffered: Bool = leadership.moves.isOffered
     leadership.moves.presumedSupporters.remove(response.from)
     if response.allowsMoves { leadership.moves.supporters.insert(response.from) } else { leadership.moves.supporters.remove(response.from) }
     updateMoveOffer(&leadership)
     guard leadership.moves.isOffered != wasOffered else { return }
-    // The followers would otherwise not hear of the change until the next heartbeat.
-    if leadership.moves.isOffered || config.rules.avoidsDelays { broadcastAppend(&leadership) }
+    // The followers would otherwise not hear of it until the next heartbeat. A withdrawal is urgent only for followers that then stop
+    // proposing on the fast track.
+    if leadership.moves.isOffered || policies.needsMoveOffer { broadcastAppend(&leadership) }
   }
 
   mutating func updateMoveOffer(_ leadership: inout Leadership) {
@@ -51,7 +53,7 @@ extension Replica {
     return voterCount - QuorumSize.fast(voters: voterCount)
   }
 
-  /// Makes a leader treat every member as having the setting, so that a search need not tell apart which of them have said so.
+  /// For model checking only: the leader treats every member as allowing moves, which merges the states that differ in who has said so.
   package mutating func assumeMoveSupport() {
     withLeadership { replica, leadership in
       leadership.moves.supporters = NodeIDSet(replica.tracker.progress.ids)

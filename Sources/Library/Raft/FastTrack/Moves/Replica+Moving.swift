@@ -20,6 +20,7 @@ extension Replica {
     if log.lastIndex != last { broadcastAppend(&leadership) }
   }
 
+  /// Tries again to move the proposals that had to wait, and keeps those that still must.
   mutating func moveWaitingLosers(_ leadership: inout Leadership) {
     let waiting: [MoveLeadership.Waiting] = leadership.moves.waiting
     let remaining: [MoveLeadership.Waiting] = waiting.filter { proposal in
@@ -35,7 +36,7 @@ extension Replica {
     return reader.label(at: index, in: &log)?.content
   }
 
-  /// Returns false if the leader has to look at the proposal again.
+  /// Appends a losing proposal at the end of the log, or refuses to, at most once. Returns false if the leader has to try again later.
   ///
   /// - Parameter winner: Nil if the proposal's index is undecided, unreadable or compacted.
   private mutating func move(_ proposal: Entry, lostTo winner: ContentID?, _ leadership: inout Leadership) -> Bool {

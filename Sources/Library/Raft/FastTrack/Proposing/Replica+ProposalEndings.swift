@@ -25,6 +25,7 @@ extension Replica {
     return mayPassOn && direct.heldHandovers.count < config.fastProposalsMax
   }
 
+  /// Appends or forwards a handover. If that is not possible now, keeps it until it is, or until it expires.
   mutating func submitOrHold(_ handover: Message) {
     guard let reason: ProposalRefusal = submit(handover: handover) else { return }
     record(.handoverHeld(proposer: handover.from, reason: reason))

@@ -31,8 +31,8 @@ extension Replica {
     let mayPropose: Bool = log.lastPosition.term == term || (config.rules.avoidsStalls && retriesWithLeaderOnly)
     let base: LogIndex = config.rules.avoidsStalls ? max(log.lastIndex, lostAt, committed) : log.lastIndex
     guard role == .leader || leader != noNode, mayPropose, let aim = nextTargetIndexInWindow(after: base) else { return }
-    let lead: LogIndex = retriesWithLeaderOnly ? Self.lead(afterLosses: proposer.inFlight[position].attempt) : 0
-    let index = min(aim + lead, max(aim, base + config.fastWindow))
+    let skipped: LogIndex = retriesWithLeaderOnly ? Self.indexesToSkip(afterLosses: proposer.inFlight[position].attempt) : 0
+    let index = min(aim + skipped, max(aim, base + config.fastWindow))
     let reason: ChoiceReason? = index > aim ? .aimsAhead(losses: proposer.inFlight[position].attempt) : reasonToSkip(to: index)
     if let reason { record(.reasoned(reason)) }
     proposer.aim(position, at: index)
@@ -48,7 +48,7 @@ extension Replica {
   private var retriesWithLeaderOnly: Bool { policies.retry == .retryAtOnce && role == .follower && leader != noNode }
 
   /// How many indexes a retry skips, because the leader's log grows while it is on its way: 0, 1, 3, 7 and so on up to 255.
-  private static func lead(afterLosses losses: Int) -> LogIndex {
+  private static func indexesToSkip(afterLosses losses: Int) -> LogIndex {
     let doublingsMax: Int = 8
     return (1 << LogIndex(min(losses - 1, doublingsMax))) - 1
   }

@@ -21,11 +21,12 @@ extension Replica {
 }
 
 extension Entry {
-  /// Rule E10.1: a moved entry survives only in a log, which has the winner at the proposal's index. Otherwise one leader could recover
-  /// the proposal, and another its moved entry.
+  /// Whether the entry may be kept in a slot, and so be voted for, reported and recovered. A moved entry may not (rule E10.1): one leader
+  /// could recover the proposal at its first index, and a later leader its moved entry, so that the value would commit twice.
   @inline(__always)
   package func isAllowedInSlot(_ broken: BrokenRules) -> Bool {
-    content.isMoved ? broken.contains(.movedEntryRecovered) : kind.isAllowedInSlot(broken)
+    if content.isMoved && !broken.contains(.movedEntryRecovered) { return false }
+    return kind.isAllowedInSlot(broken)
   }
 }
 

@@ -1,4 +1,5 @@
-/// Rule R10: a new leader must keep a value that more than half of its voters report, because a fast quorum may have committed it.
+/// Rule R10: a new leader must keep a value that is reported by more than half of the nodes that elected it, because a fast quorum may
+/// have committed that value.
 ///
 /// Any fast quorum makes up more than half of any majority (rule R1), so no other value can have been committed on the fast track. Without
 /// such a value, it is safe to keep any reported one, and also to stop.

@@ -5,10 +5,10 @@ extension Replica {
   /// Whether this node may cast fast votes (rule R2). Its last leader-approved entry must be from the current term, which proves that its
   /// log is a prefix of the leader's.
   @inline(__always)
-  package var isGateOpen: Bool { opensGate(lastTerm: log.lastPosition.term) }
+  package var mayCastFastVotes: Bool { mayCastFastVotes(lastTerm: log.lastPosition.term) }
 
   @inline(__always)
-  func opensGate(lastTerm: Term) -> Bool { lastTerm == term || broken.contains(.voterGateAlwaysOpen) }
+  func mayCastFastVotes(lastTerm: Term) -> Bool { lastTerm == term || broken.contains(.voterGateAlwaysOpen) }
 
   /// The highest index at which a node may store a self-approved entry or count a fast vote (rule L5).
   @inline(__always)
@@ -27,11 +27,11 @@ extension Replica {
       }
     }
     if !filling.copiedVotes.isEmpty { copyVotes(filling.copiedVotes, to: proposal.from) }
-    withLeadership { $0.lead(proposal, after: filling, &$1) }
+    withLeadership { $0.handleAsLeader(proposal, after: filling, &$1) }
   }
 
   /// Does what only the leader does with a fast proposal: it decides the indexes that need not wait for votes, and moves the losers.
-  private mutating func lead(_ proposal: Message, after filling: SlotFilling, _ leadership: inout Leadership) {
+  private mutating func handleAsLeader(_ proposal: Message, after filling: SlotFilling, _ leadership: inout Leadership) {
     if config.rules.commitsDirectly { noteAsker(of: proposal, &leadership) }
     if let wantedThrough: LogIndex = filling.wantedThrough { leadership.fast.wantedThrough = wantedThrough }
     for entry in filling.overStaleSlots { decide(overStaleSlot: entry, &leadership) }
@@ -85,7 +85,7 @@ extension Replica {
 
   /// Sends votes for all self-approved entries, once the node may vote (rule R2) and knows the leader (rule L4).
   mutating func voteForHeldSlots() {
-    guard fastPath, !slots.isEmpty, role == .follower, leader != noNode, isGateOpen else { return }
+    guard fastPath, !slots.isEmpty, role == .follower, leader != noNode, mayCastFastVotes else { return }
     let target = LastVoteTarget(term: term, leader: leader)
     guard target != lastVoteTarget, !broken.contains(.heldSlotsNotVotedFor) else { return }
     lastVoteTarget = target

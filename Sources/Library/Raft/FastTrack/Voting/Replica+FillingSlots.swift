@@ -30,16 +30,16 @@ extension Replica {
   mutating func fillSlots(with message: Message) -> SlotFilling {
     var filling = SlotFilling()
     let last = log.lastPosition
+    mutateSlots(before: message, after: last)
     var start = 0
     while start < message.entries.count && haltReason == nil {
       if let obstacle = obstacle(at: message.entries[start].index, after: last) {
-        if obstacle == .filled && mutantMakesRoom(for: message.entries[start], after: last) { continue }
         meet(obstacle, with: message.entries[start], in: message, &filling)
         start += 1
         continue
       }
       var end = start + 1
-      // A full trace shows the slots after each insertion.
+      // A full trace has one event for each entry, so it needs them stored one by one.
       if !traces(.full) {
         while end < message.entries.count && obstacle(at: message.entries[end].index, after: last) == nil { end += 1 }
       }
@@ -52,7 +52,7 @@ extension Replica {
   @inline(__always)
   private mutating func obstacle(at index: LogIndex, after last: EntryPosition) -> SlotObstacle? {
     if index <= last.index && !broken.contains(.coveredSlotFilled) { return .covered }
-    if !opensGate(lastTerm: last.term) { return .gateClosed }
+    if !mayCastFastVotes(lastTerm: last.term) { return .gateClosed }
     if slots.isFilled(at: index) { return .filled }
     return index > windowEnd(behind: last.index) ? .beyondWindow : nil
   }

@@ -36,7 +36,7 @@ extension Replica {
   /// Repeats the requested votes with their payloads. These are ordinary votes, so the node sends them only if its last leader-approved
   /// entry is from the current term (rule R2).
   mutating func repeatVotesInFull(from first: LogIndex, through last: LogIndex?, askedBy sender: NodeID) {
-    guard role == .follower, sender == leader, isGateOpen, let last else { return }
+    guard role == .follower, sender == leader, mayCastFastVotes, let last else { return }
     if tracksFreshness { return voteForFreshSlots(from: first, through: last, repeatCount: 0, omitsPayloads: false) }
     let positions: Range<Int> = slots.positions(from: first, through: last)
     observeVotes(for: positions)

@@ -42,9 +42,9 @@ extension BrokenRules {
 
 extension Replica {
   /// Returns the last index of the candidate that has sent a vote request. The voter reports the entries above it.
-  func mutated(lastIndexOfCandidate request: Message) -> LogIndex {
-    if broken.isSound { return request.index }
+  func mutated(_ lastIndex: LogIndex, in request: Message) -> LogIndex {
+    if broken.isSound { return lastIndex }
     if broken.contains(.repeatedGrantWithoutHints) && vote == request.from { return max(log.lastIndex, slots.lastIndex) }
-    return request.index - request.overclaim
+    return lastIndex - request.overclaim
   }
 }

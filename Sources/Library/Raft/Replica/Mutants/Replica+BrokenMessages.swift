@@ -6,13 +6,14 @@ extension Replica {
     log.unstable.stable(to: EntryPosition(term: term, index: index))
   }
 
-  /// Lets a mutant remove the self-approved entry that is in the way of `entry`, and returns whether it did.
+  /// Lets a mutant remove the self-approved entries that are in the way of a fast proposal.
   @inline(__always)
-  mutating func mutantMakesRoom(for entry: Entry, after last: EntryPosition) -> Bool {
-    if broken.isSound { return false }
-    if broken.overwritesSlots && entry.index <= windowEnd(behind: last.index) { slots.makeRoom(for: entry) }
-    if broken.contains(.staleSlotOverwritten) && !isFresh(at: entry.index) { slots.makeRoom(for: entry) }
-    return !slots.isFilled(at: entry.index)
+  mutating func mutateSlots(before proposal: Message, after last: EntryPosition) {
+    guard !broken.isSound, mayCastFastVotes(lastTerm: last.term) else { return }
+    for entry in proposal.entries where entry.index > last.index {
+      if broken.overwritesSlots && entry.index <= windowEnd(behind: last.index) { slots.makeRoom(for: entry) }
+      if broken.contains(.staleSlotOverwritten) && !isFresh(at: entry.index) { slots.makeRoom(for: entry) }
+    }
   }
 
   /// The `votesForWhatIsProposed` mutant: votes for the proposed entries regardless of which self-approved entries the node holds.
