@@ -13,10 +13,6 @@ enum LargeStep: Hashable, Sendable {
   /// A client reads at a leader, and some followers confirm its leadership.
   case read
   case compact, heal
-  /// A proposal reaches the leader and just enough nodes for a fast quorum. A leader's own proposal stays in its log.
-  case proposeNarrowly
-  /// Some followers get a leader's log or its next entry: just enough of them for a majority, or one too few.
-  case replicateNarrowly
 
   /// A step is listed as often as it should be drawn.
   static let ofHealthyNodes: [LargeStep] = Array(repeating: .spreadProposal, count: 7) + [.replicate, .replicate, .decide]
@@ -25,7 +21,6 @@ enum LargeStep: Hashable, Sendable {
     .spreadProposal, .spreadProposal, .spreadProposal, .replicate, .replicate, .replicate, .read, .read, .action(.change),
     .action(.propose),
   ]
-  static let narrow: [LargeStep] = [.proposeNarrowly, .proposeNarrowly, .replicateNarrowly]
 
   private static let faults: [LargeStep] = [.deliver, .deliver, .action(.crash), .action(.crash), .action(.restart), .compact, .heal]
 }

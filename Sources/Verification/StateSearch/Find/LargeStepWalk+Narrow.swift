@@ -3,63 +3,70 @@ import Simulation
 
 /// A walk along the edge of every quorum. A rule that matters only across three or four terms, such as that of Figure 8 in the Raft paper,
 /// needs a narrow margin in each of them, which plain random steps almost never produce.
+///
+/// The first leader leaves some values on too few nodes for a classic commit. Each later one is elected by the nodes that know least, and
+/// is interrupted after its first appends.
 extension LargeStepWalk {
-  private static let narrowStepsPerTermMax: Int = 4
-  private static let narrowAppendCounts: [Int] = [1, 2, catchUpAppendCount]
-
   mutating func walkNarrowly(electionCount: Int) {
-    if walker.cluster.leader == nil { electNarrowly(formerLeaders: []) }
+    if walker.cluster.leader == nil { electNarrowly(returning: nil) }
+    guard let first: NodeID = walker.cluster.leader else { return }
     // The fast track opens only once the leader's no-op has committed.
-    if let leader: NodeID = walker.cluster.leader { replicateToAll(from: leader) }
-    var formerLeaders: [NodeID] = []
-    for round in 0..<electionCount where !walker.hasSucceeded {
-      // A later leader is mostly interrupted before it has done much.
-      let stepCount: Int = round == 0 ? 1 + walker.draw(below: Self.narrowStepsPerTermMax) : walker.draw(below: 2)
-      for _ in 0..<stepCount { take(round == 0 ? walker.draw(from: steps) ?? .replicateNarrowly : .replicateNarrowly) }
-      if let leader: NodeID = walker.cluster.leader { formerLeaders.append(leader) }
-      electNarrowly(formerLeaders: formerLeaders)
+    replicateToAll(from: first)
+    leaveValues(under: first)
+    var previous: NodeID?
+    for _ in 0..<electionCount where !walker.hasSucceeded {
+      let leader: NodeID? = walker.cluster.leader
+      electNarrowly(returning: happens(2, inEvery: 3) ? previous : nil)
+      previous = leader
+      if let successor: NodeID = walker.cluster.leader, happens(2, inEvery: 3) { sendFirstAppends(of: successor) }
     }
     if let leader: NodeID = walker.cluster.leader { replicateToAll(from: leader) }
   }
 
-  private mutating func electNarrowly(formerLeaders: [NodeID]) {
-    let deposed: [NodeID] = formerLeaders.filter { $0 != walker.cluster.leader }
-    let returning: NodeID? = walker.draw(from: [true, true, false]) == true ? walker.draw(from: deposed) : nil
-    guard let candidate: NodeID = drawAction(.campaign, at: returning)?.node ?? drawAction(.campaign)?.node else { return }
-    let voters: [NodeID] = leastInformedFirst(peers(of: candidate))
-    elect(candidate, asking: deposedFirst(voters))
-  }
+  private mutating func happens(_ count: Int, inEvery total: Int) -> Bool { walker.draw(below: total) < count }
 
-  /// Usually asks a leader first that holds the most, and so will probably refuse. That deposes it, so that it can campaign again.
-  private mutating func deposedFirst(_ voters: [NodeID]) -> [NodeID] {
-    guard let leader: NodeID = walker.cluster.leader, voters.last == leader, walker.draw(from: [true, true, false]) == true else {
-      return voters
+  /// One node proposes one or two values. The leader's log may then reach as many followers as fall just short of a majority.
+  private mutating func leaveValues(under leader: NodeID) {
+    guard let proposer: NodeID = happens(1, inEvery: 2) ? leader : walker.draw(from: peers(of: leader)) else { return }
+    let others: [NodeID] = walker.shuffled(peers(of: proposer).filter { $0 != leader })
+    let fastQuorum: [NodeID] = [leader, proposer] + others.prefix(max(QuorumSize.fast(voters: voterCount(at: leader)) - 2, 0))
+    for _ in 0...walker.draw(below: 2) {
+      let sentBefore: MessageNumber = walker.cluster.network.sentCount
+      if let action: OnwardChoice = drawAction(.propose, at: proposer) { perform(action) }
+      let proposals: [InFlightMessage] = deliverable { $0.number > sentBefore && [.fastProposal, .propose].contains($0.message.kind) }
+      for item in proposals where fastQuorum.contains(item.message.to) { applyWithReplies(.deliver(item.number)) }
     }
-    return [leader] + voters.dropLast()
+    guard happens(1, inEvery: 2) else { return }
+    for follower in others.prefix(max(majorityFollowerCount(of: leader) - 1, 0)) {
+      replicate(from: leader, to: follower, appendCountMax: Self.catchUpAppendCount)
+    }
   }
 
-  mutating func proposeNarrowly() {
-    guard let leader: NodeID = walker.cluster.leader, let voterCount: Int = voterCount(at: leader) else { return }
-    let proposer: NodeID? = walker.draw(from: [true, false, false]) == true ? leader : nil
-    guard let action: OnwardChoice = drawAction(.propose, at: proposer) else { return }
-    let sentBefore: MessageNumber = walker.cluster.network.sentCount
-    perform(action)
-    let sent: [InFlightMessage] = deliverable { $0.number > sentBefore && [.fastProposal, .propose].contains($0.message.kind) }
-    let others: [NodeID] = leastInformedFirst(peers(of: action.node).filter { $0 != leader }).reversed()
-    let receivers: [NodeID] = [leader] + others.prefix(max(QuorumSize.fast(voters: voterCount) - 2, 0))
-    for item in sent where receivers.contains(item.message.to) { applyWithReplies(.deliver(item.number)) }
-  }
-
-  mutating func replicateNarrowly() {
-    guard let leader: NodeID = walker.cluster.leader, let voterCount: Int = voterCount(at: leader) else { return }
-    let followerCount: Int = max(QuorumSize.classic(voters: voterCount) - 1 - walker.draw(below: 2), 0)
-    let appendCount: Int = walker.draw(from: Self.narrowAppendCounts) ?? 1
+  /// Just enough followers for a majority get one or two appends: either those that hold most, or those that hold least.
+  private mutating func sendFirstAppends(of leader: NodeID) {
     var followers: [NodeID] = leastInformedFirst(peers(of: leader))
-    if walker.draw(from: [true, false]) == true { followers.reverse() }
-    for follower in followers.prefix(followerCount) { replicate(from: leader, to: follower, appendCountMax: appendCount) }
+    if happens(1, inEvery: 2) { followers.reverse() }
+    let appendCount: Int = 1 + walker.draw(below: 2)
+    for follower in followers.prefix(majorityFollowerCount(of: leader)) {
+      replicate(from: leader, to: follower, appendCountMax: appendCount)
+    }
   }
 
-  private func voterCount(at node: NodeID) -> Int? { walker.cluster.running(node)?.replica.tracker.voterNodes.count }
+  /// - Parameter returning: A former leader that campaigns, or nil for any node.
+  private mutating func electNarrowly(returning: NodeID?) {
+    let followers: [NodeID] = runningNodes.filter { walker.cluster.running($0)?.role != .leader }
+    guard let candidate: NodeID = followers.first(where: { $0 == returning }) ?? walker.draw(from: followers) else { return }
+    // A value of its own can tie with one that it should recover.
+    if returning != nil, happens(1, inEvery: 2), let action: OnwardChoice = drawAction(.propose, at: candidate) { perform(action) }
+    elect(candidate, asking: leastInformedFirst(peers(of: candidate)))
+    // The other nodes hear of the election when it is over. That deposes the old leader, so that it can return.
+    for request in deliverable(where: { $0.sender == candidate && $0.message.kind == .vote }) { applyWithReplies(.deliver(request.number)) }
+  }
+
+  private func voterCount(at node: NodeID) -> Int { walker.cluster.running(node)?.replica.tracker.voterNodes.count ?? 0 }
+
+  /// How many followers make a majority together with the leader.
+  private func majorityFollowerCount(of leader: NodeID) -> Int { QuorumSize.classic(voters: voterCount(at: leader)) - 1 }
 
   /// Orders nodes by the number of entries that they hold, and then by the length of their logs. Ties are in random order.
   private mutating func leastInformedFirst(_ nodes: [NodeID]) -> [NodeID] {

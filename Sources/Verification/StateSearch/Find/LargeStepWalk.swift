@@ -17,7 +17,7 @@ struct LargeStepWalk {
 
   var walker: Walker
   private let model: SimulationModel
-  let steps: [LargeStep]
+  private let steps: [LargeStep]
   private var budgetUsed = OnwardBudgetUsed()
   /// A former leader that hears nothing of its successor.
   private var outsider: NodeID?
@@ -65,7 +65,7 @@ struct LargeStepWalk {
     if walker.draw(from: [true, true, false]) == true { take(.replicate) }
   }
 
-  mutating func take(_ step: LargeStep) {
+  private mutating func take(_ step: LargeStep) {
     switch step {
     case .action(let kind):
       if let action = drawAction(kind) { perform(action) }
@@ -81,8 +81,6 @@ struct LargeStepWalk {
     case .compact:
       for node in walker.drawSome(of: runningNodes) { applyWithReplies(.compact(node, nil)) }
     case .heal: applyWithReplies(.heal)
-    case .proposeNarrowly: proposeNarrowly()
-    case .replicateNarrowly: replicateNarrowly()
     }
   }
 
@@ -101,7 +99,7 @@ struct LargeStepWalk {
     walker.draw(from: runningNodes.filter { walker.cluster.running($0)?.role == .leader })
   }
 
-  private var runningNodes: [NodeID] { walker.cluster.nodes.filter { $0.isAlive }.map { $0.id } }
+  var runningNodes: [NodeID] { walker.cluster.nodes.filter { $0.isAlive }.map { $0.id } }
 
   func peers(of node: NodeID) -> [NodeID] { runningNodes.filter { $0 != node && $0 != outsider } }
 

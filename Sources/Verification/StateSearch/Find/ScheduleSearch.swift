@@ -62,7 +62,8 @@ package struct ScheduleSearch: Sendable {
   private var exhaustive: Search<ConditionModel>
 
   package init(for condition: Expectation, from run: Run) {
-    let largeStepPlans: [LargeStepPlan] = if case .violation = condition { LargeStepPlan.all } else { [] }
+    let firstPlans: [LargeStepPlan] = run.settings.messageBytesMax == 0 ? LargeStepPlan.forSingleEntries : []
+    let largeStepPlans: [LargeStepPlan] = if case .violation = condition { firstPlans + LargeStepPlan.all } else { [] }
     self.init(for: condition, from: run, plans: Self.allPlans, largeStepPlans: largeStepPlans, statesMax: Self.statesMax)
   }
 
