@@ -1,20 +1,23 @@
 import Foundation
+import Raft
 import Runs
 import Simulation
 import Testing
 
-/// Old share tokens and saved sessions must replay identically, so every protocol change must be gated by a setting. Increment
+/// Old share tokens and saved sessions must replay identically, so `Legacy` must undo every protocol change. Increment
 /// `ShareToken.behaviourVersion` only when the same state would get a different digest. After incrementing it or editing a scenario,
 /// regenerate the checksums with `FASTRAFT_RECORD=1 swift test --filter BehaviourVersionTests`.
 @Suite("The same inputs keep giving the same states") struct BehaviourVersionTests {
   private static let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Transcripts/behaviour.txt")
 
-  /// Returns one checksum per scenario, covering all its states. The key is the behaviour version, the scenario's name and a checksum of
-  /// the scenario's text.
+  /// Returns one checksum per scenario, covering all its states under the rules of 0.10. The key is the behaviour version, the scenario's
+  /// name and a checksum of the scenario's text.
   private func found() throws -> [String: String] {
     var sums: [String: String] = [:]
     for builtIn in BuiltInScenario.all {
-      var runner = ScenarioRunner(scenario: try builtIn.scenario(), file: builtIn.name)
+      var scenario = try builtIn.scenario()
+      scenario.settings.rules = .release10
+      var runner = ScenarioRunner(scenario: scenario, file: builtIn.name)
       runner.runToEnd()
       var (text, states, cluster) = (RunningChecksum(), RunningChecksum(), Cluster(settings: runner.run.settings))
       text.combine(text: builtIn.text)
@@ -27,11 +30,23 @@ import Testing
     return sums
   }
 
+  @Test("A scenario that names no rules has the events that it had in 0.11", arguments: BuiltInScenario.all.map(\.name))
+  func sameEvents(name: String) throws {
+    var scenario = try #require(BuiltInScenario.named(name)).scenario()
+    guard scenario.settings.rules == .ofUnmarkedFiles else { return }
+    var today = ScenarioRunner(scenario: scenario, file: name)
+    scenario.settings.rules = .release10
+    var former = ScenarioRunner(scenario: scenario, file: name)
+    today.runToEnd()
+    former.runToEnd()
+    #expect(Array(today.run.branches[0].inputs) == Array(former.run.branches[0].inputs))
+  }
+
   @Test func builtInScenarios() throws {
     let lines = try String(contentsOf: Self.file, encoding: .utf8).split(separator: "\n").map { $0.split(separator: ": ").map(String.init) }
     let (recorded, found) = (Dictionary(uniqueKeysWithValues: lines.map { ($0[0], $0[1]) }), try found())
     let changed = found.keys.filter { recorded[$0] != nil && recorded[$0] != found[$0] }.sorted()
-    try #require(changed.isEmpty, "these scenarios now reach other states: put the change behind a setting")
+    try #require(changed.isEmpty, "these scenarios now reach other states: undo the change in Legacy")
     if ProcessInfo.processInfo.environment["FASTRAFT_RECORD"] != nil {
       try found.map { "\($0): \($1)\n" }.sorted().joined().write(to: Self.file, atomically: true, encoding: .utf8)
     } else {

@@ -143,7 +143,7 @@ import Testing
     let line =
       "cluster nodes=3 seed=1 fast message=16 window=1 proposals=2 repeats=3 decide=4 resend=5 backoff=6 inflight=7 inflight-bytes=32 uncommitted=8"
     let scenario = try Scenario.parse(line + "\ncampaign 1\n", file: "f")
-    #expect(scenario.text.contains(line + "\n"))
+    #expect(scenario.settings.line == line)
     let config = try #require(Run(settings: scenario.settings).cluster.node(3)?.raft?.replica.config)
     #expect((config.fastWindow, config.fastProposalsMax, config.rules.fastVoteRepeatsMax) == (1, 2, 3))
     #expect((config.rules.fastDecisionTicks, config.rules.fastRetransmitTicks, config.rules.fastBackOffTicksMax) == (4, 5, 6))
@@ -158,7 +158,7 @@ import Testing
     let words = "cluster nodes=4 seed=99 classic prevote checkquorum volatile bootstrap"
     let line = "\(words) election=20 heartbeat=2 tick=50000 latency=5000 jitter=0"
     let scenario = try Scenario.parse("\(line)\nsettle\n", file: "f")
-    #expect(scenario.text == "\(line)\nsettle\n")
+    #expect(scenario.text == "\(line) rules=0.11\nsettle\n")
     #expect(scenario.settings.nodeCount == 4)
     #expect(scenario.settings.seed == 99)
     #expect(!scenario.settings.fastPath)

@@ -16,7 +16,9 @@ import Testing
       everyInput, slowDisks,
     ])
   func opens(_ shared: Shared) throws {
-    var runner = ScenarioRunner(scenario: try Scenario.parse(shared.scenario, file: "shared"), file: "shared")
+    var scenario = try Scenario.parse(shared.scenario, file: "shared")
+    scenario.settings.rules = .release10
+    var runner = ScenarioRunner(scenario: scenario, file: "shared")
     runner.runToEnd()
     let run = runner.run
     let opened = try ShareToken.open(shared.token).run

@@ -59,7 +59,8 @@ import Testing
     let token = "fastraft1.AQEbY2x1c3RlciBub2Rlcz01IHNlZWQ9NyBmYXN0OoLH0NOAzv_vTAoSAQAYAgMBeAAgM4vhnw"
     let opened = try ShareToken.open(token)
     #expect(opened.isOfOtherVersion && opened.difference == nil)
-    #expect(opened.run.stateDigest() == (try run("fast-commit")).stateDigest())
+    #expect(opened.run.cursor == opened.run.eventCount)
+    #expect(try Array(opened.run.branches[0].inputs) == Array(run("fast-commit").branches[0].inputs))
   }
 
   @Test("Sharing a branch includes its history but no other branches") func branch() throws {

@@ -32,7 +32,9 @@ import Testing
       let playback = try play(fields[0])
       let earlier = try ShareToken.open(fields[1]).run
       if playback.exercisePages.isEmpty {
-        #expect(earlier.settings == playback.run.settings, "\(fields[0])")
+        var settings = earlier.settings
+        settings.rules = playback.run.settings.rules
+        #expect(settings == playback.run.settings, "\(fields[0])")
         let inputs = earlier.branches[0].inputs.map { renamed($0, in: fields[0]) }
         #expect(inputs == Array(playback.run.branches[0].inputs), "\(fields[0])")
       } else {

@@ -18,14 +18,13 @@ import Trials
   @Test(
     "With the rules of 0.10, the trial finds each of their faults",
     arguments: [
-      (false, 1, "state.commit"), (false, 1, "the log is older"), (true, 1, "has the members"), (false, 1, "cannot write"),
-      (true, 1, "appl"),
+      (false, 1, "state.commit"), (false, 511, "the log is older"), (true, 349, "has the members"), (false, 2, "cannot write"),
+      (true, 80, "appl"),
     ] as [(Bool, UInt64, String)])
   func findsFault(fastPath: Bool, firstSeed: UInt64, problem: String) throws {
     let found = (firstSeed...5000).first { seed in
       EtcdLoopTrial.problem(seed: seed, fastPath: fastPath, eventCount: 1000, release: .release10)?.contains(problem) == true
     }
-    print("FOUND", problem, found as Any)
     #expect(EtcdLoopTrial.problem(seed: try #require(found), fastPath: fastPath, eventCount: 1000) == nil)
   }
 }

@@ -39,8 +39,9 @@ import Trials
     let token =
       "fastraft1.AQNIY2x1c3RlciBub2Rlcz0zIHNlZWQ9MSBmYXN0IHByZXZvdGUgc2hhcmUtY29tbWl0IG"
       + "F2b2lkLW1lbWJlcnNoaXAtc3RhbGxzHcfhsKyfhPGORRASAQAQEgIABgYBBgESAwACHcTXQw"
-    let run = try ShareToken.open(token).run
-    #expect(try ShareToken(run).text == token)
+    let opened = try ShareToken.open(token)
+    #expect(!opened.isOfOtherVersion && opened.difference == nil)
+    let run = opened.run
     let grant = try #require(run.cluster.network.messages.last).message
     #expect(grant.commitPosition == nil)
     #expect(grant.sharedCommit == EntryPosition(term: 1, index: 1))
