@@ -217,8 +217,8 @@ public struct WriteAheadLog: DurableStorage {
 
   /// The membership as of `Config.applied`, or nil to let the node derive it from the snapshot and the log. It is not written to disk.
   ///
-  /// A durable state machine that cancels committed membership changes must set this before each restart, because the log does not show
-  /// which changes were cancelled.
+  /// A durable state machine that rejects committed membership changes must set this before each restart, because the log does not show
+  /// which changes were rejected.
   public var appliedConfState: ConfState? {
     get { memory.appliedConfState }
     set { memory.appliedConfState = newValue }

@@ -32,7 +32,7 @@ struct ClusterTrial<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
     let position = random.draw(below: nodes.count)
     switch random.draw(below: 100) {
     case 0: try nodes[position].restart(after: random.draw(below: 2) == 0 ? .process : .power, &record)
-    case 1...3: nodes[position].captureSnapshotDraft()
+    case 1...3: try nodes[position].captureSnapshotDraft()
     case 4...13:
       proposalCount += 1
       // The proposal is rejected if there is no leader, as it would be for a real client.
@@ -54,7 +54,6 @@ struct ClusterTrial<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
 
   private mutating func deliver(_ message: Message, isLost: Bool = false) {
     if !isLost { _ = nodes[Int(message.to) - 1].raw.step(batch: [message]) }
-    // The leader pauses replication to the follower until the snapshot's status is reported.
     if message.kind == .snapshot { nodes[Int(message.from) - 1].raw.reportSnapshot(message.to, succeeded: !isLost) }
   }
 

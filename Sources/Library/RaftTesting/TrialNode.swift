@@ -7,7 +7,6 @@ struct TrialNode<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
   var raw: RawNode<Subject.Store>
   private var machine = Machine()
   private(set) var appliedIndex: LogIndex = 0
-  private var members = ConfState()
   private var drafts = SnapshotDrafts()
 
   init(id: NodeID, seed: UInt64, fast: Bool) throws {
@@ -32,15 +31,17 @@ struct TrialNode<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
     do { raw = try Self.start(config, storage) } catch {
       throw AppliedRecord.Flaw(kind: .nodeStopped, node: id, detail: "it failed to start \(crash.words): \(error)")
     }
-    (machine, appliedIndex, members, drafts) = (Machine(), 0, ConfState(), SnapshotDrafts())
+    machine = Machine()
+    appliedIndex = 0
+    drafts = SnapshotDrafts()
     let latest = try storage.snapshot()
     if !latest.isEmpty { try install(latest, record) }
   }
 
   /// Captures the state machine's state at its applied index. The snapshot is written later, once the stored commit index has reached
   /// that index.
-  mutating func captureSnapshotDraft() {
-    if appliedIndex > 0 { drafts.keep(machine.snapshot, at: appliedIndex, members: members) }
+  mutating func captureSnapshotDraft() throws {
+    if appliedIndex > 0 { drafts.keep(machine.snapshot, at: appliedIndex, members: try raw.membership(at: appliedIndex)) }
   }
 
   /// Processes every pending `Ready`.
@@ -64,7 +65,7 @@ struct TrialNode<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
   private mutating func apply(_ entry: Entry, _ record: inout AppliedRecord) throws {
     appliedIndex = entry.index
     if let change = try entry.confChange() {
-      members = try raw.applyConfChange(change)
+      try raw.applyConfChange(change)
     } else if !entry.data.isEmpty {
       machine.apply(entry.data)
     }
@@ -73,7 +74,7 @@ struct TrialNode<Machine: StateMachineUnderTest, Subject: StorageUnderTest> {
 
   private mutating func install(_ snapshot: Snapshot, _ record: AppliedRecord) throws {
     machine = try Machine(restoring: snapshot.data)
-    (appliedIndex, members) = (snapshot.index, snapshot.confState)
+    appliedIndex = snapshot.index
     try record.compareRestored(machine.snapshot, at: snapshot.index, by: id)
   }
 

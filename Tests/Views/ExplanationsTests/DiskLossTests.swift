@@ -26,6 +26,13 @@ import Testing
     #expect(why.rule == .durability && !story.texts.contains { $0.contains("malformed") })
   }
 
+  @Test("With today's rules the node then halts, which violates nothing") func halts() throws {
+    let story = try Story("nodes=3 classic rules=0.12", rolledBack + "tick 1\ndeliver 1>3")
+    _ = try why(story, "has lost entries that it acknowledged")
+    #expect(story.run.cluster.running(3)?.replica.haltReason != nil)
+    #expect(story.run.cluster.violations.isEmpty)
+  }
+
   @Test("The leader trusts the lost acknowledgement, and settle still terminates") func refusal() throws {
     var story = try Story("nodes=3 classic", rolledBack + "propose 1 b\ndeliver 1>3 MsgApp\ndeliver 3>1 MsgAppResp")
     let why = try why(story, "ignores the rejection: S3 has already acknowledged index 2")

@@ -1,7 +1,7 @@
 /// Rule D3: etcd/raft lets an application call `advance()` before it has applied a `Ready`'s entries. A membership change and the entries
 /// after it then count as applied only once the change reaches the node, which would otherwise campaign and count votes with old voters.
 struct AwaitedConfChanges: Sendable {
-  /// The indexes of the changes that were delivered, but not yet passed to `applyConfChange(_:)`, in order.
+  /// The indexes of the changes that were delivered, but neither applied nor rejected yet, in order.
   private(set) var indexes: [LogIndex] = []
   /// The entries from the first of those changes on, as far as the application has advanced.
   private var advanced: [Entry] = []
@@ -9,6 +9,9 @@ struct AwaitedConfChanges: Sendable {
   private(set) var ticks: Int = 0
 
   var isEmpty: Bool { indexes.isEmpty }
+
+  /// The first change, if the application has advanced past it.
+  var unanswered: LogIndex? { advanced.isEmpty ? nil : indexes.first }
 
   mutating func noteDelivered(_ entries: [Entry]) {
     for position in entries.indices where entries[position].kind.isConfChange { indexes.append(entries[position].index) }
@@ -28,7 +31,7 @@ struct AwaitedConfChanges: Sendable {
   }
 
   mutating func tick() {
-    if !advanced.isEmpty { ticks += 1 }
+    if !advanced.isEmpty { ticks = min(ticks + 1, tickCountMax) }
   }
 
   private mutating func takeApplied() -> [Entry] {
@@ -57,15 +60,15 @@ extension AwaitedConfChanges: StateArchivable {
 }
 
 extension RawNode {
-  /// After this many election timeouts, the application is taken to have skipped the change, and not to be slow.
-  private static var confChangeTimeoutsMax: Int { 100 }
-
-  /// Halts a node that would otherwise never campaign again, because its application has skipped a change.
+  /// Warns once of a change that stays unanswered. The node cannot tell a slow application from one that has skipped the change.
   mutating func tickAwaitedConfChanges() {
     awaitedChanges.tick()
-    guard awaitedChanges.ticks / replica.config.electionTicks >= Self.confChangeTimeoutsMax else { return }
-    replica.halt(
-      "the membership change at index \(awaitedChanges.indexes[0]) was never passed to applyConfChange; pass every change that a Ready "
-        + "delivers, with node 0 to cancel it")
+    guard let index: LogIndex = awaitedChanges.unanswered else { return }
+    let timeouts: Int = awaitedChanges.ticks / replica.config.electionTicks
+    if let reason: String = replica.config.rules.legacy.haltReason(forChangeAt: index, unansweredTimeouts: timeouts) {
+      replica.halt(reason)
+    }
+    guard awaitedChanges.ticks == replica.config.electionTicks else { return }
+    replica.note(.warning, "\(replica.name) cannot campaign or take a snapshot: \(ConfChangeRefusal.changeUnanswered(index: index))")
   }
 }

@@ -12,4 +12,7 @@ public struct BasicStatus: Hashable, Sendable {
   public var leadTransferee: NodeID?
   /// The reason the node halted, or nil if it is running.
   public var haltReason: String?
+  /// The index of a membership change that the application has moved past, but has neither applied nor rejected. Until it does, ``applied``
+  /// stays below this index, and the node does not campaign.
+  public var unansweredConfChange: LogIndex?
 }

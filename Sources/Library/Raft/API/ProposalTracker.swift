@@ -42,6 +42,8 @@ public struct ProposalTracker: Sendable {
   private var count: UInt64 = 0
   /// Outcomes that are already known but have not been returned yet.
   private var known: [(UInt64, ProposalOutcome)] = []
+  /// The proposals that are no longer tracked, but not yet removed. Removing each by itself would search all the others.
+  private var forgotten: Set<UInt64> = []
   /// The value of `count` at each of the latest ticks, oldest first.
   private var countsAtTicks: [UInt64] = []
   private var ticksMax: Int = 100
@@ -60,6 +62,7 @@ public struct ProposalTracker: Sendable {
     countsAtTicks.append(count)
     guard countsAtTicks.count >= ticksMax else { return [] }
     let lastExpired: UInt64 = countsAtTicks.removeFirst()
+    if !forgotten.isEmpty { removeForgotten() }
     var open: [UInt64] = Array(fast.values)
     for entries in appended.values { open += entries.map { $0.number } }
     open += forwarded.values.map { $0.number }
@@ -107,13 +110,23 @@ public struct ProposalTracker: Sendable {
     if !appended.isEmpty {
       for position in ready.committedEntries.indices { compare(ready.committedEntries[position], &outcomes) }
     }
+    if !forgotten.isEmpty { outcomes.removeAll { forgotten.remove($0.0) != nil } }
     return outcomes.count > 1 ? outcomes.sorted { $0.0 < $1.0 } : outcomes
   }
 
   /// Stops tracking a proposal.
   public mutating func forget(_ number: UInt64) {
-    keepOpenProposals { $0 != number }
-    known.removeAll { $0.0 == number }
+    guard number <= count else { return }
+    forgotten.insert(number)
+    let trackedCount: Int = fast.count + appended.count + forwarded.count + known.count
+    if 2 * forgotten.count >= trackedCount { removeForgotten() }
+  }
+
+  private mutating func removeForgotten() {
+    let numbers: Set<UInt64> = forgotten
+    forgotten = []
+    keepOpenProposals { !numbers.contains($0) }
+    known.removeAll { numbers.contains($0.0) }
   }
 
   private mutating func keepOpenProposals(where isKept: (UInt64) -> Bool) {

@@ -9,7 +9,16 @@ extension RawNode {
         kind: .storageApply, to: .localApplyThread, from: replica.id, entries: ready.committedEntries, fastPath: replica.fastPath)
       message.responses = [Message(acknowledgingApplied: ready.committedEntries, to: replica.id, fastPath: replica.fastPath)]
       ready.messages.append(message)
+      if !replica.config.rules.legacy.appliesChangesOnResponse { awaitedChanges.noteDelivered(ready.committedEntries) }
     }
+  }
+
+  /// Rule D3: counts the entries of the apply thread's response as applied only up to the first unanswered membership change.
+  mutating func stepWhileAwaitingChange(_ response: Message) throws(RaftError) {
+    try replica.validate(response)
+    var counted: Message = response
+    counted.entries = awaitedChanges.advance(past: response.entries)
+    try replica.step(counted)
   }
 
   private mutating func needsAppendMessage(_ ready: Ready) -> Bool {

@@ -35,7 +35,7 @@ extension RawNode where Store == MemoryStorage {
   package mutating func follow(_ input: NodeInput) throws(BrokenInvariant) -> Ready? {
     switch input {
     case .compacted(let first) where first > storage.firstIndex():
-      do throws(StorageError) { try storage.compact(to: first - 1) } catch {
+      do throws(StorageError) { try storage.discardEntries(through: first - 1) } catch {
         throw BrokenInvariant(description: "its storage cannot have begun at \(first): \(error)")
       }
     case .snapshotRead(let snapshot): storage.replaceSnapshot(by: snapshot)

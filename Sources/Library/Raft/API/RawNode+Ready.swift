@@ -8,6 +8,7 @@ extension RawNode {
     if slotCheck.isActive || !slotCheck.heldVotes.isEmpty { exchangeHeldVotes(in: &ready) }
     if replica.traces(.full) { trace(&ready) }
     noteInput(.ready)
+    if !ready.readStates.isEmpty || ready.snapshot != nil { keepBooks(on: &ready) }
     return consume ready
   }
 
@@ -72,9 +73,11 @@ extension RawNode {
     replica.config.deliversUnwrittenEntries || isFounding || replica.broken.contains(.unwrittenEntriesApplied)
   }
 
-  /// Whether the node has only its unwritten bootstrap. As in etcd/raft, the first `Ready` delivers that, so that the node can campaign.
+  /// Whether the first `Ready` delivers the unwritten bootstrap, against rule D7.
   @inline(__always)
-  private var isFounding: Bool { replica.durableTerm == 0 && !isAsync && replica.term == 1 && replica.leader == noNode }
+  private var isFounding: Bool {
+    replica.config.rules.legacy.foundsInOneReady && replica.durableTerm == 0 && !isAsync && replica.term == 1 && replica.leader == noNode
+  }
 
   /// Messages that are sent before the state they depend on is durable. Always empty in a correct node (rules R11, R18).
   package var messagesBeforeDurable: [Message] {

@@ -29,6 +29,14 @@ extension RawNode {
         + "with enableFastPath, compact no further than compactionIndexMax, or store snapshots through SnapshotDrafts (R12)")
   }
 
+  /// Refuses a snapshot without voters, from which the node could never take part in an election.
+  func requireVoters() throws(RaftError) {
+    guard replica.tracker.progress.count == 0, replica.log.applied > 0 else { return }
+    throw .halted(
+      "the storage names no voters at index \(replica.log.applied); return them from Storage.initialState(), for example through "
+        + "appliedConfState, and give each snapshot the result of membership(at:)")
+  }
+
   /// Halts a new node that would take the first change in its log for the whole membership, and might then elect itself. That happens if
   /// the founders are named only by a snapshot at index 0, which no leader sends.
   mutating func checkFoundersAreKnown() {

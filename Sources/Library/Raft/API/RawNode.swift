@@ -25,6 +25,8 @@ public struct RawNode<Store: Storage>: Sendable {
   var slotCheck = SlotStorageCheck()
   /// Only nodes from the public initializer check their storage. Simulated disks may lose writes on purpose.
   var checksStoredLog: Bool = false
+  /// Only nodes from the public initializer have an application to keep books for.
+  var books: Boxed<Bookkeeping>?
 
   #if !hasFeature(Embedded)
     /// Creates a node from the state in `storage`. With the fast track enabled, this increments the node's start count
@@ -45,6 +47,9 @@ public struct RawNode<Store: Storage>: Sendable {
       }
       slotCheck.isActive = config.enableFastPath && replica.slots.isEmpty
       checksStoredLog = true
+      try requireVoters()
+      let memberships = MembershipsByIndex(replica.tracker.confState, from: config.applied)
+      books = Boxed(wrappedValue: Bookkeeping(reads: OpenReads(firstNumber: .random(in: 0 ... .max)), memberships: memberships))
       // The classic track stores no start count, so only chance can tell this run's proposals from an earlier run's (rule D4).
       let mayHaveRunBefore: Bool = !slotCheck.hardStateAtStart.isEmpty || storage.lastIndex() > 0
       if !config.enableFastPath && mayHaveRunBefore { replica.nextProposalNumber = .random(in: 1..<numberMax / 2) }
@@ -124,11 +129,7 @@ extension RawNode {
     if peers.isEmpty { throw .invalidBootstrap("must provide at least one peer to Bootstrap") }
     if replica.log.storage.lastIndex() != 0 { throw .invalidBootstrap("can't bootstrap a nonempty Storage") }
     previousHardState = HardState()
-    let entries = peers.enumerated().map { position, peer in
-      let change = AnyConfChange.v1(ConfChange(kind: .addNode, node: peer.id, context: peer.context)).encoded()
-      return Entry(
-        term: 1, index: LogIndex(position) + 1, kind: change.kind, insertedBy: replica.fastPath ? .leader : .unknown, data: change.data)
-    }
+    let entries: [Entry] = replica.foundingEntries(of: peers)
     try replica.tracing(as: .bootstrap) { replica throws(RaftError) in
       replica.enterFirstTerm()
       replica.log.append(entries)
@@ -144,12 +145,11 @@ extension RawNode {
 
   /// Advances the node's logical clock by one tick.
   public mutating func tick() {
-    defer {
-      replica.checkInvariantsIfEnabled()
-      noteInput(.tick)
-    }
     replica.tick()
     if !awaitedChanges.isEmpty { tickAwaitedConfChanges() }
+    replica.checkInvariantsIfEnabled()
+    noteInput(.tick)
+    if books != nil { tickBooks() }
   }
 
   /// Advances the logical clock by one tick without triggering any timeouts. Use this only while the cluster is quiesced, that is, idle and
@@ -204,9 +204,11 @@ extension RawNode {
   ///
   /// - Returns: A receipt for tracking the outcome. If this node is the leader and rejects the change, the receipt gives the reason. A
   ///   rejection by a remote leader is not reported.
-  /// - Throws: ``RaftError/proposalDropped(_:)``, with the reason.
+  /// - Throws: ``RaftError/proposalDropped(_:)``, with the reason, or ``RaftError/confChangeRefused(_:)`` if the application has not
+  ///   answered an earlier change (``BasicStatus/unansweredConfChange``).
   @discardableResult
   public mutating func proposeConfChange(_ change: AnyConfChange) throws(RaftError) -> ProposalReceipt {
+    if books != nil, let index: LogIndex = awaitedChanges.unanswered { throw .confChangeRefused(.changeUnanswered(index: index)) }
     defer {
       replica.checkInvariantsIfEnabled()
       noteInput(.proposeConfChange(change))
@@ -226,10 +228,10 @@ extension RawNode {
     return replica.receiptForAppended(1)
   }
 
-  /// Applies a committed configuration change. Call this for every such entry, in order. To cancel a change, set its node to 0 first.
+  /// Applies a committed configuration change. Call this or ``rejectConfChange()`` for every such entry, in order.
   ///
-  /// - Throws: ``RaftError/invalidConfChange(_:)`` if the change is invalid for the current configuration. In that case, the application
-  ///   should skip the change.
+  /// - Throws: ``RaftError/invalidConfChange(_:)`` if the change is invalid for the current configuration. It then counts as rejected, as
+  ///   it does on every node.
   @discardableResult
   public mutating func applyConfChange(_ change: AnyConfChange) throws(RaftError) -> ConfState {
     defer {
@@ -240,13 +242,26 @@ extension RawNode {
       if !awaitedChanges.isEmpty { replica.step(applied: awaitedChanges.noteApplied()) }
     }
     if checksStoredLog { checkFoundersAreKnown() }
-    return try replica.applyConfChange(change.asV2)
+    let former: ConfState = replica.tracker.confState
+    let members: ConfState = try replica.applyConfChange(change.asV2)
+    noteChange(from: former, to: members, at: awaitedChanges.indexes.first ?? replica.log.applied)
+    return members
+  }
+
+  /// Rejects the oldest committed configuration change that is still unanswered, so that the membership stays as it is.
+  ///
+  /// Every node must reject the same changes, so decide by the state machine alone. If you reject the change with which the leader leaves a
+  /// joint configuration by itself, the leader proposes it again.
+  public mutating func rejectConfChange() {
+    // This change has no effect. In a joint configuration it is invalid, which has none either.
+    _ = try? applyConfChange(.v1(ConfChange(kind: .updateNode, node: noNode)))
   }
 
   /// Processes a message from a peer or a local storage thread.
   ///
-  /// - Throws: ``RaftError`` if the message is rejected. The caller can drop the message and continue.
+  /// - Throws: ``RaftError/halted(_:)``, or another ``RaftError`` if the message is rejected, after which the caller can continue.
   public mutating func step(_ message: Message) throws(RaftError) {
+    if message.kind == .propose && isRepeated(message) { return }
     defer {
       replica.checkInvariantsIfEnabled()
       noteInput(.step(message))
@@ -260,7 +275,9 @@ extension RawNode {
       // Rule D3: the older change would be applied on top of the snapshot's membership. The leader sends the snapshot again.
       return replica.note(.info, "\(replica.name) dropped a snapshot while a configuration change is being applied")
     }
+    if message.kind == .storageApplyResponse && isAsync && !awaitedChanges.isEmpty { return try stepWhileAwaitingChange(message) }
     if replica.fastPath { try stepWithFastTrack(message) } else { try stepWithoutFastTrack(message) }
+    if message.kind == .propose { noteAccepted(message) }
     guard message.kind == .storageAppendResponse else { return }
     checkLogIsStored()
     if slotCheck.isWaiting { checkSlotIsStored(through: replica.slots.stableSequence) }
@@ -307,8 +324,13 @@ extension RawNode {
     noteInput(.reportUnreachable(id))
   }
 
-  /// Reports whether a snapshot was delivered to a peer.
+  /// Reports whether a snapshot was delivered to a peer. Without a report, the leader finds out by itself after ten election timeouts.
   public mutating func reportSnapshot(_ id: NodeID, succeeded: Bool) {
+    books?.wrappedValue.snapshots.noteReport(about: id)
+    stepSnapshotStatus(of: id, succeeded: succeeded)
+  }
+
+  mutating func stepSnapshotStatus(of id: NodeID, succeeded: Bool) {
     try? replica.step(Message(kind: .snapshotStatus, from: id, reject: !succeeded))
     replica.checkInvariantsIfEnabled()
     noteInput(.reportSnapshot(id, succeeded: succeeded))
@@ -349,11 +371,12 @@ extension RawNode {
   /// Requests a linearizable read index, which is delivered as a ``ReadState`` with the same context. The request can be lost to a dropped
   /// message or a leader change, so retry after an election timeout.
   ///
-  /// Never reuse a context for another read, even after a restart: a delayed reply to the first read would answer the second.
+  /// A request replaces any unanswered one with the same context, and its answer is valid for both.
   ///
   /// - Returns: The reason the request was rejected locally, or nil.
   @discardableResult
   public mutating func readIndex(context: [UInt8]) -> ReadRefusal? {
+    let context: [UInt8] = books?.wrappedValue.reads.begin(context: context) ?? context
     try? replica.step(Message(kind: .readIndex, entries: [Entry(data: context)]))
     replica.checkInvariantsIfEnabled()
     noteInput(.readIndex(context: context))
@@ -392,13 +415,15 @@ extension RawNode {
   public var basicStatus: BasicStatus {
     BasicStatus(
       id: replica.id, hardState: replica.hardState, softState: replica.haltReason == nil ? replica.softState : SoftState(),
-      applied: replica.log.applied, leadTransferee: replica.transferee.ifAny, haltReason: replica.haltReason)
+      applied: replica.log.applied, leadTransferee: replica.transferee.ifAny, haltReason: replica.haltReason,
+      unansweredConfChange: awaitedChanges.unanswered)
   }
 
   /// Visits the leader's progress record for each member without copying the progress map.
   public func withProgress(_ body: (NodeID, PeerProgress) -> Void) { replica.tracker.visit(body) }
 
-  /// The highest index that may be compacted: the applied index, capped at the classic commit index (rule R12).
+  /// The highest index at which a snapshot may be stored: the applied index, capped at the classic commit index (rule R12). Compact the
+  /// log no further than the latest stored snapshot.
   public var compactionIndexMax: LogIndex {
     min(replica.log.applied, replica.broken.contains(.compactionBeyondCommit) ? replica.log.lastIndex : replica.log.committed)
   }

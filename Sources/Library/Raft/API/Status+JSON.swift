@@ -6,16 +6,18 @@ extension Status {
   ///  "progress":{"1":{"match":4,"next":5,"state":"StateReplicate"}},"leadtransferee":"0"}
   /// ```
   ///
-  /// Node IDs are hexadecimal strings because they may not fit in a JSON number. Terms and indexes are numbers.
+  /// Node IDs are hexadecimal strings because they may not fit in a JSON number. Terms and indexes are numbers. The field
+  /// `unansweredConfChange` is added while ``BasicStatus/unansweredConfChange`` is set.
   public var json: String {
     let members = progress.pairs.map { id, progress in
       "\"\(id.hexadecimalName)\":{\"match\":\(progress.match),\"next\":\(progress.next),\"state\":\"\(progress.state)\"}"
     }
     let (hard, soft) = (basic.hardState, basic.softState)
+    let unanswered: String = basic.unansweredConfChange.map { ",\"unansweredConfChange\":\($0)" } ?? ""
     return "{\"id\":\"\(basic.id.hexadecimalName)\",\"term\":\(hard.term),\"vote\":\"\(hard.voteOrNoNode.hexadecimalName)\","
       + "\"commit\":\(hard.commit),\"lead\":\"\((soft.leader ?? noNode).hexadecimalName)\",\"raftState\":\"\(soft.role)\","
       + "\"applied\":\(basic.applied),\"progress\":{\(members.joined(separator: ","))},"
-      + "\"leadtransferee\":\"\((basic.leadTransferee ?? noNode).hexadecimalName)\"}"
+      + "\"leadtransferee\":\"\((basic.leadTransferee ?? noNode).hexadecimalName)\"\(unanswered)}"
   }
 }
 

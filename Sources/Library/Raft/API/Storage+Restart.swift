@@ -6,6 +6,8 @@ extension Storage {
     // Look at the log first, because a storage may create its snapshot on demand.
     let changes: [Entry] = try confChanges(after: 0, through: applied)
     guard !changes.isEmpty, let snapshot: Snapshot = try availableSnapshot() else { return stored }
+    // The changes alone would name only some of the voters.
+    if stored.voters.isEmpty && snapshot.index > 0 { return stored }
     let mayBeCurrent: Bool = membershipSource == .unspecified && !stored.voters.isEmpty
     if mayBeCurrent && stored != snapshot.confState { return stored }
 
@@ -23,7 +25,7 @@ extension Storage {
       throw .halted(
         "the log changes the membership between the snapshot at \(snapshot.index) and applied \(applied), but the storage returns the "
           + "snapshot's membership; implement Storage.membershipSource, and return .snapshot to have those changes applied, or .applied if "
-          + "the application cancelled them")
+          + "the application rejected them")
     }
     return changer.tracker.confState
   }
@@ -32,7 +34,9 @@ extension Storage {
   ///
   /// - Throws: ``RaftError/halted(_:)`` if the log cannot bring a state machine at `applied` up to date.
   func restartIndex(applied: LogIndex) throws(RaftError) -> LogIndex {
-    let snapshot: Snapshot = try availableSnapshot() ?? Snapshot()
+    let latest: Snapshot? = try availableSnapshot()
+    if let latest { try requireEntries(after: max(applied, latest.index)) }
+    let snapshot: Snapshot = latest ?? Snapshot()
     if applied == 0 { return snapshot.index }
     let lacksEntries: Bool = applied < firstIndex() - 1
     let coveredChanges: [Entry] = try confChanges(after: applied, through: snapshot.index)
@@ -46,6 +50,15 @@ extension Storage {
           + "Config.applied to the snapshot's index")
     }
     return applied
+  }
+
+  /// Refuses a log that is compacted beyond `index`, the newest state from which the application can start.
+  private func requireEntries(after index: LogIndex) throws(RaftError) {
+    let lastCompacted: LogIndex = firstIndex() - 1
+    guard index < lastCompacted else { return }
+    throw .halted(
+      "the entries \(index + 1) to \(lastCompacted) are compacted, but no snapshot has them; if the state machine has saved them, set "
+        + "Config.applied, and otherwise remove this node from the cluster, and add it again under a new ID")
   }
 
   /// Returns the latest snapshot, or nil if a storage that creates snapshots on demand has none ready.

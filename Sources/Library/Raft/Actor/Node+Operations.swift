@@ -7,7 +7,15 @@ extension Node {
 
   /// Advances the logical clock by one tick without triggering any timeouts. Use this only while the cluster is quiesced, that is, idle and
   /// sending no heartbeats.
-  public func tickQuiesced() { change { $0.tickQuiesced() } }
+  public func tickQuiesced() {
+    change { $0.tickQuiesced() }
+    tickWaiters()
+  }
+
+  private func tickWaiters() {
+    if !waitingReads.isEmpty { tickReads() }
+    for id in commits.tick() { waitingProposals[id] = nil }
+  }
 
   /// Starts an election. With ``ReadOnlyOption/leaseBased``, it does nothing while a leader's lease may depend on this node.
   ///
@@ -60,7 +68,7 @@ extension Node {
   /// Reports that a message could not be delivered to a peer.
   public func reportUnreachable(_ id: NodeID) { change { $0.reportUnreachable(id) } }
 
-  /// Reports whether a snapshot was delivered to a peer.
+  /// Reports whether a snapshot was delivered to a peer. Without a report, the leader finds out by itself after ten election timeouts.
   public func reportSnapshot(_ id: NodeID, succeeded: Bool) { change { $0.reportSnapshot(id, succeeded: succeeded) } }
 
   /// Requests a leadership transfer. The transfer is aborted if it doesn't complete within an election timeout.
@@ -80,7 +88,7 @@ extension Node {
   /// Requests a linearizable read index, which is delivered as a ``ReadState`` with the same context. The request can be lost to a dropped
   /// message or a leader change. Use ``readIndex()`` to retry automatically.
   ///
-  /// Never reuse a context for another read, even after a restart: a delayed reply to the first read would answer the second.
+  /// A request replaces any unanswered one with the same context, and its answer is valid for both.
   ///
   /// - Throws: ``RaftError/readRefused(_:)``, ``RaftError/halted(_:)``, ``RaftError/stopped``.
   public func readIndex(context: [UInt8]) throws(RaftError) {
@@ -121,8 +129,13 @@ extension Node {
   /// The node's fast-track status.
   public var fastStatus: FastStatus { raw.fastStatus }
 
-  /// The highest index that may be compacted: the applied index, capped at the classic commit index (rule R12).
+  /// The highest index at which a snapshot may be stored; see ``RawNode/compactionIndexMax``.
   public var compactionIndexMax: LogIndex { raw.compactionIndexMax }
+
+  /// Returns the membership as of an applied index, which a snapshot at that index must carry.
+  ///
+  /// - Throws: ``RaftError/membershipUnknown(_:)`` if the application cannot have applied that index, or the log is compacted beyond it.
+  public func membership(at index: LogIndex) throws(RaftError) -> ConfState { try raw.membership(at: index) }
 
   /// The reason the node halted, or nil if it is running.
   public var haltReason: String? { raw.haltReason }

@@ -1,19 +1,13 @@
 extension Node {
   /// A proposal waiting for a leader.
-  struct WaitingProposal {
-    let id: UInt64
-    let payload: [UInt8]?
-    let propose: Proposing
-    let continuation: CheckedContinuation<Proposed, any Error>
+  enum WaitingProposal {
+    /// The caller waits for the receipts.
+    case plain(Proposing, CheckedContinuation<[ProposalReceipt], any Error>)
+    /// The caller waits for the outcome of this payload, among the ``WaitingCommits``.
+    case commit([UInt8])
   }
 
   typealias Proposing = @Sendable (inout RawNode<Store>) throws(RaftError) -> [ProposalReceipt]
-
-  /// The result of submitting a proposal: its receipts and, if the caller waits for the outcome, the number used to track the proposal.
-  struct Proposed: Sendable {
-    var receipts: [ProposalReceipt]
-    var number: UInt64 = 0
-  }
 
   /// Proposes a payload. The call waits while there is no leader or the node has been removed.
   ///
@@ -25,7 +19,7 @@ extension Node {
   ///   ``RaftError/stopped``. Throws `CancellationError` if the task is cancelled while waiting, in which case nothing was proposed.
   @discardableResult
   public func propose(_ data: [UInt8]) async throws -> ProposalReceipt {
-    try await proposeWhenLeaderKnown { node throws(RaftError) in [try node.propose(data)] }.receipts[0]
+    try await proposeWhenLeaderKnown { node throws(RaftError) in [try node.propose(data)] }[0]
   }
 
   /// Proposes several payloads at consecutive indexes. Otherwise behaves like ``propose(_:)``.
@@ -33,24 +27,24 @@ extension Node {
   /// - Throws: The same errors as ``propose(_:)``.
   @discardableResult
   public func propose(batch: [[UInt8]]) async throws -> [ProposalReceipt] {
-    try await proposeWhenLeaderKnown { node throws(RaftError) in try node.propose(batch: batch) }.receipts
+    try await proposeWhenLeaderKnown { node throws(RaftError) in try node.propose(batch: batch) }
   }
 
   /// Proposes a configuration change. Only one unapplied change is allowed at a time; the leader replaces any other with an empty entry.
   ///
-  /// - Throws: The same errors as ``propose(_:)``, or ``RaftError/confChangeRefused(_:)`` if this node is the leader and rejects the
-  ///   change. A rejection by a remote leader is not reported; the change is simply never applied.
+  /// - Throws: The same errors as ``propose(_:)``, or ``RaftError/confChangeRefused(_:)`` if this node refuses the change. A refusal
+  ///   by a remote leader is not reported; the change is simply never applied.
   @discardableResult
   public func proposeConfChange(_ change: AnyConfChange) async throws -> ProposalReceipt {
-    let receipt = try await proposeWhenLeaderKnown { node throws(RaftError) in [try node.proposeConfChange(change)] }.receipts[0]
+    let receipt = try await proposeWhenLeaderKnown { node throws(RaftError) in [try node.proposeConfChange(change)] }[0]
     if case .replaced(let refusal) = receipt { throw RaftError.confChangeRefused(refusal) }
     return receipt
   }
 
-  /// Applies a committed configuration change. Call this for every such entry, in order. To cancel a change, set its node to 0 first.
+  /// Applies a committed configuration change. Call this or ``rejectConfChange()`` for every such entry, in order.
   ///
-  /// - Throws: ``RaftError/stopped``, or ``RaftError/invalidConfChange(_:)`` if the change is invalid for the current configuration, in
-  ///   which case the application should skip it.
+  /// - Throws: ``RaftError/stopped``, or ``RaftError/invalidConfChange(_:)`` if the change is invalid for the current configuration. It
+  ///   then counts as rejected, as it does on every node.
   @discardableResult
   public func applyConfChange(_ change: AnyConfChange) throws(RaftError) -> ConfState {
     try requireRunning()
@@ -62,6 +56,13 @@ extension Node {
     return state
   }
 
+  /// Rejects the oldest committed configuration change that is still unanswered; see ``RawNode/rejectConfChange()``.
+  public func rejectConfChange() {
+    if isStopped { return }
+    raw.rejectConfChange()
+    resumeWaiters()
+  }
+
   private var isMember: Bool { raw.replica.tracker.progress.position(of: raw.replica.id) != nil }
 
   /// Whether a proposal can be handled without waiting. This is true if the node knows a leader and has not been removed, or if the node
@@ -69,56 +70,47 @@ extension Node {
   private var answersProposals: Bool { (raw.replica.leader != noNode && !isRemoved) || raw.haltReason != nil }
 
   /// Submits a proposal as soon as there is a leader.
-  ///
-  /// - Parameter payload: The payload to track, if the caller wants the outcome.
-  func proposeWhenLeaderKnown(following payload: [UInt8]? = nil, _ propose: @escaping Proposing) async throws -> Proposed {
+  private func proposeWhenLeaderKnown(_ propose: @escaping Proposing) async throws -> [ProposalReceipt] {
     try Task.checkCancellation()
     try requireRunning()
     noteLeader()
     if answersProposals && waitingProposals.isEmpty {
       defer { resumeWaiters() }
-      return try make(propose, payload)
+      return try propose(&raw)
     }
     let id = nextWaiter()
     return try await withTaskCancellationHandler {
-      try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<Proposed, any Error>) in
+      try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<[ProposalReceipt], any Error>) in
         // If the task was already cancelled, the cancellation handler may have found no waiter, so check here. A later cancellation will
         // find the waiter, because this code runs on the actor before the handler's task does.
         if Task.isCancelled { return continuation.resume(throwing: CancellationError()) }
-        waitingProposals.append(WaitingProposal(id: id, payload: payload, propose: propose, continuation: continuation))
+        waitingProposals[id] = .plain(propose, continuation)
       }
     } onCancel: {
       Task { await self.cancelProposal(id) }
     }
   }
 
-  /// Submits a proposal and starts tracking it. There is no suspension point between the two steps, so the tracker cannot miss the `Ready`
-  /// that contains the proposal's outcome.
-  private func make(_ propose: Proposing, _ payload: [UInt8]?) throws(RaftError) -> Proposed {
-    let receipts = try propose(&raw)
-    guard let payload else { return Proposed(receipts: receipts) }
-    let number = proposalTracker.follow(receipts[0], payload: payload)
-    waitingOutcomes[number] = WaitingOutcome()
-    return Proposed(receipts: receipts, number: number)
-  }
-
   private func cancelProposal(_ id: UInt64) {
-    guard let position = waitingProposals.firstIndex(where: { $0.id == id }) else { return }
-    waitingProposals.remove(at: position).continuation.resume(throwing: CancellationError())
+    if case .plain(_, let continuation)? = waitingProposals.removeValue(forKey: id) { continuation.resume(throwing: CancellationError()) }
   }
 
-  /// Submits the waiting proposals in FIFO order for as long as there is a leader.
+  /// Submits the waiting proposals, oldest first, if there is a leader.
   func resumeProposals() {
     noteLeader()
-    while !waitingProposals.isEmpty && (isStopped || answersProposals) {
-      let waiting = waitingProposals.removeFirst()
-      do throws(RaftError) {
-        try requireRunning()
-        waiting.continuation.resume(returning: try make(waiting.propose, waiting.payload))
-      } catch {
-        waiting.continuation.resume(throwing: error)
+    guard !waitingProposals.isEmpty, isStopped || answersProposals else { return }
+    for id in waitingProposals.keys.sorted() {
+      switch waitingProposals.removeValue(forKey: id) {
+      case .plain(let propose, let continuation)?: continuation.resume(with: Result { try submit(propose) })
+      case .commit(let payload)?: submitCommit(id, payload: payload)
+      case nil: break
       }
     }
+  }
+
+  private func submit(_ propose: Proposing) throws(RaftError) -> [ProposalReceipt] {
+    try requireRunning()
+    return try propose(&raw)
   }
 
   /// Clears `isRemoved` when this node learns of a new leader. The node may have been added back, so it is allowed to propose again.

@@ -75,7 +75,7 @@ extension Node {
       return nil
     }
     isReadyOutstanding = !isAsync
-    if !waitingOutcomes.isEmpty { deliverOutcomes(in: ready) }
+    commits.deliverOutcomes(in: ready)
     takeReads(from: &ready)
     return ready
   }

@@ -1,8 +1,8 @@
 extension Node {
   /// A task waiting for a read index.
   struct WaitingRead {
-    /// The number of ticks since the read index was last requested.
-    var ticks = 0
+    /// The number of ticks since the call began.
+    var ticks: UInt64 = 0
     let continuation: CheckedContinuation<LogIndex, any Error>
   }
 
@@ -19,7 +19,7 @@ extension Node {
       try await withCheckedThrowingContinuation { continuation in
         if Task.isCancelled { return continuation.resume(throwing: CancellationError()) }
         waitingReads[number] = WaitingRead(continuation: continuation)
-        raw.readIndex(context: context(of: number))
+        raw.readIndex(context: context(of: number, attempt: 0))
         resumeWaiters()
       }
     } onCancel: {
@@ -34,9 +34,9 @@ extension Node {
   /// Retries the read requests that have gone unanswered for an election timeout.
   func tickReads() {
     for (number, read) in waitingReads.sorted(by: { $0.key < $1.key }) {
-      let ticks = read.ticks + 1
-      waitingReads[number]?.ticks = ticks % config.electionTicks
-      if ticks == config.electionTicks { raw.readIndex(context: context(of: number)) }
+      waitingReads[number]?.ticks += 1
+      let timeouts = (read.ticks + 1).quotientAndRemainder(dividingBy: UInt64(config.electionTicks))
+      if timeouts.remainder == 0 { raw.readIndex(context: context(of: number, attempt: timeouts.quotient)) }
     }
     resumeWaiters()
   }
@@ -44,19 +44,18 @@ extension Node {
   /// Removes the responses to `readIndex()` calls from `ready` and resumes the callers. Responses to cancelled calls are discarded.
   func takeReads(from ready: inout Ready) {
     if ready.readStates.isEmpty { return }
-    let prefix = context(of: 0).dropLast(8)
+    let prefix = context(of: 0, attempt: 0).dropLast(16)
     ready.readStates.removeAll { state in
-      guard state.requestContext.count == prefix.count + 8, state.requestContext.starts(with: prefix) else { return false }
+      guard state.requestContext.count == prefix.count + 16, state.requestContext.starts(with: prefix) else { return false }
       let number = state.requestContext.suffix(8).reduce(0) { $0 << 8 | UInt64($1) }
       waitingReads.removeValue(forKey: number)?.continuation.resume(returning: state.index)
       return true
     }
   }
 
-  /// Returns the context for a read request. The context must be unique across nodes and restarts. Otherwise a response to an older request
-  /// could cause a stale read.
-  private func context(of number: UInt64) -> [UInt8] {
-    [config.id.value, readNonce, number].flatMap { part in
+  /// Returns the context for a read request. Each attempt has its own, so that the answer to an earlier one still counts.
+  private func context(of number: UInt64, attempt: UInt64) -> [UInt8] {
+    [readNonce, attempt, number].flatMap { part in
       (0..<8).map { UInt8(truncatingIfNeeded: part >> (56 - 8 * UInt64($0))) }
     }
   }

@@ -16,17 +16,18 @@ public actor Node<Store: Storage> {
   /// The leader last seen by `noteLeader()`, used to detect a leader change.
   var knownLeader = noNode
   var isStopped = false
-  /// Proposals waiting for a leader, oldest first.
-  var waitingProposals: [WaitingProposal] = []
+  /// Proposals waiting for a leader, keyed by waiter ID.
+  var waitingProposals: [UInt64: WaitingProposal] = [:]
   /// Tasks waiting for a `Ready`, oldest first.
   var waitingConsumers: [WaitingConsumer] = []
-  /// Tracks the proposals whose outcome a task is waiting for.
-  var proposalTracker = ProposalTracker()
-  /// Tasks waiting for a proposal's outcome, keyed by tracking number.
-  var waitingOutcomes: [UInt64: WaitingOutcome] = [:]
+  var commits = WaitingCommits()
+  /// Tasks waiting for the application to apply an index, keyed by waiter ID.
+  var waitingApplies: [UInt64: WaitingApply] = [:]
+  /// The applied index that those tasks were last compared with.
+  var knownApplied: LogIndex = 0
   /// Tasks waiting for a read index, keyed by the number in the request context.
   var waitingReads: [UInt64: WaitingRead] = [:]
-  /// Tells this node's reads from those of its earlier runs. It is not derived from ``Config/seed``, which may be the same in every run.
+  /// Tells the contexts of ``readIndex()`` from those that the application chooses.
   let readNonce: UInt64 = .random(in: 0 ... .max)
   /// A snapshot message that waits until the application has applied an older configuration change.
   var heldSnapshot: Message?
@@ -34,7 +35,8 @@ public actor Node<Store: Storage> {
 
   package var waitingProposalCount: Int { waitingProposals.count }
   package var waitingConsumerCount: Int { waitingConsumers.count }
-  package var waitingOutcomeCount: Int { waitingOutcomes.count }
+  package var waitingOutcomeCount: Int { commits.submittedCount }
+  package var waitingApplyCount: Int { waitingApplies.count }
   package var waitingReadCount: Int { waitingReads.count }
   /// Whether a `Ready` is available without waiting.
   package var hasReady: Bool { raw.haltReason == nil && raw.hasReady() }
@@ -115,7 +117,17 @@ public actor Node<Store: Storage> {
     releaseHeldSnapshot()
     resumeProposals()
     resumeConsumers()
-    if !waitingOutcomes.isEmpty || !waitingReads.isEmpty, let end { failWaiters(end) }
+    if !waitingApplies.isEmpty { resumeApplies() }
+    if let end { failWaiters(end) }
+  }
+
+  /// Throws `error` in every task that is waiting for an outcome, a read index or an applied index.
+  func failWaiters(_ error: RaftError) {
+    commits.failAll(with: error)
+    for read in waitingReads.values { read.continuation.resume(throwing: error) }
+    waitingReads = [:]
+    for apply in waitingApplies.values { apply.continuation.resume(throwing: error) }
+    waitingApplies = [:]
   }
 
   /// The terminal error, if the node has stopped or halted.

@@ -6,7 +6,7 @@ public enum RaftError: Error, Hashable, Sendable {
   case stepPeerNotFound
   /// The proposal was dropped. Reporting this lets the proposer fail fast (etcd/raft's `ErrProposalDropped`).
   case proposalDropped(ProposalRefusal)
-  /// The leader replaced the configuration change with an empty entry.
+  /// The configuration change was refused.
   case confChangeRefused(ConfChangeRefusal)
   /// The leadership transfer was rejected.
   case transferRefused(TransferRefusal)
@@ -20,6 +20,8 @@ public enum RaftError: Error, Hashable, Sendable {
   case stopped
   /// The configuration change cannot be applied to the current configuration.
   case invalidConfChange(String)
+  /// The node cannot tell the membership at the requested index.
+  case membershipUnknown(String)
   /// Bootstrap was called with no peers or with non-empty storage.
   case invalidBootstrap(String)
   /// A storage operation failed.
@@ -42,6 +44,7 @@ extension RaftError: CustomStringConvertible {
     case .halted(let reason): "raft: node stopped: \(reason)"
     case .stopped: "raft: stopped"
     case .invalidConfChange(let reason): reason
+    case .membershipUnknown(let reason): "raft: the membership is unknown: \(reason)"
     case .invalidBootstrap(let reason): reason
     case .storage(let error): error.description
     case .fastPathMismatch(let reason): "raft: \(reason)"

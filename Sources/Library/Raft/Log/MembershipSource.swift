@@ -6,6 +6,6 @@ public enum MembershipSource: Hashable, Sendable {
   /// The membership as of ``Config/applied``, as in etcd. The node uses it unchanged.
   case applied
   /// Either. A membership that differs from the snapshot's counts as ``applied``. If it equals the snapshot's although the applied entries
-  /// would change it, the node refuses to start: it cannot tell whether the application cancelled those changes.
+  /// would change it, the node refuses to start: it cannot tell whether the application rejected those changes.
   case unspecified
 }

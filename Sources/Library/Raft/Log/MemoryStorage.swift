@@ -5,7 +5,7 @@ public struct MemoryStorage: Storage, Hashable {
   /// The stored self-approved entries, in index order.
   public var slots: [Entry] { held.elements }
   /// The configuration as of ``Config/applied``, for applications that persist their own state. If this is nil, a restarted node derives it
-  /// from the snapshot and the log. An application that cancels committed changes must set it, because the log does not show that.
+  /// from the snapshot and the log. An application that rejects committed changes must set it, because the log does not show that.
   public var appliedConfState: ConfState?
   /// Whether compaction beyond the classic commit index is allowed, in violation of rule R12. Only a mutant sets this.
   package var compactsBeyondCommit = false
@@ -106,6 +106,8 @@ extension MemoryStorage {
 
   /// Stores a snapshot of the application's state at `index` as the latest snapshot. This does not compact the log.
   ///
+  /// Pass the result of ``RawNode/membership(at:)`` as `confState`. If it is nil or has no voters, the previous snapshot's is kept.
+  ///
   /// - Throws: ``StorageError/snapshotOutOfDate``, ``StorageError/unavailable`` if `index` is past the end of the log, or
   ///   ``StorageError/beyondCommit(index:commit:)``.
   @discardableResult
@@ -115,20 +117,31 @@ extension MemoryStorage {
     try requireClassicCommit(of: index)
     latest.index = index
     latest.term = try term(at: index)
-    if let confState { latest.confState = confState }
+    if let confState, !confState.voters.isEmpty { latest.confState = confState }
     latest.data = data
     return latest
   }
 
-  /// Discards the entries up to and including `index`, which must not exceed the applied index.
+  /// Discards the entries up to and including `index`, except those after the latest snapshot, which a restart or a follower would need.
   ///
   /// - Throws: ``StorageError/compacted`` if they are already compacted, ``StorageError/unavailable`` if `index` is past the end of the
   ///   log, or ``StorageError/beyondCommit(index:commit:)``.
   public mutating func compact(to index: LogIndex) throws(StorageError) {
-    let offset = log[0].index
-    if index <= offset { throw .compacted }
+    try requireCompactable(index)
+    let covered: LogIndex = min(index, latest.index)
+    if covered >= firstIndex() { try discardEntries(through: covered) }
+  }
+
+  private func requireCompactable(_ index: LogIndex) throws(StorageError) {
+    if index < firstIndex() { throw .compacted }
     if index > lastIndex() { throw .unavailable }
     try requireClassicCommit(of: index)
+  }
+
+  /// Compacts the log of a storage whose snapshots are kept elsewhere, as in a replay.
+  package mutating func discardEntries(through index: LogIndex) throws(StorageError) {
+    try requireCompactable(index)
+    let offset = log[0].index
     let position = Int(index - offset)
     let term = log[position].term
     log.removeFirst(position)

@@ -19,8 +19,8 @@ public struct SnapshotDrafts: Hashable, Sendable {
   /// Whether no draft snapshot is waiting to be written to storage.
   public var isEmpty: Bool { states.isEmpty }
 
-  /// Holds a copy of the application's state at `index` until it can be published. `members` must be the configuration at that index, as
-  /// returned by the latest call to ``RawNode/applyConfChange(_:)``.
+  /// Holds a copy of the application's state at `index` until it can be published. Get `members` from
+  /// ``RawNode/membership(at:)``.
   public mutating func keep(_ data: [UInt8], at index: LogIndex, members: ConfState) {
     if let last = states.last, last.index >= index { return }
     if states.count > 1 { states.removeLast() }
@@ -40,7 +40,10 @@ public struct SnapshotDrafts: Hashable, Sendable {
     let commit = try storage.initialState().hardState.commit
     guard let position = states.lastIndex(where: { $0.index <= min(commit, storage.lastIndex()) }) else { return nil }
     var snapshot = states[position]
-    let isNewer = snapshot.index > (try storage.snapshot().index)
+    let latest: Snapshot = try storage.snapshot()
+    let isNewer = snapshot.index > latest.index
+    // An application that tracks the membership by its changes knows none until the first one.
+    if snapshot.confState.voters.isEmpty { snapshot.confState = latest.confState }
     if isNewer { snapshot.term = try storage.term(at: snapshot.index) }
     states.removeFirst(position + 1)
     return isNewer ? snapshot : nil

@@ -16,7 +16,7 @@ extension Replica {
       note(.warning, "\(name) is unpromotable and can not campaign")
       return
     }
-    if mustApplyChangeBeforeCampaign {
+    if mustApplyChangeBeforeCampaign && !hasOnlyFoundingChanges {
       note(.warning, "\(name) cannot campaign at term \(term) since there are still pending configuration changes to apply")
       return
     }

@@ -10,6 +10,7 @@ extension Replica {
       durableTerm = lastTerm
       vote = noNode
     }
+    try commitCompleteBootstrap()
     if !config.disableConfChangeValidation { try commitSupersededConfChanges() }
   }
 

@@ -156,6 +156,7 @@ extension Replica {
       .debug,
       "\(name) received MsgAppResp(rejected, hint: (index \(message.rejectHint), term \(message.logTerm))) from \(from) "
         + "for index \(message.index)")
+    if rejectsAcknowledgedIndex(message, position) { return }
     var hint = message.rejectHint
     if message.logTerm > 0 { hint = log.conflictByTerm(at: hint, term: message.logTerm).index }
     if broken.contains(.staleRefusalsHeeded) { tracker.progress[at: position].becomeProbe() }

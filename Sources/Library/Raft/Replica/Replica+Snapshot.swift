@@ -28,6 +28,11 @@ extension Replica {
       haltWithoutSnapshot(for: position)
       return false
     }
+    if let flaw: String = flaw(of: snapshot), !config.rules.legacy.sendsUnusableSnapshots {
+      tracker.progress[at: position].messageAppendFlowPaused = true
+      if requestSnapshot(newerThan: snapshot, for: to, &leadership) { note(.error, "\(name) needs a new snapshot: the latest \(flaw)") }
+      return false
+    }
     if !config.rules.legacy.etcd.sendsOutgrownSnapshots && !snapshot.confState.names(to) {
       guard sendsSnapshotsToNewcomers else {
         withhold(snapshot, from: position, &leadership)
@@ -38,6 +43,12 @@ extension Replica {
     }
     startSending(snapshot, to: position)
     return true
+  }
+
+  /// Why no follower could catch up from `snapshot`, or nil.
+  private func flaw(of snapshot: Snapshot) -> String? {
+    if snapshot.confState.voters.isEmpty { return "names no voters" }
+    return snapshot.index + 1 < log.firstIndex ? "ends at index \(snapshot.index), but the log begins at \(log.firstIndex)" : nil
   }
 
   /// Whether a member gets the latest snapshot even if it joined after that was taken (rule E9.2).

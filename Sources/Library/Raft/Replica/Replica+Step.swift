@@ -5,6 +5,7 @@ extension Replica {
   /// - Throws: ``RaftError`` if the message is rejected. The state is unchanged, except that a higher term may have been adopted.
   mutating func step(_ message: Message) throws(RaftError) {
     if let haltReason { throw .halted(haltReason) }
+    if message.kind == .heartbeat { try haltIfStateIsLost(message) }
     trace(receiving: message)
     if message.term > term {
       // Rule E6.2: a copy's term would make a proposer forget the only leader to which it can hand a proposal.

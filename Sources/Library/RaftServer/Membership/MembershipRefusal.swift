@@ -28,11 +28,10 @@
       Message(kind: .readIndexResponse, to: origin, from: leader, entries: [Entry(data: request.bytes + [reason.code] + description.utf8)])
     }
 
-    /// Extracts the refusal from a read response. Returns nil for an ordinary read response, which carries only a request ID.
+    /// Extracts the refusal from a read response. Returns nil for an ordinary read response, which has the leader's term.
     static func unwrap(_ message: Message) -> (request: RequestID, refusal: MembershipRefusal)? {
-      guard message.kind == .readIndexResponse, let data: [UInt8] = message.entries.first?.data, data.count > RequestID.byteCount,
-        let request = RequestID(prefixOf: data)
-      else { return nil }
+      guard message.kind == .readIndexResponse, message.term == 0, let data: [UInt8] = message.entries.first?.data else { return nil }
+      guard data.count > RequestID.byteCount, let request = RequestID(prefixOf: data) else { return nil }
       let text = String(decoding: data[(RequestID.byteCount + 1)...], as: UTF8.self)
       return (request, MembershipRefusal(reason: Reason(code: data[RequestID.byteCount]), description: text))
     }

@@ -165,7 +165,10 @@ extension Cluster {
   /// If the node has halted, reports that to the safety checkers.
   mutating func noteHalt(at position: Int) {
     guard let halted = inspect(position, { $0.haltReason }), let reason = halted else { return }
-    check(.halted(nodes[position].id, reason: withNodeNames(reason)))
+    let id: NodeID = nodes[position].id
+    // A node whose disk has lost data is right to halt (rule D6).
+    if !Legacy(release: settings.rules).overlooksLostState && diskFaults.contains(where: { $0.node == id }) { return }
+    check(.halted(id, reason: withNodeNames(reason)))
   }
 }
 

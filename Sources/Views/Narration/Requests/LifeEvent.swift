@@ -130,7 +130,7 @@ extension Fact {
 extension ConfChangeRefusal {
   fileprivate var words: String {
     switch self {
-    case .changePending: "an earlier change may be pending"
+    case .changePending, .changeUnanswered: "an earlier change may be pending"
     case .jointConfiguration: "the membership is still joint"
     case .notJoint: "the membership is not joint"
     case .noopUncommitted: "its no-op is not committed"

@@ -124,9 +124,10 @@ import Testing
     try cluster[3].step(answer)
     #expect(cluster[3].replica.log.lastIndex == 5 && cluster[3].replica.log.lastPosition.term == 2)
     // A heartbeat may repeat the commit index that the node already knows, even though that index is beyond the end of its log. A heartbeat
-    // with a higher commit index is rejected.
+    // with a higher commit index halts the node.
     try cluster.receive(.heartbeat, from: 1, to: 3, term: 2) { $0.commit = 6 }
-    #expect(throws: RaftError.self) { try cluster.receive(.heartbeat, from: 1, to: 3, term: 2) { $0.commit = 7 } }
+    var copy = cluster[3]
+    #expect(throws: RaftError.self) { try copy.step(Message(kind: .heartbeat, to: 3, from: 1, term: 2, commit: 7)) }
     // The node recovers once the snapshot is persisted.
     answer.index = 0
     answer.snapshot = write.snapshot

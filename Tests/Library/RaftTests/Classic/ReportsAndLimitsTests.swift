@@ -97,11 +97,13 @@ import Testing
     #expect(node.basicStatus.softState == SoftState(leader: nil, role: .follower))
     let ready = node.ready()
     #expect(ready.hardState == HardState(term: 1, commit: 3) && ready.mustSync)
-    #expect(ready.entries == ready.committedEntries && ready.entries.map(\.term) == [1, 1, 1])
-    // Each encoded configuration change includes its kind and node ID. The change's own ID is unset, so it is omitted.
-    #expect(ready.entries.map(\.data) == [[0x10, 0, 0x18, 3, 0x22, 1, 7], [0x10, 0, 0x18, 0xac, 0x02], [0x10, 0, 0x18, 3]])
+    #expect(ready.entries.map(\.term) == [1, 1, 1])
+    // Each encoded configuration change includes its kind and node ID. Only the last has an ID of its own (rule D7).
+    #expect(ready.entries.map(\.data) == [[0x10, 0, 0x18, 3, 0x22, 1, 7], [0x10, 0, 0x18, 0xac, 0x02], [0x08, 3, 0x10, 0, 0x18, 3]])
     try node.storage.write(ready.storageWrite)
-    for entry in ready.committedEntries { try node.applyConfChange(try #require(try entry.confChange())) }
+    node.advance()
+    #expect(node.ready().committedEntries == ready.entries)
+    for entry in ready.entries { try node.applyConfChange(try #require(try entry.confChange())) }
     node.advance()
     #expect(node.status.config.voters.incoming.voters.ids == [3, 300] && !node.hasReady())
     try node.campaign()

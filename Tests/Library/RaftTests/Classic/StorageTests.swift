@@ -13,6 +13,7 @@ import Testing
 
   private func compacted(to index: LogIndex) throws -> MemoryStorage {
     var storage = try storage()
+    try storage.createSnapshot(at: 5, confState: nil, data: [])
     try storage.compact(to: index)
     return storage
   }

@@ -151,7 +151,7 @@ func snapshotOvertakesChange(_ start: StartingPoint) throws -> Verdict {
   return (own == leader, "100 ticks later node 3 has the voters \(own), and the leader \(leader)")
 }
 
-/// The application advances past a membership change, and passes it to the node later or never.
+/// The application advances past a membership change, and passes it to the node later.
 func changeAppliedLate(_ start: StartingPoint) throws -> Verdict {
   let net = try Net(start, voters: 1, extra: 1)
   try net.change([(.addNode, 2)])
@@ -163,11 +163,9 @@ func changeAppliedLate(_ start: StartingPoint) throws -> Verdict {
     net.nodes[1]!.advance()
   }
   var skipping = net.nodes[1]!
-  guard case .replaced(.changePending) = try skipping.proposeConfChange(.v1(ConfChange(kind: .addNode, node: 3))) else {
+  if (try? skipping.proposeConfChange(.v1(ConfChange(kind: .addNode, node: 3)))) != nil {
     return (false, "the leader accepts a second change")
   }
-  for _ in 0..<1000 { skipping.tick() }
-  guard skipping.haltReason?.contains("never passed to applyConfChange") == true else { return (false, "a skipped change goes unnoticed") }
   try net.nodes[1]!.applyConfChange(late!)
   return try net.verdictOnProgress(at: [2])
 }

@@ -14,7 +14,7 @@ import Testing
 
   @Test("A write of the term alone is synced, and releases the entries") func termAlone() throws {
     var disk = try follower()
-    try disk.step(Message(kind: .heartbeat, from: 3, term: 3, commit: 1))
+    try disk.step(Message(kind: .append, from: 3, term: 3, logTerm: 1, index: 1, commit: 1))
     #expect(disk.node.basicStatus.applied == 0)
     #expect(disk.queue.map(\.mustSync) == [true])
     try disk.writeOne()
@@ -24,7 +24,7 @@ import Testing
   @Test("The write of an earlier term releases nothing") func earlierTerm() throws {
     var disk = try follower()
     try disk.step(Message(kind: .heartbeat, from: 1, term: 2))
-    try disk.step(Message(kind: .heartbeat, from: 3, term: 3, commit: 1))
+    try disk.step(Message(kind: .append, from: 3, term: 3, logTerm: 1, index: 1, commit: 1))
     try disk.writeOne()
     #expect(disk.node.basicStatus.applied == 0)
     try disk.writeOne()
@@ -45,7 +45,7 @@ import Testing
     let start = node.ready()
     try node.storage.write(start.storageWrite)
     node.advance()
-    try node.step(Message(kind: .heartbeat, to: 2, from: 3, term: 3, commit: 1, fastPath: true))
+    try node.step(Message(kind: .append, to: 2, from: 3, term: 3, logTerm: 1, index: 1, commit: 1, fastPath: true))
     let ready = node.ready()
     #expect(ready.committedEntries.isEmpty)
     #expect(ready.hardState?.term == 3)

@@ -1,3 +1,4 @@
+import Foundation
 import Raft
 import Testing
 
@@ -104,6 +105,79 @@ import Testing
     #expect(try await second.value == .unknown)
   }
 
+  @Test("The time of a call includes its wait for a leader", arguments: [false, true]) func leaderless(isQuiesced: Bool) async throws {
+    let node = try node()
+    func tick() async { if isQuiesced { await node.tickQuiesced() } else { await node.tick() } }
+    let never = Task { try await node.commit([7], ticksMax: 2) }
+    let late = Task { try await node.commit([8], ticksMax: 3) }
+    await wait { await node.waitingProposalCount == 2 }
+    for _ in 0..<2 { await tick() }
+    try #require(await node.waitingProposalCount == 1)
+    #expect(try await never.value == .lost)
+    try await node.step(Message(kind: .heartbeat, to: 1, from: 2, term: 2))
+    #expect(try await drain(node).filter { $0.kind == .propose }.map(\.entries[0].data) == [[8]])
+    await tick()
+    try #require(await node.waitingOutcomeCount == 0)
+    #expect(try await late.value == .unknown)
+  }
+
+  @Test("A call at a removed node ends in time") func removed() async throws {
+    let node = try node()
+    try await node.step(Message(kind: .heartbeat, to: 1, from: 2, term: 2))
+    try await node.applyConfChange(.v1(ConfChange(kind: .removeNode, node: 1)))
+    let outcome = Task { try await node.commit([7], ticksMax: 1) }
+    await wait { await node.waitingProposalCount == 1 }
+    await node.tick()
+    try #require(await node.waitingProposalCount == 0)
+    #expect(try await outcome.value == .lost)
+  }
+
+  @Test("Thousands of calls that time out together take linear time") func manyTimeouts() async throws {
+    let node = try node()
+    try await node.step(Message(kind: .heartbeat, to: 1, from: 2, term: 2))
+    let outcomes = (0..<4000).map { _ in Task { try await node.commit([7], ticksMax: 1) } }
+    await wait { await node.waitingOutcomeCount == outcomes.count }
+    func costs(_ node: isolated Node<MemoryStorage>) throws -> (proposing: Int, tick: Int) {
+      var other = try Pond(fast: false)[2].node
+      let proposing = try threadNanoseconds { for _ in outcomes { try other.propose([7]) } }
+      return (proposing, threadNanoseconds { node.tick() })
+    }
+    let (proposing, tick) = try await costs(node)
+    #expect(tick < 50 * proposing)
+    for outcome in outcomes { #expect(try await outcome.value == .unknown) }
+  }
+
+  /// The CPU time of `body`, which other tests do not affect.
+  private func threadNanoseconds(_ body: () throws -> Void) rethrows -> Int {
+    func now() -> Int {
+      var time = timespec()
+      clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time)
+      return time.tv_sec * 1_000_000_000 + time.tv_nsec
+    }
+    let start = now()
+    try body()
+    return now() - start
+  }
+
+  @Test("A caller can wait until an index is applied") func applied() async throws {
+    let node = try node()
+    try await node.waitUntilApplied(1)
+    let waits = [2, 3, 3].map { (index: LogIndex) in Task { try await node.waitUntilApplied(index) } }
+    await wait { await node.waitingApplyCount == 3 }
+    let entries = [Entry(term: 2, index: 2, data: [7])]
+    try await node.step(Message(kind: .append, to: 1, from: 2, term: 2, logTerm: 1, index: 1, entries: entries, commit: 2))
+    try await node.persist(try #require(try await node.nextReady()))
+    await node.advance()
+    #expect(try await node.nextReady()?.committedEntries == entries)
+    #expect(await node.waitingApplyCount == 3)
+    await node.advance()
+    try await waits[0].value
+    waits[1].cancel()
+    await #expect(throws: CancellationError.self) { try await waits[1].value }
+    await node.stop()
+    await #expect(throws: RaftError.stopped) { try await waits[2].value }
+  }
+
   @Test("Waiting callers get an error when the node stops or their task is cancelled") func ended() async throws {
     let node = try node()
     try await node.step(Message(kind: .heartbeat, to: 1, from: 2, term: 2))
@@ -135,7 +209,7 @@ import Testing
     await #expect(throws: RaftError.stopped) { try await outcome.value }
   }
 
-  @Test("A read is retried after an election timeout, and its response does not appear in a Ready") func read() async throws {
+  @Test("A read is retried after an election timeout, the first response still counts, and no Ready has it") func read() async throws {
     let node = try node()
     try await node.step(Message(kind: .heartbeat, to: 1, from: 2, term: 2))
     let index = Task { try await node.readIndex() }
@@ -146,8 +220,8 @@ import Testing
     #expect(try await drain(node).allSatisfy { $0.kind != .readIndex })
     await node.tick()
     let again = try await drain(node).filter { $0.kind == .readIndex }
-    #expect(first.count == 1 && again.map(\.entries) == first.map(\.entries))
-    try await node.step(Message(kind: .readIndexResponse, to: 1, from: 2, term: 2, index: 9, entries: again[0].entries))
+    #expect(first.count == 1 && again.count == 1)
+    try await node.step(Message(kind: .readIndexResponse, to: 1, from: 2, term: 2, index: 9, entries: first[0].entries))
     #expect(try await node.nextReady()?.readStates == [])
     #expect(try await index.value == 9)
   }
@@ -215,6 +289,15 @@ import Testing
     ready = Ready()
     ready.snapshot = Snapshot(index: 9, term: 2)
     #expect(outcomes(&follower, ready) == ["1 unknown"])
+  }
+
+  @Test("A forgotten proposal has no outcome") func forgotten() {
+    var follower = ProposalTracker(ticksMax: 1)
+    for index: LogIndex in 1...9 { _ = follower.follow(.appended(index: index, term: 2, content: .none), payload: [1]) }
+    for number: UInt64 in [1, 3, 10] { follower.forget(number) }
+    _ = follower.follow(.forwarded(leader: 2, number: 1), payload: [1])
+    #expect(outcomes(&follower, Self.ready(Entry(term: 2, index: 1), Entry(term: 2, index: 2))) == ["2 committed(2)"])
+    #expect(follower.tick().map(\.0) == Array(4...10))
   }
 
   @Test("A batch gets receipts with consecutive indexes") func batch() throws {

@@ -40,7 +40,7 @@ import Testing
     let node = try single()
     var readies = node.readies.makeAsyncIterator()
     let first = try #require(try await readies.next())
-    #expect(first.committedEntries.map(\.kind) == [.confChange])
+    #expect(first.entries.map(\.kind) == [.confChange])
     #expect(first.hardState == HardState(term: 1, commit: 1))
     try await processReady(first, node)
     try await node.campaign()
@@ -82,7 +82,7 @@ import Testing
   func proposalWaits() async throws {
     let node = try single()
     var readies = node.readies.makeAsyncIterator()
-    try await processReady(try #require(try await readies.next()), node)
+    for _ in 1...2 { try await processReady(try #require(try await readies.next()), node) }
     let first = Task { try await node.propose([1]) }
     await wait { await node.waitingProposalCount == 1 }
     let second = Task { try await node.propose(batch: [[2], [3]]) }
@@ -130,7 +130,7 @@ import Testing
   func oneReadyAtATime() async throws {
     let node = try single()
     var readies = node.readies.makeAsyncIterator()
-    try await processReady(try #require(try await readies.next()), node)
+    for _ in 1...2 { try await processReady(try #require(try await readies.next()), node) }
     try await node.campaign()
     let ready = try #require(try await readies.next())
     try await node.persist(ready)
@@ -152,7 +152,7 @@ import Testing
     let node = try single()
     await node.advance()
     var readies = node.readies.makeAsyncIterator()
-    try await processReady(try #require(try await readies.next()), node)
+    for _ in 1...2 { try await processReady(try #require(try await readies.next()), node) }
     await node.advance()
     #expect(await node.basicStatus.applied == 1)
   }
@@ -186,7 +186,7 @@ import Testing
   func stop() async throws {
     let node = try single()
     var readies = node.readies.makeAsyncIterator()
-    try await processReady(try #require(try await readies.next()), node)
+    for _ in 1...2 { try await processReady(try #require(try await readies.next()), node) }
     let consumer = Task {
       for try await _ in node.readies { Issue.record("unexpected Ready") }
     }
@@ -210,7 +210,7 @@ import Testing
   func consumerCancelled() async throws {
     let node = try single()
     var readies = node.readies.makeAsyncIterator()
-    try await processReady(try #require(try await readies.next()), node)
+    for _ in 1...2 { try await processReady(try #require(try await readies.next()), node) }
     let consumer = Task {
       for try await _ in node.readies { Issue.record("unexpected Ready") }
     }

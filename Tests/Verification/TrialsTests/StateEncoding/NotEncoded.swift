@@ -19,6 +19,7 @@ enum NotEncoded {
     "Replica.tracker.inflightMessagesMax": setting, "Replica.tracker.inflightBytesMax": setting,
     "RawNode<MemoryStorage>.isAsync": setting, "RawNode<MemoryStorage>.slotCheck": "inactive in simulated nodes",
     "RawNode<MemoryStorage>.checksStoredLog": setting, "Replica.durableTerm": "the term on the disk",
+    "RawNode<MemoryStorage>.books": "simulated nodes have none",
     "RaftLog.applyingSizeMax": setting, "RaftLog.lastWritten": "a cache of the storage",
     "RaftLog.storage": "a box; the storage in it is compared by itself", "Unstable.termBefore": "follows from what is stored",
     "SelfApprovedSlots.keepsFormer": setting, "SelfApprovedSlots.writeCountLast": room,

@@ -3,6 +3,7 @@ enum NotInNodeFingerprint {
   static let reasons = [
     "raft.isAsync": setting, "raft.replica.broken": setting, "raft.slotCheck": "inactive in a search",
     "raft.checksStoredLog": setting, "raft.replica.durableTerm": "the term on the disk",
+    "raft.books": "a node of a search has none",
     "raft.previousSoftState": settled, "raft.previousHardState": settled, "raft.stepsOnAdvance": settled,
     "raft.replica.messages": settled, "raft.replica.messagesAfterAppend": settled,
     "raft.replica.readStates": settled, "raft.replica.fastOutcomes": settled,

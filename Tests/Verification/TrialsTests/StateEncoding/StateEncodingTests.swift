@@ -78,6 +78,16 @@ struct StateEncodingTests {
     return node
   }
 
+  /// A node that has delivered a membership change, which a simulated node applies within the same event.
+  private static func nodeWithAwaitedChange() throws -> RawNode<MemoryStorage> {
+    var node = try RawNode(config: Config.published(id: 1), storage: MemoryStorage())
+    try node.bootstrap(peers: [Peer(id: 1)])
+    try node.storage.write(node.ready().storageWrite)
+    node.advance()
+    _ = node.ready()
+    return node
+  }
+
   /// A leader that has appended a forwarded proposal, whose place a simulated leader never remembers.
   private static func leaderWithForwardedProposal() throws -> Leadership {
     var storage = MemoryStorage()
@@ -121,6 +131,7 @@ struct StateEncodingTests {
     values.search(try leaseholder())
     values.search(try leaderWithForwardedProposal())
     values.search(try nodeWithOutstandingWrite())
+    values.search(try nodeWithAwaitedChange())
     for state in try directStates() + moveStates() { values.search(state) }
     for cluster in try intermediateStates() { values.search(cluster) }
     for cluster in randomStates { values.search(cluster) }

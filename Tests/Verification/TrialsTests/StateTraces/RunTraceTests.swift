@@ -63,7 +63,7 @@ import Trials
     let start = ["InitState", "ApplyConfChange", "BecomeFollower", "BecomeFollower"] + Array(repeating: "ApplyConfChange", count: 3)
     for node in ["1", "2", "3"] {
       let own = events.filter { $0.nid == node }
-      #expect(own.map(\.name) == start + ["Ready"] + Array(repeating: "ApplyConfChange", count: 3))
+      #expect(own.map(\.name) == start + ["Ready", "Ready"] + Array(repeating: "ApplyConfChange", count: 3))
       #expect(own.prefix(7).map(\.log) == [0, 0, 0, 0, 3, 3, 3])
       #expect(own[6].prop?.cc?.newconf == ["1", "2", "3"])
       #expect(own.last?.state == TracedEvent.State(term: 1, vote: "0", commit: 3))

@@ -60,7 +60,7 @@ import Trials
   func electionAndProposal() throws {
     var cluster = try TracedCluster(3)
     let start = ["InitState", "ApplyConfChange", "BecomeFollower", "BecomeFollower"] + Array(repeating: "ApplyConfChange", count: 3)
-    let applied = ["Ready"] + Array(repeating: "ApplyConfChange", count: 3)
+    let applied = ["Ready", "Ready"] + Array(repeating: "ApplyConfChange", count: 3)
     for id in NodeID(1)...3 { #expect(cluster.names(id) == start + applied) }
     let before = cluster.names().count
 

@@ -142,6 +142,7 @@ extension Transition {
         record.facts.last { if case .decision(id, .confChangeApplied) = $0 { true } else { false } } == .decision(id, decision)
       return !isLast || now(id) { $0.tracker.confState == state }
     case .confChangeRefused(.changePending(let index, let applied)): return applied < index && was(id) { $0.log.applied == applied }
+    case .confChangeRefused(.changeUnanswered(let index)): return was(id) { $0.log.applied < index }
     case .confChangeRefused(.jointConfiguration): return was(id) { $0.tracker.config.voters.isJoint }
     case .confChangeRefused(.notJoint): return was(id) { !$0.tracker.config.voters.isJoint }
     case .confChangeRefused(.noopUncommitted): return was(id) { $0.log.committed < $0.leadership?.fast.noop ?? 0 }

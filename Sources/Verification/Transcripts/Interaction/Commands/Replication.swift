@@ -24,7 +24,7 @@ extension InteractionEnvironment {
     let position = try firstPosition(directive)
     guard directive.arguments.count >= 2 else { throw .malformed(directive.error("expected a node and an index")) }
     let index = try reportingErrors { () throws(GoNumber.Problem) in try GoNumber.unsigned(directive.arguments[1].key) }
-    try reportingErrors { () throws(StorageError) in try nodes[position].raft.storage.memory.compact(to: index) }
+    try reportingErrors { () throws(StorageError) in try nodes[position].raft.storage.memory.discardEntries(through: index) }
     try showLog(position)
   }
 

@@ -8,6 +8,7 @@ extension EventWording {
       switch reason {
       case .changePending(let index, let applied):
         "an earlier change may still be pending, since it has applied index \(applied) but not yet index \(index)"
+      case .changeUnanswered(let index): "it has not applied the change at index \(index) yet"
       case .jointConfiguration: "it has to leave the joint configuration first"
       case .notJoint: "the configuration is not joint, so there is nothing to leave"
       case .noopUncommitted: "it has not committed its own no-op yet"

@@ -1,0 +1,19 @@
+/// The membership at each index that the application has been given. The node's own may be newer, because it takes a snapshot's at once.
+struct MembershipsByIndex: Sendable {
+  private struct Record: Sendable {
+    let firstIndex: LogIndex
+    let members: ConfState
+  }
+
+  /// Oldest first.
+  private var records: [Record]
+
+  init(_ members: ConfState, from index: LogIndex) { records = [Record(firstIndex: index, members: members)] }
+
+  func members(at index: LogIndex) -> ConfState? { records.last { $0.firstIndex <= index }?.members }
+
+  mutating func add(_ members: ConfState, from index: LogIndex) { records.append(Record(firstIndex: index, members: members)) }
+
+  /// Forgets the memberships that were replaced at or before `index`.
+  mutating func forget(before index: LogIndex) { records.removeFirst(records.lastIndex { $0.firstIndex <= index } ?? 0) }
+}

@@ -1,0 +1,31 @@
+/// Rule D7: a founder may crash at any point of its first `Ready`.
+extension Replica {
+  /// The entries of a bootstrap: one membership change for each founder.
+  ///
+  /// If the entries may be stored without the hard state that commits them, the last change has its index as its ID. That tells a complete
+  /// list from one that a crash has cut short, whose nodes would found a smaller cluster.
+  func foundingEntries(of peers: [Peer]) -> [Entry] {
+    let marksLast: Bool = !config.rules.legacy.foundsInOneReady && writesSnapshotAlone
+    return peers.enumerated().map { position, peer in
+      let index = LogIndex(position + 1)
+      let isMarked: Bool = marksLast && position == peers.count - 1
+      let change = AnyConfChange.v1(ConfChange(id: isMarked ? index : 0, kind: .addNode, node: peer.id, context: peer.context)).encoded()
+      return Entry(term: 1, index: index, kind: change.kind, insertedBy: fastPath ? .leader : .unknown, data: change.data)
+    }
+  }
+
+  /// Commits a complete bootstrap that was stored without its hard state.
+  mutating func commitCompleteBootstrap() throws(RaftError) {
+    guard !config.rules.legacy.foundsInOneReady, log.committed == 0, log.lastPosition.term == 1 else { return }
+    guard case .v1(let last)? = try? log.entry(at: log.lastIndex)?.confChange(), last.id == log.lastIndex else { return }
+    let changes: [Entry] = try log.storage.confChanges(after: 0, through: log.lastIndex)
+    if LogIndex(changes.count) == log.lastIndex { log.commit(to: log.lastIndex) }
+  }
+
+  /// Whether the log is a stored bootstrap, whose changes are already in effect. As in etcd/raft, such a node can campaign after its first
+  /// `Ready`, although only the second delivers those changes.
+  var hasOnlyFoundingChanges: Bool {
+    guard !config.rules.legacy.foundsInOneReady, !config.asyncStorageWrites, term == 1, durableTerm == 1 else { return false }
+    return LogIndex(tracker.voterNodes.count) == log.lastIndex && log.entry(at: 1)?.kind.isConfChange == true
+  }
+}
