@@ -10,6 +10,14 @@ import Trials
     }
   }
 
+  @Test(
+    "With the rules of 0.11, a harsh run finds their faults",
+    arguments: [(2, "its disk is lost"), (56, "the log is older")] as [(UInt64, String)])
+  func harsh(seed: UInt64, problem: String) {
+    #expect(EtcdLoopTrial.problem(seed: seed, fastPath: false, eventCount: 1000, release: .release11)?.contains(problem) == true)
+    #expect(EtcdLoopTrial.problem(seed: seed, fastPath: false, eventCount: 1000) == nil)
+  }
+
   @Test("A node of 0.10 is driven as its manual says, which keeps a snapshot from overtaking a change") func formerNode() {
     #expect(EtcdLoopTrial.problem(seed: 7_120_021, fastPath: true, eventCount: 1000) == nil)
   }

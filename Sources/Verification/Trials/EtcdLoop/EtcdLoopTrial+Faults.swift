@@ -6,14 +6,18 @@ extension EtcdLoopTrial {
     let changesMembers: Bool = dice.happens(percent: 50)
     var slowDisk: Int?
     var slowMachine: Int?
+    // The network may repeat these much later.
+    var oldRequests: [Message] = []
     for _ in 0..<eventCount {
       let position: Int = dice.draw(below: nodes.count)
       switch dice.draw(below: 100) {
       case 0..<20: for node in nodes.indices { nodes[node].raw?.tick() }
-      case 20..<35: write(at: position)
-      case 35..<40: read(at: position)
+      case 20..<28: write(at: position)
+      // A leader cannot recognize the repeats of a node that numbers nothing, or that has been added again.
+      case 28..<35: write(at: position, isUnique: isHarsh && isUpgraded(position) && !changesMembers)
+      case 35..<40: nodes[position].read(record)
       case 40..<45: if changesMembers { proposeChange(at: position) }
-      case 45..<48: nodes[position].draftSnapshot()
+      case 45..<48: try nodes[position].draftSnapshot()
       case 48..<52: slowDisk = dice.happens(percent: 50) ? position : nil
       case 52..<54: slowMachine = dice.happens(percent: 50) ? position : nil
       case 54..<56: isolated = (0..<dice.draw(below: 3)).map { _ in randomID() }
@@ -23,9 +27,12 @@ extension EtcdLoopTrial {
       case 75:
         let successor: NodeID = randomID()
         nodes[position].raw?.transferLeader(to: successor)
+      case 76: if isHarsh && isUpgraded(position) { try nodes[position].startWithoutDisk(founders: peers) }
+      case 77..<80: if !oldRequests.isEmpty { try deliver(dice.pick(from: oldRequests)) }
       default: break
       }
-      deliverSome()
+      if isHarsh { oldRequests += network.filter { $0.kind == .propose || $0.kind == .readIndexResponse } }
+      try deliverSome()
       for node in nodes.indices { try workSome(at: node, writes: node != slowDisk, applies: node != slowMachine) }
     }
   }
@@ -42,24 +49,19 @@ extension EtcdLoopTrial {
   }
 
   /// Delivers most messages, and delays, loses or duplicates the others.
-  private mutating func deliverSome() {
+  private mutating func deliverSome() throws(LoopFailure) {
     let messages: [Message] = network
     network = []
     for message in messages {
       switch dice.draw(below: 100) {
       case 0..<15: network.append(message)
-      case 15..<19: deliver(message, isLost: true)
+      case 15..<19: try deliver(message, isLost: true)
       case 19..<21:
         network.append(message)
-        deliver(message)
-      default: deliver(message)
+        try deliver(message)
+      default: try deliver(message)
       }
     }
-  }
-
-  private mutating func read(at position: Int) {
-    let context: [UInt8] = nodes[position].clients.beginRead(at: nodes[position].config.id, record)
-    nodes[position].raw?.readIndex(context: context)
   }
 
   private mutating func proposeChange(at position: Int) {
@@ -67,7 +69,7 @@ extension EtcdLoopTrial {
     let changes: [ConfChangeSingle] = (0...dice.draw(below: 2)).map { _ in
       ConfChangeSingle(kind: dice.pick(from: kinds), node: randomID())
     }
-    let context: [UInt8] = dice.happens(percent: 10) ? LoopNode.cancellation : []
+    let context: [UInt8] = dice.happens(percent: 10) ? LoopNode.rejection : []
     _ = try? nodes[position].raw?.proposeConfChange(.v2(ConfChangeV2(changes: changes, context: context)))
     hasChangedMembers = true
   }

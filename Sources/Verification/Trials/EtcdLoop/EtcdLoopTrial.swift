@@ -3,7 +3,7 @@ import Raft
 /// A random run of the library's default settings on its public API, in a loop that takes the liberties of etcd/raft's README.
 ///
 /// Some runs start with the rules of release 0.10's plain settings and upgrade each node when it restarts. Some have a transport that
-/// carries only the fields that those rules need.
+/// carries only the fields that those rules need, and some write asynchronously.
 package struct EtcdLoopTrial {
   static let nodeCount: Int = 5
 
@@ -13,11 +13,15 @@ package struct EtcdLoopTrial {
   var record = LoopRecord()
   /// The nodes that hear from nobody, and that nobody hears.
   var isolated: [NodeID] = []
-  let habits: LoopHabits
+  private var habits: LoopHabits
+  /// Whether the run goes beyond the README: asynchronous writes, crashes while founding, lost disks and the application's mistakes.
+  let isHarsh: Bool
   /// The settings of an upgraded node, apart from its ID.
   private var config = Config(id: 1)
   let hasNarrowTransport: Bool
   var hasChangedMembers: Bool = false
+  /// The peers of the bootstrap. Empty if a snapshot has founded the cluster.
+  private(set) var peers: [Peer] = []
 
   /// Returns what went wrong, or nil.
   ///
@@ -36,6 +40,8 @@ package struct EtcdLoopTrial {
   private init(seed: UInt64, fastPath: Bool, release: Release) throws {
     dice = LoopDice(seed: seed)
     habits = LoopHabits(drawnWith: &dice, fastPath: fastPath)
+    // The rules of 0.10 would fail nearly every harsh run, and so hide their rarer faults.
+    isHarsh = seed.isMultiple(of: 2) && release > .release10
     hasNarrowTransport = dice.happens(percent: 15)
     let startsUpgraded: Bool = dice.happens(percent: 85)
     config.rules.legacy.release = release
@@ -44,6 +50,10 @@ package struct EtcdLoopTrial {
     config.electionTicks = 5
     if startsUpgraded && dice.happens(percent: 30) { config.readOnlyOption = .leaseBased }
     if dice.happens(percent: 20) { config.sizePerMessageMax = 0 }
+    if isHarsh {
+      habits.addMistakes(drawnWith: &dice)
+      config.asyncStorageWrites = dice.happens(percent: 50)
+    }
     try found(startsUpgraded: startsUpgraded)
   }
 
@@ -53,17 +63,31 @@ package struct EtcdLoopTrial {
     let foundsBySnapshot: Bool = dice.happens(percent: 30)
     var disk = MemoryStorage()
     if foundsBySnapshot { try disk.applySnapshot(Snapshot(confState: ConfState(voters: founders))) }
+    if !foundsBySnapshot { peers = founders.map { Peer(id: $0) } }
     for number in 1...Self.nodeCount {
       let id = NodeID(number)
       var node = LoopNode(config: formerConfig(of: id), habits: .none, isDurable: isDurable, disk: disk)
       if startsUpgraded { node.upgrade(to: currentConfig(of: id), habits: habits) }
       try node.start()
-      if founders.contains(id) && !foundsBySnapshot { try node.raw?.bootstrap(peers: founders.map { Peer(id: $0) }) }
       nodes.append(node)
+      try bootstrapIfNew(number - 1)
+      if isHarsh && startsUpgraded && dice.happens(percent: 20) { try crashWhileFounding(number - 1) }
     }
     try settle()
     try nodes[0].raw?.campaign()
     try settle()
+  }
+
+  private mutating func bootstrapIfNew(_ position: Int) throws {
+    if position < peers.count && nodes[position].raw?.storage.lastIndex() == 0 { try nodes[position].raw?.bootstrap(peers: peers) }
+  }
+
+  private mutating func crashWhileFounding(_ position: Int) throws {
+    _ = try nodes[position].takeReady(sending: &network, &record)
+    while dice.happens(percent: 70), try nodes[position].applyOne(&record) {}
+    while dice.happens(percent: 50), try nodes[position].writeOnePart(sending: &network, &record) {}
+    try restart(position)
+    try bootstrapIfNew(position)
   }
 
   private func currentConfig(of id: NodeID) -> Config {
@@ -81,7 +105,7 @@ package struct EtcdLoopTrial {
     return former
   }
 
-  private func isUpgraded(_ position: Int) -> Bool { nodes[position].config.rules == config.rules }
+  func isUpgraded(_ position: Int) -> Bool { nodes[position].config.rules == config.rules }
 
   mutating func restart(_ position: Int) throws {
     let id: NodeID = nodes[position].config.id
@@ -93,7 +117,7 @@ package struct EtcdLoopTrial {
   /// Takes every step that any node can take, and delivers every message.
   mutating func settle() throws {
     repeat {
-      while !network.isEmpty { deliver(network.removeFirst()) }
+      while !network.isEmpty { try deliver(network.removeFirst()) }
       for position in nodes.indices {
         while try work(at: position) {}
         try nodes[position].storeSnapshot(trailingEntries: 0)
@@ -110,19 +134,22 @@ package struct EtcdLoopTrial {
     return nodes[position].advance()
   }
 
-  mutating func deliver(_ message: Message, isLost: Bool = false) {
+  mutating func deliver(_ message: Message, isLost: Bool = false) throws(LoopFailure) {
     let receiver: Int = Int(message.to) - 1
     let isCut: Bool = isolated.contains(message.to) || isolated.contains(message.from)
     // The manual of release 0.10 tells its applications to drop such a snapshot themselves.
     let isDropped: Bool = message.kind == .snapshot && !isUpgraded(receiver) && nodes[receiver].raw?.isApplyingConfChange == true
-    let arrives: Bool = !isLost && !isCut && !isDropped && nodes[receiver].raw != nil
-    if arrives { try? nodes[receiver].raw?.step(hasNarrowTransport ? message.withPlainFieldsOnly : message) }
-    if message.kind == .snapshot { nodes[Int(message.from) - 1].raw?.reportSnapshot(message.to, succeeded: arrives) }
+    let arrives: Bool = !isLost && !isCut && !isDropped
+    if arrives { try nodes[receiver].receive(hasNarrowTransport ? message.withPlainFieldsOnly : message) }
+    let sender: Int = Int(message.from) - 1
+    guard message.kind == .snapshot, nodes[sender].habits.reportsSnapshots else { return }
+    let succeeded: Bool = arrives && nodes[receiver].raw != nil
+    nodes[sender].raw?.reportSnapshot(message.to, succeeded: succeeded)
   }
 
-  mutating func write(at position: Int) {
-    // There are few payloads, so that clients often propose equal ones.
-    let payloads: [[UInt8]] = (0...dice.draw(below: 2)).map { _ in [UInt8(dice.draw(below: 3))] }
+  mutating func write(at position: Int, isUnique: Bool = false) {
+    // Otherwise there are few payloads, so that clients often propose equal ones.
+    let payloads: [[UInt8]] = (0...dice.draw(below: 2)).map { _ in isUnique ? record.uniquePayload() : [UInt8(dice.draw(below: 3))] }
     guard let receipts: [ProposalReceipt] = try? nodes[position].raw?.propose(batch: payloads) else { return }
     for (payload, receipt) in zip(payloads, receipts) { nodes[position].clients.noteWrite(payload, receipt, record) }
   }

@@ -19,9 +19,9 @@ struct LoopClients {
   }
 
   /// Returns the context of a new read.
-  mutating func beginRead(at node: NodeID, _ record: LoopRecord) -> [UInt8] {
+  mutating func beginRead(at node: NodeID, reusingContext: Bool, _ record: LoopRecord) -> [UInt8] {
     readCount += 1
-    let context: [UInt8] = Array("\(node).\(readCount)".utf8)
+    let context: [UInt8] = reusingContext ? [] : Array("\(node).\(readCount)".utf8)
     reads[context] = record.completed
     return context
   }

@@ -14,12 +14,28 @@ struct LoopRecord {
     let node: NodeID
   }
 
+  /// A payload, and the leader that appended it. On the fast track, a later leader may give an entry its own term.
+  private struct Appended: Hashable {
+    let data: [UInt8]
+    let term: Term
+    let node: NodeID
+    let incarnation: UInt64
+  }
+
+  private var uniqueCount: Int = 0
+  private var uniqueIndexes: [Appended: LogIndex] = [:]
   private var entries: [LogIndex: Applied] = [:]
   private var memberships: [LogIndex: ConfState] = [:]
   /// The payload of the client that was told that it committed at each index.
   private var answers: [LogIndex: [UInt8]] = [:]
   /// The highest index that anyone has seen committed.
   private(set) var completed: LogIndex = 0
+
+  /// Returns a payload that is proposed only once. All others have one byte.
+  mutating func uniquePayload() -> [UInt8] {
+    uniqueCount += 1
+    return Array("#\(uniqueCount)".utf8)
+  }
 
   mutating func noteApplied(_ entry: Entry, by node: NodeID) throws(LoopFailure) {
     completed = max(completed, entry.index)
@@ -28,9 +44,16 @@ struct LoopRecord {
     }
     guard let first: Applied = entries[entry.index] else {
       entries[entry.index] = Applied(data: entry.data, node: node)
-      return
+      return try requireFirstCopy(entry)
     }
     if first.data != entry.data { throw LoopFailure("nodes \(first.node) and \(node) apply different values at index \(entry.index)") }
+  }
+
+  private mutating func requireFirstCopy(_ entry: Entry) throws(LoopFailure) {
+    guard entry.kind == .normal, entry.data.count > 1 else { return }
+    let appended = Appended(data: entry.data, term: entry.term, node: entry.content.node, incarnation: entry.content.incarnation)
+    guard let first: LogIndex = uniqueIndexes.updateValue(entry.index, forKey: appended) else { return }
+    throw LoopFailure("one leader has appended one proposal twice, at indexes \(first) and \(entry.index)")
   }
 
   mutating func noteMembers(_ members: ConfState, at index: LogIndex, of node: NodeID) throws(LoopFailure) {
