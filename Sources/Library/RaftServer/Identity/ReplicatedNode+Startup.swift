@@ -13,6 +13,7 @@
 
     /// Reads the node's identity from storage. Then records this start of the node as a new run in the identity's history.
     static func beginRun(on storage: Store, config: ServerConfig) throws -> StorageIdentity {
+      try storage.requireOwnLog(of: config.raft.id)
       guard try storage.isInitialized else { throw StartupError.emptyStorage(of: config.raft.id) }
       var identity: StorageIdentity = try storage.metadata.isEmpty ? StorageIdentity() : StorageIdentity(decoding: storage.metadata)
       if let evidence: String = identity.evidenceOfLoss { throw DataLossError.ownState(of: config.raft.id, evidence: evidence) }

@@ -17,6 +17,7 @@
     ///   - address: where the node will listen. At any other address it needs ``ServerConfig/hasMoved``.
     /// - Throws: ``StartupError`` if the storage already holds a node; `ConfigError`; any error from the storage.
     public mutating func initialize(for config: ServerConfig, at address: String) throws {
+      try requireOwnLog(of: config.raft.id)
       if try isInitialized {
         throw StartupError(settings: "the data directory already holds node \(config.raft.id), and can be initialized only once")
       }
@@ -33,7 +34,10 @@
       let peers: [Peer] = config.members.sorted { $0.key < $1.key }.map { id, address in
         Peer(id: id, context: MembershipNote(cluster: ClusterInfo([id: address], founders: founders)).encoded)
       }
-      var node: RawNode<MemoryStorage> = try RawNode(config: config.raft, storage: MemoryStorage())
+      var raft: Config = config.raft
+      // The server writes asynchronously. Its entries must equal those of a founder that an earlier release has prepared (rule D7).
+      raft.asyncStorageWrites = true
+      var node: RawNode<MemoryStorage> = try RawNode(config: raft, storage: MemoryStorage())
       try node.bootstrap(peers: peers)
       return node.ready().storageWrite
     }
