@@ -107,6 +107,12 @@ import Testing
     for lesson in lessons { #expect(try !SourceTree.text("Sources/Course/Lessons/\(lesson).lesson").isEmpty) }
   }
 
+  @Test("The manual's durable counter matches the compiled one")
+  func counterIsCompiled() throws {
+    let blocks = Self.codeBlocks(of: try SourceTree.text("Sources/Library/Raft/Raft.docc/ADurableCounter.md"))
+    #expect(blocks.first == (try SourceTree.text("RealNodes/Tests/RealNodesTests/Documentation/DurableCounter.swift")))
+  }
+
   @Test("The manual's key-value server matches the compiled one")
   func serverIsCompiled() throws {
     let blocks = Self.codeBlocks(of: try SourceTree.text("Sources/Library/RaftServer/RaftServer.docc/RaftServer.md"))

@@ -72,7 +72,7 @@ final class LocalCluster: Sendable {
 
   private func send(_ bytes: [UInt8], to peer: NodeID) -> Bool {
     guard let inbox = hosts.withLock({ $0[peer]?.inbox }) else { return false }
-    inbox.yield(bytes)
+    if !options.loses() { inbox.yield(bytes) }
     return true
   }
 }

@@ -16,9 +16,6 @@ actor Server {
   private let stateFile: URL
   private(set) var machine: StateMachine
   private var drafts = SnapshotDrafts()
-  /// The reads that wait for the state machine to advance.
-  private var readers: [AsyncStream<Void>.Continuation] = []
-  private var isStopped: Bool = false
 
   /// Founds a cluster, joins one or restarts, depending on the ID and on what is on disk.
   init(id: NodeID, options: ServerOptions, transport: @escaping Transport) throws {
@@ -78,7 +75,6 @@ extension Server {
     if machine.appliedIndex > appliedBefore {
       if options.isDurable { try machine.save(to: stateFile) }
       try options.reached(.saved, id)
-      wakeReaders()
     }
     // 5. Ask for the next Ready.
     await node.advance()
@@ -89,14 +85,14 @@ extension Server {
   private func send(_ message: Message) async {
     let isSent = transport(message.encoded(), message.to)
     if !isSent { await node.reportUnreachable(message.to) }
-    // The leader pauses replication to this peer until it gets the report.
+    // Without a report, the leader waits ten election timeouts before it repeats a lost snapshot.
     if message.kind == .snapshot { await node.reportSnapshot(message.to, succeeded: isSent) }
   }
 
   private func apply(_ entry: Entry) async throws {
     if let change = try entry.confChange() {
       // Every node skips an invalid change, such as removing the last voter.
-      do { machine.members = try await node.applyConfChange(change) } catch {
+      do { try await node.applyConfChange(change) } catch {
         guard case RaftError.invalidConfChange = error else { throw error }
       }
     } else if !entry.data.isEmpty {
@@ -110,8 +106,6 @@ extension Server {
     await node.stop()
     await node.record(to: nil)
     await node.withStorage { $0.close() }
-    isStopped = true
-    wakeReaders()
   }
 
   /// Handles bytes from a peer. A message that is damaged or rejected counts as lost.
@@ -124,7 +118,8 @@ extension Server {
     let log = await node.storage
     let hasGrown = try machine.appliedIndex >= log.snapshot().index + options.entriesPerSnapshot
     if isRequested || (hasGrown && drafts.isEmpty) {
-      drafts.keep(try machine.snapshotData(), at: machine.appliedIndex, members: machine.members)
+      let members = try await node.membership(at: machine.appliedIndex)
+      drafts.keep(try machine.snapshotData(), at: machine.appliedIndex, members: members)
     }
     guard let snapshot = try drafts.publish(in: log) else { return }
     try await node.withStorage { [options] in try $0.keep(snapshot, leadingEntries: options.leadingEntries) }
@@ -143,28 +138,19 @@ extension Server {
 
   /// Returns a state that includes every write that completed before this call.
   func read() async throws -> StateMachine {
-    let index = try await node.readIndex()
-    while machine.appliedIndex < index {
-      try Task.checkCancellation()
-      if isStopped { throw RaftError.stopped }
-      let (progress, reader) = AsyncStream<Void>.makeStream()
-      readers.append(reader)
-      for await _ in progress {}
-    }
+    try await node.waitUntilApplied(node.readIndex())
     return machine
-  }
-
-  private func wakeReaders() {
-    for reader in readers { reader.finish() }
-    readers = []
   }
 }
 
 extension Server {
+  /// Returns the voters after every change that completed before this call.
+  func voters() async throws -> [NodeID] { try await node.membership(at: read().appliedIndex).voters }
+
   /// Adds or removes another node. A change can be lost or refused without notice, so this repeats it until it has taken effect.
   func setVoter(_ member: NodeID, _ isVoter: Bool) async throws {
     let change = ConfChange(kind: isVoter ? .addNode : .removeNode, node: member)
-    while try await read().members.voters.contains(member) != isVoter {
+    while try await voters().contains(member) != isVoter {
       do { try await node.proposeConfChange(.v1(change)) } catch {
         switch error {
         case RaftError.confChangeRefused, RaftError.proposalDropped: break

@@ -14,6 +14,8 @@ struct ServerOptions {
   /// These are small so that a short run takes snapshots. Use thousands in production.
   var entriesPerSnapshot: LogIndex = 10
   var leadingEntries: Int = 4
+  /// Whether the network loses a message without telling its sender. Only the tests set it.
+  var loses: @Sendable () -> Bool = { false }
   /// Called after each step. Only the tests set it.
   var reached: @Sendable (Step, NodeID) throws -> Void = { _, _ in }
 }

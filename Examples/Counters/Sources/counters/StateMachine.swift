@@ -22,25 +22,23 @@ struct Counters: Codable {
   }
 }
 
-/// The replicated state, with the index and the membership that belong to it. Always save and restore the three together.
+/// The replicated state, with the index of the last entry that it includes. Always save and restore the two together.
 struct StateMachine {
   var counters = Counters()
   var appliedIndex: LogIndex = 0
-  var members = ConfState()
 
   /// Replaces the state with a snapshot's, unless that would take it back.
   mutating func restore(_ snapshot: Snapshot) throws {
     guard snapshot.index > appliedIndex else { return }
     counters = try JSONDecoder().decode(Counters.self, from: Data(snapshot.data))
     appliedIndex = snapshot.index
-    members = snapshot.confState
   }
 
   func snapshotData() throws -> [UInt8] { Array(try JSONEncoder().encode(counters)) }
 
   /// Makes the state durable. With a database, this would be one transaction.
   func save(to file: URL) throws {
-    let state = Snapshot(data: try snapshotData(), confState: members, index: appliedIndex)
+    let state = Snapshot(data: try snapshotData(), index: appliedIndex)
     try Data(state.encoded()).write(to: file, options: .atomic)
   }
 

@@ -47,13 +47,14 @@ private final class CrashPlan: Sendable {
 @Suite(.serialized) struct CrashTests {
   static let seeds = 1...(ProcessInfo.processInfo.environment["FASTRAFT_SEEDS"].flatMap { UInt64($0) } ?? 2)
 
-  @Test("Counts and members survive a crash at every step", .timeLimit(.minutes(2)), arguments: [false, true], seeds)
+  @Test("Counts and members survive lost messages and a crash at every step", .timeLimit(.minutes(2)), arguments: [false, true], seeds)
   func crashes(isDurable: Bool, seed: UInt64) async throws {
     let directory = FileManager.default.temporaryDirectory.appending(path: "counters-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: directory) }
     let plan = CrashPlan(seed: seed, nodes: [1, 2, 3, 4])
     var options = ServerOptions(directory: directory, usesFastTrack: seed % 2 == 0, isDurable: isDurable)
     options.reached = { try plan.reach($0, on: $1) }
+    options.loses = { Int.random(in: 0..<20) == 0 }
     let cluster = LocalCluster(options: options)
     var total = 0
 
@@ -66,7 +67,7 @@ private final class CrashPlan: Sendable {
         let reader = nodes[(total + 1) % nodes.count]
         let state = try await cluster.at(reader) { try await $0.read() }
         #expect(state.counters.values["c"] == total)
-        #expect(state.members.voters == voters)
+        #expect(try await cluster.at(reader) { try await $0.voters() } == voters)
       }
     }
 

@@ -4,7 +4,7 @@ import Raft
 /// application on their own threads. Here each is a queue that the caller drains.
 struct AsynchronousServer {
   var node: RawNode<RecordStorage>
-  var application = Notebook()
+  var application: Notebook
   /// The pending work for the append and apply threads. Each queue must be processed in order.
   var appendQueue: [Message] = []
   var applyQueue: [Message] = []
@@ -17,8 +17,7 @@ struct AsynchronousServer {
   private var tracker = ProposalTracker()
 
   init(config: Config, storage: RecordStorage) throws {
-    let latest = try storage.snapshot()
-    if !latest.isEmpty { application = Notebook(restoring: latest) }
+    application = Notebook(restoring: try storage.snapshot())
     node = try RawNode(config: config, storage: storage)
   }
 
@@ -34,7 +33,7 @@ struct AsynchronousServer {
   mutating func receive(_ message: Message) { try? node.step(message) }
 
   /// The `Ready` loop. It does not call `advance()`, and can take the next `Ready` immediately.
-  mutating func processReady() {
+  mutating func processReady() throws {
     while node.hasReady() {
       let ready = node.ready()
       for message in ready.messages {
@@ -50,6 +49,7 @@ struct AsynchronousServer {
       answers += tracker.outcomes(in: ready)
       if ready.snapshotRequest != nil { isSnapshotWanted = true }
     }
+    if let reason = node.haltReason { throw RaftError.halted(reason) }
   }
 
   /// The append thread. It performs one atomic write and only then delivers the responses. If the write fails, retry it or exit the
@@ -75,7 +75,7 @@ struct AsynchronousServer {
     // Take snapshots between messages, when the state corresponds exactly to the applied index.
     if isSnapshotWanted || (drafts.isEmpty && application.appliedIndex >= node.storage.firstIndex() + 100) {
       isSnapshotWanted = false
-      drafts.keep(application.data, at: application.appliedIndex, members: application.members)
+      drafts.keep(application.data, at: application.appliedIndex, members: try node.membership(at: application.appliedIndex))
     }
   }
 

@@ -3,7 +3,7 @@ import Raft
 /// An example server that processes a node's `Ready`s and responds to clients.
 struct Server {
   var node: RawNode<RecordStorage>
-  var application = Notebook()
+  var application: Notebook
   /// The messages to send over the network.
   var outbox: [Message] = []
   /// The responses to clients: each request's ID and outcome.
@@ -16,8 +16,7 @@ struct Server {
 
   /// Restores the application from the latest snapshot. The node then redelivers the committed entries that follow the snapshot.
   init(config: Config, storage: RecordStorage) throws {
-    let latest = try storage.snapshot()
-    if !latest.isEmpty { application = Notebook(restoring: latest) }
+    application = Notebook(restoring: try storage.snapshot())
     node = try RawNode(config: config, storage: storage)
   }
 
@@ -30,9 +29,13 @@ struct Server {
     answers += tracker.tick()
   }
 
+  /// Handles a message from the network. A rejected message counts as lost.
+  mutating func receive(_ message: Message) { try? node.step(message) }
+
   /// Processes all pending `Ready`s. Call this after every tick, message and proposal.
   ///
-  /// If a write fails, the `Ready` is lost and the node cannot continue. Discard the node and create a new one from storage.
+  /// After an error, the node cannot continue. If a write has failed, create a new node from storage. If the node has halted, the error
+  /// says what to do.
   mutating func processReady() throws {
     while node.hasReady() {
       let ready = node.ready()
@@ -48,27 +51,23 @@ struct Server {
       reads += ready.readStates
       // 5. Take a snapshot if a new member needs one or the log has grown too long.
       if ready.snapshotRequest != nil || (drafts.isEmpty && application.appliedIndex >= node.storage.firstIndex() + 100) {
-        drafts.keep(application.data, at: application.appliedIndex, members: application.members)
+        drafts.keep(application.data, at: application.appliedIndex, members: try node.membership(at: application.appliedIndex))
       }
       if let snapshot = try drafts.publish(in: node.storage) { node.storage.keep(snapshot) }
       node.advance()
     }
+    if let reason = node.haltReason { throw RaftError.halted(reason) }
   }
 }
 
 /// The replicated state machine: a list of lines in commit order.
 struct Notebook {
-  var lines: [String] = []
-  var appliedIndex: LogIndex = 0
-  /// The membership as of the last applied entry. Snapshots must include it.
-  var members = ConfState()
-
-  init() {}
+  var lines: [String]
+  var appliedIndex: LogIndex
 
   init(restoring snapshot: Snapshot) {
     lines = String(decoding: snapshot.data, as: UTF8.self).split(separator: "\n").map(String.init)
     appliedIndex = snapshot.index
-    members = snapshot.confState
   }
 
   /// The lines, serialized for a snapshot.
@@ -78,7 +77,7 @@ struct Notebook {
     appliedIndex = entry.index
     if let change = try entry.confChange() {
       // Every node skips an invalid change, such as removing the last voter.
-      do { members = try node.applyConfChange(change) } catch {
+      do { try node.applyConfChange(change) } catch {
         guard case RaftError.invalidConfChange = error else { throw error }
       }
     } else if !entry.data.isEmpty {

@@ -107,7 +107,7 @@ import Testing
       if round > 20 { _ = try? servers[0].propose(Array("\(round)".utf8)) }
       for place in servers.indices {
         if round > 40 { servers[place].tick() }
-        servers[place].processReady()
+        try servers[place].processReady()
         try servers[place].applyOne()
         while !servers[place].appendQueue.isEmpty { try servers[place].writeOne() }
         let messages = servers[place].outbox
@@ -115,7 +115,7 @@ import Testing
         for message in messages { servers[Int(message.to) - 1].receive(message) }
       }
     }
-    #expect(servers[0].application.members.voters == [2, 3])
+    #expect(servers[0].node.status.config.voters.voters == [2, 3])
     #expect([2, 3].contains(servers[1].leader))
   }
 
@@ -139,7 +139,7 @@ import Testing
         try servers[0].node.proposeConfChange(.v1(ConfChange(kind: .addNode, node: 4)))
       }
       let place = random.below(servers.count)
-      servers[place].processReady()
+      try servers[place].processReady()
       if random.below(2) == 0 { try servers[place].writeOne() }
       if random.below(3) == 0 { try servers[place].applyOne() }
       if round % 20 == 0 { for place in servers.indices { servers[place].tick() } }
